@@ -1,12 +1,12 @@
-import { runSeed, type Scenario, type Severities } from '@barksim/sim-core';
+import { runSeed, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { countFailedSeeds } from '../src/campaign/campaign-result.ts';
+import { runCampaign } from '../src/campaign/run-campaign.ts';
 import { FingerprintSum } from '../src/seeds/fingerprint-sum.ts';
 import { runBatch } from '../src/seeds/run-batch.ts';
-import { bySeed } from '../src/seeds/seed-sequence.ts';
+import { bySeed, firstSeeds, seedsOfShard } from '../src/seeds/seed-sequence.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
-/** The seed `again-3` repeats the plan of seed 3. A campaign runs two such seeds. */
+/** The seed `again-3` repeats the plan of seed 3. A campaign runs three such seeds. */
 function withNamedSeeds(base: Scenario): Scenario {
   return {
     ...base,
@@ -16,11 +16,12 @@ function withNamedSeeds(base: Scenario): Scenario {
       faultKinds: [],
       planFields: {},
       namedSeeds: {
-        nameAfter: (seed) => `again-${seed}`,
-        findPlan(_scenario, seed, campaign) {
+        first: 'again-0',
+        list: () => [['again-0', 'again-1'], ['again-2']],
+        search(_scenario, seed) {
           const [, sharedSeed] = /^again-(\d+)$/.exec(seed) ?? [];
-          if (sharedSeed === undefined || (campaign?.position ?? 0) >= 2) return undefined;
-          return { ...runSeed(base, sharedSeed).plan, sharedSeed };
+          if (sharedSeed === undefined) return undefined;
+          return runSeed(base, seed, { plan: { ...runSeed(base, sharedSeed).plan, sharedSeed } });
         },
         renew: (_scenario, plan) => plan,
       },
@@ -29,47 +30,33 @@ function withNamedSeeds(base: Scenario): Scenario {
 }
 
 const scenario = withNamedSeeds(tokenRing);
-const task = { seeds: ['0', '1', '2'], options: {}, bail: false };
 
-it('named seeds are part of the fingerprint, and not of the number of seeds, their coverage or their checks', () => {
+it('named seeds are part of the fingerprint, and not of the number of seeds, their coverage or their checks', async () => {
   const sum = new FingerprintSum();
-  for (const seed of ['0', 'again-0', '1', 'again-1', '2']) sum.addRun(runSeed(scenario, seed));
-  const { faults, coverage, tested } = runBatch(tokenRing, task);
-  expect(runBatch(scenario, task).tested.checks).toEqual(tested.checks);
-  expect(runBatch(scenario, task)).toMatchObject({ fingerprint: sum.result(), seedsRun: 3, faults, coverage });
+  for (const seed of ['again-0', 'again-1', 'again-2', '7']) sum.addRun(runSeed(scenario, seed));
+  const seeds = { first: 7n, count: 1 };
+  const { faults, coverage, tested } = await runCampaign({ scenario: tokenRing, seeds });
+  const result = await runCampaign({ scenario, seeds });
+  expect(result.tested.checks).toEqual(tested.checks);
+  expect(result).toMatchObject({ fingerprint: sum.result(), seedsRun: 1, faults, coverage });
 });
 
-it('a named seed is verified with the seed that it follows', () => {
-  const { verified, nondeterministic } = runBatch(scenario, {
-    ...task,
-    options: { strict: true },
-    throughImmer: ['1'],
-  });
-  expect(verified.map(([seed]) => seed)).toEqual(['1', 'again-1']);
-  expect(nondeterministic).toEqual([]);
+it('a named seed is verified like any other', () => {
+  const task = { seeds: ['again-0', 'again-1'], options: { strict: true }, bail: false, throughImmer: ['again-1'] };
+  expect(runBatch(scenario, task)).toMatchObject({ verified: [['again-1', expect.any(String)]], nondeterministic: [] });
 });
 
-it('the failure of a named seed counts for the seed that it follows, and is sorted behind it', () => {
-  const broken = withNamedSeeds({ ...tokenRing, build: (plan) => tokenRing.build(plan, 'D1') });
-  const seeds = Array.from({ length: 50 }, (_, seed) => String(seed));
-  const failed = seeds.filter((seed) => runSeed(broken, seed).verdict === 'violation').slice(0, 2);
-  const { failing } = runBatch(broken, { ...task, seeds: [failed[0]!], firstSeed: failed[0]! });
-  expect(failing.map(({ seed }) => seed)).toEqual([failed[0], `again-${failed[0]}`]);
-  expect(countFailedSeeds(failing)).toBe(1);
-  const later = { seed: failed[1]! };
-  expect([later, ...failing.toReversed()].sort(bySeed)).toEqual([...failing, later]);
-});
-
-it('with bail, a missing timeout does not hide wrong data in the named seed', () => {
-  const missed = (property: string) => [{ property, atMicros: 0, expected: '', check: () => 'it is violated' }];
-  const base = withNamedSeeds({
+it('named seeds come first, and each group is in one shard', async () => {
+  const deadlines = [{ property: 'sum', atMicros: 0, expected: '', check: () => 'it is violated' }];
+  const broken = withNamedSeeds({
     ...tokenRing,
-    build: (plan) => ({ ...tokenRing.build(plan), deadlines: missed(plan.sharedSeed ? 'sum' : 'timeout') }),
+    build: (plan) => ({ ...tokenRing.build(plan), ...(plan.sharedSeed !== undefined && { deadlines }) }),
   });
-  const failingWith = (severities: Severities): string[] =>
-    runBatch({ ...base, extension: { ...base.extension!, severities } }, { ...task, bail: true }).failing.map(
-      ({ seed, property }) => `${seed} ${property}`,
-    );
-  expect(failingWith({ timeout: 'missing-timeout' })).toEqual(['again-0 sum', '0 timeout']);
-  expect(failingWith({})).toEqual(['0 timeout']);
+  const seeds = firstSeeds(2);
+  expect(await runCampaign({ scenario: broken, seeds, bail: true })).toMatchObject({
+    seedsRun: 0,
+    failures: [{ seed: 'again-0' }],
+  });
+  const { failures } = await runCampaign({ scenario: broken, seeds: seedsOfShard(seeds, { number: 2, count: 2 }) });
+  expect([{ seed: '0' }, ...failures].sort(bySeed)).toMatchObject([{ seed: 'again-2' }, { seed: '0' }]);
 });

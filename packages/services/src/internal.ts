@@ -15,7 +15,6 @@ export {
 } from './recorded-requests/stand-ins.ts';
 export { WARNING_MICROS } from './rules/suspicion.ts';
 export { databaseLoadOf } from './faults/kinds/databases.ts';
-export { countTrials, seedOfTrial } from './serial-runs/serial-trials.ts';
 export { SERVICE_RULES } from './rules/rule-names.ts';
 export type { DataSource, IdVariant, Row, Snapshot, Tables } from './serial-runs/snapshots/snapshot.ts';
 export { noteFailedRace, prepareSnapshots, readSnapshot } from './serial-runs/snapshots/read-snapshot.ts';

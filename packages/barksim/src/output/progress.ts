@@ -21,6 +21,8 @@ const REPEAT_AFTER_MILLIS = { bar: 1_000, lines: 30_000 };
 export interface ProgressGoal {
   readonly seeds: number | undefined;
   readonly timeBudgetMillis: number | undefined;
+  /** Whether the campaign starts with the run without faults. */
+  readonly hasFirstRun?: boolean;
 }
 
 export interface ProgressDisplay<Progress> {
@@ -36,6 +38,8 @@ interface Stage {
   readonly fraction?: number;
   readonly done: string;
   readonly found?: string;
+  /** An estimate of the time that the stage still takes. */
+  readonly leftMillis?: number | undefined;
 }
 
 interface TimedStage extends Stage {
@@ -43,12 +47,23 @@ interface TimedStage extends Stage {
 }
 
 export function createProgress(terminal: Terminal, goal: ProgressGoal): ProgressDisplay<CampaignProgress> {
-  const stageOf = (progress: CampaignProgress): Stage => ({
-    fraction: fractionDone(progress, goal),
-    done: seedsOf(progress, goal),
-    found: counted(progress.failures, 'failure'),
-  });
-  return display(terminal, stageOf({ seedsRun: 0, failures: 0, wallMillis: 0 }), stageOf);
+  const first = goal.hasFirstRun === true ? 'running without faults' : countOf(0, goal.seeds, 'seed');
+  return display(terminal, { done: first }, (progress) => stageOfCampaign(progress, goal));
+}
+
+/** Trials and seeds differ in cost, so each have their own estimate. */
+function stageOfCampaign(progress: CampaignProgress, { seeds, timeBudgetMillis = Infinity }: ProgressGoal): Stage {
+  const { stage, stageMillis, namedRun, namedCount, seedsRun, failures, wallMillis } = progress;
+  if (stage === 'listing') return { done: 'finding out what each request writes' };
+  const [run, all = Infinity] = stage === 'named' ? [namedRun, namedCount] : [seedsRun, seeds];
+  const neededMillis = run === 0 ? Infinity : (stageMillis * (all - run)) / run;
+  const leftMillis = Math.min(neededMillis, timeBudgetMillis - wallMillis);
+  return {
+    fraction: Math.min(1, Math.max(run / all, wallMillis / timeBudgetMillis)),
+    done: stage === 'named' ? `${countOf(run, all, 'trial')} before the seeds` : countOf(run, seeds, 'seed'),
+    found: counted(failures, 'failure'),
+    leftMillis: leftMillis > 0 && leftMillis < Infinity ? leftMillis : undefined,
+  };
 }
 
 /** Calls `work`, which executes a run once or several times. Shows nothing unless that takes long. */
@@ -178,9 +193,13 @@ function progressBar(terminal: Terminal): ProgressDisplay<TimedStage> {
   let isStarted = false;
   return {
     update(stage) {
-      const { fraction = 0, done, found = '', wallMillis } = stage;
+      const { fraction = 0, done, found = '', wallMillis, leftMillis } = stage;
       const value = Math.floor(fraction * 1_000);
-      const texts = { done, found, left: timeLeft(fraction, wallMillis) };
+      const texts = {
+        done,
+        found,
+        left: leftMillis === undefined ? timeLeft(fraction, wallMillis) : describeLeft(leftMillis),
+      };
       if (isStarted) bar.update(value, texts);
       else bar.start(1_000, value, texts);
       isStarted = true;
@@ -200,29 +219,26 @@ function progressLines(terminal: Terminal): ProgressDisplay<TimedStage> {
   let nextLineAt = FIRST_LINE_AFTER_MILLIS;
   return {
     update(stage) {
-      const { done, found = [], wallMillis } = stage;
+      const { done, found = [], wallMillis, leftMillis } = stage;
       if (wallMillis < nextLineAt) return;
       nextLineAt = wallMillis + LINE_EVERY_MILLIS;
-      printError(terminal, [done, found, `${Math.round(wallMillis / 1_000)}s`].flat().join(', '));
+      const left = leftMillis === undefined ? [] : `about ${describeLeft(leftMillis)}`;
+      printError(terminal, [done, found, `${Math.round(wallMillis / 1_000)}s`, left].flat().join(', '));
     },
     print: (text) => printError(terminal, text),
     end() {},
   };
 }
 
-function fractionDone(progress: CampaignProgress, goal: ProgressGoal): number {
-  const bySeeds = goal.seeds === undefined ? 0 : progress.seedsRun / goal.seeds;
-  const byTime = goal.timeBudgetMillis === undefined ? 0 : progress.wallMillis / goal.timeBudgetMillis;
-  return Math.min(1, Math.max(bySeeds, byTime));
+function countOf(run: number, all: number | undefined, noun: string): string {
+  return all === undefined ? counted(run, noun) : `${grouped(run)} of ${counted(all, noun)}`;
 }
 
-function seedsOf(progress: CampaignProgress, goal: ProgressGoal): string {
-  return goal.seeds === undefined
-    ? counted(progress.seedsRun, 'seed')
-    : `${grouped(progress.seedsRun)} of ${counted(goal.seeds, 'seed')}`;
+function describeLeft(millis: number): string {
+  return millis < 100_000 ? `${Math.ceil(millis / 1_000)}s left` : `${Math.round(millis / 60_000)} min left`;
 }
 
 function timeLeft(fraction: number, wallMillis: number): string {
   if (fraction <= 0 || fraction >= 1) return `${Math.round(wallMillis / 1_000)}s`;
-  return `${Math.ceil((wallMillis * (1 - fraction)) / fraction / 1_000)}s left`;
+  return describeLeft((wallMillis * (1 - fraction)) / fraction);
 }

@@ -1,6 +1,6 @@
 /** Says what runs have tested, and what they have not. */
 import { printable, wrapped } from '@barksim/debugger';
-import { outcomesOfOperations, type CampaignResult } from '@barksim/fuzzer';
+import { countFailedSeeds, isNamedSeed, outcomesOfOperations, verdictOf, type CampaignResult } from '@barksim/fuzzer';
 import {
   ALLOWED_ERROR,
   describeOutcomes,
@@ -192,6 +192,24 @@ export function describeIncomplete({ seedsRun, gaps }: CampaignResult): string {
   const names = gaps.slice(0, MAX_LISTED_GAPS).map(({ pending }) => printable(pending!));
   const more = gaps.length > names.length ? ` and ${gaps.length - names.length} more` : '';
   return `incomplete after ${counted(seedsRun, 'seed')}. Missing: ${names.join(', ')}${more}`;
+}
+
+/** Returns a text such as `1 of 9 trials and 2 of 20 seeds failed`. */
+export function describeFailed({ seedsRun, tested }: CampaignResult, failures: CampaignResult['failures']): string {
+  const trials = countFailedSeeds(failures.filter(({ seed }) => isNamedSeed(seed)));
+  const ofSeeds = `${grouped(countFailedSeeds(failures) - trials)} of ${counted(seedsRun, 'seed')}`;
+  if (trials === 0) return `${ofSeeds} failed`;
+  const ofTrials = `${grouped(trials)} of ${counted(tested.serialRuns?.tried ?? trials, 'trial')}`;
+  return seedsRun === 0 ? `${ofTrials} failed` : `${ofTrials} and ${ofSeeds} failed`;
+}
+
+/** Returns the end of the first line of a report. Empty if all trials have run, or if `describeIncomplete` names them. */
+export function describeMissingTrials(result: CampaignResult): string {
+  const { planned = {}, tried = 0 } = result.tested.serialRuns ?? {};
+  const all = Object.values(planned).reduce((sum, byNumber) => sum + Number(Object.keys(byNumber)[0]), 0);
+  const isListed = result.gaps.slice(0, MAX_LISTED_GAPS).some(({ rule }) => rule === 'trials/run');
+  if (tried >= all || (isListed && verdictOf(result) === 'incomplete')) return '';
+  return `; ${grouped(all - tried)} of ${counted(all, 'trial')} did not run`;
 }
 
 /** Says how the run without faults has ended a campaign. A scenario may have fixed faults, or a lossy network. */

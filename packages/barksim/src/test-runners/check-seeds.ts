@@ -16,7 +16,13 @@ import { describeDivergence } from '../output/divergence-text.ts';
 import { counted } from '../output/numbers.ts';
 import { describeRemarks, describeUnknownSteps, findUnseen } from '../output/remarks-text.ts';
 import { describeOtherViolations } from '../output/run-text.ts';
-import { describeFirstRun, describeGaps, describeIncomplete, describeSerialRuns } from '../output/tested-text.ts';
+import {
+  describeFirstRun,
+  describeGaps,
+  describeIncomplete,
+  describeMissingTrials,
+  describeSerialRuns,
+} from '../output/tested-text.ts';
 import { runCampaign } from '../runs/runs.ts';
 import { describeFailingSeed, TEXT_WIDTH } from './failing-seed.ts';
 import { chooseSeeds, runOptions, type SeedChoice, type SimulationTest } from './options.ts';
@@ -43,6 +49,7 @@ export async function checkSeeds(test: SimulationTest): Promise<void> {
   const result = await runCampaign({
     scenario,
     seeds: choice.seeds,
+    namedSeeds: choice.namedSeeds,
     run,
     timeBudgetMillis: choice.timeMillis,
     seedLimitMillis: options.seedLimitMillis ?? SEED_LIMIT_MILLIS,
@@ -109,7 +116,7 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
   },
   incomplete({ result }) {
     throw new SimulationError(
-      `${result.scenario} is ${describeIncomplete(result)}\n\n${describeGaps(OUTPUT, result.gaps)}`,
+      `${result.scenario} is ${describeIncomplete(result)}${describeMissingTrials(result)}\n\n${describeGaps(OUTPUT, result.gaps)}`,
     );
   },
   inconclusive(test) {
@@ -121,7 +128,8 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
 
 /** `count` is undefined if only the time limits the seeds. */
 function describeProgress(passed: number, count: number | undefined): string {
-  if (count === 1) return '';
+  // A trial fails before any seed has run.
+  if (count === 1 || passed < 0) return '';
   const all = count === undefined ? '' : ` of ${count}`;
   return passed === 0 ? `, the first${all}` : `, after ${passed}${all} seeds passed`;
 }
@@ -154,7 +162,7 @@ function checkExpectations({ scenario, options, choice, result }: FinishedTest):
   ];
   if (!isCutShort && missing.length + notes.length === 0) return;
   process.stderr.write(
-    `${[`barksim: ${ran}${missing.length === 0 ? '' : '; mustCover was not checked'}`, ...notes].join('\n')}\n`,
+    `${[`barksim: ${ran}${describeMissingTrials(result)}${missing.length === 0 ? '' : '; mustCover was not checked'}`, ...notes].join('\n')}\n`,
   );
 }
 

@@ -2,7 +2,6 @@
 import { inspect } from 'node:util';
 import { firstSeeds, type SeedOptions, type SeedSequence } from '@barksim/fuzzer';
 import { declareEnvFiles } from '@barksim/processes/env-files';
-import { seedOfTrial } from '@barksim/services/internal';
 import { NO_FAULTS, type Scenario } from '@barksim/sim-core';
 import { UsageError } from '../errors/usage-error.ts';
 import { checkOptions, type Fields } from '../input/check-options.ts';
@@ -104,6 +103,8 @@ const DEFAULT_SEEDS = 100;
 
 export interface SeedChoice {
   readonly seeds: SeedSequence;
+  /** Default: all trials. */
+  readonly namedSeeds?: readonly string[];
   /** Starts no new seeds after this wall-clock time. The first seed always runs. */
   readonly timeMillis: number;
   /** Number of seeds that the test asks for. */
@@ -119,11 +120,13 @@ export function chooseSeeds({ seeds: expectedCount = DEFAULT_SEEDS }: Simulation
   const limits = { timeMillis: time === '' ? Infinity : parseValue('BARKSIM_TIME', time, asMillis), expectedCount };
   if (seed !== '') {
     if (seeds !== '') throw new UsageError('BARKSIM_SEED and BARKSIM_SEEDS are both set; unset one of them');
+    const single = { ...limits, seeds: firstSeeds(1), namedSeeds: [], variable: 'BARKSIM_SEED' } as const;
     // Every campaign starts with this seed.
-    if (seed === NO_FAULTS) return { ...limits, seeds: firstSeeds(1), variable: 'BARKSIM_SEED' };
-    if (!/^(0|[1-9]\d*)$/.test(seedOfTrial(seed)))
+    if (seed === NO_FAULTS) return single;
+    if (/^trial-\d+$/.test(seed)) return { ...single, namedSeeds: [seed] };
+    if (!/^(0|[1-9]\d*)$/.test(seed))
       throw new UsageError(`invalid BARKSIM_SEED ${JSON.stringify(seed)}: expected a seed such as 17`);
-    return { ...limits, seeds: { first: BigInt(seedOfTrial(seed)), count: 1 }, variable: 'BARKSIM_SEED' };
+    return { ...single, seeds: { first: BigInt(seed), count: 1 } };
   }
   if (seeds !== '') return { ...limits, seeds: parseValue('BARKSIM_SEEDS', seeds, asSeeds), variable: 'BARKSIM_SEEDS' };
   if (time !== '') return { ...limits, seeds: firstSeeds(undefined), variable: 'BARKSIM_TIME' };

@@ -19,7 +19,7 @@ describe('colors', () => {
 describe('progress', () => {
   it('is printed as lines on standard error if that is not a terminal', async () => {
     const ended = await barksim(['fuzz', 'raft/steady', '--time', '3s']);
-    expect(ended.stderr).toMatch(/^([\d,]+ seeds?, 0 failures, \d+s\n)+$/);
+    expect(ended.stderr).toMatch(/^([\d,]+ seeds?, 0 failures, \d+s(, about \d+s left)?\n)+$/);
     expect(ended.stdout).toMatch(/^raft\/steady: /);
   });
 });

@@ -53,7 +53,7 @@ async function run(env: Record<string, string> = {}, scenario = 'shop') {
     fingerprint,
     // Learning writes a new file.
     inodes: files.map((file) => fs.statSync(file).ino),
-    profiles: files.map((file) => JSON.parse(fs.readFileSync(file, 'utf8')).profile),
+    profiles: files.map((file) => JSON.parse(fs.readFileSync(file, 'utf8')).value),
   };
 }
 

@@ -50,3 +50,17 @@ it('has not tested a route that sets only a key which expires, unless that key i
   expect((await fuzz(plans.expiring, 1)).gaps).toMatchObject([{ rule: 'data/compared', subject: 'GET /offer' }]);
   expect(verdictOf(await fuzz(plans.waivingKey, 1))).toBe('pass');
 });
+
+/** Trials 0 to 2 race each request with itself. */
+const runPairs = (scenario: Scenario) =>
+  callFromEventLoop(() => ['trial-3', 'trial-4'].map((seed) => runSeed(scenario, seed)));
+
+it('tries pairs that touch different data in the same runs', SLOW, async () => {
+  const shared = { verdict: 'pass', plan: { script: { sending: { order: [0, 1, 2] } } } };
+  expect(await runPairs(plans.apart)).toMatchObject([shared, shared]);
+});
+
+it('finds the race of two requests that only seem to touch different data, in a run of just these', SLOW, async () => {
+  const titles = (await runPairs(plans.sharingDraft)).flatMap(({ violations }) => violations.map(({ title }) => title));
+  expect(titles).toEqual([expect.stringContaining('POST /desks and POST /lamps at once')]);
+});

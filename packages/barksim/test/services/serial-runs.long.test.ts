@@ -6,7 +6,7 @@ import { beforeEach, expect, it } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needRedis } from '../../../servers/test/installed-servers.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim, filesIn, workingDirectory } from '../support/spawn-barksim.ts';
 
 const SQLITE = createRequire(new URL('../../../processes/', import.meta.url)).resolve('better-sqlite3');
 const TIMEOUT_MILLIS = 600_000;
@@ -32,7 +32,7 @@ it(
   'passes a single instance, and counts the trials of all shards',
   async () => {
     for (const shard of ['1', '2'])
-      await fuzz('single-club', '--seeds', '5', '--workers', '1', '--shard', `${shard}/2`, '--out', shard);
+      await fuzz('single-club', '--seeds', '2', '--workers', '1', '--shard', `${shard}/2`, '--out', shard);
     expect(await barksim(['merge', '1', '2'])).toMatchObject({
       status: 0,
       stdout: expect.stringContaining('5 of 5 pairs'),
@@ -44,9 +44,30 @@ it(
 it(
   'finds the race of each operation with two workers',
   async () => {
-    const { stdout } = await fuzz('double-club', '--seeds', '2', '--workers', '2');
+    const { stdout } = await fuzz('double-club', '--seeds', '1', '--workers', '2');
+    expect(stdout).toMatch(/double-club: \d of \d trials and \d of 1 seed failed\n/);
     for (const route of ['/graphql mutation join', '/trpc/member.join'])
       expect(stdout).toContain(`POST ${route} twice at once (club.members, mail.mails, redis.joins:*)`);
+  },
+  TIMEOUT_MILLIS,
+);
+
+it(
+  'keeps the survey for later commands, until the service changes',
+  async () => {
+    const run = async () => {
+      const { stdout } = await barksim(['run', 'single-club', '--seed', 'trial-0', '--json'], {
+        env: { BARKSIM_CACHE: 'cache' },
+      });
+      const files = filesIn('cache/profiles').filter((name) => name.startsWith('survey-'));
+      // A survey writes a new file.
+      const inodes = files.map((name) => fs.statSync(path.join(workingDirectory(), 'cache/profiles', name)).ino);
+      return { fingerprint: JSON.parse(stdout).fingerprint, inodes };
+    };
+    const first = await run();
+    expect(await run()).toEqual(first);
+    fs.appendFileSync(path.join(workingDirectory(), 'test/services/serial-runs/club.mjs'), '\n');
+    expect((await run()).inodes).not.toEqual(first.inodes);
   },
   TIMEOUT_MILLIS,
 );

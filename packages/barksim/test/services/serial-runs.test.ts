@@ -6,6 +6,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { SLOW } from '../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needRedis } from '../../../servers/test/installed-servers.ts';
+import { describeMissingTrials } from '../../src/output/tested-text.ts';
 import * as bank from './serial-runs/bank.sim.ts';
 import * as club from './serial-runs/club.sim.ts';
 
@@ -19,12 +20,12 @@ describe('a lost update without a check', () => {
   const replay = (scenario: Scenario) =>
     callFromEventLoop(() => replayFailure(scenario, adaptFailure(scenario, failure)));
   beforeAll(async () => {
-    result = await fuzz(bank.racy);
+    result = await runCampaign({ scenario: bank.racy, seeds: firstSeeds(1), bail: true });
     failure = JSON.parse(JSON.stringify(result.failures[0]!.failure));
   }, 120_000);
 
   it('fails a trial, which names the overlap and the wrong value', () => {
-    expect(result.failures).toMatchObject([{ seed: 'trial-0', follows: '0', title: bank.RACE }]);
+    expect(result.failures).toMatchObject([{ seed: 'trial-0', title: bank.RACE }]);
     expect(failure.violation.seen).toContain('the first waits before POST ledger/entries');
     expect(failure.violation.seen).toContain('5 instead of 10');
   });
@@ -63,7 +64,7 @@ describe('a lost update without a check', () => {
 
 describe('serialRuns', () => {
   it('passes a correct service, and counts its trials', async () => {
-    const result = await fuzz(bank.fixed, 2);
+    const result = await fuzz(bank.fixed);
     expect(verdictOf(result)).toBe('pass');
     expect(result.tested.serialRuns).toMatchObject({
       planned: { pairs: { 2: 2 }, faults: { 0: 2 } },
@@ -72,10 +73,11 @@ describe('serialRuns', () => {
   });
 
   it('is incomplete until all trials have run, unless that is waived', SLOW, async () => {
-    expect((await fuzz(bank.fixed)).gaps).toMatchObject([
-      { rule: 'trials/run', pending: '1 of 2 trials', text: expect.stringContaining('need 2 seeds') },
-    ]);
-    expect(verdictOf(await fuzz(bank.short))).toBe('pass');
+    const hurry = (scenario: Scenario) =>
+      runCampaign({ scenario, seeds: firstSeeds(1), timeBudgetMillis: 0, checksSample: false });
+    expect((await hurry(bank.fixed)).gaps).toMatchObject([{ rule: 'trials/run', pending: '1 of 2 trials' }]);
+    const waived = await hurry(bank.short);
+    expect([verdictOf(waived), describeMissingTrials(waived)]).toEqual(['pass', '; 1 of 2 trials did not run']);
   });
 
   it('needs no result for a pair whose second request waits for the reply to the first', SLOW, async () => {
@@ -134,15 +136,15 @@ describe('serialRuns', () => {
     expect(report.violations).toMatchObject([{ property: 'data/atomic' }]);
   });
 
-  it('runs each trial once, wherever the seeds start', SLOW, async () => {
-    const seeds = { first: 1001n, count: 3 };
-    const { tested } = await runCampaign({ scenario: bank.fixed, seeds, checksSample: false });
-    expect(tested.serialRuns?.compared).toEqual({ pairs: 2 });
-  });
-
   it('adds its trials to the fingerprint of a campaign, also in strict mode', SLOW, async () => {
     for (const options of [{}, { strict: true }]) {
-      const campaign = { scenario: bank.fixed, seeds: firstSeeds(1), run: options, checksSample: false };
+      const campaign = {
+        scenario: bank.fixed,
+        seeds: firstSeeds(1),
+        namedSeeds: ['trial-0'],
+        run: options,
+        checksSample: false,
+      };
       const { events, fingerprint, tested } = await runCampaign(campaign);
       const alone = await callFromEventLoop(() => ['0', 'trial-0'].map((seed) => runSeed(bank.fixed, seed, options)));
       const sum = alone.reduce(

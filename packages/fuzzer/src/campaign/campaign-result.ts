@@ -25,8 +25,6 @@ export type CampaignEnd = (typeof CAMPAIGN_ENDS)[number];
 /** A violation of a seed. A seed may have several. */
 export interface CampaignFailure {
   readonly seed: string;
-  /** Only if `seed` is a name: the numbered seed after which it has run, and for which it counts. */
-  readonly follows?: string;
   readonly property: string;
   /** The same for all seeds with this finding. For a check of the scenario, it is the property. */
   readonly title: string;
@@ -103,8 +101,8 @@ export function keyOfFailure({ seed, title }: Pick<CampaignFailure, 'seed' | 'ti
 }
 
 /** Returns the number of seeds that have a violation. The run without faults is not one of the seeds of a campaign. */
-export function countFailedSeeds(failures: readonly Pick<CampaignFailure, 'seed' | 'follows'>[]): number {
-  return new Set(failures.map(({ seed, follows }) => follows ?? seed).filter((seed) => seed !== NO_FAULTS)).size;
+export function countFailedSeeds(failures: readonly Pick<CampaignFailure, 'seed'>[]): number {
+  return new Set(failures.map(({ seed }) => seed).filter((seed) => seed !== NO_FAULTS)).size;
 }
 
 /** The fields that a batch and a shard share. */

@@ -3,7 +3,7 @@
  * sample of the seeds also runs twice in strict mode. Both detect nondeterminism. `verify` checks more.
  *
  * The seed `no-faults` runs first. It counts only if it ends the campaign, with a violation or a gap. The findings of
- * built-in rules do not end it, if the run has gone on after them.
+ * built-in rules do not end it, if the run has gone on after them. All named seeds follow, and then the numbered ones.
  *
  * The result depends only on the seeds, not on the number or speed of the workers: batches are added up in seed order.
  * A time budget or an interruption changes only the number of seeds.
@@ -17,7 +17,14 @@ import { examineFailure } from '../seeds/examine-failure.ts';
 import { withCampaignGaps } from './campaign-gaps.ts';
 import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
 import { bails, rejectBrokenSeed, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
-import { checkSeeds, hasCostlyRuns, isAmongFirst, seedsAt, type SeedSequence } from '../seeds/seed-sequence.ts';
+import {
+  checkSeeds,
+  groupsOfShard,
+  hasCostlyRuns,
+  isAmongFirst,
+  seedsAt,
+  type SeedSequence,
+} from '../seeds/seed-sequence.ts';
 import { StartError } from '../seeds/start-watch.ts';
 import { runSeedWithin, type DescribeTrace } from '../seeds/stoppable.ts';
 import { Verifier, type VerifyOptions } from '../verify/verifier.ts';
@@ -35,11 +42,13 @@ const DEFAULT_EXAMINED_PER_TITLE = 200;
 export interface CampaignOptions {
   readonly scenario: Scenario;
   readonly seeds: SeedSequence;
+  /** The seeds with names that run before `seeds`. Default: all that the scenario has. */
+  readonly namedSeeds?: readonly string[] | undefined;
   /** Whether these seeds are only a part of the campaign. The merged result then decides what was not tested. */
   readonly isShard?: boolean;
   /** With a plan, every seed runs its settings and faults. */
   readonly run?: BatchTask['options'];
-  /** Starts no new seeds after this wall-clock time. The first batch always runs. */
+  /** Starts no new seeds after this wall-clock time. The first named and the first numbered seed always run. */
   readonly timeBudgetMillis?: number;
   /** Stop at the first seed that fails, or whose runs differ. A string is the only property or title that counts as a failure. */
   readonly bail?: boolean | string;
@@ -79,6 +88,12 @@ export interface CampaignTeller {
 }
 
 export interface CampaignProgress {
+  /** The work in progress: listing the named seeds, running them, or running the numbered ones. */
+  readonly stage: 'listing' | 'named' | 'numbered';
+  /** Wall-clock time since the start of the stage. */
+  readonly stageMillis: number;
+  readonly namedRun: number;
+  readonly namedCount: number;
   readonly seedsRun: number;
   readonly failures: number;
   readonly wallMillis: number;
@@ -110,6 +125,13 @@ class Campaign {
   readonly #examined = new Map<string, number>();
   /** Undefined once a batch has repeated it. */
   #coldRun: ColdRun | undefined;
+  /** The groups of named seeds that have not started. */
+  #namedGroups: (readonly string[])[] = [];
+  #namedCount = 0;
+  #namedRun = 0;
+  #stage: CampaignProgress['stage'] = 'numbered';
+  #stageStartMillis = 0;
+  #nextNamed = 0;
   #nextSeed = 0;
   #nextBatch = 0;
   #nextToAdd = 0;
@@ -142,10 +164,31 @@ class Campaign {
 
   /** The other lanes wait for it, because it gives the profile, and shows how much memory a thread takes. */
   async #runFirstBatch(): Promise<void> {
-    const { scenario, run: { bug, plan } = {} } = this.#options;
+    const { scenario, run: { bug, plan, untilMicros } = {} } = this.#options;
     // A planted bug is meant to break the system, and a plan has its own faults.
     if (bug === undefined && plan === undefined) await this.#runWithoutFaults();
     else if (hasCostlyRuns(scenario)) await this.#runNextBatch();
+    // Named seeds have plans of their own, so options that change a run leave them out.
+    if (this.#endedBy === undefined && (bug ?? plan ?? untilMicros) === undefined) await this.#listNamed();
+    if (this.#endedBy === undefined && hasCostlyRuns(scenario) && this.#stage !== 'named') this.#enter('numbered');
+  }
+
+  async #listNamed(): Promise<void> {
+    const { scenario, seeds, namedSeeds, signal } = this.#options;
+    const first = scenario.extension?.namedSeeds?.first;
+    if (first === undefined || signal?.aborted === true) return;
+    this.#enter('listing');
+    const batch = namedSeeds === undefined ? await this.#runBatch([first], { listsNamed: true }) : undefined;
+    if (batch?.broken !== undefined) return this.#add(batch);
+    this.#namedGroups = groupsOfShard(namedSeeds?.map((seed) => [seed]) ?? batch?.namedGroups ?? [], seeds);
+    this.#namedCount = this.#namedGroups.flat().length;
+    this.#enter(this.#namedCount > 0 ? 'named' : 'numbered');
+  }
+
+  #enter(stage: CampaignProgress['stage']): void {
+    this.#stage = stage;
+    this.#stageStartMillis = this.#wallMillis();
+    this.#reportProgress();
   }
 
   async #runWithoutFaults(): Promise<void> {
@@ -171,16 +214,18 @@ class Campaign {
 
   /** Returns false if the campaign has ended. */
   async #runNextBatch(): Promise<boolean> {
+    const isLate = this.#wallMillis() >= (this.#options.timeBudgetMillis ?? Infinity);
     if (this.#options.signal?.aborted === true) this.#endedBy ??= 'interrupted';
-    else if (this.#nextSeed > 0 && this.#wallMillis() >= (this.#options.timeBudgetMillis ?? Infinity))
-      this.#endedBy ??= 'time';
+    else if (this.#nextSeed > 0 && isLate) this.#endedBy ??= 'time';
     const left = (this.#options.seeds.count ?? Infinity) - this.#nextSeed;
     if (this.#endedBy !== undefined || left <= 0) return false;
-    const seeds = seedsAt(this.#options.seeds, this.#nextSeed, Math.min(this.#batchSize.current, left));
+    const named = this.#nextNamed > 0 && isLate ? undefined : this.#namedGroups.shift();
+    const seeds = named ?? seedsAt(this.#options.seeds, this.#nextSeed, Math.min(this.#batchSize.current, left));
     const position = this.#nextBatch++;
-    const throughImmer = this.#verifier?.choose(seeds, this.#nextSeed);
-    this.#nextSeed += seeds.length;
-    const result = await this.#runBatch(seeds, throughImmer);
+    const throughImmer = this.#verifier?.choose(seeds, named ? this.#nextNamed : this.#nextSeed);
+    if (named) this.#nextNamed += seeds.length;
+    else this.#nextSeed += seeds.length;
+    const result = await this.#runBatch(seeds, throughImmer && { throughImmer });
     if (result === undefined) return false;
     this.#batchSize.learn(result.seedsRun, result.wallMillis);
     this.#waiting.set(position, result);
@@ -189,15 +234,16 @@ class Campaign {
   }
 
   /** Returns undefined if the campaign has ended in the meantime. */
-  async #runBatch(seeds: readonly string[], throughImmer?: readonly string[]): Promise<BatchResult | undefined> {
+  async #runBatch(
+    seeds: readonly string[],
+    more?: Pick<BatchTask, 'throughImmer' | 'listsNamed'>,
+  ): Promise<BatchResult | undefined> {
     const { scenario, run = {}, bail = false, checksSample = true, codeCoverage = false } = this.#options;
     const { learning } = scenario;
     const first = seeds.filter((seed) => isAmongFirst(scenario, this.#options.seeds, seed));
-    const firstSeed = String(this.#options.seeds.firstOfAll ?? this.#options.seeds.first);
     const task = {
       scenario: scenario.name,
       seeds,
-      firstSeed,
       options: run,
       bail,
       codeCoverage,
@@ -205,7 +251,7 @@ class Campaign {
     };
     const sample = checksSample && { sample: { first, coldRun: this.#coldRun } };
     try {
-      const result = await this.#runner.run({ ...task, ...sample, ...(throughImmer && { throughImmer }) });
+      const result = await this.#runner.run({ ...task, ...sample, ...more });
       if (learning !== undefined) learning.profile ??= result.profile;
       if (result.warmRun !== undefined) this.#coldRun = undefined;
       return result;
@@ -248,6 +294,7 @@ class Campaign {
     // Ignore later seeds than the one that ended the campaign.
     if (this.#endedBy === 'bail' || this.#endedBy === 'broken') return;
     this.#totals.add(batch);
+    this.#namedRun += batch.namedRun;
     // Failing seeds run again, which may take long.
     if (batch.failing.length > 0) this.#reportProgress(batch.failing);
     for (const [seed, fingerprint] of batch.verified) this.#verified.set(seed, fingerprint);
@@ -256,26 +303,28 @@ class Campaign {
     for (const failing of batch.failing) this.#addFailure(failing);
     if (batch.broken !== undefined) this.#endedBy = 'broken';
     else if (bails(this.#options.bail, batch)) this.#endedBy = 'bail';
-    this.#reportProgress();
+    if (this.#stage === 'named' && this.#namedRun === this.#namedCount) this.#enter('numbered');
+    else this.#reportProgress();
   }
 
   #reportProgress(unexamined: readonly ViolatingSeed[] = []): void {
     const { seedsRun, failures } = this.#totals;
     const wallMillis = this.#wallMillis();
     const failed = countFailedSeeds([...failures, ...unexamined]);
-    this.#options.onProgress?.({ seedsRun, failures: failed, wallMillis });
+    this.#options.onProgress?.({
+      stage: this.#stage,
+      stageMillis: wallMillis - this.#stageStartMillis,
+      namedRun: this.#namedRun,
+      namedCount: this.#namedCount,
+      seedsRun,
+      failures: failed,
+      wallMillis,
+    });
   }
 
   #addFailure(failing: ViolatingSeed): void {
-    const { seed, follows, property, title, severity, eventIndex } = failing;
-    const found = {
-      seed,
-      ...(follows !== undefined && { follows }),
-      property,
-      title,
-      ...(severity && { severity }),
-      eventIndex,
-    };
+    const { seed, property, title, severity, eventIndex } = failing;
+    const found = { seed, property, title, ...(severity && { severity }), eventIndex };
     this.#options.onViolation?.(failing);
     const examined = this.#examined.get(title) ?? 0;
     const limit = this.#options.examinedPerTitle ?? DEFAULT_EXAMINED_PER_TITLE;

@@ -96,7 +96,7 @@ const shardFile = fields({
       failures: listOf(
         fields(
           { seed: text, property: text, title: text, eventIndex: count, file: textOrNull },
-          { follows: text, severity: oneOf(SEVERITIES) },
+          { severity: oneOf(SEVERITIES) },
         ),
       ),
       remarks: listOf(

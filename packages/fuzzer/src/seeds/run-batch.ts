@@ -9,7 +9,6 @@ import {
   NOTHING_TESTED,
   runSeed,
   ScenarioError,
-  rankOf,
   severityOf,
   titleOf,
   type Severity,
@@ -19,6 +18,7 @@ import {
   type Plan,
   type Profile,
   type RunOptions,
+  type RunPlan,
   type RunReport,
   type Scenario,
   type Tested,
@@ -47,8 +47,8 @@ const MAX_FIRST_WORK = 12_000;
 export interface BatchTask {
   readonly scenario: string;
   readonly seeds: readonly string[];
-  /** The first seed of the whole campaign. Default: 0. */
-  readonly firstSeed?: string;
+  /** Lists the named seeds instead of running any. An error counts for the only seed of the task. */
+  readonly listsNamed?: boolean;
   readonly options: SeedOptions & Pick<RunOptions, 'plan'>;
   /** See `CampaignOptions.bail`. */
   readonly bail: boolean | string;
@@ -69,8 +69,6 @@ export interface BatchTask {
 /** One violation of a seed. */
 export interface ViolatingSeed extends FirstRun {
   readonly seed: string;
-  /** See `CampaignFailure.follows`. */
-  readonly follows?: string;
   readonly property: string;
   readonly title: string;
   readonly severity: Severity | undefined;
@@ -108,8 +106,11 @@ export function rejectBrokenSeed({ name }: Scenario, broken: BrokenSeed | undefi
 }
 
 export interface BatchResult {
-  /** Number of seeds of the task that have run, including failing ones, but not `broken`. */
+  /** Number of seeds of the task that have run, including failing ones, but not `broken` or named ones. */
   readonly seedsRun: number;
+  readonly namedRun: number;
+  /** Only with `listsNamed`. */
+  readonly namedGroups?: string[][] | undefined;
   readonly events: number;
   readonly simulatedMicros: number;
   readonly coverage: Readonly<Record<string, number>>;
@@ -132,7 +133,7 @@ export interface BatchResult {
   readonly coldRun?: ColdRun | undefined;
   /** Set if the batch has repeated the cold run of its task. */
   readonly warmRun?: { readonly mismatch: string | undefined } | undefined;
-  /** The seeds of `throughImmer` that have run, and the named seeds after them, with their fingerprints. */
+  /** The seeds of `throughImmer` that have run, with their fingerprints. */
   readonly verified: readonly (readonly [seed: string, fingerprint: string])[];
   /** The seed that ended the batch, and so the campaign. */
   readonly broken: BrokenSeed | undefined;
@@ -164,10 +165,9 @@ export function runBatch(
   return new Batch(scenario, task, run, thread).run();
 }
 
-/** A seed of the task, or the named seed that follows it. */
 interface BatchSeed {
   readonly seed: string;
-  /** The position of the seed of the task. */
+  /** Its position in the task. */
   readonly position: number;
   /** Only for a named seed. */
   readonly plan?: Plan;
@@ -193,6 +193,8 @@ class Batch {
   #warmRun: BatchResult['warmRun'];
   #gaps: readonly Gap[] = [];
   #remarks: readonly CountedRemark[] = [];
+  #namedGroups: BatchResult['namedGroups'];
+  #namedRun = 0;
   #seedsRun = 0;
   #events = 0;
   #simulatedMicros = 0;
@@ -210,12 +212,14 @@ class Batch {
     const startedAt = performance.now();
     const { seeds, profile } = this.#task;
     for (const [position, seed] of seeds.entries()) {
-      this.#addWithNamed(seed, position);
-      if (this.#broken !== undefined || this.#bails(this.#failing)) break;
+      this.#attempt(seed, position);
+      if (this.#broken !== undefined || this.#bails()) break;
     }
     const verified = this.#verify();
     return {
       seedsRun: this.#seedsRun,
+      namedRun: this.#namedRun,
+      namedGroups: this.#namedGroups,
       events: this.#events,
       simulatedMicros: this.#simulatedMicros,
       coverage: this.#coverage.result(),
@@ -237,58 +241,36 @@ class Batch {
     };
   }
 
-  /** Runs a seed, and the named one that follows it. Lists their violations together, the most telling first. */
-  #addWithNamed(seed: string, position: number): void {
-    const before = this.#failing.length;
-    this.#attempt(seed, () => this.#add({ seed, position }));
-    const named = this.#nameAfter(seed);
-    if (named === undefined || this.#broken !== undefined) return;
-    // After any lesser violation, the named seed may still show wrong data.
-    if (this.#bails(this.#failing.slice(before).filter(({ severity }) => rankOf(severity) === 0))) return;
-    this.#attempt(named, () => this.#addNamed(named, position));
-    const found = this.#failing.splice(before);
-    this.#failing.push(...found.sort((left, right) => rankOf(left.severity) - rankOf(right.severity)));
-  }
-
-  #attempt(seed: string, work: () => void): void {
+  #attempt(seed: string, position: number): void {
+    const { listsNamed = false, options } = this.#task;
+    const named = options.plan === undefined ? this.#scenario.extension?.namedSeeds : undefined;
+    const run: RunPlan = (scenario, plan) => this.#runInBatch(scenario, seed, { plan }, position);
     try {
-      work();
+      if (listsNamed) return void (this.#namedGroups = named!.list(this.#scenario, run));
+      const found = named?.search(this.#scenario, seed, run);
+      this.#add({ seed, position, ...(found && { plan: found.plan }) }, found);
     } catch (error) {
       this.#broken = brokenSeed(seed, error);
     }
   }
 
-  #bails(failing: readonly ViolatingSeed[]): boolean {
-    return bails(this.#task.bail, { failing, nondeterministic: this.#nondeterministic });
-  }
-
-  /** Named seeds have plans of their own, so options that change a run leave them out. */
-  #nameAfter(seed: string): string | undefined {
-    const { plan, bug, untilMicros } = this.#task.options;
-    if (seed === NO_FAULTS || (plan ?? bug ?? untilMicros) !== undefined) return undefined;
-    return this.#scenario.extension?.namedSeeds?.nameAfter(seed);
-  }
-
-  #addNamed(seed: string, position: number): void {
-    const { seeds, firstSeed = '0' } = this.#task;
-    const plan = this.#scenario.extension!.namedSeeds!.findPlan(this.#scenario, seed, {
-      position: Number(BigInt(seeds[position]!) - BigInt(firstSeed)),
-      run: (scenario, searched) => this.#runInBatch(scenario, seed, { plan: searched }, position),
-    });
-    if (plan !== undefined) this.#add({ seed, position, plan });
+  #bails(): boolean {
+    return bails(this.#task.bail, { failing: this.#failing, nondeterministic: this.#nondeterministic });
   }
 
   #run({ seed, position, plan }: BatchSeed, options: RunOptions): RunReport {
     return this.#runInBatch(this.#scenario, seed, plan === undefined ? options : { ...options, plan }, position);
   }
 
-  #add(each: BatchSeed): void {
+  /** `found` is the run that the search for a named seed has found. */
+  #add(each: BatchSeed, found: RunReport | undefined): void {
     const { seed, position } = each;
-    const { seeds, options, throughImmer } = this.#task;
-    const ofTask = seeds[position]!;
-    const strictEvents = strictEventsOf(this.#scenario, ofTask, this.#task);
+    const { options, throughImmer } = this.#task;
+    const strictEvents = strictEventsOf(this.#scenario, seed, this.#task);
     const chosen = this.#codeCoverage ? { ...options, codeCoverage: true } : options;
-    const runs = runChecked(this.#scenario, (given) => this.#run(each, given), chosen, strictEvents);
+    const run = (given: RunOptions): RunReport =>
+      found?.verdict === 'pass' && Object.keys(given).length === 0 ? found : this.#run(each, given);
+    const runs = runChecked(this.#scenario, run, chosen, strictEvents);
     const { report, judged, isMismatch } = runs;
     if (seed === NO_FAULTS) this.#coldRun = coldRunOf(this.#scenario, report);
     if (judged.verdict !== 'violation') {
@@ -297,7 +279,8 @@ class Batch {
     }
     if (isMismatch) this.#nondeterministic.push(seed);
     if (throughImmer !== undefined) this.#finished.set(seed, { ...each, fingerprint: report.fingerprint });
-    if (seed === ofTask) {
+    if (found !== undefined) this.#namedRun += 1;
+    else {
       this.#seedsRun += 1;
       // The faults of a named seed are not drawn, and must not hide what the drawn ones fail to reach.
       this.#faults.addRun(report);
@@ -307,11 +290,10 @@ class Batch {
     this.#simulatedMicros += report.simulatedMicros;
     this.#fingerprint.addRun(report);
     // A check that only named seeds reach has never met the drawn faults.
-    this.#tested.add(seed === ofTask ? report.tested : { ...report.tested, checks: {} });
+    this.#tested.add(found === undefined ? report.tested : { ...report.tested, checks: {} });
     this.#codeCoverage?.add(report.codeCoverage ?? {});
     this.#remarks = addRemarks(this.#remarks, remarksOf(report));
-    for (const violation of violationsOf(this.#scenario, judged, options))
-      this.#failing.push(seed === ofTask ? violation : { ...violation, follows: ofTask });
+    this.#failing.push(...violationsOf(this.#scenario, judged, options));
     if (judged.violations.length === 0 && report.inconclusive.length > 0)
       this.#undecided.push({ seed, reasons: report.inconclusive });
   }
@@ -340,11 +322,9 @@ class Batch {
   }
 
   #verify(): BatchResult['verified'] {
-    const { seeds, options, throughImmer: chosen } = this.#task;
+    const { options, throughImmer: chosen } = this.#task;
     if (chosen === undefined) return [];
-    const throughImmer = [...this.#finished.values()].flatMap(({ seed, position }) =>
-      chosen.includes(seeds[position]!) ? seed : [],
-    );
+    const throughImmer = chosen.filter((seed) => this.#finished.has(seed));
     const fingerprints = new Map([...this.#finished].map(([seed, { fingerprint }]) => [seed, fingerprint]));
     const runAgain = (seed: string, handlers: 'direct' | 'immer'): RunReport =>
       this.#run(this.#finished.get(seed)!, { ...options, handlers });

@@ -53,6 +53,7 @@ export function hasCostlyRuns(scenario: Scenario): boolean {
 export function isAmongFirst(scenario: Scenario, sequence: SeedSequence, seed: string): boolean {
   const { first, firstOfAll, count = FIRST_SAMPLED } = sequence;
   if (seed === NO_FAULTS) return !hasCostlyRuns(scenario);
+  if (isNamedSeed(seed)) return false;
   const position = Number(BigInt(seed) - (firstOfAll ?? first));
   const sampled = firstOfAll === undefined ? Math.min(count, FIRST_SAMPLED) : FIRST_SAMPLED;
   return hasCostlyRuns(scenario) ? position === sampled - 1 : position < sampled;
@@ -61,7 +62,7 @@ export function isAmongFirst(scenario: Scenario, sequence: SeedSequence, seed: s
 /** Returns how many events of a seed also run twice in strict mode. It is 0 unless the seed is in the sample. */
 export function sampledEventsOf(scenario: Scenario, seed: string, isFirst: boolean): number {
   const step = hasCostlyRuns(scenario) ? SAMPLE_STEPS.processes : SAMPLE_STEPS.stateMachines;
-  if (seed !== NO_FAULTS && seed !== '0' && BigInt(seed) % step === 0n) return Infinity;
+  if (seed !== NO_FAULTS && seed !== '0' && !isNamedSeed(seed) && BigInt(seed) % step === 0n) return Infinity;
   return isFirst ? FIRST_SAMPLED_EVENTS : 0;
 }
 
@@ -89,13 +90,17 @@ export function seedsAt(sequence: SeedSequence, start: number, length: number): 
   return Array.from({ length }, (_, offset) => String(first + BigInt(step) * BigInt(start + offset)));
 }
 
-/** A named seed comes right after the one that it `follows`, if it says so. */
-export function bySeed(left: OfSeed, right: OfSeed): number {
-  const keyOf = ({ seed, follows }: OfSeed): string => (follows === undefined ? seed : `${follows} ${seed}`);
-  return keyOf(left).localeCompare(keyOf(right), 'en', { numeric: true });
+/** See `NamedSeeds`. */
+export function isNamedSeed(seed: string): boolean {
+  return /^[a-z]+-\d+$/.test(seed);
 }
 
-interface OfSeed {
-  readonly seed: string;
-  readonly follows?: string;
+/** Returns the groups of named seeds that belong to the shard with these seeds. */
+export function groupsOfShard<Group>(groups: readonly Group[], { first, firstOfAll, step = 1 }: SeedSequence): Group[] {
+  return groups.filter((_, at) => firstOfAll === undefined || at % step === Number(first - firstOfAll));
+}
+
+/** Named seeds come first, as in a campaign. */
+export function bySeed({ seed: left }: { readonly seed: string }, { seed: right }: { readonly seed: string }): number {
+  return Number(isNamedSeed(right)) - Number(isNamedSeed(left)) || left.localeCompare(right, 'en', { numeric: true });
 }

@@ -35,7 +35,7 @@ function allTrialsRun({ planned, tried = 0 }: SerialRunCounts): Obligation {
   if (tried >= all) return { rule, missing: undefined };
   return {
     rule,
-    missing: `\`serialRuns\` has run ${tried} of its ${all} trials. Each seed runs one, so all of them need ${all} seeds.`,
+    missing: `\`serialRuns\` has run ${tried} of its ${all} trials. Give the campaign more time, workers or shards.`,
     pending: `${all - tried} of ${all} trials`,
   };
 }

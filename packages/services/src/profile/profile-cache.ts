@@ -1,6 +1,6 @@
 /**
- * Keeps profiles for later commands. The name of a file is a digest of all that the rehearsal gets from its scenario. The
- * file lists what the processes have read from the real machine, and it applies only while all of that is unchanged.
+ * Keeps profiles and surveys for later commands. The name of a file is a digest of all that their runs get from the
+ * scenario. The file lists what the processes have read from the real machine, and applies only while that is unchanged.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -20,23 +20,42 @@ export interface DescribedProgram {
   describeForCache(): unknown;
 }
 
-interface CachedProfile {
+/** All its fields are a part of the name of the file. */
+type Setup = Pick<ServiceSetup, 'scenario' | 'cluster' | 'plan'>;
+
+type Kind = 'profile' | 'survey';
+
+interface Cached<Value> {
   readonly inputs: readonly RealInput[];
   readonly digest: string;
-  readonly profile: ServiceProfile;
+  readonly value: Value;
 }
 
-/** Returns the cached profile, or learns it. A cache that cannot be used only costs time. */
+/** Returns the cached profile, or learns it. */
 export function findProfile(setup: ServiceSetup): ServiceProfile {
-  const file = fileOf(setup);
-  if (file === undefined) return learnProfile(setup);
-  const known = withoutGuards(() => readProfile(file));
+  return findCached(
+    'profile',
+    setup,
+    () => learnProfile(setup),
+    (profile) => !hasNoWorkingStep(setup, profile),
+  );
+}
+
+/** Returns the cached JSON, or learns it. A cache that cannot be used only costs time. */
+export function findCached<Value>(
+  kind: Kind,
+  setup: Setup,
+  learn: () => Value,
+  hasWorked: (value: Value) => boolean,
+): Value {
+  const file = fileOf(kind, setup);
+  if (file === undefined) return learn();
+  const known = withoutGuards(() => readCached<Value>(file));
   if (known !== undefined) return known;
-  const [profile, inputs] = recordInputs(() => learnProfile(setup));
-  // The cause may be outside of the inputs, such as a broken installation. Such a profile would outlive the repair.
-  if (hasNoWorkingStep(setup, profile)) return profile;
-  withoutGuards(() => writeProfile(file, { inputs, digest: digestInputs(inputs), profile }));
-  return profile;
+  const [value, inputs] = recordInputs(learn);
+  // The cause of a failure may be outside of the inputs, such as a broken installation. Its file would outlive the repair.
+  if (hasWorked(value)) withoutGuards(() => writeCached(file, { inputs, digest: digestInputs(inputs), value }));
+  return value;
 }
 
 function hasNoWorkingStep({ plan }: ServiceSetup, { pace }: ServiceProfile): boolean {
@@ -46,12 +65,12 @@ function hasNoWorkingStep({ plan }: ServiceSetup, { pace }: ServiceProfile): boo
 /** Learns the profile again. Removes a cached one that differs, so that it does not fail later campaigns too. */
 export function relearnProfile(setup: ServiceSetup, known: ServiceProfile): ServiceProfile {
   const profile = learnProfile(setup);
-  const file = profile.rehearsal.fingerprint === known.rehearsal.fingerprint ? undefined : fileOf(setup);
+  const file = profile.rehearsal.fingerprint === known.rehearsal.fingerprint ? undefined : fileOf('profile', setup);
   if (file !== undefined) withoutGuards(() => ignoringErrors(() => fs.rmSync(file)));
   return profile;
 }
 
-function fileOf({ scenario, cluster, ...options }: ServiceSetup): string | undefined {
+function fileOf(kind: Kind, { scenario, cluster, ...options }: Setup): string | undefined {
   if (typeof BARKSIM_BUILD === 'undefined') return undefined;
   const { nodes, network, disk } = scenario.build(options.plan);
   const programs = nodes.map(({ program }) => (program as Partial<DescribedProgram>).describeForCache?.());
@@ -63,7 +82,7 @@ function fileOf({ scenario, cluster, ...options }: ServiceSetup): string | undef
   const all = [name, options, specs, programs, groups, network, disk, disabledRules, accept, failOnWarnings];
   return withoutGuards(() => {
     const digest = digestOf(BARKSIM_BUILD, process.versions, JSON.stringify(all, toJson));
-    return path.join(findCache('profiles'), `profile-${digest}.json`);
+    return path.join(findCache('profiles'), `${kind}-${digest}.json`);
   });
 }
 
@@ -72,19 +91,19 @@ function toJson(_key: string, value: unknown): unknown {
   return value instanceof RegExp || typeof value === 'bigint' ? String(value) : value;
 }
 
-function readProfile(file: string): ServiceProfile | undefined {
+function readCached<Value>(file: string): Value | undefined {
   try {
-    const { inputs, digest, profile } = JSON.parse(fs.readFileSync(file, 'utf8')) as CachedProfile;
+    const { inputs, digest, value } = JSON.parse(fs.readFileSync(file, 'utf8')) as Cached<Value>;
     if (digestInputs(inputs) !== digest) return undefined;
     markUsed(file);
-    return profile;
+    return value;
   } catch {
     // The file is missing or damaged.
     return undefined;
   }
 }
 
-function writeProfile(file: string, cached: CachedProfile): void {
+function writeCached(file: string, cached: Cached<unknown>): void {
   const unfinished = `${file}.${process.pid}-${threadId}`;
   ignoringErrors(() => {
     fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });

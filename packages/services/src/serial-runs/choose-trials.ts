@@ -7,6 +7,10 @@ import type { Candidate, Survey } from './survey.ts';
 
 /** Later calls of the same kind are mostly a loop. */
 const MAX_OCCURRENCE = 2;
+/** A request with more writes is held only at this many at each end. */
+const HOLDS_PER_END = 3;
+/** The number of pairs in one run. If one of them is suspicious, all run again alone. */
+const MAX_SHARING = 4;
 
 export interface Trial {
   /** In the order of their steps. A single one without a fault races with itself. */
@@ -18,12 +22,38 @@ export interface Trial {
   readonly rank: number;
 }
 
-/** Sorts by rank. Within a rank, pairs and faults take turns, so that a short campaign has both. */
-export function inOrder(trials: readonly Trial[]): Trial[] {
-  return [...groupBy(trials, ({ rank, fault }) => `${rank} ${fault === undefined}`).values()]
-    .flatMap((alike) => alike.map((trial, turn) => ({ trial, turn })))
-    .sort((left, right) => left.trial.rank - right.trial.rank || left.turn - right.turn)
-    .map(({ trial }) => trial);
+/** Sorts pairs by rank, and groups those that have the same first request and touch different data. */
+export function groupPairs(survey: Survey, pairs: readonly Trial[]): Trial[][] {
+  const groups: Trial[][] = [];
+  for (const pair of byRank(pairs)) {
+    const group = groups.find(
+      (each) =>
+        each.length < MAX_SHARING &&
+        each.every((other) => mayShare(survey, pair, other) && mayShare(survey, other, pair)),
+    );
+    if (group === undefined) groups.push([pair]);
+    else group.push(pair);
+  }
+  return groups;
+}
+
+/** Whether the requests of a pair are apart from each other, and from all that the other pair adds to a run. */
+function mayShare(survey: Survey, { examples }: Trial, { examples: others }: Trial): boolean {
+  const [first, second] = examples as [Example, Example?];
+  if (survey.usesReads || second === undefined || first !== others[0] || others.length < 2) return false;
+  if (first.route === second.route || !survey.areApart(first.step, second.step)) return false;
+  const own = survey.prefixOf(examples, first);
+  const added = [others[1]!.step, ...survey.prefixOf(others, first).filter((step) => !own.includes(step))];
+  return added.every((step) => examples.every((each) => survey.areApart(each.step, step)));
+}
+
+/** Sorts faults by rank, and groups those of one request, because they have the same serial runs. */
+export function groupFaults(faults: readonly Trial[]): Trial[][] {
+  return [...groupBy(byRank(faults), ({ rank, examples }) => JSON.stringify([rank, examples])).values()];
+}
+
+function byRank(trials: readonly Trial[]): Trial[] {
+  return trials.toSorted((left, right) => left.rank - right.rank);
 }
 
 /** Returns one pair for each two routes and each pattern of equal arguments. */
@@ -61,6 +91,27 @@ function relate(one: Candidate, other: Candidate): { pattern: unknown; rank: num
   const sharedIds = one.values.slice(1).filter((value) => /\d/.test(value) && other.values.includes(value)).length;
   const sharesTable = one.tables.some((table) => other.tables.includes(table));
   return { pattern: sharedIds, rank: 4 - Number(sharedIds > 0) - Number(sharesTable) };
+}
+
+/**
+ * Returns the calls at which a request waits. A held write also holds the later calls on its connection, which both
+ * requests may share, as with Redis. So a request is also held at the reply to the read before a write that has no
+ * transaction. One without writes is held at its last read.
+ */
+export function chooseHolds(calls: readonly AimedCall[]): (readonly [AimedCall, 'delay' | 'delay-reply'])[] {
+  // The other request cannot tell how far a mail has got.
+  const mailServers = calls.flatMap(({ kind }) => /^EHLO( to \S+)$/.exec(kind)?.[1] ?? []);
+  const continuesMail = (at: number): boolean =>
+    mailServers.some((server) => [calls[at - 1], calls[at]].every((call) => call?.kind.endsWith(server)));
+  const writes = calls
+    .filter((call, at) => mayWrite(call) && !(continuesMail(at) && mayWrite(calls[at - 1]!)))
+    .filter((_, at, { length }) => at < HOLDS_PER_END || at >= length - HOLDS_PER_END);
+  const reads = calls.filter((call, at) => {
+    const next = calls[at + 1];
+    if (next === undefined) return writes.length === 0;
+    return (call.isRead || call.isCommit === false) && writes.includes(next) && next.isCommit === undefined;
+  });
+  return [...writes.map((call) => [call, 'delay'] as const), ...reads.map((call) => [call, 'delay-reply'] as const)];
 }
 
 /** Returns faults at each write of each route, and of the background work after it. */

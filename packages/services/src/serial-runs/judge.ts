@@ -2,7 +2,7 @@
 import type { RuleFinding } from '@barksim/sim-core';
 import { isWriteRoute } from '@barksim/wire';
 import type { Expectation, Outcome, Reply, Sending } from './script.ts';
-import { compareSnapshots, type Difference, type Noise } from './snapshots/compare.ts';
+import { compareSnapshots, withEchoes, type Difference, type Noise } from './snapshots/compare.ts';
 import { describeDifference, describePartialWrite, proposeIgnore } from './snapshots/describe-difference.ts';
 import type { Snapshot } from './snapshots/snapshot.ts';
 
@@ -59,6 +59,17 @@ export function judge(
   return verdict && { rule, expected: EXPECTED[rule], ...verdict };
 }
 
+/** Whether two runs have the same data, and the same reply to each request. */
+export function isSameOutcome(one: Outcome, other: Outcome, noise: Noise): boolean {
+  const repliesOf = ({ replies }: Outcome): string =>
+    JSON.stringify(replies.toSorted((left, right) => left.example - right.example));
+  return (
+    repliesOf(one) === repliesOf(other) &&
+    compareSnapshots(one.state, other.state, noise).rows.length === 0 &&
+    describeBodies(one, other, noise).length === 0
+  );
+}
+
 function judgeRace(
   routes: readonly string[],
   outcome: Outcome,
@@ -97,7 +108,7 @@ function judgeRace(
 /** Returns no lines if the accepted requests get the same bodies as in the serial run. */
 function describeBodies({ bodies }: Outcome, serial: Outcome, noise: Noise): string[] {
   if (bodies === undefined || serial.bodies === undefined) return [];
-  const { tables, rows } = compareSnapshots(bodies, serial.bodies, noise);
+  const { tables, rows } = compareSnapshots(bodies, serial.bodies, withEchoes(noise, serial.bodies, serial.state));
   return describeDifference({ tables, rows: rows.filter(({ kind }) => kind === 'changed') });
 }
 

@@ -11,6 +11,7 @@ import {
   BODIES,
   mapSnapshots,
   SETTLE_MICROS,
+  sidesOf,
   snapshotsOf,
   type Example,
   type Reply,
@@ -117,6 +118,7 @@ export class ScriptPlayer {
       routes: [],
       startMicros: endMicros,
       firstMicros: 0,
+      repliedMicros: [],
       endMicros,
     };
     if (variant === 1) return result;
@@ -153,11 +155,12 @@ export class ScriptPlayer {
     const replies: Reply[] = [];
     const bodies: Record<string, Row[]> = {};
     let firstMicros = waitMicros;
-    const send = async (example: number | undefined): Promise<void> => {
-      if (example === undefined) return;
+    const repliedMicros: Micros[] = [];
+    const [first, second] = sidesOf(order);
+    const send = async (example: number): Promise<void> => {
       const at = replies.push({ example, status: 0, isAccepted: false }) - 1;
       const reply = await this.#gate
-        .send(requests[example]!, requests.length > 1 ? example : at)
+        .send(requests[example]!, requests.length > 1 ? Math.min(example, 1) : at)
         .catch(() => undefined);
       if (reply !== undefined) {
         const [{ route, writingStatus }, { status }] = [sending.examples[example]!, reply];
@@ -168,16 +171,21 @@ export class ScriptPlayer {
         };
         if (mayBeSuccess(reply)) (bodies[route] ??= []).push({ body: cellOfText(reply.body) });
       }
-      if (at === 0) firstMicros = this.#nowMicros - startMicros;
+      repliedMicros[at] = this.#nowMicros;
+      if (at === first.length - 1) firstMicros = this.#nowMicros - startMicros;
+    };
+    const sendAll = async (side: readonly number[]): Promise<void> => {
+      if (leadMicros === 0) await Promise.all(side.map(send));
+      else for (const example of side) await send(example);
     };
     await until(0);
     this.#guest.note(() => 'the trial starts');
-    void send(order[0]);
+    void sendAll(first);
     await until(leadMicros);
     const retries = mode === 'fault' && !replies.some((reply) => reply.isAccepted || isRefusal(reply));
     // Reads may change what later ones get.
     const beforeRetry = retries && sending.reads === undefined ? await this.#readNodes() : undefined;
-    if (mode !== 'fault' || retries) void send(order[1]);
+    if (mode !== 'fault' || retries) void sendAll(second);
     await until(2 * waitMicros);
     if (mode === 'race' && replies.some(({ status }) => status >= 500)) noteFailedRace(this.#guest);
     const known = {
@@ -187,6 +195,7 @@ export class ScriptPlayer {
       surveyed: [],
       startMicros,
       firstMicros,
+      repliedMicros: [...repliedMicros],
       ...(beforeRetry && { beforeRetry }),
     };
     const result = { ...known, state: await this.#readState(reads), endMicros: this.#nowMicros };

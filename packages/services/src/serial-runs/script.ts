@@ -47,7 +47,10 @@ export interface Sending {
   /** `fault` sends the second request only if the first has no result. */
   readonly mode: 'serial' | 'race' | 'fault';
   readonly examples: readonly Example[];
-  /** At most two positions in `examples`. */
+  /**
+   * Positions in `examples`. If pairs share a run, there are more than two, and all but 0 take the place of one request.
+   * They follow each other, unless `leadMicros` is 0.
+   */
   readonly order: readonly number[];
   /** The second request starts after this time, and the state is read after twice this time. */
   readonly waitMicros: Micros;
@@ -55,6 +58,12 @@ export interface Sending {
   readonly leadMicros?: Micros;
   /** Set if the replies to reads count as state: to these, and to those of the prefix. */
   readonly reads?: readonly Example[];
+}
+
+/** Splits an order into the requests that start first, and the others. */
+export function sidesOf(order: readonly number[]): [first: number[], second: number[]] {
+  const count = order.length > 2 && order[0] !== 0 ? order.length - 1 : 1;
+  return [order.slice(0, count), order.slice(count)];
 }
 
 export interface Reply {
@@ -121,6 +130,8 @@ export interface ScriptResult extends Outcome {
   /** When the first request after the prefix has started, and how long it has taken. */
   readonly startMicros: Micros;
   readonly firstMicros: Micros;
+  /** When each request has ended, in the order of `replies`. */
+  readonly repliedMicros: readonly Micros[];
   /** When the last snapshot was read. */
   readonly endMicros: Micros;
   /** The routes that the steps of the examples have really sent. */

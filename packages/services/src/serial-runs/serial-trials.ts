@@ -3,7 +3,6 @@
  *
  *     survey → ranked trials → for each: schedules and serial runs → one plan that judges its own outcome
  */
-import type { Cluster } from '@barksim/authoring/internal';
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import {
   isRuleOn,
@@ -17,48 +16,29 @@ import {
   type RunPlan,
   type RunReport,
   type Scenario,
-  type SearchInCampaign,
 } from '@barksim/sim-core';
 import { withGuards } from '@barksim/sim-core/internal';
-import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
-import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { ServiceScenario } from '../workload/test-options.ts';
-import { chooseFaults, choosePairs, choosePowerLosses, inOrder, type Trial } from './choose-trials.ts';
+import { findAgenda, type Agenda, type PlannedTrial, type TrialGroup } from './agenda.ts';
 import { NoResult, orNoResult, type Aim, type ScriptRun, type Stage } from './run-script.ts';
-import { BODIES, type Example, type SerialRunCounts } from './script.ts';
+import { BODIES, type SerialRunCounts } from './script.ts';
 import { NO_NOISE } from './snapshots/compare.ts';
 import { describeLeftOut } from './snapshots/effect.ts';
-import { Survey } from './survey.ts';
 import { TrialSearch, type Subject } from './trial-search.ts';
 
 const runPlan: RunPlan = (scenario, plan) => runSeed(scenario, plan.sharedSeed!, { plan });
-
-const BY_ITSELF: SearchInCampaign = { position: 0, run: runPlan };
-
-interface Agenda {
-  readonly survey: Survey;
-  readonly trials: readonly Trial[];
-}
 
 interface TrialResult extends SerialRunCounts {
   readonly report: RunReport;
 }
 
-/** Returns the number of trials of a scenario, which takes a few runs. */
-export function countTrials(scenario: Scenario): number {
-  const trials = scenario.extension?.namedSeeds;
-  return trials instanceof SerialTrials ? trials.count(scenario) : 0;
-}
-
-/** Returns `7` for `trial-7`, and any other seed as it is. */
-export function seedOfTrial(seed: string): string {
-  return seed.replace(/^trial-(?=\d+$)/, '');
-}
-
-/** The seed `trial-7` runs the plan that its trial has found. Consecutive numbers take turns through all trials. */
+/** The seed `trial-7` runs the plan that its trial has found. After the last trial, the numbers start over. */
 export class SerialTrials implements NamedSeeds {
+  readonly first = 'trial-0';
   readonly #extended: ServiceScenario;
   readonly #serialRuns = new Map<string, ScriptRun>();
+  /** The group that has last tried to share its runs. It has no result if its pairs must run alone. */
+  #shared: { readonly group: TrialGroup; readonly result: TrialResult | undefined } | undefined;
   #base: Plan | undefined;
   #agenda: Agenda | NoResult | undefined;
 
@@ -67,43 +47,25 @@ export class SerialTrials implements NamedSeeds {
     this.#extended = extended;
   }
 
-  nameAfter(seed: string): string {
-    return `trial-${seed}`;
+  list(scenario: Scenario, run: RunPlan): string[][] {
+    const agenda = this.#agendaOf(this.#stageOf(scenario, run));
+    // Without trials, the survey says why.
+    if (agenda instanceof NoResult || agenda.groups.length === 0) return [[this.first]];
+    let next = 0;
+    return agenda.groups.map(({ trials }) => trials.map(() => `trial-${next++}`));
   }
 
-  findPlan(scenario: Scenario, seed: string, { position, run }: SearchInCampaign = BY_ITSELF): Plan | undefined {
-    if (seedOfTrial(seed) === seed) return undefined;
-    const stage = this.#stageOf(scenario, run);
-    const agenda = this.#agendaOf(stage);
-    // All trials share the survey, so the first one stands for all.
-    if (agenda instanceof NoResult)
-      return position === 0 ? planWith(agenda.report, { withoutTrials: { [agenda.message]: 1 } }) : undefined;
-    const { survey, trials } = agenda;
-    if (position >= Math.max(1, trials.length)) return undefined;
-    const faults = trials.filter(({ fault }) => fault !== undefined).length;
-    const planned = { pairs: { [trials.length - faults]: 1 }, faults: { [faults]: 1 } };
-    const leftOut = Object.fromEntries(
-      survey
-        .findLeftOut()
-        // One waiver covers all routes that only touch a session or a rate limit.
-        .filter(([, names]) => names.some((name) => isRuleOn(scenario.disabledRules, 'data/compared', name)))
-        .map(([route, names]) => [route, { [describeLeftOut(names)]: 1 }]),
-    );
-    if (trials.length === 0) return planWith(survey.report, { planned, problems: leftOut });
-    const trial = trials[Number(BigInt(seedOfTrial(seed)) % BigInt(trials.length))]!;
-    const { report, ...counts } = this.#try(stage, survey, trial);
-    return planWith(report, { planned, tried: 1, ...counts, problems: { ...counts.problems, ...leftOut } });
-  }
-
-  /** Runs the survey. A campaign needs a seed for each trial. */
-  count(scenario: Scenario): number {
-    const agenda = this.#agendaOf(this.#stageOf(scenario, runPlan));
-    return agenda instanceof NoResult ? 0 : agenda.trials.length;
+  search(scenario: Scenario, seed: string, run = runPlan): RunReport | undefined {
+    const [, number] = /^trial-(\d+)$/.exec(seed) ?? [];
+    if (number === undefined) return undefined;
+    const { report, ...counts } = this.#resultOf(this.#stageOf(scenario, run), BigInt(number));
+    const plan = { ...report.plan, script: { ...report.plan.script!, counts } };
+    return { ...report, seed, plan, tested: { ...report.tested, serialRuns: counts } };
   }
 
   renew(scenario: Scenario, plan: Plan): Plan {
     const { prefix, shiftsIds, sending, expected } = plan.script ?? {};
-    if (sending === undefined || sending.mode === 'serial') return plan;
+    if (sending === undefined || sending.mode === 'serial' || sending.examples.length > 2) return plan;
     const { generated, times, span, how } = expected ?? { ...NO_NOISE, how: 'the schedule is that of the file' };
     const { examples, reads, ...timing } = sending;
     const subject = { prefix: prefix!, shiftsIds: shiftsIds!, examples, ...(reads && { reads }) };
@@ -119,76 +81,48 @@ export class SerialTrials implements NamedSeeds {
     return { ...withoutTapes(report.plan), ...(plan.focus !== undefined && { focus: plan.focus }) };
   }
 
-  /** The spare requests run as late as they can: after all steps that the second one has followed in the survey. */
-  #try(stage: Stage, survey: Survey, { examples, spare, fault }: Trial): TrialResult {
-    const [early, late] = [survey.prefixOf(examples, examples[0]!), survey.prefixOf(spare, spare.at(-1)!)];
-    const search = (chosen: readonly Example[], prefix: readonly PlannedStep[]): TrialResult | NoResult =>
-      orNoResult(() => this.#search(stage, survey, { examples: chosen, prefix }, fault));
-    const first = search(examples, early);
-    const isOther = JSON.stringify([examples, early]) !== JSON.stringify([spare, late]);
-    const result =
-      first instanceof NoResult && first.report.violations.length === 0 && isOther ? search(spare, late) : first;
+  #resultOf(stage: Stage, number: bigint): TrialResult {
+    const agenda = this.#agendaOf(stage);
+    if (agenda instanceof NoResult) return { report: agenda.report, withoutTrials: { [agenda.message]: 1 } };
+    const all = agenda.groups.flatMap((group) => group.trials.map((trial) => ({ group, trial })));
+    const faults = all.filter(({ trial }) => trial.fault !== undefined).length;
+    const planned = { pairs: { [all.length - faults]: 1 }, faults: { [faults]: 1 } };
+    const leftOut = Object.fromEntries(
+      agenda.leftOut
+        // One waiver covers all routes that only touch a session or a rate limit.
+        .filter(([, names]) => names.some((name) => isRuleOn(stage.scenario.disabledRules, 'data/compared', name)))
+        .map(([route, names]) => [route, { [describeLeftOut(names)]: 1 }]),
+    );
+    if (all.length === 0) return { report: agenda.report!, planned, problems: leftOut };
+    const { group, trial } = all[Number(number % BigInt(all.length))]!;
+    if (this.#shared?.group !== group) this.#shared = { group, result: tryTogether(stage, agenda, group) };
+    const result = this.#shared.result ?? this.#try(stage, agenda, trial);
+    return { planned, tried: 1, ...result, problems: { ...result.problems, ...leftOut } };
+  }
+
+  #try(stage: Stage, agenda: Agenda, { subject, spare, writingRoutes, fault }: PlannedTrial): TrialResult {
+    const search = (chosen: Subject): TrialResult | NoResult =>
+      orNoResult(() => this.#search(stage, agenda, chosen, fault));
+    const first = search(subject);
+    const isOther = JSON.stringify(subject) !== JSON.stringify(spare);
+    const result = first instanceof NoResult && first.report.violations.length === 0 && isOther ? search(spare) : first;
     if (!(result instanceof NoResult)) return result;
     const { report, unsent, message } = result;
     // The step sends its request only once the first request has a reply, so the two never overlap.
-    if (spare.length > 1 && unsent?.step.number === spare[1]!.step.number) return { report, dependent: 1 };
-    const writing = spare.filter((example) =>
-      survey.candidates.some((each) => each.example === example && each.writes),
-    );
-    return { report, problems: Object.fromEntries(writing.map(({ route }) => [route, { [message]: 1 }])) };
+    if (unsent !== undefined && unsent.step.number === spare.examples[1]?.step.number) return { report, dependent: 1 };
+    return { report, problems: Object.fromEntries(writingRoutes.map((route) => [route, { [message]: 1 }])) };
   }
 
   /** Throws NoResult. */
-  #search(
-    stage: Stage,
-    survey: Survey,
-    { examples, prefix }: Pick<Subject, 'examples' | 'prefix'>,
-    fault?: Aim,
-  ): TrialResult {
-    const subject = {
-      prefix,
-      shiftsIds: survey.shiftsIds,
-      examples,
-      ...(survey.usesReads && { reads: survey.readsAfter(prefix) }),
-    };
-    const search = new TrialSearch(stage, subject, survey.variations[fault ? 'fault' : 'race'], this.#serialRuns);
+  #search(stage: Stage, agenda: Agenda, subject: Subject, fault?: Aim): TrialResult {
+    const search = new TrialSearch(stage, subject, agenda.variations[fault ? 'fault' : 'race'], this.#serialRuns);
     const cluster = this.#extended.clusterFor(stage.base);
     const report = fault ? search.disturb(fault, cluster.groupOf(fault.nodes[0] as NodeId)) : search.race();
-    const isLeftOut = (field: string): boolean => !field.startsWith(`${BODIES}.`) && !survey.references.includes(field);
-    return {
-      report,
-      generated: countsOf(search.variation.generated.filter(isLeftOut)),
-      unusedIgnores: countsOf(survey.unusedIgnores),
-      compared: { [fault ? 'faults' : 'pairs']: 1 },
-    };
+    return { report, ...countCompared(agenda, search, fault ? 'faults' : 'pairs') };
   }
 
   #agendaOf(stage: Stage): Agenda | NoResult {
-    return (this.#agenda ??= orNoResult(() => this.#makeAgenda(stage)));
-  }
-
-  #makeAgenda(stage: Stage): Agenda {
-    const { test, faults, clusterFor } = this.#extended;
-    const cluster = clusterFor(stage.base);
-    const stubs = stubsOf(cluster).map((node) => cluster.groupOf(node));
-    const survey = new Survey(stage, recordedStepsIn(test!.functions.workload), stubs);
-    if (!survey.candidates.some(({ writes }) => writes)) {
-      if (survey.findLeftOut().length > 0) return { survey, trials: [] };
-      throw new NoResult('no request of a step over HTTP/1 writes', survey.report);
-    }
-    const { disabledRules } = stage.scenario;
-    const hasPairs = test!.maxClients > 1 && isRuleOn(disabledRules, 'data/serializable');
-    const hasFaults = isRuleOn(disabledRules, 'data/atomic');
-    const targets = cluster.serversByGroup(faults.on).flat();
-    const trials = [
-      ...(hasPairs ? choosePairs(survey) : []),
-      ...(hasFaults ? [...chooseFaults(survey), ...choosePowerLosses(survey)] : []).filter(
-        ({ fault }) => faults.draws(fault!.kind) && targets.includes(fault!.nodes[0] as NodeId),
-      ),
-    ];
-    if (trials.length === 0)
-      throw new NoResult('`test.clients`, `faults` and `rules` leave no pair and no fault to try', survey.report);
-    return { survey, trials: inOrder(trials) };
+    return (this.#agenda ??= orNoResult(() => findAgenda(this.#extended, stage)));
   }
 
   #stageOf(scenario: Scenario, run: RunPlan): Stage {
@@ -205,13 +139,22 @@ export class SerialTrials implements NamedSeeds {
   }
 }
 
-function planWith({ plan }: RunReport, counts: SerialRunCounts): Plan {
-  return { ...plan, script: { ...plan.script!, counts } };
+/** Returns the result for each pair of the group, or undefined if they must run alone. */
+function tryTogether(stage: Stage, agenda: Agenda, { shared }: TrialGroup): TrialResult | undefined {
+  if (shared === undefined) return undefined;
+  const search = new TrialSearch(stage, shared, agenda.variations.race);
+  const report = orNoResult(() => search.raceTogether());
+  if (report === undefined || report instanceof NoResult) return undefined;
+  return { report, ...countCompared(agenda, search, 'pairs') };
 }
 
-/** Returns the nodes that are no servers. */
-export function stubsOf({ faultableGroups, serverGroups = [], roster }: Cluster): NodeId[] {
-  return faultableGroups.filter((group) => !serverGroups.includes(group)).flatMap((group) => roster.groups[group]!);
+function countCompared(agenda: Agenda, { variation }: TrialSearch, kind: 'pairs' | 'faults'): SerialRunCounts {
+  const isLeftOut = (field: string): boolean => !field.startsWith(`${BODIES}.`) && !agenda.references.includes(field);
+  return {
+    generated: countsOf(variation.generated.filter(isLeftOut)),
+    unusedIgnores: countsOf(agenda.unusedIgnores),
+    compared: { [kind]: 1 },
+  };
 }
 
 function countsOf(names: readonly string[]): Counts {

@@ -22,6 +22,7 @@ import {
 import { CONFIRM_MICROS, SETTLE_MICROS, type Example, type SurveyedRequest } from './script.ts';
 import { changedTables, findReferences, unusedIgnores, type Noise } from './snapshots/compare.ts';
 import { effectOf, listChanges, type Effect } from './snapshots/effect.ts';
+import { footprintOf, overlap, type Footprint } from './snapshots/footprint.ts';
 
 const MAX_LATER_READS = 8;
 
@@ -29,6 +30,7 @@ const MAX_LATER_READS = 8;
 export interface Candidate extends Effect {
   readonly example: Example;
   readonly writes: boolean;
+  readonly footprint: Footprint;
   /** Its host, its caller and its arguments. */
   readonly values: readonly string[];
   /** With those of the background work after it. */
@@ -73,7 +75,7 @@ export class Survey {
     // The survey has no replies among its tables.
     this.unusedIgnores = this.usesReads ? [] : unusedIgnores([run.state], stage.ignore);
     this.candidates = run.surveyed.flatMap(
-      ({ step, method, index, origin, request, status, isAccepted, atMicros }, at) => {
+      ({ step, method, index, origin, request, status, isAccepted, atMicros, before, settled }, at) => {
         const { tables, leftOut } = effects[at]!;
         if (!isAccepted && tables.length + leftOut.length === 0) return [];
         const route = this.#exchangeOf(step)?.route ?? routeOf(request);
@@ -84,6 +86,7 @@ export class Survey {
           example: { step, method, index, route, ...(!isAccepted && { writingStatus: status }) },
           writes: tables.length > 0 || mayWriteUnseen,
           values: [origin, ...slotsOf(request).map(({ value }) => value)],
+          footprint: footprintOf(before, settled, [...stage.ignore, ...restless]),
           tables,
           leftOut: mayWriteUnseen ? [] : leftOut,
           calls: callsBetween(run, atMicros, untilMicros),
@@ -109,6 +112,16 @@ export class Survey {
       recording === other &&
       recording.prerequisites.dependsOn(later.request!, earlier.request!)
     );
+  }
+
+  /** Whether two steps write different data. A step that is not recorded may pick other rows in another run. */
+  areApart(one: PlannedStep, other: PlannedStep): boolean {
+    if (one === other || this.needs(one, other) || this.needs(other, one)) return false;
+    const [left, right] = [one, other].map((step) => this.candidates.filter(({ example }) => example.step === step));
+    const collide = (first: Candidate, second: Candidate): boolean =>
+      overlap(first.footprint, second.footprint) ||
+      ([one.request, other.request].includes(undefined) && first.tables.some((table) => second.tables.includes(table)));
+    return !left!.some((first) => right!.some((second) => collide(first, second)));
   }
 
   /** Returns the other steps that may write before the example `until`, and those from which values flow. */

@@ -8,7 +8,8 @@ import {
   type RuleFinding,
   type RunReport,
 } from '@barksim/sim-core';
-import { compareWithSerial, judge, orderOf, ordersFor } from './judge.ts';
+import { chooseHolds } from './choose-trials.ts';
+import { compareWithSerial, isSameOutcome, judge, orderOf, ordersFor } from './judge.ts';
 import {
   aimAt,
   callsBetween,
@@ -23,14 +24,20 @@ import {
   type ScriptRun,
   type Stage,
 } from './run-script.ts';
-import { CONFIRM_MICROS, mapSnapshots, SETTLE_MICROS, type Expectation, type Script, type Sending } from './script.ts';
+import {
+  CONFIRM_MICROS,
+  mapSnapshots,
+  SETTLE_MICROS,
+  sidesOf,
+  type Expectation,
+  type Script,
+  type Sending,
+} from './script.ts';
 import type { Variation } from './snapshots/compare.ts';
 import { describeLeftOut, effectOf } from './snapshots/effect.ts';
 import { maskCells } from './snapshots/secret-cells.ts';
 
 const HOLD_MICROS: Micros = 400 * MILLISECOND;
-/** A request with more writes is held only at this many at each end. */
-const HOLDS_PER_END = 3;
 const RECOVER_MICROS: Micros = 8 * SECOND;
 const MAX_CACHED_RUNS = 64;
 
@@ -79,6 +86,35 @@ export class TrialSearch {
     // The search may have found out that the effect is generated.
     if (report.violations.length === 0) this.#checkEffect(order, waitMicros);
     return report;
+  }
+
+  /**
+   * Races the first request with all others. Returns undefined unless all are accepted, and all orders and schedules have
+   * the same outcome. So a finding always comes from the runs of a single pair.
+   */
+  raceTogether(): RunReport | undefined {
+    const [order, waitMicros] = [[...this.#subject.examples.keys()], SETTLE_MICROS];
+    const reversed = [...order.slice(1), 0];
+    const atOnce: Schedule = { mode: 'race', order, waitMicros, leadMicros: 0, how: '' };
+    const expected = this.#serial(order, waitMicros);
+    const isSame = (run: ScriptRun): boolean => isSameOutcome(run, expected, noiseOf(this.#stage, run, this.variation));
+    const remarks = new Set<string>();
+    const isAsExpected = (run: ScriptRun): boolean => {
+      const accepted = run.replies.filter(({ isAccepted }) => isAccepted).length;
+      if (accepted < order.length || run.firstMicros >= waitMicros || run.report.verdict !== 'pass') return false;
+      for (const { title } of run.report.remarks) remarks.add(title);
+      if (isSame(run)) return true;
+      this.#learnFrom(order, atOnce);
+      return isSame(run);
+    };
+    if (![order, reversed].every((each) => isAsExpected(this.#serial(each, waitMicros)))) return undefined;
+    const run = this.#run(atOnce);
+    const othersMicros = this.#serial(reversed, waitMicros).firstMicros;
+    const holds = [...this.#holdsOf(order, waitMicros, othersMicros), ...this.#holdsOf(reversed, waitMicros)];
+    if (!isAsExpected(run) || !holds.every((each) => isAsExpected(this.#run(each)))) return undefined;
+    return [...remarks].every((title) => run.report.remarks.some((each) => each.title === title))
+      ? run.report
+      : undefined;
   }
 
   disturb(aim: Aim, caller: string): RunReport {
@@ -140,31 +176,25 @@ export class TrialSearch {
     return run;
   }
 
-  /**
-   * A held write also holds the later calls on its connection, which both requests may share, as with Redis. So a request
-   * is also held at the reply to the read before a write that has no transaction. One without writes is held at its last read.
-   */
-  #holdsOf(order: readonly number[], waitMicros: Micros): Schedule[] {
+  /** Each hold lasts `extraMicros` longer than a single other request needs. */
+  #holdsOf(order: readonly number[], waitMicros: Micros, extraMicros: Micros = 0): Schedule[] {
     const run = this.#serial(order, waitMicros);
-    const { startMicros, firstMicros } = run;
+    const { startMicros, firstMicros, repliedMicros } = run;
     const calls = callsBetween(run, startMicros, startMicros + firstMicros).filter(({ medium }) => medium !== 'file');
-    const writes = calls
-      .filter(mayWrite)
-      .filter((_, at, { length }) => at < HOLDS_PER_END || at >= length - HOLDS_PER_END);
-    const reads = calls.filter((call, at) => {
-      const next = calls[at + 1];
-      if (next === undefined) return writes.length === 0;
-      return (call.isRead || call.isCommit === false) && writes.includes(next) && next.isCommit === undefined;
-    });
-    const holdOf = (call: AimedCall, action: 'delay' | 'delay-reply'): Schedule => ({
-      mode: 'race',
-      order,
-      waitMicros,
-      leadMicros: call.atMicros - startMicros + HOLD_MICROS / 8,
-      aim: aimAt(call, action, HOLD_MICROS + firstMicros),
-      how: `the first waits ${action === 'delay' ? 'before' : 'after'} ${call.kind} while the second runs`,
-    });
-    return [...writes.map((call) => holdOf(call, 'delay')), ...reads.map((call) => holdOf(call, 'delay-reply'))];
+    const callsOf = (at: number): AimedCall[] =>
+      calls.filter(
+        ({ atMicros }) => atMicros >= (repliedMicros[at - 1] ?? 0) && atMicros < (repliedMicros[at] ?? Infinity),
+      );
+    return sidesOf(order)[0]
+      .flatMap((_, at) => chooseHolds(callsOf(at)))
+      .map(([call, action]) => ({
+        mode: 'race',
+        order,
+        waitMicros,
+        leadMicros: call.atMicros - startMicros + HOLD_MICROS / 8,
+        aim: aimAt(call, action, HOLD_MICROS + firstMicros + extraMicros),
+        how: `the first waits ${action === 'delay' ? 'before' : 'after'} ${call.kind} while the second runs`,
+      }));
   }
 
   /** Returns the run with the gravest result: wrong data, another violation, a remark about the data, another one, or none. */
@@ -194,12 +224,16 @@ export class TrialSearch {
     return attempt.finding === undefined ? attempt.run.report : run(scenario, this.#withVerdict(attempt));
   }
 
-  #attempt(schedule: Schedule): Attempt {
-    const { mode, order, waitMicros, aim, how } = schedule;
-    const { ignore } = this.#stage;
-    const script = this.#scriptOf(schedule);
+  #run(schedule: Schedule): ScriptRun {
+    const { mode, order, waitMicros, aim } = schedule;
     const earlier = this.#serial(mode === 'fault' ? [0] : order, waitMicros);
-    const run = runScript(this.#stage, planOf(this.#stage, script, earlier, aim));
+    return runScript(this.#stage, planOf(this.#stage, this.#scriptOf(schedule), earlier, aim));
+  }
+
+  #attempt(schedule: Schedule): Attempt {
+    const { waitMicros, how } = schedule;
+    const { ignore } = this.#stage;
+    const [script, run] = [this.#scriptOf(schedule), this.#run(schedule)];
     const serial: ScriptRun[] = [];
     const find = (): RuleFinding | undefined =>
       judge(script.sending!, run, { ...noiseOf(this.#stage, run, this.variation), serial, how }, ignore);
@@ -208,8 +242,10 @@ export class TrialSearch {
       if (find() === undefined) return { schedule, run, finding: undefined };
     }
     // The survey may never have filled the field that differs.
-    const closest = compareWithSerial(run, serial, noiseOf(this.#stage, run, this.variation)).slice(0, 2);
-    for (const each of closest) this.#learnFrom(orderOf(each.serial.replies), schedule);
+    const closest = compareWithSerial(run, serial, noiseOf(this.#stage, run, this.variation));
+    const hasRightData = closest[0]?.difference.rows.length === 0;
+    for (const each of closest.slice(0, hasRightData ? 1 : 2))
+      if (find() !== undefined) this.#learnFrom(orderOf(each.serial.replies), schedule);
     return { schedule, run, finding: find() };
   }
 

@@ -1,18 +1,29 @@
 import { expect, it } from 'vitest';
-import { chooseFaults, inOrder, type Trial } from '../../src/serial-runs/choose-trials.ts';
+import { chooseFaults, chooseHolds, groupFaults } from '../../src/serial-runs/choose-trials.ts';
+import type { AimedCall } from '../../src/serial-runs/run-script.ts';
+import { footprintOf, overlap } from '../../src/serial-runs/snapshots/footprint.ts';
+import type { Tables } from '../../src/serial-runs/snapshots/snapshot.ts';
 import type { Survey } from '../../src/serial-runs/survey.ts';
-
-const pair = (rank: number): Trial => ({ examples: [], spare: [], rank });
-const fault = (rank: number): Trial => ({ ...pair(rank), fault: { kind: 'crash', nodes: [0] } });
 
 it('tries the faults in the middle of a mail last', () => {
   const kinds = ['SET to redis', 'EHLO to mail', 'RCPT to mail', 'DATA to mail'];
   const calls = kinds.map((kind) => ({ kind, medium: 'stream', occurrence: 1 }));
   const survey = { candidates: [{ example: {}, writes: true, calls }] } as unknown as Survey;
-  const trials = inOrder(chooseFaults(survey));
+  const trials = groupFaults(chooseFaults(survey)).flat();
   expect([trials[0]!.fault, trials.at(-1)!.fault]).toMatchObject([{ call: 'EHLO to mail' }, { call: 'RCPT to mail' }]);
 });
 
-it('lets pairs and faults of one rank take turns', () => {
-  expect(inOrder([pair(1), pair(0), pair(0), fault(0)])).toEqual([pair(0), fault(0), pair(0), pair(1)]);
+it('holds a request once for a whole mail, and at each write to Redis', () => {
+  const kinds = ['SET to redis', 'DEL to redis', 'EHLO to mail', 'RCPT to mail', 'DATA to mail'];
+  const holds = chooseHolds(kinds.map((kind) => ({ kind }) as AimedCall));
+  expect(holds.map(([{ kind }]) => kind)).toEqual(kinds.slice(0, 3));
+});
+
+it('requests overlap if they write one row, or if one deletes a row that the other refers to', () => {
+  const change = (before: Tables, after: Tables) =>
+    footprintOf({ nodes: { db: before }, unreadable: {} }, { nodes: { db: after }, unreadable: {} }, []);
+  const users = [{ id: 7, name: 'ann' }];
+  const [rename, remove] = [change({ users }, { users: [{ id: 7, name: 'bob' }] }), change({ users }, {})];
+  const post = change({ users }, { users, posts: [{ id: 1, author: 7 }] });
+  expect([overlap(rename, remove), overlap(post, remove), overlap(post, rename)]).toEqual([true, true, false]);
 });

@@ -93,7 +93,7 @@ export function learnAndDraw(
   scenario.learning?.learn(seed !== NO_FAULTS);
   const { namedSeeds } = scenario.extension ?? {};
   // As in a campaign, only the runs of the search have guards, and not the work between them.
-  const found = namedSeeds && withoutGuards(() => namedSeeds.findPlan(scenario, seed));
+  const found = namedSeeds && withoutGuards(() => namedSeeds.search(scenario, seed)?.plan);
   if (found !== undefined) return found;
   const streams = new SeededStreams(seed);
   if (seed === NO_FAULTS)

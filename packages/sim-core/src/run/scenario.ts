@@ -277,21 +277,17 @@ export interface Extension {
 
 /** Seeds with names instead of numbers. Their plans are not drawn: a search through other runs finds them. */
 export interface NamedSeeds {
-  /** Returns the name of the seed that a campaign runs after a numbered one, if it has a plan. */
-  nameAfter(seed: string): string;
-  /** Returns undefined for any other seed, and for one that would only repeat an earlier seed of the campaign. */
-  findPlan(scenario: Scenario, seed: string, campaign?: SearchInCampaign): Plan | undefined;
+  /** The first of the seeds. Each name is a word, a hyphen and a number. */
+  readonly first: string;
+  /** Returns the seeds that a campaign runs before its numbered ones. The searches of one group share runs. */
+  list(scenario: Scenario, run: RunPlan): string[][];
+  /** Returns the run that the search has found, as its plan gives it without options. Undefined for any other seed. */
+  search(scenario: Scenario, seed: string, run?: RunPlan): RunReport | undefined;
   /** Returns a plan that has a `sharedSeed`, with the results that the other runs have in the current code. */
   renew(scenario: Scenario, plan: Plan): Plan;
 }
 
-export interface SearchInCampaign {
-  /** The position of the numbered seed in the whole campaign, from 0. */
-  readonly position: number;
-  /** Executes one run of the search, within the limits of the campaign. */
-  readonly run: RunPlan;
-}
-
+/** Executes one run of a search, within the limits of the campaign. */
 export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
 
 /** The sources of obligations. A source may leave out those that are met. */

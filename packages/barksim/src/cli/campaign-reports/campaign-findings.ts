@@ -1,6 +1,5 @@
 /** The findings of a campaign, for reports that CI services show: violated properties, and whatever makes it fail. */
 import { describeFailure, printable, storyInLines } from '@barksim/debugger';
-import { countFailedSeeds } from '@barksim/fuzzer';
 import { HARMS, titleOf, type Failure } from '@barksim/sim-core';
 import {
   failuresByTitle,
@@ -13,6 +12,7 @@ import { brokenSeedLine, replayLine, runLine } from '../../output/command-lines.
 import { atCommit } from '../../output/commit-text.ts';
 import { counted, grouped } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
+import { describeFailed } from '../../output/tested-text.ts';
 import { harmLine } from './harm-text.ts';
 
 export interface CampaignFinding {
@@ -88,12 +88,12 @@ function recurrence(terminal: Terminal, { savedFile: file, failure }: SavedFailu
 
 function violation(terminal: Terminal, report: CampaignReport, failures: FailureGroup): CampaignFinding {
   const [{ seed, title, failure }] = failures;
-  const { scenario, seedsRun } = report.result;
+  const { scenario } = report.result;
   const command = runLine(terminal, scenario, seed, {
     ...report.options,
     ...(failure?.options.strict === true ? { strict: true } : {}),
   });
-  const count = `${grouped(countFailedSeeds(failures))} of ${counted(seedsRun, 'seed')} failed`;
+  const count = describeFailed(report.result, failures);
   // A nondeterministic seed may not fail again.
   if (failure === undefined) return { kind: 'violation', name: title, summary: count, details: count, command };
   const { expected, seen } = failure.violation;

@@ -19,9 +19,11 @@ import { describeRemarks } from '../../output/remarks-text.ts';
 import { alignedRows, coverageTable } from '../../output/tables.ts';
 import { splitAtQuotes, type Terminal } from '../../output/terminal.ts';
 import {
+  describeFailed,
   describeFirstRun,
   describeGaps,
   describeIncomplete,
+  describeMissingTrials,
   describeSerialRuns,
   describeTested,
 } from '../../output/tested-text.ts';
@@ -64,7 +66,7 @@ export const textReporter: CampaignReporter = {
 
 function whatWasTested(terminal: Terminal, report: CampaignReport): string[] {
   const { result, uncovered, showsDetails } = report;
-  if (result.seedsRun === 0) return [];
+  if (result.seedsRun === 0) return [describeSerialRuns(terminal, result.tested)];
   // Failures end runs early, so what these have not reached means little.
   const hasFailed = result.failures.length > 0 || result.nondeterministic.length > 0;
   const isMissing = uncovered.length > 0 && !hasFailed && result.endedBy !== 'first-run';
@@ -95,7 +97,7 @@ function gaps(terminal: Terminal, report: CampaignReport): string[] {
 /** The verdict and the figures of a campaign. */
 export function describeTotals({ style }: Terminal, report: CampaignReport): string {
   const { result, options, workers, commit, showsDetails } = report;
-  const verdict = describeVerdict(style, result);
+  const verdict = describeVerdict(style, result) + describeMissingTrials(result);
   const bug = options.bug === undefined ? '' : ` with bug ${options.bug} planted`;
   return [
     `${style.strong(result.scenario)}${bug}: ${verdict}${result.endedBy === 'interrupted' ? style.bad(' (interrupted)') : ''}`,
@@ -123,7 +125,7 @@ function describeVerdict(style: Terminal['style'], result: CampaignResult): stri
   const failed = countFailedSeeds(failures);
   if (result.endedBy === 'first-run' || (failed === 0 && failures.length > 0))
     return style.bad(describeFirstRun(result));
-  if (failed > 0) return style.bad(`${grouped(failed)} of ${seeds} failed`);
+  if (failed > 0) return style.bad(describeFailed(result, failures));
   if (broken !== undefined) return style.bad(`stopped at seed ${broken.seed}, after ${seeds}`);
   if (verdictOf(result) === 'incomplete') return style.bad(describeIncomplete(result));
   if (result.gaps.length > 0 || result.undecided.length > 0) return style.bad(`${seeds}, inconclusive`);

@@ -135,13 +135,14 @@ function readPlan(opened: OpenScenario, args: FuzzArguments): Omit<FuzzPlan, 'si
     throw new UsageError(
       `--shard ${shard.number}/${shard.count} has no seeds: expected at most ${count} shards for ${count} seeds`,
     );
+  // A worker without a seed or a trial would only take time to start.
+  const maxWorkers = opened.scenario.extension?.namedSeeds ? Infinity : Math.ceil(count / (shard?.count ?? 1));
   return {
     ...opened,
     args,
     seeds,
     options: seedOptions(opened.scenario, { ...args, strict: args.verify === true || args.strict }),
-    // A worker without a seed would only take time to start.
-    workers: Math.min(args.workers ?? os.availableParallelism(), Math.ceil(count / (shard?.count ?? 1))),
+    workers: Math.min(args.workers ?? os.availableParallelism(), maxWorkers),
     out: args.out ?? opened.failures,
   };
 }
@@ -256,7 +257,11 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
   const { terminal, scenario, workers, catalogUrl, args, signal } = plan;
   const { shard, time: timeBudgetMillis } = args;
   const seeds = shard === undefined ? plan.seeds : seedsOfShard(plan.seeds, shard);
-  const progress = createProgress(terminal, { seeds: seeds.count, timeBudgetMillis });
+  const progress = createProgress(terminal, {
+    seeds: seeds.count,
+    timeBudgetMillis,
+    hasFirstRun: args.bug === undefined,
+  });
   const reportsAtOnce = args.bail === true && !args.shrink;
   const save = (found: CampaignFailure): void => {
     const file = found.failure && saveFailure(terminal, plan.out, found.failure);

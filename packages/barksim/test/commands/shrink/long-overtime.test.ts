@@ -78,7 +78,16 @@ it.each([true, false])('a slow preparation is shown once, before it blocks, with
 it('a campaign shows that it is alive before its first seed has ended', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const [terminal, written] = slowTerminal(false);
-  const display = createProgress(terminal, { seeds: 10, timeBudgetMillis: undefined });
+  const display = createProgress(terminal, { seeds: 10, timeBudgetMillis: undefined, hasFirstRun: true });
   await withProgress(display, async () => void vi.advanceTimersByTime(1_000)).finally(() => vi.useRealTimers());
-  expect(written()).toBe('0 of 10 seeds, 0 failures, 60s\n');
+  expect(written()).toBe('running without faults, 60s\n');
+});
+
+it('a campaign estimates the rest of its trials from the time of trials alone', async () => {
+  const [terminal, written] = slowTerminal(false);
+  const counts = { namedRun: 2, namedCount: 20, seedsRun: 0, failures: 0 };
+  await withProgress(createProgress(terminal, { seeds: 10, timeBudgetMillis: undefined }), async (show) =>
+    show({ ...counts, stage: 'named', stageMillis: 20_000, wallMillis: 60_000 }),
+  );
+  expect(written()).toBe('2 of 20 trials before the seeds, 0 failures, 60s, about 3 min left\n');
 });

@@ -50,3 +50,12 @@ export const waivingKey = plans('waiving-key', OFFERS, FIXED, {
   ...WITH_REDIS,
   rules: { disable: ['data/compared:redis.offer'] },
 } as object);
+
+function desks(name: string, env: object) {
+  const workload = Object.fromEntries(['desks', 'chairs', 'lamps'].map((each) => [each, send('POST', `/${each}`)]));
+  const nodes = { plans: nodeProcess('./test/services/serial-runs/desks.mjs', { env: { SQLITE, ...env } }) };
+  return plans(name, workload, {}, { nodes, test: { steps: 3 } } as object);
+}
+
+export const apart = desks('apart', {});
+export const sharingDraft = desks('sharing-draft', { SHARES_DRAFT: 'yes' });

@@ -12,7 +12,7 @@ import {
   type TableRow,
 } from './fields.ts';
 import type { Cell, Row, Snapshot } from './snapshot.ts';
-import { mergeCloseTimes, type Span } from './times.ts';
+import { mergeCloseTimes, millisOf, type Span } from './times.ts';
 
 /** The fields whose values differ between two runs of the same requests. */
 export interface Variation {
@@ -140,6 +140,22 @@ function idOf(cell: Cell): string {
 export function findReferences(snapshot: Snapshot, generated: readonly string[]): string[] {
   const shared = listSharedIds(listRows(snapshot), new Set(generated));
   return [...new Set(shared.flatMap(([, uses]) => uses.map(({ field }) => field)))];
+}
+
+/** Adds the fields of replies that have a generated value of the data, or a time of the run. That spares a run to learn them. */
+export function withEchoes(noise: Noise, bodies: Snapshot, state: Snapshot): Noise {
+  const { generated, times, span } = noise;
+  const stored = listRows(state).flatMap(listFields);
+  const ids = new Set(stored.flatMap(({ field, cell }) => (generated.includes(field) ? idOf(cell) || [] : [])));
+  const replied = listRows(bodies).flatMap(listFields);
+  const fieldsWith = (matches: (cell: Cell) => boolean): string[] =>
+    replied.flatMap(({ field, cell }) => (matches(cell) ? field : []));
+  const isInRun = (millis = NaN): boolean => millis >= span.fromMillis && millis <= span.untilMillis;
+  return {
+    ...noise,
+    generated: [...generated, ...fieldsWith((cell) => ids.has(idOf(cell)))],
+    times: [...times, ...fieldsWith((cell) => isInRun(millisOf(cell)))],
+  };
 }
 
 /** Returns each generated value that is in several fields, with its uses. */

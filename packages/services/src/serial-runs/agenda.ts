@@ -1,0 +1,106 @@
+/** Turns a survey into the list of trials, and caches that for other threads and later commands. */
+import type { Cluster } from '@barksim/authoring/internal';
+import { isRuleOn, type NodeId } from '@barksim/sim-core';
+import { profileOf } from '../profile/learn-profile.ts';
+import { findCached } from '../profile/profile-cache.ts';
+import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
+import type { ServiceScenario } from '../workload/test-options.ts';
+import { chooseFaults, choosePairs, choosePowerLosses, groupFaults, groupPairs, type Trial } from './choose-trials.ts';
+import { NoResult, planOf, type Aim, type Stage } from './run-script.ts';
+import type { Example } from './script.ts';
+import { Survey } from './survey.ts';
+import type { Subject } from './trial-search.ts';
+
+export interface PlannedTrial {
+  readonly subject: Subject;
+  /** Is tried if `subject` gives no result. It runs after all steps that its last request has followed in the survey. */
+  readonly spare: Subject;
+  /** The routes that are not tested if neither gives a result. */
+  readonly writingRoutes: readonly string[];
+  readonly fault?: Aim;
+}
+
+export interface TrialGroup {
+  readonly trials: readonly PlannedTrial[];
+  /** The first request of several pairs, and all their second ones. */
+  readonly shared?: Subject;
+}
+
+/** Plain JSON, if it has trials. It has no values of requests or rows. */
+export interface Agenda extends Pick<Survey, 'variations' | 'references' | 'unusedIgnores'> {
+  /** Pairs come first. */
+  readonly groups: readonly TrialGroup[];
+  readonly leftOut: ReturnType<Survey['findLeftOut']>;
+  /** Only without trials. */
+  readonly report?: Survey['report'];
+}
+
+/** The trials that the options of a scenario allow. */
+interface Scope {
+  readonly hasPairs: boolean;
+  readonly faultKinds: readonly Aim['kind'][];
+  readonly targets: readonly NodeId[];
+}
+
+/** Throws NoResult. */
+export function findAgenda(extended: ServiceScenario, stage: Stage): Agenda {
+  const { test, faults, clusterFor } = extended;
+  const { scenario, base } = stage;
+  const cluster = clusterFor(base);
+  const hasFaults = isRuleOn(scenario.disabledRules, 'data/atomic');
+  const scope = {
+    hasPairs: test!.maxClients > 1 && isRuleOn(scenario.disabledRules, 'data/serializable'),
+    faultKinds: (['call-fault', 'crash'] as const).filter((kind) => hasFaults && faults.draws(kind)),
+    targets: cluster.serversByGroup(faults.on).flat(),
+  };
+  const stubs = stubsOf(cluster).map((node) => cluster.groupOf(node));
+  const plan = planOf(stage, { variant: 1, shiftsIds: false, prefix: base.workload!.steps });
+  const setup = { scenario, cluster, plan, scope, rehearsal: profileOf(extended).rehearsal.fingerprint };
+  const learn = (): Agenda => agendaOf(new Survey(stage, recordedStepsIn(test!.functions.workload), stubs), scope);
+  return findCached('survey', setup, learn, ({ groups }) => groups.length > 0);
+}
+
+/** Returns the nodes that are no servers. */
+export function stubsOf({ faultableGroups, serverGroups = [], roster }: Cluster): NodeId[] {
+  return faultableGroups.filter((group) => !serverGroups.includes(group)).flatMap((group) => roster.groups[group]!);
+}
+
+function agendaOf(survey: Survey, { hasPairs, faultKinds, targets }: Scope): Agenda {
+  const { variations, references, unusedIgnores, report } = survey;
+  const facts = { variations, references, unusedIgnores, leftOut: survey.findLeftOut() };
+  if (!survey.candidates.some(({ writes }) => writes)) {
+    if (facts.leftOut.length > 0) return { ...facts, groups: [], report };
+    throw new NoResult('no request of a step over HTTP/1 writes', report);
+  }
+  const faults = [...chooseFaults(survey), ...choosePowerLosses(survey)].filter(
+    ({ fault }) => faultKinds.includes(fault!.kind) && targets.includes(fault!.nodes[0] as NodeId),
+  );
+  const groups = [...(hasPairs ? groupPairs(survey, choosePairs(survey)) : []), ...groupFaults(faults)];
+  if (groups.length === 0)
+    throw new NoResult('`test.clients`, `faults` and `rules` leave no pair and no fault to try', report);
+  return { ...facts, groups: groups.map((group) => planGroup(survey, group)) };
+}
+
+function planGroup(survey: Survey, group: readonly Trial[]): TrialGroup {
+  const subjectOf = (examples: readonly Example[], until = examples[0]!): Subject => {
+    const prefix = survey.prefixOf(examples, until);
+    return {
+      prefix,
+      shiftsIds: survey.shiftsIds,
+      examples,
+      ...(survey.usesReads && { reads: survey.readsAfter(prefix) }),
+    };
+  };
+  const trials = group.map(({ examples, spare, fault }) => ({
+    subject: subjectOf(examples),
+    spare: subjectOf(spare, spare.at(-1)),
+    writingRoutes: survey.candidates.flatMap(({ example, writes }) =>
+      writes && spare.includes(example) ? example.route : [],
+    ),
+    ...(fault && { fault }),
+  }));
+  const all = [...new Set(group.flatMap(({ examples }) => examples))].sort(
+    (left, right) => left.step.number - right.step.number,
+  );
+  return { trials, ...(all.length > 2 && { shared: subjectOf(all) }) };
+}

@@ -1,0 +1,42 @@
+/** Guesses whether two requests touch different data. The guess only chooses the pairs that try to share their runs. */
+import { listRows, type TableRow } from './fields.ts';
+import type { Snapshot } from './snapshot.ts';
+
+export interface Footprint {
+  /** The table and the key of each written row. */
+  readonly rows: readonly string[];
+  readonly deletedKeys: readonly string[];
+  /** The values in the written rows. */
+  readonly cells: readonly string[];
+}
+
+export function footprintOf(before: Snapshot, after: Snapshot, ignore: readonly string[]): Footprint {
+  const [earlier, later] = [listRows(before, ignore), listRows(after, ignore)];
+  const [removed, added] = [without(earlier, later, JSON.stringify), without(later, earlier, JSON.stringify)];
+  const written = [...removed, ...added];
+  return {
+    rows: written.map(nameOf),
+    deletedKeys: without(removed, added, nameOf).map(keyOf),
+    cells: written.flatMap(({ row }) => Object.values(row).map((cell) => JSON.stringify(cell))),
+  };
+}
+
+/** Whether both write one row, or one deletes a row to which the other refers. */
+export function overlap(one: Footprint, other: Footprint): boolean {
+  const share = (left: readonly string[], right: readonly string[]): boolean =>
+    without(left, right, String).length < left.length;
+  return share(one.rows, other.rows) || share(one.deletedKeys, other.cells) || share(other.deletedKeys, one.cells);
+}
+
+function without<Item>(items: readonly Item[], others: readonly Item[], textOf: (item: Item) => string): Item[] {
+  const texts = new Set(others.map((each) => textOf(each)));
+  return items.filter((each) => !texts.has(textOf(each)));
+}
+
+function keyOf({ row }: TableRow): string {
+  return JSON.stringify(row['id'] ?? row['_id'] ?? Object.values(row)[0]);
+}
+
+function nameOf(each: TableRow): string {
+  return `${each.table} ${keyOf(each)}`;
+}
