@@ -1,10 +1,11 @@
 import vm from 'node:vm';
 import { expect, it } from 'vitest';
-import { cacheBcryptRounds, RUN_ROUNDS, runRounds } from '../src/instrumentation/bcrypt-rounds.ts';
+import { cacheBcryptRounds, RUN_ROUNDS, runRounds } from '../src/loader/bcrypt-rounds.ts';
 
 it.for([
   'for (; i < rounds; ) {\n i = i + 1;\n key(b, P, S);\n key(salt, P, S);\n if (isLate()) break;\n}',
   'for(;i<rounds&&(i+=1,key(b,P,S),key(salt,P,S),!isLate()););',
+  'for(; i < rounds && (i = i + 1, key(b, P, S), key(salt, P, S), !isLate()););',
   'for(;i<rounds;)if(i=i+1,key(b,P,S),key(salt,P,S),isLate())break;',
 ])('the rounds of bcryptjs run once for a password and a salt, with the same result: %j', (loop) => {
   const code = `'Illegal number of rounds (4-31)'; while (i < rounds) ${loop}`;

@@ -11,13 +11,13 @@ import { countersOf, isCounting, noteMarkedLines } from '../code-coverage/counti
 import { locatorOf } from '../code-coverage/own-sources.ts';
 import { checkLoop } from '../guest/busy-loops.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
-import { cacheBcryptRounds, RUN_ROUNDS, runRounds } from '../instrumentation/bcrypt-rounds.ts';
 import { compileBlockingCalls, PAUSES_NAME } from '../instrumentation/blocking-calls.ts';
 import { addLoopCounters, CHECK_LOOP } from '../instrumentation/loop-counters.ts';
 import { findNamedObjects } from '../isolation/own-changes.ts';
 import type { SharedObject } from '../isolation/shared-object.ts';
 import { registerSource } from '../source-positions.ts';
 import { PAUSES } from '../threads/pauses.ts';
+import { cacheBcryptRounds, RUN_ROUNDS, runRounds } from './bcrypt-rounds.ts';
 import { compileTypeScript } from './compile-typescript.ts';
 import { findDeclaredChecks } from './declared-checks.ts';
 import { DYNAMIC_IMPORT, FUNCTION, redirectEvaluatedImports } from './evaluated-imports.ts';

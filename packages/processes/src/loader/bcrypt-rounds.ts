@@ -9,7 +9,7 @@ export const RUN_ROUNDS = '__barksim_rounds__';
 
 /** Matches `i < rounds;) { i = i + 1; _key(b, P, S); _key(salt, P, S)`. */
 const ROUND =
-  /(for ?\(; ?([\w$]+) ?< ?([\w$]+)(?:; ?\)\s*(?:\{|if\()|&&\()\s*\2 ?(?:\+=|= ?\2 ?\+) ?1[;,]\s*)([\w$]+)\(([\w$]+), ?([\w$]+, ?[\w$]+)\)([;,]\s*)\4\(([\w$]+), ?\6\)/g;
+  /(for ?\(; ?([\w$]+) ?< ?([\w$]+)(?:; ?\)\s*(?:\{|if ?\()| ?&& ?\()\s*\2 ?(?:\+=|= ?\2 ?\+) ?1[;,]\s*)([\w$]+)\(([\w$]+), ?([\w$]+, ?[\w$]+)\)([;,]\s*)\4\(([\w$]+), ?\6\)/g;
 
 /** The lines of the code stay as they are. */
 export function cacheBcryptRounds(code: string): string {
@@ -26,7 +26,7 @@ export function runRounds(
   keys: readonly Bytes[],
   boxes: Int32Array[],
 ): void {
-  const results = rememberHash([RUN_ROUNDS, rounds, keys], () => {
+  const results = rememberHash([RUN_ROUNDS, rounds, keys, [...boxes[0]!]], () => {
     for (let round = 0; round < rounds; round += 1) for (const key of keys) expand(key, ...boxes);
     return boxes.map((box) => box.slice());
   });
