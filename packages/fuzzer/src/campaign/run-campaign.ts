@@ -90,7 +90,7 @@ export interface CampaignTeller {
 export interface CampaignProgress {
   /** The work in progress: listing the named seeds, running them, or running the numbered ones. */
   readonly stage: 'listing' | 'named' | 'numbered';
-  /** Wall-clock time since the start of the stage. */
+  /** Wall-clock time since the start of the stage. 0 before the first seed. */
   readonly stageMillis: number;
   readonly namedRun: number;
   readonly namedCount: number;
@@ -313,7 +313,7 @@ class Campaign {
     const failed = countFailedSeeds([...failures, ...unexamined]);
     this.#options.onProgress?.({
       stage: this.#stage,
-      stageMillis: wallMillis - this.#stageStartMillis,
+      stageMillis: this.#nextBatch === 0 ? 0 : wallMillis - this.#stageStartMillis,
       namedRun: this.#namedRun,
       namedCount: this.#namedCount,
       seedsRun,
