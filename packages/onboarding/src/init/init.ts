@@ -224,7 +224,7 @@ function stopUntested(
     const hasRecording = findRecording(project.directory) !== undefined;
     const advice = hasRecording ? '' : ' Most writes need a login or a valid body, so record some.';
     printParagraph(terminal, `Not tested: the workload is incomplete.${advice}`);
-    printHints(terminal, project, [...(hasRecording ? [] : recordingHints(project)), again]);
+    printHints(terminal, project, [...recordingHints(project), again]);
     return 'inconclusive';
   }
   printParagraph(terminal, VERDICTS[state]);

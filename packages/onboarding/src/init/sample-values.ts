@@ -7,7 +7,7 @@ import { isDatabase, kindOfVariable, POSTGRES, SERVER_KINDS, type DatabaseKind }
 /** It has 32 characters, which many libraries demand. */
 const SECRET = '0123456789abcdef'.repeat(2);
 const PLACEHOLDER =
-  /<[\w -]+>|\[[A-Za-z][\w -]*]|\{\{[\w .-]+}}|\{\w+}|^your[\w -]*$|^x{3,}$|^\.\.\.$|\*{3}|^(?:change|replace)[_ -]?(?:me|this|with)/i;
+  /<[\w -]+>|\[[A-Za-z][\w -]*]|\{\{[\w .-]+}}|\{\w+}|(?:^|:\/\/)your[\w -]*$|^x{3,}$|^\.\.\.$|\*{3}|^(?:change|replace)[_ -]?(?:me|this|with)/i;
 
 /** Values of each usual type, for a variable whose name has misled. */
 const OF_EACH_TYPE = ['10', 'false', 'http://localhost:3000', 'barksim@example.com', '1h', SECRET.repeat(2)];

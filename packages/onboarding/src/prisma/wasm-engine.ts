@@ -12,7 +12,7 @@ import { DRIVERS, ENGINE_ALIAS, readDatasource } from './engine-packages.ts';
 /** Only the types of the DOM have it. */
 declare const WebAssembly: any;
 
-/** What the client passes to its engine. */
+/** The settings that the client passes to its engine. */
 interface EngineOptions {
   readonly datamodel: string;
   readonly datasourceOverrides: Readonly<Record<string, string>>;

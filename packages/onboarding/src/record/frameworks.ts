@@ -9,10 +9,12 @@ const OF_FRAMEWORK =
   /^\w+:\/\/[^/]*\/(?:(?:_next|_nuxt|_app|@vite|@fs|@id)\/(?!data\/barksim|remote)|__nextjs|__manifest)/;
 const ASSETS = ['script', 'style', 'image', 'font', 'manifest'];
 
-/** False for assets, and for the pages that a router loads in advance. */
+/** False for assets, and for the pages that a router loads in advance, unless they renew a cookie for later requests. */
 export function isOfApplication(exchange: Exchange): boolean {
-  const isAsset = OF_FRAMEWORK.test(exchange.url) || ASSETS.includes(headerOf(exchange, 'sec-fetch-dest'));
-  return !isAsset && headerOf(exchange, 'next-router-prefetch') === '';
+  if (OF_FRAMEWORK.test(exchange.url)) return false;
+  const isIncidental =
+    ASSETS.includes(headerOf(exchange, 'sec-fetch-dest')) || headerOf(exchange, 'next-router-prefetch') !== '';
+  return !isIncidental || headerOf(exchange.response, 'set-cookie') !== '';
 }
 
 /** All actions of a page have the same method and path. */

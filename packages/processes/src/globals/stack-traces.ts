@@ -48,10 +48,15 @@ export function hideBarksimFrames(): () => void {
   return () => setCallback(original);
 }
 
-/** Packages such as bindings find their caller by comparing this path with `__filename`. */
+/** For a program that formats its stacks itself. The package bindings compares these paths with `__filename`. */
 function showSimulatedPath(call: NodeJS.CallSite): void {
-  const file = findCurrentGuest()!.project.toInside(call.getFileName()!);
-  Object.defineProperty(call, 'getFileName', { value: () => file, configurable: true });
+  const { project } = findCurrentGuest()!;
+  const file = project.toInside(call.getFileName()!);
+  const describe = (): string => {
+    const frame = mapStack(hideCounters(`at ${Object.getPrototypeOf(call).toString.call(call)}`));
+    return mapFiles(frame, () => file).slice('at '.length);
+  };
+  Object.defineProperties(call, { getFileName: { value: () => file }, toString: { value: describe } });
 }
 
 function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {

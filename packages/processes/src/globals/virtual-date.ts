@@ -26,5 +26,6 @@ export function createVirtualDate(RealDate: DateConstructor): object {
   Object.setPrototypeOf(construct, RealDate);
   const now = (): number => wallMillis();
   const parse = (text: string): number => parseLocal(text);
-  return Object.assign(construct, { prototype: RealDate.prototype, now, parse });
+  // Wrappers of `Date` copy only its own members.
+  return Object.assign(construct, { prototype: RealDate.prototype, now, parse, UTC: RealDate.UTC });
 }

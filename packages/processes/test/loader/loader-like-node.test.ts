@@ -280,6 +280,12 @@ describe('the project', () => {
     },
   );
 
+  it('has those paths in the calls that it formats itself', async () => {
+    const main = `Error.prepareStackTrace = (_, [call]) => [call.getFileName(), /[^ (]*main.cjs/.exec(call)].join();
+      console.log(new Error().stack);`;
+    expect(await simulate(writeProject({ 'main.cjs': main }))).toEqual(['/app/main.cjs,/app/main.cjs']);
+  });
+
   it('shows the settings that the scenario names', async () => {
     const output = await simulate(writeProject(files), { visibleFiles: ['./.env'] });
     expect(output).toEqual(['.env,main.cjs,package.json true true']);

@@ -6,7 +6,12 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { ignoringErrors } from '@barksim/services/internal';
-import { createServerDirectory, inTemporaryFolder, removeTree } from '../supervised/server-directory.ts';
+import {
+  createServerDirectory,
+  inTemporaryFolder,
+  removeInBackground,
+  removeTree,
+} from '../supervised/server-directory.ts';
 import { isDiskFull } from '../supervised/server-error.ts';
 
 /** Beyond these limits, folders become links. The nearest ones are copied first. */
@@ -98,7 +103,9 @@ export class ProjectCopy {
 
   /** If a process still writes to the copy, a later command of barksim removes the rest. */
   remove(): void {
-    ignoringErrors(() => removeTree(this.#outer));
+    // Installed packages can take a minute.
+    if (this.#options.packages === 'copied') removeInBackground(this.#outer);
+    else ignoringErrors(() => removeTree(this.#outer));
   }
 
   #owns(file: string): boolean {

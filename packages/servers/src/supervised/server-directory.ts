@@ -1,4 +1,5 @@
 /** The temporary directory of a real server: its data, its pipes and its log. Only its owner can enter it. */
+import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -35,6 +36,15 @@ export function removeTree(file: string): void {
   if (status.uid === process.getuid?.()) fs.chmodSync(file, 0o700);
   for (const name of fs.readdirSync(file)) removeTree(path.join(file, name));
   fs.rmdirSync(file);
+}
+
+/** For a large directory of `createServerDirectory`. It takes the id of its remover, so it is stale only after that one. */
+export function removeInBackground(directory: string): void {
+  const script = `taken="$1$$$2"; mv "$0" "$taken" && exec rm -rf "$taken"`;
+  const args = [directory, path.join(directory, '..', PREFIX), directory.slice(directory.lastIndexOf('-'))];
+  spawn('/bin/sh', ['-c', script, ...args], { stdio: 'ignore', detached: true })
+    .on('error', () => {})
+    .unref();
 }
 
 /** Also removes the directories of earlier runs that were killed together with their supervisor. */

@@ -122,7 +122,9 @@ function canIdentify(place: string, value: string): boolean {
   const field = place.replace(/(\.\d+)+$/, '');
   if (place.startsWith('mail.')) return /^[\dA-Z]{4,}$/.test(value) || !WORD.test(value);
   if (SMALL_NUMBER.test(value)) return ID_NAME.test(field) || /^body$|(location\.url|etag)$/.test(field);
-  return value !== '' && (!WORD.test(value) || /^cookie\.|(id|slug|token|key|code|etag|csrf)$/i.test(field));
+  return (
+    value !== '' && (!WORD.test(value) || /^cookie\.(?!.*\.url$)|(id|slug|token|key|code|etag|csrf)$/i.test(field))
+  );
 }
 
 /** Returns `author` for `body.authorId` and `body.author.id`, and `order` for `body.id` of `POST /orders`. */

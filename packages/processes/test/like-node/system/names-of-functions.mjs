@@ -14,3 +14,5 @@ for (const path of names.trim().split(/\s+/)) {
   const { name, length } = path.split('.').reduce((owner, key) => owner[key], globalThis);
   show(path, name, length);
 }
+
+show('own', ['now', 'parse', 'UTC'].filter((name) => Object.hasOwn(Date, name)).join());
