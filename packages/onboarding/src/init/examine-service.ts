@@ -81,6 +81,7 @@ async function examineWith(
   const { draft, dryRun } = attempt;
   const state = stateOf(dryRun, lacksTables(attempt));
   const openPoints = listOpenPoints(attempt, workload);
+  const isIncomplete = state !== 'tested' || workload.waivers.length > 0;
   const sources = settings.files.map((each) => path.relative('', each)).join(' and ');
   return {
     name: dryRun.report?.scenario ?? 'service',
@@ -95,7 +96,7 @@ async function examineWith(
       ...listWarnings(dryRun),
     ],
     output:
-      !dryRun.hasBooted || state === 'failing' || hasServerErrors(dryRun) || dryRun.gaps.length > 0
+      !dryRun.hasBooted || state === 'failing' || (hasServerErrors(dryRun) && isIncomplete) || dryRun.gaps.length > 0
         ? dryRun.output
         : [],
     systemPackages: systemPackagesOf(

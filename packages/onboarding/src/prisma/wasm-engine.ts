@@ -30,8 +30,8 @@ const METHODS = {
   rollbackTransaction: 2,
   trace: 0,
 };
-/** The defaults of the native engine on two cores. */
-const POOL = { connection_limit: 5, pool_timeout: 10 };
+/** The defaults of the native engine on two cores. Times are in seconds, and 0 is no limit. */
+const POOL = { connection_limit: 5, pool_timeout: 10, socket_timeout: 0 };
 
 // A script may change to another package of the workspace.
 const load = createRequire(path.join((process.env['BARKSIM_PRISMA_PACKAGE'] ??= process.cwd()), 'package.json'));
@@ -77,6 +77,7 @@ const CONNECT: Readonly<Record<string, (exports: any, url: string, options: Engi
       connectionString,
       max: poolSetting(url, 'connection_limit'),
       connectionTimeoutMillis: poolSetting(url, 'pool_timeout') * 1_000,
+      query_timeout: poolSetting(url, 'socket_timeout') * 1_000,
       allowExitOnIdle: true,
       ...(schema !== 'public' && { options: `-c search_path="${schema}"` }),
     };
@@ -92,6 +93,7 @@ const CONNECT: Readonly<Record<string, (exports: any, url: string, options: Engi
     const [user, password, database] = [url.username, url.password, url.pathname.slice(1)].map(decodeURIComponent);
     const pool = {
       connectionLimit: poolSetting(url, 'connection_limit'),
+      socketTimeout: poolSetting(url, 'socket_timeout') * 1_000,
       acquireTimeout: poolSetting(url, 'pool_timeout') * 1_000,
     };
     const server = { host: url.hostname, port: Number(url.port || 3306), allowPublicKeyRetrieval: true };
