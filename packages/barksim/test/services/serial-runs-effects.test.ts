@@ -64,3 +64,10 @@ it('finds the race of two requests that only seem to touch different data, in a 
   const titles = (await runPairs(plans.sharingDraft)).flatMap(({ violations }) => violations.map(({ title }) => title));
   expect(titles).toEqual([expect.stringContaining('POST /desks and POST /lamps at once')]);
 });
+
+it('finds a race that another request of the shared run would prevent', SLOW, async () => {
+  const titles = (await runPairs(plans.openingAccount)).flatMap(({ violations }) =>
+    violations.map(({ title }) => title),
+  );
+  expect(titles).toEqual([expect.stringContaining('POST /desks and POST /lamps at once')]);
+});

@@ -48,7 +48,7 @@ export interface CampaignOptions {
   readonly isShard?: boolean;
   /** With a plan, every seed runs its settings and faults. */
   readonly run?: BatchTask['options'];
-  /** Starts no new seeds after this wall-clock time. The first named and the first numbered seed always run. */
+  /** Starts no new seeds after this wall-clock time. The first named group and the first numbered seed always run. */
   readonly timeBudgetMillis?: number;
   /** Stop at the first seed that fails, or whose runs differ. A string is the only property or title that counts as a failure. */
   readonly bail?: boolean | string;

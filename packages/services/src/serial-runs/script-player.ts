@@ -118,7 +118,6 @@ export class ScriptPlayer {
       routes: [],
       startMicros: endMicros,
       firstMicros: 0,
-      repliedMicros: [],
       endMicros,
     };
     if (variant === 1) return result;
@@ -155,7 +154,7 @@ export class ScriptPlayer {
     const replies: Reply[] = [];
     const bodies: Record<string, Row[]> = {};
     let firstMicros = waitMicros;
-    const repliedMicros: Micros[] = [];
+    let firstReplyMicros: Micros | undefined;
     const [first, second] = sidesOf(order);
     const send = async (example: number): Promise<void> => {
       const at = replies.push({ example, status: 0, isAccepted: false }) - 1;
@@ -171,7 +170,7 @@ export class ScriptPlayer {
         };
         if (mayBeSuccess(reply)) (bodies[route] ??= []).push({ body: cellOfText(reply.body) });
       }
-      repliedMicros[at] = this.#nowMicros;
+      if (at === 0) firstReplyMicros = this.#nowMicros;
       if (at === first.length - 1) firstMicros = this.#nowMicros - startMicros;
     };
     const sendAll = async (side: readonly number[]): Promise<void> => {
@@ -195,7 +194,7 @@ export class ScriptPlayer {
       surveyed: [],
       startMicros,
       firstMicros,
-      repliedMicros: [...repliedMicros],
+      firstReplyMicros,
       ...(beforeRetry && { beforeRetry }),
     };
     const result = { ...known, state: await this.#readState(reads), endMicros: this.#nowMicros };

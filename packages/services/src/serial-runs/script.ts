@@ -130,8 +130,8 @@ export interface ScriptResult extends Outcome {
   /** When the first request after the prefix has started, and how long it has taken. */
   readonly startMicros: Micros;
   readonly firstMicros: Micros;
-  /** When each request has ended, in the order of `replies`. */
-  readonly repliedMicros: readonly Micros[];
+  /** When that request has ended. In a shared run, `firstMicros` also covers those that follow it. */
+  readonly firstReplyMicros?: Micros | undefined;
   /** When the last snapshot was read. */
   readonly endMicros: Micros;
   /** The routes that the steps of the examples have really sent. */

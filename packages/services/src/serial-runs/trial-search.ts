@@ -20,19 +20,10 @@ import {
   planOf,
   runScript,
   type Aim,
-  type AimedCall,
   type ScriptRun,
   type Stage,
 } from './run-script.ts';
-import {
-  CONFIRM_MICROS,
-  mapSnapshots,
-  SETTLE_MICROS,
-  sidesOf,
-  type Expectation,
-  type Script,
-  type Sending,
-} from './script.ts';
+import { CONFIRM_MICROS, mapSnapshots, SETTLE_MICROS, type Expectation, type Script, type Sending } from './script.ts';
 import type { Variation } from './snapshots/compare.ts';
 import { describeLeftOut, effectOf } from './snapshots/effect.ts';
 import { maskCells } from './snapshots/secret-cells.ts';
@@ -94,7 +85,9 @@ export class TrialSearch {
    */
   raceTogether(): RunReport | undefined {
     const [order, waitMicros] = [[...this.#subject.examples.keys()], SETTLE_MICROS];
-    const reversed = [...order.slice(1), 0];
+    // Each request is held when it comes first, because another one may spare it a write.
+    const others = order.slice(1);
+    const reversed = others.map((lead) => [lead, ...others.filter((each) => each !== lead), 0]);
     const atOnce: Schedule = { mode: 'race', order, waitMicros, leadMicros: 0, how: '' };
     const expected = this.#serial(order, waitMicros);
     const isSame = (run: ScriptRun): boolean => isSameOutcome(run, expected, noiseOf(this.#stage, run, this.variation));
@@ -107,10 +100,13 @@ export class TrialSearch {
       this.#learnFrom(order, atOnce);
       return isSame(run);
     };
-    if (![order, reversed].every((each) => isAsExpected(this.#serial(each, waitMicros)))) return undefined;
+    if (![order, ...reversed].every((each) => isAsExpected(this.#serial(each, waitMicros)))) return undefined;
     const run = this.#run(atOnce);
-    const othersMicros = this.#serial(reversed, waitMicros).firstMicros;
-    const holds = [...this.#holdsOf(order, waitMicros, othersMicros), ...this.#holdsOf(reversed, waitMicros)];
+    const othersMicros = this.#serial(reversed[0]!, waitMicros).firstMicros;
+    const holds = [
+      ...this.#holdsOf(order, waitMicros, othersMicros),
+      ...reversed.flatMap((each) => this.#holdsOf(each, waitMicros)),
+    ];
     if (!isAsExpected(run) || !holds.every((each) => isAsExpected(this.#run(each)))) return undefined;
     return [...remarks].every((title) => run.report.remarks.some((each) => each.title === title))
       ? run.report
@@ -176,25 +172,19 @@ export class TrialSearch {
     return run;
   }
 
-  /** Each hold lasts `extraMicros` longer than a single other request needs. */
+  /** Holds the first request of the order. Each hold lasts `extraMicros` longer than a single other request needs. */
   #holdsOf(order: readonly number[], waitMicros: Micros, extraMicros: Micros = 0): Schedule[] {
     const run = this.#serial(order, waitMicros);
-    const { startMicros, firstMicros, repliedMicros } = run;
-    const calls = callsBetween(run, startMicros, startMicros + firstMicros).filter(({ medium }) => medium !== 'file');
-    const callsOf = (at: number): AimedCall[] =>
-      calls.filter(
-        ({ atMicros }) => atMicros >= (repliedMicros[at - 1] ?? 0) && atMicros < (repliedMicros[at] ?? Infinity),
-      );
-    return sidesOf(order)[0]
-      .flatMap((_, at) => chooseHolds(callsOf(at)))
-      .map(([call, action]) => ({
-        mode: 'race',
-        order,
-        waitMicros,
-        leadMicros: call.atMicros - startMicros + HOLD_MICROS / 8,
-        aim: aimAt(call, action, HOLD_MICROS + firstMicros + extraMicros),
-        how: `the first waits ${action === 'delay' ? 'before' : 'after'} ${call.kind} while the second runs`,
-      }));
+    const { startMicros, firstMicros, firstReplyMicros = Infinity } = run;
+    const calls = callsBetween(run, startMicros, Math.min(startMicros + firstMicros, firstReplyMicros));
+    return chooseHolds(calls.filter(({ medium }) => medium !== 'file')).map(([call, action]) => ({
+      mode: 'race',
+      order,
+      waitMicros,
+      leadMicros: call.atMicros - startMicros + HOLD_MICROS / 8,
+      aim: aimAt(call, action, HOLD_MICROS + firstMicros + extraMicros),
+      how: `the first waits ${action === 'delay' ? 'before' : 'after'} ${call.kind} while the second runs`,
+    }));
   }
 
   /** Returns the run with the gravest result: wrong data, another violation, a remark about the data, another one, or none. */

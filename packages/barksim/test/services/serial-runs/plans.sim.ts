@@ -59,3 +59,4 @@ function desks(name: string, env: object) {
 
 export const apart = desks('apart', {});
 export const sharingDraft = desks('sharing-draft', { SHARES_DRAFT: 'yes' });
+export const openingAccount = desks('opening-account', { OPENS_ACCOUNT: 'yes' });
