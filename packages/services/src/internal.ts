@@ -4,7 +4,7 @@ export { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from '
 export { hasWritten } from './obligations/steps.ts';
 export { listPlaces, type DeviceHost, type ServerPlace } from './process/device-host.ts';
 export { deviceProcess, guestOptionsOf } from './node-process.ts';
-export { allowingMissingRecordings, isAwaitedRowsFile } from './recorded-requests/recorded-requests.ts';
+export { allowingMissingRows, isAwaitedRowsFile } from './recorded-requests/recorded-requests.ts';
 export {
   numberedStandIn,
   numericStandIn,

@@ -136,9 +136,9 @@ describe('a recording', () => {
     expect(() => scenarios.defineWithHost('shp')).toThrow("unknown host 'shp' in `baseUrl`; did you mean shop?");
   });
 
-  it('refuses missing files and invalid options', () => {
+  it('refuses unreadable files and invalid options', () => {
     const [file, baseUrl] = [`${folder}/visits.har`, 'http://shop'];
-    expect(() => recordedRequests('none.har', { baseUrl })).toThrow('cannot read the recording none.har');
+    expect(() => recordedRequests('.', { baseUrl })).toThrow('cannot read the recording .');
     expect(() => recordedRequests(file, { baseUrl: 'shop:80' })).toThrow('invalid `baseUrl`');
     expect(() => recordedRequests(file, { baseUrl, openApi: 'package.json' })).toThrow('cannot read the OpenAPI');
   });

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { findWriteProblem } from '@barksim/fuzzer';
 import { withStableIds } from '@barksim/servers/internal';
-import { allowingMissingRecordings } from '@barksim/services/internal';
+import { allowingMissingRows } from '@barksim/services/internal';
 import { didYouMean, type Scenario } from '@barksim/sim-core';
 import { graphQlOperation, isSuccess, isWrite, outcomeOfReply } from '@barksim/wire';
 import type { Frontend, Outcome, ScenarioLoader, Terminal } from '../frontend.ts';
@@ -84,7 +84,7 @@ async function findScenario(
   name: string,
 ): Promise<{ scenario: Scenario; files: Files }> {
   const rowsFiles = (await loader.findFiles(directory)).flatMap((file) => rowsFilesOf(filesBeside(file, name)));
-  const loaded = await allowingMissingRecordings(rowsFiles, () => loader.loadFiles(directory, name));
+  const loaded = await allowingMissingRows(rowsFiles, () => loader.loadFiles(directory, name));
   for (const { file, scenarios } of loaded) {
     const scenario = scenarios.find((each) => each.name === name);
     if (scenario !== undefined) return { scenario, files: filesBeside(file, name) };

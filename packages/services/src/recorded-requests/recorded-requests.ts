@@ -46,7 +46,7 @@ export function recordedRequests(file: string, options: RecordingOptions): Recor
 }
 
 /** For `barksim record`. While `load` runs, a database may name one of `rowsFiles` although it is missing. */
-export async function allowingMissingRecordings<Result>(
+export async function allowingMissingRows<Result>(
   rowsFiles: readonly string[],
   load: () => Promise<Result>,
 ): Promise<Result> {
