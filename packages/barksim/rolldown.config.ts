@@ -354,7 +354,7 @@ export const commonJs: readonly BuildOptions[] = COMMON_JS_ENTRIES.map((name) =>
 
 const commonJsDeclarations: BuildOptions = {
   ...declarations,
-  input: { jest: fileAt('dist/entries/jest.d.ts') },
+  input: { jest: fileAt('dist/entries/jest.d.ts'), prisma: fileAt('../onboarding/dist/prisma/wasm-engine.d.ts') },
   plugins: [dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false })],
   output: { dir: fileAt('types'), entryFileNames: '[name].d.cts' },
 };
