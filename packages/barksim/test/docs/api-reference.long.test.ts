@@ -13,6 +13,8 @@ const PAGES = path.join(import.meta.dirname, '../../../../docs/reference/api');
 
 const ENTRIES = await Promise.all(
   Object.entries(manifest.exports)
+    // It is only preloaded, and exports nothing.
+    .filter(([subpath]) => subpath !== './prisma')
     .flatMap(([subpath, files]) => (typeof files === 'string' ? [] : [{ entry: `barksim${subpath.slice(1)}`, files }]))
     .map(async ({ entry, files }) => ({ entry, exports: await readExports(files) })),
 );

@@ -2,7 +2,6 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { baseDirectoryOf, findFile, findProjectRoot, type Build, type BuildOutputs } from '@barksim/processes';
 import { digestOf, ignoringErrors, markUsed } from '@barksim/services/internal';
 import {
@@ -103,8 +102,9 @@ function build(steps: readonly PlacedStep[], packageDirectory: string): BuildOut
 /** Several workers need the same build at once. The first one makes it, and Linux frees its lock even if it is killed. */
 function runJob(job: BuildJob): BuildOutputs {
   fs.mkdirSync(job.target, { recursive: true });
-  const builder = fileURLToPath(new URL('../../dist/builds/main.js', import.meta.url));
-  const { status, signal, error, output } = spawnSync('flock', [job.target, process.execPath, builder], {
+  const builder = new URL('../../dist/builds/main.js', import.meta.url);
+  const start = `import(${JSON.stringify(builder)}).then(({ default: main }) => main())`;
+  const { status, signal, error, output } = spawnSync('flock', [job.target, process.execPath, '-e', start], {
     input: JSON.stringify({ job, parent: process.pid }),
     // Modules of NODE_OPTIONS may print, so the error has a pipe of its own.
     stdio: ['pipe', 'ignore', 'inherit', 'pipe'],

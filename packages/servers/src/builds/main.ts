@@ -104,10 +104,13 @@ async function runCommand(copy: ProjectCopy, { step, root }: BuildJob): Promise<
   );
 }
 
-const { job, parent } = (await json(process.stdin)) as { job: BuildJob; parent: number };
-setInterval(() => isRunning(parent) || process.exit(1), PARENT_CHECK_MILLIS).unref();
-for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
-if (readOutputs(job.target) === undefined)
-  await build(job).catch((error: Error) => fs.writeFileSync(ERROR_FD, maskText(error.message)));
-// A daemon of the command may still have its pipes.
-process.exit();
+/** The bundler may put shared code into this module, so importing it must start nothing. */
+export default async function main(): Promise<void> {
+  const { job, parent } = (await json(process.stdin)) as { job: BuildJob; parent: number };
+  setInterval(() => isRunning(parent) || process.exit(1), PARENT_CHECK_MILLIS).unref();
+  for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
+  if (readOutputs(job.target) === undefined)
+    await build(job).catch((error: Error) => fs.writeFileSync(ERROR_FD, maskText(error.message)));
+  // A daemon of the command may still have its pipes.
+  process.exit();
+}
