@@ -15,6 +15,7 @@ const MAX_ROUTES = 30;
 const METHODS = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
 /** Packages that read variables in the name of the program. */
 const SETTINGS_PACKAGES = ['@nestjs/config', 'config', 'convict', 'env-var', 'envalid', 'valibot', 'zod'];
+const POSTGRES_TLS_REQUEST = '\0\0\0\x08\x04\xd2\x16\x2f';
 const MYSQL_CONNECT_WITH_DB = 8;
 
 const routes = new Set();
@@ -72,6 +73,7 @@ function watchDatabase(socket, address) {
   before(socket, 'write', (_socket, data) => {
     const text = Buffer.from(data).toString('latin1');
     if (/create table/i.test(text)) report('tables', isListening ? 'late' : 'server');
+    if (text === POSTGRES_TLS_REQUEST) report('tlsRequests', address);
     const login = readPostgresLogin(text) ?? readMysqlLogin(text) ?? readMongoLogin(text);
     if (login !== undefined) report('logins', { ...address, ...login });
   });

@@ -111,7 +111,8 @@ export function amend(draft: Draft, dryRun: DryRun): Draft {
   );
   // A service that logs in has defaults for its database. Variables would lead it somewhere else.
   const main = mainDatabaseOf(draft.servers);
-  const lacksLogin = main !== undefined && findLogin(draft, main, dryRun) === undefined;
+  const lacksLogin =
+    main !== undefined && dryRun.tlsRequests.length === 0 && findLogin(draft, main, dryRun) === undefined;
   const hasRandomPort = dryRun.ports.some((port) => port >= FIRST_EPHEMERAL_PORT);
   // Few dry runs send a mail, so the default port of the service stays unknown.
   const hasIdleMail = connected.servers.some(({ kind, isCalled }) => kind === SMTP && isCalled !== true);
@@ -288,6 +289,8 @@ function withLogins(draft: Draft, dryRun: DryRun): Draft {
 
 function withLogin(draft: Draft, server: Server<DatabaseKind>, dryRun: DryRun): Draft {
   const { kind } = server;
+  if (!server.tls && dryRun.tlsRequests.some((each) => leadsTo(each, server, draft)))
+    return withServer(draft, server, { ...server, tls: true });
   const login = findLogin(draft, server, dryRun);
   if (login === undefined) {
     // Without a user, the client takes that of the operating system, which a simulated process does not have.

@@ -31,6 +31,8 @@ interface Observations {
   readonly unset: string[];
   readonly connections: Connection[];
   readonly logins: Login[];
+  /** The servers of PostgreSQL that the service has asked for TLS. */
+  readonly tlsRequests: Address[];
   /** Where the service creates tables. `late`: in a server, while it already listens. */
   readonly tables: ('server' | 'late' | 'sqlite')[];
   /** The missing folders in which the service wants to open a database of SQLite. */
@@ -131,6 +133,7 @@ function observationsIn(coverage: object): Observations {
     unset: [],
     connections: [],
     logins: [],
+    tlsRequests: [],
     tables: [],
     databaseFolders: [],
     secrets: [],

@@ -14,7 +14,7 @@ import { findSchemas } from './find-schema.ts';
 import { describeLacking, mainDatabaseOf, systemPackagesOf } from './find-servers.ts';
 import { signed, type Files } from './project-files.ts';
 import { findPrefix, findRecording } from './recording.ts';
-import type { SystemPackage } from './server-kinds.ts';
+import { POSTGRES, type SystemPackage } from './server-kinds.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
 import { findStartCommands, isBuild } from './start-command.ts';
 import { complete, describeSchema, tryService, usedDatabaseOf, type Attempt } from './try-service.ts';
@@ -263,9 +263,10 @@ function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
     dryRun.report !== undefined &&
       !dryRun.hasBooted &&
       `The service does not get as far as listening on a port, so ${port} is a guess. \`barksim run service\` shows its output.`,
-    /before secure TLS|does not support SSL/.test(dryRun.output.join()) &&
+    /before secure TLS|does not support (?:SSL|secure)/.test(dryRun.output.join()) &&
       database !== undefined &&
-      'The service seems to demand TLS, which databases in a simulation lack. Let a variable turn it off.',
+      database !== POSTGRES &&
+      `The service seems to demand TLS, which ${database.create} lacks. Let a variable turn it off.`,
     isBuild(draft.start) && `The scenario runs ${draft.start.file}. Build it before each test, also in CI.`,
     dryRun.secrets.length > 0 &&
       'The files in /run/secrets exist only in the simulation. For `barksim record`, supply these secrets yourself.',

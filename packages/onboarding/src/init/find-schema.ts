@@ -107,17 +107,17 @@ function prismaLine({ isConfigured, schema }: Prisma, words: string): string {
 
 /** The migrations of Prisma are plain SQL, so they need none of its engines. */
 function prismaSchemas(prisma: Prisma, base: string): Schema[] {
-  const { owner, migrations, seed } = prisma;
+  const { owner, tables, seed } = prisma;
   const seeds =
     seed === undefined
       ? findScripts(owner, SEEDS).map((name) => scriptCommand(owner, name))
       : [toolCommand(owner, seed.split(/ +/).map(quoted).join(' '))];
   const seeding = seeds.slice(0, 1).map((command) => [generateCommand(prisma), command]);
-  if (migrations === undefined) {
+  if (tables === undefined) {
     const push = toolCommand(owner, prismaLine(prisma, 'db push'));
     return [...seeding, []].map((later) => migrationOf(owner, [push, ...later], base));
   }
-  const sql = relativePath(base, path.join(owner.directory, migrations));
+  const sql = relativePath(base, path.join(owner.directory, tables));
   const seeded = seeding.map((commands) => ({
     commands,
     migrate: { sql, ...migrationOf(owner, commands, base).migrate! },

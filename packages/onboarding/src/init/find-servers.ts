@@ -29,6 +29,7 @@ export interface Server<Kind = ServerKind> extends Address {
   readonly password?: string | undefined;
   readonly schema?: string | undefined;
   readonly replicaSet?: string | undefined;
+  readonly tls?: true | undefined;
   /** False for a mail server for which the service has no user or no password. */
   readonly login?: false | undefined;
   /** Whether the service has connected to it in a dry run. */
@@ -175,6 +176,7 @@ export function expectServer(kind: ServerKind, env: Variables, database: Databas
     database: url?.pathname.slice(1) || valueOf(/(?:(?<!USER)_NAME|DATABASE|_DB)$/)?.match(/^[^/]+$/)?.[0],
     // A parameter of Prisma.
     schema: kind.schema && url?.searchParams.getAll('schema').find((name) => name !== kind.schema),
+    tls: (kind === POSTGRES && /\bssl(?:=true|mode=(?!disable))/.test(url?.search ?? '')) || undefined,
     replicaSet: url?.searchParams.get('replicaSet') ?? undefined,
   };
 }

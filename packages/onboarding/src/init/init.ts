@@ -13,7 +13,7 @@ import { systemPackagesOf } from './find-servers.ts';
 import type { TestedScenario } from './first-test.ts';
 import { findFramework } from './frameworks.ts';
 import { signed, stateOf, writeFiles, type Files } from './project-files.ts';
-import { findRecording, linesToAdd } from './recording.ts';
+import { findRecording, linesToAdd, RECORDED_REQUESTS } from './recording.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { findServices } from './start-command.ts';
 import { readTemplate } from './templates.ts';
@@ -152,7 +152,7 @@ async function initService(context: Context, file: string): Promise<Outcome> {
   if (finding !== undefined) printFinding(terminal, finding);
   printRefusals(context);
   if (finding === undefined) return 'inconclusive';
-  adviseOnRecording(terminal, project, isEdited ? [file] : []);
+  adviseOnRecording(terminal, project, isEdited ? [file] : [], finding.state === 'tested');
   terminal.print('');
   if (finding.state !== 'tested') return stopUntested(terminal, project, finding, finding.state);
   return addTest(context, {
@@ -180,14 +180,15 @@ function checkPrisma({ terminal, project }: Context, service: Package): boolean 
     return false;
   }
   const missing = listMissingPackages(service, prisma);
-  if (missing.length === 0) return true;
+  if (missing.size === 0) return true;
   printParagraph(
     terminal,
-    `Not tested: the native engine of Prisma ${prisma.version} can't run in a simulation. barksim uses Prisma's engine in WebAssembly instead, which needs a driver. Your code stays as it is. Install it, and run \`init\` again:`,
+    `Not tested: barksim runs Prisma ${prisma.version} with Prisma's engines in WebAssembly instead of its native ones. Your code stays as it is. Install what they need, and run \`init\` again:`,
   );
-  const folder = path.relative('', service.directory);
-  const install = commandLine(project, 'add', '-D', '-E', ...missing);
-  terminal.print(`\n  ${folder === '' ? install : `(cd ${folder} && ${install})`}`);
+  for (const [directory, names] of missing) {
+    const [folder, install] = [path.relative('', directory), commandLine(project, 'add', '-D', '-E', ...names)];
+    terminal.print(`\n  ${folder === '' ? install : `(cd ${folder} && ${install})`}`);
+  }
   return false;
 }
 
@@ -248,10 +249,17 @@ function recordingHints(project: UserProject): Hint[] {
   ];
 }
 
-function adviseOnRecording(terminal: Terminal, { directory }: UserProject, files: readonly string[]): void {
+function adviseOnRecording(
+  terminal: Terminal,
+  { directory }: UserProject,
+  files: readonly string[],
+  passes = false,
+): void {
   const recording = files.length > 0 ? findRecording(directory) : undefined;
   if (recording === undefined) return;
-  const lines = linesToAdd(files.map((file) => fs.readFileSync(file, 'utf8')).join('\n'), recording);
+  const text = files.map((file) => fs.readFileSync(file, 'utf8')).join('\n');
+  if (passes && text.includes(RECORDED_REQUESTS)) return;
+  const lines = linesToAdd(text, recording);
   if (lines.length > 0)
     terminal.print(
       `\nTo use the recording, add this to your scenario:\n  ${lines.map((line) => printable(line)).join('\n  ')}`,

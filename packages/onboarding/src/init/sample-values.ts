@@ -123,6 +123,5 @@ function schemeOf(value: string): string | undefined {
 function simulatedAddress(value: string): string {
   return value
     .replace(/host\.docker\.internal|(?<=^|[@/])(?:10|172|192)(?:\.\d+){3}(?=$|:)/, 'localhost')
-    .replace(/sslmode=[\w-]+/, 'sslmode=disable')
-    .replace(/(?<=[?&](?:ssl|tls)=)true/, 'false');
+    .replace(/(?<=^(?:mongodb|mysql):.*[?&](?:ssl|tls)=)true/, 'false');
 }

@@ -134,7 +134,7 @@ function stubNameOf({ host, port }: Address): string {
 }
 
 function serverLines(draft: Draft, server: Server, workload: Workload | undefined): string[] {
-  const { kind, port, user, password, database, schema, replicaSet, login } = server;
+  const { kind, port, user, password, database, schema, replicaSet, tls, login } = server;
   const isMain = server === mainDatabaseOf(draft.servers);
   const migrate = isMain ? draft.schema.migrate : undefined;
   const options = optionLines({
@@ -144,6 +144,7 @@ function serverLines(draft: Draft, server: Server, workload: Workload | undefine
     database,
     schema,
     replicaSet,
+    tls,
     login,
     ...(isMain && rowFilesOf(draft, workload?.recording)),
   });

@@ -12,16 +12,30 @@ interface Driver {
   readonly client?: string;
   /** The first version of Prisma that has both the engine and the adapter. */
   readonly since: string;
+  /** Whether the engine in WebAssembly that makes tables of a schema knows this dialect. */
+  readonly hasSchemaEngine?: true;
 }
 
-const POSTGRES: Driver = { dialect: 'postgresql', adapter: '@prisma/adapter-pg', client: 'pg@8', since: '5.11.0' };
+const POSTGRES: Driver = {
+  dialect: 'postgresql',
+  adapter: '@prisma/adapter-pg',
+  client: 'pg@8',
+  since: '5.11.0',
+  hasSchemaEngine: true,
+};
 
 /** By the provider of a schema. */
 export const DRIVERS: Readonly<Record<string, Driver | undefined>> = {
   postgresql: POSTGRES,
   postgres: POSTGRES,
   mysql: { dialect: 'mysql', adapter: '@prisma/adapter-mariadb', since: '6.11.1' },
-  sqlite: { dialect: 'sqlite', adapter: '@prisma/adapter-libsql', client: '@libsql/client@0.5', since: '5.11.0' },
+  sqlite: {
+    dialect: 'sqlite',
+    adapter: '@prisma/adapter-libsql',
+    client: '@libsql/client@0.5',
+    since: '5.11.0',
+    hasSchemaEngine: true,
+  },
 };
 
 export interface Datasource {

@@ -1,8 +1,9 @@
 /** Reads how a service uses Prisma. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { SCHEMA_ENGINE } from '@barksim/servers/internal';
 import { findFiles, readYaml, withSiblings, type Package } from '../repository/packages.ts';
-import { installedVersion, isAtLeast } from '../repository/versions.ts';
+import { installedManifest, installedVersion, isAtLeast } from '../repository/versions.ts';
 import { DRIVERS, ENGINE_ALIAS, readDatasource, type Datasource } from './engine-packages.ts';
 
 export interface Prisma extends Datasource {
@@ -13,8 +14,9 @@ export interface Prisma extends Datasource {
   readonly schema: string;
   /** All files of the schema and the configuration, relative to `owner`. */
   readonly files: readonly string[];
-  /** The folder of migrations, relative to `owner`. */
-  readonly migrations: string | undefined;
+  readonly hasMigrations: boolean;
+  /** The folder of migrations or else the schema, relative to `owner`. Undefined if only the native engine can read that. */
+  readonly tables: string | undefined;
   /** The command of `prisma db seed`, which splits it at spaces, and uses no shell. */
   readonly seed: string | undefined;
   /** Whether the tool finds the schema by itself. */
@@ -24,6 +26,8 @@ export interface Prisma extends Datasource {
 
 /** The first version whose client can speak the protocol of the engine in WebAssembly. */
 const OLDEST_VERSION = '4.11.0';
+/** That of Prisma 6.19. It reads the schemas of all earlier versions. */
+const SCHEMA_ENGINE_BEFORE_7 = '6.19.0-26.2ba551f319ab1df4bc874a89965d8b3641056773';
 const COPIES = '!**/{dist,build,generated}/**';
 
 /** Returns undefined unless the service, or a package of its workspace that it uses, has a schema and an installed client. */
@@ -44,6 +48,9 @@ function readPrisma(owner: Package): Prisma | undefined {
   const { prisma: settings } = readYaml<{ prisma: Record<string, string> }>(path.join(directory, 'package.json'));
   const [migration] = findFiles(directory, ['**/migrations/*/migration.sql', COPIES]);
   const source = readDatasource(read(schema))!;
+  const hasParts = schemas.some((file) => readDatasource(read(file)) === undefined);
+  const whole = hasParts ? path.posix.dirname(schema) : schema;
+  const translatable = DRIVERS[source.provider]?.hasSchemaEngine ? whole : undefined;
   return {
     ...source,
     variable: source.variable ?? /\burl:.*?\benv\W+([A-Z]\w+)/.exec(config)?.[1],
@@ -51,7 +58,8 @@ function readPrisma(owner: Package): Prisma | undefined {
     version,
     schema,
     files: [...schemas, ...configs],
-    migrations: migration && path.posix.join(migration, '../..'),
+    hasMigrations: migration !== undefined,
+    tables: migration === undefined ? translatable : path.posix.join(migration, '../..'),
     seed: /^[^/\n]*\bseed:\s*(['"`])(.*?)\1/m.exec(config)?.[2] ?? settings?.['seed'],
     isConfigured: config !== '' || settings?.['schema'] !== undefined || /^(?:prisma\/)?schema[./]/.test(schema),
     hasNativeEngine:
@@ -68,8 +76,21 @@ export function describeLimit({ hasNativeEngine, version, provider }: Prisma): s
   return `barksim cannot run Prisma ${version}. Upgrade prisma and @prisma/client to ${OLDEST_VERSION} or later.`;
 }
 
-/** Returns the packages that the service still needs for `barksim/prisma`, each with its version. */
-export function listMissingPackages(service: Package, { hasNativeEngine, provider, version: own }: Prisma): string[] {
+/** Returns the missing packages that take the place of native engines, with their versions, by the folder that needs them. */
+export function listMissingPackages(service: Package, prisma: Prisma): Map<string, string[]> {
+  const missing = new Map([[service.directory, listForQueries(service, prisma)]]);
+  const { directory } = prisma.owner;
+  missing.set(directory, [...(missing.get(directory) ?? []), ...listForSchema(prisma)]);
+  return new Map([...missing].filter(([, names]) => names.length > 0));
+}
+
+function listForSchema({ owner, version, hasMigrations, tables }: Prisma): string[] {
+  if (hasMigrations || tables === undefined || installedVersion(owner, SCHEMA_ENGINE) !== undefined) return [];
+  const own = installedManifest(owner, '@prisma/client')?.devDependencies?.['@prisma/engines-version'] ?? 'latest';
+  return [`${SCHEMA_ENGINE}@${isAtLeast(version, '7') ? own : SCHEMA_ENGINE_BEFORE_7}`];
+}
+
+function listForQueries(service: Package, { hasNativeEngine, provider, version: own }: Prisma): string[] {
   if (!hasNativeEngine) return [];
   const { adapter, client, since } = DRIVERS[provider]!;
   const version = isAtLeast(own, since) ? own : since;

@@ -86,7 +86,7 @@ function describeCommand(
     ...settings,
     [EVENTS_VARIABLE]: eventsFile,
     [NODE_ENV_VARIABLE]: settings['NODE_ENV'],
-    // The mail server has no valid certificate, and no real host is in reach.
+    // The temporary servers have no valid certificate, and no real host is in reach.
     NODE_TLS_REJECT_UNAUTHORIZED: '0',
   };
   return network.confine(command, {

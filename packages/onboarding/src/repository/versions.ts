@@ -2,11 +2,20 @@
 import path from 'node:path';
 import { directoriesAbove, readYaml, type Package } from './packages.ts';
 
+interface Manifest {
+  readonly version?: string;
+  readonly devDependencies?: Readonly<Record<string, string>>;
+}
+
 /** Returns undefined if the package cannot import this one. */
-export function installedVersion({ directory }: Package, name: string): string | undefined {
+export function installedManifest({ directory }: Package, name: string): Manifest | undefined {
   return directoriesAbove(directory)
-    .map((each) => readYaml<{ version: string }>(path.join(each, 'node_modules', name, 'package.json')).version)
-    .find((version) => version !== undefined);
+    .map((each) => readYaml<Manifest>(path.join(each, 'node_modules', name, 'package.json')))
+    .find(({ version }) => version !== undefined);
+}
+
+export function installedVersion(owner: Package, name: string): string | undefined {
+  return installedManifest(owner, name)?.version;
 }
 
 export function isAtLeast(version: string, least: string): boolean {

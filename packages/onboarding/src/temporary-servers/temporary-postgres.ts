@@ -3,6 +3,7 @@ import type net from 'node:net';
 import path from 'node:path';
 import {
   addNodeLaunch,
+  offerLiveTls,
   quotePostgresName as quoteName,
   ServerError,
   type LiveDatabaseSetup,
@@ -52,7 +53,7 @@ export class TemporaryPostgres implements TemporaryServer {
       onLogin: () => this.#provide(conversation),
       onBatch: () => this.#pids.set(conversation.pid!, pid),
     });
-    this.#server.serve(client, conversation);
+    void offerLiveTls(client, (plain) => this.#server.serve(plain, conversation));
   }
 
   async fixtures(isDirect: IsDirect): Promise<Fixtures> {

@@ -4,26 +4,25 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { json } from 'node:stream/consumers';
-import { stripVTControlCharacters } from 'node:util';
 import { createDatabase } from '@barksim/processes';
 import { declareEnvFiles } from '@barksim/processes/env-files';
 import { maskText } from '@barksim/wire';
 import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
 import { ProjectCopy, withWorkspace } from '../confinement/project-copy.ts';
 import { describeOutput } from '../images/command-output.ts';
-import { listSqlFiles, readUpSection } from '../images/sql-files.ts';
+import { listSqlFiles, extractSql } from '../images/sql-files.ts';
 import { isRunning } from '../supervised/server-directory.ts';
 import type { BuildJob } from './build-step.ts';
 import { isLocalState } from './inputs.ts';
 import { findActions, prepareNext, removeLeftovers, withStableIds } from './next.ts';
 import { readOutputs, restoreOutputs, storeOutputs, watchChanges } from './outputs.ts';
+import { describeProgress, describeStart, findLastSeconds, saveDuration } from './progress.ts';
 
 const ERROR_FD = 3;
 const PARENT_CHECK_MILLIS = 500;
 const NOTICE_SECONDS = 20;
 /** A compiler may be silent for minutes. A watcher or a server is silent forever. */
 const MAX_SILENT_SECONDS = 900;
-const SHOWN_LENGTH = 80;
 const DEFAULT_VARIABLES = {
   // These tools would otherwise call home, or write to the home folder.
   CHECKPOINT_DISABLE: '1',
@@ -35,8 +34,8 @@ const DEFAULT_VARIABLES = {
 
 async function build(job: BuildJob): Promise<void> {
   const { step, root, packageDirectory, earlier } = job;
-  if (step.command !== undefined)
-    console.error(`Running \`${step.command}\`. barksim caches its files until its options or inputs change.`);
+  const lastSeconds = findLastSeconds(job);
+  if (step.command !== undefined) console.error(describeStart(step.command, lastSeconds));
   for (const directory of [packageDirectory, step.cwd]) declareEnvFiles(directory);
   const omits = (file: string): boolean => step.inputs?.includes(file) !== true && isLocalState(file);
   const copy = ProjectCopy.forCommand('any', [packageDirectory, step.cwd].flatMap(withWorkspace), omits);
@@ -47,14 +46,15 @@ async function build(job: BuildJob): Promise<void> {
   const listChanges = watchChanges(copy.pathOf(root));
   if (earlier !== undefined) restoreOutputs(copy, earlier, packageDirectory);
   createDatabases(copy, job);
-  if (step.command !== undefined) await runCommand(copy, job);
+  if (step.command !== undefined) await runCommand(copy, job, lastSeconds);
   removeLeftovers(copy, app);
   const actions = findActions(app);
   storeOutputs(copy, job, listChanges(), (text) => withStableIds(text, actions));
+  saveDuration(job);
 }
 
 function createDatabases(copy: ProjectCopy, { step, root }: BuildJob): void {
-  const read = (file: string): string => readUpSection(root, file) ?? fs.readFileSync(path.resolve(root, file), 'utf8');
+  const read = (file: string): string => extractSql(root, file) ?? fs.readFileSync(path.resolve(root, file), 'utf8');
   for (const { file, sources } of step.databases) {
     const inCopy = path.join(copy.pathOf(root), path.relative(root, file));
     if (!file.startsWith(`${root}/`) || !copy.makeRoomFor(inCopy))
@@ -64,7 +64,7 @@ function createDatabases(copy: ProjectCopy, { step, root }: BuildJob): void {
   }
 }
 
-async function runCommand(copy: ProjectCopy, { step, root }: BuildJob): Promise<void> {
+async function runCommand(copy: ProjectCopy, { step, root }: BuildJob, lastSeconds?: number): Promise<void> {
   const { directory } = copy;
   const cwd = copy.pathOf(step.cwd);
   const own = { ...DEFAULT_VARIABLES, HOME: process.env['HOME'], PATH: searchPathOf(cwd), PWD: cwd, ...step.env };
@@ -77,17 +77,12 @@ async function runCommand(copy: ProjectCopy, { step, root }: BuildJob): Promise<
   const child = spawn('/bin/sh', ['-c', step.command!], { cwd, env, stdio: ['ignore', 'pipe', 'pipe'] });
   const stop = (): void => killTree(child.pid!);
   process.prependOnceListener('exit', stop);
-  let [output, seconds, silentSeconds] = ['', 0, 0];
+  let [output, silentSeconds] = ['', 0];
   for (const stream of [child.stdout, child.stderr])
     stream.on('data', (bytes) => ([output, silentSeconds] = [output + bytes, 0]));
   const watch = setInterval(() => {
-    seconds += NOTICE_SECONDS;
     silentSeconds += NOTICE_SECONDS;
-    const line = /.*$/
-      .exec(maskText(stripVTControlCharacters(output)).trimEnd())![0]
-      .trim()
-      .slice(0, SHOWN_LENGTH);
-    console.error(`Still building after ${seconds} s${line === '' ? '.' : `: ${line}`}`);
+    console.error(describeProgress(output, lastSeconds));
     if (silentSeconds >= MAX_SILENT_SECONDS) stop();
   }, NOTICE_SECONDS * 1_000);
   const [status, signal] = await once(child, 'exit');

@@ -43,7 +43,7 @@ export interface ImageRecipe {
 export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, base: string): ServerSetup {
   const { product, port, variables, data } = recipe;
   const { version, binary, user, database, migrate, settings } = options;
-  const inputs = [...(migrate?.inputs ?? []).flatMap((each) => listFiles(base, each)), ...recipe.files];
+  const inputs = [...(migrate?.inputs ?? []), ...recipe.files].flatMap((each) => listFiles(base, each));
   const contents = inputs.map((file) => [
     file,
     fs.readFileSync(path.resolve(base, file), 'latin1').replaceAll('\r\n', '\n'),

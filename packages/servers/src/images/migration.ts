@@ -59,7 +59,7 @@ export interface MigrationStep {
 }
 
 /** The server of a migration, and the socket to which the steps connect. */
-interface Target extends Pick<MigrationProtocol, 'follow'> {
+interface Target extends Pick<MigrationProtocol, 'follow' | 'decrypt'> {
   readonly server: LiveServer;
   readonly listener: net.Server;
 }
@@ -107,7 +107,7 @@ async function migrate<Data>(job: MigrationJob<Data>, protocol: MigrationProtoco
   try {
     protocol.begin?.(server, job.data);
     await once(listener.listen(`${shortPath}/${SOCKET}`), 'listening');
-    for (const step of job.steps) await runConfined(step, job, { server, listener, follow: protocol.follow });
+    for (const step of job.steps) await runConfined(step, job, { ...protocol, server, listener });
     protocol.end?.(server, job.data);
     return packImage(server.shutDown(protocol.stopSignal));
   } finally {
@@ -145,7 +145,7 @@ function environmentOf({ variables }: MigrationJob, directory: string): NodeJS.P
 
 async function runStep(
   { name, args: [program, ...args], input, isOfUser, stopAfter }: MigrationStep,
-  { server, listener, follow }: Target,
+  { server, listener, follow, decrypt = (client, serve) => serve(client) }: Target,
   options: { readonly cwd: string; readonly env: NodeJS.ProcessEnv },
 ): Promise<void> {
   const until = stopAfter === undefined ? '' : ` until it prints ${JSON.stringify(stopAfter)}`;
@@ -184,7 +184,7 @@ async function runStep(
   let hasConnected = false;
   listener.removeAllListeners('connection').on('connection', (client) => {
     hasConnected = true;
-    server.serve(client, follow(onReply));
+    decrypt(client, (plain) => server.serve(plain, follow(onReply)));
   });
   server.onError = stop;
   const [status, signal] = await once(child, 'close').finally(() => {

@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { ScenarioError } from '@barksim/sim-core';
+import { translateSchema } from '../prisma/schema-sql.ts';
 import type { SqlOptions } from './database-options.ts';
 
 /** Starts the part of a file that undoes the migration, for dbmate, goose, sql-migrate, node-pg-migrate and tern. */
@@ -41,14 +42,20 @@ export function listSqlAroundCommand(base: string, { migrate, sql }: SqlOptions)
   return [list(migrate?.sql), list(sql)];
 }
 
+/** A directory with a schema of Prisma and no SQL counts as one file. */
 export function listSqlFiles(base: string, name: string): string[] {
   const all = listFiles(base, name).filter((file) => !DOWN_FOLDER.test(path.posix.relative(name, file)));
   const files = all.filter((file) => file === name || (file.endsWith('.sql') && !isDownFile(file, all)));
   if (files.length > 0) return inOrderOfFlyway(files);
+  if (all.some(isOfPrisma)) return [name];
   throw new ScenarioError(
     `the directory ${name} has no .sql files: for migrations in code, expected \`migrate\``,
     undefined,
   );
+}
+
+function isOfPrisma(file: string): boolean {
+  return file.endsWith('.prisma');
 }
 
 /** Flyway runs `V1` before `V1.1`, in any folders, and repeatable files last. Other files keep their places. */
@@ -74,7 +81,7 @@ function isDownFile(file: string, all: readonly string[]): boolean {
 
 /** Adds the files that `psql` reads for `\i` and `\ir`. */
 export function withIncludes(base: string, files: readonly string[]): Set<string> {
-  const all = new Set(files);
+  const all = new Set(files.flatMap((name) => listFiles(base, name)));
   for (const file of all) {
     for (const [, relative, name] of fs.readFileSync(path.resolve(base, file), 'utf8').matchAll(INCLUDE)) {
       const included = relative === undefined ? name! : path.posix.join(path.posix.dirname(file), name!);
@@ -84,8 +91,10 @@ export function withIncludes(base: string, files: readonly string[]): Set<string
   return all;
 }
 
-/** Returns the part of a file before its down section, or undefined if it has none. */
-export function readUpSection(base: string, file: string): string | undefined {
+/** Returns the SQL before a down section, or that for a schema of Prisma. Returns undefined if the file runs as it is. */
+export function extractSql(base: string, file: string): string | undefined {
+  const schema = listFiles(base, file).filter(isOfPrisma);
+  if (schema.length > 0) return translateSchema(base, schema);
   const [up, down] = fs.readFileSync(path.resolve(base, file), 'utf8').split(DOWN_SECTION);
   return down === undefined ? undefined : up;
 }

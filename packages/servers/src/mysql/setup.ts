@@ -4,7 +4,7 @@ import path from 'node:path';
 import { encodeLogin, encodeQuery } from '@barksim/wire/mysql';
 import { describeDatabase, type ImageRecipe } from '../images/database-image.ts';
 import { MIGRATION_PORT } from '../images/migration.ts';
-import { listSqlAroundCommand, readUpSection } from '../images/sql-files.ts';
+import { listSqlAroundCommand, extractSql } from '../images/sql-files.ts';
 import type { Image } from '../supervised/image.ts';
 import type { Installation } from '../supervised/installation.ts';
 import type { ServerSetup } from '../supervised/launch.ts';
@@ -31,7 +31,7 @@ export function describeMysql(options: MysqlOptions, base: string): ServerSetup 
     listSteps(installation, migration) {
       const users = createUser('root') + createUser(user);
       const start = `${users} create database if not exists ${quoteName(database)};`;
-      const read = (file: string) => readUpSection(base, file) ?? fs.readFileSync(path.resolve(base, file));
+      const read = (file: string) => extractSql(base, file) ?? fs.readFileSync(path.resolve(base, file));
       const stepOf = (file: string) => ({ name: file, args: clientOf(installation, database), input: read(file) });
       return [
         { name: 'the creation of the user and the database', args: clientOf(installation, 'mysql'), input: start },

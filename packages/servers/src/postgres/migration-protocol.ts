@@ -1,11 +1,13 @@
 /** Follows the statements of a migration command, to explain why it has failed. */
 import type { SqlError } from '@barksim/wire';
 import type { MigrationProtocol } from '../images/migration-protocol.ts';
+import { offerLiveTls } from '../live/live-tls.ts';
 import { followMigration } from '../sessions/sql/follow-migration.ts';
 import { POSTGRES_DIALECT } from './dialect.ts';
 
 export const POSTGRES_MIGRATION: MigrationProtocol = {
   follow: followMigration(POSTGRES_DIALECT, adviseOn),
+  decrypt: offerLiveTls,
   stopSignal: 'SIGINT',
 };
 

@@ -18,14 +18,18 @@ export interface PostgresOptions extends SqlOptions {
   readonly schema?: string;
   /** Settings of `postgresql.conf`, such as `{ max_connections: 20 }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
+  /** Accepts TLS from Node.js processes, as for `sslmode=require`. Linux programs must not ask for it. Default: false. */
+  readonly tls?: boolean;
   /** Makes the first node of the group a primary, and the others its hot standbys. Default: false. */
   readonly replication?: boolean;
 }
 
+const FLAG = [(value: unknown) => typeof value === 'boolean', 'true or false'] as const;
 const OPTION_TYPES: OptionTypes<PostgresOptions> = {
   ...SQL_OPTIONS,
   schema: [isText, 'a name'],
-  replication: [(value) => typeof value === 'boolean', 'true or false'],
+  tls: FLAG,
+  replication: FLAG,
 };
 
 /** Throws ContractError if an option is unknown or has the wrong type. */

@@ -41,7 +41,7 @@ export function postgresServer(options: PostgresOptions = {}): NodeProcess {
   const server = sqlServer({
     dialect: POSTGRES_DIALECT,
     Protocol,
-    listening: { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings) },
+    listening: { port, failures, keepAliveMillis: keepAliveMillisOf(options.settings), offersTls: options.tls },
     describe: () => describe(options, base),
     checks: { database, always, eventually, locate },
   });

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';
 import { describeDatabase, type ImageRecipe } from '../images/database-image.ts';
 import { MIGRATION_PORT, type MigrationStep } from '../images/migration.ts';
-import { listSqlAroundCommand, readUpSection, withIncludes } from '../images/sql-files.ts';
+import { listSqlAroundCommand, extractSql, withIncludes } from '../images/sql-files.ts';
 import type { Image } from '../supervised/image.ts';
 import type { Installation } from '../supervised/installation.ts';
 import { runSelfTest } from '../supervised/self-test.ts';
@@ -56,6 +56,8 @@ function variablesOf({ user = 'postgres', database = 'postgres' }: PostgresOptio
     PGDATABASE: database,
     // Some clients require TLS by default.
     PGSSLMODE: 'disable',
+    // For those that ask for it anyway. No real host is in reach.
+    NODE_TLS_REJECT_UNAUTHORIZED: '0',
     PGCLIENTENCODING: 'UTF8',
   };
 }
@@ -87,10 +89,10 @@ function listSteps(
     args: [...psql, '-U', 'postgres', '-d', within, '-c', sql],
   });
   const stepOf = (file: string): MigrationStep => {
-    const up = readUpSection(base, file);
-    return up === undefined
+    const input = extractSql(base, file);
+    return input === undefined
       ? { name: file, args: [...psql, '--file', file] }
-      : { name: file, args: [...psql, '--file', '-'], input: up };
+      : { name: file, args: [...psql, '--file', '-'], input };
   };
   const [before, after] = sqlFiles;
   return [

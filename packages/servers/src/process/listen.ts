@@ -1,6 +1,7 @@
 /** Accepts connections, and plants the failures that all servers have in common. */
 import net from 'node:net';
 import { occurs, type ServerFailures } from './failures.ts';
+import { offerTls } from './postgres-tls.ts';
 
 const REFUSAL_MILLIS = 1_000;
 const MAX_DELAY_MILLIS = 2_000;
@@ -16,6 +17,8 @@ export interface ListenOptions extends PortOptions {
   readonly keepAliveMillis?: number;
   /** Whether the server can still reply after its peer has ended its output. Default: the connection then closes. */
   readonly allowHalfOpen?: boolean;
+  /** Whether a client can ask for TLS as those of PostgreSQL do. */
+  readonly offersTls?: boolean | undefined;
 }
 
 /** Handles the bytes of one connection. */
@@ -79,9 +82,10 @@ export class Connection {
 
 /** Starts a server that creates a session for each connection. */
 export function listen(
-  { port, failures = {}, keepAliveMillis, allowHalfOpen = false }: ListenOptions,
+  { port, failures = {}, keepAliveMillis, allowHalfOpen = false, offersTls = false }: ListenOptions,
   createSession: (connection: Connection) => Session,
 ): net.Server {
+  const serve = (socket: net.Socket): void => feedSession(socket, createSession(new Connection(socket, failures)));
   const server = net.createServer({ allowHalfOpen }, (socket) => {
     if (!server.listening || occurs(failures.refuse)) {
       socket.resetAndDestroy();
@@ -93,7 +97,8 @@ export function listen(
     }
     socket.setNoDelay(true);
     if (keepAliveMillis !== undefined) socket.setKeepAlive(true, keepAliveMillis);
-    feedSession(socket, createSession(new Connection(socket, failures)));
+    if (offersTls) offerTls(socket, serve);
+    else serve(socket);
   });
   return server.listen(port);
 }

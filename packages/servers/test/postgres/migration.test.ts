@@ -11,7 +11,7 @@ import { postgresServer } from '../../src/index.ts';
 import { describeOutput, describeWait } from '../../src/images/command-output.ts';
 import { describeMissingText } from '../../src/images/migration.ts';
 import { describePostgres } from '../../src/postgres/setup.ts';
-import { listSqlFiles, readUpSection } from '../../src/images/sql-files.ts';
+import { listSqlFiles, extractSql } from '../../src/images/sql-files.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { printedBy, scenarioOf, writeFiles } from './run-sql.ts';
 
@@ -30,6 +30,15 @@ it('serves a command that uses localhost:5432, and shows the error that the comm
   expect(() => migrateSilently('postgres://postgres@localhost:5432', 'drop table item')).toThrow(
     'exit status 1. The last statement that has failed: drop table item -> error 42P01: table "item" does not exist',
   );
+});
+
+it('serves a command that demands TLS', SLOW, () => {
+  expect(() => migrateSilently('postgres://postgres@localhost?sslmode=require', 'drop table item')).toThrow('42P01');
+});
+
+it('names the package that a schema of Prisma needs', SLOW, () => {
+  const db = postgresServer({ sql: writeFiles({ 'schema.prisma': '' }) });
+  expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow('needs the package @prisma/schema-engine-wasm');
 });
 
 it('names the option that creates a missing user', SLOW, () => {
@@ -119,7 +128,7 @@ it.each([
   '-- Down Migration',
   '---- create above / drop below ----',
 ])('leaves out the part of a file from %s on', (marker) => {
-  expect(readUpSection(writeFiles({ '1.sql': `up;\r\n${marker}\r\ndown;` }), '1.sql')).toBe('up;\r\n');
+  expect(extractSql(writeFiles({ '1.sql': `up;\r\n${marker}\r\ndown;` }), '1.sql')).toBe('up;\r\n');
 });
 
 it.each([

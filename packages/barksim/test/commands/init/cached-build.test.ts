@@ -36,7 +36,7 @@ it('shows outputs among the sources, and builds again only for a change of an in
   writeProject({ 'src/new.ts': "console.log('a new file');", 'src/main.ts': "import './new'; import './made/word';" });
   expect(await run()).toMatch(/^(?!.*Running).*a new file/);
   writeProject({ 'word.txt': "console.log('second');" });
-  expect(await run()).toMatch(/Running.*second/);
+  expect(await run()).toMatch(/Running.*took \d+ s last time.*second/);
   expect(filesIn('src')).toEqual(['main.ts', 'new.ts']);
 });
 

@@ -57,7 +57,7 @@ it('finds a race in a recorded server action of Next.js with Prisma 7, also afte
   expect(report).toContain('SELECT Link to db (app/actions.js:6)');
 });
 
-it('finds a race in a transaction of Prisma 5 under Nuxt', SLOW, async () => {
+it('finds a race in a transaction of Prisma 5 under Nuxt, with TLS and without migrations', SLOW, async () => {
   const run = await onboard('nuxt');
   expect(await run(1, 'run', 'service', '--seed', 'trial-0')).toContain('POST /api/links twice at once');
 });

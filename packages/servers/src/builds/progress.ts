@@ -1,0 +1,49 @@
+/** Says what a build does, and how long the rest will take if the same command has run before. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
+import { digestOf, ignoringErrors } from '@barksim/services/internal';
+import { maskText } from '@barksim/wire';
+import { listNames } from '../confinement/project-copy.ts';
+import type { BuildJob } from './build-step.ts';
+
+const SHOWN_LENGTH = 80;
+
+/** The name of a file in the folder of a build, which has its seconds. */
+function timingNameOf({ step }: BuildJob): string {
+  return `seconds-${digestOf(step.command, step.cwd)}`;
+}
+
+export function saveDuration(job: BuildJob): void {
+  fs.writeFileSync(path.join(job.target, timingNameOf(job)), String(Math.ceil(process.uptime())));
+}
+
+/** Returns the duration of the latest build in the cache with the same command and folder. */
+export function findLastSeconds(job: BuildJob): number | undefined {
+  const cache = path.dirname(job.target);
+  let [seconds, latestMillis] = [0, 0];
+  for (const name of listNames(cache))
+    ignoringErrors(() => {
+      const file = path.join(cache, name, timingNameOf(job));
+      const { mtimeMs } = fs.statSync(file);
+      if (mtimeMs > latestMillis) [seconds, latestMillis] = [Number(fs.readFileSync(file, 'utf8')), mtimeMs];
+    });
+  return seconds || undefined;
+}
+
+export function describeStart(command: string, lastSeconds: number | undefined): string {
+  const duration = lastSeconds === undefined ? '' : `, which took ${lastSeconds} s last time`;
+  return `Running \`${command}\`${duration}. barksim caches its files until its options or inputs change.`;
+}
+
+export function describeProgress(output: string, lastSeconds = 0): string {
+  const seconds = Math.round(process.uptime());
+  const line = maskText(stripVTControlCharacters(output))
+    .trimEnd()
+    .split(/[\r\n]/)
+    .at(-1)!
+    .trim()
+    .slice(0, SHOWN_LENGTH);
+  const rest = lastSeconds > seconds ? `, about ${lastSeconds - seconds} s left` : '';
+  return `Still building after ${seconds} s${rest}${line === '' ? '.' : `: ${line}`}`;
+}

@@ -1,0 +1,16 @@
+/** TLS for the real clients of PostgreSQL. */
+import type net from 'node:net';
+import type { SecureContext } from 'node:tls';
+import { offerTls } from '../process/postgres-tls.ts';
+
+let context: Promise<SecureContext | undefined> | undefined;
+
+/** Like `offerTls`. The certificate is the self-signed one of the mail server. */
+export async function offerLiveTls(client: net.Socket, serve: (plain: net.Socket) => void): Promise<void> {
+  context ??= import('smtp-server').then(({ SMTPServer }) => new SMTPServer({ logger: false }).secureContext.get('*'));
+  offerTls(
+    client.on('error', () => {}),
+    serve,
+    await context,
+  );
+}

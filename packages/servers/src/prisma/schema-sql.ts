@@ -1,0 +1,38 @@
+/** Turns a schema of Prisma into the SQL of `prisma db push`, with Prisma's engine in WebAssembly. */
+import { spawnSync } from 'node:child_process';
+import { createRequire } from 'node:module';
+import path from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { stripVTControlCharacters } from 'node:util';
+import { ScenarioError } from '@barksim/sim-core';
+
+/** The project installs it. It knows PostgreSQL and SQLite. */
+export const SCHEMA_ENGINE = '@prisma/schema-engine-wasm';
+
+/** `files` are relative to `base`. Throws ScenarioError if the engine is missing, or refuses them. */
+export function translateSchema(base: string, files: readonly string[]): string {
+  // The engine is asynchronous.
+  const program = fileURLToPath(new URL('../../dist/prisma/main.js', import.meta.url));
+  const { status, stdout, stderr } = spawnSync(process.execPath, [program, findEngine(base, files[0]!), ...files], {
+    cwd: base,
+    env: { ...process.env, NODE_OPTIONS: '' },
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+  });
+  if (status === 0) return stdout;
+  throw new ScenarioError(
+    `cannot make tables of ${files.join(', ')}:\n${stripVTControlCharacters(stderr).trim()}`,
+    undefined,
+  );
+}
+
+function findEngine(base: string, file: string): string {
+  try {
+    return createRequire(path.resolve(base, file)).resolve(`${SCHEMA_ENGINE}/schema_engine_bg`);
+  } catch {
+    throw new ScenarioError(
+      `${file} needs the package ${SCHEMA_ENGINE}: install it, or name your folder of migrations`,
+      undefined,
+    );
+  }
+}
