@@ -10,13 +10,12 @@ import { isOfPromiseHooks } from './node-internals/ticks.ts';
 import { toProjectPath } from './paths/build-overlay.ts';
 
 /** The source maps of each loaded file. The first one belongs to the code that runs. Empty for unchanged files. */
-const mapsByFile = new Map<string, readonly SourceMap[]>();
+const mapsByFile = new Map<string, readonly SourceMapPayload[]>();
+/** Few files ever appear in a stack trace. */
+const parsedMaps = new WeakMap<SourceMapPayload, SourceMap>();
 
 export function registerSource(file: string, maps: readonly SourceMapPayload[]): void {
-  mapsByFile.set(
-    file,
-    maps.map((map) => new SourceMap(map)),
-  );
+  mapsByFile.set(file, maps);
 }
 
 /** Leads from a place in an output of a build to the real path of its source. Lines and columns count from 1. */
@@ -42,7 +41,8 @@ export interface Position {
 export function locateOriginal(file: string, compiled: Position): Position {
   let position = compiled;
   for (const map of mapsByFile.get(file) ?? []) {
-    const entry = map.findEntry(position.line, position.column);
+    if (!parsedMaps.has(map)) parsedMaps.set(map, new SourceMap(map));
+    const entry = parsedMaps.get(map)!.findEntry(position.line, position.column);
     if ('originalLine' in entry) position = { line: entry.originalLine, column: entry.originalColumn };
   }
   return position;

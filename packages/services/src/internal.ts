@@ -1,6 +1,5 @@
 /** The main entry, plus what the servers of barksim need. It may change in any version. */
 export * from './index.ts';
-export { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from './cache-directory.ts';
 export { hasWritten } from './obligations/steps.ts';
 export { listPlaces, type DeviceHost, type ServerPlace } from './process/device-host.ts';
 export { deviceProcess, guestOptionsOf } from './node-process.ts';

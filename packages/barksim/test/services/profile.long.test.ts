@@ -92,6 +92,19 @@ describe('the cached profile', () => {
   });
 });
 
+it('compiles a large module once, and again if it changes or its file in the cache is cut off', async () => {
+  const padding = `// ${'x'.repeat(100_000)}`;
+  write('greeting.js', `module.exports = 'howdy'; ${padding}`);
+  const first = await run();
+  const file = path.join(workingDirectory(), 'cache/modules', filesIn('cache/modules')[0]!);
+  const { ino } = fs.statSync(file);
+  expect([await run(), fs.statSync(file).ino]).toEqual([first, ino]);
+  fs.truncateSync(file, 1_000);
+  expect(await run()).toEqual(first);
+  write('greeting.js', `throw new Error('changed'); ${padding}`);
+  expect((await run()).verdict).not.toBe('pass');
+});
+
 describe('the test waits', () => {
   it('for a port that opens long after the first one', async () => {
     const { verdict, profiles } = await run({ LATE: '1', STEP: '81/' });

@@ -2,7 +2,7 @@
  * Turns the rows that tests write into SQL that runs after the migrations. Triggers copy each row to a table of MyISAM,
  * where it outlasts a rollback, a truncation and the end of its database. A row has the form `a = '1', b = NULL`.
  */
-import { digestOf } from '@barksim/services/internal';
+import { digestOf } from '@barksim/processes';
 import {
   quoteMysqlName as quoteName,
   quoteMysqlText as quoteText,

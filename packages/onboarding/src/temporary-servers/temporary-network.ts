@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
-import { ignoringErrors } from '@barksim/services/internal';
+import { ignoringErrors } from '@barksim/processes';
 import {
   confineCommand,
   createServerDirectory,

@@ -20,6 +20,7 @@ import { PAUSES } from '../threads/pauses.ts';
 import { cacheBcryptRounds, RUN_ROUNDS, runRounds } from './bcrypt-rounds.ts';
 import { compileTypeScript } from './compile-typescript.ts';
 import { findDeclaredChecks } from './declared-checks.ts';
+import { cachedOnDisk } from './disk-cache.ts';
 import { DYNAMIC_IMPORT, FUNCTION, redirectEvaluatedImports } from './evaluated-imports.ts';
 import { isTypeScript } from './find-module.ts';
 import { inlineSourceMap } from './inline-source-map.ts';
@@ -110,20 +111,33 @@ interface Variant {
   readonly isCounted: boolean;
 }
 
-function compile(
+/** A module as the body of a function. */
+interface Rewritten {
+  /** The text before the body. */
+  readonly head: string;
+  readonly source: string;
+  readonly withLoopCounters: string;
+  readonly maps: readonly SourceMapPayload[];
+  readonly checks: readonly string[];
+}
+
+/** Returns the code of a compiler's result, and puts its map first in `maps`. */
+function takeCode(
   file: string,
-  text: string,
-  { format, isRequired, isTranspiled, isDebugged, isCounted }: Variant,
-): CompiledModule {
+  result: { code: string; map?: SourceMap; errors: OxcError[] },
+  maps: SourceMapPayload[],
+): string {
+  const [error] = result.errors;
+  if (error !== undefined) throw new SyntaxError(`cannot compile ${file}: ${error.message}\n${error.codeframe}`);
+  if (result.map !== undefined) maps.unshift(result.map as unknown as SourceMapPayload);
+  return result.code;
+}
+
+/** Depends only on its arguments, unlike the compiler of TypeScript. */
+function rewrite(file: string, javaScript: string, { format, isRequired, isTranspiled }: Variant): Rewritten {
   const maps: SourceMapPayload[] = [];
-  const apply = ({ code, map, errors }: { code: string; map?: SourceMap; errors: OxcError[] }): string => {
-    if (errors.length > 0)
-      throw new SyntaxError(`cannot compile ${file}: ${errors[0]!.message}\n${errors[0]!.codeframe}`);
-    if (map !== undefined) maps.unshift(map as unknown as SourceMapPayload);
-    return code;
-  };
   const isEsModule = format === 'module';
-  let source = isTypeScript(file) ? apply(outsideOfGuests(() => compileTypeScript(file, text, format))) : text;
+  let source = javaScript;
   const checks = findDeclaredChecks(source, file.includes('node_modules'));
   const hasModuleSyntax =
     isEsModule || isTranspiled || (isTypeScript(file) && /^(?:import|export)\b(?!\()|\bimport\.meta/m.test(source));
@@ -131,7 +145,9 @@ function compile(
   // CommonJS code needs no linking, unless it calls `import()`, which scripts cannot.
   if (hasModuleSyntax || /\bimport\s*\(/.test(source)) {
     const name = hasModuleSyntax ? 'module.mjs' : 'module.cjs';
-    source = redirectEvaluatedImports(apply(moduleRunnerTransformSync(name, source, { sourcemap: true })));
+    source = redirectEvaluatedImports(
+      takeCode(file, moduleRunnerTransformSync(name, source, { sourcemap: true }), maps),
+    );
     source = source.replaceAll(/Object\.defineProperty(?=\(__vite_ssr_exports__)/g, DEFINE_PROPERTY);
   }
   // Keeps the columns, for the source map.
@@ -145,16 +161,33 @@ function compile(
     // In a cycle of CommonJS modules, an export is undefined until it has its value.
     source = source.replace(EXPORT_GETTER, 'try { $& } catch {}');
   }
+  source = cacheBcryptRounds(source);
+  try {
+    return { head, source, withLoopCounters: addLoopCounters(source), maps, checks };
+  } catch {
+    // A literal of many megabytes overflows the stack of a regular expression.
+    return { head, source, withLoopCounters: source, maps, checks };
+  }
+}
+
+function compile(file: string, text: string, variant: Variant): CompiledModule {
+  const { format, isRequired, isTranspiled, isDebugged, isCounted } = variant;
+  const maps: SourceMapPayload[] = [];
+  const compiledTypes = isTypeScript(file) && outsideOfGuests(() => compileTypeScript(file, text, format));
+  const javaScript = compiledTypes ? takeCode(file, compiledTypes, maps) : text;
+  const key = `${file} ${format} ${isRequired} ${isTranspiled}`;
+  const rewritten = cachedOnDisk(key, javaScript, () => rewrite(file, javaScript, variant));
+  const { head, source, withLoopCounters, checks } = rewritten;
+  maps.unshift(...rewritten.maps);
   const locate = isCounted ? outsideOfGuests(() => locatorOf(file, text, maps)) : undefined;
   const hasStops = tracksStops() && !file.includes('/node_modules/');
   registerSource(file, maps);
-  source = cacheBcryptRounds(source);
   const hasRounds = source.includes(RUN_ROUNDS);
   const build = (body: string): CompiledModule['instantiate'] => {
     const counted = locate && addCounters(body, format, locate);
     const code = compileBlockingCalls(
       counted?.code ?? body,
-      isEsModule ? (isRequired ? 'required' : 'async') : 'commonjs',
+      format === 'module' ? (isRequired ? 'required' : 'async') : 'commonjs',
     );
     // Other modules keep the columns of their first line.
     const rounds = hasRounds ? `${RUN_ROUNDS} = arguments[5], ` : '';
@@ -177,7 +210,9 @@ function compile(
   let instantiate: CompiledModule['instantiate'];
   try {
     instantiate = build(
-      addLoopCounters(hasStops ? outsideOfGuests(() => withStops(source, { file, text, maps, format })) : source),
+      hasStops
+        ? addLoopCounters(outsideOfGuests(() => withStops(source, { file, text, maps, format })))
+        : withLoopCounters,
     );
   } catch {
     // Throws again, unless a counter or a stop was misplaced.

@@ -2,8 +2,16 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { baseDirectoryOf, findFile, findProjectRoot, type Build, type BuildOutputs } from '@barksim/processes';
-import { digestOf, ignoringErrors, markUsed } from '@barksim/services/internal';
+import {
+  baseDirectoryOf,
+  digestOf,
+  findFile,
+  findProjectRoot,
+  ignoringErrors,
+  markUsed,
+  type Build,
+  type BuildOutputs,
+} from '@barksim/processes';
 import {
   checkArguments,
   checkOptionNames,

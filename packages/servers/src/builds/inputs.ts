@@ -2,8 +2,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { HIDDEN_SETTINGS } from '@barksim/processes';
-import { findCache, ignoringErrors } from '@barksim/services/internal';
+import { findCache, HIDDEN_SETTINGS, ignoringErrors } from '@barksim/processes';
 import { foldersAbove, isOfSqlite, listNames, withWorkspace } from '../confinement/project-copy.ts';
 import type { PlacedStep } from './build-step.ts';
 

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { digestOf, ignoringErrors } from '@barksim/services/internal';
+import { digestOf, ignoringErrors } from '@barksim/processes';
 import { maskText } from '@barksim/wire';
 import { listNames } from '../confinement/project-copy.ts';
 import type { BuildJob } from './build-step.ts';

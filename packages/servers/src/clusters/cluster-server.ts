@@ -1,7 +1,7 @@
 /** The shared part of etcd and NATS. The nodes of a group start without data, and form a cluster by themselves. */
 import path from 'node:path';
-import { checkOptionTypes } from '@barksim/processes';
-import { digestOf, type NodeProcess, type ReplicatedProgram } from '@barksim/services/internal';
+import { checkOptionTypes, digestOf } from '@barksim/processes';
+import { type NodeProcess, type ReplicatedProgram } from '@barksim/services/internal';
 import { checkOptionNames, SECOND, type OptionNames } from '@barksim/sim-core';
 import { isRecord } from '../images/database-options.ts';
 import type { PortOptions } from '../process/listen.ts';

@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { ignoringErrors } from '@barksim/services/internal';
+import { ignoringErrors } from '@barksim/processes';
 import {
   createServerDirectory,
   inTemporaryFolder,

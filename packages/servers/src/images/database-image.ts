@@ -6,7 +6,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import v8 from 'node:v8';
 import { declareEnvFiles } from '@barksim/processes/env-files';
-import { digestOf } from '@barksim/services/internal';
+import { digestOf } from '@barksim/processes';
 import { ScenarioError } from '@barksim/sim-core';
 import { announcePreparation } from '@barksim/sim-core/internal';
 import { cached } from '../supervised/cache.ts';

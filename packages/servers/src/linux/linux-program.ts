@@ -1,7 +1,13 @@
 /** A Linux program of the user: its options, and its files on this machine. */
 import path from 'node:path';
-import { baseDirectoryOf, checkOptionTypes, findFile, type Environment, type OptionTypes } from '@barksim/processes';
-import { digestOf } from '@barksim/services/internal';
+import {
+  baseDirectoryOf,
+  checkOptionTypes,
+  digestOf,
+  findFile,
+  type Environment,
+  type OptionTypes,
+} from '@barksim/processes';
 import { checkArguments, rememberCaller, ScenarioError, type OptionNames } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { findAccessProblem, type Installation } from '../supervised/installation.ts';

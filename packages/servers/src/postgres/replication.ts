@@ -1,6 +1,6 @@
 /** A group of PostgreSQL servers as a primary and its hot standbys. All start from the same image, so none needs a backup. */
+import { digestOf } from '@barksim/processes';
 import {
-  digestOf,
   isLostMember,
   type DeviceHost,
   type IdVariant,

@@ -1,6 +1,6 @@
 /** Where Redis is installed, and the arguments with which it runs. */
 import path from 'node:path';
-import { digestOf } from '@barksim/services/internal';
+import { digestOf } from '@barksim/processes';
 import { cached } from '../supervised/cache.ts';
 import { nameOfImage, packImage, type Image } from '../supervised/image.ts';
 import { findInstallation, type InstallationOptions, type Product } from '../supervised/installation.ts';

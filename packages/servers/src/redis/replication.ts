@@ -1,5 +1,6 @@
 /** A group of real Redis servers as a primary and its replicas. */
-import { digestOf, type DeviceHost } from '@barksim/services/internal';
+import { digestOf } from '@barksim/processes';
+import { type DeviceHost } from '@barksim/services/internal';
 import { ValueSplitter } from '@barksim/wire';
 import type { ServerPlace, ServerSetup } from '../supervised/launch.ts';
 import type { Protocol } from '../relay/protocol.ts';

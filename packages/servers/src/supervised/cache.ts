@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { threadId } from 'node:worker_threads';
-import { findCache, ignoringErrors, markUsed, removeLeastUsed } from '@barksim/services/internal';
+import { findCache, ignoringErrors, markUsed, removeLeastUsed } from '@barksim/processes';
 import { ScenarioError } from '@barksim/sim-core';
 import { isDiskFull, isSystemError, ServerError } from './server-error.ts';
 

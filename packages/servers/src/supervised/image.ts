@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import v8 from 'node:v8';
 import zlib from 'node:zlib';
-import { digestOf } from '@barksim/services/internal';
+import { digestOf } from '@barksim/processes';
 import type { Installation } from './installation.ts';
 import { nameOfSupervisor } from './native.ts';
 import { giveToServer, removeTree } from './server-directory.ts';

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { digestOf } from '@barksim/services/internal';
+import { digestOf } from '@barksim/processes';
 import { ScenarioError } from '@barksim/sim-core';
 import { cached } from './cache.ts';
 import { installCommand } from './installation.ts';

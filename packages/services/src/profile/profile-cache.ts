@@ -4,10 +4,17 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
-import { threadId } from 'node:worker_threads';
-import { digestInputs, recordInputs, type RealInput } from '@barksim/processes';
+import {
+  digestInputs,
+  digestOf,
+  findCache,
+  ignoringErrors,
+  markUsed,
+  recordInputs,
+  storeInCache,
+  type RealInput,
+} from '@barksim/processes';
 import { withoutGuards } from '@barksim/sim-core/internal';
-import { digestOf, findCache, ignoringErrors, markUsed, removeLeastUsed } from '../cache-directory.ts';
 import { readyOf } from '../workload/test-options.ts';
 import { learnProfile, type ServiceProfile, type ServiceSetup } from './learn-profile.ts';
 
@@ -54,7 +61,8 @@ export function findCached<Value>(
   if (known !== undefined) return known;
   const [value, inputs] = recordInputs(learn);
   // The cause of a failure may be outside of the inputs, such as a broken installation. Its file would outlive the repair.
-  if (hasWorked(value)) withoutGuards(() => writeCached(file, { inputs, digest: digestInputs(inputs), value }));
+  if (hasWorked(value))
+    withoutGuards(() => storeInCache(file, JSON.stringify({ inputs, digest: digestInputs(inputs), value })));
   return value;
 }
 
@@ -101,14 +109,4 @@ function readCached<Value>(file: string): Value | undefined {
     // The file is missing or damaged.
     return undefined;
   }
-}
-
-function writeCached(file: string, cached: Cached<unknown>): void {
-  const unfinished = `${file}.${process.pid}-${threadId}`;
-  ignoringErrors(() => {
-    fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
-    fs.writeFileSync(unfinished, JSON.stringify(cached), { mode: 0o600 });
-    fs.renameSync(unfinished, file);
-  });
-  removeLeastUsed(file);
 }

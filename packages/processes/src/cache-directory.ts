@@ -3,8 +3,9 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { threadId } from 'node:worker_threads';
 
-const FOLDERS = ['servers', 'profiles'] as const;
+const FOLDERS = ['servers', 'profiles', 'modules'] as const;
 
 /** A build is a folder that processes read while they run, so `cachedBuild` removes old ones by itself. */
 export function findCache(folder: (typeof FOLDERS)[number] | 'builds'): string {
@@ -28,9 +29,21 @@ const LEAST_FILE_BYTES = 1 << 20;
 const OWN_NAMES = {
   servers: /^[a-z][\w-]*-[\da-f]{16}\.(?:bin|image)(\.\d+-\d+)?$/,
   profiles: /^(?:profile|survey)-[\da-f]{16}\.json(\.\d+-\d+)?$/,
+  modules: /^module-[\da-f]{64}\.bin(\.\d+-\d+)?$/,
 };
 /** After this time, the process that was writing a file must have been killed. */
 const ABANDONED_MILLIS = 3_600_000;
+
+/** Writes a file as a whole, or not at all. A cache that cannot be written only costs time. */
+export function storeInCache(file: string, content: string | Uint8Array): void {
+  const unfinished = `${file}.${process.pid}-${threadId}`;
+  ignoringErrors(() => {
+    fs.mkdirSync(path.dirname(file), { recursive: true, mode: 0o700 });
+    fs.writeFileSync(unfinished, content, { mode: 0o600 });
+    fs.renameSync(unfinished, file);
+  });
+  removeLeastUsed(file);
+}
 
 /** Keeps a file longer than those that were used before. */
 export function markUsed(file: string): void {

@@ -1,0 +1,42 @@
+/** Keeps the rewritten code of large modules for other threads and later commands. */
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import v8 from 'node:v8';
+import { withoutGuards } from '@barksim/sim-core/internal';
+import { findCache, markUsed, storeInCache } from '../cache-directory.ts';
+import { outsideOfGuests } from '../guest/current-guest.ts';
+
+/** A digest of barksim's own code, which the bundler inserts. Without it, nothing is cached. */
+declare const BARKSIM_BUILD: string | undefined;
+
+/** Most of the work is for a few bundles. Thousands of small files would push the images of servers out of the cache. */
+const MIN_LENGTH = 100_000;
+
+/** `compute` must return plain data that depends only on `key` and `source`. */
+export function cachedOnDisk<Value>(key: string, source: string, compute: () => Value): Value {
+  if (source.length < MIN_LENGTH || typeof BARKSIM_BUILD === 'undefined') return compute();
+  const digest = createHash('sha256').update(`${BARKSIM_BUILD} ${key} `).update(source).digest('hex');
+  const file = onMachine(() => path.join(findCache('modules'), `module-${digest}.bin`));
+  const known = onMachine(() => read<Value>(file));
+  if (known !== undefined) return known;
+  const value = compute();
+  onMachine(() => storeInCache(file, v8.serialize(value)));
+  return value;
+}
+
+function onMachine<Result>(work: () => Result): Result {
+  return outsideOfGuests(() => withoutGuards(work));
+}
+
+function read<Value>(file: string): Value | undefined {
+  try {
+    // Another user could put any code there. Windows has no owners of this kind.
+    if (fs.statSync(file).uid !== (process.getuid?.() ?? 0)) return undefined;
+    markUsed(file);
+    return v8.deserialize(fs.readFileSync(file));
+  } catch {
+    // The file is missing or cut off.
+    return undefined;
+  }
+}
