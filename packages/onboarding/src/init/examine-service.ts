@@ -14,7 +14,7 @@ import { findSchemas } from './find-schema.ts';
 import { describeLacking, mainDatabaseOf, systemPackagesOf } from './find-servers.ts';
 import { signed, type Files } from './project-files.ts';
 import { findPrefix, findRecording } from './recording.ts';
-import { POSTGRES, type SystemPackage } from './server-kinds.ts';
+import type { SystemPackage } from './server-kinds.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
 import { findStartCommands, isBuild } from './start-command.ts';
 import { complete, describeSchema, tryService, usedDatabaseOf, type Attempt } from './try-service.ts';
@@ -163,10 +163,15 @@ export async function examineScenario({ project, service, file, loader }: Examin
     state,
     files: {},
     facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
-    openPoints: [...describeGaps(dryRun), ...listWarnings(dryRun)],
+    openPoints: [...adviseOnTls(dryRun), ...describeGaps(dryRun), ...listWarnings(dryRun)],
     output: state === 'tested' ? [] : dryRun.output,
     systemPackages: systemPackagesOf(service),
   };
+}
+
+function adviseOnTls({ output }: DryRun): string[] {
+  if (!/before secure TLS|does not support (?:SSL|secure)/.test(output.join())) return [];
+  return ['The service seems to demand TLS. Let a variable turn that off, or give `tls: true` to a postgresServer.'];
 }
 
 function stateOf(dryRun: DryRun, isEmpty: boolean): Finding['state'] {
@@ -263,10 +268,7 @@ function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
     dryRun.report !== undefined &&
       !dryRun.hasBooted &&
       `The service does not get as far as listening on a port, so ${port} is a guess. \`barksim run service\` shows its output.`,
-    /before secure TLS|does not support (?:SSL|secure)/.test(dryRun.output.join()) &&
-      database !== undefined &&
-      database !== POSTGRES &&
-      `The service seems to demand TLS, which ${database.create} lacks. Let a variable turn it off.`,
+    ...(database === undefined ? [] : adviseOnTls(dryRun)),
     isBuild(draft.start) && `The scenario runs ${draft.start.file}. Build it before each test, also in CI.`,
     dryRun.secrets.length > 0 &&
       'The files in /run/secrets exist only in the simulation. For `barksim record`, supply these secrets yourself.',

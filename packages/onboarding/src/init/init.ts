@@ -258,8 +258,8 @@ function adviseOnRecording(
   const recording = files.length > 0 ? findRecording(directory) : undefined;
   if (recording === undefined) return;
   const text = files.map((file) => fs.readFileSync(file, 'utf8')).join('\n');
-  if (passes && text.includes(RECORDED_REQUESTS)) return;
-  const lines = linesToAdd(text, recording);
+  const needsDate = !passes || !text.includes(RECORDED_REQUESTS);
+  const lines = linesToAdd(text, needsDate ? recording : { ...recording, startDate: undefined });
   if (lines.length > 0)
     terminal.print(
       `\nTo use the recording, add this to your scenario:\n  ${lines.map((line) => printable(line)).join('\n  ')}`,

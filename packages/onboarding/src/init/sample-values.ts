@@ -120,8 +120,9 @@ function schemeOf(value: string): string | undefined {
   return SERVER_KINDS.some(({ pattern }) => pattern.test(scheme)) ? scheme : undefined;
 }
 
+/** Only PostgreSQL has TLS, and nobody has signed its certificate. */
 function simulatedAddress(value: string): string {
-  return value
-    .replace(/host\.docker\.internal|(?<=^|[@/])(?:10|172|192)(?:\.\d+){3}(?=$|:)/, 'localhost')
-    .replace(/(?<=^(?:mongodb|mysql):.*[?&](?:ssl|tls)=)true/, 'false');
+  const local = value.replace(/host\.docker\.internal|(?<=^|[@/])(?:10|172|192)(?:\.\d+){3}(?=$|:)/, 'localhost');
+  if (POSTGRES.pattern.test(schemeOf(value) ?? '')) return local.replace(/sslmode=verify-\w+/, 'sslmode=require');
+  return local.replace(/sslmode=[\w-]+/, 'sslmode=disable').replace(/(?<=[?&](?:ssl|tls)=)true/, 'false');
 }

@@ -26,7 +26,7 @@ export interface Prisma extends Datasource {
 
 /** The first version whose client can speak the protocol of the engine in WebAssembly. */
 const OLDEST_VERSION = '4.11.0';
-/** That of Prisma 6.19. It reads the schemas of all earlier versions. */
+/** That of Prisma 6.19. Prisma 5 has none. */
 const SCHEMA_ENGINE_BEFORE_7 = '6.19.0-26.2ba551f319ab1df4bc874a89965d8b3641056773';
 const COPIES = '!**/{dist,build,generated}/**';
 
@@ -48,7 +48,9 @@ function readPrisma(owner: Package): Prisma | undefined {
   const { prisma: settings } = readYaml<{ prisma: Record<string, string> }>(path.join(directory, 'package.json'));
   const [migration] = findFiles(directory, ['**/migrations/*/migration.sql', COPIES]);
   const source = readDatasource(read(schema))!;
-  const hasParts = schemas.some((file) => readDatasource(read(file)) === undefined);
+  const hasParts = schemas.some(
+    (file) => file.startsWith(schema.replace(/[^/]*$/, '')) && readDatasource(read(file)) === undefined,
+  );
   const whole = hasParts ? path.posix.dirname(schema) : schema;
   const translatable = DRIVERS[source.provider]?.hasSchemaEngine ? whole : undefined;
   return {

@@ -68,6 +68,16 @@ function isFactory(Adapter: any): boolean {
   return 'connect' in Adapter.prototype;
 }
 
+/** pg keeps the connection, so the pool would hand its open transaction to the next request. */
+function closeAfterTimeout(client: any): void {
+  const query = client.query.bind(client);
+  client.query = (...args: unknown[]) =>
+    query(...args)?.catch((error: Error) => {
+      if (error.message === 'Query read timeout') void client.end();
+      throw error;
+    });
+}
+
 /** By dialect. Each gets the exports of the adapter, and returns a connected one. */
 const CONNECT: Readonly<Record<string, (exports: any, url: string, options: EngineOptions) => Promise<any>>> = {
   async postgresql({ PrismaPg }, connectionString) {
@@ -86,6 +96,7 @@ const CONNECT: Readonly<Record<string, (exports: any, url: string, options: Engi
       : new PrismaPg(new (load('pg').Pool)(settings), { schema });
     // The native engine never ends the process for a broken connection.
     adapter.client.on('error', () => {}).on('connect', (client: any) => client.on('error', () => {}));
+    if (settings.query_timeout > 0) adapter.client.on('connect', closeAfterTimeout);
     return adapter;
   },
   mysql({ PrismaMariaDb }, address) {

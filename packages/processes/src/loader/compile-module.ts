@@ -116,7 +116,8 @@ interface Rewritten {
   /** The text before the body. */
   readonly head: string;
   readonly source: string;
-  readonly withLoopCounters: string;
+  /** Missing if the stack has overflowed, which need not happen again. */
+  readonly withLoopCounters?: string;
   readonly maps: readonly SourceMapPayload[];
   readonly checks: readonly string[];
 }
@@ -165,8 +166,7 @@ function rewrite(file: string, javaScript: string, { format, isRequired, isTrans
   try {
     return { head, source, withLoopCounters: addLoopCounters(source), maps, checks };
   } catch {
-    // A literal of many megabytes overflows the stack of a regular expression.
-    return { head, source, withLoopCounters: source, maps, checks };
+    return { head, source, maps, checks };
   }
 }
 
@@ -212,7 +212,7 @@ function compile(file: string, text: string, variant: Variant): CompiledModule {
     instantiate = build(
       hasStops
         ? addLoopCounters(outsideOfGuests(() => withStops(source, { file, text, maps, format })))
-        : withLoopCounters,
+        : (withLoopCounters ?? addLoopCounters(source)),
     );
   } catch {
     // Throws again, unless a counter or a stop was misplaced.

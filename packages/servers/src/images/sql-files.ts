@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { ScenarioError } from '@barksim/sim-core';
-import { translateSchema } from '../prisma/schema-sql.ts';
+import { findEngineManifest, translateSchema } from '../prisma/schema-sql.ts';
 import type { SqlOptions } from './database-options.ts';
 
 /** Starts the part of a file that undoes the migration, for dbmate, goose, sql-migrate, node-pg-migrate and tern. */
@@ -42,12 +42,12 @@ export function listSqlAroundCommand(base: string, { migrate, sql }: SqlOptions)
   return [list(migrate?.sql), list(sql)];
 }
 
-/** A directory with a schema of Prisma and no SQL counts as one file. */
+/** A directory with a schema of Prisma and no migrations counts as one file. */
 export function listSqlFiles(base: string, name: string): string[] {
   const all = listFiles(base, name).filter((file) => !DOWN_FOLDER.test(path.posix.relative(name, file)));
+  if (all.some(isOfPrisma) && !all.some((file) => file.endsWith('/migration.sql'))) return [name];
   const files = all.filter((file) => file === name || (file.endsWith('.sql') && !isDownFile(file, all)));
   if (files.length > 0) return inOrderOfFlyway(files);
-  if (all.some(isOfPrisma)) return [name];
   throw new ScenarioError(
     `the directory ${name} has no .sql files: for migrations in code, expected \`migrate\``,
     undefined,
@@ -56,6 +56,21 @@ export function listSqlFiles(base: string, name: string): string[] {
 
 function isOfPrisma(file: string): boolean {
   return file.endsWith('.prisma');
+}
+
+/** A generated client has a copy of the whole schema, below the original. */
+function listSchemaParts(base: string, name: string): string[] {
+  const all = listFiles(base, name).filter(isOfPrisma);
+  const [, ...copies] = all
+    .filter((file) => /^\s*datasource\s/m.test(fs.readFileSync(path.resolve(base, file), 'utf8')))
+    .sort((left, right) => left.split('/').length - right.split('/').length);
+  return all.filter((file) => !copies.includes(file));
+}
+
+/** Returns the files on which the SQL of a result of `listSqlFiles` depends. */
+function listSources(base: string, name: string): string[] {
+  const schema = listSchemaParts(base, name);
+  return schema.length === 0 ? [name] : [...schema, findEngineManifest(base, schema[0]!)];
 }
 
 /** Flyway runs `V1` before `V1.1`, in any folders, and repeatable files last. Other files keep their places. */
@@ -81,7 +96,7 @@ function isDownFile(file: string, all: readonly string[]): boolean {
 
 /** Adds the files that `psql` reads for `\i` and `\ir`. */
 export function withIncludes(base: string, files: readonly string[]): Set<string> {
-  const all = new Set(files.flatMap((name) => listFiles(base, name)));
+  const all = new Set(files.flatMap((name) => listSources(base, name)));
   for (const file of all) {
     for (const [, relative, name] of fs.readFileSync(path.resolve(base, file), 'utf8').matchAll(INCLUDE)) {
       const included = relative === undefined ? name! : path.posix.join(path.posix.dirname(file), name!);
@@ -93,7 +108,7 @@ export function withIncludes(base: string, files: readonly string[]): Set<string
 
 /** Returns the SQL before a down section, or that for a schema of Prisma. Returns undefined if the file runs as it is. */
 export function extractSql(base: string, file: string): string | undefined {
-  const schema = listFiles(base, file).filter(isOfPrisma);
+  const schema = listSchemaParts(base, file);
   if (schema.length > 0) return translateSchema(base, schema);
   const [up, down] = fs.readFileSync(path.resolve(base, file), 'utf8').split(DOWN_SECTION);
   return down === undefined ? undefined : up;

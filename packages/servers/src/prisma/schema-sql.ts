@@ -26,6 +26,11 @@ export function translateSchema(base: string, files: readonly string[]): string 
   );
 }
 
+/** Returns the file that has the version of the engine, relative to `base`. */
+export function findEngineManifest(base: string, file: string): string {
+  return path.relative(base, path.join(findEngine(base, file), '../package.json'));
+}
+
 function findEngine(base: string, file: string): string {
   try {
     return createRequire(path.resolve(base, file)).resolve(`${SCHEMA_ENGINE}/schema_engine_bg`);

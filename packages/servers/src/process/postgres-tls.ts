@@ -2,7 +2,7 @@
 import type net from 'node:net';
 import type { SecureContext } from 'node:tls';
 
-/** The message SSLRequest. Each other first message of a client is longer. */
+/** The message SSLRequest. No other first message of a client is shorter. */
 const TLS_REQUEST = Buffer.from('0000000804d2162f', 'hex');
 
 /** Calls `serve` once the client has sent its first bytes, with a socket that has the plain ones. */
