@@ -58,6 +58,11 @@ describe('a trigger', () => {
     expect(millisOf(trigger)).toEqual(millis);
   });
 
+  it('does not pile up delays that would last long beyond the end of all faults', () => {
+    const fault = { ...SLOW_LINKS, extraMicros: 300 * MILLISECOND };
+    expect(millisOf({ when: 'grows:items', fault, lastsMicros: 450 * MILLISECOND })).toEqual([100, 200, 700]);
+  });
+
   it('strikes before a message of its event arrives', () => {
     const fault = { kind: 'partition', groups: [['it'], ['others']] } as const;
     const { coverage } = runSeed(scenarioWith([{ nodes: [0, 1, 2], fault, ppm: 1_000_000 }]), '0');

@@ -27,6 +27,8 @@ interface Watch {
 
 /** The faults that triggers start, and those that they end, are apart by this time. Their order is then certain. */
 const STEP_MICROS = 1;
+/** Delays that add up may outlast the end of all faults by this share of its time. */
+const MAX_OVERHANG = 1 / 8;
 
 export class TriggerController {
   readonly #world: World;
@@ -39,6 +41,8 @@ export class TriggerController {
   readonly #sent: string[] = [];
   /** The positions of the faults that triggers have added since one has ended the others. */
   #added: number[] = [];
+  /** Those of them that delay something, with the node of their moment. */
+  #delays: { readonly node: NodeId; readonly until: Micros; readonly extraMicros: Micros }[] = [];
   #lastStartMicros: Micros = 0;
 
   /** Throws ContractError if a trigger is invalid. */
@@ -143,11 +147,26 @@ export class TriggerController {
     if (at >= this.#endMicros || faults.core !== null) return;
     if (endsOthers) for (const position of this.#added.splice(0)) faults.endEarly(position, at - STEP_MICROS);
     const until = Math.min(at + lastsMicros, this.#endMicros);
+    if (!this.#admitDelay(trigger, node, at, until)) return;
     const hasEnd = until < Infinity && this.#kinds.get(trigger.fault.kind)!.isMomentary !== true;
     this.#added.push(faults.add({ ...this.#cast(trigger, node, random), at, ...(hasEnd && { until }) }));
     this.#lastStartMicros = at;
     if (trigger.isOptional !== true) this.#world.tally.countCheck(TRIGGER_CHECK + trigger.when);
     this.#world.sometimes(`trigger/${trigger.when}`);
+  }
+
+  /**
+   * A delay causes retries, and each can fire the trigger again. Returns false if the sum of those delays would block an
+   * ordered link long after the end of all faults, from which checks of liveness count.
+   */
+  #admitDelay({ fault, endsOthers }: AnyTrigger, node: NodeId, at: Micros, until: Micros): boolean {
+    this.#delays = endsOthers === true ? [] : this.#delays.filter((each) => each.until > at);
+    const { extraMicros } = fault as { extraMicros?: Micros };
+    if (extraMicros === undefined) return true;
+    const earlierMicros = this.#delays.reduce((sum, each) => (each.node === node ? sum + each.extraMicros : sum), 0);
+    if (earlierMicros > 0 && until + earlierMicros + extraMicros > this.#endMicros * (1 + MAX_OVERHANG)) return false;
+    this.#delays.push({ node, until, extraMicros });
+    return true;
   }
 
   /** Replaces `it`, `peer` and `others`. The roles of the scenario stay until the fault starts. */
