@@ -233,12 +233,14 @@ function listFacts({ draft, dryRun }: Attempt, { port, recording, routes, prefix
   const { env, givenEnv, files } = draft;
   const madeUp = Object.keys(env).filter((name) => env[name] !== givenEnv[name]);
   const source = describeSchema(draft);
+  const failing = dryRun.responses.find(({ status }) => status >= 500);
   const steps = recording === undefined ? routes.join(', ') : `the recorded requests${prefix && `, below ${prefix}`}`;
   return [
     madeUp.length > 0 && `\`init\` has made up values for ${madeUp.join(', ')}.`,
     files !== undefined && `The simulated disk gets ${Object.keys(files).join(', ')}.`,
     source !== undefined && dryRun.report !== undefined && `The tables come from ${source}.`,
     dryRun.hasBooted && `The service listens on port ${port}.`,
+    failing !== undefined && `${failing.route} gets status ${failing.status}.`,
     dryRun.hasBooted && steps !== '' && `The workload has ${steps}.`,
   ].filter((fact) => fact !== false);
 }
@@ -249,7 +251,10 @@ function describeSchemaErrors({ draft, schemaErrors = [] }: Attempt): readonly s
     const [title, ...output] = error.split('\n');
     const start = output.findIndex((line) => /error/i.test(line));
     const shown = output.slice(start < 0 ? -SHOWN_ERROR_LINES : start).slice(0, SHOWN_ERROR_LINES);
-    return [`Only if tables or rows are missing, repair the first choice of \`init\`: ${title}`, ...shown].join('\n');
+    return [
+      `If tables or rows are missing, put this command and its variables into the scenario. \`init\` has left it out: ${title}`,
+      ...shown,
+    ].join('\n');
   });
 }
 
@@ -264,10 +269,15 @@ function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
   const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|generate)$/.test(name));
   const points = [
     ...lacking.map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
-    dryRun.report === undefined && 'The scenario cannot run yet. `barksim run service` shows its error.',
+    dryRun.report === undefined &&
+      'The scenario cannot run yet. `barksim run service` shows its error. Its variables are at the top of its file.',
     dryRun.report !== undefined &&
       !dryRun.hasBooted &&
       `The service does not get as far as listening on a port, so ${port} is a guess. \`barksim run service\` shows its output.`,
+    dryRun.responses.length > 0 &&
+      dryRun.responses.every(({ status }) => status >= 500) &&
+      !lacksTables(attempt) &&
+      'Each request that `init` has tried gets status 5xx. Look into that before you record.',
     ...(database === undefined ? [] : adviseOnTls(dryRun)),
     isBuild(draft.start) && `The scenario runs ${draft.start.file}. Build it before each test, also in CI.`,
     dryRun.secrets.length > 0 &&

@@ -101,13 +101,16 @@ export function isEssential(name: string, needed: DatabaseKind | undefined): boo
   return !/REPLICA|TEST|PROD/.test(name) && serverValue(name, {}, needed) !== undefined;
 }
 
-/** Replaces placeholders such as `<password>`, and addresses that cannot work in a simulation. */
+/** Replaces placeholders such as `<password>`, and addresses that cannot work in a simulation. `URL=url` counts as empty. */
 export function withoutPlaceholders(given: Variables, main?: DatabaseKind): Variables {
   const isOpen = ([name, value]: [string, string]): boolean =>
     PLACEHOLDER.test(value) ||
     (schemeOf(value) !== undefined && (!URL.canParse(value) || /\+srv:|^prisma\+/.test(value))) ||
     (/(?:^|_)PORT$/.test(name) && !/^\d*$/.test(value));
-  const entries = Object.entries(given).map(([name, value]): [string, string] => [name, simulatedAddress(value)]);
+  const entries = Object.entries(given).map(([name, value]): [string, string] => [
+    name,
+    /UR[LI]$/.test(name) && /^ur[li]$/i.test(value) ? '' : simulatedAddress(value),
+  ]);
   const known = Object.fromEntries(entries.filter((entry) => !isOpen(entry)));
   const fill = (name: string, value: string): string =>
     sampleValue(schemeOf(value)?.concat('_URL') ?? name, known, main);

@@ -11,6 +11,7 @@ import {
 } from '../repository/packages.ts';
 import { commandsOf, scriptsRunBy, type ScriptCommand } from '../repository/scripts.ts';
 import type { Variables } from '../repository/settings.ts';
+import { installedVersion } from '../repository/versions.ts';
 import { serverKindsOf } from './find-servers.ts';
 import { findFramework, type Framework } from './frameworks.ts';
 
@@ -161,6 +162,9 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
     .flatMap((word, index) =>
       PRELOADS.includes(word) && !NEEDLESS_PRELOAD.test(parts[index + 1]!) ? [word, parts[index + 1]!] : [],
     );
+  // With decorators, it matters which compiler barksim stands in for.
+  if ([program, ...parts.slice(0, at)].includes('tsx') && installedVersion(owner, 'reflect-metadata') !== undefined)
+    nodeOptions.unshift('--import', 'tsx');
   return { file: parts[at]!, env, args: parts.slice(at + 1), nodeOptions };
 }
 

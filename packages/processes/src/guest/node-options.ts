@@ -23,6 +23,11 @@ export function namesTypeScriptLoader(words: readonly string[]): boolean {
   return words.some((word) => TYPESCRIPT_LOADERS.includes(word.replace(/^.*=/, '')));
 }
 
+/** tsx compiles with esbuild, which ignores `emitDecoratorMetadata`. */
+export function namesTsx(words: readonly string[]): boolean {
+  return words.some((word) => /(?:^|=)tsx(?:\/esm)?$/.test(word));
+}
+
 /** Splits the value of `NODE_OPTIONS`, in which double quotes protect spaces. */
 export function splitNodeOptions(text = ''): string[] {
   return (text.match(/(?:"[^"]*"|[^\s"])+/g) ?? []).map((word) => word.replaceAll('"', ''));

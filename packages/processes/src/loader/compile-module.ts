@@ -58,6 +58,8 @@ export interface CompileOptions {
   readonly isRequired?: boolean;
   /** Whether JavaScript may have `import` and `export` in CommonJS, as TypeScript may. */
   readonly isTranspiled?: boolean;
+  /** Overrides `emitDecoratorMetadata`. */
+  readonly omitsMetadata?: boolean;
   /** Texts to replace in the file. */
   readonly replace?: Readonly<Record<string, string>> | undefined;
 }
@@ -82,20 +84,21 @@ export function compileModule(
   file: string,
   source: string,
   format: ModuleFormat,
-  { isRequired = false, isTranspiled = false, replace }: CompileOptions = {},
+  { isRequired = false, isTranspiled = false, omitsMetadata = false, replace }: CompileOptions = {},
 ): CompiledModule {
   const isDebugged = areSourceMapsKept || inspector.url() !== undefined;
   const isCounted = isCounting() && !file.includes('/node_modules/');
-  const key = `${file} ${format} ${isRequired} ${isTranspiled} ${JSON.stringify(replace)} ${isDebugged} ${isCounted}`;
+  const variant = { format, isRequired, isTranspiled, omitsMetadata, isDebugged, isCounted };
+  const key = `${file} ${Object.values(variant).join()} ${JSON.stringify(replace)}`;
   return compiled.get(key, source, () => {
     let text = source.replace(/^#!.*/, '');
     for (const [old, replacement] of Object.entries(replace ?? {})) text = text.replace(old, () => replacement);
     try {
-      return compile(file, text, { format, isRequired, isTranspiled, isDebugged, isCounted });
+      return compile(file, text, variant);
     } catch (error) {
       if (!isRequired) throw error;
       // Throws again, unless only `await` was wrong.
-      compile(file, text, { format, isRequired: false, isTranspiled, isDebugged, isCounted });
+      compile(file, text, { ...variant, isRequired: false });
       const message = `require() cannot be used on an ESM graph with top-level await. Use import() instead: ${file}`;
       throw Object.assign(new Error(message), { code: 'ERR_REQUIRE_ASYNC_MODULE' });
     }
@@ -106,6 +109,7 @@ interface Variant {
   readonly format: ModuleFormat;
   readonly isRequired: boolean;
   readonly isTranspiled: boolean;
+  readonly omitsMetadata: boolean;
   readonly isDebugged: boolean;
   /** Whether the user's own code gets counters for code coverage. */
   readonly isCounted: boolean;
@@ -171,9 +175,10 @@ function rewrite(file: string, javaScript: string, { format, isRequired, isTrans
 }
 
 function compile(file: string, text: string, variant: Variant): CompiledModule {
-  const { format, isRequired, isTranspiled, isDebugged, isCounted } = variant;
+  const { format, isRequired, isTranspiled, omitsMetadata, isDebugged, isCounted } = variant;
   const maps: SourceMapPayload[] = [];
-  const compiledTypes = isTypeScript(file) && outsideOfGuests(() => compileTypeScript(file, text, format));
+  const compiledTypes =
+    isTypeScript(file) && outsideOfGuests(() => compileTypeScript(file, text, format, omitsMetadata));
   const javaScript = compiledTypes ? takeCode(file, compiledTypes, maps) : text;
   const key = `${file} ${format} ${isRequired} ${isTranspiled}`;
   const rewritten = cachedOnDisk(key, javaScript, () => rewrite(file, javaScript, variant));

@@ -8,14 +8,20 @@ import { compilerOptionsOf } from './find-module.ts';
 import { compileStandardDecorators } from './standard-decorators.ts';
 
 /** The code expects the functions of `decorators.ts` in `babelHelpers`. */
-export function compileTypeScript(file: string, source: string, sourceType: 'module' | 'commonjs'): TransformResult {
+export function compileTypeScript(
+  file: string,
+  source: string,
+  sourceType: 'module' | 'commonjs',
+  omitsMetadata = false,
+): TransformResult {
   const options = compilerOptionsOf(file) ?? { experimentalDecorators: true, emitDecoratorMetadata: true };
   const { useDefineForClassFields = !/^es(?:[356]|201\d|202[01])$/i.test(options.target ?? '') } = options;
   const { strictNullChecks = options.strict === true } = options;
+  const emitDecoratorMetadata = options.emitDecoratorMetadata === true && !omitsMetadata;
   const result = transformSync(file, source, {
     sourceType,
     sourcemap: true,
-    decorator: { legacy: true, emitDecoratorMetadata: options.emitDecoratorMetadata === true, strictNullChecks },
+    decorator: { legacy: true, emitDecoratorMetadata, strictNullChecks },
     helpers: { mode: 'External' as HelperMode },
     assumptions: { setPublicClassFields: !useDefineForClassFields },
     typescript: { removeClassFieldsWithoutInitializer: !useDefineForClassFields },

@@ -7,7 +7,7 @@ import { builtinName } from '../confinement/modules.ts';
 import { findChange, hasChanges } from '../files/volume.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
-import { namesTypeScriptLoader, splitNodeOptions } from '../guest/node-options.ts';
+import { namesTsx, namesTypeScriptLoader, splitNodeOptions } from '../guest/node-options.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import type { ModuleFormat } from './compile-module.ts';
 import { isTypeScript } from './find-module.ts';
@@ -33,6 +33,8 @@ export function readRealModule(real: string): string {
 
 /** All paths are those inside the simulation. */
 export class ModuleFiles {
+  /** Whether decorators get no types, whatever `tsconfig.json` says. */
+  readonly omitsMetadata: boolean;
   readonly #guest: Guest;
   /** Real files that `resolve` has returned. Their paths may be resolved again, also if they are outside of the project. */
   readonly #found = new Set<string>();
@@ -43,7 +45,9 @@ export class ModuleFiles {
   constructor(guest: Guest) {
     this.#guest = guest;
     const { file, nodeOptions = [], env } = guest.options;
-    this.#namesLoader = namesTypeScriptLoader([...nodeOptions, ...splitNodeOptions(env['NODE_OPTIONS'])]);
+    const words = [...nodeOptions, ...splitNodeOptions(env['NODE_OPTIONS'])];
+    this.omitsMetadata = namesTsx(words);
+    this.#namesLoader = namesTypeScriptLoader(words);
     this.#hasTypeScriptLoader = isTypeScript(file) || this.#namesLoader;
     this.#nodePath = env['NODE_PATH'];
   }

@@ -353,6 +353,7 @@ export class ModuleLoader {
       {
         isRequired,
         isTranspiled: this.#files.isTranspiled(target.file, source),
+        omitsMetadata: this.#files.omitsMetadata,
         replace: options.replacements?.[real],
       },
     );

@@ -191,6 +191,15 @@ describe('TypeScript', () => {
     expect(await simulate(program, { nodeOptions: ['--import', 'tsx'] })).toEqual(['get42']);
   });
 
+  it('gives decorators no metadata under tsx, so a type may be declared after its use', async () => {
+    const program = writeProject({
+      'main.ts': "const field = () => {}; class A { @field b: B } class B {} console.log('loaded');",
+      'tsconfig.json': '{ "compilerOptions": { "experimentalDecorators": true, "emitDecoratorMetadata": true } }',
+    });
+    expect((await simulate(program))[0]).toContain('before initialization');
+    expect(await simulate(program, { nodeOptions: ['--import', 'tsx'] })).toEqual(['loaded']);
+  });
+
   it('runs JavaScript with imports as CommonJS under a loader', async () => {
     const program = writeProject({
       'main.js': "import one from './lib'; console.log(one, require('./lib').default, typeof __dirname);",

@@ -64,7 +64,7 @@ function createDatabases(copy: ProjectCopy, { step, root }: BuildJob): void {
   }
 }
 
-async function runCommand(copy: ProjectCopy, { step, root }: BuildJob, lastSeconds?: number): Promise<void> {
+async function runCommand(copy: ProjectCopy, { step }: BuildJob, lastSeconds?: number): Promise<void> {
   const { directory } = copy;
   const cwd = copy.pathOf(step.cwd);
   const own = { ...DEFAULT_VARIABLES, HOME: process.env['HOME'], PATH: searchPathOf(cwd), PWD: cwd, ...step.env };
@@ -82,7 +82,7 @@ async function runCommand(copy: ProjectCopy, { step, root }: BuildJob, lastSecon
     stream.on('data', (bytes) => ([output, silentSeconds] = [output + bytes, 0]));
   const watch = setInterval(() => {
     silentSeconds += NOTICE_SECONDS;
-    console.error(describeProgress(output, lastSeconds));
+    console.error(describeProgress(lastSeconds));
     if (silentSeconds >= MAX_SILENT_SECONDS) stop();
   }, NOTICE_SECONDS * 1_000);
   const [status, signal] = await once(child, 'exit');
@@ -93,7 +93,7 @@ async function runCommand(copy: ProjectCopy, { step, root }: BuildJob, lastSecon
     silentSeconds >= MAX_SILENT_SECONDS
       ? `has been silent for ${silentSeconds} s, but does not end`
       : `has failed with ${signal ?? `exit status ${status}`}`;
-  const shown = describeOutput(output.replaceAll(copy.pathOf(root), root));
+  const shown = describeOutput(output);
   throw new Error(
     `\`${step.command}\` ${outcome}. A build has no network, no database server and no .env file.${shown}`,
   );

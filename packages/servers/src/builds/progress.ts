@@ -1,13 +1,9 @@
 /** Says what a build does, and how long the rest will take if the same command has run before. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
 import { digestOf, ignoringErrors } from '@barksim/processes';
-import { maskText } from '@barksim/wire';
 import { listNames } from '../confinement/project-copy.ts';
 import type { BuildJob } from './build-step.ts';
-
-const SHOWN_LENGTH = 80;
 
 /** The name of a file in the folder of a build, which has its seconds. */
 function timingNameOf({ step }: BuildJob): string {
@@ -36,14 +32,8 @@ export function describeStart(command: string, lastSeconds: number | undefined):
   return `Running \`${command}\`${duration}. barksim caches its files until its options or inputs change.`;
 }
 
-export function describeProgress(output: string, lastSeconds = 0): string {
+export function describeProgress(lastSeconds = 0): string {
   const seconds = Math.round(process.uptime());
-  const line = maskText(stripVTControlCharacters(output))
-    .trimEnd()
-    .split(/[\r\n]/)
-    .at(-1)!
-    .trim()
-    .slice(0, SHOWN_LENGTH);
   const rest = lastSeconds > seconds ? `, about ${lastSeconds - seconds} s left` : '';
-  return `Still building after ${seconds} s${rest}${line === '' ? '.' : `: ${line}`}`;
+  return `Still building after ${seconds} s${rest}.`;
 }

@@ -259,3 +259,8 @@ export function listNames(folder: string): string[] {
     return [];
   }
 }
+
+/** Names the user's files in the output of a command. Its copy may be that of another copy. */
+export function withOriginalPaths(output: string): string {
+  return output.replaceAll(/(?:\/[\w.-]+)*\/barksim-server-[\w-]+\/copy\/files(?=\/)/g, '');
+}

@@ -1,5 +1,6 @@
 /** Shortens the output of a migration command that has failed, or takes long. */
 import { stripVTControlCharacters } from 'node:util';
+import { withOriginalPaths } from '../confinement/project-copy.ts';
 import { readLogRecord } from '@barksim/sim-core';
 import { quoteLines } from '../supervised/server-error.ts';
 
@@ -10,7 +11,7 @@ const PROBLEM = /\berr|fail|fatal/i;
 
 /** Continues the message of an error. Leaves out routine lines of a JSON log, unless the output has nothing else. */
 export function describeOutput(output: string): string {
-  const text = stripVTControlCharacters(output).trimEnd();
+  const text = withOriginalPaths(stripVTControlCharacters(output)).trimEnd();
   if (text === '') return '';
   const all = text.split(/[\r\n]+/);
   const notable = all.map(linesToShow).filter((lines) => lines.length > 0);
