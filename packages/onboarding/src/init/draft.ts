@@ -26,7 +26,15 @@ import {
 import { isEssential, nextValue, sampleValue, withoutPlaceholders } from './sample-values.ts';
 import { isDatabase, kindOfVariable, SERVER_KINDS, SMTP, type DatabaseKind } from './server-kinds.ts';
 import type { StartCommand } from './start-command.ts';
-import { findMissingTable, hasServerErrors, lacksModule, type Connection, type Login, type DryRun } from './dry-run.ts';
+import {
+  findMissingTable,
+  hasServerErrors,
+  lacksModule,
+  listRateLimited,
+  type Connection,
+  type Login,
+  type DryRun,
+} from './dry-run.ts';
 
 export interface Draft {
   /** Absolute path of the project that gets the scenario. */
@@ -47,13 +55,17 @@ export interface Draft {
   /** That of SQLite. `file` is the absolute path of the database, which only files of SQL need. Other paths start at `base`. */
   readonly sqlite?: Schema & { readonly file: string | undefined; readonly base: string };
   readonly stubs: readonly Address[];
+  /** The packages of rate limiters that get a substitute. */
+  readonly limiters?: readonly string[];
   /** The texts of the files that the service misses, by path. That of a folder ends with a slash. */
   readonly files?: Readonly<Record<string, string>>;
 }
 
 const VARIABLE_NAME =
-  /^(?!ERR_|FST_|E_|SQLITE_|MODULE_|BARKSIM_|PRISMA_|NEXT_(?!PUBLIC)|NODE_(?!ENV))(?:\w+_\w+|PORT|HOST|SECRET)$/;
+  /^(?!ERR_|\w*_ERROR$|FST_|E_|SQLITE_|MODULE_|BARKSIM_|PRISMA_|NEXT_(?!PUBLIC)|NODE_(?!ENV))(?:\w+_\w+|PORT|HOST|SECRET)$/;
 const CREDENTIAL = /SECRET(?!.*_FILE$)|(?:KEY|TOKEN|_ID|_SID|REGION)$/;
+/** Each exports a function that returns a middleware. */
+const RATE_LIMITERS = ['express-rate-limit', 'hono-rate-limiter', 'koa-ratelimit'];
 const WEB_PORTS = [80, 443];
 const MISSING_ENV_FILE = /(?:ENOENT|find|found|missing)\b.*\W\.env\b|\W\.env\b.*(?:not|missing)/i;
 
@@ -106,7 +118,10 @@ function withPrismaUrl(env: Variables, prisma: Prisma | undefined, main: Databas
 /** Returns the draft with what the dry run has shown to be missing. Returns an equal one if it has shown nothing. */
 export function amend(draft: Draft, dryRun: DryRun): Draft {
   const connected = withLogins(
-    dryRun.connections.reduce((each, connection) => withConnection(each, connection, dryRun), draft),
+    dryRun.connections.reduce(
+      (each, connection) => withConnection(each, connection, dryRun),
+      withLimiters(draft, dryRun),
+    ),
     dryRun,
   );
   // A service that logs in has defaults for its database. Variables would lead it somewhere else.
@@ -131,6 +146,13 @@ export function amend(draft: Draft, dryRun: DryRun): Draft {
   if (dryRun.hasBooted)
     return draft.start.framework && hasServerErrors(dryRun) ? withNamedVariables(amended, dryRun) : amended;
   return listRemedies(amended, dryRun).find((each) => differs(amended, each)) ?? amended;
+}
+
+/** `substitutes` does not reach the bundle of a framework. */
+function withLimiters(draft: Draft, dryRun: DryRun): Draft {
+  const limiters = RATE_LIMITERS.filter((name) => name in draft.service.packages);
+  const mayHelp = limiters.length > 0 && draft.start.framework === undefined && listRateLimited(dryRun).length > 0;
+  return mayHelp ? { ...draft, limiters } : draft;
 }
 
 /** Makes up the missing variables that the output names. If it names none, replaces the made-up ones that it names. */

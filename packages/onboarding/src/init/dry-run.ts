@@ -113,6 +113,13 @@ export function hasServerErrors({ responses, report }: DryRun): boolean {
   );
 }
 
+/** Returns the gaps of the steps that have got status 429. */
+export function listRateLimited({ gaps, report }: DryRun): Gap[] {
+  return gaps.filter(({ subject = '' }) =>
+    Object.values(report?.tested.steps?.[subject]?.responses ?? {}).some((counts) => '429' in counts),
+  );
+}
+
 export function lacksModule({ hasBooted, output }: DryRun): boolean {
   return !hasBooted && /Cannot find (?:module|package)/.test(output.join());
 }

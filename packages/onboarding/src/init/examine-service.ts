@@ -9,7 +9,7 @@ import { findFiles, relativePath, type Package } from '../repository/packages.ts
 import { readSettings } from '../repository/settings.ts';
 import type { Consent } from './consent.ts';
 import { firstDraft, lackingFor } from './draft.ts';
-import { findMissingTable, hasServerErrors, lacksModule, tryFile, type DryRun } from './dry-run.ts';
+import { findMissingTable, hasServerErrors, lacksModule, listRateLimited, tryFile, type DryRun } from './dry-run.ts';
 import { findSchemas } from './find-schema.ts';
 import { describeLacking, mainDatabaseOf, systemPackagesOf } from './find-servers.ts';
 import { signed, type Files } from './project-files.ts';
@@ -77,7 +77,7 @@ async function examineWith(
     tell,
   );
   if (boot === undefined) return undefined;
-  const { attempt, workload } = await tryWorkload(boot);
+  const { attempt, workload } = await tryWorkload(boot, tell);
   const { draft, dryRun } = attempt;
   const state = stateOf(dryRun, lacksTables(attempt));
   const openPoints = listOpenPoints(attempt, workload);
@@ -106,13 +106,18 @@ async function examineWith(
   };
 }
 
-async function tryWorkload(boot: Attempt): Promise<{ attempt: Attempt; workload: Workload }> {
+async function tryWorkload(
+  boot: Attempt,
+  tell: Examination['tell'],
+): Promise<{ attempt: Attempt; workload: Workload }> {
   const first = workloadOf(boot);
   const mayWrite = boot.dryRun.hasBooted && (first.recording !== undefined || !first.needsRecording);
   if (!mayWrite) return { attempt: boot, workload: first };
+  tell('Trying the workload without faults.');
   const tried = { ...boot, ...(await complete(boot.draft, first)) };
   const workload = { ...first, waivers: findWaivers(tried.dryRun) };
   if (workload.waivers.length === 0) return { attempt: tried, workload };
+  tell('Trying it again, without the parts that never succeed.');
   return { attempt: { ...tried, ...(await complete(tried.draft, workload)) }, workload };
 }
 
@@ -140,7 +145,10 @@ function failsMostly(dryRun: DryRun): boolean {
 /** If most recorded routes fail, the first one has the cause, and the other gaps mostly follow from it. */
 function describeGaps(dryRun: DryRun): string[] {
   const [first, ...others] = listUnreplayed(dryRun);
-  if (!failsMostly(dryRun)) return dryRun.gaps.map(describeGap);
+  const limited = listRateLimited(dryRun);
+  const ofLimit = `${limited.map(({ subject }) => subject).join(', ')} got status 429. Raise the rate limit in \`env\`, or replace the limiter with \`substitutes\`.`;
+  const rest = dryRun.gaps.filter((gap) => !limited.includes(gap)).map(describeGap);
+  if (!failsMostly(dryRun)) return limited.length > 0 ? [ofLimit, ...rest] : rest;
   return [
     first!.text + (others.length === 0 ? '' : ` ${others.length + 1} routes fail in all, so start with this one.`),
   ];
@@ -230,7 +238,7 @@ function workloadOf({ draft, dryRun }: Attempt): Workload {
 }
 
 function listFacts({ draft, dryRun }: Attempt, { port, recording, routes, prefix }: Workload): string[] {
-  const { env, givenEnv, files } = draft;
+  const { env, givenEnv, files, limiters } = draft;
   const madeUp = Object.keys(env).filter((name) => env[name] !== givenEnv[name]);
   const source = describeSchema(draft);
   const failing = dryRun.responses.find(({ status }) => status >= 500);
@@ -238,6 +246,7 @@ function listFacts({ draft, dryRun }: Attempt, { port, recording, routes, prefix
   return [
     madeUp.length > 0 && `\`init\` has made up values for ${madeUp.join(', ')}.`,
     files !== undefined && `The simulated disk gets ${Object.keys(files).join(', ')}.`,
+    limiters !== undefined && `Requests got status 429, so the scenario turns off ${limiters.join(', ')}.`,
     source !== undefined && dryRun.report !== undefined && `The tables come from ${source}.`,
     dryRun.hasBooted && `The service listens on port ${port}.`,
     failing !== undefined && `${failing.route} gets status ${failing.status}.`,

@@ -33,6 +33,7 @@ export interface Workload {
 }
 
 const CREATE_FILES = 'sim/create-files.cjs';
+const NO_RATE_LIMIT = 'sim/no-rate-limit.cjs';
 const COMMENT_WIDTH = 116;
 
 export interface TextOptions {
@@ -113,10 +114,11 @@ export function stubFiles({ base, stubs }: Draft): Files {
 }
 
 /** Returns the paths in the package, and the texts, of the support files that the service runs. */
-export function programFilesOf({ files, start }: Draft): [string, string][] {
+export function programFilesOf({ files, limiters, start }: Draft): [string, string][] {
   const starter = starterOf(start);
   return [
     ...only<[string, string]>(files, [CREATE_FILES, readTemplate('create-files.cjs')]),
+    ...only<[string, string]>(limiters, [NO_RATE_LIMIT, readTemplate('no-rate-limit.cjs')]),
     ...(starter === undefined ? [] : [[start.file, readTemplate(starter)] as [string, string]]),
   ];
 }
@@ -175,12 +177,16 @@ function stubLines({ stubs }: Draft): string[] {
 }
 
 function serviceLines(draft: Draft, given: TextOptions): string[] {
-  const { base, service, start } = draft;
+  const { base, service, start, limiters = [] } = draft;
   const { workload, placeOf = (file) => importPathOf(service, start, file) } = given;
+  const noLimit = given.placeOf?.(NO_RATE_LIMIT) ?? relativePath(base, path.join(service.directory, NO_RATE_LIMIT));
   const options = optionLines({
     args: start.args,
     nodeOptions: [...only(draft.files, '--require', placeOf(CREATE_FILES)), ...start.nodeOptions],
-    substitutes: findUnbuiltSiblings(service, base),
+    substitutes: {
+      ...findUnbuiltSiblings(service, base),
+      ...Object.fromEntries(limiters.map((name) => [name, noLimit])),
+    },
     waitFor: addressesOf(draft).map(({ node, port }) => `${node}:${port}`),
     ready: workload?.port,
   });

@@ -9,6 +9,7 @@ export type Template =
   | `counter.sim.${'ts' | 'js'}`
   | 'create-files.cjs'
   | 'devcontainer.json'
+  | 'no-rate-limit.cjs'
   | 'observer.cjs'
   | 'start-next.cjs'
   | 'start-sveltekit.mjs'

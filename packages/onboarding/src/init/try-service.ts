@@ -97,10 +97,20 @@ function withSchemas({ draft, dryRun }: Attempt, findSchemas: FindSchemas): Draf
   if (database !== undefined) return findSchemas(database).map((schema) => ({ ...draft, schema }));
   const usesSqlite = hasSqliteClient(draft.service) || importsNodeSqlite(draft.service);
   if (!usesSqlite || dryRun.tables.includes('sqlite') || lacksModule(dryRun)) return [];
-  const file = findSqliteFile(draft);
+  const moved = withSqliteInProject(draft);
+  const file = findSqliteFile(moved);
   return findSchemas()
     .filter(({ sql, migrate }) => file !== undefined || (sql ?? migrate?.sql) === undefined)
-    .map((schema) => ({ ...draft, sqlite: { ...schema, file, base: draft.base } }));
+    .map((schema) => ({ ...moved, sqlite: { ...schema, file, base: draft.base } }));
+}
+
+/** The settings of a container name a volume, such as `/data`. A migration can write only to its copy of the project. */
+function withSqliteInProject(draft: Draft): Draft {
+  const entries = Object.entries(draft.env).map(([name, value]) => [
+    name,
+    value.replace(/^(file:)?\/(?:[\w.-]*\/)*(?=[\w.-]+\.(?:db|sqlite3?)(?:\?|$))/, '$1./'),
+  ]);
+  return { ...draft, env: Object.fromEntries(entries) };
 }
 
 /** Returns the absolute path that the settings give. The native engine of Prisma takes it relative to the schema. */

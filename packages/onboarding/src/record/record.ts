@@ -138,7 +138,10 @@ function save({ exchanges, mails, fixtures, actions }: Session, mask: Credential
   const { option = 'sql', text: rows = '', rowCount = 0 } = fixtures ?? {};
   const writes = exchanges.filter(hasWritten);
   const requests = `${counted(exchanges.length, 'request')}, with ${counted(writes.length, 'successful write')}`;
-  const lines = [`Wrote ${path.relative('', files.har)}: ${requests}.`];
+  const redirected = exchanges.filter(isRedirectedWrite).length;
+  const lines = [
+    `Wrote ${path.relative('', files.har)}: ${requests}${redirected > 0 ? ` and ${redirected} redirected` : ''}.`,
+  ];
   // The user may have edited one meanwhile.
   checkReplaceable(Object.values(files));
   replaceFile(

@@ -55,7 +55,9 @@ export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }
   if (refusedPorts.length > 0)
     lines.push(
       `barksim refused connections to port ${refusedPorts.join(', ')}. The command can only reach its own processes and the scenario's PostgreSQL, MySQL, MongoDB, Redis and SMTP servers. ` +
-        'If it expects one of those there, add the port to `localhost` in the scenario.',
+        (refusedPorts.every((port) => port === 443)
+          ? 'If a request needs a web API, give the scenario a stub of that, and write its step by hand.'
+          : 'If it expects one of those there, add the port to `localhost` in the scenario.'),
     );
   if (others.length > 0) lines.push(describeRequests(others, 'to other servers than the service'));
   if (unanswered.length > 0) lines.push(describeRequests(unanswered, 'without a complete response'));

@@ -107,6 +107,33 @@ it('migrates a service that has no dependency for SQLite', SLOW, async () => {
   expect(await init(4)).toContain('The tables come from `npm run migrate`');
 });
 
+it("moves the SQLite of a container's volume into the project", SLOW, async () => {
+  writeService(
+    `const open = () => require('node:sqlite'); require('node:fs').statSync(process.env.DB_FILE); ${LISTEN}`,
+  );
+  writeProject({ '.env.example': 'DB_FILE=/data/app.db', 'migrations/1.sql': 'create table notes (id)' });
+  expect(await init(4)).toContain('listens on port 4000');
+  expect(read(SCENARIO)).toContain("DB_FILE: './app.db', // in place of '/data/app.db'");
+});
+
+it.for([
+  ['express-rate-limit', 0, /turns off express-rate-limit/],
+  ['own-limiter', 4, /To do: POST \S+ POST \S+ got status 429(?!.*To do)/],
+] as const)('says once that %s refuses all steps', SLOW, async ([name, status, message]) => {
+  writeService(
+    `const reply = (_, response) => response.json({});
+    require('express')().use(require('${name}')()).post('/a', reply).post('/b', reply).listen(4000);`,
+    ['express'],
+  );
+  writeProject({
+    'package.json': { dependencies: { express: '*', [name]: '*' }, scripts: { start: 'node server.js' } },
+    [`node_modules/${name}/index.js`]:
+      'let count = 0; module.exports = () => (_, response, next) => (++count > 6 ? response.sendStatus(429) : next());',
+  });
+  expect(await init(status)).toMatch(message);
+  expect(await barksim(['run', 'service', '--seed', 'no-faults'])).toMatchObject({ status });
+});
+
 it('names a server that barksim lacks', SLOW, async () => {
   writeService("require('node:net').connect(5672).on('error', () => {});");
   expect(await init(4)).toContain('needs RabbitMQ, which barksim cannot run');

@@ -1,0 +1,11 @@
+// Takes the place of your rate limiter, because a simulation sends many requests from one address.
+function pass(...args) {
+  const next = args.at(-1);
+  return next();
+}
+
+const create = () => pass;
+
+module.exports = create;
+module.exports.rateLimit = create;
+module.exports.rateLimiter = create;
