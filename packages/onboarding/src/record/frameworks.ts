@@ -7,14 +7,38 @@ import { headerOf, requestOf } from './har.ts';
 /** The files of a build, and the tools of a server for development. Their paths change with each build. */
 const OF_FRAMEWORK =
   /^\w+:\/\/[^/]*\/(?:(?:_next|_nuxt|_app|@vite|@fs|@id)\/(?!data\/barksim|remote)|__nextjs|__manifest)/;
+const COOKIE = /[^;\s][^;]*/g;
 const ASSETS = ['script', 'style', 'image', 'font', 'manifest'];
 
-/** False for assets, and for the pages that a router loads in advance, unless they renew a cookie for later requests. */
-export function isOfApplication(exchange: Exchange): boolean {
-  if (OF_FRAMEWORK.test(exchange.url)) return false;
-  const isIncidental =
-    ASSETS.includes(headerOf(exchange, 'sec-fetch-dest')) || headerOf(exchange, 'next-router-prefetch') !== '';
-  return !isIncidental || headerOf(exchange.response, 'set-cookie') !== '';
+/**
+ * Leaves out assets, and the pages that a router loads in advance, unless they set a new cookie. If they only renew one, as
+ * each reply of Auth.js does, later requests get the earlier value.
+ */
+export function withoutIncidental(exchanges: readonly Exchange[]): Exchange[] {
+  /** From `name=renewed` to `name=earlier`. */
+  const earlier = new Map<string, string>();
+  const restore = (cookies: string): string => cookies.replaceAll(COOKIE, (cookie) => earlier.get(cookie) ?? cookie);
+  return exchanges.flatMap((exchange) => {
+    const sent = restore(headerOf(exchange, 'cookie')).match(COOKIE) ?? [];
+    const set = exchange.response.headers.flatMap(({ name, value }) =>
+      name === 'set-cookie' ? value.split(';', 1) : [],
+    );
+    const renewed = set.map((cookie) => sent.find((each) => each.split('=')[0] === cookie.split('=')[0]));
+    if (OF_FRAMEWORK.test(exchange.url) || (isIncidental(exchange) && !renewed.includes(undefined))) {
+      for (const [at, cookie] of set.entries()) earlier.set(cookie, renewed[at] ?? cookie);
+      return [];
+    }
+    const headers = exchange.headers.map(({ name, value }) => ({
+      name,
+      value: name === 'cookie' ? restore(value) : value,
+    }));
+    for (const cookie of set) earlier.delete(cookie);
+    return { ...exchange, headers };
+  });
+}
+
+function isIncidental(exchange: Exchange): boolean {
+  return ASSETS.includes(headerOf(exchange, 'sec-fetch-dest')) || headerOf(exchange, 'next-router-prefetch') !== '';
 }
 
 /** All actions of a page have the same method and path. */

@@ -16,7 +16,7 @@ import { TemporaryNetwork, type ConfinedCommand } from '../temporary-servers/tem
 import type { TemporaryServer } from '../temporary-servers/temporary-server.ts';
 import { EVENTS_VARIABLE, NODE_ENV_VARIABLE } from './events.ts';
 import { isDirectWrite, readTraffic, type Traffic } from './exchanges.ts';
-import { isOfApplication, withActionName } from './frameworks.ts';
+import { withActionName, withoutIncidental } from './frameworks.ts';
 import type { SentMail } from './har.ts';
 import { runCommand } from './run-command.ts';
 import type { Surroundings } from './surroundings.ts';
@@ -64,7 +64,7 @@ export async function recordSession(options: SessionOptions, interruption: Abort
     network.checkServers();
     const traffic = readTraffic(eventsFile, Number(options.settings['PORT']) || undefined);
     const actions = findActions(copy.pathOf(options.directory));
-    const exchanges = traffic.exchanges.filter(isOfApplication).map((each) => withActionName(each, actions));
+    const exchanges = withoutIncidental(traffic.exchanges).map((each) => withActionName(each, actions));
     const fixtures =
       exchanges.length === 0 ? undefined : await database?.fixtures?.((write) => isDirectWrite(exchanges, write));
     return { ...traffic, exchanges, actions, end, mails, fixtures, refusedPorts: network.refusedPorts };

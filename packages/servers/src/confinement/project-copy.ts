@@ -96,9 +96,15 @@ export class ProjectCopy {
     return true;
   }
 
-  /** Adds an empty `.env` to a folder and its workspace, if they have none. `node --env-file=.env` fails without it. */
+  /** Adds `.env` and the files of `--env-file` in scripts to a folder and its workspace, empty. Node.js fails without them. */
   addEnvFiles(original: string): void {
-    for (const folder of withWorkspace(fs.realpathSync(original))) this.add(path.join(this.pathOf(folder), '.env'), '');
+    for (const folder of withWorkspace(fs.realpathSync(original))) {
+      const manifest = path.join(folder, 'package.json');
+      const named = fs.existsSync(manifest)
+        ? fs.readFileSync(manifest, 'utf8').match(/(?<=--env-file[= ])[\w./-]+/g)
+        : [];
+      for (const name of ['.env', ...(named ?? [])]) this.add(path.join(this.pathOf(folder), name), '');
+    }
   }
 
   /** If a process still writes to the copy, a later command of barksim removes the rest. */

@@ -102,7 +102,9 @@ it('migrates SQLite only in a copy, even beside a client of PostgreSQL', SLOW, a
 
 it('migrates a service that has no dependency for SQLite', SLOW, async () => {
   const code = `if (!require('node:fs').existsSync('data.db')) throw new Error('no such table'); ${LISTEN}`;
-  writeService(`const open = () => require('node:sqlite'); ${code}`, [], { migrate: 'node migrate.js' });
+  writeService(`const open = () => require('node:sqlite'); ${code}`, [], {
+    migrate: 'node --env-file=.env.dev migrate.js',
+  });
   writeProject({ 'migrate.js': "require('node:fs').writeFileSync('data.db', '');" });
   expect(await init(4)).toContain('The tables come from `npm run migrate`');
 });
