@@ -4,8 +4,10 @@ function pass(...args) {
   return next();
 }
 
-const create = () => pass;
+const create = () => Object.assign(pass, { resetKey() {} });
 
 module.exports = create;
 module.exports.rateLimit = create;
 module.exports.rateLimiter = create;
+module.exports.default = create;
+module.exports.ipKeyGenerator = (address) => address;

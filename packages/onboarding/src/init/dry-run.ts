@@ -113,10 +113,12 @@ export function hasServerErrors({ responses, report }: DryRun): boolean {
   );
 }
 
-/** Returns the gaps of the steps that have got status 429. */
+/** Returns the gaps of the steps whose commonest status is 429. */
 export function listRateLimited({ gaps, report }: DryRun): Gap[] {
   return gaps.filter(({ subject = '' }) =>
-    Object.values(report?.tested.steps?.[subject]?.responses ?? {}).some((counts) => '429' in counts),
+    Object.values(report?.tested.steps?.[subject]?.responses ?? {}).some(
+      (counts) => counts['429'] === Math.max(...Object.values(counts)),
+    ),
   );
 }
 

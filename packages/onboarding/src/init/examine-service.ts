@@ -177,8 +177,8 @@ export async function examineScenario({ project, service, file, loader }: Examin
   };
 }
 
-function adviseOnTls({ output }: DryRun): string[] {
-  if (!/before secure TLS|does not support (?:SSL|secure)/.test(output.join())) return [];
+function adviseOnTls({ output, lacksWrites }: DryRun): string[] {
+  if (!lacksWrites || !/before secure TLS|does not support (?:SSL|secure)/.test(output.join())) return [];
   return ['The service seems to demand TLS. Let a variable turn that off, or give `tls: true` to a postgresServer.'];
 }
 

@@ -127,5 +127,6 @@ function schemeOf(value: string): string | undefined {
 function simulatedAddress(value: string): string {
   const local = value.replace(/host\.docker\.internal|(?<=^|[@/])(?:10|172|192)(?:\.\d+){3}(?=$|:)/, 'localhost');
   if (POSTGRES.pattern.test(schemeOf(value) ?? '')) return local.replace(/sslmode=verify-\w+/, 'sslmode=require');
+  if (!/^(?:mysql|mariadb|mongodb)/.test(value)) return local;
   return local.replace(/sslmode=[\w-]+/, 'sslmode=disable').replace(/(?<=[?&](?:ssl|tls)=)true/, 'false');
 }

@@ -163,7 +163,10 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
       PRELOADS.includes(word) && !NEEDLESS_PRELOAD.test(parts[index + 1]!) ? [word, parts[index + 1]!] : [],
     );
   // With decorators, it matters which compiler barksim stands in for.
-  if ([program, ...parts.slice(0, at)].includes('tsx') && installedVersion(owner, 'reflect-metadata') !== undefined)
+  if (
+    [program, ...parts.slice(0, at)].some((word) => /^tsx(?:\/esm)?$/.test(word)) &&
+    installedVersion(owner, 'reflect-metadata') !== undefined
+  )
     nodeOptions.unshift('--import', 'tsx');
   return { file: parts[at]!, env, args: parts.slice(at + 1), nodeOptions };
 }

@@ -106,18 +106,23 @@ function withSchemas({ draft, dryRun }: Attempt, findSchemas: FindSchemas): Draf
 
 /** The settings of a container name a volume, such as `/data`. A migration can write only to its copy of the project. */
 function withSqliteInProject(draft: Draft): Draft {
+  const address = findSqliteAddress(draft);
   const entries = Object.entries(draft.env).map(([name, value]) => [
     name,
-    value.replace(/^(file:)?\/(?:[\w.-]*\/)*(?=[\w.-]+\.(?:db|sqlite3?)(?:\?|$))/, '$1./'),
+    value === address ? value.replace(/^(file:)?\/(?:[\w.-]*\/)*/, '$1./') : value,
   ]);
   return { ...draft, env: Object.fromEntries(entries) };
 }
 
-/** Returns the absolute path that the settings give. The native engine of Prisma takes it relative to the schema. */
-function findSqliteFile({ env, prisma, service }: Draft): string | undefined {
-  const address = [prisma?.url, env[prisma?.variable ?? ''], ...Object.values(env)].find((value = '') =>
+function findSqliteAddress({ env, prisma }: Draft): string | undefined {
+  return [prisma?.url, env[prisma?.variable ?? ''], ...Object.values(env)].find((value = '') =>
     /^file:|^[\w./-]+\.(?:db|sqlite3?)$/.test(value),
   );
+}
+
+/** Returns the absolute path that the settings give. The native engine of Prisma takes it relative to the schema. */
+function findSqliteFile(draft: Draft): string | undefined {
+  const [{ prisma, service }, address] = [draft, findSqliteAddress(draft)];
   const folder = prisma?.hasNativeEngine ? path.join(prisma.owner.directory, prisma.schema, '..') : service.directory;
   return address && path.resolve(folder, address.replaceAll(/^file:|\?.*/g, ''));
 }

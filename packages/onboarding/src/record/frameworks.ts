@@ -18,13 +18,20 @@ export function withoutIncidental(exchanges: readonly Exchange[]): Exchange[] {
   /** From `name=renewed` to `name=earlier`. */
   const earlier = new Map<string, string>();
   const restore = (cookies: string): string => cookies.replaceAll(COOKIE, (cookie) => earlier.get(cookie) ?? cookie);
+  const otherHeaders = exchanges.flatMap(({ headers }) => headers.filter(({ name }) => name !== 'cookie'));
+  // A token against CSRF has to match its copy in a header. An empty value deletes the cookie.
+  const fixedValues = new Set(['', ...otherHeaders.map(({ value }) => value)]);
   return exchanges.flatMap((exchange) => {
     const sent = restore(headerOf(exchange, 'cookie')).match(COOKIE) ?? [];
     const set = exchange.response.headers.flatMap(({ name, value }) =>
       name === 'set-cookie' ? value.split(';', 1) : [],
     );
     const renewed = set.map((cookie) => sent.find((each) => each.split('=')[0] === cookie.split('=')[0]));
-    if (OF_FRAMEWORK.test(exchange.url) || (isIncidental(exchange) && !renewed.includes(undefined))) {
+    const isNeeded = set.some(
+      (cookie, at) =>
+        renewed[at] !== cookie && (renewed[at] === undefined || fixedValues.has(cookie.replace(/^.*?=/, ''))),
+    );
+    if (OF_FRAMEWORK.test(exchange.url) || (isIncidental(exchange) && !isNeeded)) {
       for (const [at, cookie] of set.entries()) earlier.set(cookie, renewed[at] ?? cookie);
       return [];
     }

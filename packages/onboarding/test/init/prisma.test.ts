@@ -14,9 +14,26 @@ it.for([
   const service = readPackage(
     projectWith({
       'node_modules/@prisma/client/package.json': JSON.stringify({ version }),
+      'prisma/migrations/1/migration.sql': '',
       'prisma/schema.prisma': `datasource db {\n  // provider = "other"\n  provider = "${provider}"\n}`,
     }),
   );
   const prisma = findPrisma(service)!;
-  expect(describeLimit(prisma) ?? listMissingPackages(service, prisma).join(' ')).toEqual(expected);
+  expect(describeLimit(prisma) ?? [...listMissingPackages(service, prisma).values()].flat().join(' ')).toEqual(
+    expected,
+  );
+});
+
+it('names the engine of its version for a schema without migrations', () => {
+  const client = { version: '7.1.0', devDependencies: { '@prisma/engines-version': '7.1.0-6' } };
+  const service = readPackage(
+    projectWith({
+      'node_modules/@prisma/client/package.json': JSON.stringify(client),
+      'prisma/schema.prisma': 'datasource db {\n  provider = "sqlite"\n}',
+      'prisma/models/user.prisma': '',
+    }),
+  );
+  const prisma = findPrisma(service)!;
+  expect(prisma.tables).toBe('prisma');
+  expect(listMissingPackages(service, prisma).get(service.directory)).toEqual(['@prisma/schema-engine-wasm@7.1.0-6']);
 });

@@ -42,11 +42,14 @@ export function listSqlAroundCommand(base: string, { migrate, sql }: SqlOptions)
   return [list(migrate?.sql), list(sql)];
 }
 
-/** A directory with a schema of Prisma and no migrations counts as one file. */
+/** A directory without migrations counts as one file if it has a schema of Prisma in several parts, or one and no SQL. */
 export function listSqlFiles(base: string, name: string): string[] {
   const all = listFiles(base, name).filter((file) => !DOWN_FOLDER.test(path.posix.relative(name, file)));
-  if (all.some(isOfPrisma) && !all.some((file) => file.endsWith('/migration.sql'))) return [name];
   const files = all.filter((file) => file === name || (file.endsWith('.sql') && !isDownFile(file, all)));
+  const hasMigrations = files.some((file) => file.endsWith('/migration.sql'));
+  if (!hasMigrations && listSchemaParts(base, name).length > Math.min(files.length, 1)) return [name];
+  // Prisma compares the names of its folders as texts, so a date without a time can follow one with a time.
+  if (hasMigrations) return files.sort();
   if (files.length > 0) return inOrderOfFlyway(files);
   throw new ScenarioError(
     `the directory ${name} has no .sql files: for migrations in code, expected \`migrate\``,

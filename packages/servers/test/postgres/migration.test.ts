@@ -122,6 +122,14 @@ it('runs the files of Flyway by version, and the repeatable ones last', () => {
 });
 
 it.each([
+  [['20260212202940_a/migration.sql', '20260216_b/migration.sql'], undefined],
+  [['schema.prisma', 'tables.sql'], ['tables.sql']],
+  [['schema.prisma', 'user.prisma', 'sql/query.sql'], ['.']],
+])('reads the folder %j of Prisma', (names, expected = names) => {
+  expect(listSqlFiles(writeFiles(Object.fromEntries(names.map((name) => [name, '']))), '.')).toEqual(expected);
+});
+
+it.each([
   '-- migrate:down transaction:false',
   '-- +goose Down',
   '-- +migrate Down',
