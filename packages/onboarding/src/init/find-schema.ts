@@ -126,7 +126,10 @@ function prismaSchemas(prisma: Prisma, base: string): Schema[] {
 }
 
 function scriptSequences(owner: Package): Sequence[] {
-  return findScripts(owner, MIGRATES)
+  // Without any files, a migration of Drizzle may succeed and create nothing.
+  const prefersPush =
+    'drizzle-kit' in owner.packages && findFiles(owner.directory, ['**/*.sql', NO_SOURCES]).length === 0;
+  return findScripts(owner, prefersPush ? [/(?:db|drizzle).push/, ...MIGRATES] : MIGRATES)
     .slice(0, MAX_SCRIPTS)
     .map((name) => [...(needsBuild(owner, name) ? ['build'] : []), name].map((each) => scriptCommand(owner, each)));
 }

@@ -124,6 +124,15 @@ it.each([
   expect(schema?.migrate?.command ?? schema?.sql?.[0]).toContain(source);
 });
 
+it.each([
+  ['drizzle/1.sql', 'npm run db:migrate'],
+  ['schema.ts', 'npm run db:push'],
+])('chooses a script of Drizzle beside %s', (file, command) => {
+  const scripts = { 'db:migrate': 'a', 'db:push': 'b' };
+  const service = packageWith({ scripts, dependencies: { 'drizzle-kit': '*' } }, file);
+  expect(findSchemas(service, service, [])[0]!.migrate!.command).toBe(command);
+});
+
 it('lists the hooks of a script, and the scripts that it calls', () => {
   const scripts = { premigrate: 'a', migrate: 'yarn orm up', orm: 'run-s db:*', 'db:a': 'b', postorm: 'c', lint: 'd' };
   const service = packageWith({ scripts });
