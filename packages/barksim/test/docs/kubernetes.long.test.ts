@@ -67,8 +67,9 @@ describe('the commands of the Jobs', () => {
 
   /** Runs a container, in a campaign that is smaller than the manifest's. */
   function runPod(job: any, variables: Record<string, string> = {}): { status: number | null; output: string } {
-    const [program, ...args] = job.spec.template.spec.containers[0].command;
-    const small = { SHARDS: '2', WORKERS: '1', TIME: '3s', RESULTS: at('results') };
+    const { command } = job.spec.template.spec.containers[0];
+    const [program, ...args] = command.map((word: string) => word.replace('999999', '000099'));
+    const small = { SHARDS: '2', WORKERS: '1', RESULTS: at('results') };
     const env = { PATH: process.env['PATH'], ...config.data, ...small, ...variables };
     const { status, stdout, stderr } = spawnSync(program, args, { cwd: workingDirectory(), env, encoding: 'utf8' });
     return { status, output: stdout + stderr };

@@ -162,7 +162,7 @@ function readCommand(owner: Package, { words, env }: ScriptCommand): StartComman
     .flatMap((word, index) =>
       PRELOADS.includes(word) && !NEEDLESS_PRELOAD.test(parts[index + 1]!) ? [word, parts[index + 1]!] : [],
     );
-  // With decorators, it matters which compiler barksim stands in for.
+  // Unlike tsc, tsx gives decorators no metadata.
   if (
     [program, ...parts.slice(0, at)].some((word) => /^tsx(?:\/esm)?$/.test(word)) &&
     installedVersion(owner, 'reflect-metadata') !== undefined
