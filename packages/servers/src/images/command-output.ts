@@ -1,7 +1,7 @@
 /** Shortens the output of a migration command that has failed, or takes long. */
 import { stripVTControlCharacters } from 'node:util';
-import { withOriginalPaths } from '../confinement/project-copy.ts';
 import { readLogRecord } from '@barksim/sim-core';
+import { withOriginalPaths } from '../confinement/project-copy.ts';
 import { quoteLines } from '../supervised/server-error.ts';
 
 const SHOWN_LINES = 30;
