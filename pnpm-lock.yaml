@@ -133,6 +133,9 @@ importers:
       '@barksim/processes':
         specifier: workspace:*
         version: link:../processes
+      '@barksim/project':
+        specifier: workspace:*
+        version: link:../project
       '@barksim/scenarios':
         specifier: workspace:*
         version: link:../scenarios
@@ -485,6 +488,9 @@ importers:
       '@barksim/processes':
         specifier: workspace:*
         version: link:../processes
+      '@barksim/project':
+        specifier: workspace:*
+        version: link:../project
       '@barksim/servers':
         specifier: workspace:*
         version: link:../servers
@@ -518,6 +524,22 @@ importers:
       yaml:
         specifier: 2.9.1
         version: 2.9.1
+    devDependencies:
+      drizzle-orm:
+        specifier: 0.45.1
+        version: 0.45.1(@opentelemetry/api@1.10.0)(@types/pg@8.15.5)(better-sqlite3@13.2.0)(mysql2@3.27.0(@types/node@20.19.43))(pg@8.23.1)
+      express:
+        specifier: 5.2.1
+        version: 5.2.1
+      mongodb:
+        specifier: 7.9.1
+        version: 7.9.1(socks@2.8.11)
+      mysql2:
+        specifier: 3.27.0
+        version: 3.27.0(@types/node@20.19.43)
+      pg:
+        specifier: 8.23.1
+        version: 8.23.1
 
   packages/processes:
     dependencies:
@@ -616,6 +638,31 @@ importers:
         specifier: 8.23.3
         version: 8.23.3
 
+  packages/project:
+    dependencies:
+      '@barksim/fuzzer':
+        specifier: workspace:*
+        version: link:../fuzzer
+      '@barksim/processes':
+        specifier: workspace:*
+        version: link:../processes
+      '@barksim/sim-core':
+        specifier: workspace:*
+        version: link:../sim-core
+      '@barksim/wire':
+        specifier: workspace:*
+        version: link:../wire
+      oxc-transform:
+        specifier: 0.158.0
+        version: 0.158.0
+      tinyglobby:
+        specifier: 0.2.17
+        version: 0.2.17
+    devDependencies:
+      '@barksim/authoring':
+        specifier: workspace:*
+        version: link:../authoring
+
   packages/scenarios:
     dependencies:
       '@barksim/authoring':
@@ -659,6 +706,15 @@ importers:
         specifier: 3.21.7
         version: 3.21.7
     devDependencies:
+      '@barksim/debugger':
+        specifier: workspace:*
+        version: link:../debugger
+      '@barksim/fuzzer':
+        specifier: workspace:*
+        version: link:../fuzzer
+      '@barksim/project':
+        specifier: workspace:*
+        version: link:../project
       '@nats-io/transport-node':
         specifier: 3.5.0
         version: 3.5.0
@@ -702,6 +758,15 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
     devDependencies:
+      '@barksim/debugger':
+        specifier: workspace:*
+        version: link:../debugger
+      '@barksim/fuzzer':
+        specifier: workspace:*
+        version: link:../fuzzer
+      '@barksim/project':
+        specifier: workspace:*
+        version: link:../project
       aedes:
         specifier: 1.2.0
         version: 1.2.0

@@ -1,9 +1,9 @@
-/** Functions for the tests of all packages: sizes of tests, and programs and data from outside of the repository. */
+/** Functions for the tests of all packages: test sizes, temporary projects, and outside programs and data. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { TestContext, TestOptions } from 'vitest';
+import { onTestFinished, type TestContext, type TestOptions } from 'vitest';
 
 declare module 'vitest' {
   /** The summary of `npm test` reads these fields. The result file lacks the note of `skip`. */
@@ -52,6 +52,65 @@ export function temporaryFolder(prefix: string): string {
 export function removeTemporaryFolders(): void {
   if (temporaryRoot !== undefined) fs.rmSync(temporaryRoot, { recursive: true });
   temporaryRoot = undefined;
+}
+
+let directory: string | undefined;
+
+/** Returns the directory of the test's project. Each test gets an empty one, so `beforeAll` cannot use it. */
+export function workingDirectory(): string {
+  if (directory !== undefined) return directory;
+  const created = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'bark sim ')));
+  onTestFinished(() => {
+    directory = undefined;
+    fs.rmSync(created, { recursive: true, force: true });
+  });
+  directory = created;
+  return created;
+}
+
+/** These variables of the test process would change what a command prints or writes. */
+const HIDDEN_VARIABLES = ['NO_COLOR', 'FORCE_COLOR', 'CI', 'GITHUB_STEP_SUMMARY', 'npm_lifecycle_event'];
+
+/** Returns the test's project, for a command or for `withinProject`. `env` adds to the variables of this process. */
+export function testProject(env: NodeJS.ProcessEnv = {}): { directory: string; env: NodeJS.ProcessEnv } {
+  const inherited = Object.entries(process.env).filter(([name]) => !HIDDEN_VARIABLES.includes(name));
+  return { directory: workingDirectory(), env: { ...Object.fromEntries(inherited), TZ: 'UTC', ...env } };
+}
+
+/** Writes files to the test's project, by their relative paths. An object becomes JSON. */
+export function writeProject(files: Readonly<Record<string, string | object>>): void {
+  for (const [name, content] of Object.entries(files)) {
+    const file = path.join(workingDirectory(), name);
+    fs.mkdirSync(path.dirname(file), { recursive: true });
+    fs.writeFileSync(file, typeof content === 'string' ? content : JSON.stringify(content));
+  }
+}
+
+/** Lets the test's project import dependencies of the package under test. */
+export function linkPackages(names: readonly string[]): void {
+  for (const name of names) {
+    const link = path.join(workingDirectory(), 'node_modules', name);
+    fs.mkdirSync(path.dirname(link), { recursive: true });
+    fs.symlinkSync(path.resolve('node_modules', name), link);
+  }
+}
+
+/** Returns the sorted names in a folder of the test's project, or none if the folder is missing. */
+export function filesIn(folder: string): string[] {
+  const where = path.join(workingDirectory(), folder);
+  return fs.existsSync(where) ? fs.readdirSync(where).sort() : [];
+}
+
+/** Calls `work` with the stack traces that the command line has. vitest maps only the files that it has compiled itself. */
+export async function withSourceMaps<Result>(work: () => Promise<Result>): Promise<Result> {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  Object.assign(Error, { prepareStackTrace: undefined, stackTraceLimit: 10 });
+  process.setSourceMapsEnabled(true);
+  try {
+    return await work();
+  } finally {
+    Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  }
 }
 
 /** Whether vitest runs with `-u`, and so updates file snapshots. */

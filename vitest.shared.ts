@@ -1,7 +1,8 @@
 /** Test settings of all packages. */
 import { fileURLToPath } from 'node:url';
 import { defaultExclude, defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
-import { IS_LONG_RUN } from './test-kit.ts';
+
+const IS_LONG_RUN = process.env['BARKSIM_LONG_TESTS'] === '1';
 
 const config: ViteUserConfig = defineConfig({
   test: {

@@ -245,6 +245,8 @@ function digestOfBuild(): string {
 export const code: BuildOptions = {
   input: {
     main: fileAt('dist/main.js') + TRACEABLE,
+    // For the tests, which run commands in their own process.
+    'command-line': fileAt('dist/command-line.js'),
     'jest-child': fileAt('dist/test-runners/jest-child.js') + TRACEABLE,
     ...entryFiles('js'),
   },

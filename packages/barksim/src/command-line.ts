@@ -1,19 +1,23 @@
 /** The command line: chooses and runs a command, and prints its errors. */
+import fs from 'node:fs';
 import yargs, { type Arguments, type Argv } from 'yargs';
-import { withCheckedOutput } from './cli/checked-output.ts';
-import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './cli/command.ts';
-import { explainUsage } from './cli/explain-usage.ts';
-import { EXIT, type ExitStatus } from './errors/exit-status.ts';
 import {
   HarnessError,
   InterruptedError,
   isDivergenceError,
   isTimeoutError,
   isUsageError,
-} from './errors/harness-error.ts';
-import { UndecidedFailureError, UsageError } from './errors/usage-error.ts';
-import { printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
-import type { Catalog } from './project/catalog.ts';
+  UndecidedFailureError,
+  UsageError,
+  withinProject,
+  type Project,
+} from '@barksim/project';
+import { withCheckedOutput } from './cli/checked-output.ts';
+import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } from './cli/command.ts';
+import { explainUsage } from './cli/explain-usage.ts';
+import { EXIT, type ExitStatus } from './exit-status.ts';
+import { print, printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
+import type { BuiltInScenarios, Catalog } from './project/catalog.ts';
 
 /** The commands, by their heading in `--help`. */
 const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
@@ -120,22 +124,31 @@ const MASKED_VARIABLE = /^--env[=\n]([^=\s]+)=.*\*{4}/m;
 export interface CommandLine {
   /** The arguments after the program name. */
   readonly args: readonly string[];
-  readonly catalog: Catalog;
+  readonly project: Project;
   readonly terminal: Terminal;
-  readonly version: string;
+  /** Set this in a process that runs many commands. See `CommandContext`. */
+  readonly prefersThisThread?: boolean;
+  /** Replaces Raft and BarkFS with other built-in scenarios. */
+  readonly loadBuiltIn?: Catalog['loadBuiltIn'];
 }
 
-/** Runs the command and returns the exit status. Never throws. */
+/** Runs the command and returns the exit status. A process can run any number of commands, one at a time. */
 export function runCommandLine(line: CommandLine): Promise<ExitStatus> {
-  return withCheckedOutput(line.terminal, () => runCommand(line));
+  return withCheckedOutput(line.terminal, () => withinProject(line.project, () => runCommand(line)));
+}
+
+async function loadRaftAndBarkFs(): Promise<BuiltInScenarios> {
+  const { scenarios } = await import('@barksim/scenarios');
+  return { scenarios, url: import.meta.resolve('@barksim/scenarios') };
 }
 
 async function runCommand(line: CommandLine): Promise<ExitStatus> {
-  const { args, terminal, catalog } = line;
+  const { args, project, terminal, prefersThisThread = false, loadBuiltIn = loadRaftAndBarkFs } = line;
+  const context = { project, terminal, prefersThisThread, catalog: { directory: project.directory, loadBuiltIn } };
   let status: ExitStatus = EXIT.pass;
   try {
     const chosen = await chooseCommand(line);
-    status = (await chosen?.command.execute!({ catalog, terminal }, chosen.parsed)) ?? status;
+    status = (await chosen?.command.execute!(context, chosen.parsed)) ?? status;
   } catch (error) {
     return reportError(line, error);
   }
@@ -173,7 +186,9 @@ async function chooseCommand(line: CommandLine): Promise<ChosenCommand | undefin
     parser.command(command.usage, false, (own) => addOptions(own, command), choose);
   }
   try {
-    await parser.parseAsync([...line.args]);
+    await parser.parseAsync([...line.args], {}, (_error, _parsed, output) => {
+      if (output !== '') print(line.terminal, output);
+    });
     return undefined;
   } catch (error) {
     if (error instanceof ChosenCommand) return error;
@@ -211,7 +226,8 @@ async function loadIfNamed(entry: CommandEntry, args: readonly string[]): Promis
   return args.includes(nameOfCommand(entry)) ? { ...entry, ...(await entry.load()) } : entry;
 }
 
-function createParser({ args, terminal, version }: CommandLine, commands: readonly ListedCommand[]): Argv {
+function createParser({ args, terminal }: CommandLine, commands: readonly ListedCommand[]): Argv {
+  const { version } = JSON.parse(fs.readFileSync(new URL('../package.json', import.meta.url), 'utf8'));
   const howToStart =
     terminal.commandName === PROGRAM ? '' : `To run ${PROGRAM} here, type \`${terminal.commandName}\`.\n`;
   return yargs()

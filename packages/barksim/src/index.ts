@@ -19,7 +19,7 @@ export {
 
 // Tests and projects
 export { assertHolds } from './test-runners/assert-holds.ts';
-export { defineConfig } from './project/config.ts';
+export { defineConfig } from '@barksim/project';
 
 // Scripts: single seeds, campaigns, failures and exhaustive search
 export { replayFailure, runCampaign, runSeed, shrinkFailure } from './runs/runs.ts';

@@ -1,10 +1,10 @@
 #!/usr/bin/env node
 /** The `barksim` program. */
 import { Console } from 'node:console';
-import fs from 'node:fs';
 import path from 'node:path';
+import { projectOfProcess } from '@barksim/project';
 import { runCommandLine } from './command-line.ts';
-import { EXIT } from './errors/exit-status.ts';
+import { EXIT } from './exit-status.ts';
 import { createTerminal, printHarnessError } from './output/terminal.ts';
 
 /** Returns the command that starts this program again. */
@@ -36,19 +36,4 @@ if (process.argv.includes('--strict') || process.argv.includes('--verify'))
 // Scenarios may print, but standard output belongs to the result or the protocol.
 if (process.argv.includes('--json') || process.argv.includes('--dap')) globalThis.console = new Console(process.stderr);
 
-const { version } = JSON.parse(fs.readFileSync(new URL('../package.json', import.meta.url), 'utf8')) as {
-  version: string;
-};
-
-process.exitCode = await runCommandLine({
-  args: process.argv.slice(2),
-  catalog: {
-    directory: process.cwd(),
-    async loadBuiltIn() {
-      const { scenarios } = await import('@barksim/scenarios');
-      return { scenarios, url: import.meta.resolve('@barksim/scenarios') };
-    },
-  },
-  terminal,
-  version,
-});
+process.exitCode = await runCommandLine({ args: process.argv.slice(2), project: projectOfProcess(), terminal });

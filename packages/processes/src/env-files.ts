@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { declareOrigins } from '@barksim/wire';
+import { onProjectChange } from './current-project.ts';
 import { possibleVariables } from './env-syntax.ts';
 import { findProjectRoot } from './paths/project-boundary.ts';
 
@@ -15,6 +16,7 @@ const FOR_DEVELOPMENT = /(?:^|[._-])(?:dev|development|test|testing|ci|docker)(?
 
 /** The directories and files that have been read. */
 const declared = new Set<string>();
+onProjectChange(() => declared.clear());
 
 /** Returns the files with variables in a directory and its usual folders, the shortest path first. */
 export function listEnvFiles(directory: string): string[] {

@@ -6,6 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { textAt, type SourcePlace } from '@barksim/sim-core';
 import { columnWithoutCounters, hasMarks } from './code-coverage/counting.ts';
 import { BARKSIM_DIRECTORY } from './code-coverage/own-sources.ts';
+import { projectDirectory } from './current-project.ts';
 import { isOfPromiseHooks } from './node-internals/ticks.ts';
 import { toProjectPath } from './paths/build-overlay.ts';
 
@@ -52,9 +53,6 @@ export function locateOriginal(file: string, compiled: Position): Position {
 const PLACE = /(?<=\(|at |async )(?:file:\/\/)?(\/(?:[^():]|(?<=\/)\([\w.-]+\))+):(\d+):(\d+)/g;
 
 const FIRST_PLACE = new RegExp(PLACE.source);
-
-/** Processes see another working directory. */
-export const PROJECT_DIRECTORY = process.cwd();
 
 /** Replaces the positions in a stack trace by those in the original files. */
 export function mapStack(stack: string): string {
@@ -348,7 +346,7 @@ function describePlace(file: string, line: number | string): string {
 
 function nameFile(file: string): string {
   // The paths of pnpm fill a whole line. The name of the package is enough.
-  return path.relative(PROJECT_DIRECTORY, toProjectPath(file)).replace(/^.*\/\.pnpm\/.*\/node_modules\//, '');
+  return path.relative(projectDirectory(), toProjectPath(file)).replace(/^.*\/\.pnpm\/.*\/node_modules\//, '');
 }
 
 /** Positions as debuggers give them. Line numbers start at 0. */

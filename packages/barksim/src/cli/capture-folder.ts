@@ -1,9 +1,9 @@
 /** Reads the capture of a real cluster: a folder with a file for each boot of each node. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { UsageError } from '@barksim/project';
 import { mergeCaptures, CAPTURE_FORMAT, SeededStreams } from '@barksim/sim-core';
 import type { MergedCapture, Micros, Plan, CapturedBoot, CaptureHeader } from '@barksim/sim-core';
-import { UsageError } from '../errors/usage-error.ts';
 import { findBug, findScenarioOfFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
 
 const FILE_NAME = /\.\d+\.jsonl$/;

@@ -1,6 +1,6 @@
 /** Detects that standard output is full or closed. */
 import { describeFileError } from '@barksim/fuzzer';
-import { EXIT, type ExitStatus } from '../errors/exit-status.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { printError, type Terminal } from '../output/terminal.ts';
 
 /** Runs a command and returns its exit status, or `EXIT.harness` if some of its output could not be written. */

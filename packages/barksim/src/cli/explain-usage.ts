@@ -1,6 +1,6 @@
 /** Rewrites an error of the argument parser, so that it says what was expected. */
+import { unknownName, UsageError } from '@barksim/project';
 import { didYouMean } from '@barksim/sim-core';
-import { unknownName, UsageError } from '../errors/usage-error.ts';
 import { nameOfCommand, type ListedCommand } from './command.ts';
 
 /** Words that users may take for commands. */

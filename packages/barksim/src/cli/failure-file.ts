@@ -10,10 +10,10 @@ import {
   withUsableTapes,
   type Stoppable,
 } from '@barksim/fuzzer';
+import { UsageError } from '@barksim/project';
 import { callFromEventLoop, ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
 import { findBug, findScenarioOfFile, isSourceFile, type Catalog, type FoundScenario } from '../project/catalog.ts';
 import { printError, type Terminal } from '../output/terminal.ts';
-import { UsageError } from '../errors/usage-error.ts';
 
 /** Time limit for building a world, which normally takes some milliseconds. */
 const MAX_BUILD_MILLIS = 10_000;

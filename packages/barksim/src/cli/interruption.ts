@@ -1,6 +1,6 @@
 /** Ctrl-C and SIGTERM. Outside of these functions they have no handler, and end the process at once. */
 import { Worker } from 'node:worker_threads';
-import { InterruptedError } from '../errors/harness-error.ts';
+import { InterruptedError } from '@barksim/project';
 import type { SignalNews, SignalPolicy } from './signal-thread.ts';
 
 const GRACE_MILLIS = 5_000;

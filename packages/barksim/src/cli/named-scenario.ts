@@ -5,17 +5,15 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import { findLayout, findScenarioFiles, unknownName, UsageError } from '@barksim/project';
 import type { FaultKind } from '@barksim/sim-core';
 import type { InferredOptionTypes } from 'yargs';
-import { unknownName, UsageError } from '../errors/usage-error.ts';
 import { asMicros } from '../input/option-values.ts';
 import { quoted } from '../output/command-lines.ts';
 import type { Terminal } from '../output/terminal.ts';
 import { findScenario, isSourceFile, type FoundScenario } from '../project/catalog.ts';
 import { ALL_FAULTS } from '../project/fault-kinds.ts';
 import { wordsOfPrograms, type Programs } from '../project/programs.ts';
-import { findProject } from '../project/project.ts';
-import { findScenarioFiles } from '../project/scenario-files.ts';
 import { refuseOptions, type CommandContext } from './command.ts';
 
 export const SCENARIO_ARGUMENT = {
@@ -151,7 +149,7 @@ async function isScenario(directory: string, word: string, isFirst: boolean): Pr
 }
 
 async function isInProject(directory: string, file: string): Promise<boolean> {
-  return (await findScenarioFiles(await findProject(directory))).includes(path.resolve(file));
+  return (await findScenarioFiles(await findLayout(directory))).includes(path.resolve(file));
 }
 
 function withHostName(word: string): string {
@@ -178,6 +176,7 @@ async function withNamed(
   const { terminal } = context;
   if (typeof named === 'object')
     return {
+      ...context,
       catalog,
       terminal: { ...terminal, namedScenario: { option: '--programs', words: wordsOfPrograms(named) } },
     };
@@ -187,6 +186,6 @@ async function withNamed(
     'is only for program files: a scenario has its own value',
   );
   if (named === undefined || !isSourceFile(named) || (await isInProject(catalog.directory, named)))
-    return { catalog, terminal };
-  return { catalog, terminal: { ...terminal, namedScenario: { option: '--scenario', words: [named] } } };
+    return { ...context, catalog };
+  return { ...context, catalog, terminal: { ...terminal, namedScenario: { option: '--scenario', words: [named] } } };
 }

@@ -1,11 +1,10 @@
 /** Options that more than one command has. docs/reference/cli.md says what `--out` and `--json` promise. */
 import type { InferredOptionTypes } from 'yargs';
 import { SEED_LIMIT_MILLIS, type SeedOptions } from '@barksim/fuzzer';
+import { DEFAULT_OUT_DIRECTORY, UsageError } from '@barksim/project';
 import { LAST_EVENTS_KEPT, type Scenario } from '@barksim/sim-core';
-import { UsageError } from '../errors/usage-error.ts';
 import { asInteger, asMicros, asMillis, asPath, expected } from '../input/option-values.ts';
 import { findBug, requireHarms } from '../project/catalog.ts';
-import { DEFAULT_OUT_DIRECTORY } from '../project/project.ts';
 
 export const FILE_ARGUMENT = { file: { type: 'string', demandOption: true, describe: 'A failure file' } } as const;
 

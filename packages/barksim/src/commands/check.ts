@@ -16,11 +16,11 @@ import {
 } from '@barksim/checkers/internal';
 import { withPrintableTexts, wrapped } from '@barksim/debugger';
 import { describeFileError, writeAtomically } from '@barksim/fuzzer';
+import { UsageError } from '@barksim/project';
 import { renderHistoryPage } from '@barksim/view';
 import { defineCommand } from '../cli/command.ts';
 import { JSON_OPTION } from '../cli/shared-options.ts';
-import { EXIT } from '../errors/exit-status.ts';
-import { UsageError } from '../errors/usage-error.ts';
+import { EXIT } from '../exit-status.ts';
 import { asInteger, asPath } from '../input/option-values.ts';
 import { checkWritable } from '../output/out-directory.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';

@@ -1,9 +1,9 @@
 /** `barksim init`: writes the first scenario of a project. The package `onboarding` does the work. */
-import { init, initCluster, initContainer } from '@barksim/onboarding';
+import { init } from '@barksim/onboarding';
+import { UsageError } from '@barksim/project';
 import { defineCommand, type Command } from '../cli/command.ts';
-import { frontendOf } from '../cli/onboarding-frontend.ts';
-import { EXIT } from '../errors/exit-status.ts';
-import { UsageError } from '../errors/usage-error.ts';
+import { forOnboarding } from '../cli/onboarding-terminal.ts';
+import { EXIT } from '../exit-status.ts';
 
 export const initCommand: Command = defineCommand({
   options: {
@@ -17,12 +17,10 @@ export const initCommand: Command = defineCommand({
     ['barksim init --cluster ./kv', 'Test a replicated store in any language'],
     ['barksim init --devcontainer', 'Prepare for real servers on macOS or Windows'],
   ],
-  async execute({ terminal }, { cluster, devcontainer, example, yes }) {
+  async execute({ project, terminal }, { cluster, devcontainer, example, yes }) {
     if ([cluster !== undefined, devcontainer, example].filter(Boolean).length > 1)
       throw new UsageError('expected only one of --cluster, --devcontainer and --example');
-    const frontend = frontendOf(terminal);
-    if (cluster !== undefined) return EXIT[await initCluster(frontend, cluster)];
-    if (devcontainer === true) return EXIT[await initContainer(frontend)];
-    return EXIT[await init(frontend, { wantsExample: example === true, isYes: yes === true })];
+    const options = { cluster, wantsContainer: devcontainer, wantsExample: example, isYes: yes };
+    return EXIT[await init(project, forOnboarding(terminal), options)];
   },
 });

@@ -9,10 +9,10 @@ import {
   shrunkFileOf,
   withCampaignGaps,
 } from '@barksim/fuzzer';
+import { UsageError } from '@barksim/project';
 import { CampaignReports, REPORT_OPTIONS } from '../cli/campaign-reports/campaign-reports.ts';
 import { defineCommand } from '../cli/command.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
-import { UsageError } from '../errors/usage-error.ts';
 import type { CampaignReport } from '../output/campaign-report.ts';
 import { findScenarioOfFile } from '../project/catalog.ts';
 import { currentCommit } from '../project/commit.ts';

@@ -1,10 +1,9 @@
 /** `barksim record`: saves the requests that a service gets while a command runs. The package `onboarding` does the work. */
 import { prepareRecording, record } from '@barksim/onboarding';
+import { asHarnessError, InterruptedError, UsageError } from '@barksim/project';
 import { defineCommand, type Command } from '../cli/command.ts';
-import { frontendOf } from '../cli/onboarding-frontend.ts';
-import { EXIT } from '../errors/exit-status.ts';
-import { asHarnessError, InterruptedError } from '../errors/harness-error.ts';
-import { UsageError } from '../errors/usage-error.ts';
+import { forOnboarding } from '../cli/onboarding-terminal.ts';
+import { EXIT } from '../exit-status.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
@@ -23,13 +22,14 @@ export const recordCommand: Command = defineCommand({
     ['$0 record -- npm test', 'Record the requests of your API tests'],
     ['$0 record -- npm start', 'Record while you or Postman use the service, until Ctrl-C'],
   ],
-  async execute({ catalog, terminal }, args) {
+  async execute({ project, terminal }, args) {
     // yargs appends the words after `--` to the name of this command. Yarn 1 drops that separator.
     const command = [...(args.command ?? []), ...(args as unknown as { _: string[] })._.slice(1)];
     if (command.length === 0) throw new UsageError('missing command; usage: `barksim record -- npm test`');
-    const frontend = frontendOf(terminal);
-    const target = await prepareRecording(frontend, catalog.directory, args.scenario ?? 'service');
-    const recorded = withSignals((interruption) => record(frontend, { ...target, command, interruption }));
+    const target = await prepareRecording(project.directory, args.scenario ?? 'service');
+    const recorded = withSignals((interruption) =>
+      record(forOnboarding(terminal), { ...target, command, interruption }),
+    );
     return EXIT[await recorded.catch(asHarnessError('cannot record'))];
   },
 });

@@ -9,10 +9,10 @@ import {
   type Divergence,
   type SeedOptions,
 } from '@barksim/fuzzer';
+import { asHarnessError } from '@barksim/project';
 import { callFromEventLoop, runSeed, type Failure, type Gap, type RunReport, type Verdict } from '@barksim/sim-core';
 import { bugOf } from '../project/catalog.ts';
-import { EXIT, type ExitStatus } from '../errors/exit-status.ts';
-import { asHarnessError } from '../errors/harness-error.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { asSeed } from '../input/option-values.ts';
 import { checkCodeCoverage, describeCodeCoverage, saveCodeCoverage } from '../output/code-coverage.ts';
 import { replayLine, runLine } from '../output/command-lines.ts';

@@ -2,14 +2,14 @@
 import path from 'node:path';
 import { describeFailure, printable } from '@barksim/debugger';
 import { describeFileError, writeShrunkFailure, type ShrinkOptions } from '@barksim/fuzzer';
+import { asHarnessError } from '@barksim/project';
 import { countFaults, type Failure, type Scenario } from '@barksim/sim-core';
 import { defineCommand } from '../cli/command.ts';
 import { readFailure } from '../cli/failure-file.ts';
 import { untilInterrupted } from '../cli/interruption.ts';
 import { SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
 import { FILE_ARGUMENT, JSON_OPTION, OUT_OPTION, SEED_TIME_OPTION } from '../cli/shared-options.ts';
-import { EXIT } from '../errors/exit-status.ts';
-import { asHarnessError } from '../errors/harness-error.ts';
+import { EXIT } from '../exit-status.ts';
 import { asInteger } from '../input/option-values.ts';
 import { replayLine, shrinkFurtherLines } from '../output/command-lines.ts';
 import { checkOutDirectory } from '../output/out-directory.ts';

@@ -5,6 +5,7 @@ import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { EXPORT_FORMATS, exportFailure, MAX_EXPORTED_EVENTS, type ExportOptions } from '@barksim/debugger';
 import { describeFileError, writeAtomically } from '@barksim/fuzzer';
+import { asHarnessError, UsageError } from '@barksim/project';
 import {
   failureOf,
   originOf,
@@ -21,9 +22,7 @@ import { runLimited } from '../cli/limited-run.ts';
 import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
 import { pageFileOf, renderFailurePage, renderSeedPage } from '../cli/page/failure-page.ts';
 import { JSON_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../cli/shared-options.ts';
-import { EXIT } from '../errors/exit-status.ts';
-import { asHarnessError } from '../errors/harness-error.ts';
-import { UsageError } from '../errors/usage-error.ts';
+import { EXIT } from '../exit-status.ts';
 import { asPath, asSeed } from '../input/option-values.ts';
 import { checkWritable } from '../output/out-directory.ts';
 import { withRunProgress } from '../output/progress.ts';

@@ -1,9 +1,9 @@
 /** Tests for vitest: `simTest` runs a scenario with many seeds. */
 import path from 'node:path';
 import { describe, test, type RunnerTestCase, type SuiteAPI, type TestAPI } from 'vitest';
+import { findLayout } from '@barksim/project';
 import { trapModules, type Scenario } from '@barksim/sim-core';
 import { quoted } from '../output/command-lines.ts';
-import { findProject } from '../project/project.ts';
 import { checkSeeds } from '../test-runners/check-seeds.ts';
 import { checkArguments, type SimulationOptions } from '../test-runners/options.ts';
 import { checkSavedFailure, savedFailuresOf } from '../test-runners/saved-failure.ts';
@@ -12,8 +12,8 @@ import { explainUsage } from '../test-runners/simulation-error.ts';
 // Before a scenario can keep a reference to a function of Node.js.
 trapModules();
 
-const project = await findProject('');
-const failures = path.relative('', project.failures);
+const layout = await findLayout('');
+const failures = path.relative('', layout.failures);
 
 const addTest: TestAPI = test;
 

@@ -1,7 +1,7 @@
 /** Parses and checks the values of options and environment variables. The parsers are `coerce` functions of yargs. */
 import type { SeedSequence, Shard } from '@barksim/fuzzer';
+import { UsageError } from '@barksim/project';
 import { parseMicros, type Micros } from '@barksim/sim-core';
-import { UsageError } from '../errors/usage-error.ts';
 
 /** The message describes the valid values. */
 class InvalidValue extends Error {}

@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { printable } from '@barksim/debugger';
 import { describeFileError, makeDirectory, writeAtomically } from '@barksim/fuzzer';
+import { UsageError } from '@barksim/project';
 import { nodeKindsOf, safeFileName, type CodeCoverage, type Scenario } from '@barksim/sim-core';
-import { UsageError } from '../errors/usage-error.ts';
 import { counted, grouped } from './numbers.ts';
 import { checkOutDirectory } from './out-directory.ts';
 import { alignedRows } from './tables.ts';

@@ -4,8 +4,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { printable } from '@barksim/debugger';
 import { describeFileError, findWriteProblem, makeDirectory, writeFailureFile } from '@barksim/fuzzer';
+import { UsageError } from '@barksim/project';
 import type { Failure } from '@barksim/sim-core';
-import { UsageError } from '../errors/usage-error.ts';
 import { withCommit } from '../project/commit.ts';
 import { printError, type Terminal } from './terminal.ts';
 

@@ -7,9 +7,9 @@
  */
 import fs from 'node:fs';
 import { describeFileError, temporaryName } from '@barksim/fuzzer';
+import { UsageError } from '@barksim/project';
 import { toPlainJson, type TraceLine } from '@barksim/sim-core';
-import { EXIT, type ExitStatus } from '../errors/exit-status.ts';
-import { UsageError } from '../errors/usage-error.ts';
+import { EXIT, type ExitStatus } from '../exit-status.ts';
 import { printError, type Terminal } from './terminal.ts';
 
 const BUFFERED_CHARACTERS = 64 * 1024;

@@ -1,10 +1,16 @@
 /** Finds the scenarios that the command line can run: those of the user's project, and the built-in ones. */
 import path from 'node:path';
+import {
+  DEFAULT_OUT_DIRECTORY,
+  findLayout,
+  loadScenarioFile,
+  loadScenarioFiles,
+  unknownName,
+  UsageError,
+  type ProjectLayout,
+} from '@barksim/project';
 import { didYouMean, type PlantedBug, type Scenario } from '@barksim/sim-core';
-import { unknownName, UsageError } from '../errors/usage-error.ts';
 import { PROGRAMS_PREFIX, type Programs } from './programs.ts';
-import { DEFAULT_OUT_DIRECTORY, findProject, type Project } from './project.ts';
-import { loadScenarioFile, loadScenarioFiles } from './scenario-files.ts';
 
 export interface Catalog {
   /** The user's project is searched here and in the directories above. */
@@ -38,8 +44,8 @@ export async function findScenario(
   wanted: string | Programs,
   preferred?: string,
 ): Promise<FoundScenario> {
-  const project = await findProject(catalog.directory);
-  const failures = path.relative('', project.failures);
+  const layout = await findLayout(catalog.directory);
+  const failures = path.relative('', layout.failures);
   if (typeof wanted !== 'string') {
     const { createProgramsScenario } = await import('./programs-scenario.ts');
     const catalogUrl = catalogUrlOf('programs', JSON.stringify(wanted));
@@ -47,11 +53,11 @@ export async function findScenario(
   }
   if (isSourceFile(wanted)) {
     const file = path.resolve(wanted);
-    const { scenarios } = await loadScenarioFile(file, project.directory);
+    const { scenarios } = await loadScenarioFile(file, layout.directory);
     const scenario = scenarios.find(({ name }) => name === preferred) ?? onlyScenario(scenarios, wanted);
     return { scenario, catalogUrl: catalogUrlOf('file', file), failures };
   }
-  return findByName(catalog, project, wanted, 'run `barksim list` to see all scenarios');
+  return findByName(catalog, layout, wanted, 'run `barksim list` to see all scenarios');
 }
 
 /**
@@ -63,14 +69,14 @@ export async function findScenarioOfFile(catalog: Catalog, name: string): Promis
   if (name.startsWith(PROGRAMS_PREFIX))
     throw new UsageError('it comes from program files: name them with --programs, and repeat their options');
   const remedy = 'expected one from `barksim list`, or name its file with --scenario';
-  return findByName(catalog, await findProject(catalog.directory), name, remedy);
+  return findByName(catalog, await findLayout(catalog.directory), name, remedy);
 }
 
 /** Whether a failure file with this name of a scenario has lost it. Program files are never a part of the catalog. */
 export async function isUnknownScenario(catalog: Catalog, name: string): Promise<boolean> {
   if (name.startsWith(PROGRAMS_PREFIX)) return false;
   try {
-    await findByName(catalog, await findProject(catalog.directory), name, '');
+    await findByName(catalog, await findLayout(catalog.directory), name, '');
     return false;
   } catch (error) {
     if (error instanceof UsageError) return true;
@@ -79,9 +85,14 @@ export async function isUnknownScenario(catalog: Catalog, name: string): Promise
 }
 
 /** The scenarios of the project take precedence over the built-in ones. */
-async function findByName(catalog: Catalog, project: Project, wanted: string, remedy: string): Promise<FoundScenario> {
-  const failures = path.relative('', project.failures);
-  const files = await loadScenarioFiles(project, wanted);
+async function findByName(
+  catalog: Catalog,
+  layout: ProjectLayout,
+  wanted: string,
+  remedy: string,
+): Promise<FoundScenario> {
+  const failures = path.relative('', layout.failures);
+  const files = await loadScenarioFiles(layout, wanted);
   for (const { file, scenarios } of files) {
     const scenario = scenarios.find(({ name }) => name === wanted);
     if (scenario !== undefined) return { scenario, catalogUrl: catalogUrlOf('file', file), failures };

@@ -1,5 +1,6 @@
 /** Finds the commit of the code that runs. */
 import { spawnSync } from 'node:child_process';
+import { projectMap } from '@barksim/processes/current-project';
 import type { Commit, Failure } from '@barksim/sim-core';
 
 const STATUS = ['--no-optional-locks', 'status', '--porcelain=v2', '--branch', '--untracked-files=all'];
@@ -9,7 +10,7 @@ const UNCOMMITTED = /^(?:[^#?\n]|\? (?!.*node_modules\/).*\.(?:[cm]?[jt]sx?|sql)
 const WITHOUT_FAILURE_FILES = ['--', ':(top)', ':(top,exclude)*.seed-*.json'];
 
 /** By working directory. A process goes on with the code that it has loaded, so the first answer stays. */
-const commits = new Map<string, Commit | undefined>();
+const commits = projectMap<string, Commit | undefined>();
 
 /** Returns undefined without Git, outside of a repository, and before its first commit. */
 export function currentCommit(): Commit | undefined {

@@ -1,9 +1,9 @@
 /** Makes a scenario of the command line `--maelstrom WORKLOAD COMMAND`. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { unknownName, UsageError } from '@barksim/project';
 import { MAELSTROM_FAULTS, MAELSTROM_WORKLOADS, maelstromScenario } from '@barksim/servers/internal';
 import type { Scenario } from '@barksim/sim-core';
-import { unknownName, UsageError } from '../errors/usage-error.ts';
 import { PROGRAMS_PREFIX, splitVariable, type Programs } from './programs.ts';
 
 /** Throws UsageError if the workload or the program is unknown. */

@@ -2,10 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
+import { unknownName, UsageError } from '@barksim/project';
 import { nodeProcess, stub, type NodeProcess } from '@barksim/services';
 import { SERVICE_RULES } from '@barksim/services/internal';
 import { RULES, SECOND, type DisabledRule, type Scenario } from '@barksim/sim-core';
-import { unknownName, UsageError } from '../errors/usage-error.ts';
 import { PROGRAMS_PREFIX, splitVariable, type Programs } from './programs.ts';
 
 const DEFAULT_DURATION = 10 * SECOND;

@@ -4,8 +4,8 @@
  * URL without a query.
  */
 import path from 'node:path';
+import { loadScenarioFile } from '@barksim/project';
 import type { Scenario } from '@barksim/sim-core';
-import { loadScenarioFile } from './scenario-files.ts';
 
 const query = new URL(import.meta.url).searchParams;
 const file = query.get('file');

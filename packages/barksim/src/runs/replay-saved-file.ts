@@ -1,7 +1,7 @@
 /** Replays the file of a saved failure. Its scenario may have changed since. */
 import { adaptFailure, describeError, InputFileError, readFailureFile } from '@barksim/fuzzer';
+import { UndecidedFailureError, UsageError } from '@barksim/project';
 import { ScenarioError, type Failure, type Scenario } from '@barksim/sim-core';
-import { UndecidedFailureError, UsageError } from '../errors/usage-error.ts';
 import { replayAndSearch, type Limiter, type SearchedReplay } from './replay-and-search.ts';
 
 /** Rejects with UsageError if the file is broken or outdated, or if its run is undecided and that is not allowed. */

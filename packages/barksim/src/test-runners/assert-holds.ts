@@ -1,10 +1,10 @@
 /** `assertHolds` checks a scenario in any test runner. For vitest, `barksim/vitest` has `simTest`. */
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { findLayout } from '@barksim/project';
 import type { Scenario } from '@barksim/sim-core';
 import { quoted } from '../output/command-lines.ts';
 import { findScenario, type Catalog } from '../project/catalog.ts';
-import { findProject } from '../project/project.ts';
 import { checkSeeds } from './check-seeds.ts';
 import { checkArguments, type SimulationOptions } from './options.ts';
 import { checkSavedFailure, savedFailuresOf } from './saved-failure.ts';
@@ -36,7 +36,7 @@ const howToRepeat = (): string => 'run this test again';
 
 async function check(wanted: Scenario | string | URL, typedOptions: SimulationOptions): Promise<void> {
   const scenario = await resolveScenario(wanted);
-  const { failures } = await findProject(process.cwd());
+  const { failures } = await findLayout(process.cwd());
   const options = checkArguments(scenario, typedOptions, path.relative('', failures));
   for (const file of savedFailuresOf({ scenario, options }))
     await checkSavedFailure({ scenario, options, howToRepeat }, file);

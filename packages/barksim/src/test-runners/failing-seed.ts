@@ -1,9 +1,9 @@
 /** Explains a failing seed to the user, and saves it. */
 import { describeFailure } from '@barksim/debugger';
 import { describeFileError, writeFailureFile, writeShrunkFailure } from '@barksim/fuzzer';
+import { ignoreTimeout } from '@barksim/project';
 import type { Failure, Scenario } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
-import { ignoreTimeout } from '../errors/harness-error.ts';
 import { largerBudgetFor, quoted } from '../output/command-lines.ts';
 import { describeCredentials } from '../output/out-directory.ts';
 import { withCommit } from '../project/commit.ts';

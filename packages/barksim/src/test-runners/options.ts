@@ -2,12 +2,10 @@
 import { inspect } from 'node:util';
 import { firstSeeds, type SeedOptions, type SeedSequence } from '@barksim/fuzzer';
 import { declareEnvFiles } from '@barksim/processes/env-files';
+import { checkOptions, isScenario, UsageError, type Fields } from '@barksim/project';
 import { NO_FAULTS, type Scenario } from '@barksim/sim-core';
-import { UsageError } from '../errors/usage-error.ts';
-import { checkOptions, type Fields } from '../input/check-options.ts';
 import { asMillis, asSeeds, parseValue } from '../input/option-values.ts';
 import { findBug, requireHarms } from '../project/catalog.ts';
-import { isScenario } from '../project/scenario-files.ts';
 
 /** Options of `simTest` and `assertHolds`. */
 export interface SimulationOptions {

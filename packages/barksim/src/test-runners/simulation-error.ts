@@ -1,5 +1,5 @@
 /** The error of a failed simulation test. Test runners print its message and its stack. */
-import { UsageError } from '../errors/usage-error.ts';
+import { UsageError } from '@barksim/project/usage-error';
 
 /** Code of Node.js, barksim and other packages. */
 const FOREIGN_FRAME = /node:|evalmachine|[\\/]node_modules[\\/]/;

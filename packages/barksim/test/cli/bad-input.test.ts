@@ -1,9 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
-import { inThisProcess } from '../support/in-this-process.ts';
-import { barksim, filesIn, workingDirectory } from '../support/spawn-barksim.ts';
+import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { barksim } from '../support/run-barksim.ts';
 
 beforeEach(() => {
   const before = process.cwd();
@@ -12,10 +11,7 @@ beforeEach(() => {
 });
 
 /** Expects exit status 2, one line on standard error, and no other output or file. Returns the message. */
-async function refusal(
-  args: readonly string[],
-  run: typeof inThisProcess | typeof barksim = inThisProcess,
-): Promise<string> {
+async function refusal(args: readonly string[], run: typeof barksim | typeof barksim = barksim): Promise<string> {
   const before = filesIn('.');
   const { status, stdout, stderr } = await run(args);
   expect(stderr).toMatch(/^barksim: [^\n]+\n$/);
@@ -99,7 +95,7 @@ describe('a usage error prints one line', () => {
     [['replay', '.'], /directory/],
   ];
   it.each(cases)('barksim %j', async (args, expected) => {
-    const { status, stdout, stderr } = await inThisProcess(args);
+    const { status, stdout, stderr } = await barksim(args);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(/^barksim: [^\n]+\n$/);
     expect(stderr.slice('barksim: '.length, -1)).toMatch(expected);
@@ -152,7 +148,7 @@ describe('replay and debug refuse', () => {
   });
 
   it('a failure file with an invalid plan', SLOW, async () => {
-    const run = await inThisProcess(['run', 'raft/figure-8', '--seed', '18', '--bug', 'R1', '--json']);
+    const run = await barksim(['run', 'raft/figure-8', '--seed', '18', '--bug', 'R1', '--json']);
     const failure = JSON.parse(fs.readFileSync(path.join(workingDirectory(), JSON.parse(run.stdout).file), 'utf8'));
     const { settings, faults } = failure.plan;
     const plans: [object, RegExp][] = [
@@ -172,7 +168,7 @@ describe('replay and debug refuse', () => {
   });
 
   it('a failure file with an unknown scenario or bug', async () => {
-    const run = await inThisProcess(['run', 'raft/steady', '--bug', 'E3', '--json']);
+    const run = await barksim(['run', 'raft/steady', '--bug', 'E3', '--json']);
     const { file } = JSON.parse(run.stdout);
     const content = JSON.parse(fs.readFileSync(path.join(workingDirectory(), file), 'utf8'));
     const given = path.join(workingDirectory(), 'given.json');
@@ -187,7 +183,7 @@ describe('replay and debug refuse', () => {
   });
 
   it('options that the failure file already has', async () => {
-    await inThisProcess(['run', 'raft/steady', '--bug', 'E3']);
+    await barksim(['run', 'raft/steady', '--bug', 'E3']);
     const [file] = filesIn('barksim-failures');
     expect(await refusal(['debug', `barksim-failures/${file}`, '--seed', '3'])).toMatch(
       /^--seed cannot be used with a failure file: /,
@@ -195,7 +191,7 @@ describe('replay and debug refuse', () => {
   });
 
   it('--inspect-brk with an event that the run does not have', async () => {
-    await inThisProcess(['run', 'raft/steady', '--bug', 'E3']);
+    await barksim(['run', 'raft/steady', '--bug', 'E3']);
     const [file] = filesIn('barksim-failures');
     expect(await refusal(['replay', `barksim-failures/${file}`, '--inspect-brk', '0'])).toMatch(
       /^invalid --inspect-brk "0": expected an integer from 1 to \d+$/,

@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { SourceMap, type SourceMapping } from 'node:module';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { barksim, filesIn, workingDirectory } from '../support/spawn-barksim.ts';
+import { filesIn, workingDirectory } from '../../../../test-kit.ts';
+import { barksim } from '../support/run-barksim.ts';
 
 /** Number of files that Node loads for a command. Its coverage report lists them. */
 async function countLoadedFiles(args: readonly string[]): Promise<number> {

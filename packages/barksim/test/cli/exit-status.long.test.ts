@@ -1,7 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { barksim, failureFilesIn, filesIn, ODD_MAIN, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { filesIn, workingDirectory } from '../../../../test-kit.ts';
+import { barksim, failureFilesIn, ODD_MAIN, parsed } from '../support/run-barksim.ts';
 
 describe('exit status 0', () => {
   it('if a run passes', async () => {

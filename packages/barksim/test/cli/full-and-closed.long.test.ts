@@ -1,7 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { barksim, filesIn, inShell, ODD_MAIN, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { filesIn, workingDirectory } from '../../../../test-kit.ts';
+import { barksim, inShell, ODD_MAIN, parsed } from '../support/run-barksim.ts';
 
 /** Shell command after which writes to files fail, as on a full disk. */
 const FULL_DISK = 'ulimit -f 0; ';

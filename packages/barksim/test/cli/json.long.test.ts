@@ -1,7 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { barksim, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { workingDirectory } from '../../../../test-kit.ts';
+import { barksim, parsed } from '../support/run-barksim.ts';
 
 describe('--json prints only one object, on one line', () => {
   it('for a run that passes', async () => {

@@ -2,7 +2,8 @@ import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { barksim, filesIn, MAIN, workingDirectory } from '../support/spawn-barksim.ts';
+import { filesIn, workingDirectory } from '../../../../test-kit.ts';
+import { barksim, MAIN } from '../support/run-barksim.ts';
 
 const ESCAPE = '\u001B[';
 

@@ -2,15 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import {
-  barksim,
-  filesIn,
-  ODD_MAIN,
-  parsed,
-  whenExists,
-  workingDirectory,
-  type Ended,
-} from '../support/spawn-barksim.ts';
+import { filesIn, workingDirectory } from '../../../../test-kit.ts';
+import { barksim, ODD_MAIN, parsed, whenExists, type Ended } from '../support/run-barksim.ts';
 
 const SEED = ['odd/stalling', '--bug', 'E3'];
 

@@ -2,7 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { barksim, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { workingDirectory } from '../../../../test-kit.ts';
+import { barksim, parsed } from '../support/run-barksim.ts';
 
 /** `spin` has no counter, and `work` takes some milliseconds. */
 const PRELUDE = `

@@ -3,10 +3,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
+import { workingDirectory } from '../../../../test-kit.ts';
 import { COUNTER } from '../support/counter-template.ts';
-import { findDeclaration, readExports, type Declaration, type Export } from './api-declarations.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { workingDirectory } from '../support/spawn-barksim.ts';
+import { findDeclaration, readExports, type Declaration, type Export } from './api-declarations.ts';
 import { typeErrors } from '../support/type-errors.ts';
 
 const PAGES = path.join(import.meta.dirname, '../../../../docs/reference/api');

@@ -22,12 +22,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { linkPackages, skipForMissing, workingDirectory } from '../../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needEtcd, needPostgres } from '../../../servers/test/installed-servers.ts';
-import { skipForMissing } from '../../../../test-kit.ts';
 import { findGo } from '../support/find-go.mjs';
-import { installPackages, linkPackages } from '../support/install-packages.ts';
-import { workingDirectory } from '../support/spawn-barksim.ts';
+import { installPackages } from '../support/install-packages.ts';
 import { typeErrors } from '../support/type-errors.ts';
 
 const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));

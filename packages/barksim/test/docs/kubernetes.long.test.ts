@@ -7,9 +7,10 @@ import { ConfigMap } from 'kubernetes-models/v1/ConfigMap';
 import { PersistentVolumeClaim } from 'kubernetes-models/v1/PersistentVolumeClaim';
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import { filesIn, workingDirectory } from '../../../../test-kit.ts';
 import { COUNTER } from '../support/counter-template.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { filesIn, MAIN, workingDirectory } from '../support/spawn-barksim.ts';
+import { MAIN } from '../support/run-barksim.ts';
 
 const MANIFEST = fs.readFileSync(new URL('../../templates/kubernetes.yml', import.meta.url), 'utf8');
 const objects: any[] = parseAllDocuments(MANIFEST).map((document) => document.toJS());

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { barksim } from '../support/spawn-barksim.ts';
+import { barksim } from '../support/run-barksim.ts';
 
 async function help(...command: string[]): Promise<string> {
   const { status, stdout } = await barksim([...command, '--help'], { env: { COLUMNS: '100' } });

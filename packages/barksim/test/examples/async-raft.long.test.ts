@@ -3,8 +3,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, it } from 'vitest';
+import { workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim } from '../support/run-barksim.ts';
 
 const EXAMPLE = fileURLToPath(new URL('../../../../examples/async-raft', import.meta.url));
 const GRPC = fileURLToPath(new URL('../../../processes/node_modules/@grpc', import.meta.url));

@@ -4,9 +4,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, it } from 'vitest';
-import { sampled, SLOW } from '../../../../test-kit.ts';
+import { sampled, SLOW, workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, failureFilesIn, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim, failureFilesIn, parsed } from '../support/run-barksim.ts';
 import { typeErrors } from '../support/type-errors.ts';
 
 const EXAMPLES = fileURLToPath(new URL('../../../../examples', import.meta.url));

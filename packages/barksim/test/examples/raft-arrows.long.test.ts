@@ -2,9 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { readContent } from '../support/open-page.ts';
-import { barksim, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim, parsed } from '../support/run-barksim.ts';
 
 /** Three later faults follow the partition. */
 const FAULTS = [

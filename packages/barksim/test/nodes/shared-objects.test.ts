@@ -3,10 +3,10 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { withStory } from '@barksim/debugger';
 import { failureOf, runSeed } from '@barksim/sim-core';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW, workingDirectory } from '../../../../test-kit.ts';
 import { always, defineScenario, firstSeeds, program, runCampaign } from '../../src/index.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim, parsed } from '../support/run-barksim.ts';
 
 it('a campaign names a default that its nodes share, and reports a run that fails again', async () => {
   const DEFAULTS = { list: [] as number[] };

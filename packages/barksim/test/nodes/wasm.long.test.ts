@@ -3,8 +3,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import createWabt from 'wabt';
 import { expect, it } from 'vitest';
+import { workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, failureFilesIn, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim, failureFilesIn, parsed } from '../support/run-barksim.ts';
 
 const SCENARIO = `
   import { defineScenario } from 'barksim';

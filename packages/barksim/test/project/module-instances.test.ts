@@ -1,7 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { barksim, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { workingDirectory } from '../../../../test-kit.ts';
+import { barksim, parsed } from '../support/run-barksim.ts';
 
 /** Reaches `caught` only if the error of the engine has the class that the scenario imports. */
 const SCENARIO = `

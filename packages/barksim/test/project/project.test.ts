@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
-import { checkConfig } from '../../src/project/config.ts';
-import { barksim, filesIn, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { checkConfig } from '@barksim/project';
+import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { barksim, parsed } from '../support/run-barksim.ts';
 
 /** Writes files, by path. The package does not have `"type": "module"`. */
 function writeProject(files: Readonly<Record<string, string>>): void {

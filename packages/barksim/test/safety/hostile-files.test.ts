@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { inThisProcess } from '../support/in-this-process.ts';
-import { workingDirectory } from '../support/spawn-barksim.ts';
+import { workingDirectory } from '../../../../test-kit.ts';
+import { barksim } from '../support/run-barksim.ts';
 
 /** Clears the screen, then prints a line that looks like output of barksim. */
 const HOSTILE = '\u001B[2J\nPass  raft/steady';
@@ -11,7 +11,7 @@ let file: string;
 let failure: any;
 
 beforeEach(async () => {
-  const { stdout } = await inThisProcess(['run', 'raft/steady', '--bug', 'E3', '--json', '--out', workingDirectory()]);
+  const { stdout } = await barksim(['run', 'raft/steady', '--bug', 'E3', '--json', '--out', workingDirectory()]);
   ({ file } = JSON.parse(stdout));
   failure = JSON.parse(fs.readFileSync(file, 'utf8'));
 });
@@ -19,7 +19,7 @@ beforeEach(async () => {
 /** Runs the command on a file with this content. */
 async function runWith(command: string, content: string): Promise<{ status: number; stdout: string; stderr: string }> {
   fs.writeFileSync(file, content);
-  return inThisProcess([command, file]);
+  return barksim([command, file]);
 }
 
 describe('an edited failure file', () => {

@@ -3,11 +3,10 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { linkPackages, workingDirectory, writeProject } from '../../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
-import { linkPackages } from '../support/install-packages.ts';
-import { barksim, inShell, MAIN, workingDirectory, type Ended, type SpawnOptions } from '../support/spawn-barksim.ts';
-import { writeProject } from '../support/write-project.ts';
+import { barksim, inShell, MAIN, type Ended, type SpawnOptions } from '../support/run-barksim.ts';
 
 const SCENARIO = 'repo/api/sim/service.sim.mjs';
 const POOL = "const pool = new (require('pg').Pool)({ connectionString: process.env.DATABASE_URL });";

@@ -4,10 +4,9 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { CAPTURE_FORMAT } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
-import { inThisProcess } from '../support/in-this-process.ts';
+import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, filesIn, inShell, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim, inShell, parsed } from '../support/run-barksim.ts';
 
 const inDirectory = (name: string): string => path.join(workingDirectory(), name);
 const read = (name: string): string => fs.readFileSync(inDirectory(name), 'utf8');
@@ -38,7 +37,7 @@ describe.each([
       ...['replay', 'debug'].map((command) => [command, inDirectory('capture')]),
       ['merge', inDirectory('shard')],
     ]) {
-      const { status, stderr } = await inThisProcess(args);
+      const { status, stderr } = await barksim(args);
       expect(`${args[0]} ${stderr}`).toMatch(refusal);
       expect(status).toBe(2);
     }

@@ -4,10 +4,11 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, it } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { read, write } from '@barksim/project';
+import { filesIn, workingDirectory } from '../../../../test-kit.ts';
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
-import { read, write } from '../commands/record/project.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, filesIn, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim, parsed } from '../support/run-barksim.ts';
 
 /** As text, and in base64 at each alignment. */
 const CANARY = /.{0,60}(cnry|Y25ye|Nucn|jbnJ5).{0,20}/;

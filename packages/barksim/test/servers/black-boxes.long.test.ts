@@ -15,11 +15,11 @@ import {
   type Scenario,
   type Trigger,
 } from '@barksim/sim-core';
+import { workingDirectory, writeProject } from '../../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages run Python in the same way
 import { needPython, pythonProgram } from '../../../servers/test/python-program.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, workingDirectory } from '../support/spawn-barksim.ts';
-import { writeProject } from '../support/write-project.ts';
+import { barksim } from '../support/run-barksim.ts';
 
 type Faults = NonNullable<ScenarioOptions<any, any>['faults']>;
 

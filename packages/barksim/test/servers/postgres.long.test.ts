@@ -6,10 +6,11 @@ import { fileURLToPath } from 'node:url';
 import zlib from 'node:zlib';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { workingDirectory } from '../../../../test-kit.ts';
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { listServerProcesses } from '../../../servers/test/server-processes.ts';
-import { barksim, failureFilesIn, parsed, workingDirectory, type Ended } from '../support/spawn-barksim.ts';
+import { barksim, failureFilesIn, parsed, type Ended } from '../support/run-barksim.ts';
 
 const PACKAGE = fileURLToPath(new URL('../..', import.meta.url));
 

@@ -2,10 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
+import { workingDirectory } from '../../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needRedis } from '../../../servers/test/installed-servers.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim } from '../support/run-barksim.ts';
 
 const scenarioWith = (persistence: string): string => `
 import assert from 'node:assert/strict';

@@ -2,8 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
+import { workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim } from '../support/run-barksim.ts';
 
 const FILES = {
   'package.json': '{}',

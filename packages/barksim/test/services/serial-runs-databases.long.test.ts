@@ -2,10 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
+import { linkPackages, workingDirectory } from '../../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needMongo, needMysql } from '../../../servers/test/installed-servers.ts';
-import { installPackages, linkPackages } from '../support/install-packages.ts';
-import { barksim, workingDirectory } from '../support/spawn-barksim.ts';
+import { installPackages } from '../support/install-packages.ts';
+import { barksim } from '../support/run-barksim.ts';
 
 const SECRET = btoa('open-sesame');
 const SCHEMA = `create table accounts (id int key, balance int); insert into accounts values (1, 0);

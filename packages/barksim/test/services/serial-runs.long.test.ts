@@ -4,9 +4,10 @@ import { createRequire } from 'node:module';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { filesIn, workingDirectory } from '../../../../test-kit.ts';
 import { needRedis } from '../../../servers/test/installed-servers.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, filesIn, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim } from '../support/run-barksim.ts';
 
 const SQLITE = createRequire(new URL('../../../processes/', import.meta.url)).resolve('better-sqlite3');
 const TIMEOUT_MILLIS = 600_000;

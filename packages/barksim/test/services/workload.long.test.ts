@@ -3,8 +3,9 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
+import { workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim } from '../support/run-barksim.ts';
 
 const write = (file: string, text: string): void => fs.writeFileSync(path.join(workingDirectory(), file), text);
 

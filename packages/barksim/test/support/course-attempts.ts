@@ -3,10 +3,10 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { exercisePrograms, readExerciseFile, withHolesOf, type Exercise } from '@barksim/course';
+import { isScenario } from '@barksim/project';
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { transform } from 'sucrase';
 import { temporaryFolder } from '../../../../test-kit.ts';
-import { isScenario } from '../../src/project/scenario-files.ts';
 
 const EXERCISES = new URL('../../../course/exercises/', import.meta.url);
 const COMPILED = new URL('../../dist/', import.meta.url);

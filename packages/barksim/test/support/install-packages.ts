@@ -2,19 +2,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { MAIN, workingDirectory } from './spawn-barksim.ts';
+import { workingDirectory } from '../../../../test-kit.ts';
+import { MAIN } from './run-barksim.ts';
 
 const VITEST = fileURLToPath(new URL('..', import.meta.resolve('vitest')));
 const EXPRESS = fileURLToPath(new URL('.', import.meta.resolve('express')));
-
-/** Links development dependencies of barksim. */
-export function linkPackages(names: readonly string[]): void {
-  for (const name of names) {
-    const link = path.join(workingDirectory(), 'node_modules', name);
-    fs.mkdirSync(path.dirname(link), { recursive: true });
-    fs.symlinkSync(fileURLToPath(new URL(`../../node_modules/${name}`, import.meta.url)), link);
-  }
-}
 
 export function installPackages(): void {
   const bin = path.join(workingDirectory(), 'node_modules/.bin');

@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
-import { barksim, filesIn, workingDirectory, type Ended } from '../support/spawn-barksim.ts';
+import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { barksim, type Ended } from '../support/run-barksim.ts';
 
 const BARKSIM = new URL('../../bundle/index.js', import.meta.url).href;
 

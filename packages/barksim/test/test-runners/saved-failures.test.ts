@@ -2,10 +2,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { Host, Scenario } from '@barksim/sim-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
 import { assertHolds, type SimulationOptions } from '../../src/test-runners/assert-holds.ts';
 import { dice } from '../support/dice.ts';
-import { barksim, filesIn, parsed, workingDirectory } from '../support/spawn-barksim.ts';
+import { barksim, parsed } from '../support/run-barksim.ts';
 
 const failures = (): string => path.join(workingDirectory(), 'sim/failures');
 

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { printable } from '@barksim/debugger';
-import type { Terminal } from '../frontend.ts';
+import type { Terminal } from '../terminal.ts';
 
 export interface ProjectCommand {
   /** For the shell, such as `npm run migrate`. */

@@ -4,7 +4,6 @@ import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
 import type { ProjectCopy } from '@barksim/servers/internal';
-import type { ScenarioLoader } from '../frontend.ts';
 import { ENGINE_OPTION } from '../prisma/engine-packages.ts';
 import type { Prisma } from '../prisma/find-prisma.ts';
 import type { Package } from '../repository/packages.ts';
@@ -41,7 +40,6 @@ export interface Draft {
   readonly base: string;
   /** Has the files of the dry runs. */
   readonly copy: ProjectCopy;
-  readonly loader: ScenarioLoader;
   readonly service: Package;
   readonly start: StartCommand;
   readonly env: Variables;
@@ -70,7 +68,7 @@ const WEB_PORTS = [80, 443];
 const MISSING_ENV_FILE = /(?:ENOENT|find|found|missing)\b.*\W\.env\b|\W\.env\b.*(?:not|missing)/i;
 
 export function firstDraft(
-  place: Pick<Draft, 'base' | 'copy' | 'loader' | 'service' | 'prisma'>,
+  place: Pick<Draft, 'base' | 'copy' | 'service' | 'prisma'>,
   start: StartCommand,
   settings: Variables,
 ): Draft {

@@ -1,5 +1,6 @@
 /** Runs the text of a scenario once without faults, and returns what its service has done. */
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
+import { loadScenarioFile } from '@barksim/project';
 import {
   callFromEventLoop,
   NO_FAULTS,
@@ -11,7 +12,6 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import { hasWritten } from '@barksim/services/internal';
-import type { ScenarioLoader } from '../frontend.ts';
 import type { Address } from './find-servers.ts';
 
 export interface Connection extends Address {
@@ -62,13 +62,13 @@ export interface DryRun extends Observations {
 const OBSERVED = 'observed ';
 const RUN_LIMIT_MILLIS = 300_000;
 
-export async function tryFile(loader: ScenarioLoader, base: string, file: string): Promise<DryRun> {
+export async function tryFile(base: string, file: string): Promise<DryRun> {
   const output: string[] = [];
   const trace = ({ kind, type, node, data }: TraceLine): void => {
     if (kind === 'note' && type !== 'detail' && node === 'service') output.push(String(data));
   };
   try {
-    const scenario = (await loader.loadFile(file, base)).scenarios[0]!;
+    const scenario = (await loadScenarioFile(file, base)).scenarios[0]!;
     const report = await withinLimit(scenario, () => runSeed(scenario, NO_FAULTS, { trace }));
     const observed = observationsIn(report.coverage);
     const hasWorkload = report.plan.workload !== undefined;

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { ProjectCopy } from '@barksim/servers/internal';
 import type { Gap } from '@barksim/sim-core';
 import { isSuccess, isWriteRoute } from '@barksim/wire';
-import type { ScenarioLoader } from '../frontend.ts';
 import { findPrisma } from '../prisma/find-prisma.ts';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
 import { readSettings } from '../repository/settings.ts';
@@ -48,7 +47,6 @@ export interface Examination {
   readonly service: Package;
   /** The absolute path of the scenario. */
   readonly file: string;
-  readonly loader: ScenarioLoader;
   readonly consent: Consent;
   /** Gets the progress. */
   readonly tell: (text: string) => void;
@@ -62,13 +60,13 @@ export async function examineService(examination: Examination): Promise<Finding 
 
 async function examineWith(
   copy: ProjectCopy,
-  { project, service, file, loader, consent, tell }: Examination,
+  { project, service, file, consent, tell }: Examination,
 ): Promise<Finding | undefined> {
   for (const sentence of describeLacking(service)) tell(sentence);
   const settings = readSettings(service.directory);
   const starts = findStartCommands(service).slice(0, MAX_START_COMMANDS);
   const drafts = starts.map((start) =>
-    firstDraft({ base: project.directory, copy, loader, service, prisma: findPrisma(service) }, start, settings.env),
+    firstDraft({ base: project.directory, copy, service, prisma: findPrisma(service) }, start, settings.env),
   );
   const boot = await tryService(
     drafts,
@@ -163,8 +161,8 @@ function describeGap({ rule, subject, text }: Gap): string {
 }
 
 /** Tries a scenario that the user has edited. */
-export async function examineScenario({ project, service, file, loader }: Examination): Promise<Finding> {
-  const dryRun = await tryFile(loader, project.directory, file);
+export async function examineScenario({ project, service, file }: Examination): Promise<Finding> {
+  const dryRun = await tryFile(project.directory, file);
   const state = stateOf(dryRun, findMissingTable(dryRun) !== undefined);
   return {
     name: dryRun.report?.scenario ?? 'service',

@@ -3,9 +3,16 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { inspect } from 'node:util';
 import { printable, wrapped } from '@barksim/debugger';
-import type { Frontend, Outcome, Terminal } from '../frontend.ts';
+import {
+  findLayout,
+  findScenarioFiles,
+  loadScenarioFiles,
+  UsageError,
+  withinProject,
+  type Project,
+} from '@barksim/project';
+import type { Outcome, Terminal } from '../terminal.ts';
 import { describeLimit, findPrisma, listMissingPackages } from '../prisma/find-prisma.ts';
-import { ProjectError } from '../project-error.ts';
 import { isFile, nearestWith, relativePath, type Package } from '../repository/packages.ts';
 import { Consent } from './consent.ts';
 import type { Finding } from './examine-service.ts';
@@ -39,19 +46,34 @@ const VERDICTS = {
 
 export interface InitOptions {
   /** Writes a small example, instead of a scenario for the project's service. */
-  readonly wantsExample: boolean;
+  readonly wantsExample?: boolean | undefined;
+  /** Writes only a dev container file. */
+  readonly wantsContainer?: boolean | undefined;
+  /** Writes only a scenario for a cluster of this Linux program. */
+  readonly cluster?: string | undefined;
   /** Runs the scripts of the project without asking. */
-  readonly isYes: boolean;
+  readonly isYes?: boolean | undefined;
 }
 
-interface Context extends Frontend {
+interface Context {
+  readonly terminal: Terminal;
   readonly project: UserProject;
   readonly consent: Consent;
 }
 
+/** Does the work of `barksim init`. Rejects with UsageError if the project doesn't allow it. */
+export function init(project: Project, terminal: Terminal, options: InitOptions = {}): Promise<Outcome> {
+  const { cluster, wantsContainer = false, wantsExample = false, isYes = false } = options;
+  return withinProject(project, async () => {
+    const context = { terminal, project: await examineProject(project), consent: new Consent(terminal, isYes) };
+    if (cluster !== undefined) return initCluster(context, cluster);
+    if (wantsContainer) return initContainer(context);
+    return wantsExample ? initExample(context) : initWhatIsMissing(context);
+  });
+}
+
 /** Writes only the file of a dev container. */
-export async function initContainer({ terminal }: Frontend): Promise<Outcome> {
-  const project = await examineProject();
+function initContainer({ terminal, project }: Context): Outcome {
   const [usual, other] = ['.devcontainer/devcontainer.json', '.devcontainer.json'].map((name) =>
     path.relative('', path.join(project.directory, name)),
   ) as [string, string];
@@ -66,13 +88,12 @@ export async function initContainer({ terminal }: Frontend): Promise<Outcome> {
   return 'pass';
 }
 
-/** Writes only the scenario of a cluster. It does not run the program. Throws ProjectError if that is no executable file. */
-export async function initCluster({ terminal }: Frontend, program: string): Promise<Outcome> {
+/** Writes only the scenario of a cluster. It does not run the program. Throws UsageError if that is no executable file. */
+function initCluster({ terminal, project }: Context, program: string): Outcome {
   if (!isFile(program) || (fs.statSync(program).mode & 0o111) === 0)
-    throw new ProjectError(
+    throw new UsageError(
       `--cluster '${program}' is no executable file: build your program, and give its path, such as ./kv`,
     );
-  const project = await examineProject();
   const command = `./${relativePath(project.directory, path.resolve(program))}`;
   const text = readTemplate('cluster.sim.mjs').replace("'./program'", () => inspect(command));
   writeFiles(terminal, { [path.join(project.directory, 'sim/cluster.sim.mjs')]: signed(text) });
@@ -85,12 +106,9 @@ export async function initCluster({ terminal }: Frontend, program: string): Prom
   return 'pass';
 }
 
-/** Works in the project of the working directory. Throws ProjectError. */
-export async function init({ terminal, loader }: Frontend, { wantsExample, isYes }: InitOptions): Promise<Outcome> {
-  const project = await examineProject();
-  const context = { terminal, loader, project, consent: new Consent(terminal, isYes) };
-  if (wantsExample) return initExample(context);
-  const files = await loader.findFiles(project.directory);
+async function initWhatIsMissing(context: Context): Promise<Outcome> {
+  const { project } = context;
+  const files = await findScenarioFiles(await findLayout(project.directory));
   // A file in TypeScript outside of `src` would change the layout of the project's build.
   const usual = path.join(project.directory, 'sim/service.sim.mjs');
   const earlier = files.find((file) => file === usual || stateOf(file) !== 'foreign');
@@ -100,8 +118,8 @@ export async function init({ terminal, loader }: Frontend, { wantsExample, isYes
 }
 
 async function initWorkflow(context: Context, files: readonly string[]): Promise<Outcome> {
-  const { terminal, loader, project } = context;
-  const loaded = await loader.loadFiles(project.directory);
+  const { terminal, project } = context;
+  const loaded = await loadScenarioFiles(await findLayout(project.directory));
   const names = loaded.flatMap(({ scenarios }) => scenarios.map(({ name }) => name));
   writeFiles(terminal, await workflowFile(context, names, systemPackagesOf(findServices(project)[0] ?? project)));
   printParagraph(
@@ -129,7 +147,7 @@ function initExample(context: Context): Promise<Outcome> {
 }
 
 async function initService(context: Context, file: string): Promise<Outcome> {
-  const { terminal, loader, project, consent } = context;
+  const { terminal, project, consent } = context;
   const [service, ...others] = findServices(project);
   const isEdited = ['edited', 'foreign'].includes(stateOf(file));
   if (service === undefined && !isEdited) {
@@ -148,7 +166,7 @@ async function initService(context: Context, file: string): Promise<Outcome> {
   const { examineScenario, examineService } = await import('./examine-service.ts');
   if (stateOf(file) === 'unedited') consent.recall(fs.readFileSync(file, 'utf8'));
   const examine = isEdited ? examineScenario : examineService;
-  const finding = await examine({ project, service: service ?? project, file, loader, consent, tell });
+  const finding = await examine({ project, service: service ?? project, file, consent, tell });
   if (finding !== undefined) printFinding(terminal, finding);
   printRefusals(context);
   if (finding === undefined) return 'inconclusive';
@@ -273,7 +291,7 @@ interface WorkingScenario extends Pick<Finding, 'files' | 'systemPackages'> {
 
 /** Writes the files of a scenario, with its test and its workflow. */
 async function addTest(context: Context, working: WorkingScenario): Promise<Outcome> {
-  const { terminal, loader, project, consent } = context;
+  const { terminal, project, consent } = context;
   const { directory } = project;
   const { scenario, files, systemPackages, hint } = working;
   const { placeTest } = await import('./place-test.ts');
@@ -281,9 +299,9 @@ async function addTest(context: Context, working: WorkingScenario): Promise<Outc
   const workflow = await workflowFile(context, [scenario.name], systemPackages, scenario.seeds);
   writeFiles(terminal, { ...files, [path.join(directory, test.file)]: test.text, ...workflow });
   warnAboutInstallation(terminal, project);
-  if (!(await loader.findFiles(directory)).includes(path.join(directory, scenario.file))) {
+  if (!(await findScenarioFiles(await findLayout(directory))).includes(path.join(directory, scenario.file))) {
     terminal.printProgress('');
-    throw new ProjectError(`the config file does not match ${scenario.file}: add it to \`scenarios\``);
+    throw new UsageError(`the config file does not match ${scenario.file}: add it to \`scenarios\``);
   }
   if (test.isMatched === undefined) {
     const problem = consent.takeRefused().length > 0 ? 'was not allowed to run' : 'fails';
@@ -303,7 +321,7 @@ async function addTest(context: Context, working: WorkingScenario): Promise<Outc
 }
 
 async function workflowFile(
-  { loader, project }: Context,
+  { project }: Context,
   names: readonly string[],
   systemPackages: readonly SystemPackage[],
   maxSeeds = Infinity,
@@ -311,7 +329,6 @@ async function workflowFile(
   const repository = repositoryOf(project);
   return {
     [path.join(repository, WORKFLOW)]: await workflowOf(project, {
-      loader,
       repository,
       names,
       systemPackages,

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { describeFileError, makeDirectory, writeAtomically } from '@barksim/fuzzer';
-import type { Terminal } from '../frontend.ts';
-import { ProjectError } from '../project-error.ts';
+import { UsageError } from '@barksim/project';
+import type { Terminal } from '../terminal.ts';
 import { isFile } from '../repository/packages.ts';
 
 /** Texts by absolute path. */
@@ -54,6 +54,6 @@ function write(file: string, text: string): void {
     makeDirectory(path.dirname(file));
     writeAtomically(file, text);
   } catch (error) {
-    throw new ProjectError(`cannot write ${path.relative('', file)}: ${describeFileError(error)}`);
+    throw new UsageError(`cannot write ${path.relative('', file)}: ${describeFileError(error)}`);
   }
 }

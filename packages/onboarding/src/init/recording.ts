@@ -1,7 +1,7 @@
 /** What `barksim record` has left in a project. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { ProjectError } from '../project-error.ts';
+import { UsageError } from '@barksim/project';
 import { isFile } from '../repository/packages.ts';
 
 export const RECORDED_REQUESTS = 'sim/service.har';
@@ -18,7 +18,7 @@ export interface Recording {
   readonly rows: Partial<typeof RECORDED_ROWS>;
 }
 
-/** Throws ProjectError if the recording is broken. */
+/** Throws UsageError if the recording is broken. */
 export function findRecording(base: string): Recording | undefined {
   const file = path.join(base, RECORDED_REQUESTS);
   if (!isFile(file)) return undefined;
@@ -33,7 +33,7 @@ export function findRecording(base: string): Recording | undefined {
       rows: Object.fromEntries(Object.entries(RECORDED_ROWS).filter(([, name]) => isFile(path.join(base, name)))),
     };
   } catch {
-    throw new ProjectError(`cannot read ${RECORDED_REQUESTS}: expected a HAR file, as \`barksim record\` writes it`);
+    throw new UsageError(`cannot read ${RECORDED_REQUESTS}: expected a HAR file, as \`barksim record\` writes it`);
   }
 }
 

@@ -182,7 +182,7 @@ export async function complete(first: Draft, workload?: Workload): Promise<Attem
 
 /** Writes the files of the dry run to the copy. The service runs from the project, which a simulation cannot change. */
 function observe(draft: Draft, workload: Workload | undefined): Promise<DryRun> {
-  const { copy, loader, service } = draft;
+  const { copy, service } = draft;
   const base = copy.pathOf(draft.base);
   const placeOf = (file: string): string => path.join(copy.pathOf(service.directory), PRELOADS, file);
   copy.add(placeOf(OBSERVER), readTemplate(OBSERVER));
@@ -196,5 +196,5 @@ function observe(draft: Draft, workload: Workload | undefined): Promise<DryRun> 
   dryRunCount += 1;
   const file = path.join(base, `.barksim-dry-run-${dryRunCount}.sim.mjs`);
   copy.add(file, scenarioText(moved, { workload, placeOf }));
-  return tryFile(loader, base, file);
+  return tryFile(base, file);
 }

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { detect, getUserAgent, resolveCommand, type Agent } from 'package-manager-detector';
 import { glob } from 'tinyglobby';
+import type { Project } from '@barksim/project';
 import { findFiles, nearestWith, readPackage, type Package } from '../repository/packages.ts';
 import { commandsOf } from '../repository/scripts.ts';
 
@@ -20,9 +21,9 @@ export interface UserProject extends Package {
   readonly agentVersion: string | undefined;
 }
 
-/** Examines the project of the working directory. Throws ProjectError if its `package.json` is broken. */
-export async function examineProject(): Promise<UserProject> {
-  const directory = nearestWith('package.json', process.cwd()) ?? process.cwd();
+/** Examines the nearest package. Throws UsageError if its `package.json` is broken. */
+export async function examineProject(project: Project): Promise<UserProject> {
+  const directory = nearestWith('package.json', project.directory) ?? project.directory;
   const manifest = readPackage(directory);
   const { type, packages } = manifest;
   const called = commandsOf(manifest, 'test').map(({ env, words }) => [...Object.values(env), ...words].join(' '));
@@ -33,9 +34,9 @@ export async function examineProject(): Promise<UserProject> {
   const isTypeScript = hasCompiler || !(await hasJavaScript(directory));
   // barksim loads every `.ts` file as an ES module, but the compiler of a CommonJS project does not.
   const extension = isTypeScript ? (isModule || !hasCompiler ? 'ts' : 'mts') : isModule ? 'js' : 'mjs';
-  const detected = await detect();
+  const detected = await detect({ cwd: project.directory });
   const agent = detected?.agent ?? getUserAgent() ?? 'npm';
-  const [, running, version] = /^(\w+)\/(\d+)/.exec(process.env['npm_config_user_agent'] ?? '') ?? [];
+  const [, running, version] = /^(\w+)\/(\d+)/.exec(project.env['npm_config_user_agent'] ?? '') ?? [];
   return {
     ...manifest,
     testScript: script.includes('no test specified') ? '' : script,

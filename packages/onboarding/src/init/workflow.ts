@@ -1,7 +1,7 @@
 /** The workflow for GitHub Actions that `barksim init` writes. */
 import fs from 'node:fs';
 import path from 'node:path';
-import type { ScenarioLoader } from '../frontend.ts';
+import { findLayout } from '@barksim/project';
 import { readTemplate } from './templates.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { commandLine, type UserProject } from './user-project.ts';
@@ -10,7 +10,6 @@ import { commandLine, type UserProject } from './user-project.ts';
 const OUT_DIRECTORY = 'barksim-failures';
 
 export interface WorkflowOptions {
-  readonly loader: ScenarioLoader;
   /** Absolute path of the top of the repository. */
   readonly repository: string;
   /** The names of the scenarios. */
@@ -22,10 +21,10 @@ export interface WorkflowOptions {
 }
 
 export async function workflowOf(project: UserProject, options: WorkflowOptions): Promise<string> {
-  const { loader, repository, names, systemPackages, maxSeeds } = options;
+  const { repository, names, systemPackages, maxSeeds } = options;
   const inRepository = (file: string): string => path.relative(repository, file).replaceAll(path.sep, '/') || '.';
   const hasManifest = fs.existsSync(path.join(project.directory, 'package.json'));
-  const failures = hasManifest ? await loader.findFailures(project.directory) : path.resolve('sim/failures');
+  const failures = hasManifest ? (await findLayout(project.directory)).failures : path.resolve('sim/failures');
   // A run that is similar to a saved failure is written beside that failure, and not to --out.
   const uploaded = new Set([path.join(project.directory, OUT_DIRECTORY), failures].map(inRepository));
   return readTemplate('workflow.yml')

@@ -2,12 +2,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { findWriteProblem } from '@barksim/fuzzer';
+import { findLayout, findScenarioFiles, loadScenarioFiles, UsageError } from '@barksim/project';
 import { withStableIds } from '@barksim/servers/internal';
 import { allowingMissingRows } from '@barksim/services/internal';
 import { didYouMean, type Scenario } from '@barksim/sim-core';
 import { graphQlOperation, isSuccess, isWrite, outcomeOfReply } from '@barksim/wire';
-import type { Frontend, Outcome, ScenarioLoader, Terminal } from '../frontend.ts';
-import { ProjectError } from '../project-error.ts';
+import type { Outcome, Terminal } from '../terminal.ts';
 import { readPackage } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
 import { CredentialMask } from './credentials.ts';
@@ -41,26 +41,22 @@ export interface RecordOptions extends RecordingTarget {
 const SQL_HEADER = '-- The rows that were inserted outside of any request.';
 const ROW_FILES = { sql: { header: `${SQL_HEADER}\n`, noun: 'row' }, documents: { header: '', noun: 'document' } };
 
-/** Loads the scenario `name` of the project around `directory`. Throws ProjectError if `record` could not succeed. */
-export async function prepareRecording(
-  { loader }: Frontend,
-  directory: string,
-  name: string,
-): Promise<RecordingTarget> {
+/** Loads the scenario `name` of the project around `directory`. Throws UsageError if `record` could not succeed. */
+export async function prepareRecording(directory: string, name: string): Promise<RecordingTarget> {
   if (process.platform !== 'linux')
-    throw new ProjectError(
+    throw new UsageError(
       'only on Linux can barksim keep a command away from your files and databases. Use a dev container: `npx barksim init --devcontainer` writes its file',
     );
-  const { scenario, files } = await findScenario(loader, directory, name);
+  const { scenario, files } = await findScenario(directory, name);
   const surroundings = surroundingsOf(scenario);
   const problem = findWriteProblem(files.har);
-  if (problem !== undefined) throw new ProjectError(`the recording: cannot write ${files.har}: ${problem}`);
+  if (problem !== undefined) throw new UsageError(`the recording: cannot write ${files.har}: ${problem}`);
   checkReplaceable(Object.values(files));
   return { surroundings, files };
 }
 
 /** Runs the command, and saves the recording. */
-export async function record({ terminal }: Frontend, options: RecordOptions): Promise<Outcome> {
+export async function record(terminal: Terminal, options: RecordOptions): Promise<Outcome> {
   const { surroundings, files, command, interruption } = options;
   const ofTests = findTestSettings(surroundings, command);
   if (Object.keys(ofTests).length > 0)
@@ -78,20 +74,17 @@ export async function record({ terminal }: Frontend, options: RecordOptions): Pr
   return report(terminal, session, options, ofTests);
 }
 
-async function findScenario(
-  loader: ScenarioLoader,
-  directory: string,
-  name: string,
-): Promise<{ scenario: Scenario; files: Files }> {
-  const rowsFiles = (await loader.findFiles(directory)).flatMap((file) => rowsFilesOf(filesBeside(file, name)));
-  const loaded = await allowingMissingRows(rowsFiles, () => loader.loadFiles(directory, name));
+async function findScenario(directory: string, name: string): Promise<{ scenario: Scenario; files: Files }> {
+  const layout = await findLayout(directory);
+  const rowsFiles = (await findScenarioFiles(layout)).flatMap((file) => rowsFilesOf(filesBeside(file, name)));
+  const loaded = await allowingMissingRows(rowsFiles, () => loadScenarioFiles(layout, name));
   for (const { file, scenarios } of loaded) {
     const scenario = scenarios.find((each) => each.name === name);
     if (scenario !== undefined) return { scenario, files: filesBeside(file, name) };
   }
   const names = loaded.flatMap(({ scenarios }) => scenarios.map((each) => each.name));
   const hint = didYouMean(name, names) || '; run `barksim init` first, or name another one with --scenario';
-  throw new ProjectError(`unknown scenario ${JSON.stringify(name)}${hint}`);
+  throw new UsageError(`unknown scenario ${JSON.stringify(name)}${hint}`);
 }
 
 function filesBeside(scenarioFile: string, name: string): Files {

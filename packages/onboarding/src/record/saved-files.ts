@@ -3,16 +3,16 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { writeAtomically } from '@barksim/fuzzer';
-import { ProjectError } from '../project-error.ts';
+import { UsageError } from '@barksim/project';
 
 const MARK = '`barksim record` replaces this file until you edit it.';
 const MARKED_LINE = new RegExp(`^.*${MARK}.*\n`, 'm');
 
-/** Throws ProjectError if the user has written or edited one of the files. */
+/** Throws UsageError if the user has written or edited one of the files. */
 export function checkReplaceable(files: readonly string[]): void {
   const file = files.find((each) => !isReplaceable(each));
   if (file !== undefined)
-    throw new ProjectError(
+    throw new UsageError(
       `the recording would replace ${path.relative('', file)}, which you have written or edited: rename or delete it`,
     );
 }

@@ -4,10 +4,10 @@ import path from 'node:path';
 import { parseEnv } from 'node:util';
 import { outlineOf } from '@barksim/authoring/internal';
 import { parseNodeOptions, type Build, type GuestOptions } from '@barksim/processes';
+import { UsageError } from '@barksim/project';
 import { guestOptionsOf, type NodeProcess } from '@barksim/services/internal';
 import type { Scenario } from '@barksim/sim-core';
 import { ENGINE_OPTION } from '../prisma/engine-packages.ts';
-import { ProjectError } from '../project-error.ts';
 import { isFile } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
 import type { TemporarySetup } from '../temporary-servers/start-server.ts';
@@ -22,7 +22,7 @@ export interface Surroundings {
 
 type Node = NodeProcess & { readonly live?: TemporarySetup; readonly sidecars?: readonly Node[] };
 
-/** The service is the first process that is neither a server nor a stub. Throws ProjectError if there is none. */
+/** The service is the first process that is neither a server nor a stub. Throws UsageError if there is none. */
 export function surroundingsOf(scenario: Scenario): Surroundings {
   const { cluster, localhost = {} } = outlineOf(scenario) ?? {};
   const nodes = Object.entries(cluster?.programs ?? {}) as [string, Node][];
@@ -30,7 +30,7 @@ export function surroundingsOf(scenario: Scenario): Surroundings {
     node.isReadyMade || node.isStub ? [] : (guestOptionsOf(node, name, cluster!.roster) ?? []),
   );
   if (service === undefined)
-    throw new ProjectError(`the scenario ${scenario.name} has no service: expected a nodeProcess() in \`nodes\``);
+    throw new UsageError(`the scenario ${scenario.name} has no service: expected a nodeProcess() in \`nodes\``);
   const servers = nodes.flatMap(([name, node]) => {
     const ports = Object.entries(localhost).flatMap(([port, target]) => (target === name ? [Number(port)] : []));
     const own = node.live === undefined ? [] : [{ setup: node.live, ports: [node.live.port, ...ports] }];

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { globSync } from 'tinyglobby';
 import { parseDocument } from 'yaml';
-import { ProjectError } from '../project-error.ts';
+import { UsageError } from '@barksim/project';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -30,14 +30,14 @@ export interface Package extends Manifest {
 /** The folders that only a build fills. It may copy `package.json` there. */
 export const OUTPUT_FOLDERS: readonly string[] = ['dist', 'build', 'out'];
 
-/** Returns an empty package if the directory has no `package.json`. Throws ProjectError if the file is broken. */
+/** Returns an empty package if the directory has no `package.json`. Throws UsageError if the file is broken. */
 export function readPackage(directory: string): Package {
   const file = path.join(directory, 'package.json');
   try {
     const manifest: Manifest = isFile(file) ? JSON.parse(fs.readFileSync(file, 'utf8')) : {};
     return { scripts: {}, ...manifest, directory, packages: { ...manifest.dependencies, ...manifest.devDependencies } };
   } catch (error) {
-    throw new ProjectError(`cannot read ${path.relative('', file)}: ${(error as Error).message}`);
+    throw new UsageError(`cannot read ${path.relative('', file)}: ${(error as Error).message}`);
   }
 }
 

@@ -3,9 +3,8 @@ import fs from 'node:fs';
 import { SourceMap, type SourceMapPayload, type SourceMapping } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { projectDirectory } from '../current-project.ts';
 
-/** Processes see another working directory. */
-export const PROJECT_DIRECTORY = process.cwd();
 /** Has the programs of simulated servers. It is not in `node_modules` if the package is linked. */
 export const BARKSIM_DIRECTORY = path.dirname(fileURLToPath(import.meta.url)) + path.sep;
 
@@ -109,7 +108,7 @@ function isOwnFile(file: string): boolean {
 }
 
 function nameOf(file: string): string {
-  return path.relative(PROJECT_DIRECTORY, file).replaceAll(path.sep, '/');
+  return path.relative(projectDirectory(), file).replaceAll(path.sep, '/');
 }
 
 function countLines(text: string): number {

@@ -4,6 +4,7 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import { projectMap } from '../current-project.ts';
 import { overlayOf, toProjectPath, type Build } from '../paths/build-overlay.ts';
 import { Mounts, type Mount } from '../paths/mounts.ts';
 import { isInside, toSimulatedPath } from '../paths/paths.ts';
@@ -35,7 +36,7 @@ export interface ProjectOptions {
 
 const NO_MOUNTS = new Mounts([]);
 /** By the build, or else by the directory of the package. */
-const knownMounts = new Map<Build | string, Mounts>();
+const knownMounts = projectMap<Build | string, Mounts>();
 
 function mountsOf({ packageDirectory, build }: ProjectOptions): Mounts {
   let mounts = knownMounts.get(build ?? packageDirectory);

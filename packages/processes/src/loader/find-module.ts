@@ -4,7 +4,7 @@
  * `/index`, and may name a TypeScript file by the JavaScript file that it compiles to. TypeScript files may use the
  * `paths` of their `tsconfig.json`.
  *
- * The command line loads this module by itself, so it imports nothing else of this package.
+ * The command line loads this module by itself, so it must not import the runtime.
  */
 import path from 'node:path';
 import {
@@ -13,6 +13,7 @@ import {
   type ResolveResult,
   type TsconfigCompilerOptions,
 } from 'oxc-resolver';
+import { onProjectChange } from '../current-project.ts';
 
 const EXTENSIONS = ['.mjs', '.cjs', '.ts', '.mts', '.cts', '.tsx'];
 const RULES: NapiResolveOptions = {
@@ -45,6 +46,12 @@ const WITH_TSCONFIG = {
   require: new ResolverFactory({ ...OPTIONS.require, tsconfig: 'auto' }),
   browser: new ResolverFactory({ ...OPTIONS.browser, tsconfig: 'auto' }),
 };
+
+/** Makes the resolvers look at the disk again. */
+export function clearResolverCaches(): void {
+  for (const resolver of [RESOLVERS, WITH_TSCONFIG].flatMap(Object.values)) resolver.clearCache();
+}
+onProjectChange(clearResolverCaches);
 
 export function isTypeScript(file: string): boolean {
   return /\.[cm]?tsx?$/.test(file);

@@ -4,6 +4,7 @@ import path from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
 import { toHostPackage } from '../addons/host-binaries.ts';
 import { builtinName } from '../confinement/modules.ts';
+import { projectMap } from '../current-project.ts';
 import { findChange, hasChanges } from '../files/volume.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -21,7 +22,7 @@ const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.json', '/index.
 const DIRECTORY_END = /(?:^|\/)\.\.?$/;
 
 /** The contents of real files, by real path. */
-const sources = new Map<string, string>();
+const sources = projectMap<string, string>();
 
 /** A thread reads each file once. */
 export function readRealModule(real: string): string {

@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import vm from 'node:vm';
+import { projectMap } from '../current-project.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import { compileModule, type ModuleFormat } from './compile-module.ts';
 import { compilerOptionsOf, isTypeScript } from './find-module.ts';
@@ -45,7 +46,7 @@ function hasModuleSyntax(source: string): boolean {
   }
 }
 
-const packageTypes = new Map<string, unknown>();
+const packageTypes = projectMap<string, unknown>();
 
 /** Returns the field `type` of the nearest `package.json`. */
 export function packageTypeOf(directory: string): unknown {

@@ -1,5 +1,6 @@
 /** Finds the real files that a process imports. */
 import path from 'node:path';
+import { projectMap } from '../current-project.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import { toProjectPath } from '../paths/build-overlay.ts';
 import { isInSameProject } from '../paths/project-boundary.ts';
@@ -10,8 +11,8 @@ export type ResolvedBy = 'import' | 'require';
 
 /** Files by importer and request. Each life looks up all its imports, and a joined key would be slow to hash. */
 const resolved = {
-  import: new Map<string, Map<string, string>>(),
-  require: new Map<string, Map<string, string>>(),
+  import: projectMap<string, Map<string, string>>(),
+  require: projectMap<string, Map<string, string>>(),
 };
 
 /** Takes and returns real paths. Returns undefined if there is no such module in the project or in a package. */

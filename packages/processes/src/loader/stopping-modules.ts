@@ -4,7 +4,8 @@ import path from 'node:path';
 import vm from 'node:vm';
 import { hideMarksAlways } from '../code-coverage/counting.ts';
 import { addLineStops, TRACKER, type StopTracker } from '../code-coverage/line-stops.ts';
-import { locatorOf, PROJECT_DIRECTORY, type Locate } from '../code-coverage/own-sources.ts';
+import { locatorOf, type Locate } from '../code-coverage/own-sources.ts';
+import { projectDirectory } from '../current-project.ts';
 
 const IMPORT = /\bimport\s*(?!\s|type\s)([\w$\s,{}*]+?)\s*from\s*['"](.+?)['"]/g;
 const COMPILED_IMPORT = /\b(__vite_ssr_import_\d+__) = (?:await)?\s*__vite_ssr_import__\(['"](.+?)['"]/g;
@@ -36,7 +37,7 @@ export function withStops(code: string, { file, text, maps, format }: Module): s
   if (relative === undefined) return code;
   const locate: Locate = (line, column) => {
     const place = relative(line, column);
-    return place && { ...place, file: path.resolve(PROJECT_DIRECTORY, place.file) };
+    return place && { ...place, file: path.resolve(projectDirectory(), place.file) };
   };
   const imports = findImports(text, code);
   return addLineStops(code, { sourceType: format, locate, stopsAtTopLevel: true, compiledNamesOf: () => imports });

@@ -2,11 +2,11 @@
 import path from 'node:path';
 import type { NodeInspector, ProcessStatus } from '@barksim/sim-core';
 import { maskVariable, shownBytes, summarizePacket } from '@barksim/wire';
+import { projectDirectory } from '../current-project.ts';
 import { filesOf } from '../files/named-files.ts';
 import type { GuestTimers } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
 import type { Life, ProcessTimer } from '../guest/life.ts';
-import { PROJECT_DIRECTORY } from '../source-positions.ts';
 import type { Segment } from '../tcp/segment.ts';
 import type { TcpConnection } from '../tcp/tcp-connection.ts';
 import type { Datagram } from '../udp/udp-stack.ts';
@@ -78,7 +78,7 @@ function timeZonesOf({ lives, dates }: Machine): string[] {
 function describeLife({ guest, tcp }: Life): object {
   const { file, args, env, hostNames, child } = guest.options;
   return {
-    program: [child?.entry.path ?? path.relative(PROJECT_DIRECTORY, file), ...args].join(' '),
+    program: [child?.entry.path ?? path.relative(projectDirectory(), file), ...args].join(' '),
     ...(child?.threadId !== undefined && { thread: child.threadId }),
     env: Object.fromEntries(Object.entries(env).map(([name, value]) => [name, maskVariable(name, value)])),
     listening: tcp.listeningPorts,

@@ -1,5 +1,6 @@
 /** Lays the outputs of a build over a project, which stays as it is. */
 import path from 'node:path';
+import { projectMap } from '../current-project.ts';
 import { isInside } from './paths.ts';
 
 /** The result of `cachedBuild`, for the option `build` of a process. */
@@ -22,7 +23,7 @@ export interface BuildOutputs {
 }
 
 /** All that this thread has used. */
-const overlays = new Map<string, BuildOverlay>();
+const overlays = projectMap<string, BuildOverlay>();
 
 export function overlayOf(build: BuildOutputs): BuildOverlay {
   if (!overlays.has(build.mirror)) overlays.set(build.mirror, new BuildOverlay(build));

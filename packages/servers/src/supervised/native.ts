@@ -7,6 +7,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { digestOf } from '@barksim/processes';
+import { projectMap } from '@barksim/processes/current-project';
 import { ScenarioError } from '@barksim/sim-core';
 import { cached } from './cache.ts';
 import { installCommand } from './installation.ts';
@@ -62,7 +63,7 @@ const CONFINE: Part = {
   },
 };
 
-const built = new Map<Part, Buffer>();
+const built = projectMap<Part, Buffer>();
 
 /** Returns the program. Throws ScenarioError if it is not shipped for this system and cannot be compiled. */
 export function findSupervisor(): Buffer {

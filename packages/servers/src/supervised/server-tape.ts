@@ -4,6 +4,7 @@
  */
 import { constants } from 'node:buffer';
 import zlib from 'node:zlib';
+import { onProjectChange } from '@barksim/processes/current-project';
 import { formatMicros, ScenarioError, shortHash, type RuntimeProbe } from '@barksim/sim-core';
 import { StaleTapeError, withoutGuards, type Tape } from '@barksim/sim-core/internal';
 import { CallTrace } from './call-trace.ts';
@@ -31,6 +32,11 @@ interface SavedTape {
 /** By setup and node. The oldest comes first. */
 const instances = new Map<string, Instance>();
 const MAX_UNUSED_INSTANCES = 12;
+
+onProjectChange(() => {
+  for (const { server } of instances.values()) server.close();
+  instances.clear();
+});
 
 /** The state that the tapes of one run share. */
 interface RunLog {

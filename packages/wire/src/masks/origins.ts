@@ -37,11 +37,14 @@ const JSON_STRING = /"(?:[^"\\]|\\.)*"/g;
 const ARMOR = /^-----[A-Z ]+-----$/;
 
 /** The shell has many long values that are not secret, so names decide here. Browsers have no shell. */
-const SHELL_SECRETS = Object.entries((globalThis as { process?: { env?: Variables } }).process?.env ?? {}).flatMap(
-  ([name, value = '']) =>
-    credentialsIn(name, value).map((part): Secret => ({ value: part, variable: part === value ? name : undefined })),
-);
+function readShellSecrets(): Secret[] {
+  const variables = (globalThis as { process?: { env?: Variables } }).process?.env ?? {};
+  return Object.entries(variables).flatMap(([name, value = '']) =>
+    credentialsIn(name, value).map((part) => ({ value: part, variable: part === value ? name : undefined })),
+  );
+}
 
+let shellSecrets = readShellSecrets();
 const fileSecrets: Secret[] = [];
 const publicValues = new Set<string>();
 const shownNames = new Set<string>();
@@ -54,6 +57,15 @@ export function declareOrigins({ privateFiles = [], templates = [], names = [] }
     for (const part of [value, ...credentialsIn(name, value), ...secretsOf(name, value).map((each) => each.value)])
       publicValues.add(part);
   for (const name of names) shownNames.add(name);
+  current = undefined;
+}
+
+/** Forgets the declared origins, and reads the environment variables again. */
+export function resetOrigins(): void {
+  shellSecrets = readShellSecrets();
+  fileSecrets.length = 0;
+  publicValues.clear();
+  shownNames.clear();
   current = undefined;
 }
 
@@ -72,7 +84,7 @@ export function isCommon(value: string): boolean {
 export function privateValues(): NonNullable<typeof current> {
   if (current !== undefined) return current;
   const shown = [...shownNames].join('\n');
-  const secrets = [...fileSecrets, ...SHELL_SECRETS].filter(
+  const secrets = [...fileSecrets, ...shellSecrets].filter(
     ({ value }) => value.length >= MIN_PRIVATE_LENGTH && !isCommon(value) && !isPublic(value) && !shown.includes(value),
   );
   const known = new KnownValues();

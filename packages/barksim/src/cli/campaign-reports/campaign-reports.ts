@@ -10,10 +10,10 @@ import {
   type CampaignVerdict,
   type SeedOptions,
 } from '@barksim/fuzzer';
+import { unknownName, UsageError } from '@barksim/project';
 import type { Scenario } from '@barksim/sim-core';
 import { maskPrivateValues } from '@barksim/wire';
-import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
-import { unknownName, UsageError } from '../../errors/usage-error.ts';
+import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
 import { saveCodeCoverage } from '../../output/code-coverage.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';

@@ -12,15 +12,14 @@ import {
   type ScreenRun,
 } from '@barksim/debugger';
 import { shrunkFileOf } from '@barksim/fuzzer';
+import { asHarnessError, UsageError } from '@barksim/project';
 import { isCaptureFolder, readCapture } from '../../cli/capture-folder.ts';
 import { completeOption, defineCommand, refuseOptions, type CommandContext } from '../../cli/command.ts';
 import { isFailureFile, readFailure } from '../../cli/failure-file.ts';
 import { runLimited } from '../../cli/limited-run.ts';
 import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../../cli/named-scenario.ts';
 import { RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
-import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
-import { asHarnessError } from '../../errors/harness-error.ts';
-import { UsageError } from '../../errors/usage-error.ts';
+import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { asSeed } from '../../input/option-values.ts';
 import { findChangedSources } from '../../project/changed-sources.ts';
 import { installExtension } from './install-extension.ts';

@@ -1,8 +1,8 @@
 /** `barksim debug --install-extension`: installs the extension that the bundle contains. */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
-import { UsageError } from '../../errors/usage-error.ts';
+import { UsageError } from '@barksim/project';
+import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { print, type Terminal } from '../../output/terminal.ts';
 
 /** The commands of VS Code, and of editors that are made from it. */

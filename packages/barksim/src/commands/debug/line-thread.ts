@@ -5,8 +5,8 @@ import { Writable } from 'node:stream';
 import v8 from 'node:v8';
 import { serveLines, StopTracker } from '@barksim/debugger';
 import { isExposing, trackStops } from '@barksim/processes';
+import { registerTypeScriptHooks } from '@barksim/project';
 import type { Scenario } from '@barksim/sim-core';
-import { registerTypeScriptHooks } from '../../project/import-user-module.ts';
 
 /** Undefined in Node.js 20. */
 const { registerHooks } = module as { registerHooks?: (hooks: object) => void };

@@ -2,14 +2,13 @@
 import { performance } from 'node:perf_hooks';
 import { describeFailure, storyInLines, withStory } from '@barksim/debugger';
 import { exploreInSteps, type Exploration, type ExplorationOptions } from '@barksim/explorer';
+import { asHarnessError, UsageError } from '@barksim/project';
 import { ContractError, failureOf, type ExploreBounds, type Failure, type Scenario } from '@barksim/sim-core';
 import { defineCommand } from '../../cli/command.ts';
 import { untilInterrupted } from '../../cli/interruption.ts';
 import { openScenario } from '../../cli/named-scenario.ts';
 import { JSON_OPTION, OUT_OPTION, RUN_OPTIONS } from '../../cli/shared-options.ts';
-import { EXIT } from '../../errors/exit-status.ts';
-import { asHarnessError } from '../../errors/harness-error.ts';
-import { UsageError } from '../../errors/usage-error.ts';
+import { EXIT } from '../../exit-status.ts';
 import { asInteger } from '../../input/option-values.ts';
 import { replayLine } from '../../output/command-lines.ts';
 import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';

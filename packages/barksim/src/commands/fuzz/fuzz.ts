@@ -3,6 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
+import { ignoreTimeout, isTimeoutError, UsageError } from '@barksim/project';
 import { callFromEventLoop, NO_FAULTS, titleOf, type Failure } from '@barksim/sim-core';
 import {
   describeError,
@@ -25,15 +26,13 @@ import {
 } from '@barksim/fuzzer';
 import { CampaignReports, REPORT_OPTIONS } from '../../cli/campaign-reports/campaign-reports.ts';
 import { SHOWN_PER_TITLE } from '../../cli/campaign-reports/campaign-text.ts';
-import { defineCommand } from '../../cli/command.ts';
+import { defineCommand, type CommandContext } from '../../cli/command.ts';
 import { untilInterrupted } from '../../cli/interruption.ts';
 import { runLimited } from '../../cli/limited-run.ts';
 import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT, type OpenScenario } from '../../cli/named-scenario.ts';
 import { pageFileOf, renderFailurePage } from '../../cli/page/failure-page.ts';
 import { COVERAGE_OPTION, OUT_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
-import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
-import { ignoreTimeout, isTimeoutError } from '../../errors/harness-error.ts';
-import { UsageError } from '../../errors/usage-error.ts';
+import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { asInteger, asMillis, asSeeds, asShard } from '../../input/option-values.ts';
 import { failuresByTitle, type CampaignReport, type SavedFailure } from '../../output/campaign-report.ts';
 import { checkCodeCoverage } from '../../output/code-coverage.ts';
@@ -107,7 +106,7 @@ export const fuzzCommand = defineCommand({
     ['$0 fuzz raft/swarm --time 10m --shard 2/4', 'Run in the second of four CI jobs'],
   ],
   async execute(context, args) {
-    const plan = readPlan(await openScenario(context, args.scenario, args), args);
+    const plan = readPlan(await openScenario(context, args.scenario, args), args, context);
     return untilInterrupted((signal, leaveSummary) => fuzz(context.catalog, { ...plan, signal, leaveSummary }));
   },
 });
@@ -119,6 +118,8 @@ interface FuzzPlan extends OpenScenario {
   readonly options: SeedOptions;
   /** Becomes smaller if the default number does not fit into memory. */
   workers: number;
+  /** Whether the seeds run in this thread, and not in a worker thread. */
+  readonly isInline: boolean;
   readonly out: string;
   /** Aborted by Ctrl-C or SIGTERM. */
   readonly signal: AbortSignal;
@@ -126,7 +127,11 @@ interface FuzzPlan extends OpenScenario {
   readonly leaveSummary: (text: string) => void;
 }
 
-function readPlan(opened: OpenScenario, args: FuzzArguments): Omit<FuzzPlan, 'signal' | 'leaveSummary'> {
+function readPlan(
+  opened: OpenScenario,
+  args: FuzzArguments,
+  { prefersThisThread }: CommandContext,
+): Omit<FuzzPlan, 'signal' | 'leaveSummary'> {
   const { shard } = args;
   const usualCount = opened.isPrograms ? DEFAULT_SEEDS_OF_PROGRAMS : DEFAULT_SEEDS;
   const seeds = args.seeds ?? firstSeeds(args.time === undefined ? usualCount : undefined);
@@ -137,12 +142,14 @@ function readPlan(opened: OpenScenario, args: FuzzArguments): Omit<FuzzPlan, 'si
     );
   // A worker without a seed or a trial would only take time to start.
   const maxWorkers = opened.scenario.extension?.namedSeeds ? Infinity : Math.ceil(count / (shard?.count ?? 1));
+  const isInline = prefersThisThread && (args.workers ?? 1) === 1;
   return {
     ...opened,
     args,
     seeds,
     options: seedOptions(opened.scenario, { ...args, strict: args.verify === true || args.strict }),
-    workers: Math.min(args.workers ?? os.availableParallelism(), maxWorkers),
+    isInline,
+    workers: isInline ? 1 : Math.min(args.workers ?? os.availableParallelism(), maxWorkers),
     out: args.out ?? opened.failures,
   };
 }
@@ -276,6 +283,8 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
     plan.workers = count;
     progress.print(`barksim: going on with ${counted(count, 'worker')}, because more may not fit into memory`);
   };
+  const seedLimitMillis = args['seed-time'] ?? SEED_LIMIT_MILLIS;
+  const pool = { count: workers, catalogUrl, seedLimitMillis, ...(args.workers === undefined && { onFewerWorkers }) };
   return withProgress(progress, (showProgress) =>
     runCampaign({
       scenario,
@@ -285,12 +294,7 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
       returnsBroken: true,
       bail: args.bail === true,
       codeCoverage: args.coverage === true,
-      workers: {
-        count: workers,
-        catalogUrl,
-        seedLimitMillis: args['seed-time'] ?? SEED_LIMIT_MILLIS,
-        ...(args.workers === undefined && { onFewerWorkers }),
-      },
+      ...(plan.isInline ? { seedLimitMillis } : { workers: pool }),
       signal,
       onProgress(totals) {
         showProgress(totals);

@@ -1,8 +1,8 @@
 /** The step of `fuzz` that goes from a broken rule to its harm. */
 import { withStory } from '@barksim/debugger';
 import { mayLeadToHarm, searchHarm, type CampaignResult } from '@barksim/fuzzer';
+import { ignoreTimeout } from '@barksim/project';
 import { callFromEventLoop, type Scenario } from '@barksim/sim-core';
-import { ignoreTimeout } from '../../errors/harness-error.ts';
 import { failuresByTitle, type HarmReport } from '../../output/campaign-report.ts';
 import { saveFailure } from '../../output/out-directory.ts';
 import { createHarmProgress, withProgress } from '../../output/progress.ts';

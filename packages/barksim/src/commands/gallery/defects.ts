@@ -6,10 +6,8 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { describeFileError, readFailureFile } from '@barksim/fuzzer';
+import { findUpwards, importUserModule, UsageError } from '@barksim/project';
 import type { Failure, Scenario } from '@barksim/sim-core';
-import { UsageError } from '../../errors/usage-error.ts';
-import { importUserModule } from '../../project/import-user-module.ts';
-import { findUpwards } from '../../project/project.ts';
 import type { Exhibit } from './exhibit.ts';
 
 export interface Defect {

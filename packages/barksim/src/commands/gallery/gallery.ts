@@ -1,17 +1,16 @@
 /** `barksim gallery`: reproduces defects of published packages and well-known outages, each with a control that passes. */
 import path from 'node:path';
 import { describeFailure, withStory, wrapped } from '@barksim/debugger';
+import { findUpwards, unknownName, UsageError } from '@barksim/project';
 import { incidents, type Incident } from '@barksim/scenarios';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { defineCommand, refuseOptions } from '../../cli/command.ts';
 import { JSON_OPTION } from '../../cli/shared-options.ts';
-import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
-import { unknownName, UsageError } from '../../errors/usage-error.ts';
+import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { quoted, runLine } from '../../output/command-lines.ts';
 import { counted } from '../../output/numbers.ts';
 import { alignedRows } from '../../output/tables.ts';
 import { print, printJson, type Terminal } from '../../output/terminal.ts';
-import { findUpwards } from '../../project/project.ts';
 import {
   copyDefect,
   exhibitOfDefect,

@@ -2,7 +2,7 @@
 import { compare, DEMONSTRATIONS } from '@barksim/course';
 import { wrapped } from '@barksim/debugger';
 import { runSeed } from '@barksim/sim-core';
-import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
+import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { alignedRows } from '../../output/tables.ts';
 import { print, type Terminal } from '../../output/terminal.ts';
 

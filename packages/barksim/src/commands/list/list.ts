@@ -1,15 +1,14 @@
 /** `barksim list`: lists scenarios and known bugs, or all kinds of faults. */
 import path from 'node:path';
 import { wrapped } from '@barksim/debugger';
+import { findLayout, loadScenarioFiles, type ScenarioFile } from '@barksim/project';
 import type { FaultDefinition, FaultField, PlantedBug, Scenario } from '@barksim/sim-core';
 import { defineCommand } from '../../cli/command.ts';
 import { JSON_OPTION } from '../../cli/shared-options.ts';
-import { EXIT } from '../../errors/exit-status.ts';
+import { EXIT } from '../../exit-status.ts';
 import { span } from '../../output/numbers.ts';
 import { print, printJson, type Terminal } from '../../output/terminal.ts';
 import { ALL_FAULTS } from '../../project/fault-kinds.ts';
-import { findProject } from '../../project/project.ts';
-import { loadScenarioFiles, type ScenarioFile } from '../../project/scenario-files.ts';
 import { faultDefaultText, faultRangeText, faultUnit } from './fault-fields.ts';
 
 /** Column width of a bug's id. */
@@ -30,7 +29,7 @@ export const listCommand = defineCommand({
       else printFaults(terminal);
       return EXIT.pass;
     }
-    const files = isBuiltInOnly ? [] : await loadScenarioFiles(await findProject(catalog.directory));
+    const files = isBuiltInOnly ? [] : await loadScenarioFiles(await findLayout(catalog.directory));
     const { scenarios: builtIn } = await catalog.loadBuiltIn();
     if (json) printJson(terminal, asJson(files, builtIn));
     else if (isBuiltInOnly) printBuiltIn(terminal, builtIn);

@@ -1,11 +1,11 @@
 /** `barksim replay <folder>`: repeats the capture of a real cluster, and checks the properties of its scenario. */
 import { describeFailure, withStory } from '@barksim/debugger';
+import { asHarnessError } from '@barksim/project';
 import { failureOf, FOLLOWS_CAPTURE, formatMicros, LAST_EVENTS_KEPT, runSeed, type RunReport } from '@barksim/sim-core';
 import { readCapture } from '../../cli/capture-folder.ts';
 import type { CommandContext } from '../../cli/command.ts';
 import { runLimited } from '../../cli/limited-run.ts';
-import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
-import { asHarnessError } from '../../errors/harness-error.ts';
+import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { replayLine } from '../../output/command-lines.ts';
 import { Narration, tracingFor } from '../../output/narration.ts';
 import { saveFailure } from '../../output/out-directory.ts';

@@ -4,6 +4,7 @@ import { performance } from 'node:perf_hooks';
 import type { InferredOptionTypes } from 'yargs';
 import { payloadDescriberOf, replayWithBreak, targetOfFailure } from '@barksim/debugger';
 import type { ReplayOutcome } from '@barksim/fuzzer';
+import { asHarnessError, UsageError } from '@barksim/project';
 import { callFromEventLoop, replayOptions } from '@barksim/sim-core';
 import { isCaptureFolder } from '../../cli/capture-folder.ts';
 import { defineCommand, refuseOptions } from '../../cli/command.ts';
@@ -19,9 +20,7 @@ import {
   SEED_TIME_OPTION,
   TRACE_OPTION,
 } from '../../cli/shared-options.ts';
-import { EXIT, type ExitStatus } from '../../errors/exit-status.ts';
-import { asHarnessError } from '../../errors/harness-error.ts';
-import { UsageError } from '../../errors/usage-error.ts';
+import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { asInteger, parseValue } from '../../input/option-values.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';
 import { Narration } from '../../output/narration.ts';
@@ -67,7 +66,7 @@ export const replayCommand = defineCommand({
     if (args.out !== undefined) checkOutDirectory(args.out);
     if (isCaptureFolder(args.file)) {
       refuseOptions(args, ['inspect-brk'], 'needs a failure file: replay the capture without it first');
-      return replayCapture({ catalog, terminal }, args);
+      return replayCapture({ ...given, catalog, terminal }, args);
     }
     const { file, 'inspect-brk': breakAt } = args;
     if (breakAt !== undefined) return replayInInspector(terminal, await readFailure(catalog, file, terminal), breakAt);

@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { inThisProcess } from '../../support/in-this-process.ts';
-import { barksim, workingDirectory } from '../../support/spawn-barksim.ts';
+import { workingDirectory } from '../../../../../test-kit.ts';
+import { barksim } from '../../support/run-barksim.ts';
 
 /** A read returns 1 after a write of 2 has completed. */
 const STALE_READ = [
@@ -23,7 +23,7 @@ beforeEach(() => {
 
 describe('barksim check', () => {
   it('explains a violation and exits with status 1', async () => {
-    const { status, stdout } = await inThisProcess(['check', file]);
+    const { status, stdout } = await barksim(['check', file]);
     expect(status).toBe(1);
     expect(stdout).toContain(`${file}: violation`);
     expect(stdout).toContain('3 operations (edn), model register');
@@ -31,7 +31,7 @@ describe('barksim check', () => {
   });
 
   it('prints one JSON object', async () => {
-    const { status, stdout, stderr } = await inThisProcess(['check', file, '--json']);
+    const { status, stdout, stderr } = await barksim(['check', file, '--json']);
     expect([status, stderr]).toEqual([1, '']);
     const result = JSON.parse(stdout);
     expect(result).toMatchObject({ file, model: 'register', operations: 3, verdict: 'violation', steps: 0 });
@@ -41,7 +41,7 @@ describe('barksim check', () => {
 
   it('exits with status 0 if there is no violation, and shows the models that hold', async () => {
     fs.writeFileSync(file, STALE_READ.slice(0, 4).join('\n'));
-    const { status, stdout } = await inThisProcess(['check', file, '--table']);
+    const { status, stdout } = await barksim(['check', file, '--table']);
     expect(status).toBe(0);
     expect(stdout).toMatch(/linearizable +yes/);
     expect(stdout).toMatch(/read your writes +yes/);
@@ -53,14 +53,14 @@ describe('barksim check', () => {
         `{:process ${process}, :type :invoke, :f :cas, :value [0 0]}\n{:process ${process}, :type :ok, :f :cas, :value [0 0]}`,
     );
     fs.writeFileSync(file, writes.join('\n'));
-    const { status, stdout } = await inThisProcess(['check', file, '--max-steps', '1']);
+    const { status, stdout } = await barksim(['check', file, '--max-steps', '1']);
     expect(status).toBe(4);
     expect(stdout).toMatch(/unknown/);
   });
 
   it('writes a page with --out', async () => {
     const page = path.join(workingDirectory(), 'page.html');
-    const { stderr } = await inThisProcess(['check', file, '--out', page]);
+    const { stderr } = await barksim(['check', file, '--out', page]);
     expect(stderr).toContain(`wrote ${page}`);
     expect(fs.readFileSync(page, 'utf8')).toMatch(/^<!doctype html>/);
   });
@@ -72,10 +72,7 @@ describe('barksim check', () => {
     [['FILE', '--max-steps', 'many'], /invalid --max-steps "many": expected an integer/],
     [['FILE', '--out', '/no/such/directory/page.html'], /--out: cannot write .*: no such directory/],
   ])('refuses %j', async (args, message) => {
-    const { status, stdout, stderr } = await inThisProcess([
-      'check',
-      ...args.map((arg) => (arg === 'FILE' ? file : arg)),
-    ]);
+    const { status, stdout, stderr } = await barksim(['check', ...args.map((arg) => (arg === 'FILE' ? file : arg))]);
     expect([status, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(message);
     expect(stderr).not.toMatch(/\n\s+at /);
@@ -92,13 +89,13 @@ describe('barksim check', () => {
       file,
       '{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value 9007199254740993}',
     );
-    expect((await inThisProcess(['check', file, '--initial', '9007199254740993'])).status).toBe(0);
-    expect((await inThisProcess(['check', file, '--initial', '9007199254740992'])).status).toBe(1);
+    expect((await barksim(['check', file, '--initial', '9007199254740993'])).status).toBe(0);
+    expect((await barksim(['check', file, '--initial', '9007199254740992'])).status).toBe(1);
   });
 
   it('names the line of a malformed operation', async () => {
     fs.appendFileSync(file, '\n{:process 1, :type :done}');
-    const { stderr } = await inThisProcess(['check', file]);
+    const { stderr } = await barksim(['check', file]);
     expect(stderr).toMatch(/line 7: .*done.*expected one of :invoke, :ok, :fail, :info/);
   });
 });

@@ -23,8 +23,8 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-/* oxlint-disable no-restricted-imports -- test support has no entry */
 import { SLOW } from '../../../../../test-kit.ts';
+/* oxlint-disable no-restricted-imports -- test support has no entry */
 import { answerTo } from '../../../../debugger/test/support/debug-script.ts';
 import { Editor } from '../../../../debugger/test/support/editor.ts';
 import { EmulatedTerminal } from '../../../../debugger/test/support/emulated-terminal.ts';

@@ -5,7 +5,8 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { beforeEach, expect, it } from 'vitest';
-import { barksim, filesIn, MAIN, workingDirectory } from '../../support/spawn-barksim.ts';
+import { filesIn, workingDirectory } from '../../../../../test-kit.ts';
+import { barksim, MAIN } from '../../support/run-barksim.ts';
 
 const CLIENT = fileURLToPath(new URL('breakpoint-client.mjs', import.meta.url));
 

@@ -2,7 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { barksim, workingDirectory } from '../../support/spawn-barksim.ts';
+import { workingDirectory } from '../../../../../test-kit.ts';
+import { barksim } from '../../support/run-barksim.ts';
 
 const SERVER = `import { createServer } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -3,9 +3,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { installPackages, linkPackages } from '../../support/install-packages.ts';
+import { linkPackages, workingDirectory } from '../../../../../test-kit.ts';
+import { installPackages } from '../../support/install-packages.ts';
+import { barksim, failureFilesIn } from '../../support/run-barksim.ts';
 import { RealEditor } from './real-editor.ts';
-import { barksim, failureFilesIn, workingDirectory } from '../../support/spawn-barksim.ts';
 
 const ROOT = fileURLToPath(new URL('../../../../..', import.meta.url));
 const TIMEOUT_MILLIS = 600_000;

@@ -2,11 +2,11 @@ import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { SLOW } from '../../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
 import { Editor } from '../../../../debugger/test/support/editor.ts';
+import { MAIN } from '../../support/run-barksim.ts';
 import { debug, DOUBLER, writeDoubler } from './doubler.ts';
-import { MAIN, workingDirectory } from '../../support/spawn-barksim.ts';
 
 test('steps follow a request from the test into TypeScript, over await, and back', SLOW, async () => {
   const commands = [

@@ -5,10 +5,10 @@ import path from 'node:path';
 import type { Failure, Focus } from '@barksim/sim-core';
 import { expect, onTestFinished, test } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { linkPackages, workingDirectory } from '../../../../../test-kit.ts';
 import { Editor } from '../../../../debugger/test/support/editor.ts';
+import { barksim, MAIN } from '../../support/run-barksim.ts';
 import manifest from '../../../package.json' with { type: 'json' };
-import { linkPackages } from '../../support/install-packages.ts';
-import { barksim, MAIN, workingDirectory } from '../../support/spawn-barksim.ts';
 
 const COUNTER = `import { expose } from 'barksim/inside';
 let count = 0;

@@ -5,10 +5,10 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Locator, type Page } from 'playwright-core';
 import { expect, type TestContext } from 'vitest';
-import { skipEvenInCi, temporaryFolder } from '../../../../../test-kit.ts';
+import { skipEvenInCi, temporaryFolder, workingDirectory } from '../../../../../test-kit.ts';
 import { findBrowser } from '../../support/find-browser.mjs';
 import { findCodeServer } from '../../support/find-code-server.mjs';
-import { barksim, workingDirectory } from '../../support/spawn-barksim.ts';
+import { barksim } from '../../support/run-barksim.ts';
 
 const SCREENSHOTS = fileURLToPath(new URL('../../../.test-results/editor', import.meta.url));
 const TIMEOUT_MILLIS = 240_000;

@@ -2,10 +2,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { describe, expect, it } from 'vitest';
+import { workingDirectory } from '../../../../../test-kit.ts';
 import { githubReporter } from '../../../src/cli/campaign-reports/campaign-github.ts';
 import { junitReporter } from '../../../src/cli/campaign-reports/campaign-junit.ts';
-import { inThisProcess } from '../../support/in-this-process.ts';
-import { barksim, ODD_MAIN, workingDirectory } from '../../support/spawn-barksim.ts';
+import { barksim, ODD_MAIN } from '../../support/run-barksim.ts';
 
 const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '6', '--no-shrink'];
 
@@ -73,7 +73,7 @@ describe('reporters', () => {
     [['--shard', '5/4'], 'invalid --shard "5/4": expected the number of the shard and of all shards, such as 1/4'],
     [['--shard', '7/7'], '--shard 7/7 has no seeds: expected at most 6 shards for 6 seeds'],
   ])('%j is a usage error', async (options, message) => {
-    const { status, stderr } = await inThisProcess([...CAMPAIGN, ...options]);
+    const { status, stderr } = await barksim([...CAMPAIGN, ...options]);
     expect({ status, stderr }).toEqual({ status: 2, stderr: expect.stringContaining(message) });
   });
 });

@@ -2,8 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { workingDirectory } from '../../../../../test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
-import { barksim, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+import { barksim, parsed } from '../../support/run-barksim.ts';
 
 const FILES = {
   'starts.mjs': `import fs from 'node:fs';

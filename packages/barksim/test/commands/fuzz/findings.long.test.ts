@@ -2,8 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
+import { workingDirectory } from '../../../../../test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
-import { barksim, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+import { barksim, parsed } from '../../support/run-barksim.ts';
 
 /** Each request /order fails in another way. Only the last one is seen by the check. */
 const SHOP = `

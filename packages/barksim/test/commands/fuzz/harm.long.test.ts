@@ -2,8 +2,9 @@
 import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { countFaults } from '@barksim/sim-core';
+import { workingDirectory } from '../../../../../test-kit.ts';
 import { readFailureFile } from '../../../src/index.ts';
-import { barksim, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+import { barksim, parsed } from '../../support/run-barksim.ts';
 
 const fuzz = (bug: string, ...more: string[]) =>
   barksim(['fuzz', 'raft/swarm', '--bug', bug, '--bail', '--workers', '1', ...more]);

@@ -2,7 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { barksim, inShell, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+import { workingDirectory } from '../../../../../test-kit.ts';
+import { barksim, inShell, parsed } from '../../support/run-barksim.ts';
 
 const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '1', '--workers', '1', '--no-shrink'];
 const GIT = 'git -c user.name=a -c user.email=a@example.com';

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { sampled } from '../../../../../test-kit.ts';
+import { filesIn, sampled, workingDirectory } from '../../../../../test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
-import { barksim, filesIn, inShell, MAIN, workingDirectory } from '../../support/spawn-barksim.ts';
+import { barksim, inShell, MAIN } from '../../support/run-barksim.ts';
 
 /**
  * Fails only with the bug, after its usual end, and with one seed in some dozens. A smaller run fails with another seed, which

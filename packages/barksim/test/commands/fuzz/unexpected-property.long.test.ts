@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { barksim, ODD_MAIN, parsed } from '../../support/spawn-barksim.ts';
+import { barksim, ODD_MAIN, parsed } from '../../support/run-barksim.ts';
 
 describe('run and fuzz with a planted bug', () => {
   it('report an unexpected property', async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { barksim, ODD_MAIN, parsed, whenExists } from '../../support/spawn-barksim.ts';
+import { barksim, ODD_MAIN, parsed, whenExists } from '../../support/run-barksim.ts';
 
 describe('barksim fuzz --verify', () => {
   it('finds no mismatch in a deterministic scenario, and counts the seeds that got all checks', async () => {

@@ -3,16 +3,16 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { inThisProcess } from '../../support/in-this-process.ts';
+import { barksim } from '../../support/run-barksim.ts';
 
 it('shows an incident with its source, its story and the control', async () => {
-  const { stdout } = await inThisProcess(['gallery', 'rethinkdb-2016']);
+  const { stdout } = await barksim(['gallery', 'rethinkdb-2016']);
   expect(stdout).toMatch(/^A removed server .*\nhttps:.*Violation an election has one winner\n.*Fault replay/s);
   expect(stdout).toMatch(/Control: without the bug forgets-leaving\. The same run passes\.\n$/);
 });
 
 it('tells the note of each node once if several nodes boot together', async () => {
-  const { stdout } = await inThisProcess(['gallery', 'nats-2025']);
+  const { stdout } = await barksim(['gallery', 'nats-2025']);
   expect(stdout.match(/starts, and finds/g)).toHaveLength(3);
 });
 
@@ -21,7 +21,7 @@ it.each([
   [['redis-2013', '--copy'], '--copy needs the name of a defect'],
   [['--check', '--hunt'], 'cannot be used with'],
 ])('explains what is wrong with %j', async (args, hint) => {
-  expect(await inThisProcess(['gallery', ...args])).toMatchObject({ status: 2, stderr: expect.stringContaining(hint) });
+  expect(await barksim(['gallery', ...args])).toMatchObject({ status: 2, stderr: expect.stringContaining(hint) });
 });
 
 describe('in a project that has only barksim', () => {

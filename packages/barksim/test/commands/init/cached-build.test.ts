@@ -1,11 +1,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { SLOW } from '../../../../../test-kit.ts';
+import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needPostgres } from '../../../../servers/test/installed-servers.ts';
-import { barksim, filesIn, workingDirectory } from '../../support/spawn-barksim.ts';
-import { writeProject } from '../../support/write-project.ts';
+import { barksim } from '../../support/run-barksim.ts';
 
 // The tools of the real servers include the compiler of the library that confines the command.
 beforeEach((context) => void needPostgres(context));

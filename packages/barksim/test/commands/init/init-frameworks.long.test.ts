@@ -5,10 +5,10 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { beforeEach, expect, it } from 'vitest';
-import { SLOW } from '../../../../../test-kit.ts';
+import { filesIn, SLOW, workingDirectory } from '../../../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needPostgres } from '../../../../servers/test/installed-servers.ts';
-import { barksim, filesIn, MAIN, workingDirectory } from '../../support/spawn-barksim.ts';
+import { barksim, MAIN } from '../../support/run-barksim.ts';
 
 const ROOT = fileURLToPath(new URL('../../../../../', import.meta.url));
 const APPS = path.join(ROOT, 'applications/repositories');

@@ -2,12 +2,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { SLOW } from '../../../../../test-kit.ts';
+import { filesIn, linkPackages, SLOW, workingDirectory, writeProject } from '../../../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needMongo, needMysql, needPostgres } from '../../../../servers/test/installed-servers.ts';
-import { linkPackages } from '../../support/install-packages.ts';
-import { barksim, filesIn, workingDirectory } from '../../support/spawn-barksim.ts';
-import { writeProject } from '../../support/write-project.ts';
+import { barksim } from '../../support/run-barksim.ts';
 
 const SCENARIO = 'sim/service.sim.mjs';
 const LISTEN = "require('node:http').createServer((_, response) => response.end()).listen(4000, 'localhost');";

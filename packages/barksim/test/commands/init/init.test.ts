@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../../test-kit.ts';
+import { filesIn, SLOW, workingDirectory } from '../../../../../test-kit.ts';
 import { COUNTER } from '../../support/counter-template.ts';
 import { installPackages } from '../../support/install-packages.ts';
-import { barksim, filesIn, inShell, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+import { barksim, inShell, parsed } from '../../support/run-barksim.ts';
 
 const at = (file: string): string => path.join(workingDirectory(), file);
 const read = (file: string): string => fs.readFileSync(at(file), 'utf8');

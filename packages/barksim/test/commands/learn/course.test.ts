@@ -4,10 +4,10 @@ import path from 'node:path';
 import { exercisePrograms, LADDER, readExerciseFile, skeletonOf, solutionOf } from '@barksim/course';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled, sized, SLOW } from '../../../../../test-kit.ts';
+import { sampled, sized, SLOW, workingDirectory } from '../../../../../test-kit.ts';
 import { findFailingSeed, loadAttempt, wrongSolutionsOf } from '../../support/course-attempts.ts';
 import { installPackages } from '../../support/install-packages.ts';
-import { barksim, workingDirectory } from '../../support/spawn-barksim.ts';
+import { barksim } from '../../support/run-barksim.ts';
 import { typeErrors } from '../../support/type-errors.ts';
 
 it('the files of all exercises have no type errors', SLOW, () => {

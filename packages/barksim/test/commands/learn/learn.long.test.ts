@@ -4,9 +4,10 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { LADDER, readExerciseFile, solutionOf } from '@barksim/course';
 import { afterAll, beforeEach, expect, it } from 'vitest';
+import { workingDirectory } from '../../../../../test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
 import { closeBrowser, openPage } from '../../support/open-page.ts';
-import { inShell, workingDirectory } from '../../support/spawn-barksim.ts';
+import { inShell } from '../../support/run-barksim.ts';
 
 const TRANSCRIPT = fileURLToPath(new URL('golden/learners-journey.txt', import.meta.url));
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { barksim, parsed } from '../../support/spawn-barksim.ts';
+import { barksim, parsed } from '../../support/run-barksim.ts';
 
 it('--json has the scenarios and their bugs', async () => {
   const { scenarios } = parsed(await barksim(['list', '--json']));

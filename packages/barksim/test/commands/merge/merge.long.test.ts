@@ -1,7 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { barksim, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+import { workingDirectory } from '../../../../../test-kit.ts';
+import { barksim, parsed } from '../../support/run-barksim.ts';
 
 const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '6', '--no-shrink'];
 

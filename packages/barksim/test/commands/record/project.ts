@@ -1,8 +1,9 @@
 /** A project with the service of `shop.mjs`, in the working directory of a test. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { installPackages, linkPackages } from '../../support/install-packages.ts';
-import { barksim, workingDirectory, type Ended, type SpawnOptions } from '../../support/spawn-barksim.ts';
+import { linkPackages, workingDirectory } from '../../../../../test-kit.ts';
+import { installPackages } from '../../support/install-packages.ts';
+import { barksim, type Ended, type SpawnOptions } from '../../support/run-barksim.ts';
 
 export function write(name: string, text: string): void {
   fs.writeFileSync(path.join(workingDirectory(), name), text);

@@ -2,12 +2,11 @@
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { linkPackages, workingDirectory } from '../../../../../test-kit.ts';
 import { writeEarlierRecording } from '../../../../onboarding/test/support/earlier-recording.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needMongo, needMysql } from '../../../../servers/test/installed-servers.ts';
 import { createProject, read, record, write, writeScenario } from './project.ts';
-import { linkPackages } from '../../support/install-packages.ts';
-import { workingDirectory } from '../../support/spawn-barksim.ts';
 
 const SCHEMA = `
   create table customers (

@@ -5,8 +5,8 @@ import os from 'node:os';
 import { beforeEach, describe, expect, it } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres, needRedis } from '../../../../servers/test/installed-servers.ts';
+import { barksim } from '../../support/run-barksim.ts';
 import { createProject, read, readEntries, record, write, writeScenario } from './project.ts';
-import { barksim } from '../../support/spawn-barksim.ts';
 
 const SCHEMA = `
   create table customers (id int generated always as identity primary key, name text unique, size int generated always as (length(name)) stored);

@@ -3,13 +3,13 @@ import { once } from 'node:events';
 import net from 'node:net';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { SLOW } from '../../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { filesIn, SLOW, workingDirectory } from '../../../../../test-kit.ts';
 import { writeEarlierRecording } from '../../../../onboarding/test/support/earlier-recording.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../../../servers/test/installed-servers.ts';
+import { barksim } from '../../support/run-barksim.ts';
 import { createProject, read, readEntries, record, write } from './project.ts';
-import { barksim, filesIn, workingDirectory } from '../../support/spawn-barksim.ts';
 
 // The tools of the real servers include the compiler of the library that confines the command.
 beforeEach((context) => void needPostgres(context));

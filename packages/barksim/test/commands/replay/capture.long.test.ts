@@ -11,7 +11,8 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { barksim, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+import { workingDirectory } from '../../../../../test-kit.ts';
+import { barksim, parsed } from '../../support/run-barksim.ts';
 
 /** With the bug S5, a primary confirms a write before the last replica has it. */
 function capture(bug?: string, header: object = { bug }): void {

@@ -3,13 +3,12 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { scenarios } from '@barksim/scenarios';
 import { expect, it } from 'vitest';
-import { sampled, SLOW } from '../../../../../test-kit.ts';
-import { inThisProcess } from '../../support/in-this-process.ts';
-import { workingDirectory } from '../../support/spawn-barksim.ts';
+import { sampled, SLOW, workingDirectory } from '../../../../../test-kit.ts';
+import { barksim } from '../../support/run-barksim.ts';
 
 /** Returns the lines before the report. */
 async function notesOf(...args: string[]): Promise<string> {
-  const { status, stdout } = await inThisProcess(args);
+  const { status, stdout } = await barksim(args);
   expect(status).toBe(1);
   return stdout.slice(0, stdout.search(/^Violation/m));
 }
@@ -30,7 +29,7 @@ it('prints the same lines for a run and for its replay', async () => {
 
 /** Returns what the nodes of a passing run do, without times and faults. */
 async function sentencesOf(...args: string[]): Promise<string[]> {
-  const { stdout } = await inThisProcess(['run', ...args, '--notes', '--out', workingDirectory()]);
+  const { stdout } = await barksim(['run', ...args, '--notes', '--out', workingDirectory()]);
   return [...stdout.matchAll(/^ +[\d.]+s {2}(?!fault |heal )(\w+) +(.*(?:\n {24}.*)*)/gm)].map(
     ([, node, text]) => `${node} ${text!.replaceAll(/\s+/g, ' ')}`,
   );

@@ -2,7 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { barksim, failureFilesIn, parsed, workingDirectory } from '../../support/spawn-barksim.ts';
+import { workingDirectory } from '../../../../../test-kit.ts';
+import { barksim, failureFilesIn, parsed } from '../../support/run-barksim.ts';
 
 const PROGRAMS: Readonly<Record<string, string>> = {
   /** Answers every request. */

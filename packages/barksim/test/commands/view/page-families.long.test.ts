@@ -5,9 +5,10 @@ import { readFailureFile } from '@barksim/fuzzer';
 import { incidents, scenarios } from '@barksim/scenarios';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, it } from 'vitest';
+import { workingDirectory } from '../../../../../test-kit.ts';
 import { COUNTER } from '../../support/counter-template.ts';
 import { closeBrowser, openPage } from '../../support/open-page.ts';
-import { barksim, failureFilesIn, workingDirectory } from '../../support/spawn-barksim.ts';
+import { barksim, failureFilesIn } from '../../support/run-barksim.ts';
 
 afterAll(closeBrowser);
 

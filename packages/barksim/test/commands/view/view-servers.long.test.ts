@@ -8,7 +8,7 @@ import { afterAll, beforeEach, describe, expect, it } from 'vitest';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres, needRedis } from '../../../../servers/test/installed-servers.ts';
 import { closeBrowser, openPage, readContent } from '../../support/open-page.ts';
-import { inShell } from '../../support/spawn-barksim.ts';
+import { inShell } from '../../support/run-barksim.ts';
 
 /** The program computes them, so that only its calls could bring them into the page. */
 const SECRETS = { sql: '19-13-21-17-19', redis: '23-15-16-20-27' };

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vit
 import { formatFailure, type Failure, type Focus } from '@barksim/sim-core';
 import { COUNTER } from '../../support/counter-template.ts';
 import { closeBrowser, openPage, readContent } from '../../support/open-page.ts';
-import { inShell } from '../../support/spawn-barksim.ts';
+import { inShell } from '../../support/run-barksim.ts';
 
 /** Mail servers accept a page of this size. */
 const MAX_BYTES = 500_000;

@@ -1,7 +1,7 @@
 /** Checks an object of options that the user writes, such as the config file. */
 import { inspect } from 'node:util';
 import { checkOptionNames } from '@barksim/sim-core';
-import { UsageError } from '../errors/usage-error.ts';
+import { UsageError } from './usage-error.ts';
 
 /** The valid values of each field of an object that the user writes. */
 export type Fields<Checked> = Readonly<

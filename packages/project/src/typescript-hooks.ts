@@ -4,7 +4,6 @@
  */
 import fs from 'node:fs';
 import {
-  createRequire,
   isBuiltin,
   type LoadFnOutput,
   type LoadHookContext,
@@ -13,12 +12,20 @@ import {
 } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { compileTypeScript } from '@barksim/processes/compile-typescript';
-import { compilerOptionsOf, findModule, isTypeScript } from '@barksim/processes/find-module';
+import { clearResolverCaches, compilerOptionsOf, findModule, isTypeScript } from '@barksim/processes/find-module';
 import type { OxcError } from 'oxc-transform';
 
 const DECORATORS = import.meta.resolve('@barksim/processes/decorators');
-const MANIFEST = createRequire(import.meta.url)('barksim/package.json') as { readonly exports: object };
-const ENTRIES = Object.keys(MANIFEST.exports).map((subpath) => `barksim${subpath.slice(1)}`);
+
+/** The `package.json` of the package that answers to the name `barksim`. */
+let manifestUrl: string;
+/** The query parameter with which `importUserModule` has last loaded a file again. */
+let lastReload: string | undefined;
+
+/** Node.js calls this with the `data` of `register`. */
+export function initialize(data: string): void {
+  manifestUrl = data;
+}
 
 type Awaitable<Value> = Value | Promise<Value>;
 
@@ -29,27 +36,44 @@ export function resolve(
   nextResolve: (specifier: string, context?: Partial<ResolveHookContext>) => Awaitable<ResolveFnOutput>,
 ): Awaitable<ResolveFnOutput> {
   if (/^barksim(\/|$)/.test(specifier)) {
-    if (!ENTRIES.includes(specifier)) throw new Error(`unknown import '${specifier}': expected ${ENTRIES.join(', ')}`);
-    return nextResolve(specifier, { ...context, parentURL: import.meta.url });
+    checkEntry(specifier);
+    return nextResolve(specifier, { ...context, parentURL: manifestUrl });
   }
   // Hooks in this thread also get `require`, which finds its files by itself and accepts no URL.
   if (context.conditions.includes('require')) return nextResolve(specifier, context);
   const { parentURL } = context;
   if (parentURL?.startsWith('file:') !== true || parentURL.includes('/node_modules/'))
     return nextResolve(specifier, context);
-  if (!/^\.{0,2}\//.test(specifier)) return nextResolve(findAlias(specifier, parentURL) ?? specifier, context);
+  const found = /^\.{0,2}\//.test(specifier) ? findPath(specifier, parentURL) : findAlias(specifier, parentURL);
+  // A file that is loaded again must not get the old versions of the files that it imports.
+  const reload = reloadOf(parentURL);
+  if (reload !== undefined) found?.searchParams.set('reload', reload);
+  return nextResolve(found?.href ?? specifier, context);
+}
+
+function reloadOf(url: string): string | undefined {
+  return /[?&]reload=(\d+)/.exec(url)?.[1];
+}
+
+function checkEntry(specifier: string): void {
+  const manifest = JSON.parse(fs.readFileSync(new URL(manifestUrl), 'utf8')) as { readonly exports: object };
+  const entries = Object.keys(manifest.exports).map((subpath) => `barksim${subpath.slice(1)}`);
+  if (!entries.includes(specifier)) throw new Error(`unknown import '${specifier}': expected ${entries.join(', ')}`);
+}
+
+function findPath(specifier: string, parentURL: string): URL | undefined {
   const url = new URL(specifier, parentURL);
   const { path: found } = findModule(fileURLToPath(url), fileURLToPath(parentURL), 'import');
-  return nextResolve(found === undefined ? specifier : pathToFileURL(found).href + url.search + url.hash, context);
+  return found === undefined ? undefined : new URL(pathToFileURL(found).href + url.search + url.hash);
 }
 
 /** Returns the URL of a file of the project that `paths` or `baseUrl` of `tsconfig.json` name. */
-function findAlias(specifier: string, parentURL: string): string | undefined {
+function findAlias(specifier: string, parentURL: string): URL | undefined {
   const importer = fileURLToPath(parentURL);
   if (!isTypeScript(importer) || isBuiltin(specifier)) return undefined;
   const { paths, baseUrl } = compilerOptionsOf(importer) ?? {};
   const found = (paths ?? baseUrl) === undefined ? undefined : findModule(specifier, importer, 'import').path;
-  return found === undefined || found.includes('node_modules') ? undefined : pathToFileURL(found).href;
+  return found === undefined || found.includes('node_modules') ? undefined : pathToFileURL(found);
 }
 
 /** Compiles TypeScript. The source map is part of the code, so that stack traces name the lines of the user. */
@@ -58,6 +82,10 @@ export function load(
   context: LoadHookContext,
   nextLoad: (url: string, context?: Partial<LoadHookContext>) => Awaitable<LoadFnOutput>,
 ): Awaitable<LoadFnOutput> {
+  // In a thread of their own, the hooks have no other way to notice that the project has changed.
+  const reload = reloadOf(url) ?? lastReload;
+  if (reload !== lastReload) clearResolverCaches();
+  lastReload = reload;
   if (!/^file:[^?#]+\.m?tsx?([?#]|$)/.test(url)) return nextLoad(url, context);
   const file = fileURLToPath(url);
   const { code, map, errors } = compileTypeScript(file, fs.readFileSync(file, 'utf8'), 'module');

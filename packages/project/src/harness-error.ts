@@ -1,4 +1,4 @@
-/** Errors that end a command early. `command-line.ts` turns them into messages and exit statuses. */
+/** Errors that end a command early. The command line turns them into messages and exit statuses. */
 import { UsageError } from './usage-error.ts';
 
 /** barksim or a scenario has failed. The message says what could not be done, and `cause` why. */
@@ -15,11 +15,9 @@ export class HarnessError extends Error {
 /** Ctrl-C or SIGTERM has ended the command before it had a result. */
 export class InterruptedError extends Error {}
 
-/** Compares names, because importing the classes would load the engine for every command. */
+/** Compares a name, because importing that class would load the engine for every command. */
 export function isUsageError(error: unknown): error is Error {
-  return (
-    error instanceof UsageError || (error instanceof Error && ['ScenarioError', 'ProjectError'].includes(error.name))
-  );
+  return error instanceof UsageError || (error instanceof Error && error.name === 'ScenarioError');
 }
 
 export function isDivergenceError(error: unknown): error is Error {

@@ -1,10 +1,10 @@
-/** The project of the user: where its scenarios are, and where its failure files go. */
+/** The layout of the user's project: where its scenarios are, and where its failure files go. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { checkConfig } from './config.ts';
 import { importUserModule } from './import-user-module.ts';
 
-export interface Project {
+export interface ProjectLayout {
   readonly directory: string;
   /** Glob patterns, relative to `directory`. */
   readonly scenarios: readonly string[];
@@ -21,11 +21,11 @@ const DEFAULT_FAILURES = 'sim/failures';
 export const DEFAULT_OUT_DIRECTORY = 'barksim-failures';
 
 /**
- * Returns the project of the nearest config file, in `start` or a directory above. Without a config file, the nearest
+ * Returns the layout from the nearest config file, in `start` or a directory above. Without a config file, the nearest
  * `package.json` marks the project, and the defaults apply. Without one, only the files in `start` belong to the project.
  * Throws UsageError if the config file is invalid.
  */
-export async function findProject(start: string): Promise<Project> {
+export async function findLayout(start: string): Promise<ProjectLayout> {
   const configFile = findUpwards(start, CONFIG_FILES);
   const marker = configFile ?? findUpwards(start, ['package.json']);
   if (marker === undefined)

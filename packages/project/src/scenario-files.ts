@@ -3,9 +3,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { glob } from 'tinyglobby';
 import type { Scenario } from '@barksim/sim-core';
-import { UsageError } from '../errors/usage-error.ts';
+import { UsageError } from './usage-error.ts';
 import { importUserModule } from './import-user-module.ts';
-import type { Project } from './project.ts';
+import type { ProjectLayout } from './layout.ts';
 
 /** The scenarios of a file. */
 export interface ScenarioFile {
@@ -15,7 +15,7 @@ export interface ScenarioFile {
 }
 
 /** Returns the absolute paths of the files that the configuration of the project matches. */
-export async function findScenarioFiles({ directory, scenarios }: Project): Promise<string[]> {
+export async function findScenarioFiles({ directory, scenarios }: ProjectLayout): Promise<string[]> {
   const files = await glob(scenarios, { cwd: directory, absolute: true, ignore: ['**/node_modules/**'] });
   return files.sort().map((file) => path.normalize(file));
 }
@@ -24,12 +24,12 @@ export async function findScenarioFiles({ directory, scenarios }: Project): Prom
  * Loads all scenario files of the project. Throws UsageError if two scenarios have the same name, or if a file is broken.
  * Skips broken files if another one has the scenario `wanted`.
  */
-export async function loadScenarioFiles(project: Project, wanted?: string): Promise<ScenarioFile[]> {
+export async function loadScenarioFiles(layout: ProjectLayout, wanted?: string): Promise<ScenarioFile[]> {
   const loaded: ScenarioFile[] = [];
   const fileOf = new Map<string, string>();
   const errors: unknown[] = [];
-  for (const file of await findScenarioFiles(project)) {
-    const next = await loadScenarioFile(file, project.directory).catch((error) => void errors.push(error));
+  for (const file of await findScenarioFiles(layout)) {
+    const next = await loadScenarioFile(file, layout.directory).catch((error) => void errors.push(error));
     if (next === undefined) continue;
     for (const { name } of next.scenarios) {
       const other = fileOf.get(name);

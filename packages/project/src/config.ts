@@ -1,6 +1,6 @@
 /** The config file of a project: `barksim.config.ts`. */
-import { UsageError } from '../errors/usage-error.ts';
-import { checkOptions, type Fields } from '../input/check-options.ts';
+import { UsageError } from './usage-error.ts';
+import { checkOptions, type Fields } from './check-options.ts';
 
 /** The content of `barksim.config.ts`. */
 export interface BarksimConfig {

@@ -4,28 +4,50 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
 import { describeError, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
+import { onProjectChange } from '@barksim/processes/current-project';
 import { declareEnvFiles } from '@barksim/processes/env-files';
 import { ScenarioError, trapModules } from '@barksim/sim-core';
-import { HarnessError } from '../errors/harness-error.ts';
-import { UsageError } from '../errors/usage-error.ts';
+import { HarnessError } from './harness-error.ts';
+import { UsageError } from './usage-error.ts';
 
 /** Undefined in Node.js 20. */
 const { registerHooks } = module as { registerHooks?: (hooks: object) => void };
 
-let areHooksRegistered = false;
+const OWN_MANIFEST = new URL('../package.json', import.meta.url).href;
 
-/** Call this at most once, before any module of the user loads. */
-export async function registerTypeScriptHooks(): Promise<void> {
-  areHooksRegistered = true;
+let registration: Promise<void> | undefined;
+
+/**
+ * Lets Node.js import the user's TypeScript. Only the first call has an effect. An import of `barksim` then leads to the
+ * package whose `package.json` is at `manifestUrl`. Default: the package that this code is bundled into.
+ */
+export function registerTypeScriptHooks(manifestUrl: string = OWN_MANIFEST): Promise<void> {
+  return (registration ??= register(manifestUrl));
+}
+
+async function register(manifestUrl: string): Promise<void> {
   // Before a module can keep a reference to a function of Node.js.
   trapModules();
-  if (registerHooks === undefined) module.register(import.meta.resolve('./typescript-hooks.js'));
-  else registerHooks(await import('./typescript-hooks.ts'));
+  if (registerHooks === undefined)
+    return module.register(import.meta.resolve('../dist/typescript-hooks.js'), { data: manifestUrl });
+  const { initialize, load, resolve } = await import('./typescript-hooks.ts');
+  initialize(manifestUrl);
+  registerHooks({ load, resolve });
 }
+
+/** Node.js never unloads an ES module, so later commands in this process import the user's files under new URLs. */
+let reloadCount = 0;
+
+onProjectChange(() => {
+  if (registration === undefined) return;
+  reloadCount += 1;
+  const { cache } = module.createRequire(import.meta.url);
+  for (const file of Object.keys(cache)) if (!file.includes('node_modules')) delete cache[file];
+});
 
 /** Throws UsageError if the module cannot be loaded. The message names the line below `directory` that failed. */
 export async function importUserModule(file: string, directory: string): Promise<Readonly<Record<string, unknown>>> {
-  if (!areHooksRegistered) await registerTypeScriptHooks();
+  await registerTypeScriptHooks();
   declareEnvFiles(directory);
   const loading = importFile(file, directory);
   // The campaign watches its worker threads.
@@ -49,8 +71,9 @@ function withinLimit<Module>(loading: Promise<Module>, file: string): Promise<Mo
 }
 
 async function importFile(file: string, directory: string): Promise<Readonly<Record<string, unknown>>> {
+  const query = reloadCount === 0 ? '' : `?reload=${reloadCount}`;
   try {
-    return (await import(pathToFileURL(file).href)) as Record<string, unknown>;
+    return (await import(pathToFileURL(file).href + query)) as Record<string, unknown>;
   } catch (error) {
     const line = error instanceof Error ? innermostLine(error.stack ?? '', directory) : undefined;
     const place = line === undefined ? '' : ` (${line})`;

@@ -1,0 +1,29 @@
+/** Gives the package `onboarding` the terminal of the command line. */
+import { once } from 'node:events';
+import readline from 'node:readline';
+import type { Terminal as OnboardingTerminal } from '@barksim/onboarding';
+import { alignedRows } from '../output/tables.ts';
+import { print, printError, type Terminal } from '../output/terminal.ts';
+
+export function forOnboarding(terminal: Terminal): OnboardingTerminal {
+  const { width, commandName, input, errors } = terminal;
+  return {
+    width,
+    commandName,
+    canAsk: input.isTTY === true && errors.isTTY === true,
+    print: (text) => print(terminal, text),
+    printRows: (rows) => print(terminal, alignedRows(rows)),
+    printProgress: (text) => printError(terminal, text),
+    confirm: (question) => confirm(terminal, question),
+  };
+}
+
+/** The end of the input means no. The terminal stays in line mode, so Ctrl-C ends the program. */
+async function confirm({ input, errors }: Terminal, question: string): Promise<boolean> {
+  if (input.readableEnded) return false;
+  errors.write(`${question} [y/N] `);
+  const reader = readline.createInterface({ input });
+  const [answer = ''] = await Promise.race([once(reader, 'line'), once(reader, 'close')]);
+  reader.close();
+  return /^y(?:es)?$/i.test(answer.trim());
+}

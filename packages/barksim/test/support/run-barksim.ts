@@ -1,0 +1,125 @@
+/** Runs the bundled command line in the test's project. */
+import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { PassThrough, Writable } from 'node:stream';
+import { fileURLToPath } from 'node:url';
+import type { Project } from '@barksim/project';
+import { filesIn, testProject, withSourceMaps, workingDirectory } from '../../../../test-kit.ts';
+import type * as CommandLine from '../../src/command-line.ts';
+import { createTerminal } from '../../src/output/terminal.ts';
+
+const COMMAND_LINE = new URL('../../bundle/command-line.js', import.meta.url).href;
+export const ODD_CATALOG = new URL('./odd-catalog.mjs', import.meta.url).href;
+export const MAIN = fileURLToPath(new URL('../../bundle/main.js', import.meta.url));
+export const ODD_MAIN = fileURLToPath(new URL('./odd-main.mjs', import.meta.url));
+
+export interface Ended {
+  readonly status: number | null;
+  readonly signal: NodeJS.Signals | null;
+  readonly stdout: string;
+  readonly stderr: string;
+}
+
+export interface RunOptions {
+  /** Relative to the test's project. Default: the same. */
+  readonly directory?: string;
+  readonly env?: Readonly<Record<string, string>>;
+  readonly input?: string;
+}
+
+export interface InProcessOptions extends RunOptions {
+  /** The URL of a module whose `scenarios` replace the built-in ones, such as `ODD_CATALOG`. */
+  readonly catalogUrl?: string;
+}
+
+/** Runs a command in this process, where the code is already loaded and optimized. Await it before you start another. */
+export async function barksim(args: readonly string[], options: InProcessOptions = {}): Promise<Ended> {
+  const { runCommandLine }: typeof CommandLine = await withSourceMaps(() => import(COMMAND_LINE));
+  const { catalogUrl: url, input = '' } = options;
+  const project = projectOf(options);
+  const output = { stdout: '', stderr: '' };
+  const collect = (stream: keyof typeof output): Writable =>
+    new Writable({
+      write(chunk: Buffer, _encoding, done) {
+        output[stream] += chunk.toString();
+        done();
+      },
+    });
+  const streams = { stdin: new PassThrough().end(input), stdout: collect('stdout'), stderr: collect('stderr') };
+  const line = {
+    args,
+    project,
+    terminal: createTerminal(streams as unknown as NodeJS.Process, project.env, 'barksim'),
+    prefersThisThread: true,
+    ...(url !== undefined && { loadBuiltIn: async () => ({ scenarios: (await import(url)).scenarios, url }) }),
+  };
+  const status = await withSourceMaps(() => runCommandLine(line));
+  return { status, signal: null, ...output };
+}
+
+function projectOf({ directory = '', env }: RunOptions): Project {
+  return { ...testProject(env), directory: path.join(workingDirectory(), directory) };
+}
+
+export interface SpawnOptions extends RunOptions {
+  readonly main?: string;
+  /** The path of another Node.js. */
+  readonly node?: string;
+  readonly onStart?: (child: ChildProcess) => void;
+  /** Called after each output, with all output so far. */
+  readonly onOutput?: (child: ChildProcess, output: { stdout: string; stderr: string }) => void;
+}
+
+/** Runs a command in a new process, which costs ten times as much. Use it for signals, pipes and smoke tests. */
+export function spawnBarksim(args: readonly string[], options: SpawnOptions = {}): Promise<Ended> {
+  const { directory: cwd, env } = projectOf(options);
+  return new Promise((resolve, reject) => {
+    const child = spawn(options.node ?? process.execPath, [options.main ?? MAIN, ...args], { cwd, env });
+    const output = { stdout: '', stderr: '' };
+    for (const stream of ['stdout', 'stderr'] as const) {
+      child[stream].on('data', (chunk: Buffer) => {
+        output[stream] += chunk.toString();
+        options.onOutput?.(child, output);
+      });
+    }
+    options.onStart?.(child);
+    child.stdin.end(options.input ?? '');
+    child.on('error', reject);
+    child.on('close', (status, signal) => resolve({ status, signal, ...output }));
+  });
+}
+
+/** Runs a shell script, for redirections. `$BARKSIM` is the program. */
+export function inShell(
+  script: string,
+  cwd = workingDirectory(),
+): { status: number | null; stdout: string; stderr: string } {
+  const program = `"${process.execPath}" "${MAIN}"`;
+  return spawnSync('bash', ['--norc', '-c', script.replaceAll('$BARKSIM', program)], {
+    cwd,
+    env: { PATH: process.env['PATH'] },
+    encoding: 'utf8',
+  });
+}
+
+/** Parses standard output, which must be one JSON object on one line. */
+export function parsed(ended: Ended): any {
+  if (!/^\{.*\}\n$/.test(ended.stdout)) throw new Error(`not one line of JSON: ${ended.stdout.slice(0, 500)}`);
+  return JSON.parse(ended.stdout);
+}
+
+/** Calls `then` when the program has written this file to its directory. */
+export function whenExists(file: string, then: () => void): void {
+  const expected = path.join(workingDirectory(), file);
+  const poll = setInterval(() => {
+    if (!fs.existsSync(expected)) return;
+    clearInterval(poll);
+    then();
+  }, 20);
+}
+
+/** Campaigns also write pages, which are not failure files. */
+export function failureFilesIn(folder: string): string[] {
+  return filesIn(folder).filter((name) => name.endsWith('.json'));
+}

@@ -1,0 +1,21 @@
+/** How `init` and `record` talk to the user, and how they end. */
+
+export interface Terminal {
+  /** Maximum number of characters in a line. */
+  readonly width: number;
+  /** The command that started barksim, such as `npx barksim`. */
+  readonly commandName: string;
+  /** Whether a person can answer `confirm`. */
+  readonly canAsk: boolean;
+  /** Prints a result. */
+  print(text: string): void;
+  /** Prints a result in aligned columns. */
+  printRows(rows: readonly (readonly string[])[]): void;
+  /** Prints to standard error. */
+  printProgress(text: string): void;
+  /** Returns whether the answer is yes. */
+  confirm(question: string): Promise<boolean>;
+}
+
+/** `inconclusive`: nothing was tested or recorded. `violation`: the service fails even without faults. */
+export type Outcome = 'pass' | 'violation' | 'inconclusive';

@@ -1,0 +1,1 @@
+export { inSharedProcesses as default } from '../../vitest.shared.ts';
