@@ -1,0 +1,38 @@
+// @ts-check
+import path from 'node:path';
+import { expect, it } from 'vitest';
+import { findLongTests } from '../bootstrap/test-summary.mjs';
+import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
+import { BUDGETS, pathOf, readDurations, totalOf } from '../test-durations/durations.mjs';
+import { describeDurations } from '../test-durations/reporter.mjs';
+import { sortLongestFirst } from '../test-durations/sequencer.mjs';
+
+it.each(/** @type {const} */ (['quick', 'long']))('the committed durations of the %s tier fit its budget', (tier) => {
+  expect(totalOf(readDurations(tier))).toBeLessThanOrEqual(BUDGETS[tier]);
+});
+
+it('every long test file has a committed duration', () => {
+  const durations = readDurations('long');
+  const missing = findLongTests(WORKSPACE_ROOT).filter((file) => !(file in durations));
+  expect(missing, 'run `BARKSIM_SAVE_DURATIONS=1 npm run test:long -- <file>`').toEqual([]);
+});
+
+it('the longest files start first, and those of a package stay together', () => {
+  const durations = { 'a/short': 1, 'a/long': 50, 'b/short': 2, 'b/long': 90 };
+  const files = ['a/new', ...Object.keys(durations)].map((file) => ({
+    moduleId: path.join(WORKSPACE_ROOT, file),
+    project: path.dirname(file),
+  }));
+  expect(sortLongestFirst(files, durations).map(pathOf)).toEqual(['b/long', 'b/short', 'a/long', 'a/short', 'a/new']);
+});
+
+it('a run ends with its ten slowest files, and warns if it is over budget', () => {
+  const measured = Object.fromEntries(Array.from({ length: 12 }, (_, units) => [`file-${units}`, units]));
+  const lines = describeDurations(measured, 500, 66).split('\n');
+  expect(lines[1]).toBe('    5.5 s  file-11');
+  expect(lines.slice(10)).toEqual([
+    '    1.0 s  file-2',
+    'These tests took 66 units of 500 ms. Their tier has a budget of 66.',
+  ]);
+  expect(describeDurations(measured, 500, 65)).toContain('over budget');
+});
