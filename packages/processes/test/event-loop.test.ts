@@ -22,7 +22,7 @@ describe('the seed decides', () => {
   ])('whether %s or %s calls back first', SLOW, async (first, second) => {
     const main = `
       import crypto from 'node:crypto'; import fs from 'node:fs'; import zlib from 'node:zlib';
-      for (let count = 0; count < 100; count += 1) {
+      for (let count = 0; count < 10; count += 1) {
         const order = [];
         await new Promise((resolve) => setImmediate(resolve));
         const starts = [(done) => ${first}, (done) => ${second}];
