@@ -2,6 +2,7 @@
 /**
  * `npm run try-as-user`: packs the packages, installs barksim from its tarball, and does what a new user does: in an empty
  * folder, and in a project with jest. `-- --nodes 20,24` does this on other versions of Node.js.
+ * `-- --tarballs FOLDER` uses what `npm run check-packages -- --out FOLDER` has packed.
  *
  * `-- --tools all` tries all combinations of tools instead, and prints their versions (docs/reference/config.md).
  * `-- --tools 2,5` tries only these rows.
@@ -12,7 +13,7 @@ import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 import { nodeBinary } from './node-versions/node-binary.mjs';
-import { packPackages, PUBLISHED } from './packages/pack-packages.mjs';
+import { packPackages, PUBLISHED, tarballsIn } from './packages/pack-packages.mjs';
 import { raftSwarmFiles } from './user-projects/raft-swarm.mjs';
 import {
   COMBINATIONS,
@@ -259,11 +260,20 @@ function chooseTools(rows) {
 }
 
 try {
-  const { nodes, tools } = parseArgs({
-    options: { nodes: { type: 'string', default: process.versions.node.split('.')[0] }, tools: { type: 'string' } },
+  const {
+    nodes,
+    tools,
+    tarballs: packed,
+  } = parseArgs({
+    options: {
+      nodes: { type: 'string', default: process.versions.node.split('.')[0] },
+      tools: { type: 'string' },
+      tarballs: { type: 'string' },
+    },
   }).values;
-  if (tools === undefined) {
-    const tarballs = await packPackages(PUBLISHED, downloads);
+  const chosen = tools === undefined ? undefined : chooseTools(tools);
+  const tarballs = packed === undefined ? await packPackages(PUBLISHED, downloads) : tarballsIn(packed, PUBLISHED);
+  if (chosen === undefined) {
     for (const node of nodes.split(',').map(Number)) {
       // Both projects would download it.
       await nodeBinary(WORKSPACE_ROOT, node);
@@ -273,10 +283,8 @@ try {
       ]);
     }
   } else {
-    const chosen = chooseTools(tools);
-    const [barksim] = await packPackages(['barksim'], downloads);
     const rows = ['| Node.js | package manager | test runner | modules | language |', '|---|---|---|---|---|'];
-    for (const each of chosen) rows.push(await rowOf(each, barksim));
+    for (const each of chosen) rows.push(await rowOf(each, tarballs[0]));
     console.log(`\n${rows.join('\n')}`);
   }
 } catch (error) {

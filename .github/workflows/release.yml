@@ -31,7 +31,7 @@ jobs:
         env:
           VERSION: ${{ inputs.publish }}
       - run: .ci/run
-      - run: npm run -s try-as-user -- --nodes 20,22
+      - run: npm run -s try-as-user -- --nodes 22,24
       # Packing builds the supervisor for each processor for which a compiler is installed.
       - run: npm run install-test-tools -- --arm64
       - run: npm run -s check-packages -- --out tarballs

@@ -23,7 +23,7 @@ const NOT_SOURCE =
  * @returns {string} a hash of the names, sizes and times of all source files
  */
 export function buildInputs(root) {
-  const hash = crypto.createHash('sha256').update(process.version);
+  const hash = crypto.createHash('sha256');
   /** @param {string} file */
   const addFile = (file) => {
     const stat = fs.statSync(path.join(root, file), { throwIfNoEntry: false });

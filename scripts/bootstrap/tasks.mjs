@@ -76,7 +76,12 @@ async function lint() {
 }
 
 async function typecheck() {
-  const { status } = await runTurbo(root, 'run typecheck typecheck-scripts --output-logs=errors-only', 'inherit');
+  // Without --only, turbo would restore the build from its cache, while other steps of `.ci/run` are using it.
+  const { status } = await runTurbo(
+    root,
+    'run typecheck typecheck-scripts --only --output-logs=errors-only',
+    'inherit',
+  );
   return status;
 }
 

@@ -25,7 +25,15 @@ export async function packPackages(names, folder) {
   // The clone itself compiles them on first use, and its tests check that.
   fs.rmSync(path.join(NATIVE, 'built'), { recursive: true, force: true });
   if (status !== 0) throw new Error(`${output}\nCannot pack ${names.join(', ')}: pnpm ended with status ${status}.`);
-  return names.map((name) => path.join(folder, `${name}.tgz`));
+  return tarballsIn(folder, names);
+}
+
+/**
+ * @param {string} folder
+ * @param {readonly string[]} names of packages
+ */
+export function tarballsIn(folder, names) {
+  return names.map((name) => path.resolve(folder, `${name}.tgz`));
 }
 
 /** Builds the supervisor and the preloaded library, so that users need no compiler. */
