@@ -1,4 +1,4 @@
-/** The command `query` finds its database. `barksim/test/servers/postgres.long.test.ts` queries a real one. */
+/** The command `query` finds its database. `servers/test/postgres/failure.long.test.ts` queries a real one. */
 import { looksLikeSql } from '@barksim/wire';
 import { expect, it } from 'vitest';
 import type { CommandContext } from '../src/session/command.ts';

@@ -14,6 +14,7 @@ import {
   type Snapshot,
 } from '@barksim/services/internal';
 import { SECOND, type Fault } from '@barksim/sim-core';
+import { SLOW } from '../../../test-kit.ts';
 import { redisServer, smtpServer } from '../src/index.ts';
 import { needPostgres, needRedis } from './installed-servers.ts';
 import { bank, run, scenarioOf, writeFiles } from './postgres/run-sql.ts';
@@ -52,7 +53,7 @@ function serverFile(code = ''): string {
   return path.join(writeFiles({ 'main.mjs': main }), 'main.mjs');
 }
 
-describe('PostgreSQL', () => {
+describe('PostgreSQL', SLOW, () => {
   beforeEach((context) => void needPostgres(context));
 
   it.each([
@@ -119,7 +120,7 @@ describe('PostgreSQL', () => {
   });
 });
 
-it('has the keys of Redis that do not expire', async (context) => {
+it('has the keys of Redis that do not expire', SLOW, async (context) => {
   needRedis(context);
   const commands = [
     'SET cache 1 EX 99',
@@ -185,7 +186,7 @@ it.each([
   ['data.db', 'wal', 'begin; delete from posts'],
   ['data.db', 'delete', 'begin; delete from posts'],
   [':memory:', 'memory', ''],
-])('has the committed rows of SQLite in %s, with the journal mode %s', async (name, mode, last) => {
+])('has the committed rows of SQLite in %s, with the journal mode %s', SLOW, async (name, mode, last) => {
   const sql = `pragma journal_mode = ${mode}; create table users (id integer primary key); create table posts (author references users, likes);
     insert into users default values; insert into posts values (1, 1); ${last}`;
   const file = serverFile(

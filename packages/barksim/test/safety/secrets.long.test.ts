@@ -3,15 +3,17 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, it } from 'vitest';
+import { filesIn, workingDirectory, writeProject } from '../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
-import { read, write } from '@barksim/project';
-import { filesIn, workingDirectory } from '../../../../test-kit.ts';
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { barksim, parsed } from '../support/run-barksim.ts';
 
 /** As text, and in base64 at each alignment. */
 const CANARY = /.{0,60}(cnry|Y25ye|Nucn|jbnJ5).{0,20}/;
+
+const read = (name: string): string => fs.readFileSync(path.resolve(workingDirectory(), name), 'utf8');
+const write = (name: string, text: string): void => writeProject({ [name]: text });
 
 beforeEach(() => {
   installPackages();

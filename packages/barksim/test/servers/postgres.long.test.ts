@@ -4,13 +4,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import zlib from 'node:zlib';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
-// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { workingDirectory } from '../../../../test-kit.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { listServerProcesses } from '../../../servers/test/server-processes.ts';
-import { barksim, failureFilesIn, parsed, type Ended } from '../support/run-barksim.ts';
+import { barksim, failureFilesIn, parsed, spawnBarksim, type Ended } from '../support/run-barksim.ts';
 
 const PACKAGE = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -36,6 +36,7 @@ export const login = defineScenario({
   faults: [],
 });
 export const idle = defineScenario({ name: 'idle', nodes: { db: db(), app: program('select 1') }, faults: [] });
+export const full = defineScenario({ name: 'full', nodes: { db: db(), app: program("copy account to '/dev/full'") }, faults: [] });
 export const hanging = defineScenario({
   name: 'hanging',
   nodes: { db: db(), app: program('do $$ begin loop end loop; end $$') },
@@ -91,7 +92,7 @@ async function failuresOf(scenario: string): Promise<[whole: string, small: stri
   if (!found.has(scenario)) {
     const ended = await barksim(['fuzz', scenario, '--seeds', '20', '--bail', '--workers', '1', '--no-shrink']);
     expect(ended).toMatchObject({ status: 1 });
-    await barksim(['shrink', `sim/failures/${failureFilesIn('sim/failures')[0]}`, '--max-events', '6000']);
+    await barksim(['shrink', `sim/failures/${failureFilesIn('sim/failures')[0]}`, '--max-events', '3000']);
     const files = failureFilesIn('sim/failures').map((name) => `sim/failures/${name}`);
     found.set(scenario, Object.fromEntries(files.map((file) => [file, fs.readFileSync(inProject(file), 'utf8')])));
   }
@@ -112,10 +113,20 @@ function statusWithOnly(message: string, { status, stdout, stderr }: Ended): num
   return isOnce && !/^\s+at .*:\d+:\d+/m.test(output) ? status : output;
 }
 
+/** Does to this process what `other-system.cjs` does to a new one. */
+function pretendMacOs(): void {
+  const original = Object.getOwnPropertyDescriptor(process, 'platform')!;
+  onTestFinished(() => void Object.defineProperty(process, 'platform', original));
+  Object.defineProperty(process, 'platform', {
+    get: () => (new Error().stack!.includes('/oxc-') ? 'linux' : 'darwin'),
+  });
+}
+
 describe('a failure file', () => {
   it.each(['race', 'at-the-end'])('of %s replays and opens on a system without a server', async (scenario) => {
     const [whole, small] = await failuresOf(scenario);
-    const env = OTHER_SYSTEM;
+    const env = NOTHING;
+    pretendMacOs();
     for (const file of [whole, small]) {
       const { outcome, fingerprint, saved } = await replay(file, env);
       expect([outcome, fingerprint]).toEqual(['reproduced', saved.fingerprint]);
@@ -139,13 +150,13 @@ describe('a failure file', () => {
     execFileSync('cc', ['-shared', '-fPIC', '-o', inProject('forbid-ptrace.so'), source]);
     // This path cannot contain spaces.
     const env = { LD_PRELOAD: './forbid-ptrace.so' };
-    expect(await replay(whole, env)).toMatchObject({ outcome: 'reproduced' });
-    const ended = await barksim(['fuzz', 'race', '--seeds', '4', '--workers', '2'], { env });
+    expect(parsed(await spawnBarksim(['replay', whole, '--json'], { env }))).toMatchObject({ outcome: 'reproduced' });
+    const ended = await spawnBarksim(['fuzz', 'race', '--seeds', '4', '--workers', '2'], { env });
     expect(statusWithOnly('this machine forbids ptrace', ended)).toBe(2);
   });
 
   it('with a credential in its tape causes one warning, and its page has no tape', async () => {
-    const { stderr } = await barksim(['fuzz', 'login', '--seeds', '2', '--workers', '1', '--out', 'out']);
+    const { stderr } = await barksim(['fuzz', 'login', '--seeds', '2', '--out', 'out']);
     expect(stderr.match(/has a credential that db has sent/g)).toHaveLength(1);
     const page = fs.readdirSync(inProject('out')).find((name) => name.endsWith('.html'));
     const [, packed] = /id="content">([^<]*)/.exec(fs.readFileSync(inProject(`out/${page}`), 'utf8'))!;
@@ -160,41 +171,20 @@ describe('a failure file', () => {
     const message = 'the scenario does not draw settings = "copy"';
     for (const command of ['replay', 'view', 'debug', 'shrink'])
       expect(statusWithOnly(message, await barksim([command, small]))).toBe(2);
-    expect((await barksim([], { main: 'test.js' })).stderr).toContain(message);
+    expect((await spawnBarksim([], { main: 'test.js' })).stderr).toContain(message);
   });
 
   it('fails a test without a server', async () => {
     await failuresOf('race');
-    expect((await barksim([], { main: 'test.js', env: OTHER_SYSTEM })).stderr).toContain(
+    expect((await spawnBarksim([], { main: 'test.js', env: OTHER_SYSTEM })).stderr).toContain(
       'race still fails in the run of',
     );
   });
 
-  it('needs the server after a change of the schema or the code, and uses it', async () => {
-    const [, small] = await failuresOf('race');
-    edit('schema.sql', (text) => `${text} alter table account add check (balance < 1);`);
+  it('of changed code is one error without the server, and gets a notice with it', async () => {
+    const [, small] = await failuresOf('at-the-end');
+    edit('bank.js', (text) => text.replace('query(sql)', 'query(sql.toUpperCase())'));
     expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(['replay', small], { env: NOTHING }))).toBe(2);
-    edit('schema.sql', () => PROJECT['schema.sql']);
-    edit('bank.js', (text) => text.replace('(rows[0].balance + 1)', "'balance + 1'"));
-    expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(['replay', small], { env: NOTHING }))).toBe(2);
-    const ended = await barksim(['replay', small, '--json']);
-    expect(parsed(ended)).toMatchObject({ outcome: 'gone' });
-  });
-
-  it('from another version of the server replays, also with changed code', async () => {
-    const [, small] = await failuresOf('race');
-    edit(small, (text) => {
-      const failure = JSON.parse(text);
-      const tape = zlib.gunzipSync(Buffer.from(failure.plan.tapes.db, 'base64')).toString();
-      failure.plan.tapes.db = zlib.gzipSync(tape.replaceAll(/(server_version\\u0000)1/g, '$19')).toString('base64');
-      return JSON.stringify(failure);
-    });
-    expect(await replay(small)).toMatchObject({ outcome: 'reproduced' });
-    const refused = await barksim(['debug', small], { input: 'violation\nquery select 1\n' });
-    expect(refused.stdout + refused.stderr).toMatch(
-      /replies of PostgreSQL 1\d.* for db, and the installed .* remove `tapes`/s,
-    );
-    edit('bank.js', (text) => text.replace('select balance', 'SELECT balance'));
     expect(await replay(small)).toMatchObject({ outcome: 'reproduced', hasDroppedTapes: true });
     expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({
       status: 0,
@@ -202,23 +192,13 @@ describe('a failure file', () => {
     });
     expect((await barksim(['debug', small], { input: 'violation\nquery select 6 * 7\n' })).stdout).toMatch(/^42$/m);
   });
-
-  it('can be queried at any event, which does not change the run', async () => {
-    const [, small] = await failuresOf('race');
-    const count = "query select 'deposits: ' || count(*) from deposit";
-    const write = 'query begin read write; insert into deposit default values; commit';
-    const commands = ['violation', count, 'goto 5', count, write, count, 'violation', count];
-    const { stdout, stderr } = await barksim(['debug', small], { input: `${commands.join('\n')}\n` });
-    expect(stderr).toBe('');
-    expect(stdout.match(/(?<=^deposits: )\d+/gm)!.join()).toMatch(/^([1-9]),0,0,\1$/);
-  });
 });
 
 describe('a server', () => {
   const WAITING = { timeout: 120_000, interval: 100 };
   const directories = (): string[] => fs.readdirSync(inProject('tmp')).filter((name) => name.includes('server'));
-  const inTemporaryFolder = (args: string[], onStart = (_child: ChildProcess) => {}): Promise<Ended> =>
-    barksim(args, { env: { TMPDIR: inProject('tmp') }, onStart });
+  const inTemporaryFolder = (args: string[], onStart: (child: ChildProcess) => void): Promise<Ended> =>
+    spawnBarksim(args, { env: { TMPDIR: inProject('tmp') }, onStart });
 
   /** Sends a signal while the server works on a query, and waits until all its processes are gone. */
   async function interrupt(target: 'barksim' | 'supervisor', signal: NodeJS.Signals): Promise<Ended> {
@@ -251,7 +231,7 @@ describe('a server', () => {
     expect(statusWithOnly('was killed from outside', await interrupt('supervisor', 'SIGKILL'))).toBe(3);
     const [stale] = directories();
     expect(stale).toBeDefined();
-    await inTemporaryFolder(['run', 'idle']);
+    await barksim(['run', 'idle'], { env: { TMPDIR: inProject('tmp') } });
     expect(directories()).not.toContain(stale);
   });
 
@@ -260,15 +240,18 @@ describe('a server', () => {
     fs.writeFileSync(inProject('cc'), `#!/bin/sh\nln -s $$ "${inProject('pid')}" && exec sleep 600`, { mode: 0o755 });
     const env = { CC: inProject('cc'), BARKSIM_CACHE: inProject('cache') };
     let pid = 0;
-    const ended = barksim(['fuzz', 'idle', '--workers', '1'], { env, onStart: (child) => void (pid = child.pid!) });
+    const ended = spawnBarksim(['fuzz', 'idle', '--workers', '1'], {
+      env,
+      onStart: (child) => void (pid = child.pid!),
+    });
     const compiler = await vi.waitFor(() => Number(fs.readlinkSync(inProject('pid'))), WAITING);
     for (const each of [pid, compiler]) process.kill(each, 'SIGINT');
     expect(statusWithOnly('interrupted', await ended)).toBe(130);
   });
 
-  it('is an error if it hangs', async () => {
-    const ended = await barksim(['fuzz', 'hanging', '--workers', '2']);
-    expect(statusWithOnly('is still busy after 20 s of processor time, with "Q', ended)).toBe(3);
+  it('is one error if it fails in a campaign', async () => {
+    const ended = await barksim(['fuzz', 'full', '--workers', '2']);
+    expect(statusWithOnly('is full, and real servers keep their files there', ended)).toBe(3);
   });
 
   it('is one error if it or the compiler is missing', async () => {

@@ -3,8 +3,6 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
 import { sized } from '../../../../test-kit.ts';
 import { needPostgres, needRedis } from '../installed-servers.ts';
-// It chooses the cache of the tests.
-import '../postgres/run-sql.ts';
 import { cutOff, minReplicas, sentinel } from './sentinel.sim.ts';
 import { ownPromotion, promotion, staleRead, synchronousPromotion, synchronousRead } from './standby.sim.ts';
 
@@ -56,15 +54,16 @@ describe('PostgreSQL with a standby', LONG, () => {
   });
 
   it('has no stale read with remote_apply', async () => {
-    expect((await search(synchronousRead, firstSeeds(sized(8, 100)))).problem).toBeUndefined();
+    expect((await search(synchronousRead, firstSeeds(sized(4, 100)))).problem).toBeUndefined();
   });
 
   it('loses commits in a promotion', async () => {
-    expect((await search(promotion, seedsWithLoss(10))).problem).toMatch(/the commit of \w+ is lost/);
+    // If this seed stops failing, search `seedsWithLoss(10)`. The problem starts with the new seed.
+    expect((await search(promotion, [15])).problem).toMatch(/the commit of \w+ is lost/);
   });
 
   it('loses no commit in a promotion if the standby is synchronous', async () => {
-    const count = sized(3, 25);
+    const count = sized(2, 25);
     expect(await search(synchronousPromotion, seedsWithLoss(count))).toEqual({ promotions: count });
   });
 

@@ -4,6 +4,7 @@ import { temporaryFolder } from '../../../../test-kit.ts';
 import { describeMongo } from '../../src/mongo/setup.ts';
 import { describeMysql } from '../../src/mysql/setup.ts';
 import { describePostgres } from '../../src/postgres/setup.ts';
+import { findSupervisor } from '../../src/supervised/native.ts';
 import { needMongo, needMysql, needPostgres } from '../installed-servers.ts';
 
 it.for([
@@ -13,9 +14,10 @@ it.for([
 ] as const)('builds the same image of %s in each cache', { timeout: 600_000 }, ([, need, describe], context) => {
   need(context);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const build = (): string => {
-    vi.stubEnv('BARKSIM_CACHE', temporaryFolder('cache-'));
-    return describe({}, process.cwd()).prepare().imageDigest!;
-  };
-  expect(build()).toBe(build());
+  const findDigest = (): string => describe({}, process.cwd()).prepare().imageDigest!;
+  const ofSharedCache = findDigest();
+  // This thread keeps the supervisor, so the empty cache does not compile it again.
+  findSupervisor();
+  vi.stubEnv('BARKSIM_CACHE', temporaryFolder('cache-'));
+  expect(findDigest()).toBe(ofSharedCache);
 });

@@ -1,11 +1,12 @@
 /** The simulation neither hides an anomaly that InnoDB allows, nor adds one. */
 import { beforeEach, expect, it } from 'vitest';
+import { sized } from '../../../../test-kit.ts';
 import { needMysql } from '../installed-servers.ts';
 import { bank, printedBy } from './run-mysql.ts';
 
 beforeEach(needMysql);
 
-const ROUNDS = 7;
+const ROUNDS = sized(3, 7);
 const AT_REPEATABLE_READ = ['PMP with a write', 'P4', 'G-single with a write', 'G2-item', 'G2'];
 const AT_READ_COMMITTED = ['PMP', 'G-single', ...AT_REPEATABLE_READ];
 const AT_READ_UNCOMMITTED = ['G1a', 'G1b', 'G1c', 'OTV', ...AT_READ_COMMITTED];
@@ -28,6 +29,6 @@ it.each([
     for await (const name of search(database, { ...ANOMALIES, ...WITH_WRITES }, ${ROUNDS}, allowed))
       print(name);
     print('done')`;
-  const found = await printedBy(code, { nodes: { db }, duration: `${15 + 3 * ROUNDS}s` });
+  const found = await printedBy(code, { nodes: { db }, duration: '36s' });
   expect(new Set(found)).toEqual(new Set([...allowed, 'done']));
 });

@@ -1,28 +1,16 @@
 /** Runs small programs against the real PostgreSQL. */
-import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect } from 'vitest';
 import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
 import { nodeProcess, type NodeProcess } from '@barksim/services';
 import { callFromEventLoop, runSeed, type RunOptions, type RunReport, type Scenario } from '@barksim/sim-core';
-import { temporaryFolder } from '../../../../test-kit.ts';
 import { postgresServer, type PostgresOptions } from '../../src/index.ts';
+import { writeFiles } from '../write-files.ts';
+
+export { writeFiles };
 
 const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
-
-// The images of the tests would push those of the user out of the cache.
-process.env['BARKSIM_CACHE'] = pathOf('../../node_modules/.cache/barksim');
-
-/** Writes files into a new folder, and returns it. */
-export function writeFiles(files: Readonly<Record<string, string>>): string {
-  const folder = temporaryFolder('files-');
-  for (const [name, text] of Object.entries(files)) {
-    fs.mkdirSync(path.dirname(path.join(folder, name)), { recursive: true });
-    fs.writeFileSync(path.join(folder, name), text);
-  }
-  return folder;
-}
 
 /** Returns a server with the tables of `schema.sql`. */
 export function bank(options: PostgresOptions = {}): NodeProcess {

@@ -1,10 +1,9 @@
-/** How the servers fail if a scenario says so. */
-import { beforeEach, expect, it } from 'vitest';
+/** How the servers fail if a scenario says so. The node plants these failures, so the server is a script. */
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { redisServer } from '../../src/index.ts';
-import { needRedis } from '../installed-servers.ts';
+import * as launch from '../../src/redis/launch.ts';
 import { printedBy } from '../run-client.ts';
-
-beforeEach(needRedis);
+import { answering, scriptedSetup } from '../scripted/scripted-server.ts';
 
 const CLIENT = `
   import net from 'node:net';
@@ -31,5 +30,9 @@ it.each([
   ['truncate', 'end after +PO at once'],
   ['refuse', 'ECONNREFUSED at once'],
 ])('%s: a client sees "%s"', async (failure, seen) => {
+  const pong = answering(() => '+PONG\r\n');
+  const setup = scriptedSetup(() => (request) => ({ listens: [6379], ...pong(request) }));
+  const spy = vi.spyOn(launch, 'describeRedis').mockReturnValue(setup);
+  onTestFinished(() => spy.mockRestore());
   expect(await printedBy(CLIENT, redisServer({ failures: { [failure]: 1 } }), 6379)).toEqual([seen]);
 });

@@ -1,14 +1,13 @@
 /** The page of a service that calls the real PostgreSQL, Redis and HTTP. It is written without a server. */
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
+import { linkPackages, temporaryFolder, writeProject } from '../../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres, needRedis } from '../../../../servers/test/installed-servers.ts';
 import { closeBrowser, openPage, readContent } from '../../support/open-page.ts';
-import { inShell } from '../../support/run-barksim.ts';
+import { barksim, failureFilesIn } from '../../support/run-barksim.ts';
 
 /** The program computes them, so that only its calls could bring them into the page. */
 const SECRETS = { sql: '19-13-21-17-19', redis: '23-15-16-20-27' };
@@ -60,31 +59,27 @@ export default defineScenario({
   },
   faults: [aimAt('INCR visits to cache', 'lose-reply'), aimAt('PUT archive/report', 'delay-reply')],
 });`,
-  'slow-clock.cjs': 'let millis = 0; performance.now = () => (millis += 60_000);',
 };
 
-const WITHOUT_SERVER = 'BARKSIM_POSTGRES=/none CC=/none BARKSIM_CACHE=/dev/null/none';
+const WITHOUT_SERVER = { BARKSIM_POSTGRES: '/none', CC: '/none', BARKSIM_CACHE: '/dev/null/none' };
 
-const directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-view-servers-'));
-const file = path.join(directory, 'page.html');
+const file = path.join(temporaryFolder('page-'), 'page.html');
 afterAll(closeBrowser);
-afterAll(() => fs.rmSync(directory, { recursive: true }));
 
 let progress: string | undefined;
 let page: Page;
 
 /** Returns the standard error of `view`. */
-function writePage(): string {
-  for (const [name, text] of Object.entries(PROJECT)) fs.writeFileSync(path.join(directory, name), text);
-  fs.mkdirSync(path.join(directory, 'node_modules'), { recursive: true });
-  fs.symlinkSync(
-    fileURLToPath(new URL('../../../node_modules/pg', import.meta.url)),
-    path.join(directory, 'node_modules/pg'),
-  );
-  const run = inShell(`cd '${directory}' && $BARKSIM run bank.sim.mjs --seed 1 --out failures`);
+async function writePage(): Promise<string> {
+  writeProject(PROJECT);
+  linkPackages(['pg']);
+  const run = await barksim(['run', 'bank.sim.mjs', '--seed', '1', '--out', 'failures']);
   expect(run.stdout + run.stderr).toContain('deadlock detected');
-  const variables = `${WITHOUT_SERVER} NODE_OPTIONS='--require ./slow-clock.cjs'`;
-  const view = inShell(`cd '${directory}' && ${variables} $BARKSIM view failures/*.json --out page.html`);
+  // With this clock, every step is slow.
+  let millis = 0;
+  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (millis += 60_000));
+  const args = ['view', `failures/${failureFilesIn('failures')[0]}`, '--out', file];
+  const view = await barksim(args, { env: WITHOUT_SERVER }).finally(() => clock.mockRestore());
   expect(view).toMatchObject({ status: 0 });
   return view.stderr;
 }
@@ -92,7 +87,7 @@ function writePage(): string {
 beforeEach(async (context) => {
   needPostgres(context);
   needRedis(context);
-  progress ??= writePage();
+  progress ??= await writePage();
   page ??= await openPage(context, file, { viewport: { width: 1_440, height: 900 } });
   await page.getByRole('searchbox').fill('');
   await page.getByRole('tab', { name: 'Requests' }).click();

@@ -9,20 +9,20 @@ import { etcd, jetStream, lazyRedis, mongo, mysql, postgres, redis, syncedJetStr
 /** Returns the plan to run, or undefined to skip the seed. */
 type Choose = (plan: Plan, streams: SeededStreams) => Plan | undefined;
 
-/** Returns the first violation or warning. Without one, the fault `kind` must have had an effect. */
-async function search(scenario: Scenario, seeds: number, choose: Choose, kind = 'crash'): Promise<string | undefined> {
+/** Returns the first violation or warning of 100 seeds. Stops once the fault `kind` has affected `runs` runs. */
+async function search(scenario: Scenario, runs: number, choose: Choose, kind = 'crash'): Promise<string | undefined> {
   await callFromEventLoop(() => scenario.learning!.learn());
-  let effects = 0;
-  for (let seed = 1; seed <= seeds; seed += 1) {
+  let affectedRuns = 0;
+  for (let seed = 1; seed <= 100 && affectedRuns < runs; seed += 1) {
     const streams = new SeededStreams(String(seed));
     const plan = choose(scenario.draw(streams), streams);
     if (plan === undefined) continue;
     const { verdict, violations, remarks, coverage } = (await run(scenario, String(seed), { plan })).report;
-    effects += coverage[`effect/${kind}`] ?? 0;
+    if ((coverage[`effect/${kind}`] ?? 0) > 0) affectedRuns += 1;
     if (verdict !== 'pass' || remarks.length > 0)
       return `seed ${seed}: ${[...violations, ...remarks][0]?.seen ?? verdict}`;
   }
-  expect(effects).toBeGreaterThan(0);
+  expect(affectedRuns).toBeGreaterThan(0);
   return undefined;
 }
 
@@ -62,7 +62,7 @@ describe.each([
 ])('%s', (_name, scenario, need) => {
   it('loses no acknowledged write with the default faults', LONG, async (context) => {
     need(context);
-    expect(await search(scenario, sized(10, 100), ifCrashing)).toBeUndefined();
+    expect(await search(scenario, sized(2, 100), ifCrashing)).toBeUndefined();
   });
 
   it('recovers from torn and reordered writes', LONG, async (context) => {

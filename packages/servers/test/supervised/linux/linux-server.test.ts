@@ -52,16 +52,6 @@ async function printedBy(...args: Parameters<typeof scenarioOf>): Promise<readon
   return printed;
 }
 
-it.each<[object, string]>([
-  [{ port: undefined }, 'linuxServer() needs `command` and `port`'],
-  [{ command: ['memcached', '-v'] }, 'Its arguments go into `args`'],
-  [{ agree: { leader: /term (\d+)/ } }, 'expected a regular expression with the group key'],
-  [{ args: '-v' }, 'expected a list of strings'],
-  [{ files: { '../outside': '' } }, 'expected texts by relative path'],
-])('refuses the options %o', (options, message) => {
-  expect(() => linuxServer({ command: 'memcached', port: 1, ...options })).toThrow(message);
-});
-
 it('names a program that is not installed', () => {
   expect(() => scenarioOf('', { command: 'no-such-server' }).prepare!()).toThrow("needs the program 'no-such-server'");
 });
@@ -74,10 +64,10 @@ it.each<Faults>([
   expect(() => learnAndDraw(scenarioOf('', {}, faults), '1')).toThrow(/cannot simulate the fault '.*' for server/);
 });
 
-describe('a Linux program', () => {
+describe('a Linux program', SLOW, () => {
   beforeEach(compile);
 
-  it('is closed when many other scenarios have run since, and starts again if needed', SLOW, async () => {
+  it('is closed when many other scenarios have run since, and starts again if needed', async () => {
     const close = vi.spyOn(SupervisedServer.prototype, 'close');
     onTestFinished(() => close.mockRestore());
     for (const NUMBER of '012345670') await printedBy('', { env: { NUMBER } });

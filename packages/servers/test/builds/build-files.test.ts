@@ -1,0 +1,139 @@
+/** The inputs and outputs of a build. No command runs. */
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { temporaryFolder, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import type { BuildJob, PlacedStep } from '../../src/builds/build-step.ts';
+import { digestSources } from '../../src/builds/inputs.ts';
+import { findActions, prepareNext, withStableIds } from '../../src/builds/next.ts';
+import { linkProject, readOutputs, restoreOutputs, storeOutputs, watchChanges } from '../../src/builds/outputs.ts';
+import { describeProgress, describeStart, findLastSeconds, saveDuration } from '../../src/builds/progress.ts';
+import { ProjectCopy } from '../../src/confinement/project-copy.ts';
+
+const SQLITE = 'SQLite format 3\0';
+const read = (...names: string[]): string => fs.readFileSync(path.join(...names), 'utf8');
+
+beforeEach(({ skip }) => skip(process.platform !== 'linux'));
+
+function jobOf(fields: Partial<PlacedStep> = {}): BuildJob {
+  const root = workingDirectory();
+  const step = { command: 'make', env: {}, inputs: undefined, cwd: root, databases: [], ...fields };
+  return { step, root, packageDirectory: root, earlier: undefined, target: temporaryFolder('build-') };
+}
+
+function copyProject(): { copy: ProjectCopy; app: string } {
+  const copy = ProjectCopy.forCommand('any', [workingDirectory()]);
+  onTestFinished(() => copy.remove());
+  return { copy, app: copy.pathOf(workingDirectory()) };
+}
+
+describe('a build', () => {
+  function dependsOn(name: string, fields?: Partial<PlacedStep>): boolean {
+    const digests = ['one', 'two'].map((text) => {
+      writeProject({ 'package.json': {}, [name]: name.endsWith('.db') ? SQLITE + text : text });
+      return digestSources(jobOf(fields).step);
+    });
+    return digests[0] !== digests[1];
+  }
+
+  it.each(['src/main.ts', '.npmrc', '.server/a.ts', 'app/coverage/page.ts', 'node_modules/.package-lock.json'])(
+    'depends on %s',
+    (name) => {
+      expect(dependsOn(name)).toBe(true);
+    },
+  );
+
+  it.each(['.env', '.idea/a', '.next/a.js', 'a.test.ts', 'sim/a.ts', 'notes.txt', 'data.db', 'node_modules/a/a.js'])(
+    'does not depend on %s',
+    (name) => {
+      expect(dependsOn(name)).toBe(false);
+    },
+  );
+
+  it('with inputs depends only on those, and on the lock file', () => {
+    const inputs = [path.join(workingDirectory(), 'db')];
+    expect(['db/a.sql', 'yarn.lock', 'main.ts'].map((name) => dependsOn(name, { inputs }))).toEqual([
+      true,
+      true,
+      false,
+    ]);
+  });
+
+  it('has the new and changed files as its outputs, without caches', () => {
+    writeProject({ 'src/kept': '', 'src/changed': '', 'node_modules/a': '' });
+    const listChanges = watchChanges(workingDirectory());
+    writeProject({ 'src/changed': 'longer', 'dist/a/b': '', 'node_modules/.cache/a': '' });
+    expect(listChanges().sort()).toEqual(['dist', 'src/changed']);
+  });
+
+  it('stores its outputs with simulated paths, beside links to the project, and restores them', () => {
+    writeProject({ 'tsconfig.json': {}, source: '', 'a.db-wal': 'of the user' });
+    const job = jobOf();
+    const { copy, app } = copyProject();
+    fs.mkdirSync(`${app}/dist`);
+    fs.writeFileSync(`${app}/dist/main`, `${app}/a ${app}-2`);
+    fs.symlinkSync(`${app}/dist/main`, `${app}/dist/link`);
+    fs.writeFileSync(`${app}/a.db`, SQLITE);
+    expect(readOutputs(job.target)).toBeUndefined();
+    storeOutputs(copy, job, ['dist', 'a.db'], (text) => `${text}!`);
+    const build = readOutputs(job.target)!;
+    linkProject(build);
+    expect(build).toMatchObject({
+      outputs: ['dist', 'a.db', 'a.db-wal', 'a.db-shm', 'a.db-journal'],
+      databases: ['a.db'],
+    });
+    expect([read(build.mirror, 'dist/link'), read(build.mirror, 'a.db')]).toEqual([`/./app/a ${app}-2!`, SQLITE]);
+    const links = fs
+      .readdirSync(build.mirror, { withFileTypes: true })
+      .map((entry) => [entry.name, entry.isSymbolicLink()]);
+    expect(Object.fromEntries(links)).toEqual({ 'a.db': false, dist: false, source: true, 'tsconfig.json': false });
+
+    const later = copyProject();
+    restoreOutputs(later.copy, build, job.packageDirectory);
+    expect(read(later.app, 'dist/main')).toBe(`${later.app}/a ${app}-2!`);
+  });
+
+  it('predicts its duration from the last build with the same command', () => {
+    const spy = vi.spyOn(process, 'uptime').mockReturnValue(20);
+    onTestFinished(() => spy.mockRestore());
+    saveDuration(jobOf());
+    expect([jobOf(), jobOf({ command: 'other' })].map(findLastSeconds)).toEqual([20, undefined]);
+    expect(describeStart('make', 20)).toContain('Running `make`, which took 20 s last time.');
+    expect([20, 50].map(describeProgress)).toEqual([
+      'Still building after 20 s.',
+      'Still building after 20 s, about 30 s left.',
+    ]);
+  });
+});
+
+describe('Next.js', () => {
+  it('gets action ids that depend only on the file and the name', () => {
+    const sha1 = (text: string): string => createHash('sha1').update(text).digest('hex');
+    const id = `7f${sha1(`key${workingDirectory()}/app/actions.ts:pay`)}`;
+    writeProject({
+      'app/actions.ts': "'use server'; export async function pay() {}",
+      '.next/server/server-reference-manifest.json': { encryptionKey: 'key', node: { [id]: {} } },
+    });
+    expect(withStableIds(`${id} ${sha1('other')}`, findActions(workingDirectory()))).toBe(
+      `7f${sha1('app/actions.ts:pay')} ${sha1('other')}`,
+    );
+  });
+
+  it('gets a fixed build id and no Google fonts, in the copy only', () => {
+    writeProject({
+      'layout.tsx': "import 'next/font/google'",
+      'node_modules/next/package.json': {},
+      'node_modules/next/dist/build/generate-build-id.js': '',
+      'node_modules/next/dist/compiled/@next/font/dist/google/font-data.json': { 'Open Sans': {} },
+    });
+    const { copy, app } = copyProject();
+    prepareNext(copy, app);
+    expect([app, workingDirectory()].map((folder) => read(folder, 'layout.tsx'))).toEqual([
+      "import 'next/font/absent'",
+      "import 'next/font/google'",
+    ]);
+    expect(read(app, 'node_modules/next/font/absent.js')).toContain('exports["Open_Sans"]');
+    expect(read(app, 'node_modules/next/dist/build/generate-build-id.js')).toContain("() => 'barksim'");
+  });
+});

@@ -1,0 +1,79 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { beforeEach, expect, it } from 'vitest';
+import { callFromEventLoop, runSeed, type Scenario, type TraceLine } from '@barksim/sim-core';
+import { filesIn, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { needPostgres } from '../installed-servers.ts';
+import { withScenario, writeScenario } from '../run-project.ts';
+
+// The tools of the real servers include the compiler of the library that confines the command.
+beforeEach((context) => void needPostgres(context));
+
+function writeBuild(file: string, ...steps: object[]): void {
+  writeScenario(`const app = nodeProcess('${file}', { build: cachedBuild(...${JSON.stringify(steps)}) });
+    export default defineScenario({ name: 'app', nodes: { app }, faults: [] });`);
+  // The builder is a process that inherits the standard error.
+  writeProject({
+    'log.cjs': "console.error = (line) => require('fs').appendFileSync(__dirname + '/build.log', line);",
+  });
+}
+
+/** Returns what the builder and the program print. */
+async function run(): Promise<string> {
+  writeProject({ 'build.log': '' });
+  const notes: unknown[] = [];
+  const trace = ({ kind, data }: TraceLine): void => void (kind === 'note' && notes.push(data));
+  const prepareAndRun = (scenario: Scenario) => {
+    scenario.prepare!();
+    return callFromEventLoop(() => runSeed(scenario, 'no-faults', { trace }));
+  };
+  await withScenario(prepareAndRun, { NODE_OPTIONS: '--require ./log.cjs' });
+  return [fs.readFileSync(path.join(workingDirectory(), 'build.log'), 'utf8'), ...notes].join(' ');
+}
+
+it('shows outputs among the sources, and builds again only for a change of an input', async () => {
+  writeBuild('src/main.ts', { command: 'mkdir src/made && cp word.txt src/made/word.ts', inputs: ['word.txt'] });
+  writeProject({
+    'tsconfig.json': { compilerOptions: { paths: { '@/*': ['./src/*'] } } },
+    'word.txt': "export const word = 'first';",
+    'src/main.ts': "import { word } from '@/made/word'; console.log(`the word is ${word}`);",
+  });
+  expect(await run()).toMatch(/Running.*the word is first.*\(src\/main.ts:1\)/);
+  writeProject({ 'src/new.ts': "console.log('a new file');", 'src/main.ts': "import './new'; import './made/word';" });
+  expect(await run()).toMatch(/^(?!.*Running).*a new file/);
+  writeProject({ 'word.txt': "console.log('second');" });
+  expect(await run()).toMatch(/Running.*took \d+ s last time.*second/);
+  expect(filesIn('src')).toEqual(['main.ts', 'new.ts']);
+});
+
+it('gives a build no .env, no old output, and no way to change the project', async () => {
+  const command = `echo changed >"${workingDirectory()}/.env"; mkdir .output &&
+    echo "console.log('settings: [$(cat .env)]', require('fs').readdirSync('$PWD/.output'))" >.output/main.js`;
+  writeBuild('.output/main.js', { command });
+  writeProject({ '.env': 'KEY=private', '.output/old.js': '' });
+  expect(await run()).toContain("settings: [] [ 'main.js' ]");
+  expect(fs.readFileSync(path.join(workingDirectory(), '.env'), 'utf8')).toBe('KEY=private');
+});
+
+it("hides the log of the user's own database beside a new one", async () => {
+  writeBuild('main.js', { sql: { 'data/notes.db': 'schema.sql' } });
+  writeProject({
+    'schema.sql': 'create table notes (id)',
+    'data/notes.db': 'SQLite format 3\0',
+    'data/notes.db-wal': 'rows of the user',
+    'main.js':
+      "const fs = require('fs'); console.log(fs.readdirSync('data'), fs.readFileSync('data/notes.db').includes('notes'));",
+  });
+  expect(await run()).toContain("[ 'notes.db' ] true");
+});
+
+it.for([
+  [{ command: 'echo no compiler; exit 3' }, /has failed with exit status 3.*\| no compiler/s],
+  [{ sql: { '../notes.db': 'package.json' } }, /expected a path inside of the project/],
+  [{ sql: { 'notes.db': 'package.json' } }, /package.json has failed: unrecognized token/],
+  [{ inputs: [] }, /invalid step of cachedBuild/],
+  [{ command: 'true' }, /unknown program file main.js/],
+] as const)('explains the step %j', async ([step, message]) => {
+  writeBuild('main.js', step);
+  await expect(run()).rejects.toThrow(message);
+});

@@ -1,0 +1,90 @@
+/** Linux programs under test, with `register.py` as the server and as its client: faults, histories, stories and tapes. */
+import { beforeEach, expect, it } from 'vitest';
+import { defineScenario, linearizable, type ScenarioOptions } from '@barksim/authoring';
+import { register } from '@barksim/authoring/protocols';
+import { withStory } from '@barksim/debugger';
+import {
+  callFromEventLoop,
+  failureOf,
+  runSeed,
+  SECOND,
+  type Fault,
+  type Scenario,
+  type Trigger,
+} from '@barksim/sim-core';
+import { linuxClient, linuxServer } from '../../src/index.ts';
+import { needPython, pythonProgram } from '../python-program.ts';
+
+type Faults = NonNullable<ScenarioOptions<any, any>['faults']>;
+
+const SOURCE = new URL('register.py', import.meta.url);
+
+beforeEach(needPython);
+
+function scenarioOf(role: string, mistake: string, faults: Faults = 'common'): Scenario {
+  return defineScenario<any>({
+    name: 'register',
+    nodes: {
+      server: linuxServer({ ...pythonProgram(SOURCE, role, mistake), port: 7000 }),
+      client: linuxClient(pythonProgram(SOURCE, 'client', mistake)),
+    },
+    faults,
+    checks: [linearizable(register())],
+    duration: '15s',
+  });
+}
+
+const run = (scenario: Scenario, seed = 0) => callFromEventLoop(() => runSeed(scenario, String(seed)));
+
+it('finds an answer before its sync with the default faults, and tells the cause from the log', async () => {
+  const scenario = scenarioOf('server', 'answers-first');
+  for (let seed = 0; seed < 40; seed += 2) {
+    const failure = failureOf(scenario, await run(scenario, seed));
+    if (failure === undefined) continue;
+    const { story } = await callFromEventLoop(() => withStory(scenario, failure));
+    const text = story!.lines.map((line) => line.text).join('\n');
+    expect(text).toMatch(/server loses power.*not synced: 4 bytes of value.*server: recovers.*client: read/s);
+    expect(text).not.toContain('serves a request');
+    return expect((await run(scenarioOf('server', 'none'), seed)).verdict).toBe('pass');
+  }
+  expect.unreachable('all seeds have passed');
+});
+
+it.each([
+  ['prints:serves a', true],
+  ['prints:never', false],
+  ['server/syncs', true],
+  ['server/answers', true],
+  ['server/sends-during-sync', false],
+])('knows whether a correct server has the moment %s', async (when, fires) => {
+  const triggers: Trigger[] = [{ when, nodes: [0], fault: { kind: 'pause', nodes: ['it'] } }];
+  const { plan } = await run(scenarioOf('server', 'none', { draw: () => ({ settings: null, faults: [], triggers }) }));
+  expect(plan.faults.length > 0).toBe(fires);
+});
+
+it.each<[string, Fault, number]>([
+  ['inputs', { kind: 'batched-inputs', nodes: [0], at: SECOND, maxMicros: SECOND }, 3],
+  ['threads', { kind: 'stalled-threads', nodes: [0], at: SECOND, ppm: 150_000, maxMicros: SECOND / 10 }, 4],
+])('lets %s race only with their fault', async (race, fault, code) => {
+  expect((await run(scenarioOf('race', race, []))).violations).toEqual([]);
+  expect((await run(scenarioOf('race', race, [fault]))).violations[0]?.seen).toContain(`exits with code ${code}`);
+});
+
+it('passes a reply after a half-close, and fails the writes to a peer that is gone', async () => {
+  const source = new URL('connection-ends.py', import.meta.url);
+  const scenario = defineScenario({
+    name: 'ends',
+    nodes: {
+      server: linuxServer({ ...pythonProgram(source, 'server'), port: 7000 }),
+      client: linuxClient(pythonProgram(source, 'client')),
+    },
+    faults: [{ kind: 'crash', nodes: ['server'], at: 3 * SECOND, until: 4 * SECOND }],
+  });
+  const [{ seen, atMicros } = {}] = (await run(scenario)).violations;
+  expect(seen).toContain('client exits with code 5');
+  expect(atMicros).toBeGreaterThan(4 * SECOND);
+});
+
+it('refuses a history that the client has buffered', async () => {
+  await expect(run(scenarioOf('server', 'no-flush', []))).rejects.toThrow('Flush the output after each line');
+});

@@ -1,0 +1,190 @@
+/** What barksim learns from MongoDB's commands, and what it asks by itself. The server is a script. */
+import { describe, expect, it } from 'vitest';
+import { SECOND } from '@barksim/sim-core';
+import { encodeMessage, readMessage, type BsonDocument } from '@barksim/wire/mongo';
+import { mongoServer, type MongoOptions } from '../../src/index.ts';
+import type { LiveServer } from '../../src/live/live-server.ts';
+import { renamingMember } from '../../src/mongo/member-name.ts';
+import { MONGO_MIGRATION } from '../../src/mongo/migration-protocol.ts';
+import type { MongoProtocol } from '../../src/mongo/mongo-protocol.ts';
+import { parseQuery } from '../../src/mongo/shell-query.ts';
+import { recipeOf } from '../scripted/recipe-of.ts';
+import { recordingHost } from '../scripted/recording-host.ts';
+import { answering, scriptedLink } from '../scripted/scripted-server.ts';
+
+const found = (...firstBatch: BsonDocument[]): BsonDocument => ({ cursor: { firstBatch, id: 0 }, ok: 1 });
+const failed = (code: number): BsonDocument => ({ ok: 0, code, codeName: 'Bad', errmsg: 'no' });
+const TRANSACTION = { lsid: { id: 'a' }, txnNumber: 1, autocommit: false };
+const INSERT = { insert: 'jobs', documents: [{ _id: 1 }] };
+const BEGIN = { ...INSERT, ...TRANSACTION, startTransaction: true };
+
+/** `answer` replies to barksim's own commands, which `asked` lists. `run` shows it a client's command and its reply. */
+function start(
+  answer: (command: BsonDocument) => BsonDocument | undefined = () => found(),
+  options: MongoOptions = {},
+) {
+  const asked: BsonDocument[] = [];
+  const { link } = scriptedLink(
+    answering((bytes) => {
+      asked.push(readMessage(bytes).body);
+      const reply = answer(asked.at(-1)!);
+      return reply && encodeMessage(reply);
+    }),
+  );
+  const { host, node } = recordingHost();
+  const protocol = recipeOf(() => mongoServer(options)).createProtocol(link, host, undefined, {}) as MongoProtocol;
+  const session = protocol.openSession('app');
+  const run = (command: BsonDocument, reply: BsonDocument = { ok: 1 }, $db = 'test'): void => {
+    session.onInput!(encodeMessage({ ...command, $db }));
+    session.onData!(encodeMessage(reply));
+    protocol.afterInput();
+  };
+  return { protocol, link, node, asked, run };
+}
+
+describe('a session', () => {
+  it.each<[BsonDocument, BsonDocument, object, boolean]>([
+    [{ find: 'jobs' }, found(), { hasEffect: false, isFailed: false }, true],
+    [{ find: 'jobs' }, found({ a: 1 }), { hasEffect: true, returned: { count: 1 } }, true],
+    [INSERT, { n: 1, ok: 1 }, { hasEffect: true, accesses: [{}] }, true],
+    [{ ping: 1 }, { ok: 1 }, { isFailed: false }, false],
+    [{ createIndexes: 'jobs' }, { ok: 1 }, { isFailed: false }, false],
+    [{ createIndexes: 'jobs' }, failed(2), { hasEffect: true, isFailed: true }, true],
+    [{ getMore: 1, collection: 'jobs' }, found(), { hasEffect: false }, false],
+  ])('describes %j with the reply %j', (command, reply, fact, isInStory) => {
+    const { run, node } = start();
+    run({ hello: 1 });
+    run(command, reply);
+    expect([node.facts, node.notes.length > 0]).toMatchObject([[fact], isInStory]);
+  });
+
+  it('runs the checks after a commit, and not after a read or an abort', () => {
+    const { protocol, run, node } = start(() => found({ _id: 1 }), { always: { none: 'db.jobs.find()' } });
+    for (const command of [
+      BEGIN,
+      { abortTransaction: 1, ...TRANSACTION },
+      { find: 'jobs' },
+      BEGIN,
+      { commitTransaction: 1, ...TRANSACTION },
+    ])
+      run(command);
+    expect(node.violations.map(({ seen }) => seen)).toEqual([
+      'db1 returns { _id: 1 }',
+      'db1 returns { _id: 1 } after transaction 3 of app commits',
+    ]);
+    expect(protocol.watch.sessions.size).toBe(1);
+  });
+
+  it.each([
+    [SECOND - 1, [], []],
+    [SECOND, [TRANSACTION], []],
+    [SECOND, [], ['the session of transaction 1 of app ends, and rolls back']],
+  ])('after %i µs, while the server has the transactions %j, shows %j', (micros, open, notes) => {
+    const { protocol, run, node } = start(() => found(...open));
+    run(BEGIN);
+    node.nowMicros = micros;
+    protocol.afterInput();
+    expect(node.notes.slice(1)).toEqual(notes);
+  });
+});
+
+describe('a check', () => {
+  const query = parseQuery('db.jobs.find({ due: 1 })');
+
+  it.each([
+    ['no-reply', []],
+    ['no-reply', [failed(11_600)]],
+    ['data', [failed(2), { ok: 1 }]],
+    ['invalid', [failed(2), failed(2)]],
+    ['absent', [found(), found()]],
+    ['no-rows', [found(), found({ name: 'jobs' }), found()]],
+    ['rows', [found({ due: 1 }), found({ name: 'jobs' }), found()]],
+  ])('has the answer %s after the replies %j', (type, replies) => {
+    expect(start(() => replies.shift()).protocol.checkReader.answer(query).type).toBe(type);
+  });
+
+  it('looks for each of its names until that exists', () => {
+    const { protocol, asked } = start((command) => ('listCollections' in command ? found({ name: 'jobs' }) : found()));
+    protocol.checkReader.answer(query);
+    protocol.checkReader.answer(query);
+    expect(Object.fromEntries(protocol.checkReader.hasExisted)).toEqual({
+      'the collection jobs': true,
+      'the field jobs.due': false,
+    });
+    expect(asked.filter((command) => 'listCollections' in command)).toHaveLength(1);
+  });
+
+  it.each<[MongoOptions, BsonDocument, string]>([
+    [{}, INSERT, 'majority'],
+    [{}, { ...INSERT, writeConcern: { w: 1 } }, 'local'],
+    [{}, { endSessions: [], writeConcern: { w: 0 } }, 'majority'],
+    [{ replicaSet: false }, INSERT, 'local'],
+  ])('with %j, after %j, reads at the level %s', (options, command, level) => {
+    const { protocol, run, asked } = start(undefined, options);
+    run(command);
+    protocol.checkReader.answer(query);
+    expect(asked[0]).toMatchObject({ readConcern: { level } });
+  });
+});
+
+it("has the collections of the clients' databases in a snapshot", () => {
+  const $oid = 'ab'.repeat(12);
+  const { protocol, run } = start((command) =>
+    'listCollections' in command
+      ? found({ name: 'jobs' }, { name: 'system.views' })
+      : found({ owners: [{ id: { $oid } }, null] }),
+  );
+  for (const database of ['shop', 'local']) run(INSERT, undefined, database);
+  run({ ping: 1 }, undefined, 'admin');
+  const rows = [{ owners: [{ id: $oid }, null] }];
+  expect(protocol.readTables()).toEqual({ jobs: rows, 'shop.jobs': rows });
+});
+
+it.each([
+  [found({ a: 1 }), ['{ a: 1 }', '(1 document)']],
+  [{ cursor: { firstBatch: [], id: 7 }, ok: 1 }, ['the result has more than 16 MB']],
+  [failed(2), ['error Bad: no']],
+])('shows the reply %j in the debugger', (reply, lines) => {
+  const { protocol, link, asked } = start(() => reply);
+  expect(protocol.query(link, 'db.jobs.find()')).toEqual(lines);
+  expect(asked).toMatchObject([{ aggregate: 'jobs' }]);
+});
+
+it("puts the node's name into the reply to hello, and into no other one", () => {
+  const rename = (body: BsonDocument) => readMessage(renamingMember('db')(encodeMessage(body))).body;
+  expect(rename({ me: '127.0.0.1:1', primary: '127.0.0.1:1' })).toEqual({
+    me: 'db:1',
+    primary: 'db:1',
+    hosts: ['db:1'],
+  });
+  expect(rename({ address: '127.0.0.1' })).toEqual({ address: '127.0.0.1' });
+});
+
+it('sets up the replica set and the user, and inserts documents by the hundred', () => {
+  const documents = Array.from({ length: 200 }, (_, _id) => ({ _id }));
+  const content = {
+    port: 1,
+    database: 'shop',
+    replicaSet: 'rs0',
+    user: 'ann',
+    password: 'a',
+    collections: [['jobs', documents]],
+  } as const;
+  const setUp = (codeOfCreate: number): BsonDocument[] => {
+    const { link, asked } = start((command) => ('create' in command ? failed(codeOfCreate) : found()));
+    const server = { link, waitUntil() {} } as unknown as LiveServer;
+    MONGO_MIGRATION.begin!(server, content);
+    MONGO_MIGRATION.end!(server, content);
+    return asked;
+  };
+  // This code says that the collection exists.
+  expect(setUp(48)).toMatchObject([
+    { replSetInitiate: { _id: 'rs0' } },
+    { createUser: 'ann', $db: 'admin' },
+    { createUser: 'ann', $db: 'shop' },
+    { create: 'jobs' },
+    { documents: documents.slice(0, 100) },
+    { documents: documents.slice(100) },
+  ]);
+  expect(() => setUp(2)).toThrow('mongoServer() cannot run');
+});

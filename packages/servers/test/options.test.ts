@@ -1,0 +1,129 @@
+/** Invalid options are refused before any server starts. */
+import { describe, expect, it } from 'vitest';
+import {
+  cachedBuild,
+  etcdServer,
+  linuxClient,
+  linuxServer,
+  mongoServer,
+  mysqlServer,
+  natsServer,
+  postgresServer,
+  redisSentinel,
+  redisServer,
+  smtpServer,
+  type PostgresOptions,
+} from '../src/index.ts';
+
+describe('postgresServer', () => {
+  it.each<[object, string | RegExp]>([
+    [{ databse: 'shop' }, 'did you mean database?'],
+    [{ version: 14 }, 'invalid version 14 of PostgreSQL: expected one of 15, 16, 17, 18'],
+    [
+      { sql: 'create table item (name text);' },
+      "invalid `sql` of postgresServer(): expected paths, such as 'db/schema.sql'",
+    ],
+    [{ sql: 'missing.sql' }, /SQL file.*missing\.sql/],
+    [{ migrate: 'prisma migrate deploy' }, 'invalid `migrate` of postgresServer(): expected a command and the files'],
+    [{ always: { paid: () => true } }, 'invalid `always` of postgresServer(): expected queries by name'],
+    [{ settings: { Listen_Addresses: '*' } }, 'the setting listen_addresses cannot be changed'],
+    [{ settings: { 'data-directory': '/var/lib/postgresql' } }, 'the setting data_directory cannot be changed'],
+  ])('refuses the options %j', (options, message) => {
+    expect(() => postgresServer(options as PostgresOptions)).toThrow(message);
+  });
+});
+
+describe('etcdServer', () => {
+  it.each([
+    [{ settings: { 'data-dir': '/var/lib/etcd' } }, 'the setting data-dir cannot be changed'],
+    [{ settings: ['--debug'] }, 'expected values by name'],
+    [{ members: 3 }, /members/],
+  ])('refuses the options %j', (options, message) => {
+    expect(() => etcdServer(options as never)).toThrow(message);
+  });
+});
+
+describe('linuxServer', () => {
+  it.each<[object, string]>([
+    [{ port: undefined }, 'linuxServer() needs `command` and `port`'],
+    [{ command: ['memcached', '-v'] }, 'Its arguments go into `args`'],
+    [{ agree: { leader: /term (\d+)/ } }, 'expected a regular expression with the group key'],
+    [{ args: '-v' }, 'expected a list of strings'],
+    [{ files: { '../outside': '' } }, 'expected texts by relative path'],
+  ])('refuses the options %o', (options, message) => {
+    expect(() => linuxServer({ command: 'memcached', port: 1, ...options })).toThrow(message);
+  });
+});
+
+describe('replication', () => {
+  it.each([
+    ['expected true or false', () => redisServer({ replication: 1 as never })],
+    ['appendonly cannot be changed', () => redisServer({ settings: { appendonly: 'no' } })],
+    ['the name of a group', () => redisSentinel('redis://redis')],
+    ['`replication: true` too', () => postgresServer({ settings: { synchronous_standby_names: '*' } })],
+  ])('an invalid option gets an error with "%s"', (message, create) => {
+    expect(create).toThrow(message);
+  });
+});
+
+const DEFINITIONS = {
+  cachedBuild,
+  linuxClient,
+  linuxServer,
+  mongoServer,
+  mysqlServer,
+  natsServer,
+  postgresServer,
+  redisServer,
+  smtpServer,
+};
+const migrate = { command: 'migrate', inputs: ['src'] };
+const program = { command: 'sh', port: 80 };
+
+it.each<[keyof typeof DEFINITIONS, object, string]>([
+  ['postgresServer', { atTheEnd: {} }, 'expected `eventually`'],
+  ['postgresServer', { user: '' }, 'invalid `user`'],
+  ['postgresServer', { binary: 1 }, 'invalid `binary`'],
+  ['postgresServer', { settings: null }, 'invalid `settings`'],
+  ['postgresServer', { settings: { tcp_keepalives_idle: '1s' } }, 'expected a number of seconds'],
+  ['postgresServer', { migrate: { ...migrate, inputs: [] } }, 'invalid `migrate`'],
+  ['postgresServer', { migrate: { ...migrate, stopAfter: '' } }, 'invalid `migrate`'],
+  ['postgresServer', { migrate: { ...migrate, env: { PORT: 1 } } }, 'invalid `migrate.env`'],
+  ['postgresServer', { migrate: { ...migrate, cwd: '' } }, 'invalid `migrate.cwd`'],
+  ['postgresServer', { migrate: { ...migrate, cwd: 'missing' } }, 'directory of the migration'],
+  ['postgresServer', { migrate: { ...migrate, sql: 'missing' } }, 'SQL file'],
+  ['mongoServer', { migrate: { ...migrate, sql: 'src' } }, 'no option `migrate.sql`'],
+  ['mongoServer', { always: { paid: 1 } }, 'invalid `always`'],
+  ['mysqlServer', { settings: { port: 1 } }, 'the setting port cannot be changed'],
+  ['natsServer', { settings: { cluster: {} } }, 'the setting cluster cannot be changed'],
+  ['redisServer', { settings: { save: [] } }, 'invalid `settings`'],
+  ['redisServer', { persistence: 'often' }, "persistence 'often'"],
+  ['smtpServer', { port: 8025 }, 'expected another port'],
+  ['linuxClient', {}, 'needs `command`'],
+  ['linuxServer', { ...program, port: 0 }, 'expected a port'],
+  ['linuxServer', { ...program, port: 65_536 }, 'expected a port'],
+  ['linuxServer', { ...program, env: { PORT: 1 } }, 'expected strings by name'],
+  ['linuxServer', { ...program, command: './missing' }, 'unknown program'],
+  ['cachedBuild', {}, 'invalid step'],
+  ['cachedBuild', { sql: { 'a.db': 1 } }, 'invalid `sql`'],
+  ['cachedBuild', { sql: { 'a.db': 'src' }, env: {} }, 'a `command` for `env` and `inputs`'],
+  ['cachedBuild', { command: 'make', env: { A: 1 } }, 'invalid `env`'],
+  ['cachedBuild', { command: 'make', inputs: [] }, 'invalid `inputs`'],
+  ['cachedBuild', { command: 'make', inputs: ['missing'] }, 'input of the build'],
+])('%s refuses %j', (name, options, message) => {
+  expect(() => DEFINITIONS[name](options as never)).toThrow(message);
+});
+
+it.each<[keyof typeof DEFINITIONS, object]>([
+  [
+    'postgresServer',
+    { version: 16, binary: 'bin', tls: true, migrate: { ...migrate, env: { A: '' }, sql: 'src', cwd: 'src' } },
+  ],
+  ['postgresServer', { replication: true, settings: { synchronous_standby_names: '*' } }],
+  ['mongoServer', { user: 'ann', password: 'secret', replicaSet: false, migrate }],
+  ['linuxServer', { ...program, port: 65_535, env: { A: '' }, files: { 'conf/a': '' } }],
+  ['cachedBuild', { command: 'make', env: { A: '' }, inputs: ['src'] }],
+  ['cachedBuild', { sql: { 'a.db': ['src'] } }],
+])('%s accepts %j', (name, options) => {
+  expect(() => DEFINITIONS[name](options as never)).not.toThrow();
+});
