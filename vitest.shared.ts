@@ -11,6 +11,8 @@ const config: ViteUserConfig = defineConfig({
     setupFiles: fileURLToPath(new URL('vitest.setup.ts', import.meta.url)),
     // Node.js loads the other packages itself. Vite's loader would slow down every call between their modules.
     server: { deps: { external: [/\/packages\/[\w-]+\/(dist|bundle)\//] } },
+    // For `withSourceMaps`, before vitest replaces the function.
+    execArgv: ['--import=data:text/javascript,Error[Symbol.for("original")]=Error.prepareStackTrace'],
     // By default, vitest leaves one core idle.
     maxWorkers: '100%',
     // Only to stop a test that hangs.
