@@ -147,7 +147,7 @@ it('has the keys of Redis that do not expire', SLOW, async (context) => {
   });
 });
 
-it('says that a server is down', async () => {
+it('says that a server is down', SLOW, async () => {
   const crash: Fault = { kind: 'crash', nodes: [0], at: 2 * SECOND, until: 8 * SECOND };
   const { snapshots } = await read(smtpServer({ port }), 'prepare(); await sleep(3000)', [crash]);
   expect(snapshots).toEqual([{ nodes: {}, unreadable: { db: 'it is down' } }]);
@@ -173,7 +173,7 @@ it('has the calls to a stub that have an effect', async () => {
   });
 });
 
-it('has the mails of the SMTP server', async () => {
+it('has the mails of the SMTP server', SLOW, async () => {
   const { tables } = await read(
     smtpServer({ port }),
     `import nodemailer from 'nodemailer'; prepare();

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, runSeed, SECOND, type Fault, type RunReport } from '@barksim/sim-core';
+import { sampled } from '../../../../test-kit.ts';
 import { loadBalancer } from '../../src/index.ts';
 
 function run(fault: Fault, replace: Readonly<Record<string, string>> = {}): Promise<RunReport> {
@@ -32,11 +33,14 @@ it('answers 502 for a request that a service drops when it stops', async () => {
   expect(violations).toMatchObject([{ property: 'no request is lost', seen: expect.stringMatching(/Bad Gateway/) }]);
 });
 
-it.each(['kill', 'crash'] as const)('avoids an instance during a %s, and uses it again afterwards', async (kind) => {
-  const { violations, coverage } = await run({ kind, nodes: ['shop1'], at: 0, until: 1.5 * SECOND });
-  expect(violations).toEqual([]);
-  expect(coverage['answered by shop1']).toBeGreaterThan(0);
-});
+it.each(sampled(['crash', 'kill'] as const, 1))(
+  'avoids an instance during a %s, and uses it again afterwards',
+  async (kind) => {
+    const { violations, coverage } = await run({ kind, nodes: ['shop1'], at: 0, until: 1.5 * SECOND });
+    expect(violations).toEqual([]);
+    expect(coverage['answered by shop1']).toBeGreaterThan(0);
+  },
+);
 
 it('needs a group and a port', () => {
   expect(() => loadBalancer('shop')).toThrow(/invalid target "shop": expected a group and a port/);

@@ -1,6 +1,7 @@
 /** The node of a server outside of a simulation. The test sets its clock and faults, and reads what it has been told. */
 import type { DeviceHost } from '@barksim/services/internal';
-import { SeededStreams, type ExternalFiles } from '@barksim/sim-core';
+import { SeededStreams } from '@barksim/sim-core';
+import type { ExternalFiles } from '@barksim/sim-core/internal';
 import type { ServerPlace } from '../../src/index.ts';
 
 /** Returns a place in the group `db`, whose nodes are `db1` at 10.0.0.1, and so on. */

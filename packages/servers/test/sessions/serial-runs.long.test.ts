@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { expect, it, type TestContext } from 'vitest';
 import { targetOfFailure } from '@barksim/debugger';
-import { callFromEventLoop, runSeed, withoutTapes, type Failure, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, runSeed, SECOND, withoutTapes, type Failure, type Scenario } from '@barksim/sim-core';
 import { IS_NIGHTLY, isUpdatingSnapshots, writeProject } from '../../../../test-kit.ts';
 import { needMongo, needMysql } from '../installed-servers.ts';
 import { debug, failureOfSeed, reportFromTapes, withScenario, writeScenario } from '../run-project.ts';
@@ -52,8 +52,12 @@ function writeApp(connect: string, deposit: string): void {
 /** Runs the stored plan of the trial. The nightly run searches again, and so does `vitest -u`, which stores the plan. */
 async function loseUpdate(scenario: Scenario, name: string, context: TestContext): Promise<Failure> {
   const file = new URL(`lost-update.${name.toLowerCase()}.json`, import.meta.url);
-  if (!IS_NIGHTLY && !isUpdatingSnapshots(context))
-    return failureOfSeed(scenario, 'trial-0', { plan: JSON.parse(fs.readFileSync(file, 'utf8')) });
+  if (!IS_NIGHTLY && !isUpdatingSnapshots(context)) {
+    const plan = JSON.parse(fs.readFileSync(file, 'utf8'));
+    // The search waits two minutes for the data to heal, which is costly with a real server.
+    plan.script.sending.waitMicros = 4 * SECOND;
+    return failureOfSeed(scenario, 'trial-0', { plan: { ...plan, faultsEndMicros: 12 * SECOND } });
+  }
   const failure = await failureOfSeed(scenario, 'trial-0');
   if (isUpdatingSnapshots(context)) fs.writeFileSync(file, JSON.stringify(withoutTapes(failure.plan)));
   return failure;

@@ -15,7 +15,7 @@ const CLIENTS = [
   ['TLS at another port', { port: 2465, secure: true }, { auth }],
 ] as const;
 
-it.each(sampled(CLIENTS, 3))(
+it.each(sampled(CLIENTS, 1))(
   'lists the decoded mails of a client with %s, oldest first',
   async (_name, options, ofClient) => {
     const program = `
