@@ -1,1 +1,1 @@
-export { default } from '../../vitest.shared.ts';
+export { inSharedProcesses as default } from '../../vitest.shared.ts';

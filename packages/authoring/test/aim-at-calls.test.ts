@@ -1,6 +1,6 @@
 import { SECOND, SeededStreams, type CallFault } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { CallAimer } from '../src/swarm/aim-at-calls.ts';
+import { CallAimer, type AimOptions } from '../src/swarm/aim-at-calls.ts';
 import type { RehearsedCall } from '../src/swarm/profile.ts';
 
 /** Returns the faults of the first runs of a service that has 40 kinds of reads, and then 40 kinds of writes. */
@@ -31,4 +31,50 @@ it('every write fails once before a read does', () => {
     .flat()
     .flatMap(({ action, call }) => (action === 'fail' && call !== undefined ? call.split(' ')[0] : []));
   expect(failed.indexOf('read')).toBe(40);
+});
+
+const WRITE: RehearsedCall = { kind: 'write', onlyReads: false, medium: 'message', group: 'app', calleeGroup: 'db', times: [SECOND], timeouts: [] };
+
+/** Returns the faults of each of the first 32 runs. */
+function runsWith(calls: Partial<RehearsedCall>[], changes: Partial<AimOptions> = {}): CallFault[][] {
+  const aimer = new CallAimer({
+    profile: { calls: calls.map((call) => ({ ...WRITE, ...call })), timeouts: [SECOND], work: 0, diskUsers: ['db'] },
+    groups: { app: [0, 1], db: [2], cache: [3], test: [4] },
+    servers: [0, 1, 2, 3],
+    stops: ['crash'],
+    proxyCodes: [503],
+    stopsKnownNodes: false,
+    endMicros: 5 * SECOND,
+    ...changes,
+  });
+  return Array.from({ length: 32 }, (_, run) => aimer.drawRun(new SeededStreams(`${run}`).stream('aims'), BigInt(run)));
+}
+
+it.each([{ times: [0] }, { times: [5 * SECOND] }, { group: 'gone' }])('no fault aims at a call with %j', (call) => {
+  expect(runsWith([call]).flat()).toEqual([]);
+});
+
+it.each<[string, Partial<AimOptions>, string[]]>([
+  ['app', {}, ['crash of 2']],
+  ['app', { stops: ['pause'], stopsKnownNodes: true }, ['pause of 1']],
+  ['app', { stops: [] }, []],
+  ['test', {}, []],
+])('the callers in %s, with the options %j, get the stops %j', (group, options, expected) => {
+  const stops = runsWith([{ group }], options).flat().filter(({ action }) => ['crash', 'kill', 'pause'].includes(action));
+  expect([...new Set(stops.map(({ action, nodes }) => `${action} of ${nodes.length}`))]).toEqual(expected);
+  expect(stops.filter(({ count }) => count !== undefined)).toEqual([]);
+});
+
+it('every eighth run crashes callees that can lose a write: after commits first, and those without a disk last', () => {
+  const runs = runsWith([
+    { kind: 'order', group: 'test', calleeGroup: 'app' },
+    { kind: 'select', onlyReads: true },
+    { kind: 'set', calleeGroup: 'cache' },
+    { kind: 'insert' },
+    { kind: 'commit', isCommit: true },
+  ]);
+  const crashes = runs.map((faults) => faults.filter(({ action }) => action === 'crash-callee').map(({ call }) => call));
+  expect(crashes.flatMap((calls, run) => (calls.length > 0 ? run : []))).toEqual([6, 14, 22, 30]);
+  expect(crashes[6]).toEqual(['commit', 'insert', 'order', 'commit']);
+  expect(crashes[14]).toEqual(['insert', 'order', 'commit', 'insert']);
 });

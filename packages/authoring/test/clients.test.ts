@@ -1,7 +1,7 @@
 /** Each kind of client asks one server, which is correct or has a bug. */
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sized } from '../../../test-kit.ts';
 import type { TransactionStep } from '../src/clients/clients.ts';
 import type { ClientRequest } from '../src/clients/client-program.ts';
 import {
@@ -25,6 +25,8 @@ import {
 } from '../src/index.ts';
 
 type Message = ClientRequest | { readonly type: 'answer'; readonly id: number; readonly result: unknown };
+
+const SEEDS = sized(IS_LONG_RUN ? 8 : 2, 25);
 
 /** Changes the data, and returns the result. Undefined: the server does not answer yet. */
 type Apply = (data: any, request: any) => unknown;
@@ -56,10 +58,10 @@ function findViolation(client: any, data: () => object, apply: Apply, property: 
     name: 'clients',
     nodes: { server: server(data, apply), client: [3, client] },
     faults: ['loss', 'slow-link', 'duplication'],
-    duration: '3s',
+    duration: IS_LONG_RUN ? '3s' : '1s',
     checks: [property],
   });
-  for (let seed = 0; seed < 25; seed += 1) {
+  for (let seed = 0; seed < SEEDS; seed += 1) {
     const { violations, inconclusive } = runSeed(scenario, `${seed}`);
     expect(inconclusive).toEqual([]);
     if (violations.length > 0) return violations[0]!;
@@ -173,7 +175,7 @@ describe.each([
     checks: [uniqueResults(), uniqueResults('add')],
   },
 ])('$kind', ({ client, data, correct, wrong, checks }) => {
-  it.each(sampled(checks, 1).map((check) => [check(() => undefined).propertyNames![0]!, check] as const))(
+  it.each(checks.map((check) => [check(() => undefined).propertyNames![0]!, check] as const))(
     'accept a correct server, and find one that violates: %s',
     (name, property) => {
       expect(findViolation(client, data, correct, property)).toBeUndefined();

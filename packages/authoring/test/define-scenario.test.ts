@@ -1,12 +1,12 @@
 import { ContractError, learnAndDraw, MILLISECOND, runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
 import { scriptNode } from '@barksim/sim-core/testing';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../test-kit.ts';
+import { sized, SLOW } from '../../../test-kit.ts';
 import type { FaultChoice } from '../src/faults.ts';
 import { defineScenario, eventually, program, progress, type Node } from '../src/index.ts';
 import { storeScenario } from './support.ts';
 
-const SEEDS = 50;
+const SEEDS = sized(20, 50);
 
 function firstViolation(scenario: Scenario, bug?: string): RunReport | undefined {
   for (let seed = 0; seed < SEEDS; seed += 1) {

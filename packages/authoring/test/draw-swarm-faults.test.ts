@@ -10,7 +10,6 @@ import {
   type Fault,
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../test-kit.ts';
 import { drawSwarmFaults, type SwarmExceptions, type SwarmOptions } from '../src/swarm/draw-swarm-faults.ts';
 import { drawCalendar } from '../src/swarm/storm-calendar.ts';
 
@@ -42,15 +41,12 @@ const endOf = (fault: Fault): number =>
 const runs = Array.from({ length: SEEDS }, (_, seed) => draw(seed));
 
 describe("a swarm's faults", () => {
-  it('include valid faults of every kind, and all end in time', SLOW, () => {
-    const drawn = new Set<string>();
-    for (const fault of runs.flat()) {
-      drawn.add(fault.kind);
-      expect(faultProblem(fault, 'it')).toBeUndefined();
-      expect(endOf(fault)).toBeLessThanOrEqual(options.endMicros);
-      expect(fault.at).toBeGreaterThanOrEqual(0);
-      if ('until' in fault) expect(fault.until).toBeGreaterThan(fault.at);
-    }
+  it('include valid faults of every kind, and all end in time', () => {
+    const faults = runs.flat();
+    expect(faults.flatMap((fault) => faultProblem(fault, 'it') ?? [])).toEqual([]);
+    expect(faults.filter((fault) => fault.at < 0 || endOf(fault) > options.endMicros)).toEqual([]);
+    expect(faults.filter((fault) => 'until' in fault && !(fault.until! > fault.at))).toEqual([]);
+    const drawn = new Set(faults.map(({ kind }) => kind));
     expect([...drawn].toSorted()).toEqual([...FAULT_KINDS].toSorted());
   });
 

@@ -11,17 +11,18 @@ import {
 
 export type Message = StoreRequest | { readonly type: 'answer'; readonly id: number; readonly result: string | null };
 
-interface Table {
-  readonly values: Readonly<Record<string, string>>;
+/** Each key has its own cell, because a cell is copied whenever it is used, and some runs have thousands of keys. */
+interface Row {
+  readonly value: string | null;
   /** The last request of each client. */
   readonly done: Readonly<Record<number, number>>;
 }
 
-const table = (node: Node): Table => node.disk.cell<Table>('table').read() ?? { values: {}, done: {} };
+const rowOf = (node: Node, key: string): Row => node.disk.cell<Row>(key).read() ?? { value: null, done: {} };
 
 const RULES = {
   /** Retries must not execute twice. */
-  isNew: ({ done }: Table, from: number, id: number): boolean => id > (done[from] ?? 0),
+  isNew: ({ done }: Row, from: number, id: number): boolean => id > (done[from] ?? 0),
   answersAtOnce: false,
 };
 
@@ -31,13 +32,13 @@ function store(rules: Partial<typeof RULES> = {}) {
     start: (_node: Node<Message>) => ({ writes: 0 }),
     on: {
       get(_state, { id, key }, from, node) {
-        node.sendWhenDurable(from, { type: 'answer', id, result: table(node).values[key] ?? null });
+        node.sendWhenDurable(from, { type: 'answer', id, result: rowOf(node, key).value });
       },
       put(state, { id, key, value }, from, node) {
-        const { values, done } = table(node);
-        if (isNew({ values, done }, from, id)) {
+        const row = rowOf(node, key);
+        if (isNew(row, from, id)) {
           state.writes += 1;
-          node.disk.cell('table').write({ values: { ...values, [key]: value }, done: { ...done, [from]: id } });
+          node.disk.cell(key).write({ value, done: { ...row.done, [from]: id } });
         }
         if (answersAtOnce) node.send(from, { type: 'answer', id, result: null });
         else node.sendWhenDurable(from, { type: 'answer', id, result: null });

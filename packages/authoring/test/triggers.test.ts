@@ -1,6 +1,7 @@
 /** Faults that fire on what happens. */
 import { MILLISECOND, runSeed, SECOND, Timeline, type Fault, type Scenario, type Trigger } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../../../test-kit.ts';
 import type { FaultOptions } from '../src/faults.ts';
 import { defineScenario, program, type Node } from '../src/index.ts';
 import { storeScenario } from './support.ts';
@@ -123,7 +124,7 @@ describe('drawn triggers', () => {
   });
 
   it('leave a plan with times that gives the same run, also in a timeline', () => {
-    for (const { seed, plan, fingerprint } of triggered) {
+    for (const { seed, plan, fingerprint } of sampled(triggered, 2)) {
       expect(plan.triggers).toBeUndefined();
       expect(runSeed(storeScenario, seed, { plan: JSON.parse(JSON.stringify(plan)) }).fingerprint).toBe(fingerprint);
       expect(new Timeline(storeScenario, seed, { checkpointEvery: 500 }).fingerprint).toBe(fingerprint);

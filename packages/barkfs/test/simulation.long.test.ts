@@ -13,6 +13,7 @@ test.each(seeds(sized(2, 20)))('what WebDAV clients are told is linearizable (se
 test.each(webdav.bugs.map(({ id }) => id))('the bug %s is found', async (bug) => {
   for (const seed of seeds(10)) {
     const { violations } = await runSeed(webdav, seed, { bug });
+console.log('SEED',bug,seed);
     if (violations.length > 0) return expect(violations).toMatchObject([{ property: 'linearizable' }]);
   }
   expect.unreachable('all seeds have passed');

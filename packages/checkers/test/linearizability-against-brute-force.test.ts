@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sampled, sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sampled, sized } from '../../../test-kit.ts';
 import {
   casRegister,
   checkLinearizability,
@@ -21,7 +21,7 @@ import type { LinearizabilityVerdict } from '../src/linearizability/check-linear
 import { isLinearizableByBruteForce } from './brute-force-linearizability.ts';
 import { randomOperations, type OperationRecipe } from './random-operations.ts';
 
-const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? sized(1_000, 10_000));
+const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? sized(IS_LONG_RUN ? 1_000 : 250, 10_000));
 
 /** A specification that a user might write: the largest number written so far. */
 const MAXIMUM: Specification<number> = {

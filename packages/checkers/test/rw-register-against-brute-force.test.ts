@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sampled, sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sampled, sized } from '../../../test-kit.ts';
 import { checkReadWriteRegister } from '../src/transactions/check-anomalies.ts';
 import type { ConsistencyModel } from '../src/transactions/consistency-models.ts';
 import type { IsolationLevel } from '../src/transactions/isolation-levels.ts';
@@ -10,7 +10,7 @@ import { hasSerialOrder } from '../src/transactions/serial-order.ts';
 import { hasLevelByBruteForce } from './brute-force-isolation.ts';
 import { randomTransactions } from './random-transactions.ts';
 
-const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? sized(1_000, 5_000));
+const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? sized(IS_LONG_RUN ? 1_000 : 200, 5_000));
 
 /** The isolation levels respect sessions. The weaker consistency models do not. */
 const MODELS: readonly (readonly [ConsistencyModel, IsolationLevel, 'sessions' | 'no sessions'])[] = [

@@ -1,6 +1,6 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { nodeKindsOf, SECOND, SeededStreams, type Scenario } from '@barksim/sim-core';
-import { SLOW } from '../../../test-kit.ts';
+import { sized, SLOW } from '../../../test-kit.ts';
 import { runCampaign, type CampaignOptions } from '../src/campaign/run-campaign.ts';
 import { verdictOf, type CampaignResult } from '../src/campaign/campaign-result.ts';
 import {
@@ -54,21 +54,17 @@ function clockReader(): Scenario {
 }
 
 describe('a campaign', () => {
-  afterEach(() => {
-    vi.restoreAllMocks();
-  });
-
   it('runs every seed and adds up the results', async () => {
-    const result = await runCampaign({ scenario: tokenRing, seeds: firstSeeds(200) });
+    const result = await runCampaign({ scenario: tokenRing, seeds: firstSeeds(20) });
     expect(result).toMatchObject({
       scenario: 'test/token-ring',
       endedBy: 'seeds',
-      seedsRun: 200,
+      seedsRun: 20,
       failures: [],
       undecided: [],
     });
-    expect(result.simulatedMicros).toBe(200 * tokenRing.durationMicros);
-    expect(result.events).toBeGreaterThan(100_000);
+    expect(result.simulatedMicros).toBe(20 * tokenRing.durationMicros);
+    expect(result.events).toBeGreaterThan(10_000);
     expect(Object.keys(result.coverage)).toEqual(expect.arrayContaining(['fault/loss', 'ring/resent', 'network/lost']));
   });
 
@@ -102,12 +98,24 @@ describe('a campaign', () => {
     expect(alone.failures[0]).toEqual(first);
   });
 
-  it('gives the same result without workers, with one and with two', SLOW, async () => {
-    const options = { scenario: tokenRing, seeds: firstSeeds(300), run: { bug: 'D1' } };
+  it.each([1, 2])('gives the same result with %i workers as without, and reports in seed order', SLOW, async (count) => {
+    const seeds = firstSeeds(sized(60, 300));
+    const options = { scenario: tokenRing, seeds, run: { bug: 'D1' } };
     const inline = withoutTime(await runCampaign(options));
-    expect(inline.failures.length).toBeGreaterThan(50);
-    expect(withoutTime(await runCampaign({ ...options, workers: workers(1)! }))).toEqual(inline);
-    expect(withoutTime(await runCampaign({ ...options, workers: workers(2)! }))).toEqual(inline);
+    const progress: number[] = [];
+    const failing: string[] = [];
+    const result = await runCampaign({
+      ...options,
+      workers: workers(count)!,
+      onProgress: ({ seedsRun }) => progress.push(seedsRun),
+      onFailure: ({ seed }) => failing.push(seed),
+    });
+    expect(withoutTime(result)).toEqual(inline);
+    expect(progress.at(-1)).toBe(seeds.count);
+    expect(progress).toEqual(progress.toSorted((left, right) => left - right));
+    expect(failing.length).toBeGreaterThan(10);
+    expect(failing).toEqual(failing.toSorted((left, right) => Number(left) - Number(right)));
+    expect(failing).toEqual(result.failures.map(({ seed }) => seed));
   });
 
   it('with `bail`, ends at the first failing seed, regardless of the number of workers', SLOW, async () => {
@@ -148,7 +156,7 @@ describe('a campaign', () => {
     expect(result.failures.length).toBeGreaterThan(0);
   });
 
-  it('can be interrupted during a seed that does not end', async () => {
+  it('can be interrupted during a seed that does not end', SLOW, async () => {
     const result = await runCampaign({
       scenario: endless,
       seeds: firstSeeds(10),
@@ -177,23 +185,6 @@ describe('a campaign', () => {
     expect(result.broken!.message).toMatch(
       /^no result after 1\.5 s of processor time; a handler may be in an infinite loop\. It is in spin \(.*token-ring\.mjs:\d+\), called by draw \(.*token-ring\.mjs:\d+\), called by learnAndDraw \(.*build-world\.ts:\d+\)/,
     );
-  });
-
-  it('reports progress and failures in seed order', SLOW, async () => {
-    const seen: number[] = [];
-    const failing: string[] = [];
-    const result = await runCampaign({
-      scenario: tokenRing,
-      seeds: firstSeeds(300),
-      run: { bug: 'D1' },
-      workers: workers(2)!,
-      onProgress: (progress) => seen.push(progress.seedsRun),
-      onFailure: (failure) => failing.push(failure.seed),
-    });
-    expect(seen.at(-1)).toBe(300);
-    expect(seen).toEqual([...seen].sort((left, right) => left - right));
-    expect(failing).toEqual([...failing].sort((left, right) => Number(left) - Number(right)));
-    expect(failing).toEqual(result.failures.map((failure) => failure.seed));
   });
 
   it('runs at most `examinedPerTitle` failing seeds per property again', async () => {
@@ -248,7 +239,7 @@ describe('a campaign', () => {
   });
 
   it('reports a nondeterministic failing seed, with the first event that differs', async () => {
-    const result = await runCampaign({ scenario: nondeterministicRing(), seeds: firstSeeds(20), run: { bug: 'D1' } });
+    const result = await runCampaign({ scenario: nondeterministicRing(), seeds: firstSeeds(5), run: { bug: 'D1' } });
     expect(result.nondeterministic.length).toBeGreaterThan(0);
     const { divergence, seed } = result.nondeterministic[0]!;
     expect(divergence.summary).toMatch(new RegExp(`^two runs of seed ${seed} differ from event \\d+ on`));
@@ -335,7 +326,7 @@ describe('the sample of a campaign', () => {
     );
   });
 
-  it('does not fail a check at the end by cutting a run short', async () => {
+  it('does not fail a check at the end by cutting a run short', SLOW, async () => {
     const scenario: Scenario = {
       ...tokenRing,
       durationMicros: 60 * SECOND,

@@ -1,21 +1,28 @@
 import type { Tinypool } from 'tinypool';
-import { expect, it, vi } from 'vitest';
-import { runWatched, reportSeedStart, type SeedsBegun } from '../src/seeds/seed-watch.ts';
+import { afterAll, expect, it, vi } from 'vitest';
+import type { SeedsBegun } from '../src/seeds/seed-watch.ts';
 
-const seed = vi.hoisted(() => ({ end: (_result: string): void => undefined }));
+const seed = { end: (_result: string): void => undefined };
 
-vi.mock('../src/seeds/processor-time.ts', () => ({
+vi.resetModules();
+vi.doMock('../src/seeds/processor-time.ts', () => ({
   findSystemThread: () => 0,
   findSlowdown: () => 1,
   processorMillisOf: () => 0,
 }));
-
-vi.mock('../src/seeds/innermost-calls.ts', () => ({
+vi.doMock('../src/seeds/innermost-calls.ts', () => ({
   innermostCalls: async () => {
     seed.end('result');
     return { calls: [] };
   },
 }));
+const { runWatched, reportSeedStart } = await import('../src/seeds/seed-watch.ts');
+
+afterAll(() => {
+  vi.doUnmock('../src/seeds/processor-time.ts');
+  vi.doUnmock('../src/seeds/innermost-calls.ts');
+  vi.resetModules();
+});
 
 it('a slow seed is not terminated if it ends while its call stack is read', async () => {
   const pool = {

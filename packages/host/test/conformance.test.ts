@@ -13,7 +13,7 @@ import {
 import { ScriptedDisk } from '@barksim/sim-core/testing';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sized, SLOW } from '../../../test-kit.ts';
+import { sized } from '../../../test-kit.ts';
 import { formatNode } from '../src/index.ts';
 import { copyRot } from './copy-rot.ts';
 import { contentsOf, diskStep, runStep, type Contents, type DiskStep } from './disk-steps.ts';
@@ -248,7 +248,7 @@ const step = fc.oneof({ weight: 8, arbitrary: diskStep }, fc.constantFrom('sync'
 /** `BARKSIM_DISK_RUNS=1000` makes it a campaign. */
 const RUNS = { seed: 1, numRuns: Number(process.env['BARKSIM_DISK_RUNS'] ?? sized(30, 300)) };
 
-test('the real, the simulated and the scripted disk agree on any operations, syncs and restarts', SLOW, async () => {
+test('the real, the simulated and the scripted disk agree on any operations, syncs and restarts', async () => {
   const property = fc.asyncProperty(fc.array(step, { maxLength: 120, size: 'max' }), async (drawn) => {
     const steps = [...drawn, 'restart' as const];
     const real = await onRealDisk(steps);
@@ -258,7 +258,7 @@ test('the real, the simulated and the scripted disk agree on any operations, syn
   await fc.assert(property, RUNS);
 });
 
-test('the real and the simulated disk agree on any operations after a bit has flipped', SLOW, async () => {
+test('the real and the simulated disk agree on any operations after a bit has flipped', async () => {
   const someSteps = fc.array(step, { maxLength: 60, size: 'max' });
   const places = new Set<string | undefined>();
   const property = fc.asyncProperty(someSteps, someSteps, async (before, after) => {

@@ -11,7 +11,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { MILLISECOND, runSeed, SECOND, type RunReport, type Scenario } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { IS_LONG_RUN, isUpdatingSnapshots, sampled, sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, isUpdatingSnapshots, sized, SLOW } from '../../../test-kit.ts';
 import { findScenario, scenarios } from '../src/index.ts';
 import { mitScenarios } from './raft/mit/labs/index.ts';
 
@@ -26,7 +26,7 @@ function seedCount(name: string): number {
   return name.startsWith('barkfs/') ? sized(1, 3) : sized(1, 22);
 }
 
-const COMPARED = [...new Set([...sampled(scenarios, 3), ...scenarios.filter(({ name }) => name.endsWith('/swarm'))])];
+const COMPARED = scenarios.filter(({ name }) => IS_LONG_RUN || name.endsWith('/swarm'));
 
 /** Every tenth run is long enough for faults to start and end. */
 const RUNS: readonly Run[] = COMPARED.flatMap(({ name }): Run[] =>
@@ -59,7 +59,7 @@ describe(`over ${RUNS.length} runs of ${COMPARED.length} scenarios, the same see
     for (const [i, run] of RUNS.entries()) expect(strictRun(run, 'immer')).toEqual(reports[i]);
   });
 
-  it('in two processes', () => {
+  it('in two processes', SLOW, () => {
     const output = execFileSync(process.execPath, [SECOND_PROCESS, JSON.stringify(RUNS)], {
       encoding: 'utf8',
       maxBuffer: 1 << 24,

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { runSeed, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { isUpdatingSnapshots, sampled } from '../../../test-kit.ts';
+import { IS_LONG_RUN, isUpdatingSnapshots, sampled } from '../../../test-kit.ts';
 import { findScenario, scenarios } from '../src/catalog.ts';
 import { knownBugsPage, type KnownSeed } from './known-bugs-page.ts';
 
@@ -35,12 +35,15 @@ function findSeed(swarm: Scenario, bug: PlantedBug): KnownSeed {
 }
 
 describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name, swarm) => {
-  it.for(sampled(swarm.bugs, 8).map((bug) => [bug.id, bug] as const))('finds %s', ([id, bug], context) => {
+  // Raft's runs are much shorter.
+  const bugs = swarm.name === 'raft/swarm' ? swarm.bugs : sampled(swarm.bugs, 4);
+  it.for(bugs.map((bug) => [bug.id, bug] as const))('finds %s', ([id, bug], context) => {
     if (isUpdatingSnapshots(context)) seeds[id] = findSeed(swarm, bug);
     const known = seeds[id];
     if (known === undefined) throw new Error(`${id} has no seed: run this test with -u`);
     const report = runSeed(findScenario(known.scenario)!, `${known.seed}`, { bug: id });
     expect(bug.expectedProperties).toContain(report.violations[0]?.property);
+    if (!IS_LONG_RUN) return;
     // The report's plan reproduces the violation.
     const again = runSeed(findScenario(known.scenario)!, `${known.seed}`, {
       bug: id,

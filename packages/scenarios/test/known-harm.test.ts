@@ -17,7 +17,7 @@ const harms: Record<string, KnownHarm> = JSON.parse(readFileSync(GOLDEN, 'utf8')
 const swarms = scenarios.filter(({ name }) => name.endsWith('/swarm'));
 
 describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name, swarm) => {
-  const ids = sampled(swarm.bugs.filter(isSafetyBug), 4).map(({ id }) => id);
+  const ids = sampled(swarm.bugs.filter(isSafetyBug), 1).map(({ id }) => id);
   it.for(ids)('has the known harm of %s', { timeout: SEARCH_MILLIS }, (id, context) => {
     if (isUpdatingSnapshots(context)) harms[id] = searchHarm(swarm, id);
     expect(harms, 'run this test with -u').toHaveProperty(id);

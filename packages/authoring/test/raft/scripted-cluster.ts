@@ -2,6 +2,7 @@
 import type { Deadline, Fault, Observer, WorldView } from '@barksim/sim-core';
 import type { CheckedRun } from '../../src/checks/check.ts';
 import { raftKit, type RaftKitOptions, type RaftMessageView, type RaftView } from '../../src/entries/raft.ts';
+import type { Sent } from '../../src/raft/packets.ts';
 
 export interface Entry {
   readonly term: number;
@@ -51,7 +52,7 @@ export class ScriptedCluster {
   readonly #boots: number[];
 
   /** Faults end at time 100, and the run at 200. */
-  constructor(options: Partial<RaftKitOptions> = {}, first: Partial<RaftView<Entry>> = NEW_NODE, count = 3) {
+  constructor(options: Partial<RaftKitOptions> = {}, first: Partial<RaftView<Entry>> = NEW_NODE, count = 3, features: string[] = []) {
     const servers = [...Array(count).keys()];
     this.views = servers.map(() => ({ term: 0, role: 'follower', ...first }));
     this.disks = servers.map(() => ({ term: 0, votedFor: null, log: [] }));
@@ -67,7 +68,7 @@ export class ScriptedCluster {
       { violation: (property) => void this.violations.push(property), sometimes() {}, inconclusive() {} },
       {
         plan: {},
-        cluster: { nodeKinds: [], roster: { groups: { n: servers } } },
+        cluster: { nodeKinds: servers.map(() => ({ features })), roster: { groups: { n: servers } } },
         facts,
         faultsEnd: true,
       } as unknown as CheckedRun,
@@ -95,7 +96,7 @@ export class ScriptedCluster {
     if (this.syncs) this.disks[node] = { term, votedFor: votedFor as number | null, log };
   }
 
-  send(from: number, to: number, message: RaftMessageView): this {
+  send(from: number, to: number, message: RaftMessageView | Sent): this {
     this.observer.onSend!(from, to, message);
     return this.change(from, {});
   }

@@ -73,9 +73,9 @@ function failingWrites(errno: Errno): ProgramChanges {
   };
 }
 
-/** A search that takes long starts at the seed where it has last ended. */
+/** Each search starts at the seed that is known to fail. If that has changed, the test prints the new one. */
 const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: string, firstSeed?: number])[] = [
-  ['a primary that does not wait for its secondaries', { chunkServerRules: { isComplete: () => true } }, APPEND],
+  ['a primary that does not wait for its secondaries', { chunkServerRules: { isComplete: () => true } }, APPEND, 2],
   [
     'a primary that does not wait for its last secondary',
     { chunkServerRules: { isComplete: (mutation) => mutation.waitingFor.length <= 1 } },
@@ -86,9 +86,9 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
     { masterRules: { roundIsComplete: (round) => round.adopted.length > 0 } },
     DURABILITY,
   ],
-  ['a lease with one replica', { masterRules: { hasEnoughReplicas: (count) => count > 0 } }, REDUNDANCY],
-  ['clones without a fence', { masterRules: { mustFenceBeforeClone: () => false } }, DURABILITY],
-  ['a new lease before the old one has expired', { masterRules: { leaseIsOver: () => true } }, UNIQUE_PRIMARY],
+  ['a lease with one replica', { masterRules: { hasEnoughReplicas: (count) => count > 0 } }, REDUNDANCY, 24],
+  ['clones without a fence', { masterRules: { mustFenceBeforeClone: () => false } }, DURABILITY, 6],
+  ['a new lease before the old one has expired', { masterRules: { leaseIsOver: () => true } }, UNIQUE_PRIMARY, 19],
   [
     'a master whose leases expire too early',
     { masterRules: { leaseExpiry: (now, options) => now + options.leaseMicros / 2 } },
@@ -103,8 +103,7 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
           replica.corruptBlocks.length === 0 && mutation.version === replica.version,
       },
     },
-    REPLICA_ORDER,
-  ],
+    REPLICA_ORDER, 3],
   [
     'a secondary that ignores versions',
     {
@@ -112,19 +111,17 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
         acceptsMutation: (replica, mutation) => replica.corruptBlocks.length === 0 && mutation.serial > replica.serial,
       },
     },
-    REPLICA_ORDER,
-  ],
+    REPLICA_ORDER, 3],
   [
     'a master that uses stale replicas',
     { masterRules: { replicaIsCurrent: (replica) => replica.corruptBlocks.length === 0 } },
-    NO_STALE_PARTICIPATION,
-  ],
+    NO_STALE_PARTICIPATION, 4],
   [
     'a chunk server that adopts lower versions (HDFS-7065)',
     { chunkServerRules: { mayAdopt: () => true } },
     VERSION_MONOTONIC,
   ],
-  ['cached locations that never expire', { fileClientRules: { cacheIsFresh: () => true } }, READ_FRESHNESS],
+  ['cached locations that never expire', { fileClientRules: { cacheIsFresh: () => true } }, READ_FRESHNESS, 3],
   [
     'a replica that reports too few bytes',
     {
@@ -137,13 +134,12 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
         },
       }),
     },
-    READ_CONTENTS,
-  ],
-  ['checksums that are not verified', { chunkServerRules: { blocksAreIntact: () => true } }, INTEGRITY],
-  ['records that exceed their chunk', { chunkServerRules: { recordFits: () => true } }, SIZE_LIMITS],
-  ['a primary that accepts too many mutations', withServerOptions({ maxMutationsInProgress: 1_000 }), SIZE_LIMITS],
-  ['a chunk server that does not verify idle replicas', withServerOptions({ scrubMicros: MINUTE }), CORRUPTION_FOUND],
-  ['a master that does not re-replicate', { masterRules: { missingReplicas: () => 0 } }, REPLICATION_RESTORED],
+    READ_CONTENTS, 1],
+  ['checksums that are not verified', { chunkServerRules: { blocksAreIntact: () => true } }, INTEGRITY, 3],
+  ['records that exceed their chunk', { chunkServerRules: { recordFits: () => true } }, SIZE_LIMITS, 1],
+  ['a primary that accepts too many mutations', withServerOptions({ maxMutationsInProgress: 1_000 }), SIZE_LIMITS, 9],
+  ['a chunk server that does not verify idle replicas', withServerOptions({ scrubMicros: MINUTE }), CORRUPTION_FOUND, 2],
+  ['a master that does not re-replicate', { masterRules: { missingReplicas: () => 0 } }, REPLICATION_RESTORED, 3],
   ['a master that keeps dead servers', { masterRules: { serverIsSilent: () => false } }, REPLICATION_RESTORED, 85],
   [
     'a primary that writes other bytes',
@@ -195,8 +191,7 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
           timer.type === 'verification-due' ? undefined : server.onTimer(state, timer, host),
       }),
     },
-    REQUESTS_ANSWERED,
-  ],
+    REQUESTS_ANSWERED, 8],
   [
     'a chunk server that counts a good replica as corrupt',
     {
@@ -208,8 +203,7 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
         },
       }),
     },
-    CORRUPTION_FOUND,
-  ],
+    CORRUPTION_FOUND, 8],
   [
     'a master that lists a good file as damaged',
     {
@@ -222,8 +216,7 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
         },
       }),
     },
-    REPORTS_TRUE,
-  ],
+    REPORTS_TRUE, 8],
 ];
 
 describe('properties of BarkFS', () => {
@@ -234,6 +227,7 @@ describe('properties of BarkFS', () => {
     for (let seed = firstSeed; seed < firstSeed + MAX_SEEDS && !seen.includes(property); seed += 1) {
       const violation = runSeed(scenario, String(seed)).violations[0];
       if (violation !== undefined) seen.push(violation.property);
+if (seed > firstSeed && seen.includes(property)) console.info(`Store the seed ${seed} to save this search.`);
     }
     expect(seen).toContain(property);
   });

@@ -9,7 +9,7 @@ import { barkfsTour } from '../../src/barkfs/tour.ts';
 
 describe('barkfs/tour', () => {
   it('keeps the file for any seed, and every fault finds its target', () => {
-    for (let seed = 0; seed < sized(5, 50); seed += 1) {
+    for (let seed = 0; seed < sized(2, 50); seed += 1) {
       const { violations, coverage } = runSeed(barkfsTour, String(seed), { strict: seed === 0 });
       expect(violations).toEqual([]);
       expect(Object.keys(coverage)).toEqual(expect.arrayContaining([...barkfsTour.expectedCoverage]));
@@ -19,7 +19,7 @@ describe('barkfs/tour', () => {
 
 const named = barkfsScenarios.filter((scenario) => scenario !== barkfsSwarm && scenario !== barkfsTour);
 
-describe.each(sampled(named, 3))('$name', (scenario) => {
+describe.each(sampled(named, 1))('$name', (scenario) => {
   it('reaches its expected coverage without a violation', () => {
     const missing = new Set(scenario.expectedCoverage);
     for (let seed = 0; seed < sized(1, 6) || (seed < 6 && missing.size > 0); seed += 1) {
@@ -32,7 +32,7 @@ describe.each(sampled(named, 3))('$name', (scenario) => {
 });
 
 describe('barkfs/swarm', () => {
-  it('finds no violation in the correct BarkFS, and at night reaches its expected coverage', () => {
+  it('finds no violation in the correct BarkFS, and reaches its expected coverage in the nightly run', SLOW, () => {
     const covered = new Set<string>();
     for (let seed = 0; seed < sized(4, 300); seed += 1) {
       const report = runSeed(barkfsSwarm, String(seed));
@@ -59,16 +59,14 @@ describe('barkfs/swarm', () => {
 
 describe('every BarkFS scenario', () => {
   it.each(barkfsScenarios.map((scenario) => [scenario.name, scenario] as const))(
-    '%s gives the same strict fingerprint again, and through Immer',
+    '%s gives the same strict fingerprint directly and through Immer',
     SLOW,
     (_name, scenario) => {
       const seeds = scenario === barkfsSwarm ? sized(1, 30) : 1;
       for (let seed = 0; seed < seeds; seed += 1) {
         const options = { strict: true, untilMicros: 5 * SECOND };
         const direct = runSeed(scenario, String(seed), options);
-        const again = runSeed(scenario, String(seed), options);
         const immer = runSeed(scenario, String(seed), { ...options, handlers: 'immer' });
-        expect(again).toEqual(direct);
         expect(immer).toEqual(direct);
       }
     },

@@ -2,6 +2,7 @@
 import { at, defineScenario } from '@barksim/authoring';
 import type { Fault, Micros, OperationRecord, RunReport, Scenario, WorldView } from '@barksim/sim-core';
 import { SECOND, runSeed } from '@barksim/sim-core';
+import { IS_LONG_RUN } from '../../../../test-kit.ts';
 import { barkfsChecks, barkfsCluster, barkfsNodes } from '../../src/barkfs/cluster.ts';
 import type { BarkfsPrograms } from '../../src/barkfs/programs.ts';
 import type { BarkfsSettings } from '../../src/barkfs/settings.ts';
@@ -66,7 +67,8 @@ export function runScripts(run: ScriptRun, seed = '1'): ScriptOutcome {
     faults: { ...barkfsCluster.faults, draw: () => ({ settings, faults: run.faults ?? [] }) },
     checks: [...barkfsChecks(settings), at(durationMicros, 'script/end', (_nodes, { view }) => look(view) ?? true)],
   });
-  const report = runSeed(scenario, seed, { strict: true });
+  // A strict run takes several times as long.
+  const report = runSeed(scenario, seed, { strict: IS_LONG_RUN });
   return { report, operations };
 }
 

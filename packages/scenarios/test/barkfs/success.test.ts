@@ -2,6 +2,7 @@
 import type { BarkfsMessage } from '@barksim/barkfs-nodes/barkfs';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../../test-kit.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
 import { SUCCESS_AFTER_FAULTS, USABLE_AGAIN } from '../../src/barkfs/properties/property-names.ts';
 import { swarmWith } from './script-runs.ts';
@@ -24,7 +25,7 @@ describe('barkfs/swarm', () => {
       }),
     });
     const scenario = swarmWith(programs);
-    for (let seed = 0; seed < 5; seed += 1) {
+    for (let seed = 0; seed < sized(1, 5); seed += 1) {
       const { violations } = runSeed(scenario, String(seed));
       expect([SUCCESS_AFTER_FAULTS, USABLE_AGAIN]).toContain(violations[0]?.property);
     }

@@ -1,6 +1,7 @@
 import type { Fault } from '@barksim/sim-core';
 import { MILLISECOND, runSeed, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
 import type { RaftSettings } from '../../src/raft/settings.ts';
 import { DEFAULT_RAFT_SETTINGS } from '../../src/raft/settings.ts';
 import { raftCrashStorm } from '../../src/raft/crash-storm.ts';
@@ -123,7 +124,7 @@ describe('Raft on damaged disks', () => {
     expect([...reached]).not.toContain('raft/torn-tail-dropped');
   });
 
-  it('loses nothing if a sync fails unnoticed, and power is lost before the cached data is written again', () => {
+  it('loses nothing if a sync fails unnoticed, and power is lost before the cached data is written again', SLOW, () => {
     const reached = coverageWith(FAILING_SYNCS_AND_POWER, SNAPSHOTS_FIRST);
     expect([...reached]).toEqual(expect.arrayContaining(['effect/sync-fails', 'node/stopped-by-disk-error']));
   });
@@ -139,7 +140,7 @@ describe('Raft on damaged disks', () => {
     expect([...reached]).toContain('effect/sync-fails');
   });
 
-  it('loses nothing if writes are reordered, provided that it waits for durable snapshots', () => {
+  it('loses nothing if writes are reordered, provided that it waits for durable snapshots', SLOW, () => {
     const reached = coverageWith(REORDERED_WRITES, SNAPSHOTS_FIRST);
     expect([...reached]).toEqual(expect.arrayContaining(['effect/reordered-writes', 'raft/installed-when-durable']));
   });

@@ -34,7 +34,7 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect(findViolations(withoutSkew, SEEDS, 'Q7')).toEqual([]);
   });
 
-  it('are correct with the correct rules, with and without clock drift', () => {
+  it('are correct with the correct rules, with and without clock drift', SLOW, () => {
     expect(findViolations(withSkew, SEEDS / 4)).toEqual([]);
     expect(findViolations(withoutSkew, SEEDS / 4)).toEqual([]);
   });

@@ -1,7 +1,7 @@
 import { correctRaftRules, makeRaftProgram, type RaftRules, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { type Fault, runSeed, type RunReport, type Scenario, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled, SLOW } from '../../../../test-kit.ts';
+import { sized, SLOW } from '../../../../test-kit.ts';
 import { findScenario } from '../../src/index.ts';
 import { raftSteady } from '../../src/raft/steady.ts';
 import type { RaftSettings } from '../../src/raft/settings.ts';
@@ -21,7 +21,7 @@ function swarmWith(rules: RaftRules): Scenario {
 }
 
 function runs(scenario: Scenario): RunReport[] {
-  return sampled(SEEDS, 5).map((seed) => runSeed(scenario, seed, { liveness: true }));
+  return SEEDS.slice(0, sized(10, 40)).map((seed) => runSeed(scenario, seed, { liveness: true }));
 }
 
 describe('the liveness phase of Raft', () => {

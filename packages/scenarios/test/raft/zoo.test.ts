@@ -1,6 +1,6 @@
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled, SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../test-kit.ts';
 import * as propertyNames from '../../src/raft/properties/property-names.ts';
 import { serverKit } from '../../src/raft/cluster.ts';
 import { raftScenarios } from '../../src/raft/index.ts';
@@ -29,15 +29,15 @@ describe('the Raft zoo', () => {
   });
 
   it('shows R1 in the scenario of figure 8', () => {
-    const found = [...Array(40).keys()].filter(
+    const isFound = [...Array(40).keys()].some(
       (seed) => runSeed(raftFigure8, `${seed}`, { bug: 'R1' }).verdict === 'violation',
     );
-    expect(found.length).toBeGreaterThan(0);
+    expect(isFound).toBe(true);
   });
 
   it('contains every bug that a scenario lists', SLOW, () => {
     for (const scenario of raftScenarios) {
-      for (const { id } of sampled(scenario.bugs, 10)) {
+      for (const { id } of scenario.bugs) {
         expect(() => runSeed(scenario, '1', { bug: id, untilMicros: 1_000 })).not.toThrow();
       }
     }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { PayloadReader } from '../../src/connections/payload-reader.ts';
 import { encodeWord } from '../../src/bytes.ts';
 import { namePacket } from '../../src/detector.ts';
 import { FLAG, FRAME, PREFACE } from '../../src/http2/frames.ts';
@@ -83,5 +84,32 @@ describe('header fields', () => {
 
   it('have their credentials masked', () => {
     expect(maskText(frame)).toBe(frame.replace(fields.cookie, '*'.repeat(200)).replace('ten-letter', '*'.repeat(10)));
+  });
+});
+
+describe('payloads', () => {
+  const OK = headers(1, { ':status': '200' });
+  const data = (bytes: string, flags = 0): string => frameOf(FRAME.data, 1, bytes, flags);
+  const grpc = (message: string): string => data(`\0${encodeWord(message.length)}${message}`);
+  const GRPC_CALL = headers(1, { ':method': 'POST', ':path': '/a', 'content-type': 'application/grpc+proto' });
+
+  function payloadsOf(sent: string, received: string) {
+    const reader = new PayloadReader(() => expect.unreachable());
+    return [...reader.read('client', PREFACE + SETTINGS + sent), ...reader.read('server', SETTINGS + received)];
+  }
+
+  it('are whole bodies without padding, and a response has its request', () => {
+    const sent = request(1, '/a') + data('\x02wo..', FLAG.padded) + data('of', FLAG.endStream);
+    const asked = { type: 'http', path: '/a', bytes: 'woof' };
+    expect(payloadsOf(sent, OK + data('yes', FLAG.endStream))).toEqual([asked, { ...asked, bytes: 'yes', status: 200, request: asked }]);
+  });
+
+  it('are single gRPC messages, and a response to several of them has no request', () => {
+    const call = { type: 'grpc', path: '/a' };
+    expect(payloadsOf(GRPC_CALL + grpc('one') + grpc('two'), OK + grpc('yes'))).toEqual([{ ...call, bytes: 'one' }, { ...call, bytes: 'two' }, { ...call, bytes: 'yes', status: 200 }]);
+  });
+
+  it('end when their stream is reset', () => {
+    expect(payloadsOf(GRPC_CALL + frameOf(FRAME.reset, 1, encodeWord(8)), OK + grpc('late'))).toEqual([]);
   });
 });

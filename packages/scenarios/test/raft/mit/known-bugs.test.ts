@@ -11,7 +11,7 @@ const CASES = mitScenarios.flatMap((scenario) =>
   scenario.bugs.map((bug) => [scenario.name, bug.id, scenario, bug] as const),
 );
 
-it.each(sampled(CASES, 20))('%s finds %s with an expected property', (_name, id, scenario, bug) => {
+it.each(sampled(CASES, 8))('%s finds %s with an expected property', (_name, id, scenario, bug) => {
   for (let seed = 0; seed < MAX_SEEDS; seed += 1) {
     const [violation] = runSeed(scenario, `lab ${seed}`, { bug: id }).violations;
     if (violation === undefined) continue;

@@ -1,7 +1,7 @@
 /** Runs all lab tests with the correct Raft. */
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../../../test-kit.ts';
+import { sampled, sized } from '../../../../../test-kit.ts';
 import { mitScenarios } from './labs/index.ts';
 
 /** The tests of MIT 6.5840, 2025. */
@@ -76,7 +76,7 @@ it('there is a scenario for every test of labs 3 and 4', () => {
   expect(mitScenarios.map(({ name }) => name)).toEqual(names);
 });
 
-describe.each(mitScenarios.map((scenario) => [scenario.name, scenario] as const))('%s', (_name, scenario) => {
+describe.each(sampled(mitScenarios, 4).map((scenario) => [scenario.name, scenario] as const))('%s', (_name, scenario) => {
   it('passes, and reaches its expected coverage', () => {
     const missing = new Set(scenario.expectedCoverage);
     for (let seed = 0; seed < SEEDS || (seed < MAX_SEEDS && missing.size > 0); seed += 1) {

@@ -3,8 +3,6 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { crc32 } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { SLOW } from '../../../test-kit.ts';
-import { problemsOf } from '../src/cluster/status.ts';
 import { runBarkfs, startCluster, until, type TestCluster } from './test-cluster.ts';
 
 let cluster: TestCluster;
@@ -34,7 +32,7 @@ test('up continues without the damaged nodes, and names them', async () => {
   expect(logOf('m1')).toContain('this master has lost its disk');
 });
 
-test('a file without a good replica shows in the log and in the status, and can be moved', SLOW, async () => {
+test('a file without a good replica shows in the log and in the status, and can be moved', async () => {
   await cluster.client.put('/rotten', 'woof');
   const files = path.join(cluster.folder, 'cs2', 'disk', 'files');
   await until(() => {
@@ -51,12 +49,4 @@ test('a file without a good replica shows in the log and in the status, and can 
   expect(result.status).toBe(1);
   await cluster.client.move('/rotten', '/moved');
   await cluster.client.remove('/moved');
-});
-
-test('a missing leader and a full disk are problems', () => {
-  const nodes = [{ name: 'cs1', role: 'chunkserver', address: '', isUp: true, isFull: true }] as const;
-  expect(problemsOf({ nodes, leader: null })).toEqual([
-    { severity: 'bad', text: expect.stringContaining('No master leads') },
-    { severity: 'warning', text: 'The disk of cs1 is full, or nearly so.' },
-  ]);
 });

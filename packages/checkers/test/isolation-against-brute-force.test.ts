@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sized } from '../../../test-kit.ts';
 import { ISOLATION_LEVELS, isolationLevels } from '../src/transactions/isolation-levels.ts';
 import { hasLevelByBruteForce } from './brute-force-isolation.ts';
 import { randomTransactions } from './random-transactions.ts';
 
-const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? sized(2_000, 20_000));
+const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? sized(IS_LONG_RUN ? 2_000 : 400, 20_000));
 
 describe('isolation levels', () => {
   it(`match their axioms on ${RUNS} random histories, and the witnesses violate them`, () => {

@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { mixOf, mixOfBlackBoxes, type RunMix } from '../../src/swarm/run-mix.ts';
+
+function firstMixes(count: number, mixOfSeed: (seed: string) => RunMix): string[] {
+  return Array.from({ length: count }, (_, seed) => Object.values(mixOfSeed(String(seed))).join(' '));
+}
+
+it('seeds take the sorts of runs in turn, and count each without gaps', () => {
+  const mixes = firstMixes(16, (seed) => mixOf(seed, false));
+  expect(mixes.slice(0, 6).join(', ')).toBe('swarm, aims 0, aims-and-swarm 1, focus 0, aims 2, aims-and-swarm 3');
+  expect(mixes.filter((_, seed) => seed % 3 === 0).join(', ')).toBe('swarm, focus 0, focus 1, focus 2, swarm, focus 3');
+});
+
+it('the odd seeds of replicated servers have failovers', () => {
+  expect(firstMixes(4, (seed) => mixOf(seed, true))).toEqual(['swarm', 'failovers 0', 'aims 0', 'failovers 1']);
+});
+
+it.each([
+  [false, 'triggers, swarm, triggers, swarm, triggers, swarm'],
+  [true, 'triggers, failovers 0, triggers, swarm, triggers, failovers 1'],
+])('the even seeds of black boxes have triggers (failovers: %s)', (hasFailovers, expected) => {
+  expect(firstMixes(6, (seed) => mixOfBlackBoxes(seed, hasFailovers)).join(', ')).toBe(expected);
+});

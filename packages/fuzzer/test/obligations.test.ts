@@ -1,0 +1,74 @@
+/** What a campaign must have tested before it may pass. */
+import { NOTHING_TESTED, type DeclaredFaults, type Fault, type NodeActivity, type Obligation, type Scenario } from '@barksim/sim-core';
+import { expect, it } from 'vitest';
+import { checkObligations, exposedValues, someCheck } from '../src/obligations/checks.ts';
+import { judgeBlindChecks } from '../src/obligations/extra-runs.ts';
+import { faultObligations } from '../src/obligations/faults.ts';
+import { operationObligations } from '../src/obligations/operations.ts';
+
+const CRASH: Fault = { kind: 'crash', nodes: [0], at: 0 };
+const CALL: Fault = { kind: 'call-fault', nodes: [0], call: 'GET /', action: 'fail', at: 0 };
+
+function expectGap(obligations: Obligation[], gap: string | null): void {
+  expect(obligations.flatMap(({ missing }) => missing ?? [])).toEqual(gap === null ? [] : [expect.stringContaining(gap)]);
+}
+
+it.each<[Partial<DeclaredFaults>, string[], string[], string | null]>([
+  [{}, [], [], null],
+  [{}, ['crash'], [], 'No fault has started (crash)'],
+  [{ isDrawn: true }, [], [], 'No seed had a fault'],
+  [{ isDrawn: true }, ['crash', 'loss'], ['fault/loss'], 'No fault had any effect (crash, loss)'],
+  [{ isDrawn: true }, ['crash', 'loss'], ['effect/loss'], null],
+  [{ kinds: ['loss'] }, ['crash'], [], "No seed had the fault 'loss'"],
+  [{ kinds: ['loss'] }, ['loss'], [], "No fault 'loss' has started"],
+  [{ kinds: ['loss'] }, ['loss'], ['fault/loss'], "No fault 'loss' had an effect"],
+  [{ kinds: ['loss'] }, ['loss'], ['effect/loss'], null],
+  [{ written: [CRASH] }, ['crash'], [], 'never started'],
+  [{ written: [CRASH] }, ['crash'], ['faults[0]/idle'], 'Give it a time at which its nodes are at work'],
+  [{ written: [CALL] }, [], ['faults[0]/idle'], "did not make the call 'GET /'"],
+  [{ written: [CRASH] }, ['crash'], ['faults[0]/idle', 'faults[0]/effective'], null],
+  [{ roles: ['leader'] }, [], [], null],
+  [{ roles: ['leader'] }, [], ['unplayed-role/leader'], "No node had the role 'leader'"],
+  [{ roles: ['leader'] }, [], ['unplayed-role/leader', 'role/leader'], null],
+  [{ roles: ['leader'], isDrawn: true }, ['loss'], ['effect/loss'], "No fault has aimed at the role 'leader'"],
+])('the faults %j, with %j drawn and %j covered, leave the gap: %s', (declared, drawn, covered, gap) => {
+  const coverage = Object.fromEntries(covered.map((name) => [name, 1]));
+  expectGap(faultObligations({ isDrawn: false, kinds: [], written: [], roles: [], ...declared }, coverage, drawn), gap);
+});
+
+it.each<[NodeActivity['operations'], string | null]>([
+  [{}, 'have not started any operation'],
+  [{ get: { failed: 2 }, put: { unknown: 3 } }, 'succeeds (unknown: 3, failed: 2)'],
+  [{ get: { ok: 1 }, put: { unknown: 3 } }, "No operation 'put' gets a result"],
+  [{ get: { ok: 1 }, cas: { failed: 1 } }, null],
+])('the operations %j leave the gap: %s', (operations, gap) => {
+  const nodes = { client: { client1: { boots: 1, operations, requests: {} } } };
+  expectGap(operationObligations({ ...NOTHING_TESTED, nodes }, true), gap);
+});
+
+it.each([
+  [{ checks: { sum: 1 } }, null],
+  [{ checks: { sum: 0 }, skipped: { sum: 1 } }, null],
+  [{ checks: { sum: 0 } }, 'no node has recorded an operation'],
+  [{ checks: { 'trigger on sends:vote': 0 } }, 'The trigger on sends:vote never fired'],
+])('the counts %j leave the gap: %s', (counts, gap) => {
+  expectGap(checkObligations({ ...NOTHING_TESTED, ...counts }), gap);
+});
+
+it.each([[{ 'trigger on a': 1 }, 'has no check'], [{ 'trigger on a': 1, sum: 1 }, null]])('a scenario that lists no check, but has run %j, has the gap: %s', (checks, gap) => {
+  expectGap([someCheck({ hasChecks: false } as Scenario, { ...NOTHING_TESTED, checks })], gap);
+});
+
+it('a value that a check reads must be exposed in some run', () => {
+  expectGap(exposedValues({ 'unexposed/late': 1, 'exposed/late': 1, 'unexposed/typo': 1 }), 'exposed.typo');
+});
+
+it.each([
+  [{}, { remarks: [{ kind: 'warning' }], gaps: [] }],
+  [{ failOnWarnings: true }, { remarks: [], gaps: [{ text: 'Nothing can fail.' }] }],
+  [{ failOnWarnings: true, accept: { 'blind: sum': 'known' } }, { remarks: [{ kind: 'accepted' }], gaps: [] }],
+])('with %j, a check that cannot fail gives %j', (options, expected) => {
+  const extension = { findBlindChecks: () => [{ rule: 'blind', subject: 'sum', seen: 'Nothing can fail' }] };
+  const scenario = { ...options, extension } as unknown as Scenario;
+  expect(judgeBlindChecks(scenario, {} as never, () => expect.unreachable())).toMatchObject(expected);
+});
