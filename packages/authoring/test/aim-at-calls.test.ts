@@ -33,7 +33,15 @@ it('every write fails once before a read does', () => {
   expect(failed.indexOf('read')).toBe(40);
 });
 
-const WRITE: RehearsedCall = { kind: 'write', onlyReads: false, medium: 'message', group: 'app', calleeGroup: 'db', times: [SECOND], timeouts: [] };
+const WRITE: RehearsedCall = {
+  kind: 'write',
+  onlyReads: false,
+  medium: 'message',
+  group: 'app',
+  calleeGroup: 'db',
+  times: [SECOND],
+  timeouts: [],
+};
 
 /** Returns the faults of each of the first 32 runs. */
 function runsWith(calls: Partial<RehearsedCall>[], changes: Partial<AimOptions> = {}): CallFault[][] {
@@ -60,7 +68,9 @@ it.each<[string, Partial<AimOptions>, string[]]>([
   ['app', { stops: [] }, []],
   ['test', {}, []],
 ])('the callers in %s, with the options %j, get the stops %j', (group, options, expected) => {
-  const stops = runsWith([{ group }], options).flat().filter(({ action }) => ['crash', 'kill', 'pause'].includes(action));
+  const stops = runsWith([{ group }], options)
+    .flat()
+    .filter(({ action }) => ['crash', 'kill', 'pause'].includes(action));
   expect([...new Set(stops.map(({ action, nodes }) => `${action} of ${nodes.length}`))]).toEqual(expected);
   expect(stops.filter(({ count }) => count !== undefined)).toEqual([]);
 });
@@ -73,7 +83,9 @@ it('every eighth run crashes callees that can lose a write: after commits first,
     { kind: 'insert' },
     { kind: 'commit', isCommit: true },
   ]);
-  const crashes = runs.map((faults) => faults.filter(({ action }) => action === 'crash-callee').map(({ call }) => call));
+  const crashes = runs.map((faults) =>
+    faults.filter(({ action }) => action === 'crash-callee').map(({ call }) => call),
+  );
   expect(crashes.flatMap((calls, run) => (calls.length > 0 ? run : []))).toEqual([6, 14, 22, 30]);
   expect(crashes[6]).toEqual(['commit', 'insert', 'order', 'commit']);
   expect(crashes[14]).toEqual(['insert', 'order', 'commit', 'insert']);

@@ -1,7 +1,7 @@
 /** Each kind of client asks one server, which is correct or has a bug. */
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN, sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sized, SLOW } from '../../../test-kit.ts';
 import type { TransactionStep } from '../src/clients/clients.ts';
 import type { ClientRequest } from '../src/clients/client-program.ts';
 import {
@@ -174,9 +174,11 @@ describe.each([
     wrong: sometimes(9, ticketServer, (data) => data.tickets),
     checks: [uniqueResults(), uniqueResults('add')],
   },
-])('$kind', ({ client, data, correct, wrong, checks }) => {
+])('$kind', ({ kind, client, data, correct, wrong, checks }) => {
   it.each(checks.map((check) => [check(() => undefined).propertyNames![0]!, check] as const))(
     'accept a correct server, and find one that violates: %s',
+    // A queue has many legal orders, so its check takes seconds.
+    kind === 'queueClients' ? SLOW : {},
     (name, property) => {
       expect(findViolation(client, data, correct, property)).toBeUndefined();
       expect(findViolation(client, data, wrong, property)).toMatchObject({ property: name });

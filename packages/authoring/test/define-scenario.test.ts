@@ -134,7 +134,7 @@ describe('faults', () => {
     );
   });
 
-  it('that lose durable data are drawn only if the scenario allows them', () => {
+  it('that lose durable data are drawn only if the scenario allows them', SLOW, () => {
     expect(kinds(scenario('all'))).not.toContain('wipe-disk');
     expect(kinds(scenario({ kinds: 'all', atMost: { damaged: 1 } }))).toContain('wipe-disk');
     expect(kinds(scenario(['wipe-disk']))).toContain('wipe-disk');

@@ -5,7 +5,10 @@ import { ExposedValues } from '../src/checks/exposed-values.ts';
 import type { Property } from '../src/checks/property.ts';
 import { always, defineScenario, eventually, program, type Node } from '../src/index.ts';
 
-describe.each([['always', always], ['eventually', eventually]] as const)('in %s', (_name, check) => {
+describe.each([
+  ['always', always],
+  ['eventually', eventually],
+] as const)('in %s', (_name, check) => {
   const worker = program({
     start(node: Node): { isLate?: boolean } {
       node.after('1ms', 'finish');
@@ -37,7 +40,8 @@ describe('a check that reads exposed.orders', () => {
     const view = { stateOf: () => ({ exposed: history.at(-1) }) } as unknown as WorldView;
     const check = ({ shop }: any) => (shop.state.exposed.orders > 0 || holds ? undefined : { seen: 'no orders' });
     const property = values.watch({ check } as unknown as Property);
-    for (const exposed of history) property.check({ shop: { id: 0, state: { exposed } } }, { view } as never, {} as never);
+    for (const exposed of history)
+      property.check({ shop: { id: 0, state: { exposed } } }, { view } as never, {} as never);
     return () => {
       const coverage: string[] = [];
       values.observe(view, { sometimes: (name: string) => coverage.push(name) } as never).atTheEnd!();

@@ -1,6 +1,12 @@
 import { DAY, type Fault, type Plan } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { endFaultsEarlier, lastFaultEndMicros, simplifySettings, startFaultsEarlier, startPhaseEarlier } from '../src/simplifications.ts';
+import {
+  endFaultsEarlier,
+  lastFaultEndMicros,
+  simplifySettings,
+  startFaultsEarlier,
+  startPhaseEarlier,
+} from '../src/simplifications.ts';
 
 const PAUSE: Fault = { kind: 'pause', nodes: [0], at: 100, until: 400 };
 const CRASH: Fault = { kind: 'crash', nodes: [1], at: 200 };
@@ -12,7 +18,10 @@ it('a change of the settings keeps the rest of the plan, and may decline', () =>
 });
 
 it('faults move together, by a share of the time before the first one', () => {
-  expect(startFaultsEarlier(0.5)(PLAN, 0)!.faults).toEqual([{ ...PAUSE, at: 50, until: 350 }, { ...CRASH, at: 150 }]);
+  expect(startFaultsEarlier(0.5)(PLAN, 0)!.faults).toEqual([
+    { ...PAUSE, at: 50, until: 350 },
+    { ...CRASH, at: 150 },
+  ]);
 });
 
 it.each([

@@ -1,7 +1,15 @@
 import { expect, test } from 'vitest';
 import { Locks, type Lock } from '../src/webdav/locks.ts';
 
-const LOCK: Lock = { token: 'first', client: 'rex', owner: '', path: '/a/b', isDeep: false, isShared: false, expiresAtMillis: Infinity };
+const LOCK: Lock = {
+  token: 'first',
+  client: 'rex',
+  owner: '',
+  path: '/a/b',
+  isDeep: false,
+  isShared: false,
+  expiresAtMillis: Infinity,
+};
 
 function locksWith(...changes: Partial<Lock>[]): Locks {
   const locks = new Locks();

@@ -68,12 +68,21 @@ function removedNodes(): string[] {
 }
 
 test('a new node gets the next name and the next ports', () => {
-  expect(withNewNode(CLUSTER, 'master', 'b').nodes.at(-1)).toEqual({ name: 'm3', role: 'master', address: 'b:7', metrics: '127.0.0.1:8' });
+  expect(withNewNode(CLUSTER, 'master', 'b').nodes.at(-1)).toEqual({
+    name: 'm3',
+    role: 'master',
+    address: 'b:7',
+    metrics: '127.0.0.1:8',
+  });
   expect(() => withNewNode({ ...CLUSTER, tls: false }, 'master', 'b')).toThrow('expected a loopback address');
 });
 
 describe('remove', () => {
-  test.each<[string, Situation]>([['m2', {}], ['cs1', { leader: { draining: [2] } }], ['cs1', { down: 'cs1' }]])('removes %s with %j', async (name, situation) => {
+  test.each<[string, Situation]>([
+    ['m2', {}],
+    ['cs1', { leader: { draining: [2] } }],
+    ['cs1', { down: 'cs1' }],
+  ])('removes %s with %j', async (name, situation) => {
     await removeServer(workingDirectory(), gateway(situation), name);
     expect(removedNodes()).toEqual([name]);
   });
@@ -125,11 +134,18 @@ test.each<[Situation, string]>([
 ])('restore gets as far as the certificates only if the majority is lost: %j', async (situation, reason) => {
   const file = path.join(workingDirectory(), 'backup');
   writeBackup(file, CLUSTER, takeCheckpoint(emptyMetadata()));
-  await expect(restore(workingDirectory(), gateway(situation), { file, places: ['b'], isForced: true })).rejects.toThrow(reason);
+  await expect(
+    restore(workingDirectory(), gateway(situation), { file, places: ['b'], isForced: true }),
+  ).rejects.toThrow(reason);
 });
 
 describe('fsck', () => {
-  const report = [{ path: '/a', damage: 'lost' }, { path: '/b', damage: 'degraded' }, { path: '/c', damage: 'degraded' }, { path: '/.deleted/1', damage: 'lost' }];
+  const report = [
+    { path: '/a', damage: 'lost' },
+    { path: '/b', damage: 'degraded' },
+    { path: '/c', damage: 'degraded' },
+    { path: '/.deleted/1', damage: 'lost' },
+  ];
 
   test('verifies each server that runs, even before it has registered', async () => {
     await fsck(gateway({ leader: { registered: [2] } }));
@@ -152,10 +168,18 @@ describe('deleted files', () => {
 
   test('return once for each path, after their directories', async () => {
     await undelete(client, 'a');
-    expect(transcript.slice(1)).toEqual(['mkdir /a', 'mkdir /a/b', 'undelete /a/b/c', 'Restored files: 1. Skipped, because their paths are taken: 1.']);
+    expect(transcript.slice(1)).toEqual([
+      'mkdir /a',
+      'mkdir /a/b',
+      'undelete /a/b/c',
+      'Restored files: 1. Skipped, because their paths are taken: 1.',
+    ]);
   });
 
-  test.each([['/.barkfs', 'no deleted file is kept'], ['/a/taken', 'Move them first']])('in %s cannot return: %s', async (top, reason) => {
+  test.each([
+    ['/.barkfs', 'no deleted file is kept'],
+    ['/a/taken', 'Move them first'],
+  ])('in %s cannot return: %s', async (top, reason) => {
     await expect(undelete(client, top)).rejects.toThrow(reason);
   });
 

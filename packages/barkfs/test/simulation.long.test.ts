@@ -6,14 +6,13 @@ import webdav from '../sim/webdav.sim.ts';
 
 const seeds = (count: number): string[] => Array.from({ length: count }, (_, at) => String(at));
 
-test.each(seeds(sized(2, 20)))('what WebDAV clients are told is linearizable (seed %s)', async (seed) => {
+test.each(seeds(sized(1, 20)))('what WebDAV clients are told is linearizable (seed %s)', async (seed) => {
   expect(await runSeed(webdav, seed)).toMatchObject({ verdict: 'pass', violations: [] });
 });
 
 test.each(webdav.bugs.map(({ id }) => id))('the bug %s is found', async (bug) => {
   for (const seed of seeds(10)) {
     const { violations } = await runSeed(webdav, seed, { bug });
-console.log('SEED',bug,seed);
     if (violations.length > 0) return expect(violations).toMatchObject([{ property: 'linearizable' }]);
   }
   expect.unreachable('all seeds have passed');

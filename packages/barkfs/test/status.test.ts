@@ -44,7 +44,10 @@ test('the worst problem comes first', async () => {
   expect(problems.map(({ severity }) => severity)).toEqual(['bad', 'warning']);
 });
 
-test.each([[1, 'm1'], [3, 'm2']])('if m1 leads term 2 and m2 term %i, the leader is %s', async (term, name) => {
+test.each([
+  [1, 'm1'],
+  [3, 'm2'],
+])('if m1 leads term 2 and m2 term %i, the leader is %s', async (term, name) => {
   expect(await statusWith({ m2: leads({}, term) })).toMatchObject({ leader: { name }, problems: [] });
 });
 
@@ -60,10 +63,17 @@ test('a cluster is complete if each node runs and is registered, or is excepted'
   expect(isComplete(await statusWith({ m1: leads({ registered: [] }) }))).toBe(false);
 });
 
-test.each([[0, 1, false], [9, 1, true], [0, Infinity, true]])('a chunk server that was full until %i, with chunks of %d bytes, is full at 5: %s', (fullUntil, chunkBytes, isFull) => {
-  const replicas = new Map([[], [], [4]].map((corruptBlocks, handle) => [handle, { length: 10, corruptBlocks }]));
-  const events = new Map([['barkfs/unreadable-data', { count: 2 }]]);
-  const report = statusOfNode('chunkserver', os.tmpdir(), 1);
-  const status = report({ replicas, fullUntil, options: { chunkBytes } }, 5, events as never);
-  expect(status).toMatchObject({ replicas: 3, bytes: 30, corrupt: 1, failedReads: 2, isFull });
-});
+test.each([
+  [0, 1, false],
+  [9, 1, true],
+  [0, Infinity, true],
+])(
+  'a chunk server that was full until %i, with chunks of %d bytes, is full at 5: %s',
+  (fullUntil, chunkBytes, isFull) => {
+    const replicas = new Map([[], [], [4]].map((corruptBlocks, handle) => [handle, { length: 10, corruptBlocks }]));
+    const events = new Map([['barkfs/unreadable-data', { count: 2 }]]);
+    const report = statusOfNode('chunkserver', os.tmpdir(), 1);
+    const status = report({ replicas, fullUntil, options: { chunkBytes } }, 5, events as never);
+    expect(status).toMatchObject({ replicas: 3, bytes: 30, corrupt: 1, failedReads: 2, isFull });
+  },
+);

@@ -5,7 +5,13 @@ import { checkFile } from '../src/check-file/check-file.ts';
 
 /** Returns the chart of operations that follow each other, unless they have their own times. */
 function chartOf(operations: object[]) {
-  const lines = operations.map((fields, at) => ({ client: 1, key: 'x', invoked: 10 * at + 1, returned: 10 * at + 5, ...fields }));
+  const lines = operations.map((fields, at) => ({
+    client: 1,
+    key: 'x',
+    invoked: 10 * at + 1,
+    returned: 10 * at + 5,
+    ...fields,
+  }));
   const text = lines.map((line) => JSON.stringify(line)).join('\n');
   const chart = chartHistory(text, checkFile(text));
   return { ...chart, bars: chart.lanes.flatMap(({ bars }) => bars) };
@@ -18,7 +24,11 @@ const writes = (count: number) => Array.from({ length: count }, (_, value) => wr
 it('a linearizable history shows a legal order, with the state after each operation', () => {
   expect(chartOf([write(1), { ...read(2), returned: 99 }, { ...write(2), client: 2 }])).toMatchObject({
     lanes: [{ name: 'client 1' }, { name: 'client 2' }],
-    bars: [{ role: 'ordered', place: 1, stateAfter: '1' }, { role: 'ordered', place: 3, from: 11, to: 99 }, { role: 'ordered', place: 2, stateBefore: '1', stateAfter: '2' }],
+    bars: [
+      { role: 'ordered', place: 1, stateAfter: '1' },
+      { role: 'ordered', place: 3, from: 11, to: 99 },
+      { role: 'ordered', place: 2, stateBefore: '1', stateAfter: '2' },
+    ],
     statesMet: [],
     notes: [],
   });

@@ -6,7 +6,10 @@ import type { HistoryStep } from '../src/node-run.ts';
 function numberOf(histories: Histories, steps: string): number {
   return steps.split(' ').reduce((history, [client, sign]) => {
     const id = Number(client);
-    const step: HistoryStep = sign === '(' ? { kind: 'invoke', id, operation: 'read' } : { kind: 'end', id, outcome: sign === ')' ? 'ok' : 'unknown', result: id };
+    const step: HistoryStep =
+      sign === '('
+        ? { kind: 'invoke', id, operation: 'read' }
+        : { kind: 'end', id, outcome: sign === ')' ? 'ok' : 'unknown', result: id };
     return histories.continue(history, id, [step]);
   }, 0);
 }

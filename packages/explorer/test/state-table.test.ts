@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict';
 import { expect, it } from 'vitest';
 import { StateTable } from '../src/state-table.ts';
 
@@ -8,14 +9,14 @@ it('finds exactly the states that were added', () => {
     // Many repeat.
     const state = Int32Array.of(number % 97, (number * 31) % 89, (number >> 3) % 7);
     const isNew = !added.has(state.join());
-    expect(table.add(state)).toBe(isNew);
+    assert.equal(table.add(state), isNew);
     if (isNew) added.set(state.join(), table.count - 1);
   }
   const read = new Int32Array(3);
   for (const [text, number] of added) {
     table.read(number, read);
-    expect(read.join()).toBe(text);
-    expect(table.find(read)).toBe(number);
+    assert.equal(read.join(), text);
+    assert.equal(table.find(read), number);
   }
   expect(table.find(Int32Array.of(-1, 0, 0))).toBe(-1);
 });

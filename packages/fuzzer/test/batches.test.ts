@@ -20,13 +20,23 @@ it.each([
 });
 
 it('remarks with one title add up, and keep their first seed', () => {
-  const remark = (title: string, seed: string, seeds: number): CountedRemark => ({ kind: 'warning', title, seen: seed, seed, seeds });
-  expect(addRemarks([remark('b', '10', 2)], [remark('b', '9', 3), remark('a', '11', 1)])).toEqual([remark('a', '11', 1), remark('b', '9', 5)]);
+  const remark = (title: string, seed: string, seeds: number): CountedRemark => ({
+    kind: 'warning',
+    title,
+    seen: seed,
+    seed,
+    seeds,
+  });
+  expect(addRemarks([remark('b', '10', 2)], [remark('b', '9', 3), remark('a', '11', 1)])).toEqual([
+    remark('a', '11', 1),
+    remark('b', '9', 5),
+  ]);
 });
 
 it('a seed is a mismatch if its second run differs, or its run through Immer if it gets one', () => {
   const differing = ['1 direct', '2 immer', '3 immer'];
-  const run = (seed: string, handlers: string) => ({ fingerprint: differing.includes(`${seed} ${handlers}`) ? 'other' : 'same' }) as RunReport;
+  const run = (seed: string, handlers: string) =>
+    ({ fingerprint: differing.includes(`${seed} ${handlers}`) ? 'other' : 'same' }) as RunReport;
   const fingerprints = new Map(['0', '1', '2', '3'].map((seed) => [seed, 'same']));
   expect(findMismatches(fingerprints, ['0', '2'], run)).toEqual(['1', '2']);
 });
@@ -36,6 +46,9 @@ it('a verified campaign compares every third seed with its run in another proces
   const catalogUrl = new URL('./support/token-ring.mjs', import.meta.url).href;
   const verifier = new Verifier(tokenRing, firstSeeds(9), options, { every: 3, catalogUrl });
   expect(verifier.choose(['2', '3', '4', '5', '6'], 2)).toEqual(['3', '6']);
-  const fingerprints = new Map([['3', runSeed(tokenRing, '3', options).fingerprint], ['6', 'other']]);
+  const fingerprints = new Map([
+    ['3', runSeed(tokenRing, '3', options).fingerprint],
+    ['6', 'other'],
+  ]);
   expect(await verifier.compareInChildProcess(fingerprints)).toEqual(['6']);
 });

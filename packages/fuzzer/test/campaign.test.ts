@@ -98,25 +98,29 @@ describe('a campaign', () => {
     expect(alone.failures[0]).toEqual(first);
   });
 
-  it.each([1, 2])('gives the same result with %i workers as without, and reports in seed order', SLOW, async (count) => {
-    const seeds = firstSeeds(sized(60, 300));
-    const options = { scenario: tokenRing, seeds, run: { bug: 'D1' } };
-    const inline = withoutTime(await runCampaign(options));
-    const progress: number[] = [];
-    const failing: string[] = [];
-    const result = await runCampaign({
-      ...options,
-      workers: workers(count)!,
-      onProgress: ({ seedsRun }) => progress.push(seedsRun),
-      onFailure: ({ seed }) => failing.push(seed),
-    });
-    expect(withoutTime(result)).toEqual(inline);
-    expect(progress.at(-1)).toBe(seeds.count);
-    expect(progress).toEqual(progress.toSorted((left, right) => left - right));
-    expect(failing.length).toBeGreaterThan(10);
-    expect(failing).toEqual(failing.toSorted((left, right) => Number(left) - Number(right)));
-    expect(failing).toEqual(result.failures.map(({ seed }) => seed));
-  });
+  it.each([1, 2])(
+    'gives the same result with %i workers as without, and reports in seed order',
+    SLOW,
+    async (count) => {
+      const seeds = firstSeeds(sized(60, 300));
+      const options = { scenario: tokenRing, seeds, run: { bug: 'D1' } };
+      const inline = withoutTime(await runCampaign(options));
+      const progress: number[] = [];
+      const failing: string[] = [];
+      const result = await runCampaign({
+        ...options,
+        workers: workers(count)!,
+        onProgress: ({ seedsRun }) => progress.push(seedsRun),
+        onFailure: ({ seed }) => failing.push(seed),
+      });
+      expect(withoutTime(result)).toEqual(inline);
+      expect(progress.at(-1)).toBe(seeds.count);
+      expect(progress).toEqual(progress.toSorted((left, right) => left - right));
+      expect(failing.length).toBeGreaterThan(10);
+      expect(failing).toEqual(failing.toSorted((left, right) => Number(left) - Number(right)));
+      expect(failing).toEqual(result.failures.map(({ seed }) => seed));
+    },
+  );
 
   it('with `bail`, ends at the first failing seed, regardless of the number of workers', SLOW, async () => {
     const options = { scenario: tokenRing, seeds: { first: 1n, count: 500 }, run: { bug: 'D1' }, bail: true };
@@ -282,7 +286,7 @@ describe('a campaign', () => {
     expect(result.undecided[0]!.reasons[0]).toContain('ran out of its budget');
   });
 
-  it('throws if a worker cannot find the scenario', async () => {
+  it('throws if a worker cannot find the scenario', SLOW, async () => {
     const options = { scenario: { ...tokenRing, name: 'test/unknown' }, seeds: firstSeeds(5), workers: workers(1)! };
     await expect(runCampaign(options)).rejects.toThrow(
       /a worker failed on seeds no-faults to no-faults: .*has no scenario test\/unknown/,

@@ -138,7 +138,7 @@ describe('`diagnose` finds the cause of', () => {
   });
 });
 
-it('strict campaigns detect references that modules store when they are loaded', () => {
+it('strict campaigns detect references that modules store when they are loaded', SLOW, () => {
   const worker = new URL('../dist/seeds/worker.js', import.meta.url).href;
   const task = {
     catalogUrl: CATALOG,

@@ -1,5 +1,12 @@
 /** What a campaign must have tested before it may pass. */
-import { NOTHING_TESTED, type DeclaredFaults, type Fault, type NodeActivity, type Obligation, type Scenario } from '@barksim/sim-core';
+import {
+  NOTHING_TESTED,
+  type DeclaredFaults,
+  type Fault,
+  type NodeActivity,
+  type Obligation,
+  type Scenario,
+} from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { checkObligations, exposedValues, someCheck } from '../src/obligations/checks.ts';
 import { judgeBlindChecks } from '../src/obligations/extra-runs.ts';
@@ -10,7 +17,9 @@ const CRASH: Fault = { kind: 'crash', nodes: [0], at: 0 };
 const CALL: Fault = { kind: 'call-fault', nodes: [0], call: 'GET /', action: 'fail', at: 0 };
 
 function expectGap(obligations: Obligation[], gap: string | null): void {
-  expect(obligations.flatMap(({ missing }) => missing ?? [])).toEqual(gap === null ? [] : [expect.stringContaining(gap)]);
+  expect(obligations.flatMap(({ missing }) => missing ?? [])).toEqual(
+    gap === null ? [] : [expect.stringContaining(gap)],
+  );
 }
 
 it.each<[Partial<DeclaredFaults>, string[], string[], string | null]>([
@@ -55,7 +64,10 @@ it.each([
   expectGap(checkObligations({ ...NOTHING_TESTED, ...counts }), gap);
 });
 
-it.each([[{ 'trigger on a': 1 }, 'has no check'], [{ 'trigger on a': 1, sum: 1 }, null]])('a scenario that lists no check, but has run %j, has the gap: %s', (checks, gap) => {
+it.each([
+  [{ 'trigger on a': 1 }, 'has no check'],
+  [{ 'trigger on a': 1, sum: 1 }, null],
+])('a scenario that lists no check, but has run %j, has the gap: %s', (checks, gap) => {
   expectGap([someCheck({ hasChecks: false } as Scenario, { ...NOTHING_TESTED, checks })], gap);
 });
 
@@ -66,7 +78,10 @@ it('a value that a check reads must be exposed in some run', () => {
 it.each([
   [{}, { remarks: [{ kind: 'warning' }], gaps: [] }],
   [{ failOnWarnings: true }, { remarks: [], gaps: [{ text: 'Nothing can fail.' }] }],
-  [{ failOnWarnings: true, accept: { 'blind: sum': 'known' } }, { remarks: [{ kind: 'accepted' }], gaps: [] }],
+  [
+    { failOnWarnings: true, accept: { 'blind: sum': 'known' } },
+    { remarks: [{ kind: 'accepted' }], gaps: [] },
+  ],
 ])('with %j, a check that cannot fail gives %j', (options, expected) => {
   const extension = { findBlindChecks: () => [{ rule: 'blind', subject: 'sum', seen: 'Nothing can fail' }] };
   const scenario = { ...options, extension } as unknown as Scenario;

@@ -12,7 +12,10 @@ const failure = failureOf(tokenRing, runSeed(tokenRing, '2', { bug: 'D1' }))!;
 
 function save(name: string, scenario: string, bug: string | null = null): string {
   const file = path.join(workingDirectory(), name);
-  fs.renameSync(writeFailureFile(workingDirectory(), { ...failure, scenario, options: { ...failure.options, bug } }), file);
+  fs.renameSync(
+    writeFailureFile(workingDirectory(), { ...failure, scenario, options: { ...failure.options, bug } }),
+    file,
+  );
   return file;
 }
 
@@ -36,7 +39,8 @@ describe('the settings in a failure file', () => {
       ...tokenRing,
       draw: () => ({ settings: { levels: ['strict'], size: 3 }, faults: [] }),
       simplifications: [(plan) => ({ ...plan, settings: { levels: ['simple'] } })],
-      build: () => ({ nodes: [{ program: {} }, { program: { nodeKind: { ...STATE_MACHINE, isUnconfined } } }] }) as never,
+      build: () =>
+        ({ nodes: [{ program: {} }, { program: { nodeKind: { ...STATE_MACHINE, isUnconfined } } }] }) as never,
     };
     refuseForeignText(scenario, { ...failure, plan: { settings, faults: [] } });
   }

@@ -4,7 +4,8 @@ import { mayLeadToHarm, searchHarm } from '../src/harm/search-harm.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
 const failure = failureOf(tokenRing, runSeed(tokenRing, '2', { bug: 'D1' }))!;
-const harmful: Scenario = { ...tokenRing, harms: { 'ring/one-holder': 'impossible-result' } };
+const harms = { 'ring/one-holder': 'impossible-result' } as const;
+const harmful: Scenario = { ...tokenRing, harms, build: (plan, bug) => ({ ...tokenRing.build(plan, bug), harms }) };
 
 it.each<[object, boolean]>([
   [{ nodes: ['n1'] }, true],
@@ -17,7 +18,11 @@ it.each<[object, boolean]>([
   [{ property: 'recovers' }, false],
   [{ property: 'converges' }, false],
 ])('with n3 as the client, a violation with %j calls for a search: %s', (change, expected) => {
-  const spec = { deadlines: [{ property: 'recovers' }, { property: 'ends' }], liveness: { property: 'converges' }, onlyHarm: { clients: [2] } };
+  const spec = {
+    deadlines: [{ property: 'recovers' }, { property: 'ends' }],
+    liveness: { property: 'converges' },
+    onlyHarm: { clients: [2] },
+  };
   const violation = { ...failure.violation, ...change };
   expect(mayLeadToHarm({ ...harmful, build: () => spec as never }, { ...failure, violation })).toBe(expected);
 });
@@ -27,17 +32,26 @@ it('there is no search if the scenario names no harm, or if the run has checked 
   expect(mayLeadToHarm(harmful, { ...failure, plan: { ...failure.plan, onlyHarm: true } })).toBe(false);
 });
 
-it.each([['2', 1], ['1', 3]])('a search that starts with the failing seed %s reaches harm in run %i', async (seed, runs) => {
+it.each([
+  ['2', 1],
+  ['1', 3],
+])('a search that starts with the failing seed %s reaches harm in run %i', async (seed, runs) => {
   expect(await searchHarm(harmful, { ...failure, failingSeed: { seed, untilMicros: 450_000 } })).toMatchObject({
     runs,
-    failure: { violation: { harm: 'impossible-result' }, failingSeed: { seed: '2', onlyHarm: true, untilMicros: 450_000 } },
+    failure: {
+      violation: { harm: 'impossible-result' },
+      failingSeed: { seed: '2', onlyHarm: true, untilMicros: 450_000 },
+    },
   });
 });
 
 it('an interrupted search says so', async () => {
   const interruption = new AbortController();
   const options = { signal: interruption.signal, onProgress: () => interruption.abort() };
-  expect(await searchHarm(harmful, { ...failure, failingSeed: { seed: '1' } }, options)).toEqual({ runs: 1, problem: 'It was interrupted.' });
+  expect(await searchHarm(harmful, { ...failure, failingSeed: { seed: '1' } }, options)).toEqual({
+    runs: 1,
+    problem: 'It was interrupted.',
+  });
 });
 
 it('a search ends at a seed that cannot run', async () => {

@@ -1,5 +1,15 @@
 /** The stages of the shrinker. A function decides which candidates fail, so nothing is simulated. */
-import { SECOND, STATE_MACHINE, type CallFault, type Fault, type Plan, type PlannedWork, type RunReport, type Scenario, type Trigger } from '@barksim/sim-core';
+import {
+  SECOND,
+  STATE_MACHINE,
+  type CallFault,
+  type Fault,
+  type Plan,
+  type PlannedWork,
+  type RunReport,
+  type Scenario,
+  type Trigger,
+} from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { leaveSchedule, removeInputs, shortenPauses } from '../src/shrink/captured-runs.ts';
 import { startEarlier } from '../src/shrink/earlier-times.ts';
@@ -23,13 +33,28 @@ function onCall(call: string, more: Partial<CallFault> = {}): CallFault {
 /** Returns a run that fails at time 1000. */
 function runWith(fields: Partial<Plan>, more: object = {}): FailingRun {
   const plan = { settings: [], faults: [], ...fields };
-  return { seed: 'found', plan, faultsFired: plan.faults, affectedCalls: [], events: 100, atMicros: 1_000, seen: '', ...more };
+  return {
+    seed: 'found',
+    plan,
+    faultsFired: plan.faults,
+    affectedCalls: [],
+    events: 100,
+    atMicros: 1_000,
+    seen: '',
+    ...more,
+  };
 }
 
 /** Returns the smallest run, and all candidates. */
 function shrink(stage: StartStage, start: FailingRun, fails: Fails, context: Partial<StageContext> = {}) {
   const tried: Candidate[] = [];
-  const steps = stage(start, { found: start, scenario: {}, draw: () => [], newSeed: () => 'new', ...context } as StageContext);
+  const steps = stage(start, {
+    found: start,
+    scenario: {},
+    draw: () => [],
+    newSeed: () => 'new',
+    ...context,
+  } as StageContext);
   let step = steps.next();
   while (step.done !== true) {
     const { seed, plan } = step.value;
@@ -56,14 +81,30 @@ const work: PlannedWork = {
   *simplify() {},
 };
 
-it.each([removeUnused, aimByTime, endAfterEffects, startEarlier, removeWork, removeSortsOfWork, overlapWork, leaveSchedule, removeInputs, shortenPauses, removeTriggers, replaceFaultsByOne])('%o takes no run if it has nothing to change', (stage) => {
+it.each([
+  removeUnused,
+  aimByTime,
+  endAfterEffects,
+  startEarlier,
+  removeWork,
+  removeSortsOfWork,
+  overlapWork,
+  leaveSchedule,
+  removeInputs,
+  shortenPauses,
+  removeTriggers,
+  replaceFaultsByOne,
+])('%o takes no run if it has nothing to change', (stage) => {
   expect(shrink(stage, runWith({ faults: [pause(5)] }), always).tried).toEqual([]);
 });
 
 describe('the effects of faults', () => {
   it('show which faults are unused', () => {
     const faults = [onCall('hit'), onCall('too late'), onCall('missed'), pause(1), pause(1_000), pause(1_001)];
-    const affectedCalls = [{ position: 0, atMicros: 1_000 }, { position: 1, atMicros: 1_001 }];
+    const affectedCalls = [
+      { position: 0, atMicros: 1_000 },
+      { position: 1, atMicros: 1_001 },
+    ];
     const start = runWith({ faults }, { affectedCalls, faultsFired: faults.slice(4) });
     expect(shrink(removeUnused, start, always).plan.faults).toEqual([onCall('hit'), pause(1_000)]);
     expect(shrink(removeUnused, start, never).plan.faults).toEqual(faults);
@@ -79,7 +120,10 @@ describe('the effects of faults', () => {
     expect(shrink(aimByTime, start, always).plan.faults).toEqual([onCall('a', after), onCall('missed')]);
   });
 
-  it.each([[9 * SECOND, SECOND + 320], [500, 500]])('let a fault that lasts until %i end at %i', (before, until) => {
+  it.each([
+    [9 * SECOND, SECOND + 320],
+    [500, 500],
+  ])('let a fault that lasts until %i end at %i', (before, until) => {
     const affectedCalls = [100, 300].map((atMicros) => ({ position: 0, atMicros }));
     const start = runWith({ faults: [onCall('a', { until: before, durationMicros: 20 })] }, { affectedCalls });
     expect(shrink(endAfterEffects, start, always).plan.faults).toMatchObject([{ until }]);
@@ -93,7 +137,12 @@ describe('planned work', () => {
     ['after the violation is removed', removeUnused, always, { settings: [500, 600, 700, 1_000] }],
     ['loses whole sorts', removeSortsOfWork, always, { settings: [600, 700, 1_000, 1_100] }],
     ['may overlap instead of having faults', overlapWork, always, { settings: Array(5).fill(500), faults: [] }],
-    ['keeps only what the failure needs', removeWork, ({ settings }) => settings.includes(600) && settings.includes(1_000), { settings: [600, 1_000] }],
+    [
+      'keeps only what the failure needs',
+      removeWork,
+      ({ settings }) => settings.includes(600) && settings.includes(1_000),
+      { settings: [600, 1_000] },
+    ],
   ])('%s', (_what, stage, fails, change) => {
     expect(shrink(stage, start, fails, { work }).plan).toEqual({ ...start.plan, ...change });
   });
@@ -108,7 +157,8 @@ describe('planned work', () => {
 });
 
 describe('a captured run', () => {
-  const inputsAt = (...times: number[]) => times.map((atMicros) => ({ atMicros })) as NonNullable<Plan['inputs']>[number][];
+  const inputsAt = (...times: number[]) =>
+    times.map((atMicros) => ({ atMicros })) as NonNullable<Plan['inputs']>[number][];
 
   it('leaves its schedule for the first seed that fails too', () => {
     const { seed, plan, tried } = shrink(leaveSchedule, runWith({ schedule: [] }), (_plan, seed) => seed === '3');
@@ -136,7 +186,10 @@ describe('faults that fail only together', () => {
   });
 
   it('are replaced by one drawn fault, on the call that was hit last if possible', () => {
-    const start = runWith({ faults: [onCall('a'), onCall('b')] }, { affectedCalls: [{ position: 0 }, { position: 1 }] });
+    const start = runWith(
+      { faults: [onCall('a'), onCall('b')] },
+      { affectedCalls: [{ position: 0 }, { position: 1 }] },
+    );
     const delay = onCall('b', { action: 'delay', durationMicros: 5 });
     const draw = (): Plan[] => [
       { settings: 'of another cluster', faults: [onCall('c')] },
@@ -155,18 +208,23 @@ describe('a failure that needs one of four triggers', () => {
   const needed: Trigger = { when: 'sends:b', nodes: [0], fault: { kind: 'crash', nodes: ['it'] }, delayMicros: 5 };
   const triggers = ['a', 'b', 'c', 'd'].map((type) => ({ ...needed, when: `sends:${type}`, ppm: 10, calmMicros: 9 }));
   const start = runWith({ faults: [pause(1)], drawn: { faults: [pause(1)], triggers } });
-  const fails: Fails = (plan) => plan.triggers!.some(({ when, delayMicros }) => when === 'sends:b' && delayMicros === 5);
+  const fails: Fails = (plan) =>
+    plan.triggers!.some(({ when, delayMicros }) => when === 'sends:b' && delayMicros === 5);
 
   it('loses the other triggers and its timed faults', () => {
     expect(shrink(removeTriggers, start, fails).plan.drawn).toEqual({ faults: [], triggers: [triggers[1]] });
   });
 
   it('gets a simpler trigger and simpler settings, until two passes have gained nothing', () => {
-    const scenario = { build: () => ({ nodes: [{ name: 'n1' }] }), simplifications: [(plan: Plan) => ({ ...plan, settings: 'simple' })] } as unknown as Scenario;
+    const scenario = {
+      build: () => ({ nodes: [{ name: 'n1' }] }),
+      simplifications: [(plan: Plan) => ({ ...plan, settings: 'simple' })],
+    } as unknown as Scenario;
     const stages = shrinkTriggers(start);
     const runs = [start];
     let step = stages.next();
-    for (; step.done !== true; step = stages.next(runs.at(-1)!)) runs.push(shrink(step.value, runs.at(-1)!, fails, { scenario }));
+    for (; step.done !== true; step = stages.next(runs.at(-1)!))
+      runs.push(shrink(step.value, runs.at(-1)!, fails, { scenario }));
     expect(step.value).toMatchObject({ seed: 'new', plan: { settings: 'simple' } });
     expect(step.value.plan.drawn).toEqual({ faults: [], triggers: [{ ...needed, endsOthers: true }] });
     // Three passes of three stages.
@@ -184,7 +242,8 @@ describe('the strategy for processes', () => {
     let smallest = found;
     for (const round of strategy.rounds) {
       const stages = round(smallest);
-      for (let step = stages.next(); step.done !== true; step = stages.next(smallest)) smallest = shrink(step.value, smallest, fails, { work, found });
+      for (let step = stages.next(); step.done !== true; step = stages.next(smallest))
+        smallest = shrink(step.value, smallest, fails, { work, found });
     }
     expect(smallest.plan).toMatchObject({ settings: [5], faults: [pause(2)] });
   });
@@ -201,7 +260,11 @@ describe('the strategy for processes', () => {
   });
 
   it('charges for events, extra work and boots', () => {
-    const report = { events: 100, extraWork: 7, tested: { nodes: { app: { app1: { boots: 1 }, app2: { boots: 2 } } } } };
+    const report = {
+      events: 100,
+      extraWork: 7,
+      tested: { nodes: { app: { app1: { boots: 1 }, app2: { boots: 2 } } } },
+    };
     expect([strategy.costOf(report as unknown as RunReport, 0), strategy.costOf(undefined, 0)]).toEqual([137, 200]);
   });
 });

@@ -10,12 +10,12 @@ import {
   type Scenario,
   type WorldView,
 } from '@barksim/sim-core';
-import { SLOW } from '../../../test-kit.ts';
+import { IS_LONG_RUN, SLOW } from '../../../test-kit.ts';
 import { replayFailure } from '../src/failure/replay-failure.ts';
 import { shrinkFailure, type ShrinkProgress } from '../src/shrink/shrink-failure.ts';
 
 const TICK_MICROS = 1_000;
-const LIMIT = { maxEvents: 500_000 };
+const LIMIT = { maxEvents: IS_LONG_RUN ? 500_000 : 150_000 };
 
 interface Tick {
   readonly type: 'tick';

@@ -26,10 +26,8 @@ function seedCount(name: string): number {
   return name.startsWith('barkfs/') ? sized(1, 3) : sized(1, 22);
 }
 
-const COMPARED = scenarios.filter(({ name }) => IS_LONG_RUN || name.endsWith('/swarm'));
-
 /** Every tenth run is long enough for faults to start and end. */
-const RUNS: readonly Run[] = COMPARED.flatMap(({ name }): Run[] =>
+const RUNS: readonly Run[] = scenarios.flatMap(({ name }): Run[] =>
   Array.from({ length: seedCount(name) }, (_, i) => [
     name,
     `parity ${i}`,
@@ -40,33 +38,37 @@ const RUNS: readonly Run[] = COMPARED.flatMap(({ name }): Run[] =>
 const strictRun = ([name, seed, untilMicros]: Run, handlers: 'direct' | 'immer' = 'direct'): RunReport =>
   runSeed(findScenario(name)!, seed, { strict: true, untilMicros, handlers });
 
-describe(`over ${RUNS.length} runs of ${COMPARED.length} scenarios, the same seed gives the same strict fingerprint`, () => {
-  let reports: RunReport[] = [];
-  beforeAll(() => {
-    reports = RUNS.map((run) => strictRun(run));
-  });
-
-  it('without a violation in Raft', () => {
-    const ofRaft = reports.filter(({ scenario }) => scenario.startsWith('raft/'));
-    expect(ofRaft.flatMap(({ violations }) => violations)).toEqual([]);
-  });
-
-  it('twice in one process', () => {
-    for (const [i, run] of RUNS.entries()) expect(strictRun(run)).toEqual(reports[i]);
-  });
-
-  it('directly and through Immer', () => {
-    for (const [i, run] of RUNS.entries()) expect(strictRun(run, 'immer')).toEqual(reports[i]);
-  });
-
-  it('in two processes', SLOW, () => {
-    const output = execFileSync(process.execPath, [SECOND_PROCESS, JSON.stringify(RUNS)], {
-      encoding: 'utf8',
-      maxBuffer: 1 << 24,
+describe(
+  `over ${RUNS.length} runs of ${scenarios.length} scenarios, the same seed gives the same strict fingerprint`,
+  SLOW,
+  () => {
+    let reports: RunReport[] = [];
+    beforeAll(() => {
+      reports = RUNS.map((run) => strictRun(run));
     });
-    expect(output.trim().split('\n')).toEqual(reports.map(({ fingerprint }) => fingerprint));
-  });
-});
+
+    it('without a violation in Raft', () => {
+      const ofRaft = reports.filter(({ scenario }) => scenario.startsWith('raft/'));
+      expect(ofRaft.flatMap(({ violations }) => violations)).toEqual([]);
+    });
+
+    it('twice in one process', () => {
+      for (const [i, run] of RUNS.entries()) expect(strictRun(run)).toEqual(reports[i]);
+    });
+
+    it('directly and through Immer', () => {
+      for (const [i, run] of RUNS.entries()) expect(strictRun(run, 'immer')).toEqual(reports[i]);
+    });
+
+    it('in two processes', () => {
+      const output = execFileSync(process.execPath, [SECOND_PROCESS, JSON.stringify(RUNS)], {
+        encoding: 'utf8',
+        maxBuffer: 1 << 24,
+      });
+      expect(output.trim().split('\n')).toEqual(reports.map(({ fingerprint }) => fingerprint));
+    });
+  },
+);
 
 const numbered = (count: number): string[] => Array.from({ length: count }, (_, seed) => `${seed}`);
 const GOLDEN_SEEDS = ['bark', '8812', ...numbered(48)];
@@ -89,13 +91,15 @@ function longHash(scenario: Scenario): string {
   return hashOfRuns(scenario, scenario.name.startsWith('mit/') ? 2 : 8, 100);
 }
 
-// Each line has a scenario, the hash that `npm test` compares, and the hash that only the long run compares.
+// Each line has a scenario and two hashes. `npm test` compares only the first one, and leaves out the MIT labs.
 it('golden fingerprints do not change', { timeout: 0 }, async (context) => {
-  const stored = readFileSync(GOLDEN, 'utf8').split('\n');
-  const storedLongHash = ({ name }: Scenario) => stored.find((line) => line.startsWith(`${name} `))?.split(' ')[2];
-  const secondHash = IS_LONG_RUN || isUpdatingSnapshots(context) ? longHash : storedLongHash;
+  if (!IS_LONG_RUN && !isUpdatingSnapshots(context)) {
+    const stored = readFileSync(GOLDEN, 'utf8');
+    for (const scenario of scenarios) expect(stored).toContain(`${scenario.name} ${shortHash(scenario)} `);
+    return;
+  }
   const lines = [...scenarios, ...mitScenarios].map(
-    (scenario) => `${scenario.name} ${shortHash(scenario)} ${secondHash(scenario)}\n`,
+    (scenario) => `${scenario.name} ${shortHash(scenario)} ${longHash(scenario)}\n`,
   );
   await expect(lines.join('')).toMatchFileSnapshot(GOLDEN);
 });

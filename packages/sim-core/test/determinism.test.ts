@@ -33,8 +33,9 @@ describe('a seed', () => {
   });
 
   it('gives another run than other seeds', () => {
-    const fingerprints = new Set(Array.from({ length: 50 }, (_, seed) => runSeed(scenario, String(seed)).fingerprint));
-    expect(fingerprints.size).toBe(50);
+    const length = sized(8, 50);
+    const fingerprints = new Set(Array.from({ length }, (_, seed) => runSeed(scenario, String(seed)).fingerprint));
+    expect(fingerprints.size).toBe(length);
   });
 
   it('gives the same strict fingerprint directly and through Immer', SLOW, () => {

@@ -2,10 +2,12 @@
  * Compares fingerprints and a trace with stored ones. A seed must give the same run on every machine, on every version
  * of Node, and after every refactoring.
  *
- * If you change behavior on purpose, update the files with `npx vitest run golden -u`. Commit them only if you can
- * explain each difference.
+ * If you change behavior on purpose, update the files with `npm run test:long -- golden -u`. Commit them only if you
+ * can explain each difference.
  */
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { isUpdatingSnapshots, SLOW } from '../../../test-kit.ts';
 import { formatMicros, MILLISECOND, runSeed, type Fault, type Scenario, type TraceLine } from '../src/index.ts';
 import { gossipScenario } from './support/gossip.ts';
 import { ringScenario } from './support/ring.ts';
@@ -58,7 +60,16 @@ const variants: Readonly<Record<string, Scenario>> = {
 const seeds = ['1', '2', '8812', 'any text'];
 
 describe('golden runs', () => {
-  it('have the stored fingerprints', async () => {
+  it.for(Object.entries(variants))(
+    'have the stored fingerprint for the first seed: %s',
+    ([variant, scenario], context) => {
+      if (isUpdatingSnapshots(context)) return;
+      const stored = readFileSync(new URL('golden/fingerprints.txt', import.meta.url), 'utf8');
+      expect(stored).toContain(`${variant}: ${runSeed(scenario, seeds[0]!).fingerprint} `);
+    },
+  );
+
+  it('have the stored fingerprints', SLOW, async () => {
     const all = new Set<string>();
     const lines = Object.entries(variants).map(([variant, scenario]) => {
       const fingerprints = seeds.flatMap((seed) =>

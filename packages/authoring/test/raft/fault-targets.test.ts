@@ -35,7 +35,11 @@ it('each step in the life of a node has its moments', () => {
   }
 });
 
-it.each([['leader', 'new leader'], ['best-follower', 'long log'], ['worst-follower', 'short log']])('the role %s goes to the node "%s"', (role, expected) => {
+it.each([
+  ['leader', 'new leader'],
+  ['best-follower', 'long log'],
+  ['worst-follower', 'short log'],
+])('the role %s goes to the node "%s"', (role, expected) => {
   const states: Record<string, RaftView | undefined> = {
     booting: undefined,
     down: { term: 9, role: 'leader' },
@@ -51,7 +55,14 @@ it.each([['leader', 'new leader'], ['best-follower', 'long log'], ['worst-follow
 });
 
 describe('with an election timeout of 1 s', () => {
-  const CLUSTER: KitCluster = { servers: [0, 1, 2], clients: [3], endMicros: 40 * SECOND, hasProcesses: true, mayLoseServers: true, timeouts: [] };
+  const CLUSTER: KitCluster = {
+    servers: [0, 1, 2],
+    clients: [3],
+    endMicros: 40 * SECOND,
+    hasProcesses: true,
+    mayLoseServers: true,
+    timeouts: [],
+  };
 
   function describeFault(fault: Fault): string {
     const seconds = (micros: number): number => micros / SECOND;
@@ -89,7 +100,9 @@ describe('with an election timeout of 1 s', () => {
   });
 
   it('repeated restarts end with the faults', () => {
-    expect(draw(['unheard-follower'], { endMicros: 4 * SECOND })).toBe('one-way-partition 1..4, crash 2..2.000001, crash 3..3.000001');
+    expect(draw(['unheard-follower'], { endMicros: 4 * SECOND })).toBe(
+      'one-way-partition 1..4, crash 2..2.000001, crash 3..3.000001',
+    );
   });
 
   it('a situation that needs a working cluster displaces the others', () => {
@@ -110,7 +123,10 @@ describe('with an election timeout of 1 s', () => {
     expect(draw(['isolated-leader', 'slow-follower'], {}, false)).toBe('partition 1..2');
   });
 
-  it.each([[2 * SECOND, SECOND / 2], [MILLISECOND, MILLISECOND]])('faults that end at %i µs are scaled to %i µs instead', (endMicros, expected) => {
+  it.each([
+    [2 * SECOND, SECOND / 2],
+    [MILLISECOND, MILLISECOND],
+  ])('faults that end at %i µs are scaled to %i µs instead', (endMicros, expected) => {
     expect(electionTimeoutOf({ ...CLUSTER, endMicros }, SECOND)).toBe(expected);
   });
 });

@@ -18,14 +18,26 @@ it('a row has only what the view has', () => {
   expect(rowOf(FOLLOWER)).toStrictEqual(FOLLOWER);
 });
 
-it.each([[1, 'n2'], ['n2', 'n2'], [-1, null], [null, null]])('the vote %j is shown as %j, beside the stored one', (votedFor, vote) => {
+it.each([
+  [1, 'n2'],
+  ['n2', 'n2'],
+  [-1, null],
+  [null, null],
+])('the vote %j is shown as %j, beside the stored one', (votedFor, vote) => {
   expect(rowOf({ ...FOLLOWER, votedFor }, DISK)).toEqual({ ...FOLLOWER, vote, stored: { term: 2, vote: 'n1' } });
 });
 
 it('entries of one term form a span', () => {
   const indexes = { firstIndex: 5, commitIndex: 6, snapshotIndex: 4 };
   const { log } = rowOf({ ...FOLLOWER, ...indexes, log: [...entries(1, 1), null, ...entries(3, 3)] })!;
-  expect(log).toEqual({ ...indexes, spans: [[1, 6], [null, 7], [3, 9]] });
+  expect(log).toEqual({
+    ...indexes,
+    spans: [
+      [1, 6],
+      [null, 7],
+      [3, 9],
+    ],
+  });
 });
 
 it.each([

@@ -11,14 +11,26 @@ const APPEND: RaftMessageView = { type: 'append-entries', term: 1, prevLogIndex:
 function segment(to: 'client' | 'server', message: RaftMessageView): Sent {
   const line = to === 'server' ? 'POST /raft HTTP/1.1' : 'HTTP/1.1 200 OK';
   const body = JSON.stringify(message);
-  return { type: 'data', connection: 1, to, sequence: 0, bytes: `${line}\r\ncontent-length: ${body.length}\r\n\r\n${body}` };
+  return {
+    type: 'data',
+    connection: 1,
+    to,
+    sequence: 0,
+    bytes: `${line}\r\ncontent-length: ${body.length}\r\n\r\n${body}`,
+  };
 }
 
 const processes = (): ScriptedCluster => new ScriptedCluster(KIT, undefined, 3, ['connections']);
 
 /** n1 sends a request. n2 changes its view, and responds. Returns the violations. */
-function exchange(cluster: ScriptedCluster, request: RaftMessageView, change: Partial<RaftView>, reply: RaftMessageView) {
-  return cluster.send(0, 1, segment('server', request)).change(1, change).send(1, 0, segment('client', reply)).violations;
+function exchange(
+  cluster: ScriptedCluster,
+  request: RaftMessageView,
+  change: Partial<RaftView>,
+  reply: RaftMessageView,
+) {
+  return cluster.send(0, 1, segment('server', request)).change(1, change).send(1, 0, segment('client', reply))
+    .violations;
 }
 
 it.each([

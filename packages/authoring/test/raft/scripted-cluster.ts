@@ -52,7 +52,12 @@ export class ScriptedCluster {
   readonly #boots: number[];
 
   /** Faults end at time 100, and the run at 200. */
-  constructor(options: Partial<RaftKitOptions> = {}, first: Partial<RaftView<Entry>> = NEW_NODE, count = 3, features: string[] = []) {
+  constructor(
+    options: Partial<RaftKitOptions> = {},
+    first: Partial<RaftView<Entry>> = NEW_NODE,
+    count = 3,
+    features: string[] = [],
+  ) {
     const servers = [...Array(count).keys()];
     this.views = servers.map(() => ({ term: 0, role: 'follower', ...first }));
     this.disks = servers.map(() => ({ term: 0, votedFor: null, log: [] }));

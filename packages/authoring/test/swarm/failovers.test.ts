@@ -10,10 +10,22 @@ function highest(isLikely: boolean): RandomStream {
 
 /** Faults must spare node 2. */
 function targets(seconds: number): FaultTargets {
-  return { replicated: [[0, 1, 2], [3, 4]], servers: [0, 1, 3, 4], endMicros: seconds * SECOND } as unknown as FaultTargets;
+  return {
+    replicated: [
+      [0, 1, 2],
+      [3, 4],
+    ],
+    servers: [0, 1, 3, 4],
+    endMicros: seconds * SECOND,
+  } as unknown as FaultTargets;
 }
 
-it.each([[0, 0, 1], [1, 1, 0], [2, 3, 4], [4, 0, 1]])('turn %i stops node %i, and then node %i of the same set', (turn, first, second) => {
+it.each([
+  [0, 0, 1],
+  [1, 1, 0],
+  [2, 3, 4],
+  [4, 0, 1],
+])('turn %i stops node %i, and then node %i of the same set', (turn, first, second) => {
   expect(drawFailovers(highest(true), turn, ['crash'], targets(40))).toEqual([
     { kind: 'crash', nodes: [first], at: 3 * SECOND, until: 20 * SECOND },
     { kind: 'crash', nodes: [second], at: 23 * SECOND, until: 40 * SECOND },
@@ -29,7 +41,9 @@ it('a member that keeps its clients may crash halfway through its partition, if 
 });
 
 it('the clients may join the other members instead', () => {
-  expect(drawFailovers(highest(false), 0, ['partition', 'crash'], targets(4))).toEqual([{ ...PARTITION, othersJoin: 1 }]);
+  expect(drawFailovers(highest(false), 0, ['partition', 'crash'], targets(4))).toEqual([
+    { ...PARTITION, othersJoin: 1 },
+  ]);
 });
 
 it('failovers need three times the longest timeout, and at least five seconds', () => {

@@ -13,17 +13,31 @@ const nodeNames = ['m1', 'cs1', 'cs2', 'c1'];
 const CHUNK = { handle: 7, version: 2 };
 const LEASE = { version: 2, primary: 1, secondaries: [2], expiresAt: 100 };
 
-const sends = (to: string, type: string, fields = {}) => ({ lines: [{ kind: 'send', to, data: { type, ...CHUNK, ...fields } }] });
+const sends = (to: string, type: string, fields = {}) => ({
+  lines: [{ kind: 'send', to, data: { type, ...CHUNK, ...fields } }],
+});
 
 function narrate(narrator: Narrator, node: string, fields: object): string {
   const event = { node, nodeNames, header: {}, lines: [], clockMicrosOf: () => 50, ...fields };
-  return narrator.event!(event as never).map(({ text }) => text.replace(`${node} `, '')).join('. ');
+  return narrator.event!(event as never)
+    .map(({ text }) => text.replace(`${node} `, ''))
+    .join('. ');
 }
 
 describe('a chunk server', () => {
   function server(replica = {}, others = {}): any {
-    const replicas = new Map([[7, { ...CHUNK, file: 'a', serial: 3, length: 10, corruptBlocks: [], lease: null, ...replica }]]);
-    return { replicas, clones: [], session: 5, master: { node: 0 }, lastMutation: null, options: { chunkServers: [1, 2] }, ...others };
+    const replicas = new Map([
+      [7, { ...CHUNK, file: 'a', serial: 3, length: 10, corruptBlocks: [], lease: null, ...replica }],
+    ]);
+    return {
+      replicas,
+      clones: [],
+      session: 5,
+      master: { node: 0 },
+      lastMutation: null,
+      options: { chunkServers: [1, 2] },
+      ...others,
+    };
   }
 
   const usual = server();
@@ -48,16 +62,35 @@ describe('a chunk server', () => {
     ['copies chunk 7 at version 2 from cs2: 4 of 10 bytes', copying(2), server({ length: 4 })],
     ['assembles chunk 7 at version 2 from cs1, cs2: 10 bytes', copying(1, 2), usual],
     ['changes its replica of chunk 7 from version 2 to 3', usual, server({ version: 3 })],
-    ['finds block 4 of chunk 7 at version 2 corrupt', server({ corruptBlocks: [1] }), server({ corruptBlocks: [1, 4] })],
+    [
+      'finds block 4 of chunk 7 at version 2 corrupt',
+      server({ corruptBlocks: [1] }),
+      server({ corruptBlocks: [1, 4] }),
+    ],
     ['becomes primary of chunk 7 at version 2, with cs2', usual, primary],
-    ['becomes primary of chunk 7 at version 2, with cs2. is one of two primaries of chunk 7: cs2 still trusts its lease of version 2', usual, primary, { stateOf: () => primary }],
+    [
+      'becomes primary of chunk 7 at version 2, with cs2. is one of two primaries of chunk 7: cs2 still trusts its lease of version 2',
+      usual,
+      primary,
+      { stateOf: () => primary },
+    ],
     ['extends its lease of chunk 7 at version 2', primary, server({ lease: { ...LEASE, expiresAt: 200 } })],
     ['gives up its lease of chunk 7 at version 2', primary, usual],
     ['applies mutation 4 of chunk 7 at version 2 as primary: write of 1 byte at offset 9', usual, mutated],
     ['is registered with m1', usual, server({}, { session: 6 })],
     ['is not registered any more', usual, server({}, { session: NO_SESSION })],
-    ['rejects mutation 5 of chunk 7 at version 2 from cs2; it has version 2, mutation 3', usual, usual, sends('cs2', 'mutation-ack', { serial: 5 })],
-    ['confirms mutation 3 of chunk 7 to c1; its secondaries: cs2', primary, primary, sends('c1', 'mutation-reply', { serial: 3, outcome: 'ok' })],
+    [
+      'rejects mutation 5 of chunk 7 at version 2 from cs2; it has version 2, mutation 3',
+      usual,
+      usual,
+      sends('cs2', 'mutation-ack', { serial: 5 }),
+    ],
+    [
+      'confirms mutation 3 of chunk 7 to c1; its secondaries: cs2',
+      primary,
+      primary,
+      sends('c1', 'mutation-reply', { serial: 3, outcome: 'ok' }),
+    ],
   ])('gets the sentence "%s"', (text, before, after, more = {}) => {
     expect(narrate(chunkServerNarrator, 'cs1', { before, after, stateOf: () => usual, ...more })).toBe(text);
   });
@@ -66,8 +99,14 @@ describe('a chunk server', () => {
     expect(chunkServerNarrator.node!(usual, nodeNames)).toBe('registered; chunk 7 at version 2, mutation 3 (10 bytes)');
   });
 
-  it.each([[99, 'cs1'], [100, undefined], [undefined, undefined]])('with its clock at %s shows the lease holder %s', (clockMicros, leaseHolder) => {
-    expect(chunkServerNarrator.holdings!(primary, { node: 'cs1', clockMicros, nodeNames })).toEqual([{ item: 'chunk 7', version: 2, detail: '10 B', leaseHolder }]);
+  it.each([
+    [99, 'cs1'],
+    [100, undefined],
+    [undefined, undefined],
+  ])('with its clock at %s shows the lease holder %s', (clockMicros, leaseHolder) => {
+    expect(chunkServerNarrator.holdings!(primary, { node: 'cs1', clockMicros, nodeNames })).toEqual([
+      { item: 'chunk 7', version: 2, detail: '10 B', leaseHolder },
+    ]);
   });
 });
 
@@ -90,14 +129,21 @@ describe('a master', () => {
       },
       leading: {
         servers: new Map(servers.map((server, at) => [at + 1, { session: 5, chunks: new Set([7]), ...server }])),
-        coordination: new Map([[7, { handle: 7, replicas, lease: null, round: null, clone: null, missing: 1, ...chunk }]]),
+        coordination: new Map([
+          [7, { handle: 7, replicas, lease: null, round: null, clone: null, missing: 1, ...chunk }],
+        ]),
       },
     };
   }
 
   /** Returns a master that has just applied a rename with this result. */
   function renamed(result: object): object {
-    const command = { kind: 'namespace', once: { session: 1, request: 1 }, client: 3, change: { f: 'rename', path: '/a', to: '/b' } };
+    const command = {
+      kind: 'namespace',
+      once: { session: 1, request: 1 },
+      client: 3,
+      change: { f: 'rename', path: '/a', to: '/b' },
+    };
     const replies = { sessions: new Map([[1, { replies: new Map([[1, result]]) }]]) };
     const other = { command: { ...command, change: { f: 'create', path: '/c' } } };
     return { ...master({ machine: { replies } }), log: [other, { command }, other], lastApplied: 12 };
@@ -126,7 +172,11 @@ describe('a master', () => {
     ['creates chunk 7 of /log', empty, usual],
     ['removes chunk 7 from its metadata', usual, empty],
     ['learns that the replica of chunk 7 on cs2 is corrupt', usual, corrupt],
-    ['proposes version 3 of chunk 7 for cs1, cs2, for a new lease', usual, master({ chunk: { round: { version: 3, servers: [1, 2], purpose: 'lease' } } })],
+    [
+      'proposes version 3 of chunk 7 for cs1, cs2, for a new lease',
+      usual,
+      master({ chunk: { round: { version: 3, servers: [1, 2], purpose: 'lease' } } }),
+    ],
     ['grants cs1 the lease of chunk 7 at version 2', usual, leased()],
     ['learns that cs1 has the lease of chunk 7 at version 2', leased({ primary: NO_SERVER }), leased()],
     ['extends the lease of cs1 on chunk 7 at version 2', leased(), leased({ expiresAt: 200 })],
@@ -134,8 +184,18 @@ describe('a master', () => {
     ['tells cs2 to copy chunk 7 at version 2 from cs1, because the chunk lacks 1 replica', usual, cloning],
     ['records the copy of chunk 7 on cs2', cloning, usual, cloned('cs2')],
     ['stops waiting for the copy of chunk 7 on cs2', cloning, usual, cloned('cs1')],
-    ['tells cs1 to delete its replica of chunk 7 at version 2; it knows others on cs2 (version 2)', usual, usual, sends('cs1', 'delete-replica')],
-    ['tells c1 that chunk 7 of /log at version 2 is on cs1, cs2, with the primary cs2', usual, usual, sends('c1', 'chunk-found', { replicas: [1, 2], primary: 2 })],
+    [
+      'tells cs1 to delete its replica of chunk 7 at version 2; it knows others on cs2 (version 2)',
+      usual,
+      usual,
+      sends('cs1', 'delete-replica'),
+    ],
+    [
+      'tells c1 that chunk 7 of /log at version 2 is on cs1, cs2, with the primary cs2',
+      usual,
+      usual,
+      sends('c1', 'chunk-found', { replicas: [1, 2], primary: 2 }),
+    ],
   ])('gets the sentence "%s"', (text, before, after, more = {}) => {
     expect(narrate(masterNarrator, 'm1', { before, after, ...more })).toBe(text);
   });
@@ -144,7 +204,10 @@ describe('a master', () => {
     expect(masterNarrator.node!(withServer(), nodeNames)).toBe('leader of term 4; knows cs1; chunk 7 at version 2');
   });
 
-  it.each([[100, 'cs1'], [101, undefined]])('with its clock at %i shows the lease holder %s, but only as the leader', (clockMicros, leaseHolder) => {
+  it.each([
+    [100, 'cs1'],
+    [101, undefined],
+  ])('with its clock at %i shows the lease holder %s, but only as the leader', (clockMicros, leaseHolder) => {
     const holder = { node: 'm1', clockMicros, nodeNames };
     expect(masterNarrator.holdings!(leased(), holder)).toEqual([{ item: 'chunk 7', version: 2, leaseHolder }]);
     expect(masterNarrator.holdings!(follower, holder)).toBeUndefined();
@@ -160,12 +223,22 @@ describe('a client', () => {
     expect(fileClientNarrator.operation!(operation, nodeNames)).toBe(text);
   });
 
-  it.each([['nothing', { names: [] }], ['4 bytes of chunk 7', { data: 'woof', pieces: [CHUNK] }]])('names the result: %s', (text, result) => {
+  it.each([
+    ['nothing', { names: [] }],
+    ['4 bytes of chunk 7', { data: 'woof', pieces: [CHUNK] }],
+  ])('names the result: %s', (text, result) => {
     expect(fileClientNarrator.result!(result)).toBe(text);
   });
 
-  it.each([[2, ''], [1, 'receives result "ok" of mutation 3 of chunk 7 from cs1 for an earlier request']])('that waits for request 2, and gets the reply to request %i, gets the sentence "%s"', (request, text) => {
-    const header = { kind: 'message', from: 'cs1', data: { type: 'mutation-reply', ...CHUNK, request, serial: 3, outcome: 'ok' } };
+  it.each([
+    [2, ''],
+    [1, 'receives result "ok" of mutation 3 of chunk 7 from cs1 for an earlier request'],
+  ])('that waits for request 2, and gets the reply to request %i, gets the sentence "%s"', (request, text) => {
+    const header = {
+      kind: 'message',
+      from: 'cs1',
+      data: { type: 'mutation-reply', ...CHUNK, request, serial: 3, outcome: 'ok' },
+    };
     const before = { files: { caller: { open: new Set([2]) } } };
     expect(narrate(fileClientNarrator, 'c1', { header, before })).toBe(text);
   });

@@ -103,7 +103,9 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
           replica.corruptBlocks.length === 0 && mutation.version === replica.version,
       },
     },
-    REPLICA_ORDER, 3],
+    REPLICA_ORDER,
+    3,
+  ],
   [
     'a secondary that ignores versions',
     {
@@ -111,11 +113,15 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
         acceptsMutation: (replica, mutation) => replica.corruptBlocks.length === 0 && mutation.serial > replica.serial,
       },
     },
-    REPLICA_ORDER, 3],
+    REPLICA_ORDER,
+    3,
+  ],
   [
     'a master that uses stale replicas',
     { masterRules: { replicaIsCurrent: (replica) => replica.corruptBlocks.length === 0 } },
-    NO_STALE_PARTICIPATION, 4],
+    NO_STALE_PARTICIPATION,
+    4,
+  ],
   [
     'a chunk server that adopts lower versions (HDFS-7065)',
     { chunkServerRules: { mayAdopt: () => true } },
@@ -134,11 +140,18 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
         },
       }),
     },
-    READ_CONTENTS, 1],
+    READ_CONTENTS,
+    1,
+  ],
   ['checksums that are not verified', { chunkServerRules: { blocksAreIntact: () => true } }, INTEGRITY, 3],
   ['records that exceed their chunk', { chunkServerRules: { recordFits: () => true } }, SIZE_LIMITS, 1],
   ['a primary that accepts too many mutations', withServerOptions({ maxMutationsInProgress: 1_000 }), SIZE_LIMITS, 9],
-  ['a chunk server that does not verify idle replicas', withServerOptions({ scrubMicros: MINUTE }), CORRUPTION_FOUND, 2],
+  [
+    'a chunk server that does not verify idle replicas',
+    withServerOptions({ scrubMicros: MINUTE }),
+    CORRUPTION_FOUND,
+    2,
+  ],
   ['a master that does not re-replicate', { masterRules: { missingReplicas: () => 0 } }, REPLICATION_RESTORED, 3],
   ['a master that keeps dead servers', { masterRules: { serverIsSilent: () => false } }, REPLICATION_RESTORED, 85],
   [
@@ -191,7 +204,9 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
           timer.type === 'verification-due' ? undefined : server.onTimer(state, timer, host),
       }),
     },
-    REQUESTS_ANSWERED, 8],
+    REQUESTS_ANSWERED,
+    8,
+  ],
   [
     'a chunk server that counts a good replica as corrupt',
     {
@@ -203,7 +218,9 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
         },
       }),
     },
-    CORRUPTION_FOUND, 8],
+    CORRUPTION_FOUND,
+    8,
+  ],
   [
     'a master that lists a good file as damaged',
     {
@@ -216,7 +233,9 @@ const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: str
         },
       }),
     },
-    REPORTS_TRUE, 8],
+    REPORTS_TRUE,
+    8,
+  ],
 ];
 
 describe('properties of BarkFS', () => {
@@ -227,7 +246,7 @@ describe('properties of BarkFS', () => {
     for (let seed = firstSeed; seed < firstSeed + MAX_SEEDS && !seen.includes(property); seed += 1) {
       const violation = runSeed(scenario, String(seed)).violations[0];
       if (violation !== undefined) seen.push(violation.property);
-if (seed > firstSeed && seen.includes(property)) console.info(`Store the seed ${seed} to save this search.`);
+      if (seed > firstSeed && seen.includes(property)) console.info(`Store the seed ${seed} to save this search.`);
     }
     expect(seen).toContain(property);
   });

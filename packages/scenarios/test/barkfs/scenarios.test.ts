@@ -1,14 +1,14 @@
 import { runSeed, SECOND } from '@barksim/sim-core';
 import { loadWorld, saveWorld, WorldSource } from '@barksim/sim-core/internal';
 import { describe, expect, it } from 'vitest';
-import { IS_NIGHTLY, sampled, sized, SLOW } from '../../../../test-kit.ts';
+import { IS_NIGHTLY, sized, SLOW } from '../../../../test-kit.ts';
 import { barkfsScenarios } from '../../src/barkfs/index.ts';
 import { REPLICATION_RESTORED } from '../../src/barkfs/properties/property-names.ts';
 import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
 import { barkfsTour } from '../../src/barkfs/tour.ts';
 
 describe('barkfs/tour', () => {
-  it('keeps the file for any seed, and every fault finds its target', () => {
+  it('keeps the file for any seed, and every fault finds its target', SLOW, () => {
     for (let seed = 0; seed < sized(2, 50); seed += 1) {
       const { violations, coverage } = runSeed(barkfsTour, String(seed), { strict: seed === 0 });
       expect(violations).toEqual([]);
@@ -19,8 +19,8 @@ describe('barkfs/tour', () => {
 
 const named = barkfsScenarios.filter((scenario) => scenario !== barkfsSwarm && scenario !== barkfsTour);
 
-describe.each(sampled(named, 1))('$name', (scenario) => {
-  it('reaches its expected coverage without a violation', () => {
+describe.each(named)('$name', (scenario) => {
+  it('reaches its expected coverage without a violation', SLOW, () => {
     const missing = new Set(scenario.expectedCoverage);
     for (let seed = 0; seed < sized(1, 6) || (seed < 6 && missing.size > 0); seed += 1) {
       const report = runSeed(scenario, String(seed));
@@ -46,7 +46,7 @@ describe('barkfs/swarm', () => {
     expect(() => runSeed(barkfsSwarm, '1', { bug: 'B99' })).toThrow(/has no bug 'B99': expected one of B19, B25, /);
   });
 
-  it('does not require re-replication of chunks without a replica', () => {
+  it('does not require re-replication of chunks without a replica', SLOW, () => {
     // All chunk servers crash permanently.
     const plan = runSeed(barkfsSwarm, '3', { untilMicros: 1 }).plan;
     const { masterCount, chunkServerCount } = plan.settings;

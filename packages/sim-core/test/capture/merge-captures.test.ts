@@ -12,10 +12,25 @@ function boot(node: string, timeOfDay: number, entries: CaptureEntry[] = [], dis
   return { header: { node, diskPosition } as CaptureHeader, entries: [...event(timeOfDay, ['boot']), ...entries] };
 }
 
-it.each([[1_300, 300], [1_050, 104]])('a message that is sent at 1100, and received at %i by another clock, arrives at %i', (receivedAt, atMicros) => {
+it.each([
+  [1_300, 300],
+  [1_050, 104],
+])('a message that is sent at 1100, and received at %i by another clock, arrives at %i', (receivedAt, atMicros) => {
   const sender = boot('n1', 1_000, event(1_100, ['input', TIMER], ['send', 'ping', 9, 'a'], ['send', 'lost', 8, 'b']));
   expect(mergeCaptures([[sender], [boot('n2', 1_010, event(receivedAt, ['tag', 0, 'a']))]])).toMatchObject({
-    schedule: [[{ atMicros: 0 }, { atMicros: 100, calls: [['send', 'ping', 9, atMicros], ['send', 'lost', 8]] }], [{ atMicros: 0 }, { atMicros }]],
+    schedule: [
+      [
+        { atMicros: 0 },
+        {
+          atMicros: 100,
+          calls: [
+            ['send', 'ping', 9, atMicros],
+            ['send', 'lost', 8],
+          ],
+        },
+      ],
+      [{ atMicros: 0 }, { atMicros }],
+    ],
     inputs: [{ node: 'n1', atMicros: 100, timer: TIMER }],
     faults: [],
     untilMicros: atMicros,
@@ -36,7 +51,11 @@ it('a node counts as killed before each later boot, and if it falls silent', () 
   ]);
 });
 
-it.each([['log', 7, 0], ['log', 8, 1], ['file', 7, 1]])('a kill during a %s write at position 7, with the disk then at %i, leaves %i writes', (subject, position, count) => {
+it.each([
+  ['log', 7, 0],
+  ['log', 8, 1],
+  ['file', 7, 1],
+])('a kill during a %s write at position 7, with the disk then at %i, leaves %i writes', (subject, position, count) => {
   const cut = event(10, ['input', TIMER], ['write', subject, 7]).slice(0, -1);
   const { isCut, calls } = mergeCaptures([[boot('n1', 0, cut), boot('n1', 99, [], position)]]).schedule[0]![1]!;
   expect([isCut, calls.length]).toEqual([true, count]);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { sized, SLOW } from '../../../../test-kit.ts';
 import { DiskError, runSeed, type Fault, type Host, type RunOptions } from '../../src/index.ts';
 import { loadWorld, saveWorld, WorldSource, type World } from '../../src/internal.ts';
 import { fired, hostOf, note, notes, inbox, scenarioOf, worldOf } from '../support/inbox-worlds.ts';
@@ -264,7 +264,7 @@ describe('a program on a disk with all faults', () => {
     spec,
   });
 
-  it('gives the same strict run twice, and with Immer', () => {
+  it('gives the same strict run twice, and with Immer', SLOW, () => {
     for (const seed of ['1', '2']) {
       const run = (options: RunOptions): unknown => runSeed(scenario, seed, { strict: true, ...options });
       const direct = run({});
@@ -275,7 +275,7 @@ describe('a program on a disk with all faults', () => {
 
   it('is affected by every fault', () => {
     const effects = new Set<string>();
-    for (let seed = 0; seed < 10; seed += 1) {
+    for (let seed = 0; seed < sized(2, 10); seed += 1) {
       const report = runSeed(scenario, String(seed));
       expect(report.verdict).toBe('pass');
       for (const name of Object.keys(report.coverage))

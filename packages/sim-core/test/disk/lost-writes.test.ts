@@ -30,5 +30,8 @@ it('the lost writes of a real server are added up for each file, without its tem
   const disk = new ExternalDisk(files as never, healthy, new SeededStreams('0') as never);
   expect(disk.drawLie()).toBe(false);
   expect(disk.losePower()).toEqual([write('b', 5), write('a', 3), ...lasting]);
-  expect(files.losePower).toHaveBeenCalledWith(changes.map(() => LOST), expect.any(Number));
+  expect(files.losePower).toHaveBeenCalledWith(
+    changes.map(() => LOST),
+    expect.any(Number),
+  );
 });

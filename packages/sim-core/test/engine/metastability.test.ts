@@ -3,6 +3,7 @@
  * processes the old requests. After a short slowdown, the server stays overloaded.
  */
 import { describe, expect, it } from 'vitest';
+import { sized, SLOW } from '../../../../test-kit.ts';
 import { MILLISECOND, SECOND, type AnyProgram, type Fault, type Micros, type Scenario } from '../../src/index.ts';
 import { WorldSource } from '../../src/internal.ts';
 import { scenarioOf } from '../support/inbox-worlds.ts';
@@ -97,7 +98,7 @@ function lastTenSeconds(
   };
 }
 
-describe.each(['1', '2', '3'])('a server near its capacity, seed %s', (seed) => {
+describe.each(['1', '2', '3'].slice(0, sized(1, 3)))('a server near its capacity, seed %s', SLOW, (seed) => {
   it('handles the normal load', () => {
     const { goodput, work, queue } = lastTenSeconds(false, [], seed);
     expect(goodput).toBeGreaterThan(6_900);

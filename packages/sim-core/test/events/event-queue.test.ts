@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { IS_LONG_RUN } from '../../../../test-kit.ts';
 import { EventQueue, LAST_TIE } from '../../src/events/event-queue.ts';
 
 /** Reference implementation: searches a list for the smallest (time, tie, sequence). */
@@ -73,22 +74,20 @@ describe('the event queue', () => {
         }
         while (reference.size > 0) popBoth();
       }),
-      { numRuns: 100, seed: 1 },
+      { numRuns: IS_LONG_RUN ? 100 : 20, seed: 1 },
     );
   });
 
   it('keeps the order of thousands of entries', () => {
     const queue = new EventQueue();
-    const reference = new SortedReference();
-    for (let i = 0; i < 5_000; i += 1) {
-      const [time, tie] = [(i * 7_919) % 1_009, (i * 31) % 5];
-      pushNumbered(queue, time, tie, reference.push(time, tie));
-    }
+    const entries = Array.from({ length: 5_000 }, (_, i) => ({ time: (i * 7_919) % 1_009, tie: (i * 31) % 5, i }));
+    for (const { time, tie, i } of entries) pushNumbered(queue, time, tie, i);
     const popped = Array.from({ length: 5_000 }, () => {
       queue.pop();
       return (queue.payload as string).slice('payload '.length);
     });
-    expect(popped).toEqual(Array.from({ length: 5_000 }, () => String(reference.pop()?.sequence)));
+    const sorted = entries.toSorted((left, right) => left.time - right.time || left.tie - right.tie);
+    expect(popped).toEqual(sorted.map(({ i }) => String(i)));
   });
 
   it('is empty after the last entry', () => {

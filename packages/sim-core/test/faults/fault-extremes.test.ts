@@ -1,5 +1,6 @@
 /** Every valid fault can run, even with the minimum or maximum value in each field. */
 import { describe, expect, it } from 'vitest';
+import { sampled } from '../../../../test-kit.ts';
 import { FAULT_DEFINITIONS, runSeed, type Fault, type FaultDefinition, type RunReport } from '../../src/index.ts';
 import { faultOf, LATEST, valuesOf, vulnerableRing } from '../support/field-values.ts';
 
@@ -24,7 +25,7 @@ describe('with extreme field values', () => {
   it.each(FAULT_DEFINITIONS.map((definition) => [definition.kind, definition] as const))(
     'a fault of kind %s can be run',
     (kind, definition) => {
-      for (const fault of extremes(definition)) {
+      for (const fault of sampled(extremes(definition), 4)) {
         let report: RunReport;
         try {
           report = runSeed(vulnerableRing([fault]), '1', { untilMicros: UNTIL });

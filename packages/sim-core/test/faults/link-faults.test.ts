@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
 import { FAULT_DEFINITIONS, runSeed, type Fault, type LinkOptions, type TraceLine } from '../../src/index.ts';
 import type { World } from '../../src/internal.ts';
 import { hostOf, linksOf, note, notes, received, inbox, worldOf, type Setup } from '../support/inbox-worlds.ts';
@@ -352,7 +353,7 @@ describe('runs with every link fault', () => {
   ];
   const scenario = ringScenario({ tokens: 16, faults });
 
-  it('are the same with and without Immer', () => {
+  it('are the same with and without Immer', SLOW, () => {
     for (const seed of ['1', '2', '3']) {
       const direct = runSeed(scenario, seed, { strict: true });
       expect(runSeed(scenario, seed, { strict: true, handlers: 'immer' }).fingerprint).toBe(direct.fingerprint);

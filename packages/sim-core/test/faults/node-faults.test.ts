@@ -1,6 +1,6 @@
 /** Runs with every process, clock and load fault are deterministic, with Immer and from checkpoints. */
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { sampled, sized, SLOW } from '../../../../test-kit.ts';
 import { runSeed, type Fault, type Scenario, type WorldSpec } from '../../src/index.ts';
 import { loadWorld, saveWorld, WorldSource } from '../../src/internal.ts';
 import { ringProgram, ringScenario } from '../support/ring.ts';
@@ -70,7 +70,7 @@ describe('a run with every process, clock and load fault', () => {
   });
 
   it('is the same with and without Immer', SLOW, () => {
-    for (let seed = 0; seed < 25; seed += 1) {
+    for (let seed = 0; seed < sized(5, 25); seed += 1) {
       const options = { strict: true, untilMicros: UNTIL } as const;
       const direct = runSeed(scenario, String(seed), options);
       expect(runSeed(scenario, String(seed), { ...options, handlers: 'immer' })).toEqual(direct);
@@ -89,7 +89,7 @@ describe('a run with every process, clock and load fault', () => {
     first.runUntil(UNTIL);
     const end = saveWorld(first);
     expect(checkpoints.length).toBeGreaterThan(30);
-    for (const checkpoint of checkpoints) {
+    for (const checkpoint of sampled(checkpoints, 3)) {
       const restored = source.create({ strict: true });
       loadWorld(restored, checkpoint);
       expect(saveWorld(restored)).toEqual(checkpoint);

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../../test-kit.ts';
 import type { Fault, NodeId, TraceLine } from '../../src/index.ts';
 import type { World } from '../../src/internal.ts';
 import { hostOf, note, notes, inbox, worldOf } from '../support/inbox-worlds.ts';
@@ -172,7 +173,7 @@ describe('overlapping partitions', () => {
         expect(cutPairs(world)).toEqual(pairsWhere(5, (a, b) => expected.has(`${a}>${b}`)));
       }
     });
-    fc.assert(property, { numRuns: 30, seed: 1 });
+    fc.assert(property, { numRuns: sized(8, 30), seed: 1 });
   });
 });
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
 import { Fingerprint } from '../../src/fingerprint/fingerprint.ts';
 
 type Event = readonly [time: number, kind: number, node: number, code: number];
@@ -77,7 +78,7 @@ describe('a fingerprint', () => {
     expect(new Set([mixed(), mixed(0), mixed(1), mixed(0, 1), mixed(1, 0), mixed(0, 0), mixed(-1)]).size).toBe(7);
   });
 
-  it('has no collisions among 100,000 runs that differ in one microsecond', () => {
+  it('has no collisions among 100,000 runs that differ in one microsecond', SLOW, () => {
     const fingerprints = Array.from({ length: 100_000 }, (_, time) =>
       fingerprintOf([
         [time, 1, 0, 0],

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../../test-kit.ts';
 import { SeededStreams, type DelayShape } from '../../src/index.ts';
 import { drawDelay, exponentialQuantile, paretoQuantile } from '../../src/random/delay.ts';
 import { chiSquare, mean, quantile, rate } from '../support/statistics.ts';
@@ -53,10 +54,10 @@ describe('the quantile tables', () => {
       const [low, high] = a >>> 0 <= b >>> 0 ? [a, b] : [b, a];
       expect(quantileOf(low)).toBeLessThanOrEqual(quantileOf(high));
     };
-    fc.assert(fc.property(anyBits, anyBits, ordered), { numRuns: 5_000, seed: 1 });
+    fc.assert(fc.property(anyBits, anyBits, ordered), { numRuns: sized(1_000, 5_000), seed: 1 });
     fc.assert(
       fc.property(anyBits, (bits) => ordered(bits, bits + 1)),
-      { numRuns: 5_000, seed: 2 },
+      { numRuns: sized(1_000, 5_000), seed: 2 },
     );
     for (let step = 1; step < 256; step += 1) ordered((step << 24) - 1, step << 24);
     for (let step = 1; step < 256; step += 1) ordered((255 << 24) + (step << 16) - 1, (255 << 24) + (step << 16));

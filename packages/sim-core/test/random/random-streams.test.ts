@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
 import { SeededStreams } from '../../src/index.ts';
 import { chiSquare } from '../support/statistics.ts';
 
@@ -51,7 +52,7 @@ describe('named random streams', () => {
     }
   });
 
-  it('differ for 10,000 consecutive seeds, and for all names of a large cluster', () => {
+  it('differ for 10,000 consecutive seeds, and for all names of a large cluster', SLOW, () => {
     const bySeed = Array.from({ length: 10_000 }, (_, seed) => firstDraws(String(seed), 'faults', 2).join());
     expect(new Set(bySeed).size).toBe(10_000);
     const streams = new SeededStreams('1');

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { IS_LONG_RUN, SLOW } from '../../../../test-kit.ts';
 import { runSeed, Timeline, type Fault, type TraceLine } from '../../src/index.ts';
 import { loadWorld, saveWorld, WorldSource } from '../../src/internal.ts';
 import { linksOf } from '../support/inbox-worlds.ts';
@@ -56,6 +57,7 @@ describe('a checkpoint of impaired links', () => {
       const restored = source.create({ strict: true });
       loadWorld(restored, checkpoint);
       expect(saveWorld(restored)).toEqual(checkpoint);
+      if (!IS_LONG_RUN && until !== 600_000) continue;
       restored.runUntil(UNTIL);
       expect(restored.fingerprint.toString()).toBe(expected.fingerprint);
     }
@@ -81,7 +83,7 @@ describe('a checkpoint of impaired links', () => {
     expect(stops).toBeGreaterThan(10);
   });
 
-  it('gives a timeline the same lines as the trace of the run', () => {
+  it('gives a timeline the same lines as the trace of the run', SLOW, () => {
     const lines: TraceLine[] = [];
     runSeed(scenario, SEED, { trace: (line) => lines.push(line) });
     const timeline = new Timeline(scenario, SEED, { checkpointEvery: 100, windowSize: 16 });

@@ -35,7 +35,7 @@ const scenario = ringScenario({ tokens: 16, faults });
 const UNTIL = 2_000_000;
 
 describe('a checkpoint', () => {
-  it('restores a world that continues like the original', () => {
+  it('restores a world that continues like the original', SLOW, () => {
     const expected = runSeed(scenario, '7', { strict: true });
     for (const stop of [1, 100, 999, 2500, 5000]) {
       const source = new WorldSource(scenario, '7', {});

@@ -101,12 +101,19 @@ describe('payloads', () => {
   it('are whole bodies without padding, and a response has its request', () => {
     const sent = request(1, '/a') + data('\x02wo..', FLAG.padded) + data('of', FLAG.endStream);
     const asked = { type: 'http', path: '/a', bytes: 'woof' };
-    expect(payloadsOf(sent, OK + data('yes', FLAG.endStream))).toEqual([asked, { ...asked, bytes: 'yes', status: 200, request: asked }]);
+    expect(payloadsOf(sent, OK + data('yes', FLAG.endStream))).toEqual([
+      asked,
+      { ...asked, bytes: 'yes', status: 200, request: asked },
+    ]);
   });
 
   it('are single gRPC messages, and a response to several of them has no request', () => {
     const call = { type: 'grpc', path: '/a' };
-    expect(payloadsOf(GRPC_CALL + grpc('one') + grpc('two'), OK + grpc('yes'))).toEqual([{ ...call, bytes: 'one' }, { ...call, bytes: 'two' }, { ...call, bytes: 'yes', status: 200 }]);
+    expect(payloadsOf(GRPC_CALL + grpc('one') + grpc('two'), OK + grpc('yes'))).toEqual([
+      { ...call, bytes: 'one' },
+      { ...call, bytes: 'two' },
+      { ...call, bytes: 'yes', status: 200 },
+    ]);
   });
 
   it('end when their stream is reset', () => {

@@ -76,15 +76,18 @@ it('there is a scenario for every test of labs 3 and 4', () => {
   expect(mitScenarios.map(({ name }) => name)).toEqual(names);
 });
 
-describe.each(sampled(mitScenarios, 4).map((scenario) => [scenario.name, scenario] as const))('%s', (_name, scenario) => {
-  it('passes, and reaches its expected coverage', () => {
-    const missing = new Set(scenario.expectedCoverage);
-    for (let seed = 0; seed < SEEDS || (seed < MAX_SEEDS && missing.size > 0); seed += 1) {
-      const report = runSeed(scenario, `lab ${seed}`);
-      expect(report.violations, `seed 'lab ${seed}'`).toEqual([]);
-      expect(report.verdict).toBe('pass');
-      for (const name of Object.keys(report.coverage)) missing.delete(name);
-    }
-    expect([...missing]).toEqual([]);
-  });
-});
+describe.each(sampled(mitScenarios, 4).map((scenario) => [scenario.name, scenario] as const))(
+  '%s',
+  (_name, scenario) => {
+    it('passes, and reaches its expected coverage', () => {
+      const missing = new Set(scenario.expectedCoverage);
+      for (let seed = 0; seed < SEEDS || (seed < MAX_SEEDS && missing.size > 0); seed += 1) {
+        const report = runSeed(scenario, `lab ${seed}`);
+        expect(report.violations, `seed 'lab ${seed}'`).toEqual([]);
+        expect(report.verdict).toBe('pass');
+        for (const name of Object.keys(report.coverage)) missing.delete(name);
+      }
+      expect([...missing]).toEqual([]);
+    });
+  },
+);

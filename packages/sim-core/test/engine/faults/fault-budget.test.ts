@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { IS_LONG_RUN } from '../../../../../test-kit.ts';
 import { damagedBy, isWithinBudget } from '../../../src/engine/faults/fault-budget.ts';
 import {
   FAULT_DEFINITIONS,
@@ -87,7 +88,7 @@ describe('a budget', () => {
           ),
         ).toEqual(withoutFoundRoles(report));
       }),
-      { numRuns: 60, seed: 20 },
+      { numRuns: IS_LONG_RUN ? 60 : 12, seed: 20 },
     );
   });
 

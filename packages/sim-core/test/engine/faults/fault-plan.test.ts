@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { sized } from '../../../../../test-kit.ts';
 import { ContractError, runSeed, type Fault, type TraceLine, type WorldView } from '../../../src/index.ts';
 import { ringScenario, withoutFoundRoles } from '../../support/ring.ts';
 
@@ -41,7 +42,7 @@ describe('a fault that names a role', () => {
   });
 
   it('gives the same run if the resolved plan is replayed', () => {
-    for (let seed = 0; seed < 20; seed += 1) {
+    for (let seed = 0; seed < sized(2, 20); seed += 1) {
       const report = runSeed(scenario, String(seed), { strict: true });
       expect(runSeed(scenario, String(seed), { strict: true, plan: report.plan })).toEqual(withoutFoundRoles(report));
     }

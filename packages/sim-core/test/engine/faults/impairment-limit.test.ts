@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../../test-kit.ts';
 import {
   FAULT_DEFINITIONS,
   MILLISECOND,
@@ -85,7 +86,7 @@ describe('an impairment limit', () => {
     expect(exceeded).toEqual([]);
   });
 
-  it('skips few faults, and no kind entirely', () => {
+  it('skips few faults, and no kind entirely', SLOW, () => {
     const drawn: string[] = [];
     const started: string[] = [];
     for (let seed = 0; seed < 120; seed += 1) {

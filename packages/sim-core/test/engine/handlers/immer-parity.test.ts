@@ -25,7 +25,7 @@ const directly: RunOptions = { strict: true, handlers: 'direct' };
 const throughImmer: RunOptions = { strict: true, handlers: 'immer' };
 
 describe('a run through Immer', () => {
-  it('gives the same strict report as a direct run, for many seeds of the ring', () => {
+  it('gives the same strict report as a direct run, for many seeds of the ring', SLOW, () => {
     const scenario = ringScenario({ tokens: 1, faults, link: { lossPpm: 5_000 } });
     for (let seed = 0; seed < sized(30, 500); seed += 1) {
       const options = { untilMicros: SECOND / 5 };

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../../test-kit.ts';
 import { runSeed, NO_EXCEPTION, type AnyProgram, type Host, type RunReport } from '../../../src/index.ts';
 import { deepFreeze, deferFreezing } from '../../../src/fingerprint/deep-freeze.ts';
 import { inbox, scenarioOf } from '../../support/inbox-worlds.ts';
@@ -289,7 +290,7 @@ describe('deferFreezing', () => {
     expect(() => deferFreezing(body)).toThrow(TypeError);
   });
 
-  it('freezes at once what it has no room to remember', () => {
+  it('freezes at once what it has no room to remember', SLOW, () => {
     const items = Array.from({ length: 200_000 }, () => ({}));
     deferFreezing(() => deepFreeze(items));
     expect([Object.isFrozen(items[0]), Object.isFrozen(items.at(-1))]).toEqual([false, true]);

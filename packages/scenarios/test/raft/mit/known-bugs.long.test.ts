@@ -1,7 +1,6 @@
 /** Runs the lab tests with the known bugs that they list. */
 import { runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { sampled } from '../../../../../test-kit.ts';
 import { mitScenarios } from './labs/index.ts';
 
 /** Most bugs are found with the first seed. */
@@ -11,7 +10,7 @@ const CASES = mitScenarios.flatMap((scenario) =>
   scenario.bugs.map((bug) => [scenario.name, bug.id, scenario, bug] as const),
 );
 
-it.each(sampled(CASES, 8))('%s finds %s with an expected property', (_name, id, scenario, bug) => {
+it.each(CASES)('%s finds %s with an expected property', (_name, id, scenario, bug) => {
   for (let seed = 0; seed < MAX_SEEDS; seed += 1) {
     const [violation] = runSeed(scenario, `lab ${seed}`, { bug: id }).violations;
     if (violation === undefined) continue;
