@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { runSeed, setTraps, type Scenario } from '@barksim/sim-core';
+import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../test-kit.ts';
 import { describeError } from '../src/index.ts';
@@ -7,8 +7,6 @@ import { diagnose } from '../src/verify/diagnose.ts';
 
 const CATALOG = new URL('support/leaky-catalog.mjs', import.meta.url).href;
 
-// Set before the import, as in the workers of a strict campaign, to catch references that modules store when they are loaded.
-setTraps();
 const { findScenario, LEAKS } = (await import(CATALOG)) as {
   findScenario(name: string): Scenario;
   LEAKS: readonly string[];
@@ -29,8 +27,6 @@ const TICK = String.raw`in onTimer of n1 \(leaky\), on 'Tick', event \d+ at 0\.\
 const CALLS: Record<string, [call: string, instead: string]> = {
   'Date.now': ['Date.now', 'node.clock.wall()'],
   'new Date': ['Date', 'node.clock.wall()'],
-  'captured Date.now': ['Date.now', 'node.clock.wall()'],
-  'captured Math.random': ['Math.random', 'node.random'],
   'performance.now': ['performance.now', 'node.clock.wall()'],
   'performance.timeOrigin': ['performance.timeOrigin', 'node.clock.wall()'],
   'process.hrtime.bigint': ['process.hrtime.bigint', 'node.clock.wall()'],
@@ -138,25 +134,29 @@ describe('`diagnose` finds the cause of', () => {
   });
 });
 
-it('strict campaigns detect references that modules store when they are loaded', SLOW, () => {
+const CAPTURED_CALLS = ['Date.now', 'Math.random'];
+
+it.each(CAPTURED_CALLS)('strict campaigns detect a reference to %s that a module has stored', (call) => {
   const worker = new URL('../dist/seeds/worker.js', import.meta.url).href;
   const task = {
     catalogUrl: CATALOG,
-    scenario: 'leak/captured Date.now',
+    scenario: `leak/captured ${call}`,
     seeds: ['1'],
     options: { strict: true },
     bail: false,
   };
   const program = `const { default: run } = await import('${worker}'); process.stdout.write(JSON.stringify(await run({ ...${JSON.stringify(task)}, begun: new Int32Array(3), phase: new Int32Array(3) }).catch(String)));`;
-  // In a child process, because traps are already set in this one.
-  expect(execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' })).toContain(
-    'Date.now was called during a run',
-  );
+  // In a child process, because traps are permanent, and must be set before the catalog is imported.
+  const output = execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
+  expect(output).toContain(`ContractError: ${call} was called during a run: expected `);
+  expect(output).toContain(CALLS[call]![1]);
+  expect(output).toMatch(new RegExp(`${TICK}, at leaky-catalog.mjs:\\d+\\)`));
 });
 
 it('these tests cover all scenarios of the catalog', () => {
   const found = [
     ...Object.keys(CALLS),
+    ...CAPTURED_CALLS.map((call) => `captured ${call}`),
     ...Object.keys(CONTRACT_ERRORS),
     'a state that two runs share',
     ...Object.keys(DEPENDENCES),

@@ -16,11 +16,8 @@ import { operationObligations } from '../src/obligations/operations.ts';
 const CRASH: Fault = { kind: 'crash', nodes: [0], at: 0 };
 const CALL: Fault = { kind: 'call-fault', nodes: [0], call: 'GET /', action: 'fail', at: 0 };
 
-function expectGap(obligations: Obligation[], gap: string | null): void {
-  expect(obligations.flatMap(({ missing }) => missing ?? [])).toEqual(
-    gap === null ? [] : [expect.stringContaining(gap)],
-  );
-}
+const gapsIn = (obligations: Obligation[]): string[] => obligations.flatMap(({ missing }) => missing ?? []);
+const only = (gap: string | null): unknown[] => (gap === null ? [] : [expect.stringContaining(gap)]);
 
 it.each<[Partial<DeclaredFaults>, string[], string[], string | null]>([
   [{}, [], [], null],
@@ -42,7 +39,9 @@ it.each<[Partial<DeclaredFaults>, string[], string[], string | null]>([
   [{ roles: ['leader'], isDrawn: true }, ['loss'], ['effect/loss'], "No fault has aimed at the role 'leader'"],
 ])('the faults %j, with %j drawn and %j covered, leave the gap: %s', (declared, drawn, covered, gap) => {
   const coverage = Object.fromEntries(covered.map((name) => [name, 1]));
-  expectGap(faultObligations({ isDrawn: false, kinds: [], written: [], roles: [], ...declared }, coverage, drawn), gap);
+  expect(
+    gapsIn(faultObligations({ isDrawn: false, kinds: [], written: [], roles: [], ...declared }, coverage, drawn)),
+  ).toEqual(only(gap));
 });
 
 it.each<[NodeActivity['operations'], string | null]>([
@@ -52,7 +51,7 @@ it.each<[NodeActivity['operations'], string | null]>([
   [{ get: { ok: 1 }, cas: { failed: 1 } }, null],
 ])('the operations %j leave the gap: %s', (operations, gap) => {
   const nodes = { client: { client1: { boots: 1, operations, requests: {} } } };
-  expectGap(operationObligations({ ...NOTHING_TESTED, nodes }, true), gap);
+  expect(gapsIn(operationObligations({ ...NOTHING_TESTED, nodes }, true))).toEqual(only(gap));
 });
 
 it.each([
@@ -61,18 +60,20 @@ it.each([
   [{ checks: { sum: 0 } }, 'no node has recorded an operation'],
   [{ checks: { 'trigger on sends:vote': 0 } }, 'The trigger on sends:vote never fired'],
 ])('the counts %j leave the gap: %s', (counts, gap) => {
-  expectGap(checkObligations({ ...NOTHING_TESTED, ...counts }), gap);
+  expect(gapsIn(checkObligations({ ...NOTHING_TESTED, ...counts }))).toEqual(only(gap));
 });
 
 it.each([
   [{ 'trigger on a': 1 }, 'has no check'],
   [{ 'trigger on a': 1, sum: 1 }, null],
 ])('a scenario that lists no check, but has run %j, has the gap: %s', (checks, gap) => {
-  expectGap([someCheck({ hasChecks: false } as Scenario, { ...NOTHING_TESTED, checks })], gap);
+  expect(gapsIn([someCheck({ hasChecks: false } as Scenario, { ...NOTHING_TESTED, checks })])).toEqual(only(gap));
 });
 
 it('a value that a check reads must be exposed in some run', () => {
-  expectGap(exposedValues({ 'unexposed/late': 1, 'exposed/late': 1, 'unexposed/typo': 1 }), 'exposed.typo');
+  expect(gapsIn(exposedValues({ 'unexposed/late': 1, 'exposed/late': 1, 'unexposed/typo': 1 }))).toEqual(
+    only('exposed.typo'),
+  );
 });
 
 it.each([

@@ -13,7 +13,7 @@ import {
 import { ScriptedDisk } from '@barksim/sim-core/testing';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { sized, SLOW } from '../../../test-kit.ts';
 import { formatNode } from '../src/index.ts';
 import { copyRot } from './copy-rot.ts';
 import { contentsOf, diskStep, runStep, type Contents, type DiskStep } from './disk-steps.ts';
@@ -258,7 +258,7 @@ test('the real, the simulated and the scripted disk agree on any operations, syn
   await fc.assert(property, RUNS);
 });
 
-test('the real and the simulated disk agree on any operations after a bit has flipped', async () => {
+test('the real and the simulated disk agree on any operations after a bit has flipped', SLOW, async () => {
   const someSteps = fc.array(step, { maxLength: 60, size: 'max' });
   const places = new Set<string | undefined>();
   const property = fc.asyncProperty(someSteps, someSteps, async (before, after) => {

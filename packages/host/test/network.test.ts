@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { AnyProgram } from '@barksim/sim-core';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { SLOW } from '../../../test-kit.ts';
 import { decode } from '../src/encoding.ts';
 import { createAuthority, listen, parseAddress, readClusterFile, type Logger, type RealNode } from '../src/index.ts';
 import { frameOf, frameReader } from '../src/network/frames.ts';
@@ -35,7 +35,7 @@ function collectedLog(): { log: Logger; has: (text: string) => boolean } {
   return { log: (...line) => lines.push(JSON.stringify(line)), has: (text) => lines.join().includes(text) };
 }
 
-test('any plain data survives frames that arrive in pieces of any size', () => {
+test('any plain data survives frames that arrive in pieces of any size', SLOW, () => {
   const values = [
     fc.double(),
     fc.string({ unit: 'binary' }),
@@ -55,7 +55,7 @@ test('any plain data survives frames that arrive in pieces of any size', () => {
     for (let at = 0; at < bytes.length; at += size) read(bytes.subarray(at, at + size));
     expect(received).toEqual(sent);
   });
-  fc.assert(property, { seed: 1, numRuns: sized(20, 100) });
+  fc.assert(property, { seed: 1 });
 });
 
 test('a node connects again, with TLS, when its peer has restarted', async () => {

@@ -25,13 +25,13 @@ it('each step in the life of a node has its moments', () => {
     [{ members: { voters: [0, 1], learners: [2] } }, ''],
   ];
   const moments = raftMomentsOf((state) => state as RaftView);
-  const watchers = Object.entries(moments).map(([name, create]) => ({ name, occurs: create() }));
+  const watchers = Object.entries(moments).map(([name, create]) => ({ name, occurs: create('') }));
   const view: RaftView = { term: 0, role: 'follower', log: [] };
   expect(watchers.filter(({ occurs }) => occurs(undefined))).toEqual([]);
   for (const [change, expected] of steps) {
     Object.assign(view, change);
     const occurred = watchers.filter(({ occurs }) => occurs(view)).map(({ name }) => name);
-    expect(occurred.join(' '), JSON.stringify(change)).toBe(expected);
+    expect(occurred.join(' '), `after ${JSON.stringify(change)}`).toBe(expected);
   }
 });
 
