@@ -49,13 +49,15 @@ export class PortWatch {
   /** Guesses when the servers have started. Returns false if they do not seem to within ten seconds. */
   waitUntilSettled(): boolean {
     const run = this.#run;
-    let ports = this.current;
     while (!run.hasFailed && run.nowMicros < START_MICROS) {
-      if (run.nowMicros >= 2 * this.lastOpenedMicros + SETTLE_MICROS && this.#haveServers(ports)) return true;
-      run.runUntil(run.nowMicros + POLL_MICROS);
-      const before = ports;
-      ports = this.current;
-      if (!isDeepStrictEqual(ports, before)) this.lastOpenedMicros = run.nowMicros;
+      const ports = this.current;
+      const settledMicros = this.#haveServers(ports) ? 2 * this.lastOpenedMicros + SETTLE_MICROS : Infinity;
+      if (run.nowMicros >= settledMicros) return true;
+      const hasChanged = (): boolean => !isDeepStrictEqual(this.current, ports);
+      // Each call of `runUntil` takes milliseconds, so this skips the polls that would see no change.
+      run.runUntil(Math.min(settledMicros, START_MICROS), hasChanged);
+      run.runUntil(Math.max(1, Math.ceil(run.nowMicros / POLL_MICROS)) * POLL_MICROS);
+      if (hasChanged()) this.lastOpenedMicros = run.nowMicros;
     }
     return false;
   }
