@@ -17,6 +17,7 @@ const scenarioText = (name: string, wanted: string): string => `defineScenario({
   name: '${name}',
   nodes: { server: nodeProcess('server.js') },
   faults: [],
+  recoversWithin: '1s',
   test: { steps: 2 },
   workload: { ask: () => fetch('http://server') },
   finalCheck: async () => equal(await (await fetch('http://server')).text(), '${wanted}'),

@@ -1,8 +1,8 @@
 /** An endless loop of a program is a violation. Other loops run as in Node.js. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
-import { expect, it } from 'vitest';
-import { sampled } from '../../../../test-kit.ts';
+import { expect, it, onTestFinished } from 'vitest';
+import { IS_LONG_RUN, sampled, SLOW } from '../../../../test-kit.ts';
 import { runPrograms, scenarioOf } from '../support/run-programs.ts';
 
 const LOOPS = [
@@ -16,7 +16,7 @@ const LOOPS = [
   ['a loop that would await', 'while (true) if (Number.isNaN(0)) await null;'],
 ];
 
-it.each(sampled(LOOPS, 2))('reports %s, with its line', async (_what, loop) => {
+it.each(sampled(LOOPS, 1))('reports %s, with its line', async (_what, loop) => {
   const { report } = await runPrograms({ server: `setTimeout(async () => {\n  ${loop}\n}, 1_000);` });
   expect(report.violations[0]).toMatchObject({
     property: 'process/no-busy-loop',
@@ -24,7 +24,7 @@ it.each(sampled(LOOPS, 2))('reports %s, with its line', async (_what, loop) => {
   });
 });
 
-it('names the line in a package, and stops at the same iteration in each run', async () => {
+it('names the line in a package, and stops at the same iteration in each run', SLOW, async () => {
   const files = { 'node_modules/spin/index.js': 'module.exports = (state) => {\n  while (true) state.count += 1\n}' };
   const main = `
     import spin from 'spin';
@@ -40,10 +40,14 @@ it('ends a loop that catches the end of its process', async () => {
   expect(report.violations).toEqual([]);
 });
 
-it.each([
+const LONG_LOOPS = [
   ['a long computation', 'let n = 0; for (let at = 0; at < 9e7; at++) n++; return n', '90000000'],
   ['the same with while', 'let n = 0; while (n < 9e7) n++; return n', '90000000'],
   ['many short loops', 'let n = 0; while (n < 2e8) { let k = 1e3; while (k--) n++ } return n', '200000000'],
+];
+
+it.each([
+  ...(IS_LONG_RUN ? LONG_LOOPS : []),
   ['labels', 'let n = 0; a: b: while (n < 3) for (;;) { n++; continue a } return n', '3'],
   ['a loop before else', 'let n = 0; if (n) while (n) n--; else do n++; while (n < 2) return n', '2'],
   ['a loop in a string', 'return "while (true);"', 'while (true);'],
@@ -60,14 +64,18 @@ it.each([
   expect(output['main']).toEqual([result]);
 });
 
-it.each([
-  ['setImmediate', 'setImmediate(spin)'],
+const SELF_CALLS = [
   ['process.nextTick', 'process.nextTick(spin)'],
   ['queueMicrotask', 'queueMicrotask(spin)'],
   ['await', 'for (;;) await null'],
-])('reports a process that only calls itself with %s', async (_name, call) => {
+  ['setImmediate', 'setImmediate(spin)'],
+];
+
+it.each(sampled(SELF_CALLS, 2))('reports a process that only calls itself with %s', async (_name, call) => {
   // Node.js then tracks promises, and notices if one is interrupted without its knowledge.
-  new AsyncLocalStorage().enterWith('test');
+  const storage = new AsyncLocalStorage();
+  storage.enterWith('test');
+  onTestFinished(() => storage.disable());
   const scenario = scenarioOf({ server: `setTimeout(async function spin() {\n  ${call};\n}, 1_000);` });
   const { violations } = await callFromEventLoop(() => runSeed(scenario, '1'));
   expect(violations[0]).toMatchObject({

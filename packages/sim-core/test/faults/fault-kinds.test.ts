@@ -58,13 +58,13 @@ const SHOWN_ELSEWHERE: readonly string[] = [
   // In `processes`: network.test.ts
   'connection-reset',
   'dns-failure',
-  // In `processes`: outages.test.ts
+  // In `services`: outages.long.test.ts
   'refused-connections',
   // In `processes`: deploy.test.ts
   'deploy',
-  // In `processes`: idle-connections.test.ts
+  // In `services`: idle-connections.long.test.ts
   'idle-drop',
-  // In `processes`: dates.test.ts
+  // In `services`: dates.long.test.ts
   'clock-correction',
   'start-date',
   // capacity.test.ts

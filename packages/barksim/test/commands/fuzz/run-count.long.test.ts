@@ -1,10 +1,7 @@
 /** A run of a large service takes many seconds, so the time until a report depends on the number of runs. */
-import fs from 'node:fs';
-import path from 'node:path';
-import { beforeEach, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
-import { installPackages } from '../../support/install-packages.ts';
-import { barksim } from '../../support/run-barksim.ts';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { writeProject } from '../../../../../test-kit.ts';
+import { barksim, failureFilesIn } from '../../support/run-barksim.ts';
 
 const FILES = {
   'package.json': '{}',
@@ -17,7 +14,7 @@ const FILES = {
       if (request.method === 'PUT') repair();
       response.end(value);
     }).listen(80);`,
-  // Only seed 1 has a fault. Every execution creates one mask, in whichever thread it runs.
+  // Only seed 1 has a fault. Every execution creates one mask.
   'shop.sim.mjs': `
     import assert from 'node:assert';
     import { defineScenario, nodeProcess } from 'barksim';
@@ -29,29 +26,29 @@ const FILES = {
       finalCheck: async () => assert.equal(await (await fetch('http://shop')).text(), 'saved'),
     });
     if (COUNTS) {
-      const [{ draw, createMask }, print] = [shop, process._rawDebug];
+      const { draw, createMask } = shop;
       const crash = { kind: 'crash', nodes: [0], at: 2_000_000, until: 3_000_000 };
       shop.draw = (streams) => ({ ...draw(streams), faults: streams.seed === '1' ? [crash] : [] });
-      shop.createMask = (learned) => (print(shop.learning.profile ? '<run>' : '<rehearsal>'), createMask(learned));
+      shop.createMask = (learned) => (countedRuns.push(shop.learning.profile ? '<run>' : '<rehearsal>'), createMask(learned));
     }`,
 };
 
-beforeEach(installPackages);
-beforeEach(() => {
-  for (const [name, text] of Object.entries(FILES)) fs.writeFileSync(path.join(workingDirectory(), name), text);
-});
-
 async function fuzz(more: Record<string, string> = {}) {
-  const args = ['fuzz', 'shop', '--seeds', '3', '--bail', '--no-shrink', '--workers', '1'];
-  const ended = await barksim(args, { env: { BARKSIM_CACHE: 'cache', COUNTS: '1', ...more } });
-  return { ...ended, runs: ended.stderr.match(/<run>|<rehearsal>/g) };
+  const runs: string[] = [];
+  vi.stubGlobal('countedRuns', runs);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const args = ['fuzz', 'shop', '--seeds', '3', '--bail', '--no-shrink'];
+  return { ...(await barksim(args, { env: { BARKSIM_CACHE: 'cache', COUNTS: '1', ...more } })), runs };
 }
+
+beforeEach(() => writeProject(FILES));
 
 it('fuzz reports seed 1 with its story after 9 runs, and a second command learns nothing', async () => {
   // no-faults, its wiped variant, two seeds, the repetition, two for the story, and the seed without its fault.
   const runs = Array.from({ length: 8 }, () => '<run>');
   const first = await fuzz();
-  expect(first.stderr).toContain('Seed 1 fails: finalCheck');
+  expect(first.stderr).toMatch(/^Seed 1 fails: finalCheck\n {2}AssertionError: [^]* run shop --seed 1$/m);
+  expect(failureFilesIn('sim/failures')).toHaveLength(1);
   expect(first.stdout).toContain('test calls shop: GET /');
   expect(first.runs).toEqual(['<rehearsal>', ...runs]);
   expect((await fuzz()).runs).toEqual(runs);

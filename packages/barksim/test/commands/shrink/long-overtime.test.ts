@@ -1,13 +1,11 @@
-/** Runs whose overtime has far more events than the part before their violation. */
+/** The progress display during runs that take long. */
 import { PassThrough } from 'node:stream';
-import { listenToHeartbeat, MILLISECOND, SECOND, type Heartbeat } from '@barksim/sim-core';
+import { MILLISECOND, SECOND } from '@barksim/sim-core';
 import { announcePreparation } from '@barksim/sim-core/internal';
 import { afterEach, expect, it, vi } from 'vitest';
-import { defineScenario, eventually, firstSeeds, program, runCampaign, runSeed } from '../../../src/index.ts';
+import { defineScenario, eventually, program, runSeed } from '../../../src/index.ts';
 import { createProgress, withProgress, withRunProgress } from '../../../src/output/progress.ts';
 import { createTerminal, type Terminal } from '../../../src/output/terminal.ts';
-
-let executedTicks = 0;
 
 /** Is idle for the usual 10 seconds, and then has 2,000 events per second. */
 const busy = program({
@@ -18,7 +16,6 @@ const busy = program({
   timers: {
     tick(state, node) {
       state.ticks += 1;
-      executedTicks += 1;
       node.after(MILLISECOND / 2, 'tick');
     },
   },
@@ -32,24 +29,6 @@ const scenario = defineScenario({
 });
 
 afterEach(() => void vi.restoreAllMocks());
-
-it('a campaign waits once, and reports and tells the failure of the complete run', async () => {
-  const { events, fingerprint, violations } = await runSeed(scenario, 'no-faults');
-  executedTicks = 0;
-  const { failures, nondeterministic } = await runCampaign({ scenario, seeds: firstSeeds(1), checksSample: false });
-  expect(executedTicks).toBeLessThan(1.2 * events);
-  expect(nondeterministic).toEqual([]);
-  expect(failures[0]!.failure).toMatchObject({ events, fingerprint, violation: violations[0] });
-  expect(failures[0]!.failure!.lastEvents.at(-1)).toMatchObject({ kind: 'violation', type: 'never' });
-});
-
-it('the heartbeat names the awaited check, and leaves the run as it is', async () => {
-  const beats: Heartbeat[] = [];
-  const stop = listenToHeartbeat((heartbeat) => beats.push(heartbeat));
-  const { fingerprint } = await runSeed(scenario, '1').finally(stop);
-  expect(fingerprint).toBe((await runSeed(scenario, '1')).fingerprint);
-  expect(beats).toMatchObject([{ events: 65_536, awaited: 'never' }]);
-});
 
 /** Returns a terminal and its standard error so far. From now on, each reading of the clock takes a minute. */
 function slowTerminal(isTTY: boolean): [Terminal, () => string] {

@@ -1,0 +1,86 @@
+/** The messages of a test that fails, or has tested too little. `packages/services` tests the verdicts themselves. */
+import assert from 'node:assert';
+import fs from 'node:fs';
+import path from 'node:path';
+import { PLAIN } from '@barksim/debugger';
+import type { CampaignResult } from '@barksim/fuzzer';
+import { NOTHING_TESTED, UNREACHED_TIMER } from '@barksim/sim-core';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { temporaryFolder } from '../../../../test-kit.ts';
+import {
+  always,
+  assertHolds,
+  defineScenario,
+  eventually,
+  nodeProcess,
+  program,
+  type NodeProcess,
+} from '../../src/index.ts';
+import { describeMissingTrials, describeTested } from '../../src/output/tested-text.ts';
+
+function processOf(text: string): NodeProcess {
+  const file = path.join(temporaryFolder('program-'), 'program.cjs');
+  fs.writeFileSync(file, `const http = require('node:http'); ${text}`);
+  return nodeProcess(file);
+}
+
+const serve = (handler: string) => processOf(`http.createServer((_, response) => { ${handler} }).listen(80);`);
+const client = processOf(`http.get('http://server/', (reply) => reply.resume()).on('error', () => {});`);
+const ticks = program({ start: (node) => node.after('1s', 'tick'), timers: { tick() {} } });
+
+/** Returns the message of the test in one line, or `pass`. */
+function messageOf(options: object, seeds = 1): Promise<string> {
+  const scenario = defineScenario({ name: 'shop', nodes: { ticks }, faults: [], ...options });
+  return assertHolds(scenario, { seeds, shrink: false, failures: temporaryFolder('failures-') }).then(
+    () => 'pass',
+    (error: Error) => error.message.replaceAll(/\s+/g, ' '),
+  );
+}
+
+it('shows a gap with the last output of its node, and the rule to disable', async () => {
+  const server = serve(`console.error('no table'); response.writeHead(500).end();`);
+  expect(await messageOf({ nodes: { server, client } })).toMatch(
+    /Not tested requests\/succeed No request .* Last output of server: no table.* "requests\/succeed:client to server"/,
+  );
+});
+
+it('says that a violation needs no fault', async () => {
+  const server = processOf(`console.error('DATABASE_URL is not set'); process.exit(1);`);
+  expect(await messageOf({ nodes: { server } })).toMatch(/fails even without faults.*process\/no-crash.*DATABASE_URL/);
+});
+
+it('shows a failed assertion with its line, and then the story', async () => {
+  const checks = [eventually('rule', () => assert.fail('wrong total'))];
+  const nodes = { server: serve('response.end()'), client };
+  expect(await messageOf({ nodes, duration: '10s', checks })).toMatch(
+    /Violation rule seen AssertionError: wrong total \(verdict-messages\.test\.ts:\d+\) .* What happened/,
+  );
+});
+
+it('starts with a fault that had no effect, unless the test repeats one seed', async () => {
+  const options = { faults: ['disk-full'], checks: [always('holds', () => true)] };
+  expect(await messageOf(options, 2)).toMatch(/^shop is incomplete after 2 seeds\. Missing: the fault disk-full Not/);
+  vi.stubEnv('BARKSIM_SEED', '1');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(await messageOf(options)).toBe('pass');
+});
+
+it('counts the trials that a passing campaign has not run', () => {
+  const serialRuns = { planned: { pairs: { 2: 1 }, faults: { 0: 1 } }, tried: 1 };
+  const findings = { failures: [], gaps: [], undecided: [], nondeterministic: [] };
+  const result = { ...findings, endedBy: 'time', tested: { serialRuns } } as unknown as CampaignResult;
+  expect(describeMissingTrials(result)).toBe('; 1 of 2 trials did not run');
+});
+
+it('names the timers that no outage meets', () => {
+  const result = { tested: NOTHING_TESTED, coverage: { [`${UNREACHED_TIMER}app.js:23`]: 1 } };
+  expect(describeTested({ style: PLAIN, width: 120 } as never, result, false)).toContain(
+    'timers that fire too late for any outage: app.js:23',
+  );
+});
+
+it('passes in a test with fake timers', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  expect(await messageOf({ nodes: { server: serve('response.end()'), client } })).toBe('pass');
+});

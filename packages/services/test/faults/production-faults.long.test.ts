@@ -1,0 +1,31 @@
+/** The default faults find mistakes that need minutes, or a connection that dies silently. Each has a correct twin. */
+import fs from 'node:fs';
+import { describeFailure, withStory } from '@barksim/debugger';
+import { callFromEventLoop, failureOf, runSeed, UNREACHED_TIMER, type Scenario } from '@barksim/sim-core';
+import { expect, it } from 'vitest';
+import * as scenarios from '../fixtures/production/app.sim.ts';
+
+const run = (scenario: Scenario, seed: string) => callFromEventLoop(() => runSeed(scenario, seed));
+
+// docs/reference/faults.md gives these seeds to these faults.
+it.each([
+  ['keepsConnection', '6', /Violation finalCheck.*Fault dead-connection/s],
+  ['hourlyJob', '18', /Violation process\/no-crash.*ECONNREFUSED/s],
+  ['wallClock', '42', /Violation finalCheck.*set back by (?:1h|60m)/s],
+] as const)('the mistake %s fails seed %s, which passes without it', async (mistake, seed, report) => {
+  const scenario = scenarios[mistake];
+  const failure = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, seed))!));
+  expect(describeFailure(failure, undefined)).toMatch(report);
+  expect((await run(scenarios.correct, seed)).verdict).toBe('pass');
+});
+
+it('names a daily timer that no outage meets, but no timeout', async () => {
+  const file = 'test/fixtures/production/app.cjs';
+  const line = fs.readFileSync(file, 'utf8').split('\n').indexOf('setInterval(() => {}, 86_400_000);') + 1;
+  const names = Object.keys((await run(scenarios.correct, '18')).coverage);
+  expect(names.filter((name) => name.startsWith(UNREACHED_TIMER))).toEqual([`${UNREACHED_TIMER}${file}:${line}`]);
+});
+
+it('never stalls the test process', async () => {
+  expect((await run(scenarios.stalled, '1')).coverage).toMatchObject({ 'fault/stalls': 1, 'unfired/stalls': 1 });
+});

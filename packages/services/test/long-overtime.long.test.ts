@@ -1,0 +1,51 @@
+/** Runs whose overtime has far more events than the part before their violation. */
+import { defineScenario, eventually, program } from '@barksim/authoring';
+import { withStory } from '@barksim/debugger';
+import { firstSeeds, runCampaign } from '@barksim/fuzzer';
+import { listenToHeartbeat, MILLISECOND, runSeed, SECOND, type Heartbeat } from '@barksim/sim-core';
+import { expect, it, onTestFinished } from 'vitest';
+
+let executedTicks = 0;
+
+/** Is idle for the usual 10 seconds, and then has 2,000 events per second. */
+const busy = program({
+  start(node) {
+    node.after(10 * SECOND, 'tick');
+    return { ticks: 0 };
+  },
+  timers: {
+    tick(state, node) {
+      state.ticks += 1;
+      executedTicks += 1;
+      node.after(MILLISECOND / 2, 'tick');
+    },
+  },
+});
+
+const scenario = defineScenario({
+  name: 'busy',
+  nodes: { busy },
+  faults: [],
+  checks: [eventually('never', () => false)],
+});
+
+it('a campaign waits once, and reports and tells the failure of the complete run', async () => {
+  const { events, fingerprint, violations } = runSeed(scenario, 'no-faults');
+  executedTicks = 0;
+  const { failures, nondeterministic } = await runCampaign(
+    { scenario, seeds: firstSeeds(1), checksSample: false },
+    { withStory, describeTrace: () => [] },
+  );
+  expect(executedTicks).toBeLessThan(1.2 * events);
+  expect(nondeterministic).toEqual([]);
+  expect(failures[0]!.failure).toMatchObject({ events, fingerprint, violation: violations[0] });
+  expect(failures[0]!.failure!.lastEvents.at(-1)).toMatchObject({ kind: 'violation', type: 'never' });
+});
+
+it('the heartbeat names the awaited check, and leaves the run as it is', () => {
+  const { fingerprint } = runSeed(scenario, '1');
+  const beats: Heartbeat[] = [];
+  onTestFinished(listenToHeartbeat((heartbeat) => beats.push(heartbeat)));
+  expect(runSeed(scenario, '1').fingerprint).toBe(fingerprint);
+  expect(beats).toMatchObject([{ events: 65_536, awaited: 'never' }]);
+});

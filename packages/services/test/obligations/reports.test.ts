@@ -1,0 +1,189 @@
+/** The obligations that follow from the counts of a report. */
+import { MINUTE, NOTHING_TESTED, SECOND } from '@barksim/sim-core';
+import { describe, expect, it, vi } from 'vitest';
+import { finalCheckReads, findBlindChecks } from '../../src/obligations/final-check.ts';
+import * as rules from '../../src/obligations/processes.ts';
+import { listSteps, listWrites } from '../../src/obligations/steps.ts';
+import { withTrials } from '../../src/obligations/trials.ts';
+
+const LISTENING = { shop: { ports: ['80'] } };
+
+/** Each node is a group of its own. `requests` has the outcomes by sender and receiver. */
+function reportOf({ requests = {}, tested = {}, actions = 0, ...fields }: Record<string, any> = {}): any {
+  const nodes = ['shop', 'client', 'test'].map((name) => [
+    name,
+    { [name]: { boots: 1, actions, requests: requests[name] ?? {} } },
+  ]);
+  return {
+    plan: { faultsEndMicros: 5 * SECOND },
+    untilMicros: 10 * SECOND,
+    events: 100,
+    violations: [],
+    inconclusive: [],
+    processes: LISTENING,
+    tested: { ...NOTHING_TESTED, nodes: Object.fromEntries(nodes), ...tested },
+    ...fields,
+  };
+}
+
+/** Expects one unmet obligation that contains the text, or none without a text. */
+function expectGap(obligations: readonly { missing: string | undefined }[], text: string | undefined): void {
+  expect(obligations.flatMap(({ missing }) => missing ?? [])).toEqual(
+    text === undefined ? [] : [expect.stringContaining(text)],
+  );
+}
+
+describe('processes', () => {
+  it.each([
+    [{ client: { shop: { '5xx': 9, '3xx': 1 } } }, undefined],
+    [{ client: { shop: { '4xx': 2 } } }, 'No request of client to shop succeeds (4xx: 2). shop listens on 80.'],
+    [{ client: { shop: { '4xx': 2 } }, test: { shop: { '2xx': 1 } } }, undefined],
+    [{ client: { shop: { '5xx': 2 } }, test: { shop: { '2xx': 1 } } }, '(5xx: 2)'],
+    [{ client: { shop: { 'one-way': 1 } } }, '(one-way: 1)'],
+    [{ client: { shop: { 'one-way': 1 } }, shop: { client: { 'one-way': 1 } } }, undefined],
+    [{ client: { shpo: { 'unknown host': 1 } } }, '). The hosts are shop, client, test.'],
+    [{ shop: { shop: { 'refused:81': 1 } } }, 'shop listens on 80. `localhost` is shop itself'],
+    [{ test: { test: { 'refused:81': 1 } } }, '). `localhost` is the test itself'],
+  ])('with the requests %j have the gap: %s', (requests, text) => {
+    expectGap(rules.findFailedRequests(reportOf({ requests })), text);
+  });
+
+  it('have a gap for each refused port', () => {
+    const report = reportOf({ requests: { client: { shop: { 'refused:81': 1, '5xx': 1 } } } });
+    expect(
+      rules
+        .findFailedRequests(report)
+        .map(({ subject }) => subject)
+        .sort(),
+    ).toEqual(['client to shop', 'client to shop:81']);
+  });
+
+  it.each([
+    ['client', 3, {}, 'shop stops serving'],
+    ['client', 2, {}, undefined],
+    ['test', 1, {}, 'shop has exited.'],
+    ['client', 3, LISTENING, undefined],
+  ])('that serve %s twice, refuse it %i times and end as %j have the gap: %s', (sender, refusals, processes, text) => {
+    const requests = { [sender]: { shop: { '2xx': 2, 'refused:80': refusals } } };
+    expectGap(rules.findStoppedServers(reportOf({ requests, processes })), text);
+  });
+
+  it.each([
+    [{}, undefined],
+    [{ exitCode: 2 }, 'client still runs, but has set its exit code to 2.'],
+    [{ missingPort: 81 }, 'client has not listened on port 81 when the run ends. client listens on no port.'],
+    [{ waitsFor: 'shop:81' }, 'it waits for shop:81. shop listens on 80.'],
+    [{ isLoading: true }, 'client never finishes starting'],
+    [{ isLoading: true, ports: ['80'] }, undefined],
+  ])('with the status %j have the gap: %s', (status, text) => {
+    const report = reportOf({ processes: { ...LISTENING, client: { ports: [], ...status } } });
+    expectGap(
+      [rules.findExitCodes, rules.findMissingPorts, rules.findUnstarted].flatMap((find) => find(report)),
+      text,
+    );
+  });
+
+  it('are idle without any action or request', () => {
+    const { tested } = reportOf({ requests: { client: { shop: {} } } });
+    expect(rules.findIdleGroups(tested).map(({ subject }) => subject)).toEqual(['shop', 'test']);
+    expect(rules.findIdleGroups(reportOf({ actions: 1 }).tested)).toEqual([]);
+  });
+
+  const processes = { client: { ports: [], isLoading: false } };
+  const violating = (property: string, node: string) => ({
+    violations: [{ property, nodes: [node], atMicros: MINUTE }],
+  });
+  it.each([
+    ['works and exits', { actions: 1 }, 'Its last lines never run'],
+    ['only exits', {}, undefined],
+    ['works forever', { actions: 1, processes }, undefined],
+    ['crashes', violating('process/no-crash', 'client'), 'it would violate process/no-crash'],
+    ['outlives its server', violating('process/no-crash', 'shop'), undefined],
+    ['fires a watchdog', violating('in time', 'client'), undefined],
+  ])('are judged by a longer run, in which a client %s', (_what, later, text) => {
+    const runAgain = vi.fn<() => any>(() => reportOf(later));
+    expectGap(rules.findUnfinished(reportOf({ processes }), runAgain), text);
+    expect(runAgain).toHaveBeenCalledWith({ untilMicros: 70 * SECOND, maxEvents: 10_600 });
+  });
+
+  it.each([
+    [1, 9, 'answers its last 2 requests'],
+    [1, 2, undefined],
+    [7, 9, undefined],
+  ])('have a broken route only if the same errors go on: since %i, count %i', (sinceMicros, count, text) => {
+    const broken = (errors: object) => reportOf({ processes: { shop: { brokenRoutes: { 'GET /': errors } } } });
+    expectGap(
+      rules.findBrokenRoutes(broken({ sinceMicros: 1, count: 2 }), () => broken({ sinceMicros, count })),
+      text,
+    );
+  });
+});
+
+describe('a step', () => {
+  const ROUTE = 'PUT shop/a';
+  const responses = { [ROUTE]: { 401: 1, 'no reply': 1 } };
+
+  it.each([
+    [{}, undefined],
+    [{ outcomes: { ok: 1, unknown: 1 } }, undefined],
+    [{ outcomes: { skipped: 2 } }, 'never succeeds (skipped: 2).'],
+    [{ effects: { sends: 0 } }, 'does nothing'],
+    [{ failing: { [ROUTE]: { '': 1 } } }, 'never succeeds (status 401). If'],
+    [{ failing: { [ROUTE]: { denied: 1 } } }, 'Its last reply has "denied".'],
+    [{ stalled: { [ROUTE]: 1 } }, 'PUT shop/a gets no real answer any more'],
+  ])('with %j has the gap: %s', (activity, text) => {
+    expectGap(
+      listSteps(reportOf({ tested: { steps: { add: { outcomes: { ok: 1 }, responses, ...activity } } } })),
+      text,
+    );
+  });
+
+  it.each([
+    [{ effects: { changes: 1 } }, { db: 1 }, undefined],
+    [{ succeeded: { [ROUTE]: 1 } }, { db: 1 }, 'No step changes any data in db. Add a step that writes.'],
+    [{ responses, succeeded: { [ROUTE]: 1 } }, {}, undefined],
+    [{ responses }, {}, 'No write succeeds. PUT shop/a gets status 401.'],
+    [{}, {}, undefined],
+  ])('with %j and the databases %j has the gap: %s', (add, databases, text) => {
+    expectGap(listWrites(reportOf({ tested: { steps: { add, rest: {} }, databases } })), text);
+  });
+});
+
+describe('a final check', () => {
+  it.each([
+    [0, 0, undefined],
+    [1, 0, 'has never read'],
+    [1, 1, undefined],
+  ])('with %i runs and %i reads has the gap: %s', (finalCheck, reads, text) => {
+    expectGap(finalCheckReads({ checks: { finalCheck }, finalCheckReads: reads } as never), text);
+  });
+
+  it.each([
+    ['passes', 'PUT', {}, 1],
+    ['passes beside a built-in finding', 'PUT', { violations: [{ title: 'process/no-crash' }] }, 1],
+    ['fails', 'PUT', { violations: [{}] }, 0],
+    ['does not end', 'PUT', { tested: { checks: { finalCheck: 0 } } }, 0],
+    ['passes', 'GET', {}, 0],
+  ])('is blind only if it misses lost writes: it %s after %s', (_what, method, wiped, warnings) => {
+    const tested = { finalCheckReads: 1, steps: { use: { responses: { [`${method} shop/a`]: {} } } } };
+    expect(findBlindChecks({} as never, reportOf({ tested }), () => reportOf(wiped))).toHaveLength(warnings);
+  });
+
+  it('is tried after all other nodes were wiped at the end of the faults', () => {
+    const runAgain = vi.fn<(options: object) => any>(() => reportOf());
+    findBlindChecks({} as never, reportOf({ tested: { finalCheckReads: 1 } }), runAgain);
+    const faults = [{ kind: 'crash-and-wipe', nodes: [0, 1], at: 4_998_000, until: 4_999_000 }];
+    expect(runAgain.mock.calls).toMatchObject([[{ plan: { faults }, untilMicros: 20 * SECOND, maxEvents: 1_000 }]]);
+  });
+});
+
+const planned = { pairs: { 2: 1 }, faults: { 3: 1 } };
+it.each([
+  [{}, 'No trial of `serialRuns` has run'],
+  [{ planned, tried: 5 }, undefined],
+  [{ planned, tried: 4 }, 'has run 4 of its 5 trials'],
+  [{ planned, tried: 5, problems: { 'PUT /a': { late: 1, hidden: 1 } } }, 'has not tested PUT /a: hidden; late.'],
+  [{ withoutTrials: { 'nothing writes': 1 } }, 'has compared no data: nothing writes.'],
+])('the trials %j have the gap: %s', (serialRuns, text) => {
+  expectGap(withTrials({ ofFirstRun: [], ofCampaign: () => [] }).ofCampaign({ serialRuns } as never), text);
+});

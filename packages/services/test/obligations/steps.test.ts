@@ -1,0 +1,61 @@
+/** The rules `steps/succeed` and `writes/succeed`, for steps that are written by hand. */
+import { expect, it } from 'vitest';
+import { findRunGaps } from '@barksim/fuzzer';
+import { callFromEventLoop, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
+import { sampled, SLOW } from '../../../../test-kit.ts';
+import * as scenarios from '../fixtures/steps/board.sim.ts';
+
+const firstRun = (scenario: Scenario) =>
+  callFromEventLoop(() => {
+    const report = runSeed(scenario, NO_FAULTS);
+    const gaps = findRunGaps(scenario, report, (options) => runSeed(scenario, NO_FAULTS, options));
+    const warnings = (report.remarks ?? []).map(({ title }) => title);
+    return { verdict: report.verdict, gaps: gaps.map(({ text }) => text), warnings };
+  });
+
+const UNTESTED = [
+  ['a step does nothing', scenarios.empty, "The step 'rest' does nothing"],
+  ['a form redirects to its login', scenarios.loggedOut, 'POST board/form, which never succeeds (status 302 without'],
+  [
+    'only a log changes at a redirect',
+    scenarios.loggedOutWithLog,
+    'without a change of data). Its last reply has "/login".',
+  ],
+  ['only the login of a step works', scenarios.lockedOut, 'POST board/notes, which never succeeds (status 401)'],
+  ['each body has errors', scenarios.graphQl, 'POST board/graphql gets status 200 with errors'],
+  ['each call of gRPC fails in its trailers', scenarios.grpc, 'never succeeds (status 200 with errors)'],
+  ['a rate limit never ends', scenarios.limited, 'POST board/notes gets no real answer any more'],
+  ['its database never changes', scenarios.unchanged, 'No step changes any data in board. POST board/search gets'],
+  ['a step succeeds only when it reads', scenarios.mixed, 'POST board/notes, which never succeeds (status 401)'],
+  ['a step hides that it gets no reply', scenarios.dropped, 'POST board/drop, which never succeeds (no reply)'],
+  ['only a stub gets a write, and not its database', scenarios.onlyStub, 'No step changes any data in board.'],
+] as const;
+
+const TESTED = [
+  ['a form redirects after it has changed a database', scenarios.formInDatabase],
+  ['a form redirects after it has changed a file', scenarios.formInFile],
+  ['a step checks a refusal on a route that works', scenarios.guarded],
+  ['a step that is always refused is waived', scenarios.waived],
+  ['a route fails during a written fault without an end', scenarios.lastingOutage],
+  ['a step only connects, and reads', scenarios.listening],
+  ['a rate limit ends', scenarios.throttled],
+  ['it only reads, and there is no database', scenarios.reading],
+  ['a search by POST is declared', scenarios.declared],
+] as const;
+
+it.each(sampled(UNTESTED, 1))('a workload is not tested if %s', async (_what, scenario, text) => {
+  expect((await firstRun(scenario)).gaps).toEqual([expect.stringContaining(text)]);
+});
+
+it.each(TESTED)('a workload is tested if %s', SLOW, async (_what, scenario) => {
+  expect(await firstRun(scenario)).toEqual({ verdict: 'pass', gaps: [], warnings: [] });
+});
+
+it('warns of a write that changes no data, beside one that does', SLOW, async () => {
+  const { gaps, warnings } = await firstRun(scenarios.searching);
+  expect([gaps, warnings]).toEqual([[], ['writes/succeed: the step search changes no data']]);
+});
+
+it('warns if each write is redirected, and no table has what it has sent', SLOW, async () => {
+  expect((await firstRun(scenarios.onlySession)).warnings).toEqual(['writes/succeed: each write is redirected']);
+});

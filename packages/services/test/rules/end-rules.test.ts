@@ -1,0 +1,95 @@
+/** When a suspicion at the end of a run becomes a finding. */
+import type { ProcessState } from '@barksim/processes';
+import { HOUR, SECOND } from '@barksim/sim-core';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { lostMember } from '../../src/faults/kinds/lost-member.ts';
+import { END_RULES } from '../../src/rules/end-rules.ts';
+import { withoutLostMember } from '../../src/rules/failing-over.ts';
+import { createState, placeProcess } from '../support/scripted-machine.ts';
+import { ScriptedProcess } from '../support/scripted-process.ts';
+
+const RUN: any = {
+  plan: { faults: [], usualRoutes: { shop: ['POST /orders'] } },
+  groups: { shop: [0] },
+  isOn: () => true,
+  faultsEnd: true,
+  faultsEndMicros: 10 * SECOND,
+  durationMicros: 20 * SECOND,
+  limitMicros: 100 * SECOND,
+};
+
+let state: ProcessState;
+
+beforeAll(async () => void (state = await createState()));
+
+/** The run is at 40 s. The clock of the shop, which is node 0, is one second ahead. */
+function viewOf(shop: ScriptedProcess, tcp: object = {}, hasLostDb = false): any {
+  placeProcess(state, { guest: shop.at(41).guest, tcp: { listeningPorts: [80], connections: [], ...tcp } });
+  const states = [state, {}, {}];
+  if (hasLostDb) lostMember.onShutdown!(states[2]);
+  return {
+    nodeCount: 3,
+    nowMicros: 40 * SECOND,
+    monotonicClockOf: () => 41 * SECOND,
+    isUp: () => true,
+    stateOf: (node: number) => states[node],
+    nameOf: (node: number) => shop.guest.options.hostNames[node],
+  };
+}
+
+const suspect = (view: any): string[] =>
+  END_RULES.flatMap((rule) => rule.suspect('shop', 0, view, RUN)).map(
+    ({ subject, dueMicros }) => `${subject} at ${dueMicros / SECOND}`,
+  );
+
+describe('an unanswered request', () => {
+  it.each([
+    [5, [110]],
+    [21, [120]],
+    [22, []],
+  ])('from %i s on the clock of its node is due at %j', (seconds, due) => {
+    const shop = new ScriptedProcess();
+    shop.at(seconds).receive();
+    expect(suspect(viewOf(shop))).toEqual(due.map((at) => `shop does not answer POST /orders at ${at}`));
+  });
+
+  it.each([
+    ['a timeout', { delayMicros: 300 * SECOND }, {}, 306],
+    ['two turns of an interval', { delayMicros: 300 * SECOND, isInterval: true }, {}, 612],
+    ['no timer beyond an hour', { delayMicros: 2 * HOUR }, {}, 110],
+    ['no timer that was set after the limit', { delayMicros: SECOND, setAtMicros: 112 * SECOND }, {}, 110],
+    ['the probes of TCP', { delayMicros: SECOND }, { keepAliveMicros: 200 * SECOND }, 272],
+  ])('waits for %s', (_what, timer, connection, due) => {
+    const shop = new ScriptedProcess();
+    shop.at(5).receive();
+    shop.timers.push({ setAtMicros: 5 * SECOND, ...timer });
+    expect(suspect(viewOf(shop, { connections: [connection] }))).toEqual([
+      `shop does not answer POST /orders at ${due}`,
+    ]);
+  });
+});
+
+it.each([
+  [false, 'shop does not serve again at 110'],
+  [true, 'shop does not serve again without a lost member at 110'],
+])('a service without a port does not recover (a member is lost: %s)', (hasLostDb, suspicion) => {
+  expect(suspect(viewOf(new ScriptedProcess(), { listeningPorts: [] }, hasLostDb))).toEqual([suspicion]);
+});
+
+it.each([
+  [5, 30, 1, true],
+  [4, 30, 1, false],
+  [5, 29, 1, false],
+  [5, 30, 16, false],
+])(
+  'a client with %i tries of a lost member in %i s, and a timer of %i s, has had its time: %s',
+  (tries, waited, timer, isOver) => {
+    const shop = new ScriptedProcess();
+    for (let count = 0; count < tries; count += 1) shop.at(20).connect('db1');
+    shop.watched.noteTimer(timer * SECOND);
+    const view = viewOf(shop, {}, true);
+    const { check, patience } = withoutLostMember({ check: () => 'no order', patience: { isBound: false } } as never);
+    expect(patience!.isExhausted!(view, waited * SECOND, 0)).toBe(isOver);
+    expect(check(view)).toContain('no order. db1 will not return, but shop still tries no other member.');
+  },
+);

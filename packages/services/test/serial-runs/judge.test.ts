@@ -1,0 +1,123 @@
+import { describe, expect, it } from 'vitest';
+import { isSameOutcome, judge, ordersFor } from '../../src/serial-runs/judge.ts';
+import type { Outcome } from '../../src/serial-runs/script.ts';
+import { NO_NOISE } from '../../src/serial-runs/snapshots/compare.ts';
+import { subjectsOf } from '../support/scripted-process.ts';
+
+const data = (balance: number) => ({ nodes: { db: { accounts: [{ balance }] } }, unreadable: {} });
+
+/** The outcome of one request that is sent once for each status. */
+function outcomeOf(statuses: readonly number[], balance: number, more: Partial<Outcome> = {}): Outcome {
+  return {
+    replies: statuses.map((status) => ({ example: 0, status, isAccepted: status === 200 })),
+    state: data(balance),
+    ...more,
+  };
+}
+
+/** Each payment adds 5. */
+const SERIAL = [outcomeOf([], 0), outcomeOf([200], 5), outcomeOf([200, 200], 10, { bodies: data(10) })];
+
+function findingsOf(mode: string, outcome: Outcome, { serial = SERIAL, route = 'POST /pay' } = {}) {
+  const sending = { mode, order: [0, 0], examples: [{ route }] };
+  return [judge(sending as never, outcome, { ...NO_NOISE, serial, how: 'it is delayed' }, []) ?? []].flat();
+}
+
+it.each([
+  [
+    [true, true],
+    ['01', '10'],
+  ],
+  [
+    [true, false],
+    ['01', '10', '0'],
+  ],
+  [
+    [false, false],
+    ['01', '10', '0', '1', ''],
+  ],
+])('requests that are accepted as %j may have run in the orders %j', (accepted, orders) => {
+  const replies = accepted.map((isAccepted, example) => ({ example, status: 0, isAccepted }));
+  expect(ordersFor(replies).map((order) => order.join(''))).toEqual(orders);
+});
+
+describe('a race', () => {
+  it.each([
+    [[200, 200], 10, []],
+    [[200, 409], 5, []],
+    [[200, 200], 5, ['POST /pay twice at once (db.accounts)']],
+    [[200, 500], 5, ['warning: POST /pay twice at once: one fails']],
+    [[200, 0], 10, ['warning: POST /pay twice at once: one fails']],
+  ])('with the statuses %j and the balance %i gives %j', (statuses, balance, subjects) => {
+    expect(subjectsOf(findingsOf('race', outcomeOf(statuses, balance)))).toEqual(subjects);
+  });
+
+  it('with the right data only gets a warning for other replies', () => {
+    const serial = [outcomeOf([200, 409], 5)];
+    expect(
+      subjectsOf([
+        ...findingsOf('race', outcomeOf([200, 200], 5), { serial }),
+        ...findingsOf('race', outcomeOf([200, 200], 10, { bodies: data(5) })),
+      ]),
+    ).toEqual([
+      'warning: POST /pay twice at once: more succeed than one after another',
+      'warning: POST /pay twice at once: a reply differs',
+    ]);
+  });
+
+  it('is explained with its statuses, its data and a waiver', () => {
+    expect(findingsOf('race', outcomeOf([200, 0], 7))[0]!.seen.split('\n')).toEqual([
+      'POST /pay twice at once: no order of the two requests leaves this data',
+      'it is delayed',
+      'statuses together: 200, no reply; one after another: 200, 200',
+      'only together: db.accounts: balance is 7 instead of 10',
+      "if this data may differ: serialRuns: { ignore: ['accounts.balance'] }",
+    ]);
+  });
+});
+
+describe('a fault', () => {
+  it.each([
+    ['POST /pay', [200], 5, []],
+    ['POST /pay', [500, 200], 10, []],
+    ['POST /pay', [200], 0, ['POST /pay with a fault (db.accounts)']],
+    ['POST /pay', [500], 3, ['POST /pay with a fault (db.accounts)']],
+    ['POST /pay', [400], 3, ['warning: POST /pay is refused after a fault, but changes data']],
+    ['GET /pay', [200], 0, []],
+    ['GET /pay', [200], 3, ['warning: GET /pay is answered after a fault, but half applied']],
+  ])('in %s with the statuses %j and the balance %i gives %j', (route, statuses, balance, subjects) => {
+    expect(subjectsOf(findingsOf('fault', outcomeOf(statuses, balance), { route }))).toEqual(subjects);
+  });
+
+  it.each([
+    [0, []],
+    [3, ['warning: POST /pay is half applied until a retry']],
+  ])('that leaves the balance %i until a retry gives %j', (balance, subjects) => {
+    expect(subjectsOf(findingsOf('fault', outcomeOf([500, 200], 5, { beforeRetry: data(balance) })))).toEqual(subjects);
+  });
+
+  it('is explained with what the first try has written and left out', () => {
+    expect(
+      findingsOf('fault', outcomeOf([500, 200], 8, { beforeRetry: data(3) }))[0]!
+        .seen.split('\n')
+        .slice(2, 5),
+    ).toEqual([
+      'statuses of the request and its retry: 500, 200',
+      'written: db.accounts: balance from 0 to 3',
+      'missing: db.accounts: balance from 3 to 5',
+    ]);
+  });
+});
+
+it.each([
+  [200, 5, 5, true],
+  [409, 5, 5, false],
+  [200, 6, 5, false],
+  [200, 5, 6, false],
+])(
+  'an outcome with status %i, balance %i and body %i equals one with 200, 5 and 5: %s',
+  (status, balance, body, isSame) => {
+    const other = outcomeOf([status], balance, { bodies: data(body) });
+    expect(isSameOutcome(outcomeOf([200], 5, { bodies: data(5) }), other, NO_NOISE)).toBe(isSame);
+  },
+);

@@ -1,0 +1,147 @@
+import { hash } from 'node:crypto';
+import { adaptFailure, firstSeeds, replayFailure, runCampaign, verdictOf, type CampaignResult } from '@barksim/fuzzer';
+import { callFromEventLoop, failureOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
+import * as bank from '../fixtures/serial-runs/bank.sim.ts';
+
+const fuzz = (scenario: Scenario, seeds = 1) =>
+  runCampaign({ scenario, seeds: firstSeeds(seeds), checksSample: false });
+const run = (scenario: Scenario, seed: string) => callFromEventLoop(() => runSeed(scenario, seed));
+
+describe('a lost update without a check', () => {
+  let result: CampaignResult;
+  let failure: Failure;
+  const replay = (scenario: Scenario) =>
+    callFromEventLoop(() => replayFailure(scenario, adaptFailure(scenario, failure)));
+  beforeAll(async () => {
+    result = await runCampaign({ scenario: bank.racy, seeds: firstSeeds(1), bail: true, checksSample: false });
+    failure = JSON.parse(JSON.stringify(result.failures[0]!.failure));
+  });
+
+  it('fails a trial, which names the overlap and the wrong value', () => {
+    expect(result.failures).toMatchObject([{ seed: 'trial-0', title: bank.RACE }]);
+    expect(failure.violation.seen).toContain('the first waits before POST ledger/entries');
+    expect(failure.violation.seen).toContain('5 instead of 10');
+  });
+
+  it('has no credential in its file', () => {
+    expect(JSON.stringify(failure)).not.toContain('k3y-0f');
+    expect(failure.tapesWithCredentials).toBeUndefined();
+    expect(failure.violation.seen).toContain("ignore: ['GET /account.body.balance']");
+  });
+
+  it('is not gone if its step now sends another request', SLOW, async () => {
+    expect((await replay(bank.shifted)).outcome).toBe('inconclusive');
+  });
+
+  it('is the same run from its file and from its name', SLOW, async () => {
+    expect(await replay(bank.racy)).toMatchObject({ outcome: 'reproduced', isSameRun: true });
+    expect((await run(bank.racy, 'trial-0')).fingerprint).toBe(failure.fingerprint);
+  });
+
+  it('is compared with new serial runs after the data has changed its form', SLOW, async () => {
+    expect((await replay(bank.racyWithField)).outcome).toBe('reproduced');
+    expect((await replay(bank.fixed)).outcome).toBe('gone');
+  });
+
+  it('is not gone just because its call is renamed, its requests are refused, or the option is off', SLOW, async () => {
+    expect((await replay(bank.renamed)).outcome).toBe('reproduced');
+    expect((await replay(bank.refusing)).outcome).toBe('inconclusive');
+    expect((await replay(bank.turnedOff)).outcome).toBe('unchecked');
+  });
+
+  it('can be ignored by its field, or accepted by its title', SLOW, async () => {
+    expect((await replay(bank.ignoring)).outcome).toBe('gone');
+    expect((await replay(bank.accepting)).report.remarks).toMatchObject([{ kind: 'accepted', title: bank.RACE }]);
+  });
+});
+
+describe('serialRuns', () => {
+  it('passes a correct service, and counts its trials', SLOW, async () => {
+    const result = await fuzz(bank.fixed);
+    expect(verdictOf(result)).toBe('pass');
+    expect(result.tested.serialRuns).toMatchObject({
+      planned: { pairs: { 2: 2 }, faults: { 0: 2 } },
+      compared: { pairs: 2 },
+    });
+  });
+
+  it('is incomplete until all trials have run, unless that is waived', SLOW, async () => {
+    const hurry = (scenario: Scenario) =>
+      runCampaign({ scenario, seeds: firstSeeds(1), timeBudgetMillis: 0, checksSample: false });
+    expect((await hurry(bank.fixed)).gaps).toMatchObject([{ rule: 'trials/run', pending: '1 of 2 trials' }]);
+    const waived = await hurry(bank.short);
+    expect([verdictOf(waived), waived.tested.serialRuns!.tried]).toEqual(['pass', 1]);
+  });
+
+  it('needs no result for a pair whose second request waits for the reply to the first', SLOW, async () => {
+    const { serialRuns } = (await run(bank.dependent, 'trial-1')).tested;
+    expect([serialRuns?.dependent, serialRuns?.problems]).toEqual([1, {}]);
+  });
+
+  it('has not tested a route whose effect nothing shows', SLOW, async () => {
+    expect((await fuzz(bank.unseen, 2)).gaps).toMatchObject([{ rule: 'data/compared', subject: 'POST /deposits' }]);
+  });
+
+  it('finds a call that a lost reply repeats, unless it has an idempotency key', SLOW, async () => {
+    const { violations } = await run(bank.withoutKey, 'trial-1');
+    expect(violations).toMatchObject([{ title: 'data/atomic: POST /deposits with a fault (ledger.POST /entries)' }]);
+    expect(await run(bank.withKey, 'trial-1')).toMatchObject({ verdict: 'pass', affectedCalls: [{}] });
+  });
+
+  it('only warns if a reply differs', SLOW, async () => {
+    expect(await run(bank.staleReply, 'trial-0')).toMatchObject({
+      violations: [],
+      remarks: [{ title: 'data/serializable: POST /deposits twice at once: a reply differs' }],
+    });
+  });
+
+  it('finds a write that a power loss undoes after the reply', SLOW, async () => {
+    const { violations } = await run(bank.unsynced, 'trial-0');
+    expect(violations[0]!.seen).toContain('bank loses power right after its reply');
+  });
+
+  it('fails a written check, even if the data may differ', SLOW, async () => {
+    expect((await run(bank.checked, 'trial-0')).violations).toMatchObject([{ property: 'no deposit comes between' }]);
+  });
+
+  it('does not take a balance for generated because deposits are refused on the next day', SLOW, async () => {
+    expect((await run(bank.closing, 'trial-0')).violations[0]?.seen).toContain('5 instead of 10');
+  });
+
+  it('finds the race of a request that takes seconds', SLOW, async () => {
+    expect((await run(bank.slow, 'trial-0')).violations).toMatchObject([{ title: bank.RACE }]);
+  });
+
+  it('moves the fault of a file to the new call if its own is not made any more', SLOW, async () => {
+    const failure = failureOf(bank.withoutKey, await run(bank.withoutKey, 'trial-1'))!;
+    const { report } = await callFromEventLoop(() => replayFailure(bank.renamedWithoutKey, failure));
+    expect(report.violations).toMatchObject([{ property: 'data/atomic' }]);
+  });
+
+  it('adds its trials to the fingerprint of a campaign, also in strict mode', SLOW, async () => {
+    for (const options of [{}, { strict: true }]) {
+      const campaign = {
+        scenario: bank.fixed,
+        seeds: firstSeeds(1),
+        namedSeeds: ['trial-0'],
+        run: options,
+        checksSample: false,
+      };
+      const { events, fingerprint, tested } = await runCampaign(campaign);
+      const alone = await callFromEventLoop(() => ['0', 'trial-0'].map((seed) => runSeed(bank.fixed, seed, options)));
+      const sum = alone.reduce(
+        (all, each) => all + BigInt(`0x${hash('sha256', `${each.fingerprint} ${each.seed}`).slice(0, 16)}`),
+        0n,
+      );
+      expect(BigInt(`0x${fingerprint}`)).toBe(BigInt.asUintN(64, sum));
+      expect(events).toBe(alone[0]!.events + alone[1]!.events);
+      expect(tested.serialRuns).toEqual(alone[1]!.tested.serialRuns);
+    }
+  });
+
+  it('is not tested if no request writes', SLOW, async () => {
+    expect((await fuzz(bank.onlyReading)).gaps.map(({ rule }) => rule)).toContain('data/compared');
+  });
+});

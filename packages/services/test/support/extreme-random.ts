@@ -1,0 +1,16 @@
+/** Random streams that always take one end of a range, so that a test can state the bounds of what is drawn. */
+import type { RandomStream } from '@barksim/sim-core';
+
+export const LOWEST: RandomStream = {
+  next: () => 0,
+  int: (low) => low,
+  chance: () => false,
+  pick: (items) => items[0]!,
+};
+
+export const HIGHEST: RandomStream = {
+  next: () => 2 ** 32 - 1,
+  int: (_low, high) => high,
+  chance: () => true,
+  pick: (items) => items.at(-1)!,
+};

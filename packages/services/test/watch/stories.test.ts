@@ -1,0 +1,155 @@
+/** The stories of small programs: their exits, rejections, files and replies, and what they cost. */
+import { SECOND } from '@barksim/sim-core';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { SLOW } from '../../../../test-kit.ts';
+import { failsAfter, STAY, storyOf, USE_CLIENT } from '../support/tell-story.ts';
+
+describe('an exit', () => {
+  it('is told with its line and the request that it cuts off, however many calls follow', SLOW, async () => {
+    const app = `import http from 'node:http';
+      http.createServer(() => process.exit(0)).listen(80);`;
+    const client = `for (let n = 0; n < 30; n += 1) await fetch('http://app/' + n).catch(() => {}); ${failsAfter(1)}`;
+    const story = await storyOf({ app, client });
+    expect(story[0]).toContain('client calls app: GET /0 ');
+    expect(story.filter((line) => line.includes(' exits '))).toEqual([
+      'app exits with code 0, because it calls process.exit (app.mjs:2)',
+    ]);
+  });
+
+  it('is told if it is the violation', async () => {
+    expect(await storyOf({ app: `console.log('up'); setTimeout(() => process.exit(3), 10);` })).toContain(
+      'app exits with code 3, because it calls process.exit (app.mjs:1)',
+    );
+  });
+
+  it('is told if it is at the start of a run without calls, and once for all clients', async () => {
+    expect(await storyOf({ one: '', two: '', judge: failsAfter(10) })).toContain(
+      'one exits with code 0, because its event loop is empty [later also two]',
+    );
+  });
+
+  it('is not blamed on the program if a deploy has asked for it', SLOW, async () => {
+    const app = `setInterval(() => {}, 1000); process.on('SIGTERM', () => process.exit(0));`;
+    const story = await storyOf({ app, judge: failsAfter(3_000) }, [{ kind: 'deploy', nodes: [0], at: SECOND }]);
+    expect(story.join()).toContain('Fault deploy');
+    expect(story.join()).not.toContain('process.exit');
+  });
+});
+
+describe('an unhandled rejection', () => {
+  // The error is made in another timer, as in a pool.
+  const query = `const query = () => new Promise((_, reject) => setTimeout(() => reject(new Error('no pool')), 12));`;
+
+  it('names the timer that has begun its work, also in a package', async () => {
+    expect(
+      await storyOf({ app: `${USE_CLIENT} ${query} poll(async () => { await null; await query(); });` }),
+    ).toContain(
+      'app exits with code 1, because nothing handles a rejection that goes back to an interval of 5s (client/index.mjs:7)',
+    );
+  });
+
+  it(
+    'names its unawaited call, and not the request that has opened the connection of a later message',
+    SLOW,
+    async () => {
+      const app = `import http from 'node:http'; import net from 'node:net';
+      http.createServer((_, response) => {
+        const handle = async () => { throw new Error('bad message'); };
+        (async () => { for await (const message of net.connect(7, 'feed')) handle(message); })();
+        response.end();
+      }).listen(80);`;
+      const feed = `import net from 'node:net';
+      net.createServer((socket) => setTimeout(() => socket.write('news'), 2000)).listen(7);`;
+      const client = `import http from 'node:http'; http.get('http://app/a', (reply) => reply.resume()); ${STAY}`;
+      const story = (await storyOf({ app, feed, client })).join('\n');
+      expect(story).toContain('bad message');
+      expect(story).toContain('a rejection that goes back to a call that nothing awaits (app.mjs:4)');
+    },
+  );
+
+  it('names its request, and tells that call among many others', SLOW, async () => {
+    const app = `import http from 'node:http'; ${query}
+      http.createServer(async ({ url }, response) => { response.end(); if (url === '/audit') await query(); }).listen(80);`;
+    const client = `import http from 'node:http';
+      for (let n = 0; ; n += 1)
+        await new Promise((next) => http.get('http://app/' + (n === 3 ? 'audit' : n), (reply) => next(reply.resume())));`;
+    expect((await storyOf({ app, client })).join('\n')).toMatch(
+      /client calls app: GET \/audit .*rejection that goes back to the request GET \/audit$/ms,
+    );
+  });
+});
+
+describe('a file', () => {
+  const app = `import fs from 'node:fs'; import http from 'node:http';
+    http.createServer(({ url }, response) => {
+      if (url.startsWith('/save')) { fs.writeFileSync('new', url); fs.renameSync('new', 'jobs'); }
+      response.end(url === '/read' ? fs.readFileSync('jobs') : '');
+    }).listen(80);`;
+  const storyAfter = async (...saves: string[]): Promise<string> => {
+    const paths = [...saves, ...Array.from({ length: 10 }, (_, n) => n), 'read'];
+    const client = `for (const path of ${JSON.stringify(paths)}) await (await fetch('http://app/' + path)).text();`;
+    return (await storyOf({ app, client: client + failsAfter(1) })).join('\n');
+  };
+
+  it('is told with the call that erases an identifier of the violation', SLOW, async () => {
+    expect(await storyAfter('save/job7', 'save/job8')).toMatch(/write new \/save\/job7.*rename new to jobs/s);
+  });
+
+  it('is told with its last changes if the last request reads it', SLOW, async () => {
+    expect(await storyAfter('save/job8')).toMatch(/write new \/save\/job8.*rename new to jobs.*read jobs/s);
+  });
+});
+
+describe('a story', () => {
+  it('refuses own packages that are not installed', async () => {
+    await expect(storyOf({ app: '' }, [], { ownPackages: ['clint'] })).rejects.toThrow(
+      'unknown package clint in ownPackages',
+    );
+  });
+
+  it('takes a limited number of stack traces in an event with very many promises', SLOW, async () => {
+    const app = `setTimeout(async () => { for (let n = 0; n < 80_000; n += 1) await null; throw new Error('lost'); }, 1);`;
+    const stacks = vi.spyOn(Error, 'captureStackTrace');
+    onTestFinished(() => void vi.restoreAllMocks());
+    expect((await storyOf({ app })).join('\n')).toContain('lost');
+    expect(stacks.mock.calls.length).toBeLessThan(60_000);
+  });
+});
+
+describe('a reply', () => {
+  const GET = `import http from 'node:http';
+    const get = (url) => new Promise((end) => http.get(url, (reply) => reply.resume().on('end', end)));`;
+  const db = `${GET} http.createServer((_, response) => response.end()).listen(80);`;
+
+  /** The app calls `db` if the query is `?fresh`. */
+  async function storyAfter(paths: readonly string[], body = 'none'): Promise<string> {
+    const app = `${GET}
+      http.createServer(async ({ url }, response) => {
+        if (url.endsWith('?fresh')) await get('http://db/rows');
+        response.end('${body}');
+      }).listen(80);`;
+    const client = `${GET}
+      for (const path of ${JSON.stringify(paths)}) await get('http://app' + path);
+      throw new Error('job7 is lost');`;
+    return (await storyOf({ db, app, client })).join('\n');
+  }
+
+  it.each([
+    ['an earlier request of its kind has made one', ['/jobs?fresh', '/jobs'], true],
+    ['only a request of another kind has made one', ['/users?fresh', '/jobs'], false],
+    ['it makes that call too', ['/jobs?fresh', '/jobs?fresh'], false],
+  ])('has a remark about a missing call if %s (%j): %s', async (_what, paths, hasRemark) => {
+    const story = await storyAfter(paths);
+    expect(story).toContain('client calls app: GET /jobs');
+    expect(story.includes('app does not call db this time')).toBe(hasRemark);
+  });
+
+  it.each([
+    ['["job8"]', true],
+    ['["job7"]', false],
+    ['[]', false],
+  ])('with the body %s has a remark about the lost identifier: %s', async (body, hasRemark) => {
+    const story = await storyAfter(['/add/job7', '/jobs'], body);
+    expect(story.includes('the reply does not contain job7')).toBe(hasRemark);
+  });
+});

@@ -1,0 +1,62 @@
+import { expect, it } from 'vitest';
+import { nodeProcess, stub } from '../../src/index.ts';
+import { readSubject } from '../../src/rules/subjects.ts';
+import { readTestDefinition } from '../../src/workload/test-options.ts';
+
+const workload = { add() {} };
+const read = (options: object) => readTestDefinition({ options: { name: 'shop', ...options } } as never);
+const PROGRAM = 'test/fixtures/workload/store.mjs';
+
+it.each([
+  [{}, { maxClients: 3, maxSteps: 30, maxPauseMicros: undefined, serialRuns: undefined }],
+  [{ test: { clients: 1, steps: 1, pause: '2s' } }, { maxClients: 1, maxSteps: 1, maxPauseMicros: 2_000_000 }],
+  [{ test: { env: { SET: 'yes', UNSET: undefined } } }, { env: { SET: 'yes' } }],
+  [{ serialRuns: true }, { serialRuns: { ignore: [] } }],
+  [{ serialRuns: { ignore: ['log'] } }, { serialRuns: { ignore: ['log'] } }],
+])('reads a workload with %j', (options, definition) => {
+  expect(read({ workload, ...options })).toEqual(expect.objectContaining(definition));
+});
+
+it.each([
+  ['`test.env` is for `setup`', { test: { env: {} } }],
+  ['`test.pause` has no effect', { test: { pause: '1s' } }],
+  ['`serialRuns` has no requests', { serialRuns: true }],
+  ['invalid `workload`', { workload: { ...workload, read: 1 } }],
+  ['invalid `test.steps` 1.5', { workload, test: { steps: 1.5 } }],
+  ['invalid `test.env`', { workload, test: { env: { HOST: 'a', PORT: 80 } } }],
+  ['invalid `serialRuns`', { workload, serialRuns: ['log'] }],
+  ['invalid `serialRuns`', { workload, serialRuns: { ignore: ['log', ''] } }],
+  ['invalid `setup`', { setup: true }],
+  ['a generator would never run', { *finalCheck() {} }],
+  ['would hide every error', { workload, rules: { accept: { 'step add': 'known' } } }],
+])('refuses a test with: %s', (message, options) => {
+  expect(() => read(options)).toThrow(message);
+});
+
+it.each([
+  [3000, { port: 3000 }],
+  ['http://localhost', { port: 80, path: '/' }],
+  ['http://localhost:81/health?deep', { port: 81, path: '/health?deep' }],
+])('reads %s as the option `ready`', (ready, expected) => {
+  expect(nodeProcess(PROGRAM, { ready }).ready).toEqual(expected);
+});
+
+it.each<[object, string]>([
+  [{ ready: 'http://shop/health' }, 'an address on the node itself'],
+  [{ longLived: ['GET /a', '/events'] }, 'a list of methods with paths'],
+  [{ longLived: ['GET /rooms/:id'] }, 'expected * in place of a parameter'],
+  [{ ownPackages: ['ws', './lib'] }, 'a list of package names'],
+  [{ sidecars: ['proxy.js'] }, 'invalid sidecars'],
+])('refuses a process with %j', (options, message) => {
+  expect(() => stub(PROGRAM, options)).toThrow(message);
+});
+
+it.each([
+  ['database/locks-end', 'db', { sort: 'group', name: 'db', known: ['shop'] }],
+  ['requests/succeed', 'shop to db', { sort: 'group', name: 'shop', known: ['shop'] }],
+  ['writes/succeed', 'add', { sort: 'step', name: 'add', known: ['add'] }],
+  ['data/atomic', 'add', { sort: 'subject', name: 'add', known: [] }],
+  ['data/compared', 'PUT /a', undefined],
+] as const)('knows what the waiver %s:%s names', (rule, subject, named) => {
+  expect(readSubject(rule, subject, { steps: ['add'], findGroups: () => ['shop'] })).toEqual(named);
+});
