@@ -35,8 +35,9 @@ function play(steps: Readonly<Record<string, readonly Request[]>>, options: obje
   for (const [step, requests] of Object.entries(steps)) {
     watch.begin(step);
     for (const [kind, status, ...changed] of requests) {
-      const http = { status, outcome: status === 0 ? undefined : outcomeOfReply({ status }), gist: ' no\n way' };
+      const http = { gist: ' no\n way' };
       watched.onRequest!({ kind, http, describe: () => ({ request: { body: 'text=notes' } }) } as never);
+      if (status > 0) Object.assign(http, { status, outcome: outcomeOfReply({ status }) });
       for (const table of changed) tables[table]!.push({ text: table });
     }
   }

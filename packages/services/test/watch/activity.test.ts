@@ -121,7 +121,7 @@ it.each([
   ['lose-reply', /^ECONNRESET$/, true],
   ['cut-reply', /^201 Created, cut after \d+ bytes: /, true],
   ['answer', /^503 Service Unavailable$/, false],
-])('the fault %s shows as the caller sees it', async (action, outcome, arrives) => {
+])('the fault %s shows as the caller sees it', SLOW, async (action, outcome, arrives) => {
   const fault = { kind: 'call-fault', nodes: [1], action, code: 503, at: 0, until: SECOND } as Fault;
   const [call] = (await record(PROGRAMS, { faults: [fault] })).calls;
   expect(call).toMatchObject({ fault: expect.stringContaining('POST shop/orders'), end: { isFailed: true } });
@@ -129,7 +129,7 @@ it.each([
   expect(call!.arrival !== undefined).toBe(arrives);
 });
 
-it('a request may be refused, be given up, or wait', async () => {
+it('a request may be refused, be given up, or wait', SLOW, async () => {
   const server = `
     import http from 'node:http';
     import http2 from 'node:http2';

@@ -100,7 +100,7 @@ describe('a workload', () => {
     );
   });
 
-  it('waits until a node says that it is ready', async () => {
+  it('waits until a node says that it is ready', SLOW, async () => {
     expect((await run(scenarios.warming)).verdict).toBe('pass');
   });
 
