@@ -203,7 +203,7 @@ it.each([
   const { draw, inWords } = SERVICE_FAULTS.find((each) => each.kind === kind)!;
   const [low, high] = [LOWEST, HIGHEST].flatMap((random) => draw({ random, cluster: SHOP, ...during(1, 2) } as never));
   expect(low).toMatchObject({ kind, ...lowest });
-  expect(inWords(high as never, String)).toContain(highest);
+  expect(inWords!(high as never, String)).toContain(highest);
 });
 
 it('the load of a database adds up its faults', () => {

@@ -34,7 +34,7 @@ describe('a request that fails between 10 s and 11 s', () => {
     ['file', 10, 10, true],
     ['file', 10, 11.9, true],
     ['file', 10, 12, false],
-  ])('has left a %s that was opened at %s s and last used at %s s: %s', (kind, opened, used, isLeft) => {
+  ])('has left the %s that was opened at %s s and last used at %s s: %s', (kind, opened, used, isLeft) => {
     const { shop, resource } = leave(kind);
     Object.assign(resource, { openedMicros: opened * SECOND, usedMicros: used * SECOND });
     expect(findLeftover(shop.watched, resource)?.endMicros).toBe(isLeft ? 11 * SECOND : undefined);

@@ -138,7 +138,7 @@ describe('a reply', () => {
     ['an earlier request of its kind has made one', ['/jobs?fresh', '/jobs'], true],
     ['only a request of another kind has made one', ['/users?fresh', '/jobs'], false],
     ['it makes that call too', ['/jobs?fresh', '/jobs?fresh'], false],
-  ])('has a remark about a missing call if %s (%j): %s', async (_what, paths, hasRemark) => {
+  ])('has a remark about a missing call only if that call is usual: %s', async (_what, paths, hasRemark) => {
     const story = await storyAfter(paths);
     expect(story).toContain('client calls app: GET /jobs');
     expect(story.includes('app does not call db this time')).toBe(hasRemark);
