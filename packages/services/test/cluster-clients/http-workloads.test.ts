@@ -96,7 +96,7 @@ describe('a register', () => {
   it('needs only one member that serves it', async () => {
     const { context, history } = clusterOf({ kv1: storing(), kv2: refusing });
     await setup(context);
-    await finalCheck(context);
+    await expect(finalCheck(context)).resolves.toBeUndefined();
     expect(history.filter((line) => line.includes('ok'))).toEqual([
       'write id0x1 -> ok: null',
       'read -> ok: id0x1',
@@ -126,7 +126,7 @@ it('a set expects exactly the acknowledged values', async () => {
   const { setup, workload, finalCheck } = httpSet(KEYS);
   await setup(context);
   await workload['add']!(step);
-  await finalCheck(context);
+  await expect(finalCheck(context)).resolves.toBeUndefined();
   values.clear();
   await expect(finalCheck(context)).rejects.toThrow(/^kv1 lacks acknowledged values, such as id0x1, id0x2, id7x2$/);
 });

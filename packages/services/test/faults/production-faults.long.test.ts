@@ -9,11 +9,10 @@ const run = (scenario: Scenario, seed: string) => callFromEventLoop(() => runSee
 
 // docs/reference/faults.md gives these seeds to these faults.
 it.each([
-  ['keepsConnection', '6', /Violation finalCheck.*Fault dead-connection/s],
-  ['hourlyJob', '18', /Violation process\/no-crash.*ECONNREFUSED/s],
-  ['wallClock', '42', /Violation finalCheck.*set back by (?:1h|60m)/s],
-] as const)('the mistake %s fails seed %s, which passes without it', async (mistake, seed, report) => {
-  const scenario = scenarios[mistake];
+  ['keeps-connection', '6', scenarios.keepsConnection, /Violation finalCheck.*Fault dead-connection/s],
+  ['hourly-job', '18', scenarios.hourlyJob, /Violation process\/no-crash.*ECONNREFUSED/s],
+  ['wall-clock', '42', scenarios.wallClock, /Violation finalCheck.*set back by (?:1h|60m)/s],
+])('the mistake %s fails seed %s, which passes without it', async (_mistake, seed, scenario, report) => {
   const failure = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, seed))!));
   expect(describeFailure(failure, undefined)).toMatch(report);
   expect((await run(scenarios.correct, seed)).verdict).toBe('pass');

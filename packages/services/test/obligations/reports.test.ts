@@ -26,11 +26,13 @@ function reportOf({ requests = {}, tested = {}, actions = 0, ...fields }: Record
   };
 }
 
-/** Expects one unmet obligation that contains the text, or none without a text. */
-function expectGap(obligations: readonly { missing: string | undefined }[], text: string | undefined): void {
-  expect(obligations.flatMap(({ missing }) => missing ?? [])).toEqual(
-    text === undefined ? [] : [expect.stringContaining(text)],
-  );
+function gapsIn(obligations: readonly { missing: string | undefined }[]): string[] {
+  return obligations.flatMap(({ missing }) => missing ?? []);
+}
+
+/** Matches one gap that contains the text, or no gap without a text. */
+function gapWith(text: string | undefined): unknown[] {
+  return text === undefined ? [] : [expect.stringContaining(text)];
 }
 
 describe('processes', () => {
@@ -45,7 +47,7 @@ describe('processes', () => {
     [{ shop: { shop: { 'refused:81': 1 } } }, 'shop listens on 80. `localhost` is shop itself'],
     [{ test: { test: { 'refused:81': 1 } } }, '). `localhost` is the test itself'],
   ])('with the requests %j have the gap: %s', (requests, text) => {
-    expectGap(rules.findFailedRequests(reportOf({ requests })), text);
+    expect(gapsIn(rules.findFailedRequests(reportOf({ requests })))).toEqual(gapWith(text));
   });
 
   it('have a gap for each refused port', () => {
@@ -65,7 +67,7 @@ describe('processes', () => {
     ['client', 3, LISTENING, undefined],
   ])('that serve %s twice, refuse it %i times and end as %j have the gap: %s', (sender, refusals, processes, text) => {
     const requests = { [sender]: { shop: { '2xx': 2, 'refused:80': refusals } } };
-    expectGap(rules.findStoppedServers(reportOf({ requests, processes })), text);
+    expect(gapsIn(rules.findStoppedServers(reportOf({ requests, processes })))).toEqual(gapWith(text));
   });
 
   it.each([
@@ -77,10 +79,9 @@ describe('processes', () => {
     [{ isLoading: true, ports: ['80'] }, undefined],
   ])('with the status %j have the gap: %s', (status, text) => {
     const report = reportOf({ processes: { ...LISTENING, client: { ports: [], ...status } } });
-    expectGap(
-      [rules.findExitCodes, rules.findMissingPorts, rules.findUnstarted].flatMap((find) => find(report)),
-      text,
-    );
+    expect(
+      gapsIn([rules.findExitCodes, rules.findMissingPorts, rules.findUnstarted].flatMap((find) => find(report))),
+    ).toEqual(gapWith(text));
   });
 
   it('are idle without any action or request', () => {
@@ -102,7 +103,7 @@ describe('processes', () => {
     ['fires a watchdog', violating('in time', 'client'), undefined],
   ])('are judged by a longer run, in which a client %s', (_what, later, text) => {
     const runAgain = vi.fn<() => any>(() => reportOf(later));
-    expectGap(rules.findUnfinished(reportOf({ processes }), runAgain), text);
+    expect(gapsIn(rules.findUnfinished(reportOf({ processes }), runAgain))).toEqual(gapWith(text));
     expect(runAgain).toHaveBeenCalledWith({ untilMicros: 70 * SECOND, maxEvents: 10_600 });
   });
 
@@ -112,10 +113,9 @@ describe('processes', () => {
     [7, 9, undefined],
   ])('have a broken route only if the same errors go on: since %i, count %i', (sinceMicros, count, text) => {
     const broken = (errors: object) => reportOf({ processes: { shop: { brokenRoutes: { 'GET /': errors } } } });
-    expectGap(
-      rules.findBrokenRoutes(broken({ sinceMicros: 1, count: 2 }), () => broken({ sinceMicros, count })),
-      text,
-    );
+    expect(
+      gapsIn(rules.findBrokenRoutes(broken({ sinceMicros: 1, count: 2 }), () => broken({ sinceMicros, count }))),
+    ).toEqual(gapWith(text));
   });
 });
 
@@ -132,10 +132,9 @@ describe('a step', () => {
     [{ failing: { [ROUTE]: { denied: 1 } } }, 'Its last reply has "denied".'],
     [{ stalled: { [ROUTE]: 1 } }, 'PUT shop/a gets no real answer any more'],
   ])('with %j has the gap: %s', (activity, text) => {
-    expectGap(
-      listSteps(reportOf({ tested: { steps: { add: { outcomes: { ok: 1 }, responses, ...activity } } } })),
-      text,
-    );
+    expect(
+      gapsIn(listSteps(reportOf({ tested: { steps: { add: { outcomes: { ok: 1 }, responses, ...activity } } } }))),
+    ).toEqual(gapWith(text));
   });
 
   it.each([
@@ -145,7 +144,7 @@ describe('a step', () => {
     [{ responses }, {}, 'No write succeeds. PUT shop/a gets status 401.'],
     [{}, {}, undefined],
   ])('with %j and the databases %j has the gap: %s', (add, databases, text) => {
-    expectGap(listWrites(reportOf({ tested: { steps: { add, rest: {} }, databases } })), text);
+    expect(gapsIn(listWrites(reportOf({ tested: { steps: { add, rest: {} }, databases } })))).toEqual(gapWith(text));
   });
 });
 
@@ -155,7 +154,7 @@ describe('a final check', () => {
     [1, 0, 'has never read'],
     [1, 1, undefined],
   ])('with %i runs and %i reads has the gap: %s', (finalCheck, reads, text) => {
-    expectGap(finalCheckReads({ checks: { finalCheck }, finalCheckReads: reads } as never), text);
+    expect(gapsIn(finalCheckReads({ checks: { finalCheck }, finalCheckReads: reads } as never))).toEqual(gapWith(text));
   });
 
   it.each([
@@ -185,5 +184,7 @@ it.each([
   [{ planned, tried: 5, problems: { 'PUT /a': { late: 1, hidden: 1 } } }, 'has not tested PUT /a: hidden; late.'],
   [{ withoutTrials: { 'nothing writes': 1 } }, 'has compared no data: nothing writes.'],
 ])('the trials %j have the gap: %s', (serialRuns, text) => {
-  expectGap(withTrials({ ofFirstRun: [], ofCampaign: () => [] }).ofCampaign({ serialRuns } as never), text);
+  expect(gapsIn(withTrials({ ofFirstRun: [], ofCampaign: () => [] }).ofCampaign({ serialRuns } as never))).toEqual(
+    gapWith(text),
+  );
 });
