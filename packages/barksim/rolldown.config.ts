@@ -15,7 +15,6 @@ import { strToU8, zipSync } from 'fflate';
 import { RolldownMagicString, type BuildOptions, type Plugin } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 import license, { type Dependency } from 'rollup-plugin-license';
-import { transform } from 'sucrase';
 import { globSync } from 'tinyglobby';
 import manifest from './package.json' with { type: 'json' };
 
@@ -142,21 +141,28 @@ const copiedNativeFiles: Plugin = {
   },
 };
 
-/** The files that `barksim init` writes. Projects without TypeScript get JavaScript: sucrase keeps comments and layout. */
+/** The files that `barksim init` writes. */
 const copiedTemplates: Plugin = {
   name: 'copied-templates',
   transform: {
     filter: { id: /onboarding.dist.init.templates\.js$/ },
     handler(code) {
       const directory = fileAt('../onboarding/templates');
-      const read = (name: string): string => fs.readFileSync(path.join(directory, name), 'utf8');
-      const emit = (name: string, source: string): string =>
+      for (const name of fs.readdirSync(directory)) {
+        const source = fs.readFileSync(path.join(directory, name));
         this.emitFile({ type: 'asset', fileName: `templates/${name}`, source });
-      for (const name of fs.readdirSync(directory)) emit(name, read(name));
-      const counter = transform(read('counter.sim.ts'), { transforms: ['typescript'], disableESTransforms: true });
-      emit('counter.sim.js', counter.code.replaceAll(/\n{3,}/g, '\n\n'));
+      }
       return { code: code.replace("'../../templates/'", "'./templates/'"), map: null };
     },
+  },
+};
+
+/** `barksim record` preloads the recorder of `COMMON_JS_ENTRIES`. */
+const commonJsRecorder: Plugin = {
+  name: 'common-js-recorder',
+  transform: {
+    filter: { id: /onboarding.dist.record.session\.js$/ },
+    handler: (code) => ({ code: code.replace("'../../dist/record/recorder.js'", "'./recorder.cjs'"), map: null }),
   },
 };
 
@@ -263,6 +269,7 @@ export const code: BuildOptions = {
     copiedSqlite,
     copiedNativeFiles,
     copiedTemplates,
+    commonJsRecorder,
     editorExtension,
     constantFunctions,
     noticesIn('bundle/THIRD-PARTY-NOTICES.txt'),

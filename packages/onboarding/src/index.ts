@@ -1,4 +1,4 @@
 /** `barksim init` and `barksim record`, without their argument parsing. */
 export { init } from './init/init.ts';
-export { prepareRecording, record } from './record/record.ts';
+export { record } from './record/record.ts';
 export type { Terminal } from './terminal.ts';

@@ -1,4 +1,5 @@
 /** How `init` and `record` talk to the user, and how they end. */
+import type { StdioOptions } from 'node:child_process';
 
 export interface Terminal {
   /** Maximum number of characters in a line. */
@@ -7,6 +8,8 @@ export interface Terminal {
   readonly commandName: string;
   /** Whether a person can answer `confirm`. */
   readonly canAsk: boolean;
+  /** The input and the outputs of a recorded command. */
+  readonly stdio: StdioOptions;
   /** Prints a result. */
   print(text: string): void;
   /** Prints a result in aligned columns. */

@@ -1,4 +1,5 @@
 /** Everything that a command takes from its surroundings, apart from the terminal. */
+import fs from 'node:fs';
 import { announceProjectChange } from '@barksim/processes/current-project';
 import { resetOrigins } from '@barksim/wire';
 
@@ -15,6 +16,8 @@ export interface Project {
 export function projectOfProcess(): Project {
   return { directory: process.cwd(), env: { ...process.env } };
 }
+
+const WAKE_MILLIS = 1_000;
 
 let current: Project | undefined;
 
@@ -34,12 +37,22 @@ export async function withinProject<Result>(project: Project, work: () => Promis
   // Not on the way out, because a late error could still print a secret of this project.
   resetOrigins();
   current = project;
+  const waker = setInterval(wakeThreadPool, WAKE_MILLIS).unref();
   try {
     return await work();
   } finally {
+    clearInterval(waker);
     current = undefined;
     enter(outer);
   }
+}
+
+/**
+ * glibc can lose the signal that wakes libuv's thread pool (https://sourceware.org/PR25847), as in Debian 12. A job, such
+ * as reading a module, then waits until the next one arrives.
+ */
+function wakeThreadPool(): void {
+  fs.access('/', () => {});
 }
 
 function enter({ directory, env, cache }: Project): void {

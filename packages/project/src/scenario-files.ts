@@ -1,7 +1,7 @@
 /** Loads the scenarios that the files of a project export. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { glob } from 'tinyglobby';
+import { globSync } from 'tinyglobby';
 import type { Scenario } from '@barksim/sim-core';
 import { UsageError } from './usage-error.ts';
 import { importUserModule } from './import-user-module.ts';
@@ -15,8 +15,8 @@ export interface ScenarioFile {
 }
 
 /** Returns the absolute paths of the files that the configuration of the project matches. */
-export async function findScenarioFiles({ directory, scenarios }: ProjectLayout): Promise<string[]> {
-  const files = await glob(scenarios, { cwd: directory, absolute: true, ignore: ['**/node_modules/**'] });
+export function findScenarioFiles({ directory, scenarios }: ProjectLayout): string[] {
+  const files = globSync(scenarios, { cwd: directory, absolute: true, ignore: ['**/node_modules/**'] });
   return files.sort().map((file) => path.normalize(file));
 }
 
@@ -28,7 +28,7 @@ export async function loadScenarioFiles(layout: ProjectLayout, wanted?: string):
   const loaded: ScenarioFile[] = [];
   const fileOf = new Map<string, string>();
   const errors: unknown[] = [];
-  for (const file of await findScenarioFiles(layout)) {
+  for (const file of findScenarioFiles(layout)) {
     const next = await loadScenarioFile(file, layout.directory).catch((error) => void errors.push(error));
     if (next === undefined) continue;
     for (const { name } of next.scenarios) {

@@ -149,7 +149,7 @@ async function isScenario(directory: string, word: string, isFirst: boolean): Pr
 }
 
 async function isInProject(directory: string, file: string): Promise<boolean> {
-  return (await findScenarioFiles(await findLayout(directory))).includes(path.resolve(file));
+  return findScenarioFiles(await findLayout(directory)).includes(path.resolve(file));
 }
 
 function withHostName(word: string): string {

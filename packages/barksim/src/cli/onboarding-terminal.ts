@@ -11,6 +11,7 @@ export function forOnboarding(terminal: Terminal): OnboardingTerminal {
     width,
     commandName,
     canAsk: input.isTTY === true && errors.isTTY === true,
+    stdio: 'inherit',
     print: (text) => print(terminal, text),
     printRows: (rows) => print(terminal, alignedRows(rows)),
     printProgress: (text) => printError(terminal, text),

@@ -1,6 +1,6 @@
 /** `barksim record`: saves the requests that a service gets while a command runs. The package `onboarding` does the work. */
-import { prepareRecording, record } from '@barksim/onboarding';
-import { asHarnessError, InterruptedError, UsageError } from '@barksim/project';
+import { record } from '@barksim/onboarding';
+import { asHarnessError, HarnessError, InterruptedError, UsageError } from '@barksim/project';
 import { defineCommand, type Command } from '../cli/command.ts';
 import { forOnboarding } from '../cli/onboarding-terminal.ts';
 import { EXIT } from '../exit-status.ts';
@@ -26,21 +26,26 @@ export const recordCommand: Command = defineCommand({
     // yargs appends the words after `--` to the name of this command. Yarn 1 drops that separator.
     const command = [...(args.command ?? []), ...(args as unknown as { _: string[] })._.slice(1)];
     if (command.length === 0) throw new UsageError('missing command; usage: `barksim record -- npm test`');
-    const target = await prepareRecording(project.directory, args.scenario ?? 'service');
-    const recorded = withSignals((interruption) =>
-      record(forOnboarding(terminal), { ...target, command, interruption }),
-    );
-    return EXIT[await recorded.catch(asHarnessError('cannot record'))];
+    const scenario = args.scenario ?? 'service';
+    const outcome = await withSignals((watchInterruption) =>
+      record(project, forOnboarding(terminal), { scenario, command, watchInterruption }),
+    ).catch((error: unknown) => {
+      if (error instanceof HarnessError) throw error;
+      return asHarnessError('cannot record')(error);
+    });
+    return EXIT[outcome];
   },
 });
 
 /** Unlike `untilInterrupted`, this outlasts any number of signals. Ctrl-C is a normal end here, and npx repeats it. */
-async function withSignals<Result>(work: (interruption: AbortSignal) => Promise<Result>): Promise<Result> {
+async function withSignals<Result>(work: (watch: () => AbortSignal) => Promise<Result>): Promise<Result> {
   const interruption = new AbortController();
   const abort = (): void => interruption.abort(new InterruptedError());
-  for (const signal of SIGNALS) process.on(signal, abort);
   try {
-    return await work(interruption.signal);
+    return await work(() => {
+for (const signal of SIGNALS) process.on(signal, abort);
+return interruption.signal;
+});
   } finally {
     for (const signal of SIGNALS) process.off(signal, abort);
   }

@@ -108,7 +108,7 @@ function initCluster({ terminal, project }: Context, program: string): Outcome {
 
 async function initWhatIsMissing(context: Context): Promise<Outcome> {
   const { project } = context;
-  const files = await findScenarioFiles(await findLayout(project.directory));
+  const files = findScenarioFiles(await findLayout(project.directory));
   // A file in TypeScript outside of `src` would change the layout of the project's build.
   const usual = path.join(project.directory, 'sim/service.sim.mjs');
   const earlier = files.find((file) => file === usual || stateOf(file) !== 'foreign');
@@ -299,7 +299,7 @@ async function addTest(context: Context, working: WorkingScenario): Promise<Outc
   const workflow = await workflowFile(context, [scenario.name], systemPackages, scenario.seeds);
   writeFiles(terminal, { ...files, [path.join(directory, test.file)]: test.text, ...workflow });
   warnAboutInstallation(terminal, project);
-  if (!(await findScenarioFiles(await findLayout(directory))).includes(path.join(directory, scenario.file))) {
+  if (!findScenarioFiles(await findLayout(directory)).includes(path.join(directory, scenario.file))) {
     terminal.printProgress('');
     throw new UsageError(`the config file does not match ${scenario.file}: add it to \`scenarios\``);
   }

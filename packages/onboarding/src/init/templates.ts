@@ -1,7 +1,7 @@
 /** Reads the files that `barksim init` writes. They are real files, so that the type checker and the tests see them. */
 import fs from 'node:fs';
 
-/** The bundle of barksim has a copy of this folder. Only that has `counter.sim.js`, made from the TypeScript file. */
+/** The bundle of barksim has a copy of this folder. */
 const TEMPLATES = new URL('../../templates/', import.meta.url);
 
 export type Template =

@@ -2,7 +2,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { detect, getUserAgent, resolveCommand, type Agent } from 'package-manager-detector';
-import { glob } from 'tinyglobby';
 import type { Project } from '@barksim/project';
 import { findFiles, nearestWith, readPackage, type Package } from '../repository/packages.ts';
 import { commandsOf } from '../repository/scripts.ts';
@@ -31,7 +30,7 @@ export async function examineProject(project: Project): Promise<UserProject> {
   const isModule = type === 'module';
   const hasCompiler = 'typescript' in packages || fs.existsSync(path.join(directory, 'tsconfig.json'));
   // An empty project gets TypeScript, as in the documentation.
-  const isTypeScript = hasCompiler || !(await hasJavaScript(directory));
+  const isTypeScript = hasCompiler || !hasJavaScript(directory);
   // barksim loads every `.ts` file as an ES module, but the compiler of a CommonJS project does not.
   const extension = isTypeScript ? (isModule || !hasCompiler ? 'ts' : 'mts') : isModule ? 'js' : 'mjs';
   const detected = await detect({ cwd: project.directory });
@@ -56,9 +55,8 @@ export function isEmpty({ directory }: UserProject): boolean {
   );
 }
 
-async function hasJavaScript(cwd: string): Promise<boolean> {
-  const files = await glob('{*,{src,lib,test,tests}/**/*}.{js,cjs,mjs}', { cwd, ignore: ['**/node_modules/**'] });
-  return files.length > 0;
+function hasJavaScript(directory: string): boolean {
+  return findFiles(directory, '{*,{src,lib,test,tests}/**/*}.{js,cjs,mjs}').length > 0;
 }
 
 /** Returns a command line of the project's package manager. */

@@ -37,5 +37,5 @@ export type RecorderEvent =
       readonly caller: string | undefined;
     };
 
-/** `atMillis` is wall-clock time, with fractions. */
+/** `atMillis` is wall-clock time, with fractions. In the file, it is monotonic time, on which all processes agree. */
 export type Timed<Event> = Event & { readonly atMillis: number };

@@ -1,5 +1,6 @@
 /** Joins the events of all recorders into requests with their responses. */
 import fs from 'node:fs';
+import { wallMillis } from '@barksim/servers/internal';
 import type { Header, RecorderEvent, RequestStart, Timed } from './events.ts';
 
 export interface Exchange extends Timed<RequestStart> {
@@ -42,7 +43,9 @@ export function readTraffic(eventsFile: string, servicePort: number | undefined)
 
 function readEvents(file: string): Timed<RecorderEvent>[] {
   const lines = fs.readFileSync(file, 'utf8').split('\n').slice(0, -1);
-  return lines.map((line) => JSON.parse(line));
+  // A pause between the two readings makes a sample too small.
+  const offsetMillis = Math.max(...[1, 2, 3].map(() => wallMillis() - Number(process.hrtime.bigint()) / 1e6));
+  return lines.map((line) => JSON.parse(line)).map((event) => ({ ...event, atMillis: event.atMillis + offsetMillis }));
 }
 
 /** `callers` has the handler that has sent a request, by the id of the request. */

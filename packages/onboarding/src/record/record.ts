@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { findWriteProblem } from '@barksim/fuzzer';
-import { findLayout, findScenarioFiles, loadScenarioFiles, UsageError } from '@barksim/project';
+import { findLayout, findScenarioFiles, loadScenarioFiles, UsageError, withinProject, type Project } from '@barksim/project';
 import { withStableIds } from '@barksim/servers/internal';
 import { allowingMissingRows } from '@barksim/services/internal';
 import { didYouMean, type Scenario } from '@barksim/sim-core';
@@ -27,22 +27,49 @@ interface Files {
 }
 
 /** The settings and servers of a scenario, and the files of its recording. */
-export interface RecordingTarget {
+interface RecordingTarget {
   readonly surroundings: Surroundings;
   readonly files: Files;
 }
 
-export interface RecordOptions extends RecordingTarget {
+export interface RecordOptions {
+  /** The name of the scenario whose settings and servers the command gets. */
+  readonly scenario: string;
   readonly command: readonly string[];
-  /** Ends the command. The requests until then are saved. */
-  readonly interruption: AbortSignal;
+  /** Called once the scenario has loaded. Its signal ends the command, and the requests until then are saved. */
+  readonly watchInterruption: () => AbortSignal;
 }
 
 const SQL_HEADER = '-- The rows that were inserted outside of any request.';
 const ROW_FILES = { sql: { header: `${SQL_HEADER}\n`, noun: 'row' }, documents: { header: '', noun: 'document' } };
 
-/** Loads the scenario `name` of the project around `directory`. Throws UsageError if `record` could not succeed. */
-export async function prepareRecording(directory: string, name: string): Promise<RecordingTarget> {
+/** Does the work of `barksim record`. Rejects with UsageError if the project doesn't allow it. */
+export function record(project: Project, terminal: Terminal, options: RecordOptions): Promise<Outcome> {
+  const { scenario, command, watchInterruption } = options;
+  // One visit for both steps, because loading the scenario declares the private values that the recording masks.
+  return withinProject(project, async () => {
+    const target = await prepareRecording(project, scenario);
+    const interruption = watchInterruption();
+    const ofTests = findTestSettings(target.surroundings, command);
+    if (Object.keys(ofTests).length > 0)
+      terminal.printProgress(`The tests get ${Object.keys(ofTests).join(', ')} from .env.test.`);
+    terminal.printProgress('Recording until the command ends, or until you press Ctrl-C.');
+    const session = await recordSession(
+      {
+        ...withTestSettings(target.surroundings, ofTests),
+        command,
+        stdio: terminal.stdio,
+        rowsFiles: rowsFilesOf(target.files),
+        onMail: (mail) => terminal.printProgress(describeMail(mail)),
+      },
+      interruption,
+    );
+    return report(terminal, session, target, ofTests);
+  });
+}
+
+/** Loads the scenario `name`. Throws UsageError if the recording could not succeed. */
+async function prepareRecording({ directory }: Project, name: string): Promise<RecordingTarget> {
   if (process.platform !== 'linux')
     throw new UsageError(
       'only on Linux can barksim keep a command away from your files and databases. Use a dev container: `npx barksim init --devcontainer` writes its file',
@@ -55,28 +82,9 @@ export async function prepareRecording(directory: string, name: string): Promise
   return { surroundings, files };
 }
 
-/** Runs the command, and saves the recording. */
-export async function record(terminal: Terminal, options: RecordOptions): Promise<Outcome> {
-  const { surroundings, files, command, interruption } = options;
-  const ofTests = findTestSettings(surroundings, command);
-  if (Object.keys(ofTests).length > 0)
-    terminal.printProgress(`The tests get ${Object.keys(ofTests).join(', ')} from .env.test.`);
-  terminal.printProgress('Recording until the command ends, or until you press Ctrl-C.');
-  const session = await recordSession(
-    {
-      ...withTestSettings(surroundings, ofTests),
-      command,
-      rowsFiles: rowsFilesOf(files),
-      onMail: (mail) => terminal.printProgress(describeMail(mail)),
-    },
-    interruption,
-  );
-  return report(terminal, session, options, ofTests);
-}
-
 async function findScenario(directory: string, name: string): Promise<{ scenario: Scenario; files: Files }> {
   const layout = await findLayout(directory);
-  const rowsFiles = (await findScenarioFiles(layout)).flatMap((file) => rowsFilesOf(filesBeside(file, name)));
+  const rowsFiles = findScenarioFiles(layout).flatMap((file) => rowsFilesOf(filesBeside(file, name)));
   const loaded = await allowingMissingRows(rowsFiles, () => loadScenarioFiles(layout, name));
   for (const { file, scenarios } of loaded) {
     const scenario = scenarios.find((each) => each.name === name);

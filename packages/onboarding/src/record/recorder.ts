@@ -17,8 +17,7 @@ const SETS_NODE_ENV = /\/(jest|vitest|ava)(\.[cm]?js)?$/;
 
 // Tests may replace these functions later.
 const { writeSync } = fs;
-const { timeOrigin } = performance;
-const elapsedMillis = performance.now.bind(performance);
+const monotonicNanos = process.hrtime.bigint;
 
 const descriptor = fs.openSync(process.env[EVENTS_VARIABLE] ?? '/dev/null', 'a');
 const handling = new AsyncLocalStorage<{ readonly handler: string; readonly response: ServerResponse }>();
@@ -31,7 +30,7 @@ function idOf(thing: object): string {
 }
 
 function tell(event: RecorderEvent): void {
-  writeSync(descriptor, `${JSON.stringify({ ...event, atMillis: timeOrigin + elapsedMillis() })}\n`);
+  writeSync(descriptor, `${JSON.stringify({ ...event, atMillis: Number(monotonicNanos()) / 1e6 })}\n`);
 }
 
 /** Replaces a method. `around` gets a function that calls the original. */

@@ -1,5 +1,5 @@
 /** Runs the recorded command, and ends the processes that it leaves behind. */
-import { spawn } from 'node:child_process';
+import { spawn, type StdioOptions } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -16,6 +16,7 @@ const WATCHDOG = 'read line; kill -9 $(grep -lzxF -e "$0" /proc/[0-9]*/environ |
 /** Returns the exit status or the signal of the command, or undefined if the user has ended it. */
 export async function runCommand(
   { words: [program, ...args], cwd, env }: ConfinedCommand,
+  stdio: StdioOptions,
   interruption: AbortSignal,
 ): Promise<number | string | undefined> {
   const variable = `${EVENTS_VARIABLE}=${env[EVENTS_VARIABLE]}`;
@@ -24,7 +25,7 @@ export async function runCommand(
     detached: true,
   });
   watchdog.unref();
-  const child = spawn(program!, args, { cwd, env, stdio: 'inherit' });
+  const child = spawn(program!, args, { cwd, env, stdio });
   const mark = `${variable}\0`;
   await Promise.race([once(child, 'exit'), once(interruption, 'abort')]);
   if (interruption.aborted) await endProcesses(mark, 0, OWN_END_MILLIS);

@@ -1,4 +1,5 @@
 /** Runs a command in a copy of the project, among temporary servers, and returns what its service has got. */
+import type { StdioOptions } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -21,8 +22,12 @@ import type { SentMail } from './har.ts';
 import { runCommand } from './run-command.ts';
 import type { Surroundings } from './surroundings.ts';
 
+/** The bundle has a CommonJS build instead, because the recorded command may use an older Node.js. */
+const RECORDER = '../../dist/record/recorder.js';
+
 export interface SessionOptions extends Surroundings {
   readonly command: readonly string[];
+  readonly stdio: StdioOptions;
   /** The absolute paths of the rows of an earlier recording. */
   readonly rowsFiles: readonly string[];
   readonly onMail: (mail: Mail) => void;
@@ -60,7 +65,7 @@ export async function recordSession(options: SessionOptions, interruption: Abort
     interruption.throwIfAborted();
     const eventsFile = path.join(network.directory, 'events');
     fs.writeFileSync(eventsFile, '');
-    const end = await runCommand(describeCommand(options, network, copy, eventsFile), interruption);
+    const end = await runCommand(describeCommand(options, network, copy, eventsFile), options.stdio, interruption);
     network.checkServers();
     const traffic = readTraffic(eventsFile, Number(options.settings['PORT']) || undefined);
     const actions = findActions(copy.pathOf(options.directory));
@@ -80,8 +85,7 @@ function describeCommand(
   copy: ProjectCopy,
   eventsFile: string,
 ): ConfinedCommand {
-  // The bundle of barksim has `recorder.ts` under this name.
-  const recorder = fileURLToPath(new URL('recorder.cjs', import.meta.url));
+  const recorder = fileURLToPath(new URL(RECORDER, import.meta.url));
   const env = {
     ...settings,
     [EVENTS_VARIABLE]: eventsFile,

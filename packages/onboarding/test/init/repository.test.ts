@@ -7,15 +7,8 @@ import { expectKinds, expectServer } from '../../src/init/find-servers.ts';
 import { withoutPlaceholders } from '../../src/init/sample-values.ts';
 import { MONGO, MYSQL, POSTGRES } from '../../src/init/server-kinds.ts';
 import { findServices, findStartCommands } from '../../src/init/start-command.ts';
-import { readPackage, type Package } from '../../src/repository/packages.ts';
 import { readSettings } from '../../src/repository/settings.ts';
-import { projectWith } from '../support/project-folder.ts';
-
-/** A file is the path of an empty one, or has contents by path. */
-function packageWith(manifest: object, ...files: (string | Record<string, string | object>)[]): Package {
-  const contents = files.map((file) => (typeof file === 'string' ? { [file]: '' } : file));
-  return readPackage(projectWith(Object.assign({ 'package.json': manifest }, ...contents)));
-}
+import { packageWith, projectWith } from '../support/project-folder.ts';
 
 describe('the settings', () => {
   it.each(['.env.example', '.env.local.sample', 'env-example', 'example.env', '.example.env', 'configs/.env.example'])(

@@ -1,10 +1,23 @@
-import { generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
-import { declareOrigins } from '@barksim/wire';
-import { expect, it } from 'vitest';
-import { CredentialMask } from '../../src/record/credentials.ts';
+import { createHmac, generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
+import { declareOrigins, resetOrigins } from '@barksim/wire';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { CredentialMask, type CredentialSources } from '../../src/record/credentials.ts';
 import type { Exchange } from '../../src/record/exchanges.ts';
+import { exchangeOf } from '../support/exchanges.ts';
 
 const [own, other] = [0, 1].map(() => generateKeyPairSync('ec', { namedCurve: 'P-256' }));
+const CLAIMS = ['{"alg":"HS256"}', '{"sub":"ann"}'].map((part) => Buffer.from(part).toString('base64url')).join('.');
+
+beforeEach(resetOrigins);
+afterEach(resetOrigins);
+
+function maskOf(sources: Partial<CredentialSources>): CredentialMask {
+  return new CredentialMask({ settings: {}, exchanges: [], rows: '', mails: '', ...sources });
+}
+
+function signedWith(key: string): string {
+  return `${CLAIMS}.${createHmac('sha256', key).update(CLAIMS).digest('base64url')}`;
+}
 
 function tokenOf(key: KeyObject): string {
   const content = ['{"alg":"ES256"}', '{"sub":"ann"}'].map((part) => Buffer.from(part).toString('base64url')).join('.');
@@ -39,4 +52,44 @@ it('JSON and rows stay valid if they have a private number', () => {
   const mask = new CredentialMask({ settings: {}, exchanges: [], rows: 'values (5019283746)', mails: '' });
   expect(mask.apply('[8473629105,"8473629105"]')).toBe('["json:masked-PIN-value","masked-PIN-value"]');
   expect(mask.apply('values (5019283746)')).toBe('values (99990001)');
+});
+
+it.each([
+  ['key-of-the-scenario', signedWith('key-of-the-scenario'), 0],
+  ['key-of-the-tests', `${CLAIMS}.masked-JWT_SECRET-signature`, 1],
+  ['key-of-the-developer', `${CLAIMS}.masked-OWN_SECRET-signature`, 1],
+  ['key-of-a-stranger', 'masked-credential-0001', 1],
+])('a token that is signed with %s becomes %s', (key, masked, count) => {
+  declareOrigins({ privateFiles: [{ OWN_SECRET: 'key-of-the-developer' }] });
+  const mask = maskOf({
+    settings: { JWT_SECRET: 'key-of-the-scenario' },
+    ofTests: { JWT_SECRET: 'key-of-the-tests' },
+    exchanges: [exchangeOf({ headers: { authorization: `Bearer ${signedWith(key)}` } })],
+  });
+  expect(mask.apply(signedWith(key))).toBe(masked);
+  expect(mask.count).toBe(count);
+});
+
+it.each([
+  ['ann:k7Qx92mz', btoa('ann:masked-credential-0001')],
+  ['key-as-the-user:', btoa('masked-credential-0001:')],
+  ['ann:short', 'masked-credential-0001'],
+  ['ann:known', btoa('ann:known')],
+])('the Basic login %s becomes %s', (login, masked) => {
+  const authorization = `Basic ${btoa(login)}`;
+  const mask = maskOf({ settings: { PASSWORD: 'known' }, exchanges: [exchangeOf({ headers: { authorization } })] });
+  expect(mask.apply(authorization)).toBe(`Basic ${masked}`);
+});
+
+it('a key stays only if a reply has supplied it before its first use', () => {
+  const issue = exchangeOf({}, { body: 'issued-by-the-shop' });
+  const use = exchangeOf({ headers: { 'x-api-key': 'issued-by-the-shop' } });
+  expect(maskOf({ exchanges: [issue, use] }).apply('issued-by-the-shop')).toBe('issued-by-the-shop');
+  expect(maskOf({ exchanges: [use, issue] }).apply('issued-by-the-shop')).toBe('masked-credential-0001');
+});
+
+it('a value of .env.test is masked only if it replaces a key of the scenario', () => {
+  const ofTests = { API_KEY: 'abcd1234', TITLE: 'title-of-the-tests', OTHER_KEY: 'only-for-the-tests' };
+  const mask = maskOf({ settings: { API_KEY: 'a', TITLE: 'b' }, ofTests });
+  expect(mask.apply(Object.values(ofTests).join(' '))).toBe('masked-API_KEY-value title-of-the-tests only-for-the-tests');
 });

@@ -1,6 +1,9 @@
+import { ACTION_HEADER } from '@barksim/wire';
 import { expect, it } from 'vitest';
 import type { Exchange } from '../../src/record/exchanges.ts';
-import { withoutIncidental } from '../../src/record/frameworks.ts';
+import { withActionName, withoutIncidental } from '../../src/record/frameworks.ts';
+import { headerOf } from '../../src/record/har.ts';
+import { exchangeOf } from '../support/exchanges.ts';
 
 const PREFETCH = [{ name: 'next-router-prefetch', value: '1' }];
 
@@ -23,4 +26,20 @@ it('leaves out pages that only renew a cookie, and sends its earlier value', () 
   }));
   const sent = withoutIncidental(exchanges as unknown as Exchange[]).map(({ headers }) => headers[0]!.value);
   expect(sent).toEqual([0, 1, 4].map((value) => `theme=dark; session=${value}`));
+});
+
+it.each([['id=old', false], ['id=new', false], ['id=', true], ['id=csrf', true]])('records an image that replaces id=old with %s: %s', (cookie, isRecorded) => {
+  const image = exchangeOf({ headers: { 'sec-fetch-dest': 'image', cookie: 'id=old' } }, { headers: { 'set-cookie': cookie } });
+  expect(withoutIncidental([image, exchangeOf({ headers: { 'x-token': 'csrf' } })])).toHaveLength(isRecorded ? 2 : 1);
+});
+
+it.each([
+  [{ url: 'http://shop/?/save' }, [], 'save'],
+  [{ url: 'http://shop/?/save', method: 'GET' }, [], ''],
+  [{ headers: { 'next-action': '40abc' } }, ['abc'], 'pay'],
+  [{ body: '$ACTION_ID_40abc' }, ['abc'], 'pay'],
+  [{ body: 'other' }, ['abc'], ''],
+])('names the action of %j, among the Next.js ids %j, "%s"', (request, ids, name) => {
+  const actions = new Map(ids.map((id) => [id, { name: '$pay', stableHash: '' }]));
+  expect(headerOf(withActionName(exchangeOf(request), actions), ACTION_HEADER)).toBe(name);
 });

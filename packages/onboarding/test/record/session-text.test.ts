@@ -1,5 +1,10 @@
 import { expect, it } from 'vitest';
-import { describeMail } from '../../src/record/session-text.ts';
+import { describeGaps, describeMail, describeSilence } from '../../src/record/session-text.ts';
+import type { Session } from '../../src/record/session.ts';
+import { exchangeOf } from '../support/exchanges.ts';
+import { packageWith } from '../support/project-folder.ts';
+
+const SESSION: Session = { end: 0, exchanges: [], others: [], unanswered: [], mails: [], fixtures: undefined, actions: new Map(), refusedPorts: [] };
 
 it('shows the codes and links of a mail that has only HTML', () => {
   const html = '<style>p {}</style><p>Code 1234</p>\n<a href="http://shop/?a&#x3D;1&amp;b=2">Confirm</a>';
@@ -10,4 +15,28 @@ it('shows the codes and links of a mail that has only HTML', () => {
 
 it('shows no control characters of a mail', () => {
   expect(describeMail({ from: '', to: [], subject: '', text: '', html: '&#27;[2J' })).toContain('\\u001b[2J');
+});
+
+const CONFLICT = { table: 'users', omission: 'conflict' } as const;
+
+it.each<[string, Partial<Session>, string[]]>([
+  ['a success', {}, []],
+  ['Ctrl-C', { end: undefined }, []],
+  ['a failure', { end: 1 }, ['failed with status 1.']],
+  ['a signal', { end: 'SIGKILL' }, ['failed with SIGKILL.']],
+  ['a refused web API', { refusedPorts: [443] }, ['give the scenario a stub']],
+  ['a refused server', { refusedPorts: [443, 5433] }, ['add the port to `localhost`']],
+  ['requests to a mock', { others: [exchangeOf(), exchangeOf()] }, ['2 requests to other servers']],
+  ['a missing response', { unanswered: [exchangeOf({ url: 'http://shop/a?key=1' })] }, ['1 request without a complete response, such as POST /a.']],
+  ['omitted rows', { fixtures: { option: 'sql', text: '', rowCount: 0, omitted: [CONFLICT, CONFLICT] } }, ['2 writes to users: an earlier row']],
+])('says what a recording lacks after %s', (_cause, fields, lines) => {
+  expect(describeGaps({ ...SESSION, ...fields })).toEqual(lines.map((line) => expect.stringContaining(line)));
+});
+
+it.each([
+  [1, { hono: '4' }, 'Nothing was recorded'],
+  [0, {}, 'The command has to start the service itself'],
+  [undefined, { hono: '4' }, "Hono's app.request()"],
+])('ends an empty recording after status %s with %j by saying "%s"', (end, dependencies, advice) => {
+  expect(describeSilence({ ...SESSION, end }, packageWith({ dependencies })).at(-1)).toContain(advice);
 });

@@ -1,7 +1,8 @@
 /** The folder of a user's project. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { temporaryFolder, workingDirectory } from '../../../../test-kit.ts';
+import { readPackage, type Package } from '../../src/repository/packages.ts';
 
 /** Writes texts by relative path into a new folder, and returns it. An object becomes JSON. */
 export function projectWith(files: Readonly<Record<string, string | object>> = {}): string {
@@ -12,4 +13,25 @@ export function projectWith(files: Readonly<Record<string, string | object>> = {
     fs.writeFileSync(file, typeof content === 'string' ? content : JSON.stringify(content));
   }
   return folder;
+}
+
+/** A file is the path of an empty one, or has contents by path. */
+export function packageWith(manifest: object, ...files: (string | Record<string, string | object>)[]): Package {
+  const contents = files.map((file) => (typeof file === 'string' ? { [file]: '' } : file));
+  return readPackage(projectWith(Object.assign({ 'package.json': manifest }, ...contents)));
+}
+
+/** Returns the absolute path of a file in the test's project. */
+export function at(file: string): string {
+  return path.join(workingDirectory(), file);
+}
+
+export function read(file: string): string {
+  return fs.readFileSync(at(file), 'utf8');
+}
+
+export function installVitest(): void {
+  fs.mkdirSync(at('node_modules/.bin'), { recursive: true });
+  fs.symlinkSync(fs.realpathSync('../../node_modules/vitest'), at('node_modules/vitest'));
+  fs.symlinkSync('../vitest/vitest.mjs', at('node_modules/.bin/vitest'));
 }

@@ -1,12 +1,11 @@
-/** `barksim record` with temporary servers, test runners and signals. */
-import fs from 'node:fs';
-import { createRequire } from 'node:module';
-import os from 'node:os';
-import { beforeEach, describe, expect, it } from 'vitest';
+/** `record` with temporary servers and test runners. */
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { linkPackages } from '../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
-import { needPostgres, needRedis } from '../../../../servers/test/installed-servers.ts';
-import { barksim } from '../../support/run-barksim.ts';
-import { createProject, read, readEntries, record, write, writeScenario } from './project.ts';
+import { needPostgres, needRedis } from '../../../servers/test/installed-servers.ts';
+import { runRecord } from '../support/commands.ts';
+import { installVitest, read } from '../support/project-folder.ts';
+import { createProject, readEntries, record, write, writeScenario } from '../support/shop-project.ts';
 
 const SCHEMA = `
   create table customers (id int generated always as identity primary key, name text unique, size int generated always as (length(name)) stored);
@@ -66,7 +65,8 @@ describe('barksim record', () => {
     expect(read('sim/service.sql').match(/of the (test|service)/g)).toEqual(['of the test']);
   });
 
-  it('serves any host, user and database with the temporary PostgreSQL', async () => {
+  it('serves any host, user and database with the temporary PostgreSQL, even after the system clock was set', async () => {
+vi.spyOn(performance, 'timeOrigin', 'get').mockReturnValue(performance.timeOrigin + 60_000);
     writeScenario(DATABASE);
     const { stdout } = await record(`
       import pg from 'pg';
@@ -87,31 +87,14 @@ describe('barksim record', () => {
     ]);
   });
 
-  it('saves the recording at Ctrl-C, and leaves neither the service nor a server behind', async () => {
-    writeScenario(DATABASE);
-    let [pid, address]: [number?, string?] = [];
-    const { status, stdout: summary } = await record('server.ref(); console.log(url);', {
-      onOutput(child, { stdout }) {
-        if (address !== undefined || stdout === '') return;
-        [pid, address] = [child.pid!, stdout.trim()];
-        void fetch(`${address}/logo`).then(() => child.kill('SIGINT'));
-      },
-    });
-    expect([status, readEntries().length]).toEqual([0, 1]);
-    expect(summary).toContain('without a successful write');
-    await expect(fetch(address!)).rejects.toThrow();
-    expect(fs.readdirSync(os.tmpdir()).join()).not.toContain(`barksim-server-${pid}-`);
-  });
-
   it.for(['forks', 'threads'])('records the %s of vitest, although a script replaces NODE_OPTIONS', async (pool) => {
     for (const name of ['a', 'b'])
       write(
         `${name}.test.mjs`,
         "import { post } from './shop.mjs'; test('echo', () => post('/echo', [process.env.NODE_ENV]));",
       );
-    await barksim([
-      'record',
-      '--',
+    installVitest();
+await runRecord([
       'sh',
       '-c',
       `NODE_OPTIONS=--no-warnings node_modules/.bin/vitest run --globals --pool ${pool}`,
@@ -127,14 +110,10 @@ describe('barksim record', () => {
     expect(readEntries()).toHaveLength(2);
   });
 
-  it('takes a command without the separator, which Yarn 1 drops', async () => {
-    expect((await barksim(['record', 'echo', 'a', '1.10'])).stdout).toContain('a 1.10');
-  });
-
   it("records Fastify's inject", async () => {
-    const fastify = createRequire(new URL('../../../../processes/', import.meta.url)).resolve('fastify');
+    linkPackages(['fastify']);
     await record(`
-      import fastify from ${JSON.stringify(fastify)};
+      import fastify from 'fastify';
       await fastify().post('/twice', async ({ body }) => [...body, ...body]).inject({ method: 'POST', url: '/twice', body: [1] });`);
     expect(readEntries()).toMatchObject([
       {

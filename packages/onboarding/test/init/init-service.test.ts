@@ -1,15 +1,14 @@
 /** `barksim init` in projects that have a service. */
-import fs from 'node:fs';
-import path from 'node:path';
 import { expect, it } from 'vitest';
-import { filesIn, linkPackages, SLOW, workingDirectory, writeProject } from '../../../../../test-kit.ts';
+import { filesIn, linkPackages, SLOW, writeProject } from '../../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
-import { needMongo, needMysql, needPostgres } from '../../../../servers/test/installed-servers.ts';
-import { barksim } from '../../support/run-barksim.ts';
+import { needMongo, needMysql, needPostgres } from '../../../servers/test/installed-servers.ts';
+import type { Outcome } from '../../src/terminal.ts';
+import { runInit, runScenario } from '../support/commands.ts';
+import { read } from '../support/project-folder.ts';
 
 const SCENARIO = 'sim/service.sim.mjs';
 const LISTEN = "require('node:http').createServer((_, response) => response.end()).listen(4000, 'localhost');";
-const read = (file: string): string => fs.readFileSync(path.join(workingDirectory(), file), 'utf8');
 
 function writeService(code: string, packages: string[] = [], scripts: object = {}): void {
   const dependencies = Object.fromEntries(packages.map((name) => [name, '*']));
@@ -21,15 +20,15 @@ function writeService(code: string, packages: string[] = [], scripts: object = {
 }
 
 /** Returns the output in one line. */
-async function init(expectedStatus: number): Promise<string> {
-  const { status, stdout } = await barksim(['init', '--yes']);
-  expect({ status, stdout }).toEqual({ status: expectedStatus, stdout });
+async function init(expected: Outcome): Promise<string> {
+  const { outcome, stdout } = await runInit({ isYes: true });
+  expect({ outcome, stdout }).toEqual({ outcome: expected, stdout });
   return stdout.replaceAll(/\s+/g, ' ');
 }
 
 it('shows the error of a service that does not start, and writes only its scenario', SLOW, async () => {
   writeService("console.error('no license'); try { process.exit(1); } catch (error) { console.error(error); }");
-  const output = await init(4);
+  const output = await init('inconclusive');
   expect(output).toContain('no license');
   expect(output).not.toContain('ProcessEnded');
   expect(read(SCENARIO)).toContain('// TODO: The service does not get as far');
@@ -38,7 +37,7 @@ it('shows the error of a service that does not start, and writes only its scenar
 
 it('writes no example into a project that has code, but no service', async () => {
   writeProject({ 'package.json': {}, 'lib/sum.js': '' });
-  expect(await init(4)).toContain('init --example');
+  expect(await init('inconclusive')).toContain('init --example');
   expect(filesIn('.')).not.toContain('sim');
 });
 
@@ -48,28 +47,28 @@ it('supplies the variables and the hosts that a service asks for, without its se
     if (!{ ...process.env }.BANK_KEY) throw new Error('BANK_KEY is required');
     fetch('https://api.bank.example/rates').then(() => { ${LISTEN} });`);
   writeProject({ '.env': 'BANK_KEY=real-secret' });
-  expect(await init(4)).toContain('listens on port 4000');
+  expect(await init('inconclusive')).toContain('listens on port 4000');
   expect(read(SCENARIO)).not.toContain('real-secret');
   expect(filesIn('sim/stubs')).toEqual(['api.bank.example.mjs']);
 });
 
 it('does not pass an edited scenario that does not start, even beside another one', SLOW, async () => {
   writeService("throw new Error('no license');");
-  await init(4);
+  await init('inconclusive');
   const text = read(SCENARIO).replace(/.*\n/, '');
   writeProject({ [SCENARIO]: text, 'sim/other.sim.mjs': text.replace("name: 'service'", "name: 'other'") });
-  expect(await init(4)).toContain('does not start');
+  expect(await init('inconclusive')).toContain('does not start');
   expect(read(SCENARIO)).toBe(text);
 });
 
 it('passes a workload that only reads once the scenario declares that', SLOW, async () => {
   writeService(LISTEN);
-  await init(4);
+  await init('inconclusive');
   const reading = read(SCENARIO).replace(/\.\.\.recordedRequests[^]*?}\),/, '');
   writeProject({ [SCENARIO]: reading });
-  expect(await init(4)).toContain('Not tested');
+  expect(await init('inconclusive')).toContain('Not tested');
   writeProject({ [SCENARIO]: reading.replace('workload:', "rules: { disable: ['writes/succeed'] }, workload:") });
-  await init(0);
+  await init('pass');
 });
 
 it('makes up keys, folders and values that a service accepts', SLOW, async () => {
@@ -81,10 +80,10 @@ it('makes up keys, folders and values that a service accepts', SLOW, async () =>
     if (!(env.WORKER_COUNT > 0)) throw new Error('WORKER_COUNT is no number');
     ${LISTEN}`);
   writeProject({ 'config.example.json': {} });
-  expect(await init(4)).toContain('listens on port 4000');
+  expect(await init('inconclusive')).toContain('listens on port 4000');
 });
 
-it('migrates SQLite only in a copy, even beside a client of PostgreSQL', SLOW, async (context) => {
+it('migrates SQLite only in a copy, even beside a PostgreSQL client', SLOW, async (context) => {
   needPostgres(context);
   writeProject({
     'package.json': {
@@ -94,7 +93,7 @@ it('migrates SQLite only in a copy, even beside a client of PostgreSQL', SLOW, a
     'server.js': `if (!require('node:fs').existsSync('data.db')) throw new Error('no such table'); ${LISTEN}`,
     'migrate.js': "require('node:fs').writeFileSync('data.db', '');",
   });
-  expect(await init(4)).toContain('listens on port 4000');
+  expect(await init('inconclusive')).toContain('listens on port 4000');
   expect(filesIn('.')).not.toContain('data.db');
 });
 
@@ -104,7 +103,7 @@ it('migrates a service that has no dependency for SQLite', SLOW, async () => {
     migrate: 'node --env-file=.env.dev migrate.js',
   });
   writeProject({ 'migrate.js': "require('node:fs').writeFileSync('data.db', '');" });
-  expect(await init(4)).toContain('The tables come from `npm run migrate`');
+  expect(await init('inconclusive')).toContain('The tables come from `npm run migrate`');
 });
 
 it("moves the SQLite of a container's volume into the project", SLOW, async () => {
@@ -112,14 +111,14 @@ it("moves the SQLite of a container's volume into the project", SLOW, async () =
     `const open = () => require('node:sqlite'); require('node:fs').statSync(process.env.DB_FILE); ${LISTEN}`,
   );
   writeProject({ '.env.example': 'DB_FILE=/data/app.db', 'migrations/1.sql': 'create table notes (id)' });
-  expect(await init(4)).toContain('listens on port 4000');
+  expect(await init('inconclusive')).toContain('listens on port 4000');
   expect(read(SCENARIO)).toContain("DB_FILE: './app.db', // in place of '/data/app.db'");
 });
 
 it.for([
-  ['express-rate-limit', 0, /turns off express-rate-limit/],
-  ['own-limiter', 4, /To do: POST \S+ POST \S+ got status 429(?!.*To do)/],
-] as const)('says once that %s refuses all steps', SLOW, async ([name, status, message]) => {
+  ['express-rate-limit', 'pass', /turns off express-rate-limit/],
+  ['own-limiter', 'inconclusive', /To do: POST \S+ POST \S+ got status 429(?!.*To do)/],
+] as const)('says once that %s refuses all steps', SLOW, async ([name, outcome, message]) => {
   writeService(
     `const reply = (_, response) => response.json({});
     require('express')().use(require('${name}')()).post('/a', reply).post('/b', reply).listen(4000);`,
@@ -130,13 +129,13 @@ it.for([
     [`node_modules/${name}/index.js`]:
       'let count = 0; module.exports = () => (_, response, next) => (++count > 6 ? response.sendStatus(429) : next());',
   });
-  expect(await init(status)).toMatch(message);
-  expect(await barksim(['run', 'service', '--seed', 'no-faults'])).toMatchObject({ status });
+  expect(await init(outcome)).toMatch(message);
+  expect((await runScenario('no-faults')).verdict).toBe(outcome);
 });
 
 it('names a server that barksim lacks', SLOW, async () => {
   writeService("require('node:net').connect(5672).on('error', () => {});");
-  expect(await init(4)).toContain('needs RabbitMQ, which barksim cannot run');
+  expect(await init('inconclusive')).toContain('needs RabbitMQ, which barksim cannot run');
 });
 
 it('finds the service of a workspace, and the source of a sibling that is not built', SLOW, async () => {
@@ -147,7 +146,7 @@ it('finds the service of a workspace, and the source of a sibling that is not bu
     'packages/shared/package.json': { name: 'shared', main: 'dist/index.js' },
     'packages/shared/src/index.ts': 'export const answer: number = 42;',
   });
-  expect(await init(4)).toContain('listens on port 4000');
+  expect(await init('inconclusive')).toContain('listens on port 4000');
   expect(read(SCENARIO)).toContain("nodeProcess('./apps/api/server.js'");
 });
 
@@ -162,7 +161,7 @@ it('takes the routes from the running service, and adds a test once a write succ
     app.listen(4000, 'localhost');`,
     ['express'],
   );
-  expect(await init(0)).toContain('POST /api/counts, GET /api/counts');
+  expect(await init('pass')).toContain('POST /api/counts, GET /api/counts');
   expect(filesIn('sim')).toEqual(['service.sim.mjs', 'service.test.js']);
   expect(read('.github/workflows/barksim.yml')).toContain('scenario: ["service"]');
 });
@@ -171,7 +170,7 @@ it('does not take a redirect to the login for a write', SLOW, async () => {
   writeService("require('express')().post('/orders', (_, response) => response.redirect('/login')).listen(4000);", [
     'express',
   ]);
-  expect(await init(4)).not.toContain('The workload has POST');
+  expect(await init('inconclusive')).not.toContain('The workload has POST');
 });
 
 it('does not pass until a recording has a write, and keeps edits', SLOW, async () => {
@@ -179,10 +178,10 @@ it('does not pass until a recording has a write, and keeps edits', SLOW, async (
     "require('express')().post('/orders', (request, response) => response.status(request.get('x-user') ? 201 : 401).end()).listen(4000);",
     ['express'],
   );
-  expect(await init(4)).toContain('barksim record -- npm run start');
-  expect(await barksim(['fuzz', 'service', '--seeds', '1', '--workers', '1'])).toMatchObject({
-    status: 4,
-    stdout: expect.stringContaining('The recording sim/service.har does not exist'),
+  expect(await init('inconclusive')).toContain('barksim record -- npm run start');
+  expect(await runScenario('0')).toMatchObject({
+verdict: 'inconclusive',
+text: expect.stringContaining('The recording sim/service.har does not exist'),
   });
   const first = read(SCENARIO);
   const request = { method: 'POST', url: 'http://localhost:4000/orders', headers: [{ name: 'x-user', value: 'ann' }] };
@@ -190,10 +189,10 @@ it('does not pass until a recording has a write, and keeps edits', SLOW, async (
     { startedDateTime: '2026-01-01T00:00:00Z', request, response: { status: 201, headers: [], content: {} } },
   ];
   writeProject({ 'sim/service.har': { log: { entries } }, [SCENARIO]: `${first}// mine` });
-  expect(await init(0)).toContain('You have edited');
+  expect(await init('pass')).toContain('You have edited');
   expect(read(SCENARIO)).toBe(`${first}// mine`);
   writeProject({ [SCENARIO]: first });
-  await init(0);
+  await init('pass');
   expect(read(SCENARIO)).toContain("startDate: '2026-01-01T00:00:00Z'");
 });
 
@@ -209,7 +208,7 @@ it.for([
     '.env.example': template,
     'migrate.js': `process.env.ADMIN_EMAIL.trim(); ${pool} pool.query('create table notes ()').then(() => pool.end());`,
   });
-  expect(await init(4)).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
+  expect(await init('inconclusive')).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
 });
 
 it('migrates the MySQL that the code logs in to, although it also depends on pg', SLOW, async (context) => {
@@ -220,7 +219,7 @@ it('migrates the MySQL that the code logs in to, although it also depends on pg'
     migrate: 'node migrate.js',
   });
   writeProject({ 'migrate.js': `${pool} pool.query('create table notes (id int)').then(() => pool.end());` });
-  expect(await init(4)).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
+  expect(await init('inconclusive')).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
   expect(read(SCENARIO)).not.toMatch(/postgresServer|secret/);
 });
 
@@ -231,38 +230,38 @@ it('tests a service on MongoDB without a schema, and installs the server in its 
     require('express')().post('/notes', async (_, response) => response.json(await notes.insertOne({}))).listen(4000);`,
     ['mongodb', 'express'],
   );
-  await init(0);
+  await init('pass');
   expect(read(SCENARIO).match(/\S+ mongoServer\(.*/g)).toEqual(["mongo: mongoServer({ database: 'shop' }),"]);
   expect(read('.github/workflows/barksim.yml')).toContain('-p ~/.barksim/mongodb mongodb');
 });
 
-it('makes up the secrets of Docker, and tells the service the port of its mail server', SLOW, async () => {
+it('makes up Docker secrets, and tells the service the port of its mail server', SLOW, async () => {
   writeProject({
     'package.json': { dependencies: { nodemailer: '*' } },
     'server.js': `try { require('node:fs').readFileSync('/run/secrets/key'); } catch { process.exit(1); }
       console.log(process.env.SMTP_PORT ?? 587); ${LISTEN}`,
   });
-  expect(await init(4)).toContain('listens on port 4000');
+  expect(await init('inconclusive')).toContain('listens on port 4000');
   expect(read(SCENARIO)).toContain("SMTP_PORT: '1025'");
 });
 
 it('tries the build of a source that does not start', SLOW, async () => {
   writeService("require('made-by-the-build');");
   writeProject({ '.git/HEAD': '', 'build/package.json': {}, 'build/server.js': LISTEN });
-  expect(await init(4)).toMatch(/listens on port 4000.*The scenario runs build\/server.js/);
+  expect(await init('inconclusive')).toMatch(/listens on port 4000.*The scenario runs build\/server.js/);
 });
 
 it('tries the mode for tests if the reply of a stub stops the service', SLOW, async () => {
   writeService(`if (process.env.NODE_ENV === 'test') { ${LISTEN} } else require('nodemailer');`);
   writeProject({ 'node_modules/nodemailer/index.js': "require('node:net').connect(80, 'accounts.example').end();" });
-  expect(await init(4)).toContain('listens on port 4000');
+  expect(await init('inconclusive')).toContain('listens on port 4000');
   expect(read(SCENARIO)).not.toContain('smtpServer');
 });
 
 it('shows the error of each migration, and asks for no recording', SLOW, async (context) => {
   needPostgres(context);
   writeService(LISTEN, ['pg'], { migrate: 'echo first; exit 1', 'db:push': 'echo second; exit 1' });
-  const { stdout } = await barksim(['init', '--yes']);
+  const { stdout } = await runInit({ isYes: true });
   expect(stdout).toMatch(/\| first[^]*\| second[^]*Not tested: the database lacks its tables/);
 });
 
@@ -273,19 +272,19 @@ it('waives a recorded route that never succeeds, unless most of them fail', SLOW
     response: { status: 200, headers: [], content: {} },
   }));
   writeProject({ 'sim/service.har': { log: { entries } } });
-  expect((await init(4)).split('To do').slice(1)).toEqual([
+  expect((await init('inconclusive')).split('To do').slice(1)).toEqual([
     expect.stringMatching(/POST \/gifts never.*2 routes fail in all/),
   ]);
   expect(read(SCENARIO)).not.toContain('steps/succeed');
   writeProject({ 'sim/service.har': { log: { entries: entries.slice(0, 2) } } });
-  expect(await init(0)).toContain('POST /gifts never succeeds');
+  expect(await init('pass')).toContain('POST /gifts never succeeds');
   expect(read(SCENARIO)).toMatch(/Request 2 gets status 404[^]*'steps\/succeed:POST \/gifts'/);
 });
 
 it('keeps the values of the template, even one that the service refuses', SLOW, async () => {
   writeService(`if (process.env.JWT_SECRET.length < 32) throw new Error('JWT_SECRET is too short'); ${LISTEN}`, ['pg']);
   writeProject({ '.env.example': 'DB_CLIENT=better-sqlite3\nJWT_SECRET=short' });
-  expect(await init(4)).toContain('JWT_SECRET is too short');
+  expect(await init('inconclusive')).toContain('JWT_SECRET is too short');
   expect(read(SCENARIO)).toContain("DB_CLIENT: 'better-sqlite3',\n  JWT_SECRET: 'short',\n");
   expect(read(SCENARIO)).not.toContain('postgresServer');
 });
@@ -298,25 +297,24 @@ it('adds the prefix that the tests leave out, and waives a lookup that the servi
   );
   const request = { method: 'POST', url: 'http://localhost:4000/notes/7', headers: [] };
   writeProject({ 'sim/service.har': { log: { entries: [{ request, response: { status: 200, headers: [] } }] } } });
-  expect(await init(0)).toContain('the recorded requests, below /api/v1');
+  expect(await init('pass')).toContain('the recorded requests, below /api/v1');
   expect(read(SCENARIO)).toContain("'requests/succeed:service to example.com'");
 });
 
 it('lets a service with an empty user send mail', SLOW, async () => {
-  const nodemailer = fs.realpathSync(new URL('../../../../servers/node_modules/nodemailer', import.meta.url));
   writeService(`const { MAIL_USER: user, MAIL_PASSWORD: pass } = process.env;
     require('nodemailer').createTransport({ port: 1025, ignoreTLS: true, auth: { user, pass } })
       .sendMail({ from: 'a@example.com', to: 'b@example.com' }).then(() => { ${LISTEN} });`);
-  writeProject({ '.env.example': 'MAIL_USER=\nMAIL_PASSWORD=', 'node_modules/.keep': '' });
-  fs.symlinkSync(nodemailer, path.join(workingDirectory(), 'node_modules/nodemailer'));
-  expect(await init(4)).toContain('listens on port 4000');
+  writeProject({ '.env.example': 'MAIL_USER=\nMAIL_PASSWORD=' });
+  linkPackages(['nodemailer']);
+  expect(await init('inconclusive')).toContain('listens on port 4000');
   expect(read(SCENARIO)).toContain('login: false');
 });
 
-it('writes nothing for a framework until it may build', SLOW, async () => {
+it('writes nothing for a framework until it may build', async () => {
   writeProject({ 'package.json': { dependencies: { nuxt: '*' }, scripts: { dev: 'nuxt dev' } }, 'app.vue': '' });
-  expect(await barksim(['init'])).toMatchObject({
-    status: 4,
+  expect(await runInit()).toMatchObject({
+    outcome: 'inconclusive',
     stdout: expect.stringContaining('did not run `nuxt build`'),
   });
   expect(filesIn('.')).not.toContain('sim');

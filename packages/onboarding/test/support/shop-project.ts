@@ -1,16 +1,11 @@
 /** A project with the service of `shop.mjs`, in the working directory of a test. */
 import fs from 'node:fs';
-import path from 'node:path';
-import { linkPackages, workingDirectory } from '../../../../../test-kit.ts';
-import { installPackages } from '../../support/install-packages.ts';
-import { barksim, type Ended, type SpawnOptions } from '../../support/run-barksim.ts';
+import { linkPackages, writeProject } from '../../../../test-kit.ts';
+import { runRecord, type Ended, type Place } from './commands.ts';
+import { read } from './project-folder.ts';
 
 export function write(name: string, text: string): void {
-  fs.writeFileSync(path.join(workingDirectory(), name), text);
-}
-
-export function read(name: string): string {
-  return fs.readFileSync(path.join(workingDirectory(), name), 'utf8');
+  writeProject({ [name]: text });
 }
 
 export function readEntries(): any[] {
@@ -18,9 +13,7 @@ export function readEntries(): any[] {
 }
 
 export function createProject(): void {
-  installPackages();
-  linkPackages(['pg']);
-  fs.mkdirSync(path.join(workingDirectory(), 'sim'));
+  linkPackages(['express', 'pg']);
   write('package.json', '{ "type": "module" }');
   write('shop.mjs', fs.readFileSync(new URL('shop.mjs', import.meta.url), 'utf8'));
   writeScenario();
@@ -38,7 +31,7 @@ export function writeScenario(servers = ''): void {
 }
 
 /** Records a script that has the exports of the service. */
-export function record(script: string, options?: SpawnOptions): Promise<Ended> {
+export function record(script: string, place?: Place): Promise<Ended> {
   write('script.mjs', `import { pool, post, server, url } from './shop.mjs';\n${script}`);
-  return barksim(['record', '--', process.execPath, '--env-file=.env', 'script.mjs'], options);
+  return runRecord([process.execPath, '--env-file=.env', 'script.mjs'], place);
 }

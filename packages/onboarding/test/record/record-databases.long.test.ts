@@ -1,12 +1,11 @@
 /** `barksim record` with a temporary MySQL or MongoDB. */
-import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
+import { linkPackages } from '../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
-import { linkPackages, workingDirectory } from '../../../../../test-kit.ts';
-import { writeEarlierRecording } from '../../../../onboarding/test/support/earlier-recording.ts';
-// oxlint-disable-next-line no-restricted-imports -- test support has no entry
-import { needMongo, needMysql } from '../../../../servers/test/installed-servers.ts';
-import { createProject, read, record, write, writeScenario } from './project.ts';
+import { needMongo, needMysql } from '../../../servers/test/installed-servers.ts';
+import { replaceFile } from '../../src/record/saved-files.ts';
+import { at, read } from '../support/project-folder.ts';
+import { createProject, record, write, writeScenario } from '../support/shop-project.ts';
 
 const SCHEMA = `
   create table customers (
@@ -28,7 +27,7 @@ beforeEach(() => {
   linkPackages(['mysql2', 'mongodb']);
 });
 
-it('saves the rows that tests write to their own database of MySQL, so that they load unchanged', async (context) => {
+it('saves the rows that tests write to their own MySQL database, so that they load unchanged', async (context) => {
   needMysql(context);
   write('schema.sql', SCHEMA);
   writeScenario("db: mysqlServer({ sql: 'schema.sql' })");
@@ -61,11 +60,11 @@ it('saves the rows that tests write to their own database of MySQL, so that they
   expect(again.stdout + again.stderr).toContain("O'Néil\n😀,00FF,1,1,0");
 });
 
-it('saves the documents that tests write to their own database of MongoDB, and respects unique indexes', async (context) => {
+it('saves the documents that tests write to their own MongoDB database, and respects unique indexes', async (context) => {
   needMongo(context);
   write('first.json', '{ "customers": [{ "name": "migrated" }] }');
   const earlier = '{\n"customers": [{ "name": "of an earlier recording" }] }';
-  writeEarlierRecording(path.join(workingDirectory(), 'sim/service.documents.json'), earlier);
+  replaceFile(at('sim/service.documents.json'), earlier);
   writeScenario(
     "db: mongoServer({ user: 'ann', password: 'secret', documents: ['first.json', 'sim/service.documents.json'] })",
   );

@@ -1,0 +1,44 @@
+/**
+ * A counter on one server, and three clients that use it. Each seed draws other requests, crashes, pauses and lost
+ * messages. To test a protocol of your own, replace the server.
+ */
+import { counterClients, defineScenario, linearizable, program } from 'barksim';
+
+const savedCounter = (node) => node.disk.cell('counter');
+
+const createServer = ({ answersBeforeSaving = false } = {}) =>
+  program({
+    // Runs at the first start and after each crash.
+    start: (node) => savedCounter(node).read() ?? { count: 0, done: {} },
+    on: {
+      add(state, { id, value }, client, node) {
+        // `done` has the last `add` of each client. Clients repeat requests, and a repeated one must not count twice.
+        if (id > (state.done[client] ?? 0)) {
+          state.count += value;
+          state.done[client] = id;
+          savedCounter(node).write(state);
+        }
+        const answer = { type: 'answer', id, result: state.count };
+        if (answersBeforeSaving) node.send(client, answer);
+        else node.sendWhenDurable(client, answer);
+      },
+      read(state, { id }, client, node) {
+        node.sendWhenDurable(client, { type: 'answer', id, result: state.count });
+      },
+    },
+  });
+
+const client = counterClients({
+  request: (request, node) => [node.find('server'), request],
+  answers: { answer: (message) => message },
+});
+
+export default defineScenario({
+  name: 'counter',
+  duration: '3s',
+  nodes: { server: createServer(), client: [3, client] },
+  faults: ['crash', 'pause', 'loss', 'partition'],
+  checks: [linearizable()],
+  // A bug to find: `barksim fuzz counter --bug answers-before-saving`
+  bugs: { 'answers-before-saving': { server: createServer({ answersBeforeSaving: true }) } },
+});

@@ -1,0 +1,185 @@
+/** What `init` assumes before the first dry run, and what it learns from each one. */
+import { describe, expect, it } from 'vitest';
+import { amend, differs, withNamedVariables, type Draft } from '../../src/init/draft.ts';
+import type { Connection, DryRun } from '../../src/init/dry-run.ts';
+import { findFramework } from '../../src/init/frameworks.ts';
+import type { Variables } from '../../src/repository/settings.ts';
+import { dependingOn, draftOf, dryRunWith, prismaFiles, reportWith, stopped } from '../support/drafts.ts';
+import { packageWith } from '../support/project-folder.ts';
+
+const SECRET = '0123456789abcdef0123456789abcdef';
+const DATABASE_URL = 'postgres://postgres:postgres@localhost:5432/postgres';
+const POSTGRES = { host: 'localhost', port: 5432 };
+
+function to(host: string, port: number, ...packages: string[]): Connection {
+  return { host, port, packages };
+}
+
+function nodesOf({ servers, stubs }: Draft): string[] {
+  return [
+    ...servers.map(({ kind, host, port, isCalled }) => `${isCalled ? '' : 'idle '}${kind.create} ${host}:${port}`),
+    ...stubs.map(({ host, port }) => `stub ${host}:${port}`),
+  ];
+}
+
+function frameworkDraft(packages: string[], settings: Variables = {}): Draft {
+  const service = dependingOn(...packages);
+  return draftOf(service, settings, { framework: findFramework(service)! });
+}
+
+describe('the first draft', () => {
+  it("prefers the start script's plain values to the template, and drops NODE_OPTIONS", () => {
+    const settings = { A: 'template', B: 'template', NODE_OPTIONS: '--inspect' };
+    expect(draftOf(dependingOn(), settings, { env: { A: 'script', B: '$HOME' } }).env).toEqual({ A: 'script', B: 'template' });
+  });
+
+  it('fills only the empty variables that are essential', () => {
+    const { env } = draftOf(dependingOn('pg'), { DATABASE_URL: '', JWT_SECRET: '', APP_KEY: 'mine', SENTRY_DSN: '' });
+    expect(env).toEqual({ DATABASE_URL, JWT_SECRET: SECRET, APP_KEY: 'mine', SENTRY_DSN: '' });
+  });
+
+  it.each<[string[], Variables, Variables]>([
+    [['next'], { BANK_URL: 'http://localhost:9000' }, {}],
+    [['next', 'next-auth'], { NEXTAUTH_URL: 'http://localhost:4100' }, { PORT: '4100', AUTH_TRUST_HOST: 'true' }],
+    [['nuxt'], { ORIGIN: 'http://localhost:4100', PORT: '80' }, { NITRO_PRESET: 'node-server' }],
+  ])('for %j with %j adds %j', (packages, settings, added) => {
+    expect(frameworkDraft(packages, settings).env).toStrictEqual({ ...settings, ...added });
+  });
+
+  it.each([
+    ['7.1.0', 'postgresql', {}, { STORE: DATABASE_URL }],
+    ['7.1.0', 'sqlite', { STORE: 'file:mine.db' }, { STORE: 'file:mine.db' }],
+    ['6.19.0', 'sqlite', {}, { STORE: 'file:./dev.db', NODE_OPTIONS: '--require barksim/prisma' }],
+  ])('gives Prisma %s for %s with %j the variables %j', (version, provider, settings, env) => {
+    expect(draftOf(packageWith({}, prismaFiles(version, provider)), settings).env).toEqual(env);
+  });
+});
+
+describe('a connection', () => {
+  it.each<[string, string[], Connection[], string[]]>([
+    ['reaches a server at any local address', ['pg'], [to('127.0.0.1', 5432)], ['postgresServer localhost:5432']],
+    ['reaches a server by its node name', ['pg'], [to('db', 5432)], ['postgresServer localhost:5432']],
+    ['corrects the port of a server', ['pg'], [to('localhost', 6543, 'pg')], ['postgresServer localhost:6543']],
+    ['corrects the host of a server', ['redis'], [to('cache', 6379)], ['redisServer cache:6379']],
+    ['replaces a guessed database', ['pg'], [to('sql', 3306)], ['mysqlServer sql:3306']],
+    ['adds a cache beside a database', ['pg'], [to('cache', 6379)], ['idle postgresServer localhost:5432', 'redisServer cache:6379']],
+    ['adds a database beside a cache', ['redis'], [to('sql', 3306)], ['idle redisServer localhost:6379', 'mysqlServer sql:3306']],
+    ['adds a second server of a kind', ['pg'], [to('a', 5432), to('b', 5432)], ['postgresServer a:5432', 'postgresServer b:5432']],
+    ['to a web API gets one stub', [], [to('bank', 443, 'nodemailer'), to('bank', 443)], ['stub bank:443']],
+    ['to another local port gets a stub', [], [to('localhost', 9000)], ['stub localhost:9000']],
+    ['to the service itself adds nothing', [], [to('localhost', 4000)], []],
+    ['to a host without a valid name adds nothing', [], [to('192.0.2.1', 80), to('<host>', 80)], []],
+    ['to a server that barksim lacks adds nothing', [], [to('queue', 5672), to('log', 1, 'kafkajs')], []],
+  ])('%s', (_claim, packages, connections, nodes) => {
+    expect(nodesOf(amend(draftOf(dependingOn(...packages)), dryRunWith({ connections })))).toEqual(nodes);
+  });
+
+  it('does not replace a database that the settings name', () => {
+    const draft = amend(draftOf(dependingOn('pg'), { DATABASE_URL }), dryRunWith({ connections: [to('sql', 3306)] }));
+    expect(nodesOf(draft)).toEqual(['idle postgresServer localhost:5432', 'mysqlServer sql:3306']);
+  });
+
+  it('moves a server that only an earlier dry run has used', () => {
+    const first = amend(draftOf(dependingOn('pg')), dryRunWith({ connections: [to('a', 5432)] }));
+    expect(nodesOf(amend(first, dryRunWith({ connections: [to('b', 5432)] })))).toEqual(['postgresServer b:5432']);
+  });
+
+  it('adds a mail server without a login, if the service has no password', () => {
+    expect(amend(draftOf(dependingOn()), dryRunWith({ connections: [to('mail', 587)] })).servers).toMatchObject([{ login: false }]);
+  });
+
+  it.each([[5432, false], [6543, true]])('of pg to port %i needs another dry run: %s', (port, isDifferent) => {
+    const draft = draftOf(dependingOn('pg'));
+    expect(differs(draft, amend(draft, dryRunWith({ connections: [to('localhost', port, 'pg')] })))).toBe(isDifferent);
+  });
+});
+
+describe('the database', () => {
+  const admin = { ...POSTGRES, user: 'postgres', database: 'postgres' };
+  const own = { ...POSTGRES, user: 'ann', database: 'shop' };
+
+  it.each<[string, Partial<DryRun>, object]>([
+    ['needs no options for the default login', { logins: [admin] }, {}],
+    ["prefers the service's own login", { logins: [admin, own] }, { user: 'ann', database: 'shop' }],
+    ['ignores a login at another server', { logins: [{ ...own, port: 1 }] }, {}],
+    ['offers TLS once the service asks for it', { tlsRequests: [POSTGRES] }, { tls: true }],
+  ])('%s', (_claim, seen, options) => {
+    const { user, database, tls } = amend(draftOf(dependingOn('pg')), dryRunWith(seen)).servers[0]!;
+    expect({ user, database, tls }).toEqual(options);
+  });
+
+  it.each<[string, Partial<DryRun>, Variables]>([
+    ['gets a URL if the service never logs in', { unset: ['DATABASE_URL'] }, { DATABASE_URL }],
+    ['gets no URL after a login', { unset: ['DATABASE_URL'], logins: [own] }, {}],
+    ['gets no URL after a TLS request', { unset: ['DATABASE_URL'], tlsRequests: [POSTGRES] }, {}],
+    ['gets PGUSER after a login without a user', { logins: [POSTGRES] }, { PGUSER: 'postgres' }],
+    ["prefers the service's variable to PGUSER", { logins: [POSTGRES], unset: ['DB_USER'] }, { DB_USER: 'postgres' }],
+  ])('%s', (_claim, seen, env) => {
+    expect(amend(draftOf(dependingOn('pg')), dryRunWith(seen)).env).toEqual(env);
+  });
+});
+
+describe('a variable', () => {
+  it.each<[string, Partial<DryRun>, Variables]>([
+    ['has to be essential, if the service starts', { unset: ['JWT_SECRET', 'BANK_KEY', 'PORT', 'SMTP_PORT'] }, { JWT_SECRET: SECRET }],
+    ['replaces a random port', { unset: ['PORT', 'NAME'], ports: [60_000] }, { PORT: '3000' }],
+    ['comes first if the error names it', { ...stopped('FATAL ERR_CONFIG: no SHOP_NAME'), unset: ['NODE_ENV'] }, { SHOP_NAME: 'barksim' }],
+    ['may have a one-word name, if the service has read it', { ...stopped('no REGION'), unset: ['NODE_ENV', 'REGION'] }, { REGION: 'us-east-1' }],
+    ['is NODE_ENV, if the error names none', { ...stopped('bad port'), unset: ['PORT', 'NODE_ENV'] }, { NODE_ENV: 'development' }],
+    ['is the port, if the error mentions one', { ...stopped('bad port'), unset: ['PORT', 'BANK_KEY'] }, { PORT: '3000' }],
+    ['is a credential, after any other error', { ...stopped('failed'), unset: ['PORT', 'BANK_KEY'] }, { BANK_KEY: SECRET }],
+    ['is not blamed for a missing table', stopped('SHOP_NAME: no such table'), {}],
+    ['is not blamed for a missing server', { ...stopped('SHOP_NAME'), connections: [to('queue', 5672)] }, {}],
+  ])('that is made up %s', (_claim, seen, env) => {
+    expect(amend(draftOf(dependingOn()), dryRunWith(seen)).env).toEqual(env);
+  });
+
+  it('names the port of a mail server that the service has not called', () => {
+    const draft = draftOf(dependingOn('nodemailer'));
+    const unset = ['SMTP_PORT', 'SMTP_HOST', 'HTTP_PORT'];
+    expect(amend(draft, dryRunWith({ unset })).env).toEqual({ SMTP_PORT: '1025' });
+    expect(amend(draft, dryRunWith({ unset, connections: [to('localhost', 1025)] })).env).toEqual({});
+  });
+
+  it.each([amend, withNamedVariables])('gets another value in $name only if its value was made up', (change) => {
+    const draft = { ...draftOf(dependingOn(), { OWN_KIND: 'a' }), env: { OWN_KIND: 'a', JOB_COUNT: 'b', DISK_KIND: 'c' } };
+    const complaint = stopped('OWN_KIND is wrong; JOB_COUNT is wrong; DISK_KIND must be one of [ssd, hdd]');
+    expect(change(draft, dryRunWith(complaint)).env).toEqual({ OWN_KIND: 'a', JOB_COUNT: '10', DISK_KIND: 'ssd' });
+    expect(change(draft, dryRunWith(stopped('JOB_COUNT: Cannot find module'))).env).toEqual(draft.env);
+  });
+
+  it.each([amend, withNamedVariables])('that is empty gets a value in $name if it is a credential', (change) => {
+    const draft = draftOf(dependingOn(), { BANK_KEY: '', TITLE: '' });
+    expect(change(draft, dryRunWith({ ...stopped('failed'), unset: ['BANK_KEY', 'TITLE'] })).env).toEqual({ BANK_KEY: SECRET, TITLE: '' });
+  });
+
+  it.each([[499, {}], [500, { SHOP_NAME: 'barksim' }]])('that a route names with status %i adds %j, only for a framework', (status, env) => {
+    const dryRun = dryRunWith({ output: ['no SHOP_NAME'], responses: [{ route: 'GET /', port: 4000, status }] });
+    expect(amend(frameworkDraft(['next']), dryRun).env).toEqual(env);
+    expect(amend(draftOf(dependingOn()), dryRun).env).toEqual({});
+  });
+});
+
+it.each<[Partial<DryRun>, object | undefined]>([
+  [stopped('failed'), undefined],
+  [stopped('could not find a .env file'), { '.env': '' }],
+  [stopped("ENOENT: no such file, open 'config/.env.local'"), { 'config/.env.local': '' }],
+  [stopped("ENOENT: no such file, open 'logs/today.log'"), { 'logs/': '' }],
+  [stopped("ENOENT: no such file, scandir 'data/uploads'"), { 'data/uploads/': '' }],
+  [stopped("ENOENT: no such file, open 'jwt.pub'"), { 'jwt.pub': expect.stringContaining('BEGIN PUBLIC KEY') }],
+  [{ databaseFolders: ['data'] }, { 'data/': '' }],
+  [{ secrets: ['/run/secrets/own-key', '/run/secrets/key'] }, { '/run/secrets/own-key': 'mine', '/run/secrets/key': SECRET }],
+])('adds the files that are missing after %j', (seen, files) => {
+  expect(amend(draftOf(dependingOn(), { OWN_KEY: 'mine' }), dryRunWith(seen)).files).toEqual(files);
+});
+
+it.each([
+  [['koa-ratelimit'], { 200: 1, 429: 5 }, ['koa-ratelimit']],
+  [['koa-ratelimit'], { 401: 5, 429: 1 }, undefined],
+  [['koa-ratelimit', 'next'], { 429: 5 }, undefined],
+  [['own-limiter'], { 429: 5 }, undefined],
+])('with %j and the statuses %j, replaces the rate limiters %j', (packages, statuses, limiters) => {
+  const report = reportWith({ tested: { steps: { pay: { responses: { 'POST /pay': statuses } } } } });
+  const gaps = [{ rule: 'steps/succeed', subject: 'pay', text: '' }];
+  expect(amend(frameworkDraft(packages), dryRunWith({ report, gaps })).limiters).toEqual(limiters);
+});

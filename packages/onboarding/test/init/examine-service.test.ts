@@ -1,0 +1,190 @@
+/** What `init` tries and reports, with scripted dry runs. `init-service.test.ts` has real ones. */
+import fs from 'node:fs';
+import { describe, expect, it, vi } from 'vitest';
+import { filesIn, writeProject } from '../../../../test-kit.ts';
+import * as dryRuns from '../../src/init/dry-run.ts';
+import { runInit, type Ended } from '../support/commands.ts';
+import { dryRunWith, prismaFiles, reportWith, stopped } from '../support/drafts.ts';
+import { read } from '../support/project-folder.ts';
+
+type Seen = Partial<dryRuns.DryRun>;
+type Files = Record<string, string | object>;
+
+const SCENARIO = 'sim/service.sim.mjs';
+const WRITES: Seen = { ...answering({ 'POST /orders': 201 }), lacksWrites: false };
+
+function answering(statuses: Record<string, number>, port = 4000): Seen {
+  const routes = Object.keys(statuses);
+  return { routes, requests: routes, responses: routes.map((route) => ({ route, port, status: statuses[route]! })) };
+}
+
+function broken(error: string): Seen {
+  return { ...stopped(error), report: undefined };
+}
+
+function manifest(packages: string[], scripts: object = {}): Files {
+  const dependencies = Object.fromEntries(['barksim', ...packages].map((name) => [name, '*']));
+  return { 'package.json': { dependencies, scripts: { start: 'node server.js', ...scripts } } };
+}
+
+function recordingOf(...paths: string[]): Files {
+  const entries = paths.map((each) => ({ startedDateTime: '2026-01-01', request: { url: `http://localhost${each}` } }));
+  return { 'sim/service.har': { log: { entries } } };
+}
+
+/** `seen` is the result of each dry run, or returns it for the text of a scenario. */
+function init(files: Files, seen: Seen | ((scenario: string) => Seen), isYes = true): Promise<Ended> {
+  writeProject({ ...manifest([]), 'server.js': '', ...files });
+  vi.spyOn(dryRuns, 'tryFile').mockImplementation(async (_base, file) =>
+    dryRunWith(typeof seen === 'function' ? seen(fs.readFileSync(file, 'utf8')) : seen),
+  );
+  return runInit({ isYes });
+}
+
+describe('the report', () => {
+  const violation = reportWith({ verdict: 'violation' });
+  const warned = reportWith({ remarks: [{ kind: 'warning', title: 'leak', seen: '9 sockets' }, { kind: 'note', title: 'other' }] });
+  const gaps = ['POST /gifts', 'POST /carts'].map((subject) => ({ rule: 'steps/succeed', subject, text: `${subject} fails.` }));
+  const lookup = { rule: 'requests/succeed', subject: 'service to bank', text: 'The bank never replies.' };
+  const nodes = { service: { service: { requests: { bank: {} } } } };
+  const unreplayed = { unreplayed: true };
+
+  const CASES: Record<string, [Files, Seen | ((scenario: string) => Seen)]> = {
+    'a write succeeds': [{ '.env.example': 'A=1\nJWT_SECRET=' }, { ...WRITES, output: ['ready'], report: warned }],
+    'writes need a login': [manifest([], { test: 'jest' }), answering({ 'GET /': 200, 'GET /docs': 200, 'GET /slow': 0, 'POST /orders': 401 })],
+    'Yarn 1 runs the scripts': [{ 'yarn.lock': '', ...manifest([], { test: 'echo no test specified' }) }, {}],
+    'each request fails': [{}, { ...answering({ 'GET /': 500 }), output: ['oops at a.js:1 at b.js:2 at c.js:3'] }],
+    'a request crashes the service': [{}, { requests: ['GET /crash'], report: violation, output: ['TypeError'] }],
+    'a module is missing': [{ ...manifest([], { generate: 'codegen' }), '.env.example': 'PORT=8080' }, stopped('Cannot find module')],
+    'the scenario cannot run': [{}, broken('no compiler')],
+    'the service calls other hosts': [manifest(['amqplib']), { secrets: ['/run/secrets/key'], connections: [443, 5672].map((port) => ({ host: 'bank', port, packages: [] })) }],
+    'PostgreSQL has no schema': [{ ...manifest(['pg']), ...recordingOf('/orders'), 'sim/service.sql': '' }, {}],
+    'the service creates its tables, and demands TLS': [manifest(['pg']), { tables: ['server'], output: ['does not support SSL'] }],
+    'MongoDB needs no schema': [manifest(['mongodb']), {}],
+    'SQLite has no tables': [manifest(['sqlite3']), { output: ['no such table: orders'] }],
+    'each migration fails alike': [manifest(['pg'], { migrate: 'a', 'db:push': 'b' }), (text) => (text.includes('npm run') ? broken('it failed\nno tool') : {})],
+    'only the seed script fails': [manifest(['pg'], { migrate: 'a', seed: 'b' }), (text) => (text.includes('run seed') ? broken('it failed\nseeding\nError: 1\n2\n3\n4\n5') : {})],
+    'half of the recorded routes fail, and a host is unknown': [recordingOf('/orders'), (text) => ({
+      ...WRITES, routes: ['POST /api/orders'],
+      gaps: text.includes('disable:') ? [] : [gaps[0]!, lookup],
+      report: reportWith({ tested: { nodes, steps: { 'POST /orders': {}, 'POST /gifts': unreplayed } } }),
+    })],
+    'most recorded routes fail': [recordingOf('/orders'), { gaps, report: reportWith({ tested: { steps: { 'POST /orders': {}, 'POST /gifts': unreplayed, 'POST /carts': unreplayed } } }) }],
+    'a step hits a rate limit': [{}, { ...WRITES, gaps, output: ['limited'], report: reportWith({ tested: { steps: { 'POST /gifts': { responses: { any: { 429: 1 } } } } } }) }],
+    'an edited scenario passes': [{ [SCENARIO]: '// sim/service.har', ...recordingOf('/orders') }, { ...WRITES, output: ['ready'] }],
+    'an edited scenario lacks a table and the recording': [{ [SCENARIO]: '', ...recordingOf('/orders') }, { output: ['no such table'] }],
+    'there is a second service': [{ 'jobs/package.json': { scripts: { start: 'node main.js' } }, 'jobs/main.js': '' }, {}],
+    'Prisma is too old': [prismaFiles('4.9.0', 'postgresql'), {}],
+    'Prisma lacks its adapter': [prismaFiles('6.19.0', 'mysql'), {}],
+  };
+
+  it.each(Object.entries(CASES))('says what to do if %s', async (name, [files, seen]) => {
+    const { outcome, stdout, stderr } = await init(files, seen);
+    const file = `golden/reports/${name.toLowerCase().replaceAll(/\W+/g, '-')}.txt`;
+    await expect(`${stderr}${stdout}\nOutcome: ${outcome}\n`).toMatchFileSnapshot(file);
+    expect(filesIn('sim').includes('service.test.js')).toBe(outcome === 'pass');
+  });
+});
+
+describe('the workload', () => {
+  it.each([
+    [{ 'POST /orders': 201, 'GET /admin': 401 }, false],
+    [{ 'POST /logout': 200, 'POST /orders': 401 }, true],
+    [{ 'GET /orders': 200 }, true],
+  ])('of a service that replies %j needs a recording: %s', async (statuses, needsRecording) => {
+    await init({}, answering(statuses));
+    expect(read(SCENARIO).includes('recordedRequests')).toBe(needsRecording);
+  });
+
+  it.each([['PORT=9000', 9000], ['PORT=1', 4000]])('with %s uses port %i, of two that are open', async (template, port) => {
+    await init({ '.env.example': template }, { ...answering({ 'GET /': 200 }), ports: [9000, 4000] });
+    expect(read(SCENARIO)).toContain(`ready: ${port},`);
+  });
+
+  it.each([[200, '/openapi.json'], [404, 'docs/swagger.yml']])('after status %i, takes the OpenAPI document from %s', async (status, source) => {
+    await init({ 'docs/swagger.yml': '' }, answering({ 'GET /openapi.json': status }));
+    expect(read(SCENARIO)).toContain(`openApi: '${source}',`);
+  });
+});
+
+describe('the search for a scenario that starts', () => {
+  const NUXT = manifest(['nuxt'], { start: 'nuxt start', build: 'codegen && nuxt build' });
+
+  it.each([
+    ['no license', {}, 'dist/server.js'],
+    ['no license', stopped('no license'), 'server.js'],
+    ['Cannot find module', stopped('no license'), 'dist/server.js'],
+  ])('after "%s" from the source and %j from its build, chooses %s', async (error, ofBuild, file) => {
+    await init({ 'dist/server.js': '' }, (text) => (text.includes('dist/server.js') ? ofBuild : stopped(error)));
+    expect(read(SCENARIO)).toContain(`nodeProcess('./${file}'`);
+  });
+
+  it.each([
+    ['', true, true],
+    ['', false, false],
+    ['NODE_ENV=development', true, false],
+  ])('with the template "%s" and a stub call (%s), tries NODE_ENV=test: %s', async (template, isCalling, isTried) => {
+    const connections = isCalling ? [{ host: 'bank', port: 443, packages: [] }] : [];
+    await init({ '.env.example': template }, (text) => (text.includes("'test'") ? {} : { ...stopped('failed'), connections }));
+    expect(read(SCENARIO).includes("NODE_ENV: 'test'")).toBe(isTried);
+  });
+
+  it('takes back a made-up value that stops the service', async () => {
+    await init({}, (text) => (text.includes('JWT_SECRET') ? stopped('failed') : { unset: ['JWT_SECRET'] }));
+    expect(read(SCENARIO)).not.toContain('JWT_SECRET');
+  });
+
+  it.each([
+    ['a service', {}, stopped, 20],
+    ['a build', manifest(['nuxt'], { start: 'nuxt start' }), broken, 5],
+  ])('ends if %s always asks for another variable', async (_what, files, fail, limit) => {
+    let count = 0;
+    await init(files, () => fail(`no SETTING_${(count += 1)}`));
+    expect(count).toBe(limit);
+  });
+
+  it("runs the build script if the framework's own command fails", async () => {
+    const { stderr } = await init(NUXT, (text) => (text.includes('npm run build') ? {} : broken('failed')));
+    expect(stderr).toContain('Starting Nuxt in a simulation.');
+    expect(read(SCENARIO)).toContain("command: 'npm run build',");
+  });
+
+  it('gives a build only the variables that it needs, so that later ones do not repeat it', async () => {
+    await init(NUXT, (text) => (text.includes('SHOP_NAME') ? { unset: ['JWT_SECRET'] } : broken('no SHOP_NAME')));
+    expect(read(SCENARIO)).toMatch(/SHOP_NAME.*\n};\nconst env = {\n +\.\.\.buildEnv,\n +JWT_SECRET.*\n};/);
+  });
+
+  it('leaves out a migration after which the service no longer starts', async () => {
+    await init(manifest(['pg'], { migrate: 'a' }), (text) => (text.includes('npm run') ? stopped('it exists') : {}));
+    expect(read(SCENARIO)).not.toContain('npm run');
+  });
+
+  it('repeats a migration with the variables that its files read', async () => {
+    const files = { ...manifest(['pg'], { migrate: 'a' }), 'migrate.js': 'add(process.env.ADMIN_EMAIL);' };
+    const { stdout } = await init(files, (text) => (text.includes('npm run') && !text.includes('ADMIN_EMAIL') ? broken('failed') : {}));
+    expect(stdout).toContain('made up values for ADMIN_EMAIL. The tables come from `npm run migrate`.');
+  });
+
+  it('runs a migration only once the user has allowed it, and remembers that', async () => {
+    const files = manifest(['pg'], { migrate: 'a' });
+    expect((await init(files, {}, false)).stdout).toContain('did not run `npm run migrate`, because');
+    for (const isYes of [true, false]) expect((await init(files, {}, isYes)).stdout).toContain('The tables come from');
+  });
+
+  it.each<[string, string[], Seen, string | undefined]>([
+    ['go to SQLite, inside the project', ['sqlite3'], {}, "sql: { 'app.db': ['migrations'] }"],
+    ['go to SQLite if PostgreSQL is idle', ['sqlite3', 'pg'], {}, "sql: { 'app.db': ['migrations'] }"],
+    ['go to PostgreSQL if it is in use', ['sqlite3', 'pg'], { connections: [{ host: 'db', port: 5432, packages: [] }] }, "sql: ['migrations'] }"],
+    ['are left to a service that creates its SQLite tables', ['sqlite3'], { tables: ['sqlite'] }, undefined],
+    ['are left out without a database', [], {}, undefined],
+  ])('finds SQL files, which %s', async (_claim, packages, seen, option) => {
+    await init({ ...manifest(packages), '.env.example': 'FILE=/data/app.db', 'migrations/1.sql': '' }, seen);
+    expect(/sql: .*}/.exec(read(SCENARIO))?.[0]).toBe(option);
+  });
+
+  it("loads Prisma's migrations, and then runs its seed script", async () => {
+    const files = { ...manifest([], { seed: 'a' }), ...prismaFiles('7.1.0', 'sqlite'), 'prisma/migrations/1/migration.sql': '' };
+    expect((await init(files, {})).stdout).toContain('from prisma/migrations, and their rows from `npm run seed`.');
+    await expect(read(SCENARIO)).toMatchFileSnapshot('golden/prisma.txt');
+  });
+});

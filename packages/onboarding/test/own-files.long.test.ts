@@ -1,0 +1,107 @@
+/** `init`, `record` and migrations change no file of the user, whatever the user's scripts do. */
+import fs from 'node:fs';
+import { beforeEach, expect, it } from 'vitest';
+import { workingDirectory, writeProject } from '../../../test-kit.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { needPostgres } from '../../servers/test/installed-servers.ts';
+import type { InitOptions } from '../src/init/init.ts';
+import { runInit, runRecord, runScenario, type Ended } from './support/commands.ts';
+import { FakeTerminal } from './support/fake-terminal.ts';
+import { createHostileProject, expectNoChange, IN_API, missCache, SCENARIO, writeScenario, writeScripts } from './support/hostile-project.ts';
+import { at, read } from './support/project-folder.ts';
+
+beforeEach((context) => {
+  needPostgres(context);
+  createHostileProject();
+});
+
+function init(options?: InitOptions, terminal?: FakeTerminal): Promise<Ended> {
+  return expectNoChange(() => runInit({ ...IN_API, ...options }, terminal));
+}
+
+function record(command: readonly string[]): Promise<Ended> {
+  return expectNoChange(() => runRecord(command, IN_API));
+}
+
+it('shows the scripts, and without a terminal neither runs them nor puts them into the scenario', async () => {
+  const { stdout, stderr } = await init();
+  expect(stderr).toContain('premigrate: sh damage.sh\n  migrate: node --env-file=.env migrate.js || rm -rf uploads');
+  expect(stderr).toContain('seed: rm -rf uploads && node migrate.js');
+  expect(stdout).toContain('relation "notes" does not exist');
+  expect(stdout).toMatch(/did not run `npm run migrate`, `npm run seed`.*init --yes/);
+  expect(read(SCENARIO)).not.toContain('npm run');
+});
+
+it('runs only what the user allows, and asks again only about a script that has changed', async () => {
+  writeScripts({ migrate: 'node migrate.js', seed: 'rm -rf uploads' });
+  const { stdout } = await init({}, new FakeTerminal([true, false]));
+  expect(stdout).toContain('did not run `npm run seed`.');
+  expect(read(SCENARIO)).toContain("command: 'npm run migrate',");
+  expect((await init()).stdout).toContain('did not run `npm run seed`, because');
+  writeScripts({ migrate: 'node migrate.js; true' });
+  expect((await init()).stdout).toContain('did not run `npm run migrate`, because');
+});
+
+it('runs whole scripts that change nothing, in `init` and at a later miss of the cache', async () => {
+  missCache();
+  const { stdout } = await init({ isYes: true });
+  expect(stdout).toContain('The tables come from `npm run migrate && npm run seed`');
+  // The service now starts only if the migration runs again.
+  for (const file of ['repo/api/migrate.js', 'repo/api/server.js']) writeProject({ [file]: read(file).replace('notes', 'orders') });
+  const { violations, processes } = await expectNoChange(() => runScenario('no-faults', IN_API));
+  expect(violations).toEqual([]);
+  expect(processes['service']!.ports).toEqual([expect.stringContaining('4000')]);
+});
+
+it('lets `psql` commands in an SQL file change nothing', async () => {
+  writeScripts({});
+  writeProject({ 'repo/api/migrations/1.sql': `create table notes ();\n\\! sh damage.sh\n-- ${workingDirectory()}` });
+  expect((await init()).stdout).toContain('The tables come from migrations.');
+});
+
+it('runs no piece of a script for SQLite', async () => {
+  writeProject({
+    'repo/api/package.json': {
+      dependencies: { sqlite3: '*' },
+      scripts: { start: 'node server.js', migrate: 'node migrate.js || node server.js' },
+    },
+    'repo/api/server.js': "throw new Error('no such table');",
+  });
+  await init({ isYes: true });
+  expect(read(SCENARIO)).not.toContain('migrate.js');
+});
+
+it('records in a copy that has the databases, also those behind links, without the missing recording', async () => {
+  writeScenario("workload: recordedRequests('sim/service.har', { baseUrl: 'http://service:4000' })");
+  writeProject({
+    'repo/api/test.js': `const server = require('node:http').createServer((_, response) => response.end()).listen(0, () =>
+      fetch('http://localhost:' + server.address().port).then(() => process.exit()));`,
+  });
+  const script = `for file in dev.db data/app.db absolute/app.db ../sibling/notes; do echo ' and more' >> $file; done
+    chmod +x test.js && cat dev.db data/app.db ../sibling/notes; node --env-file=.env test.js; sh damage.sh`;
+  const { stdout, outcome } = await record(['sh', '-c', script]);
+  expect(stdout).toMatch(/ rows and more\n.*linked rows and more\n and more\nmine and more\ndamage is done/);
+  expect([outcome, fs.readdirSync(at('repo/api/sim'))]).toEqual(['pass', ['service.har', 'service.sim.mjs']]);
+});
+
+it('records without the rows of an earlier recording, but not without another SQL file', async () => {
+  const recordWith = (sql: string): Promise<Ended> => {
+    writeProject({
+      [SCENARIO]: `import { defineScenario, nodeProcess } from 'barksim';
+        import { postgresServer } from 'barksim/servers';
+        export default defineScenario({ name: 'service', nodes: { db: postgresServer({ sql: '${sql}' }), service: nodeProcess('server.js') } });`,
+    });
+    return record(['echo', 'it runs']);
+  };
+  expect((await recordWith('sim/service.sql')).stdout).toContain('it runs');
+  await expect(recordWith('db/service.sql')).rejects.toThrow('unknown SQL file db/service.sql');
+});
+
+it('records with the write-ahead log of a database that is the target of a link', async () => {
+  writeScenario();
+  writeProject({ 'elsewhere/app.db': '', 'elsewhere/app.db-wal': 'log', 'elsewhere/app.db-shm': 'index' });
+  fs.symlinkSync('../../elsewhere/app.db', at('repo/api/linked.db'));
+  const script = 'for end in wal shm; do file=$(realpath linked.db)-$end; echo " grows" >> "$file"; cat "$file"; done';
+  expect((await record(['sh', '-c', script])).stdout).toContain('log grows\nindex grows');
+});
+

@@ -1,0 +1,147 @@
+import { createHmac } from 'node:crypto';
+import { once } from 'node:events';
+import net from 'node:net';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { filesIn, SLOW } from '../../../../test-kit.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { needPostgres } from '../../../servers/test/installed-servers.ts';
+import { replaceFile } from '../../src/record/saved-files.ts';
+import { runRecord } from '../support/commands.ts';
+import { at, read } from '../support/project-folder.ts';
+import { createProject, readEntries, record, write } from '../support/shop-project.ts';
+
+// The tools of the real servers include the compiler of the library that confines the command.
+beforeEach((context) => void needPostgres(context));
+beforeEach(createProject);
+
+function sign(key: string): string {
+  const content = [{ alg: 'HS256' }, { sub: key.length }]
+    .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
+    .join('.');
+  return `${content}.${createHmac('sha256', key).update(content).digest('base64url')}`;
+}
+
+describe('barksim record', () => {
+  it.each([
+    ['sim/service.sql', 'mine', 'the recording would replace sim/service.sql'],
+    ['sim/service.sim.mjs', "export default { name: 'shop', draw() {}, build() {} };", 'unknown scenario "service"; run `barksim init` first'],
+    ['sim/service.sim.mjs', "export default { name: 'service', draw() {}, build() {} };", 'the scenario service has no service'],
+  ])('does not start if %s has `%s`', async (file, text, message) => {
+    write(file, text);
+    await expect(runRecord(['true'])).rejects.toThrow(message);
+  });
+
+  it('is inconclusive, and writes nothing, if the command gets no request', async () => {
+    expect(await runRecord(['sh', '-c', 'echo $NODE_ENV; exit 3'])).toEqual({
+      outcome: 'inconclusive',
+      stdout: expect.stringMatching(/^development\n\nNothing was recorded.*\nThe command failed with status 3\..*\n$/),
+      stderr: 'Recording until the command ends, or until you press Ctrl-C.\n',
+    });
+    expect(filesIn('sim')).toEqual(['service.sim.mjs']);
+  });
+
+  it("saves decoded bodies, with the scenario's settings, and without the requests to a mock", async () => {
+    const { outcome, stdout } = await record(`
+      import http from 'node:http';
+      const bank = http.createServer((request, response) => response.end('paid')).listen(0).unref();
+      await post('/echo', [process.env.JWT_SECRET]);
+      await post('/payments', { bank: 'http://localhost:' + bank.address().port + '/charges' });
+      await fetch(url + '/logo');
+      await post('/echo', { query: '{ me { id } }' });
+      process.kill(process.pid, 'SIGKILL');`);
+    expect(stdout).toContain('Left out 1 request to other servers than the service, such as GET /charges.');
+    expect(stdout).toContain('4 requests, with 2 successful writes.\nThe command');
+expect(stdout).toMatch(/To use it, run `barksim init`\.\n$/);
+    expect(stdout).toContain('The command failed with SIGKILL.');
+    expect(readEntries()).toMatchObject([
+      {
+        request: { postData: { text: '["secret-of-the-test"]' } },
+        response: { content: { text: '["secret-of-the-test"]' } },
+      },
+      { response: { content: { text: 'paid' } } },
+      { response: { content: { text: '//4=', encoding: 'base64' } } },
+      { request: { method: 'POST' } },
+    ]);
+    expect(filesIn('.')).not.toContain('.env');
+    expect(outcome).toBe('pass');
+  });
+
+  it('gives tests the variables of .env.test, and lets a run sign their tokens again', SLOW, async () => {
+    write('.env.test', 'DATABASE_URL=shop_test\nJWT_SECRET=key-only-for-tests');
+    write(
+      'api.test.mjs',
+      `import { post } from './shop.mjs';
+      await post('/echo', [process.env.DATABASE_URL.endsWith('_test')], { authorization: 'Bearer ${sign('key-only-for-tests')}' });
+      process.exit();`,
+    );
+    await runRecord([process.execPath, '--env-file=.env.test', 'api.test.mjs']);
+    expect(readEntries()).toMatchObject([{ request: { postData: { text: '[true]' } } }]);
+    expect(read('sim/service.har')).toContain('masked-JWT_SECRET-signature');
+  });
+
+  it('says how to test a service whose writes only redirect', SLOW, async () => {
+    const { stdout } = await record(`
+      import { app } from './shop.mjs';
+      app.post('/form', (request, response) => response.redirect('/logo'));
+      await post('/form');`);
+    expect(stdout).toContain('only if barksim sees them change data');
+    expect(stdout).not.toContain('Record again');
+  });
+
+  it(
+    'masks private values and credentials that no reply has supplied, and keeps those of the scenario',
+    SLOW,
+    async () => {
+      write('.env', 'BANK_API_KEY=key-of-the-developer');
+      const [own, real, foreign, posted] = ['secret-of-the-test', 'key-of-the-developer', 'other', 'another'].map(sign);
+      await record(
+        `await post('/echo', [process.env.BANK_API_KEY, process.env.CI_TOKEN, '${real}'], { 'x-api-key': 'made-by-the-test' });
+      await post('/login');
+      const browser = { 'user-agent': 'Mozilla/5.0', cookie: 'other=of-another-site; session=issued-by-the-shop' };
+      for (const token of ['${foreign}', '${own}']) await post('/echo', ['${posted}'], { ...browser, authorization: 'Bearer ' + token });`,
+        { env: { CI_TOKEN: 'token-of-the-shell' } },
+      );
+      const har = read('sim/service.har');
+      for (const secret of [
+        'key-of-the-developer',
+        'token-of-the-shell',
+        'made-by-the-test',
+        'of-another-site',
+        real,
+        foreign,
+        posted,
+      ])
+        expect(har).not.toContain(secret);
+      for (const kept of ['; session=issued-by-the-shop', own]) expect(har).toContain(kept);
+      const [{ request, response }] = readEntries();
+      expect(response.content.text).toBe(request.postData.text);
+    },
+  );
+
+  it(
+    "reaches no server of the user, even without barksim's variables, and then keeps the earlier recording",
+    SLOW,
+    async () => {
+      const onConnection = vi.fn<(socket: net.Socket) => void>((socket) => socket.destroy());
+      const tcp = net.createServer(onConnection).listen(0);
+      const unix = net.createServer(onConnection).listen(at('docker.sock'));
+      await once(unix, 'listening');
+      const { port } = tcp.address() as net.AddressInfo;
+      replaceFile(at('sim/service.har'), '{\n  "log": 1\n}\n');
+      const earlier = read('sim/service.har');
+      write(
+        'reset.cjs',
+        `for (const to of [[${port}, '127.0.0.1'], ['docker.sock']]) require('net').connect(...to).on('error', () => console.log('no way'));`,
+      );
+      const { outcome, stdout } = await record(`
+      import { spawnSync } from 'node:child_process';
+      for (const env of [process.env, {}, { LD_PRELOAD: process.env.LD_PRELOAD }])
+        spawnSync(process.execPath, ['reset.cjs'], { env, stdio: 'inherit' });`);
+      for (const server of [tcp, unix]) server.close();
+      expect(stdout.match(/no way/g)).toHaveLength(6);
+      expect(onConnection).not.toHaveBeenCalled();
+      expect(stdout).toContain(`refused connections to port ${port}.`);
+      expect([outcome, read('sim/service.har')]).toEqual(['inconclusive', earlier]);
+    },
+  );
+});

@@ -1,0 +1,2 @@
+export * from '@barksim/authoring';
+export * from '@barksim/services';
