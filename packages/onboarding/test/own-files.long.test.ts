@@ -7,7 +7,15 @@ import { needPostgres } from '../../servers/test/installed-servers.ts';
 import type { InitOptions } from '../src/init/init.ts';
 import { runInit, runRecord, runScenario, type Ended } from './support/commands.ts';
 import { FakeTerminal } from './support/fake-terminal.ts';
-import { createHostileProject, expectNoChange, IN_API, missCache, SCENARIO, writeScenario, writeScripts } from './support/hostile-project.ts';
+import {
+  createHostileProject,
+  expectNoChange,
+  IN_API,
+  missCache,
+  SCENARIO,
+  writeScenario,
+  writeScripts,
+} from './support/hostile-project.ts';
 import { at, read } from './support/project-folder.ts';
 
 beforeEach((context) => {
@@ -47,7 +55,8 @@ it('runs whole scripts that change nothing, in `init` and at a later miss of the
   const { stdout } = await init({ isYes: true });
   expect(stdout).toContain('The tables come from `npm run migrate && npm run seed`');
   // The service now starts only if the migration runs again.
-  for (const file of ['repo/api/migrate.js', 'repo/api/server.js']) writeProject({ [file]: read(file).replace('notes', 'orders') });
+  for (const file of ['repo/api/migrate.js', 'repo/api/server.js'])
+    writeProject({ [file]: read(file).replace('notes', 'orders') });
   const { violations, processes } = await expectNoChange(() => runScenario('no-faults', IN_API));
   expect(violations).toEqual([]);
   expect(processes['service']!.ports).toEqual([expect.stringContaining('4000')]);
@@ -104,4 +113,3 @@ it('records with the write-ahead log of a database that is the target of a link'
   const script = 'for end in wal shm; do file=$(realpath linked.db)-$end; echo " grows" >> "$file"; cat "$file"; done';
   expect((await record(['sh', '-c', script])).stdout).toContain('log grows\nindex grows');
 });
-

@@ -43,9 +43,9 @@ async function withSignals<Result>(work: (watch: () => AbortSignal) => Promise<R
   const abort = (): void => interruption.abort(new InterruptedError());
   try {
     return await work(() => {
-for (const signal of SIGNALS) process.on(signal, abort);
-return interruption.signal;
-});
+      for (const signal of SIGNALS) process.on(signal, abort);
+      return interruption.signal;
+    });
   } finally {
     for (const signal of SIGNALS) process.off(signal, abort);
   }

@@ -5,7 +5,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeEach, expect, it } from 'vitest';
 import { filesIn, writeProject } from '../../../../test-kit.ts';
 // oxlint-disable no-restricted-imports -- test support has no entry
-import { createHostileProject, expectNoChange, IN_API, missCache, SCENARIO, writeScenario } from '../../../onboarding/test/support/hostile-project.ts';
+import {
+  createHostileProject,
+  expectNoChange,
+  IN_API,
+  missCache,
+  SCENARIO,
+  writeScenario,
+} from '../../../onboarding/test/support/hostile-project.ts';
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
 // oxlint-enable no-restricted-imports
 import { inShell, spawnBarksim, type Ended, type SpawnOptions } from '../support/run-barksim.ts';
@@ -98,4 +105,3 @@ it.for([
   expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
   expect(stderr.replaceAll(/\s+/g, ' ')).toContain(remedy);
 });
-

@@ -27,7 +27,10 @@ it('shows the folder and the scripts, without control characters', async () => {
   expect(terminal.stderr).toBe('To test, `init` wants to run `migrate` of api.\n  migrate: \\u001b[2K\n');
 });
 
-it.each([['node up.js', true], ['rm -r data', false]])('an earlier yes to `node up.js` allows `%s`: %s', async (text, isAllowed) => {
+it.each([
+  ['node up.js', true],
+  ['rm -r data', false],
+])('an earlier yes to `node up.js` allows `%s`: %s', async (text, isAllowed) => {
   const consent = new Consent(new FakeTerminal(), false);
   consent.recall(`// (${checksumOf(command('migrate'))})`);
   expect(await consent.allows([command('migrate', text)], 'test')).toBe(isAllowed);

@@ -30,7 +30,10 @@ function frameworkDraft(packages: string[], settings: Variables = {}): Draft {
 describe('the first draft', () => {
   it("prefers the start script's plain values to the template, and drops NODE_OPTIONS", () => {
     const settings = { A: 'template', B: 'template', NODE_OPTIONS: '--inspect' };
-    expect(draftOf(dependingOn(), settings, { env: { A: 'script', B: '$HOME' } }).env).toEqual({ A: 'script', B: 'template' });
+    expect(draftOf(dependingOn(), settings, { env: { A: 'script', B: '$HOME' } }).env).toEqual({
+      A: 'script',
+      B: 'template',
+    });
   });
 
   it('fills only the empty variables that are essential', () => {
@@ -62,9 +65,24 @@ describe('a connection', () => {
     ['corrects the port of a server', ['pg'], [to('localhost', 6543, 'pg')], ['postgresServer localhost:6543']],
     ['corrects the host of a server', ['redis'], [to('cache', 6379)], ['redisServer cache:6379']],
     ['replaces a guessed database', ['pg'], [to('sql', 3306)], ['mysqlServer sql:3306']],
-    ['adds a cache beside a database', ['pg'], [to('cache', 6379)], ['idle postgresServer localhost:5432', 'redisServer cache:6379']],
-    ['adds a database beside a cache', ['redis'], [to('sql', 3306)], ['idle redisServer localhost:6379', 'mysqlServer sql:3306']],
-    ['adds a second server of a kind', ['pg'], [to('a', 5432), to('b', 5432)], ['postgresServer a:5432', 'postgresServer b:5432']],
+    [
+      'adds a cache beside a database',
+      ['pg'],
+      [to('cache', 6379)],
+      ['idle postgresServer localhost:5432', 'redisServer cache:6379'],
+    ],
+    [
+      'adds a database beside a cache',
+      ['redis'],
+      [to('sql', 3306)],
+      ['idle redisServer localhost:6379', 'mysqlServer sql:3306'],
+    ],
+    [
+      'adds a second server of a kind',
+      ['pg'],
+      [to('a', 5432), to('b', 5432)],
+      ['postgresServer a:5432', 'postgresServer b:5432'],
+    ],
     ['to a web API gets one stub', [], [to('bank', 443, 'nodemailer'), to('bank', 443)], ['stub bank:443']],
     ['to another local port gets a stub', [], [to('localhost', 9000)], ['stub localhost:9000']],
     ['to the service itself adds nothing', [], [to('localhost', 4000)], []],
@@ -85,10 +103,15 @@ describe('a connection', () => {
   });
 
   it('adds a mail server without a login, if the service has no password', () => {
-    expect(amend(draftOf(dependingOn()), dryRunWith({ connections: [to('mail', 587)] })).servers).toMatchObject([{ login: false }]);
+    expect(amend(draftOf(dependingOn()), dryRunWith({ connections: [to('mail', 587)] })).servers).toMatchObject([
+      { login: false },
+    ]);
   });
 
-  it.each([[5432, false], [6543, true]])('of pg to port %i needs another dry run: %s', (port, isDifferent) => {
+  it.each([
+    [5432, false],
+    [6543, true],
+  ])('of pg to port %i needs another dry run: %s', (port, isDifferent) => {
     const draft = draftOf(dependingOn('pg'));
     expect(differs(draft, amend(draft, dryRunWith({ connections: [to('localhost', port, 'pg')] })))).toBe(isDifferent);
   });
@@ -121,13 +144,37 @@ describe('the database', () => {
 
 describe('a variable', () => {
   it.each<[string, Partial<DryRun>, Variables]>([
-    ['has to be essential, if the service starts', { unset: ['JWT_SECRET', 'BANK_KEY', 'PORT', 'SMTP_PORT'] }, { JWT_SECRET: SECRET }],
+    [
+      'has to be essential, if the service starts',
+      { unset: ['JWT_SECRET', 'BANK_KEY', 'PORT', 'SMTP_PORT'] },
+      { JWT_SECRET: SECRET },
+    ],
     ['replaces a random port', { unset: ['PORT', 'NAME'], ports: [60_000] }, { PORT: '3000' }],
-    ['comes first if the error names it', { ...stopped('FATAL ERR_CONFIG: no SHOP_NAME'), unset: ['NODE_ENV'] }, { SHOP_NAME: 'barksim' }],
-    ['may have a one-word name, if the service has read it', { ...stopped('no REGION'), unset: ['NODE_ENV', 'REGION'] }, { REGION: 'us-east-1' }],
-    ['is NODE_ENV, if the error names none', { ...stopped('bad port'), unset: ['PORT', 'NODE_ENV'] }, { NODE_ENV: 'development' }],
-    ['is the port, if the error mentions one', { ...stopped('bad port'), unset: ['PORT', 'BANK_KEY'] }, { PORT: '3000' }],
-    ['is a credential, after any other error', { ...stopped('failed'), unset: ['PORT', 'BANK_KEY'] }, { BANK_KEY: SECRET }],
+    [
+      'comes first if the error names it',
+      { ...stopped('FATAL ERR_CONFIG: no SHOP_NAME'), unset: ['NODE_ENV'] },
+      { SHOP_NAME: 'barksim' },
+    ],
+    [
+      'may have a one-word name, if the service has read it',
+      { ...stopped('no REGION'), unset: ['NODE_ENV', 'REGION'] },
+      { REGION: 'us-east-1' },
+    ],
+    [
+      'is NODE_ENV, if the error names none',
+      { ...stopped('bad port'), unset: ['PORT', 'NODE_ENV'] },
+      { NODE_ENV: 'development' },
+    ],
+    [
+      'is the port, if the error mentions one',
+      { ...stopped('bad port'), unset: ['PORT', 'BANK_KEY'] },
+      { PORT: '3000' },
+    ],
+    [
+      'is a credential, after any other error',
+      { ...stopped('failed'), unset: ['PORT', 'BANK_KEY'] },
+      { BANK_KEY: SECRET },
+    ],
     ['is not blamed for a missing table', stopped('SHOP_NAME: no such table'), {}],
     ['is not blamed for a missing server', { ...stopped('SHOP_NAME'), connections: [to('queue', 5672)] }, {}],
   ])('that is made up %s', (_claim, seen, env) => {
@@ -142,7 +189,10 @@ describe('a variable', () => {
   });
 
   it.each([amend, withNamedVariables])('gets another value in $name only if its value was made up', (change) => {
-    const draft = { ...draftOf(dependingOn(), { OWN_KIND: 'a' }), env: { OWN_KIND: 'a', JOB_COUNT: 'b', DISK_KIND: 'c' } };
+    const draft = {
+      ...draftOf(dependingOn(), { OWN_KIND: 'a' }),
+      env: { OWN_KIND: 'a', JOB_COUNT: 'b', DISK_KIND: 'c' },
+    };
     const complaint = stopped('OWN_KIND is wrong; JOB_COUNT is wrong; DISK_KIND must be one of [ssd, hdd]');
     expect(change(draft, dryRunWith(complaint)).env).toEqual({ OWN_KIND: 'a', JOB_COUNT: '10', DISK_KIND: 'ssd' });
     expect(change(draft, dryRunWith(stopped('JOB_COUNT: Cannot find module'))).env).toEqual(draft.env);
@@ -150,10 +200,16 @@ describe('a variable', () => {
 
   it.each([amend, withNamedVariables])('that is empty gets a value in $name if it is a credential', (change) => {
     const draft = draftOf(dependingOn(), { BANK_KEY: '', TITLE: '' });
-    expect(change(draft, dryRunWith({ ...stopped('failed'), unset: ['BANK_KEY', 'TITLE'] })).env).toEqual({ BANK_KEY: SECRET, TITLE: '' });
+    expect(change(draft, dryRunWith({ ...stopped('failed'), unset: ['BANK_KEY', 'TITLE'] })).env).toEqual({
+      BANK_KEY: SECRET,
+      TITLE: '',
+    });
   });
 
-  it.each([[499, {}], [500, { SHOP_NAME: 'barksim' }]])('that a route names with status %i adds %j, only for a framework', (status, env) => {
+  it.each([
+    [499, {}],
+    [500, { SHOP_NAME: 'barksim' }],
+  ])('that a route names with status %i adds %j, only for a framework', (status, env) => {
     const dryRun = dryRunWith({ output: ['no SHOP_NAME'], responses: [{ route: 'GET /', port: 4000, status }] });
     expect(amend(frameworkDraft(['next']), dryRun).env).toEqual(env);
     expect(amend(draftOf(dependingOn()), dryRun).env).toEqual({});
@@ -168,7 +224,10 @@ it.each<[Partial<DryRun>, object | undefined]>([
   [stopped("ENOENT: no such file, scandir 'data/uploads'"), { 'data/uploads/': '' }],
   [stopped("ENOENT: no such file, open 'jwt.pub'"), { 'jwt.pub': expect.stringContaining('BEGIN PUBLIC KEY') }],
   [{ databaseFolders: ['data'] }, { 'data/': '' }],
-  [{ secrets: ['/run/secrets/own-key', '/run/secrets/key'] }, { '/run/secrets/own-key': 'mine', '/run/secrets/key': SECRET }],
+  [
+    { secrets: ['/run/secrets/own-key', '/run/secrets/key'] },
+    { '/run/secrets/own-key': 'mine', '/run/secrets/key': SECRET },
+  ],
 ])('adds the files that are missing after %j', (seen, files) => {
   expect(amend(draftOf(dependingOn(), { OWN_KEY: 'mine' }), dryRunWith(seen)).files).toEqual(files);
 });
@@ -180,6 +239,6 @@ it.each([
   [['own-limiter'], { 429: 5 }, undefined],
 ])('with %j and the statuses %j, replaces the rate limiters %j', (packages, statuses, limiters) => {
   const report = reportWith({ tested: { steps: { pay: { responses: { 'POST /pay': statuses } } } } });
-  const gaps = [{ rule: 'steps/succeed', subject: 'pay', text: '' }];
+  const gaps = [{ rule: 'steps/succeed' as const, subject: 'pay', text: '' }];
   expect(amend(frameworkDraft(packages), dryRunWith({ report, gaps })).limiters).toEqual(limiters);
 });

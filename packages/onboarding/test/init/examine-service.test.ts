@@ -43,37 +43,93 @@ function init(files: Files, seen: Seen | ((scenario: string) => Seen), isYes = t
 
 describe('the report', () => {
   const violation = reportWith({ verdict: 'violation' });
-  const warned = reportWith({ remarks: [{ kind: 'warning', title: 'leak', seen: '9 sockets' }, { kind: 'note', title: 'other' }] });
-  const gaps = ['POST /gifts', 'POST /carts'].map((subject) => ({ rule: 'steps/succeed', subject, text: `${subject} fails.` }));
-  const lookup = { rule: 'requests/succeed', subject: 'service to bank', text: 'The bank never replies.' };
+  const warned = reportWith({
+    remarks: [
+      { kind: 'warning', title: 'leak', seen: '9 sockets' },
+      { kind: 'note', title: 'other' },
+    ],
+  });
+  const gaps = ['POST /gifts', 'POST /carts'].map((subject) => ({
+    rule: 'steps/succeed' as const,
+    subject,
+    text: `${subject} fails.`,
+  }));
+  const lookup = { rule: 'requests/succeed' as const, subject: 'service to bank', text: 'The bank never replies.' };
   const nodes = { service: { service: { requests: { bank: {} } } } };
   const unreplayed = { unreplayed: true };
 
   const CASES: Record<string, [Files, Seen | ((scenario: string) => Seen)]> = {
     'a write succeeds': [{ '.env.example': 'A=1\nJWT_SECRET=' }, { ...WRITES, output: ['ready'], report: warned }],
-    'writes need a login': [manifest([], { test: 'jest' }), answering({ 'GET /': 200, 'GET /docs': 200, 'GET /slow': 0, 'POST /orders': 401 })],
+    'writes need a login': [
+      manifest([], { test: 'jest' }),
+      answering({ 'GET /': 200, 'GET /docs': 200, 'GET /slow': 0, 'POST /orders': 401 }),
+    ],
     'Yarn 1 runs the scripts': [{ 'yarn.lock': '', ...manifest([], { test: 'echo no test specified' }) }, {}],
     'each request fails': [{}, { ...answering({ 'GET /': 500 }), output: ['oops at a.js:1 at b.js:2 at c.js:3'] }],
     'a request crashes the service': [{}, { requests: ['GET /crash'], report: violation, output: ['TypeError'] }],
-    'a module is missing': [{ ...manifest([], { generate: 'codegen' }), '.env.example': 'PORT=8080' }, stopped('Cannot find module')],
+    'a module is missing': [
+      { ...manifest([], { generate: 'codegen' }), '.env.example': 'PORT=8080' },
+      stopped('Cannot find module'),
+    ],
     'the scenario cannot run': [{}, broken('no compiler')],
-    'the service calls other hosts': [manifest(['amqplib']), { secrets: ['/run/secrets/key'], connections: [443, 5672].map((port) => ({ host: 'bank', port, packages: [] })) }],
+    'the service calls other hosts': [
+      manifest(['amqplib']),
+      { secrets: ['/run/secrets/key'], connections: [443, 5672].map((port) => ({ host: 'bank', port, packages: [] })) },
+    ],
     'PostgreSQL has no schema': [{ ...manifest(['pg']), ...recordingOf('/orders'), 'sim/service.sql': '' }, {}],
-    'the service creates its tables, and demands TLS': [manifest(['pg']), { tables: ['server'], output: ['does not support SSL'] }],
+    'the service creates its tables, and demands TLS': [
+      manifest(['pg']),
+      { tables: ['server'], output: ['does not support SSL'] },
+    ],
     'MongoDB needs no schema': [manifest(['mongodb']), {}],
     'SQLite has no tables': [manifest(['sqlite3']), { output: ['no such table: orders'] }],
-    'each migration fails alike': [manifest(['pg'], { migrate: 'a', 'db:push': 'b' }), (text) => (text.includes('npm run') ? broken('it failed\nno tool') : {})],
-    'only the seed script fails': [manifest(['pg'], { migrate: 'a', seed: 'b' }), (text) => (text.includes('run seed') ? broken('it failed\nseeding\nError: 1\n2\n3\n4\n5') : {})],
-    'half of the recorded routes fail, and a host is unknown': [recordingOf('/orders'), (text) => ({
-      ...WRITES, routes: ['POST /api/orders'],
-      gaps: text.includes('disable:') ? [] : [gaps[0]!, lookup],
-      report: reportWith({ tested: { nodes, steps: { 'POST /orders': {}, 'POST /gifts': unreplayed } } }),
-    })],
-    'most recorded routes fail': [recordingOf('/orders'), { gaps, report: reportWith({ tested: { steps: { 'POST /orders': {}, 'POST /gifts': unreplayed, 'POST /carts': unreplayed } } }) }],
-    'a step hits a rate limit': [{}, { ...WRITES, gaps, output: ['limited'], report: reportWith({ tested: { steps: { 'POST /gifts': { responses: { any: { 429: 1 } } } } } }) }],
-    'an edited scenario passes': [{ [SCENARIO]: '// sim/service.har', ...recordingOf('/orders') }, { ...WRITES, output: ['ready'] }],
-    'an edited scenario lacks a table and the recording': [{ [SCENARIO]: '', ...recordingOf('/orders') }, { output: ['no such table'] }],
-    'there is a second service': [{ 'jobs/package.json': { scripts: { start: 'node main.js' } }, 'jobs/main.js': '' }, {}],
+    'each migration fails alike': [
+      manifest(['pg'], { migrate: 'a', 'db:push': 'b' }),
+      (text) => (text.includes('npm run') ? broken('it failed\nno tool') : {}),
+    ],
+    'only the seed script fails': [
+      manifest(['pg'], { migrate: 'a', seed: 'b' }),
+      (text) => (text.includes('run seed') ? broken('it failed\nseeding\nError: 1\n2\n3\n4\n5') : {}),
+    ],
+    'half of the recorded routes fail, and a host is unknown': [
+      recordingOf('/orders'),
+      (text) => ({
+        ...WRITES,
+        routes: ['POST /api/orders'],
+        gaps: text.includes('disable:') ? [] : [gaps[0]!, lookup],
+        report: reportWith({ tested: { nodes, steps: { 'POST /orders': {}, 'POST /gifts': unreplayed } } }),
+      }),
+    ],
+    'most recorded routes fail': [
+      recordingOf('/orders'),
+      {
+        gaps,
+        report: reportWith({
+          tested: { steps: { 'POST /orders': {}, 'POST /gifts': unreplayed, 'POST /carts': unreplayed } },
+        }),
+      },
+    ],
+    'a step hits a rate limit': [
+      {},
+      {
+        ...WRITES,
+        gaps,
+        output: ['limited'],
+        report: reportWith({ tested: { steps: { 'POST /gifts': { responses: { any: { 429: 1 } } } } } }),
+      },
+    ],
+    'an edited scenario passes': [
+      { [SCENARIO]: '// sim/service.har', ...recordingOf('/orders') },
+      { ...WRITES, output: ['ready'] },
+    ],
+    'an edited scenario lacks a table and the recording': [
+      { [SCENARIO]: '', ...recordingOf('/orders') },
+      { output: ['no such table'] },
+    ],
+    'there is a second service': [
+      { 'jobs/package.json': { scripts: { start: 'node main.js' } }, 'jobs/main.js': '' },
+      {},
+    ],
     'Prisma is too old': [prismaFiles('4.9.0', 'postgresql'), {}],
     'Prisma lacks its adapter': [prismaFiles('6.19.0', 'mysql'), {}],
   };
@@ -96,12 +152,18 @@ describe('the workload', () => {
     expect(read(SCENARIO).includes('recordedRequests')).toBe(needsRecording);
   });
 
-  it.each([['PORT=9000', 9000], ['PORT=1', 4000]])('with %s uses port %i, of two that are open', async (template, port) => {
+  it.each([
+    ['PORT=9000', 9000],
+    ['PORT=1', 4000],
+  ])('with %s uses port %i, of two that are open', async (template, port) => {
     await init({ '.env.example': template }, { ...answering({ 'GET /': 200 }), ports: [9000, 4000] });
     expect(read(SCENARIO)).toContain(`ready: ${port},`);
   });
 
-  it.each([[200, '/openapi.json'], [404, 'docs/swagger.yml']])('after status %i, takes the OpenAPI document from %s', async (status, source) => {
+  it.each([
+    [200, '/openapi.json'],
+    [404, 'docs/swagger.yml'],
+  ])('after status %i, takes the OpenAPI document from %s', async (status, source) => {
     await init({ 'docs/swagger.yml': '' }, answering({ 'GET /openapi.json': status }));
     expect(read(SCENARIO)).toContain(`openApi: '${source}',`);
   });
@@ -125,7 +187,9 @@ describe('the search for a scenario that starts', () => {
     ['NODE_ENV=development', true, false],
   ])('with the template "%s" and a stub call (%s), tries NODE_ENV=test: %s', async (template, isCalling, isTried) => {
     const connections = isCalling ? [{ host: 'bank', port: 443, packages: [] }] : [];
-    await init({ '.env.example': template }, (text) => (text.includes("'test'") ? {} : { ...stopped('failed'), connections }));
+    await init({ '.env.example': template }, (text) =>
+      text.includes("'test'") ? {} : { ...stopped('failed'), connections },
+    );
     expect(read(SCENARIO).includes("NODE_ENV: 'test'")).toBe(isTried);
   });
 
@@ -161,7 +225,9 @@ describe('the search for a scenario that starts', () => {
 
   it('repeats a migration with the variables that its files read', async () => {
     const files = { ...manifest(['pg'], { migrate: 'a' }), 'migrate.js': 'add(process.env.ADMIN_EMAIL);' };
-    const { stdout } = await init(files, (text) => (text.includes('npm run') && !text.includes('ADMIN_EMAIL') ? broken('failed') : {}));
+    const { stdout } = await init(files, (text) =>
+      text.includes('npm run') && !text.includes('ADMIN_EMAIL') ? broken('failed') : {},
+    );
     expect(stdout).toContain('made up values for ADMIN_EMAIL. The tables come from `npm run migrate`.');
   });
 
@@ -174,7 +240,12 @@ describe('the search for a scenario that starts', () => {
   it.each<[string, string[], Seen, string | undefined]>([
     ['go to SQLite, inside the project', ['sqlite3'], {}, "sql: { 'app.db': ['migrations'] }"],
     ['go to SQLite if PostgreSQL is idle', ['sqlite3', 'pg'], {}, "sql: { 'app.db': ['migrations'] }"],
-    ['go to PostgreSQL if it is in use', ['sqlite3', 'pg'], { connections: [{ host: 'db', port: 5432, packages: [] }] }, "sql: ['migrations'] }"],
+    [
+      'go to PostgreSQL if it is in use',
+      ['sqlite3', 'pg'],
+      { connections: [{ host: 'db', port: 5432, packages: [] }] },
+      "sql: ['migrations'] }",
+    ],
     ['are left to a service that creates its SQLite tables', ['sqlite3'], { tables: ['sqlite'] }, undefined],
     ['are left out without a database', [], {}, undefined],
   ])('finds SQL files, which %s', async (_claim, packages, seen, option) => {
@@ -183,7 +254,11 @@ describe('the search for a scenario that starts', () => {
   });
 
   it("loads Prisma's migrations, and then runs its seed script", async () => {
-    const files = { ...manifest([], { seed: 'a' }), ...prismaFiles('7.1.0', 'sqlite'), 'prisma/migrations/1/migration.sql': '' };
+    const files = {
+      ...manifest([], { seed: 'a' }),
+      ...prismaFiles('7.1.0', 'sqlite'),
+      'prisma/migrations/1/migration.sql': '',
+    };
     expect((await init(files, {})).stdout).toContain('from prisma/migrations, and their rows from `npm run seed`.');
     await expect(read(SCENARIO)).toMatchFileSnapshot('golden/prisma.txt');
   });

@@ -14,7 +14,13 @@ function sourceOf({ migrate, sql }: Schema): string {
 it("tries scripts, SQL migrations, an installed tool, other SQL files, and then the compose file's", () => {
   const manifest = { scripts: { migrate: 'a' }, dependencies: { knex: '3' } };
   const service = packageWith(manifest, 'migrations/first.sql', { 'tables.sql': 'CREATE TABLE a ()' });
-  expect(findSchemas(service, service, [path.join(service.directory, 'docker')]).map(sourceOf)).toEqual(['npm run migrate', 'migrations', 'knex migrate:latest', 'tables.sql', 'docker']);
+  expect(findSchemas(service, service, [path.join(service.directory, 'docker')]).map(sourceOf)).toEqual([
+    'npm run migrate',
+    'migrations',
+    'knex migrate:latest',
+    'tables.sql',
+    'docker',
+  ]);
 });
 
 it.each([
@@ -37,12 +43,30 @@ it.each([
 
 it('names the migrations of TypeORM 0.2 in a variable', () => {
   const service = packageWith({ dependencies: { typeorm: '^0.2.45' } }, 'migration/1.ts');
-  expect(findSchemas(service, service, []).map(sourceOf)).toEqual(['TYPEORM_MIGRATIONS=migration/\\*.ts ts-node -T node_modules/typeorm/cli.js migration:run']);
+  expect(findSchemas(service, service, []).map(sourceOf)).toEqual([
+    'TYPEORM_MIGRATIONS=migration/\\*.ts ts-node -T node_modules/typeorm/cli.js migration:run',
+  ]);
 });
 
 it.each([
-  ['5.0.0', 'sqlite', 'prisma', ['prisma/schema.prisma, then PRISMA_SCHEMA_ENGINE_BINARY=/bin/true prisma generate && node seed.js', 'prisma/schema.prisma']],
-  ['4.16.0', 'mysql', 'db', ['prisma db push --schema db/schema.prisma && PRISMA_MIGRATION_ENGINE_BINARY=/bin/true prisma generate --schema db/schema.prisma && node seed.js', 'prisma db push --schema db/schema.prisma']],
+  [
+    '5.0.0',
+    'sqlite',
+    'prisma',
+    [
+      'prisma/schema.prisma, then PRISMA_SCHEMA_ENGINE_BINARY=/bin/true prisma generate && node seed.js',
+      'prisma/schema.prisma',
+    ],
+  ],
+  [
+    '4.16.0',
+    'mysql',
+    'db',
+    [
+      'prisma db push --schema db/schema.prisma && PRISMA_MIGRATION_ENGINE_BINARY=/bin/true prisma generate --schema db/schema.prisma && node seed.js',
+      'prisma db push --schema db/schema.prisma',
+    ],
+  ],
 ])('tries a Prisma %s schema for %s with its seed command, and then without', (version, provider, folder, sources) => {
   const service = packageWith({ prisma: { seed: 'node seed.js' } }, prismaFiles(version, provider, folder));
   expect(findSchemas(service, service, []).map(sourceOf)).toEqual(sources);
@@ -50,7 +74,11 @@ it.each([
 
 it("tries a workspace member's script in its folder, and then that of the workspace", () => {
   const scripts = { migrate: 'a' };
-  const root = packageWith({ workspaces: ['api'], scripts }, { 'api/package.json': { scripts } }, 'api/migrations/1.js');
+  const root = packageWith(
+    { workspaces: ['api'], scripts },
+    { 'api/package.json': { scripts } },
+    'api/migrations/1.js',
+  );
   expect(findSchemas(readPackage(path.join(root.directory, 'api')), root, []).map(({ migrate }) => migrate)).toEqual([
     { command: 'npm run migrate', cwd: 'api', inputs: ['api/package.json', 'api/migrations'] },
     { command: 'npm run migrate', inputs: ['package.json', 'api/migrations'] },
@@ -58,6 +86,8 @@ it("tries a workspace member's script in its folder, and then that of the worksp
 });
 
 it('finds the variables that a migration reads without a default', () => {
-  const base = projectWith({ 'seeds/users.ts': "add(env.NAME, env['EMAIL'], config.get<string>('ROLE'), env.AGE ?? 1);" });
+  const base = projectWith({
+    'seeds/users.ts': "add(env.NAME, env['EMAIL'], config.get<string>('ROLE'), env.AGE ?? 1);",
+  });
   expect(variablesOf({ command: 'seed', inputs: ['seeds'] }, base)).toEqual(['NAME', 'EMAIL', 'ROLE']);
 });

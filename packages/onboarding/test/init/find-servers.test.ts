@@ -1,5 +1,11 @@
 import { expect, it } from 'vitest';
-import { expectKinds, expectServer, importsNodeSqlite, mainDatabaseOf, nodeNameOf } from '../../src/init/find-servers.ts';
+import {
+  expectKinds,
+  expectServer,
+  importsNodeSqlite,
+  mainDatabaseOf,
+  nodeNameOf,
+} from '../../src/init/find-servers.ts';
 import { MONGO, MYSQL, POSTGRES, SMTP } from '../../src/init/server-kinds.ts';
 import { dependingOn } from '../support/drafts.ts';
 import { packageWith } from '../support/project-folder.ts';
@@ -39,6 +45,9 @@ it('names a node after its host, or else after its kind, with the port if that i
   expect(servers.map((server) => nodeNameOf(servers, server))).toEqual(['db-5432', 'db-3306', 'mongo', 'relay']);
 });
 
-it.each([['src/db.ts', true], ['node_modules/orm/index.js', false]])('counts an import of node:sqlite in %s: %s', (file, counts) => {
+it.each([
+  ['src/db.ts', true],
+  ['node_modules/orm/index.js', false],
+])('counts an import of node:sqlite in %s: %s', (file, counts) => {
   expect(importsNodeSqlite(packageWith({}, 'main.js', { [file]: "import 'node:sqlite';" }))).toBe(counts);
 });

@@ -39,7 +39,9 @@ function install(name: string): void {
   addTarballUrls();
   execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--prefer-offline'], { cwd, stdio: 'pipe' });
   // The apps themselves load only this entry.
-  writeProject({ 'node_modules/barksim/package.json': { type: 'module', exports: { './prisma': './wasm-engine.js' } } });
+  writeProject({
+    'node_modules/barksim/package.json': { type: 'module', exports: { './prisma': './wasm-engine.js' } },
+  });
   fs.cpSync('dist/prisma', at('node_modules/barksim'), { recursive: true });
 }
 
@@ -51,9 +53,15 @@ function findBuild(): Promise<BuildOutputs> {
 async function onboard(name: string): Promise<BuildOutputs> {
   install(name);
   const before = [filesIn('.'), filesIn('node_modules')];
-  expect(await runInit({ isYes: true })).toMatchObject({ outcome: 'inconclusive', stdout: expect.stringContaining('The service listens') });
+  expect(await runInit({ isYes: true })).toMatchObject({
+    outcome: 'inconclusive',
+    stdout: expect.stringContaining('The service listens'),
+  });
   const build = await findBuild();
-  expect(await runRecord(['node', path.join(APPS, 'browser.mjs')])).toMatchObject({ outcome: 'pass', stdout: expect.not.stringContaining('The command failed') });
+  expect(await runRecord(['node', path.join(APPS, 'browser.mjs')])).toMatchObject({
+    outcome: 'pass',
+    stdout: expect.not.stringContaining('The command failed'),
+  });
   expect(await runInit()).toMatchObject({ outcome: 'pass', stdout: expect.not.stringContaining('To do') });
   expect(await findBuild()).toEqual(build);
   expect([filesIn('.').filter((each) => !['sim', '.github'].includes(each)), filesIn('node_modules')]).toEqual(before);
@@ -76,7 +84,10 @@ it('finds a race in a recorded Next.js server action with Prisma 7, by an id tha
 
 it('finds a race in a Prisma 5 transaction under Nuxt, with TLS and without migrations', async () => {
   await onboard('nuxt');
-  expect(await runScenario('trial-0')).toMatchObject({ verdict: 'violation', text: expect.stringContaining('POST /api/links twice at once') });
+  expect(await runScenario('trial-0')).toMatchObject({
+    verdict: 'violation',
+    text: expect.stringContaining('POST /api/links twice at once'),
+  });
 });
 
 it.for([

@@ -180,8 +180,8 @@ it('does not pass until a recording has a write, and keeps edits', SLOW, async (
   );
   expect(await init('inconclusive')).toContain('barksim record -- npm run start');
   expect(await runScenario('0')).toMatchObject({
-verdict: 'inconclusive',
-text: expect.stringContaining('The recording sim/service.har does not exist'),
+    verdict: 'inconclusive',
+    text: expect.stringContaining('The recording sim/service.har does not exist'),
   });
   const first = read(SCENARIO);
   const request = { method: 'POST', url: 'http://localhost:4000/orders', headers: [{ name: 'x-user', value: 'ann' }] };
@@ -197,8 +197,12 @@ text: expect.stringContaining('The recording sim/service.har does not exist'),
 });
 
 it.for([
-  ['a template', '{ host: process.env.DB_HOST, user: process.env.DB_USER }', 'DB_HOST=pg\nDB_USER=shop'],
-  ['the code', "{ port: 6543, user: 'shop', database: 'orders' }", ''],
+  [
+    'a template',
+    '{ host: process.env.DB_HOST, user: process.env.DB_USER }',
+    'DB_HOST=pg\nDB_USER=shop\nADMIN_EMAIL=ann',
+  ],
+  ['the code', "{ port: 6543, user: 'shop', database: 'orders' }", 'ADMIN_EMAIL=ann'],
   ['no file', '{ connectionString: process.env.DATABASE_URL }', ''],
 ] as const)('migrates a database whose address is in %s', SLOW, async ([, options, template], context) => {
   needPostgres(context);
@@ -208,7 +212,9 @@ it.for([
     '.env.example': template,
     'migrate.js': `process.env.ADMIN_EMAIL.trim(); ${pool} pool.query('create table notes ()').then(() => pool.end());`,
   });
-  expect(await init('inconclusive')).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
+  expect(await init('inconclusive')).toContain(
+    'The tables come from `npm run migrate`. The service listens on port 4000',
+  );
 });
 
 it('migrates the MySQL that the code logs in to, although it also depends on pg', SLOW, async (context) => {
@@ -219,7 +225,9 @@ it('migrates the MySQL that the code logs in to, although it also depends on pg'
     migrate: 'node migrate.js',
   });
   writeProject({ 'migrate.js': `${pool} pool.query('create table notes (id int)').then(() => pool.end());` });
-  expect(await init('inconclusive')).toContain('The tables come from `npm run migrate`. The service listens on port 4000');
+  expect(await init('inconclusive')).toContain(
+    'The tables come from `npm run migrate`. The service listens on port 4000',
+  );
   expect(read(SCENARIO)).not.toMatch(/postgresServer|secret/);
 });
 

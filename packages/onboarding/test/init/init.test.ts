@@ -12,7 +12,11 @@ const COUNTER = readTemplate('counter.sim.ts');
 
 describe('init', () => {
   it('writes the example to the nearest package, and the workflow to the top of the repository', async () => {
-    writeProject({ '.git/HEAD': '', 'api/package.json': { devDependencies: { barksim: 'file:../barksim.tgz' } }, 'api/docs/index.md': '' });
+    writeProject({
+      '.git/HEAD': '',
+      'api/package.json': { devDependencies: { barksim: 'file:../barksim.tgz' } },
+      'api/docs/index.md': '',
+    });
     const { outcome, stdout } = await runInit({ directory: 'api/docs' });
     expect(outcome).toBe('pass');
     expect(stdout.trimEnd().split('\n')).toEqual([
@@ -25,7 +29,9 @@ describe('init', () => {
       '  node --test sim/counter.test.js  runs the test',
       '  npx barksim fuzz counter --bug answers-before-saving  plants a bug in the counter, and finds it',
     ]);
-    expect(read('.github/workflows/barksim.yml')).toMatch(/working-directory: api\n.* api\/barksim-failures\n +api\/sim\/failures\n$/s);
+    expect(read('.github/workflows/barksim.yml')).toMatch(
+      /working-directory: api\n.* api\/barksim-failures\n +api\/sim\/failures\n$/s,
+    );
   });
 
   it('rejects a config file that does not match the new scenario', async () => {
@@ -58,7 +64,9 @@ describe('init', () => {
     const fingerprints = async (): Promise<string[]> => {
       await runInit({ wantsExample: true });
       return withScenario((scenario) =>
-        [{}, { bug: 'answers-before-saving' }].map((bug) => runSeed(scenario, '1', { ...bug, strict: true }).fingerprint),
+        [{}, { bug: 'answers-before-saving' }].map(
+          (bug) => runSeed(scenario, '1', { ...bug, strict: true }).fingerprint,
+        ),
       );
     };
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"},"scripts":{"test":"node --test"}}');
@@ -119,8 +127,8 @@ describe('init', () => {
     const file = 'sim/cluster.sim.mjs';
     fs.writeFileSync(at('package.json'), '{}');
     await expect(runInit({ cluster: 'kv' })).rejects.toThrow('no executable file');
-writeProject({ 'kv.go': '' });
-await expect(runInit({ cluster: 'kv.go' })).rejects.toThrow('no executable file');
+    writeProject({ 'kv.go': '' });
+    await expect(runInit({ cluster: 'kv.go' })).rejects.toThrow('no executable file');
     fs.writeFileSync(at('kv'), '', { mode: 0o755 });
     expect(await runInit({ cluster: 'kv' })).toMatchObject({ outcome: 'pass' });
     expect(read(file)).toContain("command: './kv'");

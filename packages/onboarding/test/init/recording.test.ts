@@ -2,9 +2,17 @@ import { expect, it } from 'vitest';
 import { findPrefix, findRecording, linesToAdd, type Recording } from '../../src/init/recording.ts';
 import { projectWith } from '../support/project-folder.ts';
 
-const RECORDING: Recording = { startDate: '2026-01-01', hasMails: true, paths: ['/orders'], rows: { sql: 'sim/service.sql' } };
+const RECORDING: Recording = {
+  startDate: '2026-01-01',
+  hasMails: true,
+  paths: ['/orders'],
+  rows: { sql: 'sim/service.sql' },
+};
 
-it.each([[[{}], true], [[], false]])('reads the date, paths and rows of a recording with the mails %j', (mails, hasMails) => {
+it.each([
+  [[{}], true],
+  [[], false],
+])('reads the date, paths and rows of a recording with the mails %j', (mails, hasMails) => {
   const entries = [{ startedDateTime: '2026-01-01', request: { url: 'http://shop/orders?page=2' }, _mails: mails }];
   const base = projectWith({ 'sim/service.har': { log: { entries } }, 'sim/service.sql': '' });
   expect(findRecording(base)).toEqual({ ...RECORDING, hasMails });

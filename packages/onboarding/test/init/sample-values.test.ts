@@ -4,16 +4,28 @@ import { isEssential, nextValue, sampleValue, withoutPlaceholders } from '../../
 import { MONGO, MYSQL, POSTGRES } from '../../src/init/server-kinds.ts';
 
 it.each([
-  ['LOG_LEVEL', 'info'], ['TOKEN_EXPIRY_DAYS', '30'], ['TOKEN_EXPIRES_IN', '3600000'], ['CORS_ORIGIN', 'http://localhost:3000'],
-  ['REDIS_URL', 'redis://cache:6379'], ['REDIS_DB', '0'], ['SMTP_HOST', 'localhost'], ['DB_SSL', 'false'], ['TITLE', 'barksim'],
+  ['LOG_LEVEL', 'info'],
+  ['TOKEN_EXPIRY_DAYS', '30'],
+  ['TOKEN_EXPIRES_IN', '3600000'],
+  ['CORS_ORIGIN', 'http://localhost:3000'],
+  ['REDIS_URL', 'redis://cache:6379'],
+  ['REDIS_DB', '0'],
+  ['SMTP_HOST', 'localhost'],
+  ['DB_SSL', 'false'],
+  ['TITLE', 'barksim'],
   ['DATABASE_URL', 'postgres://a%40b:postgres@localhost:5432/postgres'],
 ])('makes up %s=%s, which fits the other variables', (name, value) => {
   expect(sampleValue(name, { REDIS_HOST: 'cache', DB_USER: 'a@b' })).toBe(value);
 });
 
 it.each([
-  ['DB_PORT', '5432', '3306'], ['DB_USER', 'postgres', 'root'], ['DB_PASSWORD', 'postgres', 'mysql'], ['DB_NAME', 'postgres', 'test'],
-  ['DB_CLIENT', 'pg', 'mysql2'], ['DB_SCHEMA', 'public', 'test'], ['DB_DIALECT', 'postgres', 'mysql'],
+  ['DB_PORT', '5432', '3306'],
+  ['DB_USER', 'postgres', 'root'],
+  ['DB_PASSWORD', 'postgres', 'mysql'],
+  ['DB_NAME', 'postgres', 'test'],
+  ['DB_CLIENT', 'pg', 'mysql2'],
+  ['DB_SCHEMA', 'public', 'test'],
+  ['DB_DIALECT', 'postgres', 'mysql'],
 ])('sets %s to %s for PostgreSQL, and to %s for MySQL', (name, ...values) => {
   expect([POSTGRES, MYSQL].map((kind) => sampleValue(name, {}, kind))).toEqual(values);
 });
@@ -27,18 +39,32 @@ it('makes up both halves of one key pair', () => {
   expect(createPublicKey(privateKey).export({ type: 'spki', format: 'pem' })).toBe(sampleValue('JWT_PUBLIC_KEY', {}));
 });
 
-it.each([['barksim', '10'], ['10', 'false'], ['0123456789abcdef'.repeat(4), undefined]])('follows the refused value %s with %s', (refused, next) => {
+it.each([
+  ['barksim', '10'],
+  ['10', 'false'],
+  ['0123456789abcdef'.repeat(4), undefined],
+])('follows the refused value %s with %s', (refused, next) => {
   expect(nextValue(refused, 'is invalid')).toBe(next);
 });
 
 it.each([
-  ['SESSION_SECRET', true], ['SESSION_SECRET_FILE', false], ['OAUTH_SECRET', false], ['DB_HOST', true], ['DB_REPLICA_HOST', false], ['DB_POOL', false], ['REDIS_HOST', false],
+  ['SESSION_SECRET', true],
+  ['SESSION_SECRET_FILE', false],
+  ['OAUTH_SECRET', false],
+  ['DB_HOST', true],
+  ['DB_REPLICA_HOST', false],
+  ['DB_POOL', false],
+  ['REDIS_HOST', false],
 ])('takes %s for essential: %s', (name, expected) => {
   expect(isEssential(name, POSTGRES)).toBe(expected);
 });
 
 it.each([
-  ['TITLE', 'change-me', 'barksim'], ['TITLE', 'url', 'url'], ['BANK_URL', 'url', ''], ['PORT', 'number', '3000'], ['PORT', '80', '80'],
+  ['TITLE', 'change-me', 'barksim'],
+  ['TITLE', 'url', 'url'],
+  ['BANK_URL', 'url', ''],
+  ['PORT', 'number', '3000'],
+  ['PORT', '80', '80'],
   ['STORE', 'redis://10.0.0.5:6379', 'redis://localhost:6379'],
   ['STORE', 'postgres://db/a?sslmode=verify-full', 'postgres://db/a?sslmode=require'],
   ['STORE', 'mongodb://db/a?tls=true', 'mongodb://db/a?tls=false'],

@@ -6,8 +6,22 @@ import { findFramework } from '../../src/init/frameworks.ts';
 import { scenarioText, supportFiles, type Workload } from '../../src/init/service-scenario.ts';
 import { dependingOn, draftOf } from '../support/drafts.ts';
 
-const WORKLOAD: Workload = { port: 4000, startsLate: false, recording: undefined, openApi: undefined, routes: ['POST /orders', 'GET /orders'], needsRecording: false, prefix: '', waivers: [] };
-const RECORDING = { startDate: '2026-01-01', hasMails: true, paths: [], rows: { sql: 'sim/service.sql', documents: 'sim/service.documents.json' } };
+const WORKLOAD: Workload = {
+  port: 4000,
+  startsLate: false,
+  recording: undefined,
+  openApi: undefined,
+  routes: ['POST /orders', 'GET /orders'],
+  needsRecording: false,
+  prefix: '',
+  waivers: [],
+};
+const RECORDING = {
+  startDate: '2026-01-01',
+  hasMails: true,
+  paths: [],
+  rows: { sql: 'sim/service.sql', documents: 'sim/service.documents.json' },
+};
 
 function supportFilesOf(draft: Draft): string[] {
   return Object.keys(supportFiles(draft)).map((file) => path.relative(draft.base, file));
@@ -24,20 +38,41 @@ it('has the servers, stubs, files and waivers of a recorded service', async () =
   const draft = {
     ...draftOf(dependingOn('pg', 'redis', 'nodemailer'), settings, { args: ['--quiet'] }),
     schema: { migrate: { command: 'npm run migrate', inputs: ['migrations'] } },
-    stubs: [{ host: 'bank.example', port: 80 }, { host: 'bank.example', port: 443 }, { host: 'localhost', port: 9000 }],
+    stubs: [
+      { host: 'bank.example', port: 80 },
+      { host: 'bank.example', port: 443 },
+      { host: 'localhost', port: 9000 },
+    ],
     limiters: ['koa-ratelimit'],
     files: { 'logs/': '' },
   };
-  const waivers = [{ rule: 'steps/succeed', subject: 'POST /gifts', text: 'It never succeeds.' }];
-  const workload = { ...WORKLOAD, recording: RECORDING, needsRecording: true, prefix: '/api', startsLate: true, waivers };
-  await expect(scenarioText(draft, { workload, openPoints: ['Fill in the stubs.'] })).toMatchFileSnapshot('golden/recorded.txt');
-  expect(supportFilesOf(draft)).toEqual(['sim/stubs/bank.example.mjs', 'sim/stubs/port-9000.mjs', 'sim/create-files.cjs', 'sim/no-rate-limit.cjs']);
+  const waivers = [{ rule: 'steps/succeed' as const, subject: 'POST /gifts', text: 'It never succeeds.' }];
+  const workload = {
+    ...WORKLOAD,
+    recording: RECORDING,
+    needsRecording: true,
+    prefix: '/api',
+    startsLate: true,
+    waivers,
+  };
+  await expect(scenarioText(draft, { workload, openPoints: ['Fill in the stubs.'] })).toMatchFileSnapshot(
+    'golden/recorded.txt',
+  );
+  expect(supportFilesOf(draft)).toEqual([
+    'sim/stubs/bank.example.mjs',
+    'sim/stubs/port-9000.mjs',
+    'sim/create-files.cjs',
+    'sim/no-rate-limit.cjs',
+  ]);
 });
 
 it('builds a framework, and only starts it in a dry run', async () => {
   const service = dependingOn('next');
   const framework = findFramework(service)!;
-  const draft = { ...draftOf(service, {}, { framework, file: 'sim/start-next.cjs' }), build: findBuilds(service, framework)[0]! };
+  const draft = {
+    ...draftOf(service, {}, { framework, file: 'sim/start-next.cjs' }),
+    build: findBuilds(service, framework)[0]!,
+  };
   await expect(scenarioText(draft, { placeOf: (file) => `/copy/${file}` })).toMatchFileSnapshot('golden/dry-run.txt');
   expect(scenarioText(draft, { workload: WORKLOAD })).toContain("fetch('http://localhost:4000/orders')");
   expect(supportFilesOf(draft)).toEqual(['sim/start-next.cjs']);

@@ -13,24 +13,48 @@ function startLinesOf(service: Package): string[] {
 describe('a package with Next.js', () => {
   it.each([
     ['starts the framework', { dev: 'next dev' }, ['sim/start-next.cjs']],
-    ['starts the framework, although another script runs a file', { dev: 'node api.js', start: 'next start' }, ['sim/start-next.cjs']],
+    [
+      'starts the framework, although another script runs a file',
+      { dev: 'node api.js', start: 'next start' },
+      ['sim/start-next.cjs'],
+    ],
     ['starts the framework if no script runs a known program', { start: './run.sh' }, ['sim/start-next.cjs']],
-    ['starts its own file if only other scripts use the framework', { start: 'node api.js', mails: 'next dev' }, ['api.js']],
-    ['prefers its own server around the build', { build: 'next build', start: 'node api.js' }, ['api.js', 'sim/start-next.cjs']],
+    [
+      'starts its own file if only other scripts use the framework',
+      { start: 'node api.js', mails: 'next dev' },
+      ['api.js'],
+    ],
+    [
+      'prefers its own server around the build',
+      { build: 'next build', start: 'node api.js' },
+      ['api.js', 'sim/start-next.cjs'],
+    ],
     ['takes no build for such a server', { build: 'next build', start: 'node out/all.js' }, ['sim/start-next.cjs']],
-    ['takes no hidden file for such a server', { build: 'next build', start: 'node .next/all.js' }, ['sim/start-next.cjs']],
+    [
+      'takes no hidden file for such a server',
+      { build: 'next build', start: 'node .next/all.js' },
+      ['sim/start-next.cjs'],
+    ],
     ['is a library without a start script', { build: 'next build' }, []],
   ])('%s', (_claim, scripts, lines) => {
-    expect(startLinesOf(packageWith({ scripts, dependencies: { next: '*' } }, 'api.js', 'out/all.js', '.next/all.js'))).toEqual(lines);
+    expect(
+      startLinesOf(packageWith({ scripts, dependencies: { next: '*' } }, 'api.js', 'out/all.js', '.next/all.js')),
+    ).toEqual(lines);
   });
 
   it.each([
     ['13.4.0', 'next build --no-lint'],
     ['13.5.0', 'next experimental-compile'],
     ['14.10.0', 'next build --webpack --experimental-build-mode compile'],
-    ['15.3.0', 'next build --webpack --experimental-build-mode compile && next build --webpack --experimental-build-mode generate-env'],
+    [
+      '15.3.0',
+      'next build --webpack --experimental-build-mode compile && next build --webpack --experimental-build-mode generate-env',
+    ],
   ])('%s builds with `%s`', (version, line) => {
-    const service = packageWith({ dependencies: { next: '*' }, scripts: { build: 'next build --webpack' } }, { 'node_modules/next/package.json': { version } });
+    const service = packageWith(
+      { dependencies: { next: '*' }, scripts: { build: 'next build --webpack' } },
+      { 'node_modules/next/package.json': { version } },
+    );
     expect(findFramework(service)!.buildLine(service)).toBe(line);
   });
 });
@@ -46,14 +70,22 @@ it.each<[string, string[], string[], string[]]>([
   ['node ace serve', [], ['ace.js', 'bin/server.ts'], ['bin/server.ts']],
   ['node api.js serve', [], ['api.js', 'bin/server.ts'], ['api.js serve']],
   ['node api.js start', [], ['api.js', 'src/main.ts'], ['api.js start']],
-  ['fastify start -l info dist/app.js', [], ['src/app.ts', 'node_modules/fastify-cli/cli.js'], ['node_modules/fastify-cli/cli.js start src/app.ts']],
+  [
+    'fastify start -l info dist/app.js',
+    [],
+    ['src/app.ts', 'node_modules/fastify-cli/cli.js'],
+    ['node_modules/fastify-cli/cli.js start src/app.ts'],
+  ],
   ['remix-serve out/index.js', ['@remix-run/dev'], [], ['node_modules/@remix-run/serve/dist/cli.js out/index.js']],
 ])('starts `%s` with the packages %j and the files %j as %j', (start, packages, files, lines) => {
   const dependencies = Object.fromEntries(packages.map((name) => [name, '*']));
   expect(startLinesOf(packageWith({ scripts: { start }, dependencies }, ...files))).toEqual(lines);
 });
 
-it.each([['tsx', '--import tsx api.ts'], ['ts-node', 'api.ts']])('compiles decorators as %s does', (program, line) => {
+it.each([
+  ['tsx', '--import tsx api.ts'],
+  ['ts-node', 'api.ts'],
+])('compiles decorators as %s does', (program, line) => {
   const installed = { 'node_modules/reflect-metadata/package.json': { version: '0.2.0' } };
   expect(startLinesOf(packageWith({ scripts: { start: `${program} api.ts` } }, 'api.ts', installed))).toEqual([line]);
 });
@@ -68,9 +100,18 @@ it('ranks the services of a workspace by their web framework, start script, data
     frontdoor: { dependencies: { koa: '*' } },
     library: {},
   };
-  const files = Object.entries(members).map(([name, manifest]) => ({ [`${name}/package.json`]: manifest, [`${name}/index.js`]: '' }));
+  const files = Object.entries(members).map(([name, manifest]) => ({
+    [`${name}/package.json`]: manifest,
+    [`${name}/index.js`]: '',
+  }));
   const services = findServices(packageWith({ workspaces: ['*'] }, ...files));
-  expect(services.map(({ directory }) => path.basename(directory))).toEqual(['checkout', 'backend', 'api', 'a', 'frontdoor']);
+  expect(services.map(({ directory }) => path.basename(directory))).toEqual([
+    'checkout',
+    'backend',
+    'api',
+    'a',
+    'frontdoor',
+  ]);
 });
 
 it.each([
@@ -80,11 +121,21 @@ it.each([
   [{ exports: { './all': { node: { default: './dist/index.js' } } } }, { 'shared/all': 'shared/src/index.ts' }],
   [{}, {}],
 ])('replaces the unbuilt entries of a sibling with %j by %j', (entries, sources) => {
-  const service = packageWith({ dependencies: { shared: '*' } }, { 'shared/package.json': { name: 'shared', ...entries } }, 'shared/src/index.ts', 'shared/src/built.ts', 'shared/dist/built.js');
+  const service = packageWith(
+    { dependencies: { shared: '*' } },
+    { 'shared/package.json': { name: 'shared', ...entries } },
+    'shared/src/index.ts',
+    'shared/src/built.ts',
+    'shared/dist/built.js',
+  );
   expect(findUnbuiltSiblings(service, service.directory)).toEqual(sources);
 });
 
-it.each([['src/main.js', './sim/a.cjs'], ['dist/main.js', './sim/a.cjs'], ['build/main.js', '../sim/a.cjs']])('lets %s preload %s', (file, expected) => {
+it.each([
+  ['src/main.js', './sim/a.cjs'],
+  ['dist/main.js', './sim/a.cjs'],
+  ['build/main.js', '../sim/a.cjs'],
+])('lets %s preload %s', (file, expected) => {
   const service = packageWith({}, 'build/package.json', 'src/package.json');
   expect(importPathOf(service, { file, env: {}, args: [], nodeOptions: [] }, 'sim/a.cjs')).toBe(expected);
 });
@@ -105,11 +156,17 @@ it.each([
   ['codegen && remix vite:build', ['vite.config.ts'], ['remix vite:build', 'npm run build']],
 ])('tries the script `%s` only if it does more than the framework', (build, files, lines) => {
   const service = packageWith({ dependencies: { '@remix-run/dev': '*' }, scripts: { build } }, ...files);
-  expect(findBuilds(service, findFramework(service)).map(({ commands }) => joinCommands(service, commands))).toEqual(lines);
+  expect(findBuilds(service, findFramework(service)).map(({ commands }) => joinCommands(service, commands))).toEqual(
+    lines,
+  );
 });
 
 it('runs the build command of another package in its folder', () => {
   const service = packageWith({});
-  const commands = ['my db', ''].map((folder) => ({ line: 'make', directory: path.join(service.directory, folder), scripts: [] }));
+  const commands = ['my db', ''].map((folder) => ({
+    line: 'make',
+    directory: path.join(service.directory, folder),
+    scripts: [],
+  }));
   expect(joinCommands(service, commands)).toBe("(cd 'my db' && make) && make");
 });

@@ -44,7 +44,9 @@ it.each([
   [{}, { 'prisma-wasm': '5.11.0', '@prisma/adapter-pg': '6.0.0' }, ['@prisma/adapter-pg@5.11.0', 'pg@8']],
   [{ '@prisma/adapter-pg': '*' }, { pg: '8.0.0' }, ['prisma-wasm@npm:@prisma/client@5.11.0']],
 ])('with the dependencies %j and the installed versions %j, Prisma 5.9 lacks %j', (dependencies, versions, missing) => {
-  const installed = Object.entries({ ...versions, '@prisma/schema-engine-wasm': '6.19.0' }).map(([name, version]) => ({ [`node_modules/${name}/package.json`]: { version } }));
+  const installed = Object.entries({ ...versions, '@prisma/schema-engine-wasm': '6.19.0' }).map(([name, version]) => ({
+    [`node_modules/${name}/package.json`]: { version },
+  }));
   const service = packageWith({ dependencies }, prismaFiles('5.9.1', 'postgresql'), ...installed);
   expect([...listMissingPackages(service, findPrisma(service)!).values()].flat()).toEqual(missing);
 });
@@ -55,5 +57,11 @@ it('reads the variable and the seed command from a config file', () => {
     'other/draft.prisma': '',
     'prisma.config.ts': "// seed: 'old'\nseed: 'tsx seed.ts',\nurl: env('SHOP_URL'),",
   });
-  expect(findPrisma(service)).toMatchObject({ variable: 'SHOP_URL', seed: 'tsx seed.ts', tables: 'db/schema.prisma', isConfigured: true, hasNativeEngine: false });
+  expect(findPrisma(service)).toMatchObject({
+    variable: 'SHOP_URL',
+    seed: 'tsx seed.ts',
+    tables: 'db/schema.prisma',
+    isConfigured: true,
+    hasNativeEngine: false,
+  });
 });

@@ -38,9 +38,15 @@ let results: Record<keyof typeof URLS, any>;
 beforeAll(() => {
   const engines = ['postgresql', 'mysql', 'sqlite'].flatMap((dialect) => {
     const stem = `node_modules/@prisma/client/runtime/query_engine_bg.${dialect}`;
-    return [[`${stem}.js`, ENGINE], [`${stem}.wasm`, EMPTY_WASM]];
+    return [
+      [`${stem}.js`, ENGINE],
+      [`${stem}.wasm`, EMPTY_WASM],
+    ];
   });
-  const adapters = ['pg', 'mariadb', 'libsql'].map((name) => [`node_modules/@prisma/adapter-${name}/index.js`, ADAPTER]);
+  const adapters = ['pg', 'mariadb', 'libsql'].map((name) => [
+    `node_modules/@prisma/adapter-${name}/index.js`,
+    ADAPTER,
+  ]);
   const cwd = projectWith({
     ...Object.fromEntries([...engines, ...adapters]),
     'node_modules/@prisma/client/package.json': {},
@@ -56,8 +62,19 @@ it('adds the request id that older clients leave out', () => {
 });
 
 it("gives pg the native engine's pool settings, or those of the URL", () => {
-  expect(results.defaults.settings).toEqual({ connectionString: 'postgres://db/shop', max: 5, connectionTimeoutMillis: 10_000, query_timeout: 0, allowExitOnIdle: true });
-  expect(results.tuned.settings).toMatchObject({ max: 2, connectionTimeoutMillis: 3_000, query_timeout: 4_000, options: '-c search_path="sales"' });
+  expect(results.defaults.settings).toEqual({
+    connectionString: 'postgres://db/shop',
+    max: 5,
+    connectionTimeoutMillis: 10_000,
+    query_timeout: 0,
+    allowExitOnIdle: true,
+  });
+  expect(results.tuned.settings).toMatchObject({
+    max: 2,
+    connectionTimeoutMillis: 3_000,
+    query_timeout: 4_000,
+    options: '-c search_path="sales"',
+  });
 });
 
 it('watches new connections for timeouts only if the URL has one', () => {
@@ -65,7 +82,17 @@ it('watches new connections for timeouts only if the URL has one', () => {
 });
 
 it('gives MariaDB the decoded parts of the URL', () => {
-  expect(results.mysql.settings).toEqual({ host: 'db', port: 3306, user: 'ann', password: 'a@b', database: 'shop', allowPublicKeyRetrieval: true, connectionLimit: 5, socketTimeout: 4_000, acquireTimeout: 10_000 });
+  expect(results.mysql.settings).toEqual({
+    host: 'db',
+    port: 3306,
+    user: 'ann',
+    password: 'a@b',
+    database: 'shop',
+    allowPublicKeyRetrieval: true,
+    connectionLimit: 5,
+    socketTimeout: 4_000,
+    acquireTimeout: 10_000,
+  });
 });
 
 it('opens a SQLite file relative to the schema', () => {

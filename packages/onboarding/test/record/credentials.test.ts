@@ -91,5 +91,7 @@ it('a key stays only if a reply has supplied it before its first use', () => {
 it('a value of .env.test is masked only if it replaces a key of the scenario', () => {
   const ofTests = { API_KEY: 'abcd1234', TITLE: 'title-of-the-tests', OTHER_KEY: 'only-for-the-tests' };
   const mask = maskOf({ settings: { API_KEY: 'a', TITLE: 'b' }, ofTests });
-  expect(mask.apply(Object.values(ofTests).join(' '))).toBe('masked-API_KEY-value title-of-the-tests only-for-the-tests');
+  expect(mask.apply(Object.values(ofTests).join(' '))).toBe(
+    'masked-API_KEY-value title-of-the-tests only-for-the-tests',
+  );
 });

@@ -24,12 +24,27 @@ function trafficOf(calls: object[][], servicePort?: number): Traffic {
 }
 
 it.each([
-  ['a handler that another one calls is a mock', [call('a', 'shop'), call('b', 'bank', 'shop'), call('c', 'bank')], undefined, ['a', 'bc', '']],
+  [
+    'a handler that another one calls is a mock',
+    [call('a', 'shop'), call('b', 'bank', 'shop'), call('c', 'bank')],
+    undefined,
+    ['a', 'bc', ''],
+  ],
   ["the scenario's port selects the service", [call('a', 'shop'), call('b', 'bank')], 81, ['b', 'a', '']],
   ['a port without requests selects nothing', [call('a', 'shop'), call('b', 'bank')], 3000, ['ab', '', '']],
-  ['a call of the service to itself is left out', [call('a', 'shop'), call('b', 'shop', 'shop')], undefined, ['a', '', '']],
+  [
+    'a call of the service to itself is left out',
+    [call('a', 'shop'), call('b', 'shop', 'shop')],
+    undefined,
+    ['a', '', ''],
+  ],
   ['a request without a response is set aside', [call('a', 'shop').slice(0, -1)], undefined, ['', '', 'a']],
-  ['requests are in the order of their start', [call('a', 'shop', undefined, 2), call('b', 'shop', undefined, 1)], 80, ['ba', '', '']],
+  [
+    'requests are in the order of their start',
+    [call('a', 'shop', undefined, 2), call('b', 'shop', undefined, 1)],
+    80,
+    ['ba', '', ''],
+  ],
 ])('%s', (_claim, calls, port, ids) => {
   const { exchanges, others, unanswered } = trafficOf(calls, port);
   expect([exchanges, others, unanswered].map((list) => list.map(({ id }) => id).join(''))).toEqual(ids);
@@ -51,9 +66,17 @@ it('knows the body and the client of a request, also without TCP', () => {
 });
 
 it.each([
-  [1, 99, true], [1, 100, false], [1, 110, false], [1, 111, true], [2, 105, true], [2, 200, true], [2, 201, false],
+  [1, 99, true],
+  [1, 100, false],
+  [1, 110, false],
+  [1, 111, true],
+  [2, 105, true],
+  [2, 200, true],
+  [2, 201, false],
 ])('a write of process %i at %i ms is direct, if process 1 serves at 100 and 200 ms: %s', (pid, atMillis, isDirect) => {
-  expect(isDirectWrite([exchangeOf({ atMillis: 100 }), exchangeOf({ atMillis: 200 })], { pid, atMillis })).toBe(isDirect);
+  expect(isDirectWrite([exchangeOf({ atMillis: 100 }), exchangeOf({ atMillis: 200 })], { pid, atMillis })).toBe(
+    isDirect,
+  );
 });
 
 it('a process that only serves makes no direct writes', () => {

@@ -28,8 +28,16 @@ it('leaves out pages that only renew a cookie, and sends its earlier value', () 
   expect(sent).toEqual([0, 1, 4].map((value) => `theme=dark; session=${value}`));
 });
 
-it.each([['id=old', false], ['id=new', false], ['id=', true], ['id=csrf', true]])('records an image that replaces id=old with %s: %s', (cookie, isRecorded) => {
-  const image = exchangeOf({ headers: { 'sec-fetch-dest': 'image', cookie: 'id=old' } }, { headers: { 'set-cookie': cookie } });
+it.each([
+  ['id=old', false],
+  ['id=new', false],
+  ['id=', true],
+  ['id=csrf', true],
+])('records an image that replaces id=old with %s: %s', (cookie, isRecorded) => {
+  const image = exchangeOf(
+    { headers: { 'sec-fetch-dest': 'image', cookie: 'id=old' } },
+    { headers: { 'set-cookie': cookie } },
+  );
   expect(withoutIncidental([image, exchangeOf({ headers: { 'x-token': 'csrf' } })])).toHaveLength(isRecorded ? 2 : 1);
 });
 

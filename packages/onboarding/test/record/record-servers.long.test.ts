@@ -66,7 +66,7 @@ describe('barksim record', () => {
   });
 
   it('serves any host, user and database with the temporary PostgreSQL, even after the system clock was set', async () => {
-vi.spyOn(performance, 'timeOrigin', 'get').mockReturnValue(performance.timeOrigin + 60_000);
+    vi.spyOn(performance, 'timeOrigin', 'get').mockReturnValue(performance.timeOrigin + 60_000);
     writeScenario(DATABASE);
     const { stdout } = await record(`
       import pg from 'pg';
@@ -94,11 +94,7 @@ vi.spyOn(performance, 'timeOrigin', 'get').mockReturnValue(performance.timeOrigi
         "import { post } from './shop.mjs'; test('echo', () => post('/echo', [process.env.NODE_ENV]));",
       );
     installVitest();
-await runRecord([
-      'sh',
-      '-c',
-      `NODE_OPTIONS=--no-warnings node_modules/.bin/vitest run --globals --pool ${pool}`,
-    ]);
+    await runRecord(['sh', '-c', `NODE_OPTIONS=--no-warnings node_modules/.bin/vitest run --globals --pool ${pool}`]);
     expect(readEntries().map(({ request }) => request.postData.text)).toEqual(['["test"]', '["test"]']);
   });
 

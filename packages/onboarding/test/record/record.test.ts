@@ -24,8 +24,16 @@ function sign(key: string): string {
 describe('barksim record', () => {
   it.each([
     ['sim/service.sql', 'mine', 'the recording would replace sim/service.sql'],
-    ['sim/service.sim.mjs', "export default { name: 'shop', draw() {}, build() {} };", 'unknown scenario "service"; run `barksim init` first'],
-    ['sim/service.sim.mjs', "export default { name: 'service', draw() {}, build() {} };", 'the scenario service has no service'],
+    [
+      'sim/service.sim.mjs',
+      "export default { name: 'shop', draw() {}, build() {} };",
+      'unknown scenario "service"; run `barksim init` first',
+    ],
+    [
+      'sim/service.sim.mjs',
+      "export default { name: 'service', draw() {}, build() {} };",
+      'the scenario service has no service',
+    ],
   ])('does not start if %s has `%s`', async (file, text, message) => {
     write(file, text);
     await expect(runRecord(['true'])).rejects.toThrow(message);
@@ -51,7 +59,7 @@ describe('barksim record', () => {
       process.kill(process.pid, 'SIGKILL');`);
     expect(stdout).toContain('Left out 1 request to other servers than the service, such as GET /charges.');
     expect(stdout).toContain('4 requests, with 2 successful writes.\nThe command');
-expect(stdout).toMatch(/To use it, run `barksim init`\.\n$/);
+    expect(stdout).toMatch(/To use it, run `barksim init`\.\n$/);
     expect(stdout).toContain('The command failed with SIGKILL.');
     expect(readEntries()).toMatchObject([
       {

@@ -4,7 +4,16 @@ import type { Session } from '../../src/record/session.ts';
 import { exchangeOf } from '../support/exchanges.ts';
 import { packageWith } from '../support/project-folder.ts';
 
-const SESSION: Session = { end: 0, exchanges: [], others: [], unanswered: [], mails: [], fixtures: undefined, actions: new Map(), refusedPorts: [] };
+const SESSION: Session = {
+  end: 0,
+  exchanges: [],
+  others: [],
+  unanswered: [],
+  mails: [],
+  fixtures: undefined,
+  actions: new Map(),
+  refusedPorts: [],
+};
 
 it('shows the codes and links of a mail that has only HTML', () => {
   const html = '<style>p {}</style><p>Code 1234</p>\n<a href="http://shop/?a&#x3D;1&amp;b=2">Confirm</a>';
@@ -27,8 +36,16 @@ it.each<[string, Partial<Session>, string[]]>([
   ['a refused web API', { refusedPorts: [443] }, ['give the scenario a stub']],
   ['a refused server', { refusedPorts: [443, 5433] }, ['add the port to `localhost`']],
   ['requests to a mock', { others: [exchangeOf(), exchangeOf()] }, ['2 requests to other servers']],
-  ['a missing response', { unanswered: [exchangeOf({ url: 'http://shop/a?key=1' })] }, ['1 request without a complete response, such as POST /a.']],
-  ['omitted rows', { fixtures: { option: 'sql', text: '', rowCount: 0, omitted: [CONFLICT, CONFLICT] } }, ['2 writes to users: an earlier row']],
+  [
+    'a missing response',
+    { unanswered: [exchangeOf({ url: 'http://shop/a?key=1' })] },
+    ['1 request without a complete response, such as POST /a.'],
+  ],
+  [
+    'omitted rows',
+    { fixtures: { option: 'sql', text: '', rowCount: 0, omitted: [CONFLICT, CONFLICT] } },
+    ['2 writes to users: an earlier row'],
+  ],
 ])('says what a recording lacks after %s', (_cause, fields, lines) => {
   expect(describeGaps({ ...SESSION, ...fields })).toEqual(lines.map((line) => expect.stringContaining(line)));
 });

@@ -25,7 +25,10 @@ it("come from the scenario's first process that is neither a server nor a stub",
 });
 
 it.each([
-  ['npm t', { B: 'test' }], ['npm run check', { B: 'test' }], ['npm run verify', { B: 'test' }], ['npm start', {}],
+  ['npm t', { B: 'test' }],
+  ['npm run check', { B: 'test' }],
+  ['npm run verify', { B: 'test' }],
+  ['npm start', {}],
 ])('`%s` gets %j from .env.test', (line, variables) => {
   const scripts = { check: 'jest', verify: 'node --test', start: 'node main.js' };
   const directory = projectWith({ 'package.json': { scripts }, '.env.test': 'A=same\nB=test' });
@@ -33,7 +36,13 @@ it.each([
   expect(findTestSettings(surroundings, line.split(' '))).toEqual(variables);
 });
 
-it.each([[{}, [3307]], [{ DB_PORT: '3308' }, [3307, 3308]]])('with %j in .env.test, the database has the ports %j', (ofTests, ports) => {
+it.each([
+  [{}, [3307]],
+  [{ DB_PORT: '3308' }, [3307, 3308]],
+])('with %j in .env.test, the database has the ports %j', (ofTests, ports) => {
   const surroundings = { settings: { DB_PORT: '3307' }, servers: [{ setup: { kind: 'mysql' }, ports: [3307] }] };
-  expect(withTestSettings(surroundings as unknown as Surroundings, ofTests)).toMatchObject({ settings: ofTests, servers: [{ ports }] });
+  expect(withTestSettings(surroundings as unknown as Surroundings, ofTests)).toMatchObject({
+    settings: ofTests,
+    servers: [{ ports }],
+  });
 });

@@ -31,6 +31,10 @@ it('lists the shortest paths first, without installed packages', () => {
   expect(findFiles(root, '**/*.js')).toEqual(['b.js', 'c.js', 'a/a.js']);
 });
 
-it.each([['5.9.1', false], ['5.11.0', true], ['10.0.0', true]])('version %s is at least 5.11.0: %s', (version, expected) => {
+it.each([
+  ['5.9.1', false],
+  ['5.11.0', true],
+  ['10.0.0', true],
+])('version %s is at least 5.11.0: %s', (version, expected) => {
   expect(isAtLeast(version, '5.11.0')).toBe(expected);
 });

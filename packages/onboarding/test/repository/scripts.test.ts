@@ -25,6 +25,11 @@ it.each([
   expect(commandsIn(owner, line).map(({ words }) => words.join(' '))).toEqual(commands);
 });
 
-it.each([['npm run db', ['db']], ['run-s db*', ['db', 'db:drop']], ['yarn lint *.js', []], ['echo db', []]])('`%s` calls the scripts %j', (all, names) => {
+it.each([
+  ['npm run db', ['db']],
+  ['run-s db*', ['db', 'db:drop']],
+  ['yarn lint *.js', []],
+  ['echo db', []],
+])('`%s` calls the scripts %j', (all, names) => {
   expect(scriptsRunBy(packageWith({ scripts: { all, db: 'a', 'db:drop': 'b' } }), 'all')).toEqual(['all', ...names]);
 });

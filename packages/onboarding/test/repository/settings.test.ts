@@ -4,7 +4,13 @@ import { readConfigTemplates, readSettings, readTestSettings } from '../../src/r
 import { projectWith } from '../support/project-folder.ts';
 
 it("prefers a package's variables to those of its repository", () => {
-  const root = projectWith({ '.git/HEAD': '', '.env.example': 'A=far\nB=far', 'api/.env.example': 'A=near', '.env.test': 'C=far\nD=$C', 'api/.env.test': 'C=near' });
+  const root = projectWith({
+    '.git/HEAD': '',
+    '.env.example': 'A=far\nB=far',
+    'api/.env.example': 'A=near',
+    '.env.test': 'C=far\nD=$C',
+    'api/.env.test': 'C=near',
+  });
   expect(readSettings(path.join(root, 'api')).env).toEqual({ A: 'near', B: 'far' });
   expect(readTestSettings(path.join(root, 'api'))).toEqual({ C: 'near', D: 'near' });
 });
@@ -23,7 +29,10 @@ it.each([
   ['my-app', { db: undefined, 'my-app': undefined }],
   [undefined, { db: undefined }],
 ])('takes the variables of the compose service %s, among the builds %j', (chosen, builds) => {
-  const services = Object.entries(builds).map(([name, build]) => [name, { build, environment: { NAME: name, EMPTY: null } }]);
+  const services = Object.entries(builds).map(([name, build]) => [
+    name,
+    { build, environment: { NAME: name, EMPTY: null } },
+  ]);
   const { env, files } = readSettings(projectWith({ 'compose.yml': { services: Object.fromEntries(services) } }));
   expect(env).toEqual({ NAME: chosen });
   expect(files).toHaveLength(chosen === undefined ? 0 : 1);
@@ -31,12 +40,20 @@ it.each([
 
 it('finds the SQL that a compose file gives a database', () => {
   const mount = (name: string): string => `./${name}:/docker-entrypoint-initdb.d/${name}`;
-  const services = { other: { image: 'mongo', volumes: [mount('a.sql')] }, db: { image: 'postgres:17', volumes: ['a.sql', 'a.sh', 'sql', 'shell'].map(mount) } };
+  const services = {
+    other: { image: 'mongo', volumes: [mount('a.sql')] },
+    db: { image: 'postgres:17', volumes: ['a.sql', 'a.sh', 'sql', 'shell'].map(mount) },
+  };
   const root = projectWith({ 'compose.yml': { services }, 'a.sql': '', 'a.sh': '', 'sql/1.sql': '', 'shell/1.sh': '' });
   expect(readSettings(root).initialSql.map((file) => path.relative(root, file))).toEqual(['a.sql', 'sql']);
 });
 
 it('finds the config templates that nobody has copied', () => {
-  const root = projectWith({ 'config.example.json': '{}', 'knexfile.js.dist': '', 'knexfile.js': '', 'data.sample.json': '' });
+  const root = projectWith({
+    'config.example.json': '{}',
+    'knexfile.js.dist': '',
+    'knexfile.js': '',
+    'data.sample.json': '',
+  });
   expect(readConfigTemplates(root)).toEqual([['config.json', '{}']]);
 });

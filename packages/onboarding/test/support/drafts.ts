@@ -19,8 +19,22 @@ export function draftOf(service: Package, settings: Variables = {}, start: Parti
 /** By default, the service listens on port 4000, and does nothing else. */
 export function dryRunWith(fields: Partial<DryRun> = {}): DryRun {
   return {
-    unset: [], connections: [], logins: [], tlsRequests: [], tables: [], databaseFolders: [], secrets: [], ports: [4000],
-    routes: [], requests: [], responses: [], hasBooted: true, output: [], report: reportWith(), gaps: [], lacksWrites: true,
+    unset: [],
+    connections: [],
+    logins: [],
+    tlsRequests: [],
+    tables: [],
+    databaseFolders: [],
+    secrets: [],
+    ports: [4000],
+    routes: [],
+    requests: [],
+    responses: [],
+    hasBooted: true,
+    output: [],
+    report: reportWith(),
+    gaps: [],
+    lacksWrites: true,
     ...fields,
   };
 }

@@ -7,10 +7,21 @@ export interface Message {
 }
 
 /** Returns a request that process 1 has sent to itself. It gets status 201 after 10 ms. */
-export function exchangeOf(request: Message & Partial<Omit<Exchange, 'headers'>> = {}, response: Message = {}): Exchange {
+export function exchangeOf(
+  request: Message & Partial<Omit<Exchange, 'headers'>> = {},
+  response: Message = {},
+): Exchange {
   const { body = '', atMillis = 0, ...fields } = request;
   return {
-    kind: 'request', id: '1', pid: 1, clientPid: 1, handler: 'shop', port: 80, clientPort: 50_000, method: 'POST', url: 'http://shop/orders',
+    kind: 'request',
+    id: '1',
+    pid: 1,
+    clientPid: 1,
+    handler: 'shop',
+    port: 80,
+    clientPort: 50_000,
+    method: 'POST',
+    url: 'http://shop/orders',
     ...fields,
     atMillis,
     headers: headersOf(request),

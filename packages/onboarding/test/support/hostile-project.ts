@@ -82,4 +82,3 @@ export function writeScenario(workload = ''): void {
       export default defineScenario({ name: 'service', nodes: { service: nodeProcess('server.js') }, ${workload} });`,
   });
 }
-

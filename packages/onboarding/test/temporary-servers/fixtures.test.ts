@@ -17,23 +17,43 @@ function write(table: string, after: string, before: string | null = null): RowW
 }
 
 it('keeps each inserted row once, with its last values, and omits updates of other rows', () => {
-  const writes = [write('users', 'a'), write('users', 'x'), write('users', 'b', 'a'), write('users', 'c', 'b'), write('users', 'x'), write('carts', 'y', 'x')];
+  const writes = [
+    write('users', 'a'),
+    write('users', 'x'),
+    write('users', 'b', 'a'),
+    write('users', 'c', 'b'),
+    write('users', 'x'),
+    write('carts', 'y', 'x'),
+  ];
   expect(applyUpdates(writes)).toEqual({
-    rows: [{ table: 'users', after: 'c' }, { table: 'users', after: 'x' }],
+    rows: [
+      { table: 'users', after: 'c' },
+      { table: 'users', after: 'x' },
+    ],
     omitted: [{ table: 'carts', omission: 'update' }],
   });
 });
 
 describe('PostgreSQL', () => {
   it("reads the clients' writes from the server log", async () => {
-    const lines = [7, 8].map((session) => `LOG:  barksim-write ${JSON.stringify({ ...write('users', 'é'), pid: undefined, session })}`);
+    const lines = [7, 8].map(
+      (session) => `LOG:  barksim-write ${JSON.stringify({ ...write('users', 'é'), pid: undefined, session })}`,
+    );
     const folder = projectWith({ log: ['LOG:  ready', ...lines].join('\n') });
     expect(await postgres.readWrites(path.join(folder, 'log'), PIDS)).toEqual([write('users', 'é')]);
   });
 
-  it.each([[[], ''], [['insert;'], 'set session_replication_role = replica;\ninsert;\nsetval;\n']])('saves the accepted statements %j', (inserts, text) => {
+  it.each([
+    [[], ''],
+    [['insert;'], 'set session_replication_role = replica;\ninsert;\nsetval;\n'],
+  ])('saves the accepted statements %j', (inserts, text) => {
     const run = (): string => JSON.stringify({ inserts, sequences: ['setval;'], omitted: [] });
-    expect(postgres.exportFixtures([write('users', 'b', 'a')], run)).toEqual({ option: 'sql', text, rowCount: inserts.length, omitted: [{ table: 'users', omission: 'update' }] });
+    expect(postgres.exportFixtures([write('users', 'b', 'a')], run)).toEqual({
+      option: 'sql',
+      text,
+      rowCount: inserts.length,
+      omitted: [{ table: 'users', omission: 'update' }],
+    });
   });
 });
 
@@ -47,14 +67,28 @@ describe('MySQL', () => {
     const statements: string[] = [];
     const catalog: Record<string, string[][]> = {
       tables: [['shop', 'users']],
-      columns: [['shop', 'users', 'a', type], ['shop', 'carts', 'other', type], ['blog', 'users', 'other', type]],
+      columns: [
+        ['shop', 'users', 'a', type],
+        ['shop', 'carts', 'other', type],
+        ['blog', 'users', 'other', type],
+      ],
       triggers: triggers.map((name) => ['shop', name]),
     };
-    mysql.watchTables(administrator((sql) => catalog[/information_schema\.(\w+)/.exec(sql)![1]!]!, (sql) => statements.push(sql)));
+    mysql.watchTables(
+      administrator(
+        (sql) => catalog[/information_schema\.(\w+)/.exec(sql)![1]!]!,
+        (sql) => statements.push(sql),
+      ),
+    );
     return statements;
   }
 
-  it.each([['blob', 'hex(new.`a`)'], ['bit', 'new.`a` + 0'], ['timestamp', 'convert_tz(new.`a`'], ['text', 'convert(new.`a` using']])('logs a %s column with %s', (type, expression) => {
+  it.each([
+    ['blob', 'hex(new.`a`)'],
+    ['bit', 'new.`a` + 0'],
+    ['timestamp', 'convert_tz(new.`a`'],
+    ['text', 'convert(new.`a` using'],
+  ])('logs a %s column with %s', (type, expression) => {
     const [onInsert, onUpdate] = watch(type);
     expect(onInsert).toContain(expression);
     expect(onInsert).not.toMatch(/old\.|other/);
@@ -68,22 +102,51 @@ describe('MySQL', () => {
   });
 
   it("reads the clients' writes, each in one line", () => {
-    const rows = [['7', '5', 'users', null, '610A'], ['8', '5', 'users', null, '61'], ['7', '5', 'users', '61', '62']];
-    expect(mysql.readWrites(administrator(() => rows), PIDS)).toEqual([write('users', 'a\\n'), write('users', 'b', 'a')]);
+    const rows = [
+      ['7', '5', 'users', null, '610A'],
+      ['8', '5', 'users', null, '61'],
+      ['7', '5', 'users', '61', '62'],
+    ];
+    expect(
+      mysql.readWrites(
+        administrator(() => rows),
+        PIDS,
+      ),
+    ).toEqual([write('users', 'a\\n'), write('users', 'b', 'a')]);
   });
 
   it('inserts a row after the one that it refers to, and says why it omits the others', () => {
-    const codes: Record<string, string | undefined> = { carts: '1452', users: undefined, gifts: '1452', tags: '1062', extra: '1146', logs: '1406' };
+    const codes: Record<string, string | undefined> = {
+      carts: '1452',
+      users: undefined,
+      gifts: '1452',
+      tags: '1062',
+      extra: '1146',
+      logs: '1406',
+    };
     const attempt = (sql: string): object => {
       const table = sql.split('`')[1]!;
       if (table === 'users') codes['carts'] = undefined;
       return codes[table] === undefined ? {} : { error: { code: codes[table] } };
     };
     const writes = Object.keys(codes).map((table) => write(table, 'id = 1'));
-    const { text, rowCount, omitted } = mysql.exportFixtures(writes, administrator(() => [], attempt), 'shop');
-    expect(text.split('\n').slice(1)).toEqual(['insert into `users` set id = 1;', 'insert into `carts` set id = 1;', '']);
+    const { text, rowCount, omitted } = mysql.exportFixtures(
+      writes,
+      administrator(() => [], attempt),
+      'shop',
+    );
+    expect(text.split('\n').slice(1)).toEqual([
+      'insert into `users` set id = 1;',
+      'insert into `carts` set id = 1;',
+      '',
+    ]);
     expect(rowCount).toBe(2);
-    expect(omitted.map(({ table, omission }) => `${table} ${omission}`)).toEqual(['gifts dangling', 'tags conflict', 'extra no-table', 'logs invalid']);
+    expect(omitted.map(({ table, omission }) => `${table} ${omission}`)).toEqual([
+      'gifts dangling',
+      'tags conflict',
+      'extra no-table',
+      'logs invalid',
+    ]);
   });
 });
 
@@ -97,14 +160,43 @@ describe('MongoDB', () => {
   it.each<[string, string, BsonDocument, BsonDocument, object[]]>([
     ['insert', 'one document at a time', { documents }, {}, [0, 1, 2].map(insertOf)],
     ['insert', 'up to its first error', { documents }, { writeErrors: [{ index: 1 }] }, [insertOf(0)]],
-    ['insert', 'past an error, if it is unordered', { documents, ordered: false }, { writeErrors: [{ index: 1 }] }, [0, 2].map(insertOf)],
+    [
+      'insert',
+      'past an error, if it is unordered',
+      { documents, ordered: false },
+      { writeErrors: [{ index: 1 }] },
+      [0, 2].map(insertOf),
+    ],
     ['insert', 'not if it has failed', { documents }, { ok: 0 }, []],
-    ['update', 'with the id of an upsert', { updates: [{ q, u }, { q, u }] }, { n: 2, upserted: [{ index: 1, _id: 9 }] }, [updateOf({}), updateOf({ _id: 9 })]],
+    [
+      'update',
+      'with the id of an upsert',
+      {
+        updates: [
+          { q, u },
+          { q, u },
+        ],
+      },
+      { n: 2, upserted: [{ index: 1, _id: 9 }] },
+      [updateOf({}), updateOf({ _id: 9 })],
+    ],
     ['update', 'not without a match', { updates: [{ q, u }] }, { n: 0 }, []],
-    ['findAndModify', 'for the same document', { query: q, update: u }, { lastErrorObject: { n: 1 }, value: { _id: 9 } }, [updateOf({ _id: 9 })]],
+    [
+      'findAndModify',
+      'for the same document',
+      { query: q, update: u },
+      { lastErrorObject: { n: 1 }, value: { _id: 9 } },
+      [updateOf({ _id: 9 })],
+    ],
     ['findAndModify', 'not without a match', { update: u }, { lastErrorObject: { n: 0 } }, []],
     ['findAndModify', 'not if it removes', { remove: true }, { lastErrorObject: { n: 1 } }, []],
-    ['createIndexes', 'only for unique ones', { indexes: [{ name: 'a' }, { unique: true }] }, {}, [{ createIndexes: 'users', indexes: [{ unique: true }] }]],
+    [
+      'createIndexes',
+      'only for unique ones',
+      { indexes: [{ name: 'a' }, { unique: true }] },
+      {},
+      [{ createIndexes: 'users', indexes: [{ unique: true }] }],
+    ],
   ])('repeats `%s`, but %s', (name, _claim, body, reply, writes) => {
     expect(writesOf({ name, collection: 'users', body } as MongoCommand, reply)).toEqual(writes);
   });

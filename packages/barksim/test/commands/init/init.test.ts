@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, it } from 'vitest';
-import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../../test-kit.ts';
+import { filesIn, sized, SLOW, workingDirectory, writeProject } from '../../../../../test-kit.ts';
 import { forOnboarding } from '../../../src/cli/onboarding-terminal.ts';
 import { createTerminal, type Terminal } from '../../../src/output/terminal.ts';
 import { COUNTER } from '../../support/counter-template.ts';
@@ -12,11 +12,13 @@ import { installPackages } from '../../support/install-packages.ts';
 import { barksim, parsed, spawnBarksim } from '../../support/run-barksim.ts';
 
 function outputOfNode(...args: string[]): string {
-  return spawnSync(process.execPath, args, { cwd: workingDirectory(), encoding: 'utf8' }).stdout;
+  const env = { ...process.env, BARKSIM_SEEDS: String(sized(5, 200)) };
+  return spawnSync(process.execPath, args, { cwd: workingDirectory(), env, encoding: 'utf8' }).stdout;
 }
 
 function terminalWith(typed: string, terminals: readonly string[]): Terminal {
-  const open = (name: string): PassThrough => Object.assign(new PassThrough(), { isTTY: terminals.includes(name), hasColors: () => false });
+  const open = (name: string): PassThrough =>
+    Object.assign(new PassThrough(), { isTTY: terminals.includes(name), hasColors: () => false });
   const streams = { stdin: open('stdin').end(typed), stdout: open('stdout'), stderr: open('stderr') };
   return createTerminal(streams as unknown as NodeJS.Process, {}, 'barksim');
 }
@@ -66,22 +68,36 @@ it('gives a pull request fixed seeds and the saved failures, and the nightly run
   // Saves a failure of a bug, and then fixes the bug.
   const broken = "export default { ...correct, build: (plan) => correct.build(plan, 'answers-before-saving') };";
   writeProject({ 'sim/counter.sim.ts': COUNTER.replace('export default', 'const correct =') + broken });
-  await barksim(['fuzz', 'counter', '--bail', '--no-shrink']);
+  await barksim(['fuzz', 'counter', '--bail']);
   writeProject({ 'sim/counter.sim.ts': COUNTER });
   const workflow = fs.readFileSync(path.join(workingDirectory(), '.github/workflows/barksim.yml'), 'utf8');
   const argumentsFor = (event: string, runNumber: string): string[] => {
-    const [, line] = new RegExp(`event_name == '${event}'.*\\n +run: .*? barksim (.*) --reporter github`).exec(workflow)!;
+    const [, line] = new RegExp(`event_name == '${event}'.*\\n +run: .*? barksim (.*) --reporter github`).exec(
+      workflow,
+    )!;
     const env = { SCENARIO: 'counter', GITHUB_RUN_NUMBER: runNumber };
-    return spawnSync('/bin/sh', ['-c', `echo ${line} --json`], { env, encoding: 'utf8' }).stdout.trim().split(' ');
+    return spawnSync('/bin/sh', ['-c', `echo ${line} --json`], { env, encoding: 'utf8' })
+      .stdout.trim()
+      .split(' ');
   };
   expect(argumentsFor('pull_request', '2')).toEqual(argumentsFor('pull_request', '1'));
   const pullRequest = parsed(await barksim(argumentsFor('pull_request', '1')));
   expect(pullRequest.seedsRun).toBe(100);
-  expect(pullRequest.recorded).toHaveLength(1);
+  expect(pullRequest.saved).toMatchObject([{ property: null }]);
   expect(workflow).toMatch(/--seeds 100 --out .*\n.*\n +timeout-minutes: 15\n/);
-  const night = await barksim([...argumentsFor('schedule', '7'), '--bug', 'answers-before-saving', '--bail', '--no-shrink']);
+  const night = await barksim([
+    ...argumentsFor('schedule', '7'),
+    '--bug',
+    'answers-before-saving',
+    '--bail',
+    '--no-shrink',
+  ]);
   expect(parsed(night).failures).toMatchObject([
-    { property: 'linearizable', seed: expect.stringMatching(/^7\d{6}$/), file: expect.stringMatching(/^barksim-failures/) },
+    {
+      property: 'linearizable',
+      seed: expect.stringMatching(/^7\d{6}$/),
+      file: expect.stringMatching(/^barksim-failures/),
+    },
   ]);
   expect(workflow).toMatch(/path: \|\n +barksim-failures\n +sim\/failures\n$/);
 });
