@@ -15,7 +15,8 @@ import { compileTypeScript } from '@barksim/processes/compile-typescript';
 import { clearResolverCaches, compilerOptionsOf, findModule, isTypeScript } from '@barksim/processes/find-module';
 import type { OxcError } from 'oxc-transform';
 
-const DECORATORS = import.meta.resolve('@barksim/processes/decorators');
+/** Only on demand, because the hooks thread of Node.js 20 cannot resolve it. The bundle has a plain URL instead. */
+const decoratorsUrl = (): string => import.meta.resolve('@barksim/processes/decorators');
 
 /** The `package.json` of the package that answers to the name `barksim`. */
 let manifestUrl: string;
@@ -94,7 +95,7 @@ export function load(
   const inlineMap = Buffer.from(JSON.stringify(map)).toString('base64');
   // At the end, which keeps the lines.
   const helpers = code.includes('babelHelpers.')
-    ? `import { DECORATOR_HELPERS as babelHelpers } from ${JSON.stringify(DECORATORS)};`
+    ? `import { DECORATOR_HELPERS as babelHelpers } from ${JSON.stringify(decoratorsUrl())};`
     : '';
   return {
     format: 'module',
