@@ -28,10 +28,10 @@ export function registerTypeScriptHooks(manifestUrl: string = OWN_MANIFEST): Pro
 async function register(manifestUrl: string): Promise<void> {
   // Before a module can keep a reference to a function of Node.js.
   trapModules();
-  if (registerHooks === undefined)
-    return module.register(import.meta.resolve('../dist/typescript-hooks.js'), { data: manifestUrl });
+  const data = { manifestUrl, decoratorsUrl: import.meta.resolve('@barksim/processes/decorators') };
+  if (registerHooks === undefined) return module.register(import.meta.resolve('../dist/typescript-hooks.js'), { data });
   const { initialize, load, resolve } = await import('./typescript-hooks.ts');
-  initialize(manifestUrl);
+  initialize(data);
   registerHooks({ load, resolve });
 }
 
@@ -41,6 +41,7 @@ let reloadCount = 0;
 onProjectChange(() => {
   if (registration === undefined) return;
   reloadCount += 1;
+  // A limit of Node.js: if an imported file is just `module.exports = require(…)`, it's empty when it is loaded again.
   const { cache } = module.createRequire(import.meta.url);
   for (const file of Object.keys(cache)) if (!file.includes('node_modules')) delete cache[file];
 });

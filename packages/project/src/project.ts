@@ -23,7 +23,8 @@ let current: Project | undefined;
 
 /**
  * Calls `work` as if the process had just started in `project`: it sees the current contents of the project's files, and
- * loads its modules again. barksim's own code stays loaded and optimized.
+ * loads its modules again. barksim's own code stays loaded and optimized, and so does any ES module that is imported
+ * through a `package.json`, by a package name or by `#name`.
  *
  * Scenario files are ordinary code that reads `process.cwd()` and `process.env`, and threads and child processes inherit
  * both. So this function sets them, and restores them afterwards. It rejects if a call for another project is in progress.

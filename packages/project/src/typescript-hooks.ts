@@ -15,17 +15,16 @@ import { compileTypeScript } from '@barksim/processes/compile-typescript';
 import { clearResolverCaches, compilerOptionsOf, findModule, isTypeScript } from '@barksim/processes/find-module';
 import type { OxcError } from 'oxc-transform';
 
-/** Only on demand, because the hooks thread of Node.js 20 cannot resolve it. The bundle has a plain URL instead. */
-const decoratorsUrl = (): string => import.meta.resolve('@barksim/processes/decorators');
-
+/** In Node.js 20, the hooks' thread has no `import.meta.resolve` to find this module. */
+let decoratorsUrl: string;
 /** The `package.json` of the package that answers to the name `barksim`. */
 let manifestUrl: string;
 /** The query parameter with which `importUserModule` has last loaded a file again. */
 let lastReload: string | undefined;
 
 /** Node.js calls this with the `data` of `register`. */
-export function initialize(data: string): void {
-  manifestUrl = data;
+export function initialize(data: { readonly manifestUrl: string; readonly decoratorsUrl: string }): void {
+  ({ manifestUrl, decoratorsUrl } = data);
 }
 
 type Awaitable<Value> = Value | Promise<Value>;
@@ -95,7 +94,7 @@ export function load(
   const inlineMap = Buffer.from(JSON.stringify(map)).toString('base64');
   // At the end, which keeps the lines.
   const helpers = code.includes('babelHelpers.')
-    ? `import { DECORATOR_HELPERS as babelHelpers } from ${JSON.stringify(decoratorsUrl())};`
+    ? `import { DECORATOR_HELPERS as babelHelpers } from ${JSON.stringify(decoratorsUrl)};`
     : '';
   return {
     format: 'module',

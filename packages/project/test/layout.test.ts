@@ -1,0 +1,60 @@
+import path from 'node:path';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { writeProject } from '../../../test-kit.ts';
+import { checkConfig } from '../src/config.ts';
+import { compiled, inProject } from './in-project.ts';
+
+/** Returns the layout that applies in a folder, with relative paths. */
+function layoutIn(folder: string): Promise<object> {
+  return inProject(async () => {
+    const layout = await compiled.findLayout(path.resolve(folder));
+    const files = await compiled.findScenarioFiles(layout);
+    return { directory: relative(layout.directory), failures: relative(layout.failures), files: files.map(relative) };
+  });
+}
+
+const relative = (file: string): string => path.relative('', file).replaceAll(path.sep, '/');
+
+describe('the project', () => {
+  beforeEach(() => {
+    for (const file of ['a.sim.ts', 'lib/b.sim.js', 'sim/deep/c.sim.cjs', 'sim/d.ts', 'src/node_modules/e.sim.js'])
+      writeProject({ [file]: '' });
+  });
+
+  it('is only the folder itself if nothing marks it', async () => {
+    expect(await layoutIn('.')).toEqual({ directory: '', failures: 'barksim-failures', files: ['a.sim.ts'] });
+  });
+
+  it('starts at the nearest package.json, and has the scenario files in the usual folders', async () => {
+    writeProject({ 'package.json': {} });
+    const files = ['a.sim.ts', 'sim/deep/c.sim.cjs'];
+    expect(await layoutIn('sim/deep')).toEqual({ directory: '', failures: 'sim/failures', files });
+  });
+
+  it('starts at the config file, even if a package.json is nearer', async () => {
+    const config = "export default { scenarios: ['sim/*.ts', 'lib/*.js'], failures: 'found' } as const;";
+    writeProject({ 'lib/package.json': {}, 'barksim.config.ts': config });
+    expect(await layoutIn('lib')).toEqual({ directory: '', failures: 'found', files: ['lib/b.sim.js', 'sim/d.ts'] });
+  });
+});
+
+describe('the config', () => {
+  it.each([{}, { scenarios: 'a' }, { failures: undefined }])('can be %j', (config) => {
+    expect(checkConfig(config, 'barksim.config.ts')).toBe(config);
+  });
+
+  it.each([
+    [{ scenario: 'a' }, "unknown option 'scenario' of barksim.config.ts; did you mean scenarios?"],
+    [{ seeds: 5 }, "unknown option 'seeds' of barksim.config.ts: expected one of scenarios, failures"],
+    [{ scenarios: [1] }, /^invalid option 'scenarios' of barksim\.config\.ts: expected a glob pattern .* not \[ 1 \]$/],
+    [
+      { failures: '' },
+      "invalid option 'failures' of barksim.config.ts: expected a directory such as 'sim/failures', not ''",
+    ],
+    [null, 'expected `export default'],
+    [[], 'expected `export default'],
+    [undefined, 'invalid barksim.config.ts: expected `export default defineConfig({ … })`'],
+  ])('cannot be %j', (config, message) => {
+    expect(() => checkConfig(config, 'barksim.config.ts')).toThrow(message);
+  });
+});
