@@ -3,7 +3,7 @@ import { withoutGuards } from '../guards/guards.ts';
 
 const CHANNEL = 'barksim/preparations';
 
-/** Several threads may do the same work. */
+/** The texts that the current listeners have got. Several threads may do the same work. */
 const announced = new Set<string>();
 let listener: ((text: string) => void) | undefined;
 
@@ -29,6 +29,7 @@ export function listenToPreparations(listen: (text: string) => void): () => void
   return () => {
     channel.close();
     listener = outer;
+    if (outer === undefined) announced.clear();
   };
 }
 
