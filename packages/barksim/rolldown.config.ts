@@ -235,6 +235,8 @@ const SHARED_CHUNKS = [
     name: 'faults',
     test: /sim-core.dist.*\b(did-you-mean|printable|fault|intervention|failure-format|built-in-sources)\.js$/,
   },
+  // Every command masks its output. Otherwise it would load `authoring` for that, and with it the engine.
+  { name: 'masks', test: /wire.dist.masks/ },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
   { name: 'files', test: /fuzzer.dist.*\b(atomic-file|file-errors|make-directory)\.js$/ },
