@@ -17,7 +17,7 @@ import { completeOption, nameOfCommand, type CommandEntry, type ListedCommand } 
 import { explainUsage } from './cli/explain-usage.ts';
 import { EXIT, type ExitStatus } from './exit-status.ts';
 import { print, printError, printHarnessError, printJson, printProblem, type Terminal } from './output/terminal.ts';
-import type { BuiltInScenarios, Catalog } from './project/catalog.ts';
+import type { BuiltInScenarios } from './project/catalog.ts';
 
 /** The commands, by their heading in `--help`. */
 const GROUPS: Readonly<Record<string, readonly CommandEntry[]>> = {
@@ -128,8 +128,6 @@ export interface CommandLine {
   readonly terminal: Terminal;
   /** Set this in a process that runs many commands. See `CommandContext`. */
   readonly prefersThisThread?: boolean;
-  /** Replaces Raft and BarkFS with other built-in scenarios. */
-  readonly loadBuiltIn?: Catalog['loadBuiltIn'];
 }
 
 /** Runs the command and returns the exit status. A process can run any number of commands, one at a time. */
@@ -137,14 +135,14 @@ export function runCommandLine(line: CommandLine): Promise<ExitStatus> {
   return withCheckedOutput(line.terminal, () => withinProject(line.project, () => runCommand(line)));
 }
 
-async function loadRaftAndBarkFs(): Promise<BuiltInScenarios> {
+async function loadBuiltIn(): Promise<BuiltInScenarios> {
   const { scenarios } = await import('@barksim/scenarios');
   return { scenarios, url: import.meta.resolve('@barksim/scenarios') };
 }
 
 async function runCommand(line: CommandLine): Promise<ExitStatus> {
-  const { args, project, terminal, prefersThisThread = false, loadBuiltIn = loadRaftAndBarkFs } = line;
-  const context = { project, terminal, prefersThisThread, catalog: { directory: project.directory, loadBuiltIn } };
+  const { args, project, terminal, prefersThisThread = false } = line;
+  const context = { project, terminal, prefersThisThread, loadBuiltIn };
   let status: ExitStatus = EXIT.pass;
   try {
     const chosen = await chooseCommand(line);

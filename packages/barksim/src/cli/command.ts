@@ -1,15 +1,13 @@
 /** The interface of a command. Its options are those of yargs, and determine the type of its arguments. */
 import type { InferredOptionTypes, Options } from 'yargs';
-import { UsageError, type Project } from '@barksim/project';
+import { UsageError } from '@barksim/project';
 import type { ExitStatus } from '../exit-status.ts';
 import { parseValue } from '../input/option-values.ts';
 import type { Terminal } from '../output/terminal.ts';
 import type { Catalog } from '../project/catalog.ts';
 
-export interface CommandContext {
-  readonly project: Project;
+export interface CommandContext extends Catalog {
   readonly terminal: Terminal;
-  readonly catalog: Catalog;
   /** Whether a campaign runs in this thread unless it asks for several workers. A thread would first have to warm up. */
   readonly prefersThisThread: boolean;
 }

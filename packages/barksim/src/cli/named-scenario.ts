@@ -114,9 +114,9 @@ export async function openScenario(
   words: readonly string[],
   args: ProgramArguments,
 ): Promise<OpenScenario> {
-  const named = await readArguments(context.catalog.directory, words, args);
-  const { catalog, terminal } = await withNamed(context, named, args);
-  return { ...(await findScenario(catalog, named)), terminal, isPrograms: typeof named !== 'string' };
+  const named = await readArguments(context.project.directory, words, args);
+  const { terminal } = await withNamed(context, named, args);
+  return { ...(await findScenario(context, named)), terminal, isPrograms: typeof named !== 'string' };
 }
 
 /** Tells program files from a scenario. It imports no file, because a program must run only inside the simulation. */
@@ -172,12 +172,11 @@ async function withNamed(
   named: string | Programs | undefined,
   args: ProgramArguments,
 ): Promise<CommandContext> {
-  const catalog = named === undefined ? context.catalog : { ...context.catalog, named };
-  const { terminal } = context;
+  const { project, terminal } = context;
   if (typeof named === 'object')
     return {
       ...context,
-      catalog,
+      named,
       terminal: { ...terminal, namedScenario: { option: '--programs', words: wordsOfPrograms(named) } },
     };
   refuseOptions(
@@ -185,7 +184,7 @@ async function withNamed(
     ['maelstrom', 'nodes', 'env', 'stub', 'faults', 'duration', 'disable'],
     'is only for program files: a scenario has its own value',
   );
-  if (named === undefined || !isSourceFile(named) || (await isInProject(catalog.directory, named)))
-    return { ...context, catalog };
-  return { ...context, catalog, terminal: { ...terminal, namedScenario: { option: '--scenario', words: [named] } } };
+  if (named === undefined) return context;
+  if (!isSourceFile(named) || (await isInProject(project.directory, named))) return { ...context, named };
+  return { ...context, named, terminal: { ...terminal, namedScenario: { option: '--scenario', words: [named] } } };
 }

@@ -27,7 +27,7 @@ export const mergeCommand = defineCommand({
     ['$0 merge shards/* --reporter github', 'Report in a job of GitHub Actions'],
   ],
   async execute(context, args) {
-    const { catalog, terminal } = await withScenarioOptions(context, args);
+    const { terminal, ...catalog } = await withScenarioOptions(context, args);
     const reports = new CampaignReports(terminal, args);
     const { campaign, ...merged } = readShards(args.directories);
     const { scenario } = await findScenarioOfFile(catalog, campaign.scenario).catch((error: unknown) => {

@@ -34,7 +34,7 @@ export const shrinkCommand = defineCommand({
   },
   examples: [['$0 shrink sim/failures/FILE.json', 'Write sim/failures/FILE.small.json']],
   async execute(context, args) {
-    const { catalog, terminal } = await withScenarioOptions(context, args);
+    const { terminal, ...catalog } = await withScenarioOptions(context, args);
     const { file, out, 'max-events': maxEvents, 'seed-time': seedLimitMillis } = args;
     const { scenario, failure } = await readFailure(catalog, file);
     if (out !== undefined) checkOutDirectory(out);

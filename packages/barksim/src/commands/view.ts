@@ -122,7 +122,7 @@ async function openFile(context: CommandContext, file: string, args: ViewArgumen
   const own = `cannot be used with a failure file: ${file} has a value of its own`;
   refuseOptions(args, ['seed', 'until', 'bug', 'liveness', 'only-harm'], own);
   if (args.format === 'html') refuseOptions(args, ['seed-time'], 'cannot be used with a page: add --format');
-  const { catalog, terminal } = await withScenarioOptions(context, args);
+  const { terminal, ...catalog } = await withScenarioOptions(context, args);
   const read = await readFailure(catalog, file, terminal);
   const { scenario, catalogUrl, failure: saved } = read;
   const { seed } = saved;

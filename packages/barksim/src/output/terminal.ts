@@ -26,6 +26,8 @@ export interface Terminal {
   readonly isOneStream: boolean;
   /** Whether a program can read single keys, and place text anywhere on the screen. */
   readonly hasScreen: boolean;
+  /** The file that GitHub Actions shows as the job summary. */
+  readonly summaryFile: string | undefined;
   /** The command that started this program, for command lines that users can copy. */
   readonly commandName: string;
   /** The scenario file or the programs that those command lines must name, because the project does not have them. */
@@ -50,6 +52,7 @@ export function createTerminal(
     isWatched: stderr.isTTY === true && !isContinuousIntegration && env['TERM'] !== 'dumb',
     isOneStream: isSameFile(stdout.fd, stderr.fd),
     hasScreen: stdin.isTTY === true && stdout.isTTY === true && env['TERM'] !== 'dumb',
+    summaryFile: env['GITHUB_STEP_SUMMARY'] || undefined,
     commandName,
   };
 }

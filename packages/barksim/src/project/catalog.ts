@@ -7,18 +7,18 @@ import {
   loadScenarioFiles,
   unknownName,
   UsageError,
+  type Project,
   type ProjectLayout,
 } from '@barksim/project';
 import { didYouMean, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { PROGRAMS_PREFIX, type Programs } from './programs.ts';
 
 export interface Catalog {
-  /** The user's project is searched here and in the directories above. */
-  readonly directory: string;
+  readonly project: Project;
   /** The scenario that the user has named on the command line. */
   readonly named?: string | Programs;
-  /** Takes time. Tests pass scenarios of their own. */
-  loadBuiltIn(): Promise<BuiltInScenarios>;
+  /** Takes time. A test runner has no built-in scenarios. */
+  readonly loadBuiltIn: () => Promise<BuiltInScenarios>;
 }
 
 export interface BuiltInScenarios {
@@ -44,7 +44,7 @@ export async function findScenario(
   wanted: string | Programs,
   preferred?: string,
 ): Promise<FoundScenario> {
-  const layout = await findLayout(catalog.directory);
+  const layout = await findLayout(catalog.project.directory);
   const failures = path.relative('', layout.failures);
   if (typeof wanted !== 'string') {
     const { createProgramsScenario } = await import('./programs-scenario.ts');
@@ -69,14 +69,14 @@ export async function findScenarioOfFile(catalog: Catalog, name: string): Promis
   if (name.startsWith(PROGRAMS_PREFIX))
     throw new UsageError('it comes from program files: name them with --programs, and repeat their options');
   const remedy = 'expected one from `barksim list`, or name its file with --scenario';
-  return findByName(catalog, await findLayout(catalog.directory), name, remedy);
+  return findByName(catalog, await findLayout(catalog.project.directory), name, remedy);
 }
 
 /** Whether a failure file with this name of a scenario has lost it. Program files are never a part of the catalog. */
 export async function isUnknownScenario(catalog: Catalog, name: string): Promise<boolean> {
   if (name.startsWith(PROGRAMS_PREFIX)) return false;
   try {
-    await findByName(catalog, await findLayout(catalog.directory), name, '');
+    await findByName(catalog, await findLayout(catalog.project.directory), name, '');
     return false;
   } catch (error) {
     if (error instanceof UsageError) return true;

@@ -1,7 +1,7 @@
 /** `assertHolds` checks a scenario in any test runner. For vitest, `barksim/vitest` has `simTest`. */
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { findLayout } from '@barksim/project';
+import { findLayout, projectOfProcess } from '@barksim/project';
 import type { Scenario } from '@barksim/sim-core';
 import { quoted } from '../output/command-lines.ts';
 import { findScenario, type Catalog } from '../project/catalog.ts';
@@ -46,6 +46,6 @@ async function check(wanted: Scenario | string | URL, typedOptions: SimulationOp
 async function resolveScenario(wanted: Scenario | string | URL): Promise<Scenario> {
   if (wanted instanceof URL) return resolveScenario(fileURLToPath(wanted));
   if (typeof wanted !== 'string') return wanted;
-  const catalog: Catalog = { directory: process.cwd(), loadBuiltIn: async () => ({ scenarios: [], url: '' }) };
+  const catalog: Catalog = { project: projectOfProcess(), loadBuiltIn: async () => ({ scenarios: [], url: '' }) };
   return (await findScenario(catalog, wanted)).scenario;
 }

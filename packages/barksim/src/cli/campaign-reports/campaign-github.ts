@@ -43,8 +43,8 @@ function escapeData(text: string): string {
 }
 
 function writeSummary(terminal: Terminal, markdown: string): void {
-  const file = process.env['GITHUB_STEP_SUMMARY'];
-  if (file === undefined || file === '') return;
+  const file = terminal.summaryFile;
+  if (file === undefined) return;
   try {
     fs.appendFileSync(file, maskPrivateValues(markdown));
   } catch (error) {

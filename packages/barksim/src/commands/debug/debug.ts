@@ -151,7 +151,7 @@ async function findRuns(
     ['seed', 'until', 'bug', 'liveness', 'only-harm'],
     `cannot be used with ${kind}: ${name} has a value of its own`,
   );
-  const { catalog } = await withScenarioOptions(context, args);
+  const catalog = await withScenarioOptions(context, args);
   if (isCaptureFolder(name)) {
     const { scenario, seed, options, catalogUrl } = await readCapture(catalog, name);
     return [

@@ -107,7 +107,7 @@ export const fuzzCommand = defineCommand({
   ],
   async execute(context, args) {
     const plan = readPlan(await openScenario(context, args.scenario, args), args, context);
-    return untilInterrupted((signal, leaveSummary) => fuzz(context.catalog, { ...plan, signal, leaveSummary }));
+    return untilInterrupted((signal, leaveSummary) => fuzz(context, { ...plan, signal, leaveSummary }));
   },
 });
 

@@ -53,12 +53,12 @@ export const galleryCommand = defineCommand({
     ['$0 gallery redis-2013', 'Show how Redis lost writes'],
     ['$0 gallery --check', 'Check all entries'],
   ],
-  execute({ catalog, terminal }, args) {
-    const defects = listDefects(catalog.directory);
+  execute({ project, terminal }, args) {
+    const defects = listDefects(project.directory);
     const all = [...defects, ...incidents];
     const entry = args.entry === undefined ? undefined : findEntry(all, args.entry);
     const isJson = args.json === true;
-    if (args.copy === true) return copy(terminal, entry, catalog.directory);
+    if (args.copy === true) return copy(terminal, entry, project.directory);
     if (args.check === true || args.hunt === true)
       return runAll(terminal, entry === undefined ? all : [entry], args.hunt === true ? hunt : check, isJson);
     if (entry === undefined) return list(terminal, defects, isJson);

@@ -23,14 +23,17 @@ export const listCommand = defineCommand({
     json: JSON_OPTION,
   },
   examples: [],
-  async execute({ catalog, terminal }, { 'built-in': isBuiltInOnly = false, faults = false, json = false }) {
+  async execute(
+    { project, terminal, loadBuiltIn },
+    { 'built-in': isBuiltInOnly = false, faults = false, json = false },
+  ) {
     if (faults) {
       if (json) printJson(terminal, { faults: ALL_FAULTS.map(faultAsJson) });
       else printFaults(terminal);
       return EXIT.pass;
     }
-    const files = isBuiltInOnly ? [] : await loadScenarioFiles(await findLayout(catalog.directory));
-    const { scenarios: builtIn } = await catalog.loadBuiltIn();
+    const files = isBuiltInOnly ? [] : await loadScenarioFiles(await findLayout(project.directory));
+    const { scenarios: builtIn } = await loadBuiltIn();
     if (json) printJson(terminal, asJson(files, builtIn));
     else if (isBuiltInOnly) printBuiltIn(terminal, builtIn);
     else printOverview(terminal, files, builtIn);

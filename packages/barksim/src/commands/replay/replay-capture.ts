@@ -13,7 +13,10 @@ import { print, printError, printJson } from '../../output/terminal.ts';
 import { TraceFile } from '../../output/trace-file.ts';
 import type { ReplayArguments } from './replay.ts';
 
-export async function replayCapture({ catalog, terminal }: CommandContext, args: ReplayArguments): Promise<ExitStatus> {
+export async function replayCapture(
+  { terminal, ...catalog }: CommandContext,
+  args: ReplayArguments,
+): Promise<ExitStatus> {
   const { file: folder } = args;
   const run = await readCapture(catalog, folder);
   const { scenario, seed, options, omittedCount } = run;

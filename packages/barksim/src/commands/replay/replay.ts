@@ -62,11 +62,11 @@ export const replayCommand = defineCommand({
     ['$0 replay sim/failures/FILE.json --inspect-brk=4711', 'Stop at the first line of your code in event 4711'],
   ],
   async execute(given, args) {
-    const { catalog, terminal } = await withScenarioOptions(given, args);
+    const { terminal, ...catalog } = await withScenarioOptions(given, args);
     if (args.out !== undefined) checkOutDirectory(args.out);
     if (isCaptureFolder(args.file)) {
       refuseOptions(args, ['inspect-brk'], 'needs a failure file: replay the capture without it first');
-      return replayCapture({ ...given, catalog, terminal }, args);
+      return replayCapture({ ...catalog, terminal }, args);
     }
     const { file, 'inspect-brk': breakAt } = args;
     if (breakAt !== undefined) return replayInInspector(terminal, await readFailure(catalog, file, terminal), breakAt);
