@@ -1,19 +1,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
 import { barksim } from '../support/run-barksim.ts';
 
-beforeEach(() => {
-  const before = process.cwd();
-  process.chdir(workingDirectory());
-  return () => process.chdir(before);
-});
-
 /** Expects exit status 2, one line on standard error, and no other output or file. Returns the message. */
-async function refusal(args: readonly string[], run: typeof barksim | typeof barksim = barksim): Promise<string> {
+async function refusal(args: readonly string[]): Promise<string> {
   const before = filesIn('.');
-  const { status, stdout, stderr } = await run(args);
+  const { status, stdout, stderr } = await barksim(args);
   expect(stderr).toMatch(/^barksim: [^\n]+\n$/);
   expect({ status, stdout, files: filesIn('.') }).toEqual({ status: 2, stdout: '', files: before });
   return stderr.slice('barksim: '.length, -1);
@@ -86,6 +80,22 @@ describe('a usage error prints one line', () => {
     [['replay', 'FILE', '--inspect-brk', '--trace', 'x'], /^--inspect-brk cannot be used with --trace; see /],
     [['replay', 'FILE', 'extra'], /^unexpected argument "extra"; usage: `barksim replay <file>` \[options\]$/],
     [['debug', '--dap', '--seed', '1'], /^--dap cannot be used with --seed; see /],
+    [['debug', '--dap', 'raft/swarm'], /^--dap takes no target/],
+    [['debug', 'raft/swarm', '--scenario', 'a.sim.ts'], /^--scenario needs a failure file or a capture/],
+    [['debug', '--install-extension=no-such-editor'], /^cannot run no-such-editor: pass --install-extension=COMMAND/],
+    [['view', 'FILE', '--out', 'a.svg'], /^--out a\.svg would get an HTML page/],
+    [['view', 'a.json', '--seed-time', '1s'], /^--seed-time cannot be used with a page/],
+    [['init', '--example', '--cluster', 'kv'], /^expected only one of --cluster, --devcontainer and --example$/],
+    [['record'], /^missing command; usage: `barksim record/],
+    [['run', 'absent.js'], /^cannot load absent\.js: no such file$/],
+    [['run', 'a.js', 'b.js', '--nodes', '100'], /^--nodes is only for --maelstrom$/],
+    [['run', 'a.js', 'b.js', '--nodes', '101'], /^invalid --nodes "101": expected an integer from 1 to 100$/],
+    [['run', 'a.js', 'b.js', '--faults', 'restart-as'], /^unknown kind in --faults "restart-as"/],
+    [['run', 'a.js', 'b.js', '--env', '=1'], /^invalid --env "=1": expected NAME=VALUE$/],
+    [['run', './kv', '--maelstrom', 'echo', '--stub', 'a'], /^--stub cannot be used with --maelstrom$/],
+    [['run', './kv', '--maelstrom', 'ecko'], /^unknown workload of --maelstrom "ecko"; did you mean echo\?$/],
+    [['run', './kv --fast', '--maelstrom', 'echo'], /^cannot run "\.\/kv": expected an executable file/],
+    [['fuzz', 'raft/swarm', '--reporter', 'json='], /^invalid --reporter json=: expected a file after =$/],
     [['debug'], /^missing target; usage: /],
     [['learn', 'hint', '--seed', '1'], /^--seed is only for demonstrations/],
     [['export', 'FILE'], /^unknown command "export"; did you mean view --format\?$/],
@@ -99,10 +109,6 @@ describe('a usage error prints one line', () => {
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(/^barksim: [^\n]+\n$/);
     expect(stderr.slice('barksim: '.length, -1)).toMatch(expected);
-  });
-
-  it('also if the program runs in its own process', async () => {
-    expect(await refusal(['run', 'raft/swam'], barksim)).toMatch(/^unknown scenario/);
   });
 });
 

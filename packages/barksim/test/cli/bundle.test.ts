@@ -2,32 +2,38 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { SourceMap, type SourceMapping } from 'node:module';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { filesIn, workingDirectory } from '../../../../test-kit.ts';
-import { barksim } from '../support/run-barksim.ts';
+import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { spawnBarksim } from '../support/run-barksim.ts';
 
-/** Number of files that Node loads for a command. Its coverage report lists them. */
-async function countLoadedFiles(args: readonly string[]): Promise<number> {
+/** Returns the files that Node loads for a command. Its coverage report lists them. */
+async function listLoadedFiles(args: readonly string[]): Promise<string[]> {
   // `npx vitest` sets NODE_PATH, where the bundle would find an optional package.
-  const { status } = await barksim(args, { env: { NODE_V8_COVERAGE: 'coverage', NODE_PATH: '' } });
+  const { status } = await spawnBarksim(args, { env: { NODE_V8_COVERAGE: 'coverage', NODE_PATH: '' } });
   expect(status).toBe(0);
   const report = path.join(workingDirectory(), 'coverage', filesIn('coverage')[0]!);
   const { result } = JSON.parse(readFileSync(report, 'utf8')) as { result: readonly { url: string }[] };
-  return result.filter(({ url }) => url.startsWith('file:')).length;
+  return result.flatMap(({ url }) => (url.startsWith('file:') ? path.basename(url) : []));
 }
 
 describe('the bundled command line', () => {
-  it.each([
-    { args: ['--help'], mostFiles: 20 },
-    { args: ['run', 'raft/steady'], mostFiles: 60 },
-  ])('loads at most $mostFiles files for $args', async ({ args, mostFiles }) => {
-    const count = await countLoadedFiles(args);
-    expect(count).toBeGreaterThan(1);
-    expect(count).toBeLessThanOrEqual(mostFiles);
+  it('loads at most 20 files for --help, and not the engine', async () => {
+    const files = await listLoadedFiles(['--help']);
+    expect(files).toContain('main.js');
+    expect(files.length).toBeLessThanOrEqual(20);
+    expect(files.filter((file) => /^(engine|authoring)-/.test(file))).toEqual([]);
   });
 
-  it('names TypeScript sources in the stack trace of an internal error', async () => {
+  it('loads at most 60 files for a run', SLOW, async () => {
+    const files = await listLoadedFiles(['run', 'raft/steady']);
+    expect(files).toContainEqual(expect.stringMatching(/^engine-/));
+    expect(files.length).toBeLessThanOrEqual(60);
+  });
+
+  it('names TypeScript sources in the stack trace of an internal error', SLOW, async () => {
     const breakOutput = 'data:text/javascript,JSON.stringify=()=>{throw%20new%20Error("broken")}';
-    const { status, stderr } = await barksim(['list', '--json'], { env: { NODE_OPTIONS: `--import=${breakOutput}` } });
+    const { status, stderr } = await spawnBarksim(['list', '--json'], {
+      env: { NODE_OPTIONS: `--import=${breakOutput}` },
+    });
     expect(status).toBe(3);
     expect(stderr).toMatch(/at Object\.execute \(.*packages\/barksim\/src\/commands\/list\/list\.ts:\d+:\d+\)/);
   });

@@ -2,7 +2,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { filesIn, workingDirectory } from '../../../../test-kit.ts';
-import { barksim, inShell, ODD_MAIN, parsed } from '../support/run-barksim.ts';
+import { inShell, spawnBarksim } from '../support/run-barksim.ts';
+import { writeTinyProject } from '../support/tiny-project.ts';
 
 /** Shell command after which writes to files fail, as on a full disk. */
 const FULL_DISK = 'ulimit -f 0; ';
@@ -34,8 +35,16 @@ describe.skipIf(process.platform !== 'linux')('a full standard output', () => {
 
 describe.skipIf(process.platform === 'win32')('a reader that stops early', () => {
   it('causes exit status 3 without a message', () => {
-    const ended = inShell('$BARKSIM list --built-in | head -n 1; exit ${PIPESTATUS[0]}');
-    expect(ended).toMatchObject({ status: 3, stderr: '' });
+    // The output is larger than the buffer of a pipe, so it doesn't matter how soon the reader starts.
+    const ended = inShell('$BARKSIM list --json | head -c 10; exit ${PIPESTATUS[0]}');
+    expect(ended).toMatchObject({ status: 3, stdout: '{"scenario', stderr: '' });
+  });
+
+  it('is no error if it reads the trace', () => {
+    const ended = inShell('mkfifo pipe; head -n 3 pipe & $BARKSIM run raft/steady --trace pipe > /dev/null');
+    expect(ended).toMatchObject({ status: 0, stderr: '' });
+    expect(ended.stdout.trimEnd().split('\n')).toHaveLength(3);
+    expect(filesIn('.')).toEqual(['pipe']);
   });
 
   it('ends a debug session', () => {
@@ -46,8 +55,9 @@ describe.skipIf(process.platform === 'win32')('a reader that stops early', () =>
   });
 
   it('does not end a campaign: every failure file is written', () => {
+    writeTinyProject();
     const ended = inShell(
-      '$BARKSIM fuzz raft/steady --bug E3 --seeds 20 --no-shrink --workers 1 2>&1 | true; exit ${PIPESTATUS[0]}',
+      '$BARKSIM fuzz ticks --bug skips --seeds 20 --no-shrink --workers 1 2>&1 | true; exit ${PIPESTATUS[0]}',
     );
     expect(ended).toMatchObject({ status: 3, stdout: '', stderr: '' });
     expect(filesIn('barksim-failures')).toHaveLength(20);
@@ -100,29 +110,8 @@ describe('an uncaught error', () => {
       path.join(workingDirectory(), 'late.mjs'),
       "process.once('beforeExit', () => { throw new RangeError('too late'); });",
     );
-    const { status, stderr } = await barksim(['list'], { env: { NODE_OPTIONS: '--import=./late.mjs' } });
+    const { status, stderr } = await spawnBarksim(['list'], { env: { NODE_OPTIONS: '--import=./late.mjs' } });
     expect(status).toBe(3);
     expect(stderr).toMatch(/^barksim: internal error: RangeError: too late\n/);
-  });
-});
-
-describe('a run that does not end', () => {
-  it('is stopped after --seed-time, and the message names the loop', async () => {
-    const ended = await barksim(['run', 'odd/spinning', '--seed-time', '500ms', '--trace', 'run.jsonl', '--json'], {
-      main: ODD_MAIN,
-    });
-    expect(ended.status).toBe(4);
-    expect(ended.stderr).toMatch(/cannot run odd\/spinning, seed 0: .*0\.5 s of .*in build \(.*odd-catalog\.mjs:\d+\)/);
-    expect(parsed(ended)).toMatchObject({ verdict: 'error', violations: [] });
-    expect(filesIn('.')).toEqual([]);
-  });
-
-  it('cannot be debugged', async () => {
-    const ended = await barksim(['debug', 'odd/spinning', '--seed-time', '500ms'], { main: ODD_MAIN });
-    expect(ended).toMatchObject({
-      status: 4,
-      stdout: '',
-      stderr: expect.stringMatching(/in build \(.*odd-catalog\.mjs:\d+\)/),
-    });
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { asMicros, asSeeds, parseValue } from '../../src/input/option-values.ts';
+import { asInteger, asMicros, asSeeds, asShard, parseValue } from '../../src/input/option-values.ts';
 import { counted, grouped, rate, span } from '../../src/output/numbers.ts';
 
 describe('asMicros', () => {
@@ -52,4 +52,18 @@ describe('numbers', () => {
       '33h 20m',
     ]);
   });
+});
+
+it.each([
+  [asInteger(2, 4), ['2', '4'], ['1', '5', '3.0']],
+  [asShard, ['1/1', '2/10000'], ['0/2', '3/2', '1/10001', '2']],
+  [asSeeds, ['1', '1000000000'], ['0', '1000000001', '4..3']],
+])('a parser accepts its limits, and nothing beyond them (%#)', (parse, valid, invalid) => {
+  for (const typed of valid) expect(() => parse(typed)).not.toThrow();
+  for (const typed of invalid) expect(() => parseValue<unknown>('--x', typed, parse)).toThrow(`invalid --x "${typed}"`);
+});
+
+it('a number at the limit of a unit gets the larger unit', () => {
+  expect([1_000, 1_000_000].map(rate)).toEqual(['1.00 k', '1.00 M']);
+  expect([1e6, 120e6, 7_200e6].map(span)).toEqual(['1.0s', '2m 00s', '2h 00m']);
 });

@@ -1,66 +1,96 @@
 /** Ctrl-C and SIGTERM end a command even while a run blocks its main thread. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
-import { filesIn, workingDirectory } from '../../../../test-kit.ts';
-import { barksim, ODD_MAIN, parsed, whenExists, type Ended } from '../support/run-barksim.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { filesIn, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { parsed, spawnBarksim, type Ended } from '../support/run-barksim.ts';
+import { FAILING, readProjectFile, saveFailure, writeTinyProject } from '../support/tiny-project.ts';
 
-const SEED = ['odd/stalling', '--bug', 'E3'];
+/** A node that boots in the thread named by `BLOCKS` says so, and then never returns. */
+const BLOCKING = `
+  import { isMainThread } from 'node:worker_threads';
+  import { withChangedNodes } from './tiny.sim.mjs';
+  const blocks = process.env.BLOCKS === (isMainThread ? 'main' : 'worker');
+  const { wait } = Atomics;
+  const cell = new Int32Array(new SharedArrayBuffer(4));
+  function start() {
+    process._rawDebug('blocked');
+    wait(cell, 0, 0);
+  }
+  export default withChangedNodes('blocking', ({ program }) => blocks && { program: { ...program, start } });`;
 
-/** Sends the signal when a node blocks the main thread. */
-function interrupt(args: readonly string[], signal: NodeJS.Signals): Promise<Ended> {
-  return barksim(args, {
-    main: ODD_MAIN,
-    env: { STALLS: '1' },
-    onStart: (child) => whenExists('begun', () => child.kill(signal)),
-  });
-}
+const SEED = ['blocking', '--bug', 'skips'];
+const FILES = ['blocking.sim.mjs', 'failure.json', 'tiny.sim.mjs'];
 
-/** Writes `failure.json`, without a story. */
-async function writeFailure(): Promise<void> {
-  const { file } = parsed(await barksim(['run', ...SEED, '--json'], { main: ODD_MAIN }));
-  const { story: _story, ...failure } = JSON.parse(fs.readFileSync(path.join(workingDirectory(), file), 'utf8'));
-  fs.rmSync(path.join(workingDirectory(), path.dirname(file)), { recursive: true });
-  fs.writeFileSync(path.join(workingDirectory(), 'failure.json'), JSON.stringify(failure));
-}
-
-it.skipIf(process.platform === 'win32')('a second SIGTERM does not cut off the summary', async () => {
-  const { stderr } = await barksim(['fuzz', ...SEED, '--workers', '1', '--out', '.'], {
-    main: ODD_MAIN,
-    env: { STALLS: '1' },
-    onStart: (child) => whenExists('begun', () => child.kill() && setTimeout(() => child.kill(), 100)),
-  });
-  expect(stderr).toContain('1 finding in 1 seed (interrupted)');
+beforeEach(async () => {
+  writeTinyProject();
+  writeProject({ 'blocking.sim.mjs': BLOCKING });
+  const { story: _story, ...failure } = JSON.parse(readProjectFile(await saveFailure(SEED)));
+  fs.rmSync(path.join(workingDirectory(), 'barksim-failures'), { recursive: true });
+  writeProject({ 'failure.json': failure });
 });
 
+/** Sends the signal once standard error has the text `after`. */
+async function interrupt(
+  args: readonly string[],
+  signal: NodeJS.Signals,
+  { blocks = 'main', after = 'blocked\n', repeats = false } = {},
+): Promise<Ended> {
+  let timer: NodeJS.Timeout | undefined;
+  const ended = await spawnBarksim(args, {
+    env: { BLOCKS: blocks },
+    onOutput(child, { stderr }) {
+      if (child.killed || !stderr.includes(after)) return;
+      child.kill(signal);
+      if (repeats) timer = setInterval(() => child.kill(signal), 100);
+    },
+  });
+  clearInterval(timer);
+  return ended;
+}
+
 describe.skipIf(process.platform === 'win32').each(['SIGINT', 'SIGTERM'] as const)('%s', (signal) => {
+  const stillBusy = { signal, stderr: expect.stringContaining(`still busy 5 s after ${signal}`) };
+
   it.each([
     ['run', [...SEED, '--trace', 'run.jsonl']],
     ['replay', ['failure.json', '--trace', 'run.jsonl']],
     ['view', ['failure.json', '--format', 'svg', '--out', 'failure.svg']],
   ])('ends %s at once, and leaves no file', async (command, args) => {
-    await writeFailure();
-    expect(await interrupt([command, ...args], signal)).toMatchObject({ signal, stdout: '', stderr: '' });
-    expect(filesIn('.')).toEqual(['begun', 'failure.json']);
+    expect(await interrupt([command, ...args], signal)).toMatchObject({ signal, stdout: '', stderr: 'blocked\n' });
+    expect(filesIn('.')).toEqual(FILES);
   });
 
-  it.each([
-    ['fuzz', [...SEED, '--workers', '1', '--out', '.']],
-    ['shrink', ['failure.json']],
-  ])('ends %s after a time for its report, and leaves no file', async (command, args) => {
-    await writeFailure();
-    const ended = await interrupt([command, ...args], signal);
-    expect(ended).toMatchObject({ signal, stderr: expect.stringContaining(`still busy 5 s after ${signal}`) });
-    expect(filesIn('.')).toEqual(['begun', 'failure.json']);
-  });
-
-  it('leaves a summary if a failing seed blocks the report', async () => {
-    const { stderr } = await interrupt(['fuzz', ...SEED, '--workers', '1', '--out', '.'], signal);
-    expect(stderr).toMatch(/: 1 finding in 1 seed \(interrupted\)\nSeed \S+ fails: /);
+  it('ends fuzz and shrink after a time for their report, with a summary that no further SIGTERM cuts off', async () => {
+    const [fuzz, shrink] = await Promise.all([
+      interrupt(['fuzz', ...SEED, '--workers', '1', '--out', '.'], signal, { repeats: signal === 'SIGTERM' }),
+      interrupt(['shrink', 'failure.json'], signal),
+    ]);
+    expect([fuzz, shrink]).toMatchObject([stillBusy, stillBusy]);
+    expect(fuzz.stderr).toMatch(/: 1 finding in 1 seed \(interrupted\)\nSeed \S+ fails: /);
+    expect(filesIn('.')).toEqual(FILES);
   });
 
   it('lets a campaign report if only a worker thread is blocked', async () => {
-    const ended = await interrupt(['fuzz', 'odd/endless', '--workers', '1', '--json'], signal);
+    const ended = await interrupt(['fuzz', 'blocking', '--workers', '1', '--json'], signal, { blocks: 'worker' });
+    expect(ended.status).toBe(130);
+    expect(parsed(ended)).toMatchObject({ seedsRun: 0, endedBy: 'interrupted' });
+  });
+});
+
+describe.skipIf(process.platform === 'win32')('an interrupted campaign exits with status 130', () => {
+  it('and prints and saves its failures so far', async () => {
+    const args = ['fuzz', ...FAILING, '--seeds', '1000000000', '--workers', '1', '--json'];
+    const ended = await interrupt(args, 'SIGINT', { after: 'The final report follows' });
+    const { endedBy, failures } = parsed(ended);
+    expect([ended.status, endedBy]).toEqual([130, 'interrupted']);
+    expect(filesIn('barksim-failures')).toContain(path.basename(failures[0].file));
+    expect(filesIn('barksim-failures').filter((name) => !name.endsWith('.json'))).toEqual([]);
+  });
+
+  it('also with --verify, in a seed that never ends', async () => {
+    const args = ['fuzz', 'blocking', '--verify', '--workers', '1', '--json'];
+    const ended = await interrupt(args, 'SIGINT', { blocks: 'worker' });
     expect(ended.status).toBe(130);
     expect(parsed(ended)).toMatchObject({ seedsRun: 0, endedBy: 'interrupted' });
   });

@@ -2,8 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../test-kit.ts';
-import { barksim, parsed } from '../support/run-barksim.ts';
+import { filesIn, workingDirectory } from '../../../../test-kit.ts';
+import { barksim, parsed, spawnBarksim } from '../support/run-barksim.ts';
+import { writeTinyProject } from '../support/tiny-project.ts';
 
 /** `spin` has no counter, and `work` takes some milliseconds. */
 const PRELUDE = `
@@ -39,13 +40,35 @@ describe('a slow run stops between events', () => {
   });
 
   it('in a worker', async () => {
-    const ended = await barksim(['fuzz', 'app=slow.mjs', '--workers', '1', '--json', ...LIMIT]);
+    const ended = await spawnBarksim(['fuzz', 'app=slow.mjs', '--workers', '1', '--json', ...LIMIT]);
     expect(parsed(ended)).toMatchObject({ verdict: 'timeout', error: { message: expect.stringMatching(STOPPED) } });
     expect(ended.status).toBe(4);
   });
 });
 
+// A terminated handler may leave Node.js itself in a bad state, so the process must be seen to exit properly.
 it.each(['scope', 'reaction', 'queued'])('a handler that never returns is terminated and named: %s', async (name) => {
-  const { status, stderr } = await barksim(['run', `app=${name}.mjs`, ...LIMIT]);
+  const { status, stderr } = await spawnBarksim(['run', `app=${name}.mjs`, ...LIMIT]);
   expect([status, stderr]).toEqual([4, expect.stringMatching(/may be in an infinite loop\. It is in spin \(/)]);
+});
+
+describe('a run that does not end', () => {
+  beforeEach(writeTinyProject);
+
+  it('is stopped after --seed-time, and the message names the loop', async () => {
+    const ended = await barksim(['run', 'odd/spinning', '--seed-time', '100ms', '--trace', 'run.jsonl', '--json']);
+    expect(ended.status).toBe(4);
+    expect(ended.stderr).toMatch(/cannot run odd\/spinning, seed 0: .*0\.1 s of .*in build \(.*tiny\.sim\.mjs:\d+\)/);
+    expect(parsed(ended)).toMatchObject({ verdict: 'error', violations: [] });
+    expect(filesIn('.').filter((name) => !name.endsWith('.mjs'))).toEqual([]);
+  });
+
+  it('cannot be debugged', async () => {
+    const ended = await barksim(['debug', 'odd/spinning', '--seed-time', '100ms']);
+    expect(ended).toMatchObject({
+      status: 4,
+      stdout: '',
+      stderr: expect.stringMatching(/in build \(.*tiny\.sim\.mjs:\d+\)/),
+    });
+  });
 });

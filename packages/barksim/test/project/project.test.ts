@@ -1,19 +1,12 @@
 /** The command line in a user's project: a temporary directory outside of this repository. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
-import { checkConfig } from '@barksim/project';
-import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../test-kit.ts';
 import { barksim, parsed } from '../support/run-barksim.ts';
 
-/** Writes files, by path. The package does not have `"type": "module"`. */
-function writeProject(files: Readonly<Record<string, string>>): void {
-  for (const [name, text] of Object.entries({ 'package.json': '{"name":"user"}', ...files })) {
-    const file = path.join(workingDirectory(), name);
-    fs.mkdirSync(path.dirname(file), { recursive: true });
-    fs.writeFileSync(file, text);
-  }
-}
+// The package does not have `"type": "module"`.
+beforeEach(() => writeProject({ 'package.json': { name: 'user' } }));
 
 /** A scenario in which `a` sends one message to `b`. */
 const PAIR = `
@@ -89,26 +82,14 @@ describe("the user's scenarios", () => {
     expect(verify).toMatchObject({ seedsRun: 2, nondeterministic: [], error: null, verifiedSeeds: 2 });
   });
 
-  it('have TypeScript lines in their stack traces', SLOW, async () => {
+  it('have TypeScript lines in their stack traces', async () => {
     writeProject(withProperty('check'));
     const { status, stdout } = await barksim(['run', 'pair']);
     expect(status).toBe(1);
     expect(stdout).toMatch(/Error: not written yet.* \(receive\.ts:7\)\n/);
   });
 
-  it('follow the paths and decorators of tsconfig.json', async () => {
-    writeProject({
-      'tsconfig.json': '{ "compilerOptions": { "experimentalDecorators": true, "paths": { "@lib/*": ["./lib/*"] } } }',
-      'lib/rename.ts': `export const rename = (): any => class { static title = 'renamed'; };`,
-      'sim/a.sim.ts': `
-        import { rename } from '@lib/rename';
-        @rename class Named { static title = 'plain'; }
-        export const a = { ...${scenarioText('a')}, name: Named.title };`,
-    });
-    expect(parsed(await barksim(['list', '--json'])).scenarios[0]).toMatchObject({ name: 'renamed' });
-  });
-
-  it('are listed before the built-in ones', SLOW, async () => {
+  it('are listed before the built-in ones', async () => {
     writeProject({ ...PAIR_PROJECT, 'src/other.sim.js': `exports.other = ${scenarioText('other')};` });
     const { stdout } = await barksim(['list']);
     expect(stdout).toMatch(
@@ -125,7 +106,7 @@ import { defineConfig } from 'barksim';
 export default defineConfig({ scenarios: 'simulations/*.ts', failures: 'found' });
 `;
 
-  it('applies in all directories below it', SLOW, async () => {
+  it('applies in all directories below it', async () => {
     const { 'sim/pair.sim.ts': scenario, ...files } = withProperty("() => 'never'");
     writeProject({ ...files, 'barksim.config.ts': CONFIG, 'simulations/pair.ts': scenario.replace('./g', '../sim/g') });
     fs.mkdirSync(path.join(workingDirectory(), 'lib/deep'));
@@ -134,61 +115,21 @@ export default defineConfig({ scenarios: 'simulations/*.ts', failures: 'found' }
     expect(await barksim(['replay', 'found/pair.seed-0.json'])).toMatchObject({ status: 1, stderr: '' });
   });
 
-  it('is not loaded for --help', SLOW, async () => {
+  it('is not loaded for --help', async () => {
     writeProject({ 'barksim.config.ts': 'throw new Error("loaded")' });
     expect((await barksim(['run', '--help'])).status).toBe(0);
     expect((await barksim(['list'])).status).toBe(2);
   });
-
-  it.each([
-    [{ scenario: 'a' }, "unknown option 'scenario' of barksim.config.ts; did you mean scenarios?"],
-    [{ seeds: 5 }, "unknown option 'seeds' of barksim.config.ts: expected one of scenarios, failures"],
-    [{ scenarios: [1] }, /^invalid option 'scenarios' of barksim\.config\.ts: expected a glob pattern .* not \[ 1 \]$/],
-    [
-      { failures: '' },
-      "invalid option 'failures' of barksim.config.ts: expected a directory such as 'sim/failures', not ''",
-    ],
-    [undefined, 'invalid barksim.config.ts: expected `export default defineConfig({ … })`'],
-  ])('cannot be %j', (config, message) => {
-    expect(() => checkConfig(config, 'barksim.config.ts')).toThrow(message);
-  });
 });
 
 describe('a scenario file is refused', () => {
-  const cases: [string, string, RegExp][] = [
-    ['if it throws', '\nconst text: any = null;\ntext.length;', /TypeError: .*'length'.* \(sim\/a\.sim\.ts:3:6\)$/],
-    [
-      'if it has a syntax error',
-      '\nlet x: = 3;',
-      /^cannot load sim\/a\.sim\.ts: SyntaxError: .* \(sim\/a\.sim\.ts:2:8\)$/,
-    ],
-    [
-      'if an import fails',
-      "import './b';",
-      /^cannot load sim\/a\.sim\.ts: .*Cannot find module .*sim\/b' imported from/,
-    ],
-    ['without a scenario', 'export const x = 3;', /^no scenario in sim\/a\.sim\.ts: expected an export such as/],
-    [
-      'if another scenario has the same name',
-      `export const a = ${scenarioText('a')};\n\nexport default ${scenarioText('a')};`,
-      /^two scenarios are named "a": rename one of them, in sim\/a\.sim\.ts:1 or sim\/a\.sim\.ts:3$/,
-    ],
-  ];
-  it.each(cases)('%s', async (_why, text, expected) => {
-    writeProject({ 'sim/a.sim.ts': text });
-    const { status, stdout, stderr } = await barksim(['run', 'a']);
-    expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
-    expect(stderr).toMatch(/^barksim: [^\n]+\n$/);
-    expect(stderr.slice('barksim: '.length, -1)).toMatch(expected);
-  });
-
-  it('but not if another file has the scenario', SLOW, async () => {
+  it('if it is broken, unless another file has the wanted scenario', async () => {
     writeProject({ 'sim/a.sim.ts': "import './missing';", ...PAIR_PROJECT });
     expect(await barksim(['run', 'pair'])).toMatchObject({ status: 0 });
     expect(await barksim(['list'])).toMatchObject({ status: 2, stderr: expect.stringContaining('sim/a.sim.ts') });
   });
 
-  it('if a path does not name one scenario', SLOW, async () => {
+  it('if a path does not name one scenario', async () => {
     writeProject({ 'sim/a.sim.ts': `export const a = ${scenarioText('a')}, b = ${scenarioText('b')};` });
     expect((await barksim(['run', 'sim/b.sim.ts'])).stderr).toBe('barksim: cannot load sim/b.sim.ts: no such file\n');
     expect((await barksim(['run', 'sim/a.sim.ts'])).stderr).toBe(

@@ -1,7 +1,11 @@
 import fs from 'node:fs';
+import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../test-kit.ts';
-import { barksim } from '../support/run-barksim.ts';
+import { defineScenario } from '@barksim/authoring';
+import { SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { replayFailure, shrinkFailure } from '../../src/runs/runs.ts';
+import { barksim, type Ended } from '../support/run-barksim.ts';
+import { readProjectFile, saveFailure } from '../support/tiny-project.ts';
 
 /** Clears the screen, then prints a line that looks like output of barksim. */
 const HOSTILE = '\u001B[2J\nPass  raft/steady';
@@ -11,13 +15,12 @@ let file: string;
 let failure: any;
 
 beforeEach(async () => {
-  const { stdout } = await barksim(['run', 'raft/steady', '--bug', 'E3', '--json', '--out', workingDirectory()]);
-  ({ file } = JSON.parse(stdout));
-  failure = JSON.parse(fs.readFileSync(file, 'utf8'));
+  file = path.join(workingDirectory(), 'given.json');
+  failure ??= JSON.parse(readProjectFile(await saveFailure(['raft/steady', '--bug', 'E3'])));
 });
 
 /** Runs the command on a file with this content. */
-async function runWith(command: string, content: string): Promise<{ status: number; stdout: string; stderr: string }> {
+async function runWith(command: string, content: string): Promise<Ended> {
   fs.writeFileSync(file, content);
   return barksim([command, file]);
 }
@@ -86,3 +89,17 @@ describe('control characters from a file are escaped', () => {
     expect(stdout).not.toMatch(/^Pass/m);
   });
 });
+
+it.each(Object.entries({ replayFailure, shrinkFailure }))(
+  '%s refuses text that a file has chosen for a real server',
+  SLOW,
+  async (_name, run) => {
+    const { postgresServer } = await import('@barksim/servers');
+    const settings = () => ({ level: 'serializable' });
+    const scenario = defineScenario({ name: 'levels', faults: [], settings, nodes: { db: postgresServer() } });
+    const plan = { settings: { level: 'copy' }, faults: [] };
+    await expect(
+      run(scenario, { ...failure, options: { ...failure.options, bug: null }, nodeNames: ['db'], plan }),
+    ).rejects.toThrow('does not draw settings.level');
+  },
+);

@@ -6,7 +6,7 @@ import { CAPTURE_FORMAT } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, inShell, parsed } from '../support/run-barksim.ts';
+import { barksim, parsed, spawnBarksim, splitLikeShell } from '../support/run-barksim.ts';
 
 const inDirectory = (name: string): string => path.join(workingDirectory(), name);
 const read = (name: string): string => fs.readFileSync(inDirectory(name), 'utf8');
@@ -43,7 +43,7 @@ describe.each([
     }
     const launch = JSON.stringify({ seq: 1, type: 'request', command: 'launch', arguments: { target: file } });
     const input = `Content-Length: ${Buffer.byteLength(launch)}\r\n\r\n${launch}`;
-    expect((await barksim(['debug', '--dap'], { input })).stdout).toMatch(refusal);
+    expect((await spawnBarksim(['debug', '--dap'], { input })).stdout).toMatch(refusal);
     expect(filesIn('.')).not.toContain('marker.txt');
   });
 });
@@ -87,7 +87,7 @@ describe('credentials', () => {
       'client.mjs',
       `const { API_TOKEN, DATABASE_URL } = process.env;
        console.log('starts with', API_TOKEN, DATABASE_URL);
-       for (;;) {
+       for (let sent = 0; sent < 2; sent += 1) {
          await new Promise((resolve) => setTimeout(resolve, 100));
          const headers = { authorization: 'Bearer ' + API_TOKEN, 'x-api-key': '${credential(20)}' };
          // The body spans several segments.
@@ -106,7 +106,7 @@ describe('credentials', () => {
     });
     expect(found.status).toBe(1);
     const [, args] = /^Replay: .* replay (.*)$/m.exec(found.stdout)!;
-    const replayed = inShell(`$BARKSIM replay ${args} --trace out/trace.jsonl --events 60`);
+    const replayed = await barksim(splitLikeShell(`replay ${args} --trace out/trace.jsonl --events 60`));
     expect(replayed.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
     expect(read('out/trace.jsonl')).toContain('authorization: Bearer ****');
 
@@ -122,8 +122,8 @@ describe('credentials', () => {
     const outputs = [
       found,
       replayed,
-      inShell(`$BARKSIM replay ${real} --trace out/real.jsonl --json`),
-      inShell(`$BARKSIM view ${real} --format jsonl --all`),
+      await barksim(splitLikeShell(`replay ${real} --trace out/real.jsonl --json`)),
+      await barksim(splitLikeShell(`view ${real} --format jsonl --all`)),
     ];
     expect(outputs.map(({ status }) => status)).toEqual([1, 1, 1, 0]);
     for (const { stdout, stderr } of outputs) expect(stdout + stderr).not.toMatch(PIECES);
@@ -155,7 +155,7 @@ describe('credentials', () => {
     const programs = ['server.mjs', 'client.mjs', '--faults', 'none', '--duration', '2s'];
     const found = await barksim(['fuzz', ...programs, '--seeds', '1', '--out', 'out', '--reporter', 'junit=out/a.xml']);
     const [, args] = /^Replay: .* replay (.*)$/m.exec(found.stdout)!;
-    const replayed = inShell(`$BARKSIM replay ${args} --notes --events 60`);
+    const replayed = await barksim(splitLikeShell(`replay ${args} --notes --events 60`));
     expect(replayed.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
     expect(replayed.stdout).toContain('creates ****');
     const files = filesIn('out').map((name) => (name.endsWith('.html') ? contentOfPage : String)(read(`out/${name}`)));

@@ -10,9 +10,7 @@ import type * as CommandLine from '../../src/command-line.ts';
 import { createTerminal } from '../../src/output/terminal.ts';
 
 const COMMAND_LINE = new URL('../../bundle/command-line.js', import.meta.url).href;
-export const ODD_CATALOG = new URL('./odd-catalog.mjs', import.meta.url).href;
 export const MAIN = fileURLToPath(new URL('../../bundle/main.js', import.meta.url));
-export const ODD_MAIN = fileURLToPath(new URL('./odd-main.mjs', import.meta.url));
 
 export interface Ended {
   readonly status: number | null;
@@ -29,14 +27,14 @@ export interface RunOptions {
 }
 
 export interface InProcessOptions extends RunOptions {
-  /** The URL of a module whose `scenarios` replace the built-in ones, such as `ODD_CATALOG`. */
-  readonly catalogUrl?: string;
+  /** The start of printed commands. Default: `barksim`. */
+  readonly commandName?: string;
 }
 
 /** Runs a command in this process, where the code is already loaded and optimized. Await it before you start another. */
 export async function barksim(args: readonly string[], options: InProcessOptions = {}): Promise<Ended> {
   const { runCommandLine }: typeof CommandLine = await withSourceMaps(() => import(COMMAND_LINE));
-  const { catalogUrl: url, input = '' } = options;
+  const { input = '' } = options;
   const project = projectOf(options);
   const output = { stdout: '', stderr: '' };
   const collect = (stream: keyof typeof output): Writable =>
@@ -50,9 +48,8 @@ export async function barksim(args: readonly string[], options: InProcessOptions
   const line = {
     args,
     project,
-    terminal: createTerminal(streams as unknown as NodeJS.Process, project.env, 'barksim'),
+    terminal: createTerminal(streams as unknown as NodeJS.Process, project.env, options.commandName ?? 'barksim'),
     prefersThisThread: true,
-    ...(url !== undefined && { loadBuiltIn: async () => ({ scenarios: (await import(url)).scenarios, url }) }),
   };
   const status = await withSourceMaps(() => runCommandLine(line));
   return { status, signal: null, ...output };
@@ -101,6 +98,11 @@ export function inShell(
     env: { PATH: process.env['PATH'] },
     encoding: 'utf8',
   });
+}
+
+/** Returns the arguments that a program gets if a user pastes these words into a shell. */
+export function splitLikeShell(words: string): string[] {
+  return inShell(`printf '%s\\0' ${words}`).stdout.split('\0').slice(0, -1);
 }
 
 /** Parses standard output, which must be one JSON object on one line. */

@@ -177,7 +177,7 @@ export default defineScenario({
     });
   });
 
-  it('says that it skips the failures that are not shrunk, and how to keep one', SLOW, async () => {
+  it('says that it skips the failures that are not shrunk, and how to keep one', async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
     fs.mkdirSync(path.join(workingDirectory(), 'sim'));
     fs.writeFileSync(path.join(workingDirectory(), 'sim/dice.sim.ts'), PLAYER);
@@ -211,7 +211,7 @@ export default defineScenario({
       return smallFile;
     }
 
-    it('names the saved failures whose scenario is gone, and not those of another scenario', SLOW, async () => {
+    it('names the saved failures whose scenario is gone, and not those of another scenario', async () => {
       const file = await failAndChangeTo(FIXED.replace("'dice'", "'cubes'"));
       const { stderr } = await barksim(['fuzz', 'cubes', ...FUZZ]);
       expect(stderr).toContain('skipped 1 saved failure of the unknown scenario "dice"');
@@ -220,7 +220,7 @@ export default defineScenario({
       expect((await barksim(['fuzz', 'cubes', ...FUZZ])).stderr).not.toContain('skipped');
     });
 
-    it('does not take a check that is gone for a fix', SLOW, async () => {
+    it('does not take a check that is gone for a fix', async () => {
       const file = await failAndChangeTo(PLAYER.replace('no six', 'no seven').replace('<= 5', '<= 6'));
       for (const command of ['replay', 'shrink'])
         expect(await barksim([command, file])).toMatchObject({
@@ -238,14 +238,14 @@ export default defineScenario({
       });
     });
 
-    it('says that it cannot tell a fix from a removal if runs do not list the check', SLOW, async () => {
+    it('says that it cannot tell a fix from a removal if runs do not list the check', async () => {
       const file = path.resolve(workingDirectory(), await failAndChangeTo(FIXED));
       fs.writeFileSync(file, JSON.stringify({ ...JSON.parse(fs.readFileSync(file, 'utf8')), isCheckListed: false }));
       expect((await barksim(['replay', file])).stdout).toMatch(/^Gone: .*Removing\san\sassertion/s);
     });
   });
 
-  it('names the seed in which a check turns out to be invalid, and the command that shows it again', SLOW, async () => {
+  it('names the seed in which a check turns out to be invalid, and the command that shows it again', async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
     fs.mkdirSync(path.join(workingDirectory(), 'sim'));
     const rarelyInvalid = PLAYER.replace('int(1, 6)', 'int(1, 500)').replace("<= 5 || 'a six'", '!== 6 || 0');

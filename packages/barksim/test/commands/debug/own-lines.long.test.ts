@@ -4,8 +4,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { Failure, Focus } from '@barksim/sim-core';
 import { expect, onTestFinished, test } from 'vitest';
-// oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { linkPackages, workingDirectory } from '../../../../../test-kit.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { Editor } from '../../../../debugger/test/support/editor.ts';
 import { barksim, MAIN } from '../../support/run-barksim.ts';
 import manifest from '../../../package.json' with { type: 'json' };

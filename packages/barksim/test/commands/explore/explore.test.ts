@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { barksim } from '../../support/run-barksim.ts';
+import { writeProject } from '../../../../../test-kit.ts';
+import { barksim, parsed } from '../../support/run-barksim.ts';
 
 /** A single election takes a moment to search. */
 const SMALL = ['explore', 'raft/small', '--timers', '1', '--crashes', '0'];
@@ -24,4 +25,18 @@ it.each([
 ])('%j is refused', async (args, status, message) => {
   const ended = await barksim(args);
   expect({ status: ended.status, stderr: ended.stderr }).toEqual({ status, stderr: expect.stringContaining(message) });
+});
+
+it('saves a violation as a failure file that replays', async () => {
+  writeProject({
+    'once.sim.mjs': `import { always, defineScenario, program } from 'barksim';
+      const n = program({ start: (node) => (node.after(1, 'ring'), { rings: 0 }), timers: { ring: (state) => void (state.rings += 1) } });
+      const checks = [always('silent', ({ n }) => n.state.rings === 0)];
+      export default defineScenario({ name: 'once', nodes: { n }, faults: [], checks });`,
+  });
+  const ended = await barksim(['explore', 'once', '--out', 'found', '--json']);
+  const { violation, file } = parsed(ended);
+  expect([ended.status, violation]).toMatchObject([1, { property: 'silent', isConfirmed: true }]);
+  expect((await barksim(['replay', file])).status).toBe(1);
+  expect((await barksim(['explore', 'once'])).stdout).toMatch(/^Violation silent\n.*no run with fewer events has one/s);
 });

@@ -3,14 +3,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { workingDirectory } from '../../../../../test-kit.ts';
-import { barksim, inShell, parsed } from '../../support/run-barksim.ts';
+import { barksim, inShell, parsed, splitLikeShell } from '../../support/run-barksim.ts';
+import { readProjectFile } from '../../support/tiny-project.ts';
 
 const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '1', '--workers', '1', '--no-shrink'];
 const GIT = 'git -c user.name=a -c user.email=a@example.com';
-
-function read(file: string): string {
-  return fs.readFileSync(path.join(workingDirectory(), file), 'utf8');
-}
 
 /** Changes a file of the repository in this folder. Returns the hash of the new commit. */
 function commitIn(folder: string): string {
@@ -53,13 +50,14 @@ describe('the commit', () => {
     const { stdout } = await barksim([...CAMPAIGN, ...reporters], { directory: 'origin', env });
     const command = /^To reproduce on another machine:\n {2}(.*)$/m.exec(stdout)![1]!;
     expect(/^::error .*/m.exec(stdout)![0]).toContain(command);
-    expect(read('summary.md').replaceAll('&amp;', '&')).toContain(`</details>\n\n<pre>${command}</pre>`);
-    const { commit, failures } = JSON.parse(read('result.json'));
+    expect(readProjectFile('summary.md').replaceAll('&amp;', '&')).toContain(`</details>\n\n<pre>${command}</pre>`);
+    const { commit, failures } = JSON.parse(readProjectFile('result.json'));
     expect(commit).toEqual({ hash, isDirty: false });
-    expect(JSON.parse(read(`origin/${failures[0].file}`)).commit).toEqual(commit);
+    expect(JSON.parse(readProjectFile(`origin/${failures[0].file}`)).commit).toEqual(commit);
 
-    const pasted = inShell(`cd teammate && ${command.replace(/[^&]*(?= run )/, ' $BARKSIM')}; git rev-parse HEAD`);
-    expect(pasted.stdout).toMatch(new RegExp(`^Violation .*\n${hash}\n$`, 's'));
+    const [checkout, run] = command.split(' && barksim ');
+    expect(inShell(`cd teammate && ${checkout} && git rev-parse HEAD`).stdout).toBe(`${hash}\n`);
+    expect((await barksim(splitLikeShell(run!), { directory: 'teammate' })).stdout).toMatch(/^Violation /);
   });
 
   it('is dirty after a change of the code, but not after one of a failure file', async () => {
@@ -81,7 +79,7 @@ describe('the commit', () => {
     const now = commitIn('.');
     const sentence = `The file was saved at commit ${saved.slice(0, 10)}, and this code is at commit ${now.slice(0, 10)}.`;
     expect((await barksim(['replay', file])).stdout).toMatch(new RegExp(`${sentence}\n$`));
-    const failure = JSON.parse(read(file));
+    const failure = JSON.parse(readProjectFile(file));
     const write = (changes: object) =>
       fs.writeFileSync(path.join(workingDirectory(), 'other.json'), JSON.stringify({ ...failure, ...changes }));
     write({ fingerprint: '0'.repeat(16) });

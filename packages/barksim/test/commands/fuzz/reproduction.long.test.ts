@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { filesIn, sampled, workingDirectory } from '../../../../../test-kit.ts';
+import { filesIn, workingDirectory } from '../../../../../test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
-import { barksim, inShell, MAIN } from '../../support/run-barksim.ts';
+import { barksim, splitLikeShell } from '../../support/run-barksim.ts';
 
 /**
  * Fails only with the bug, after its usual end, and with one seed in some dozens. A smaller run fails with another seed, which
@@ -52,7 +52,7 @@ function unescaped(text: string): string {
 
 /** Returns the arguments of all commands in a report. */
 function commandsIn(report: string): string[] {
-  const command = new RegExp(`${path.basename(MAIN)} ((?:run|replay|debug|fuzz) .*?)(?:, then type .*|",".*)?$`, 'gm');
+  const command = /barksim ((?:run|replay|debug|fuzz) .*?)(?:, then type .*|",".*)?$/gm;
   return [...new Set(Array.from(unescaped(report).matchAll(command), ([, args]) => args!))];
 }
 
@@ -62,10 +62,10 @@ function seedsIn(report: string): string[] {
   return [...new Set(Array.from(named, ([, seed, options = '']) => `${seed} ${options}`))];
 }
 
-function expectToReproduce(commands: readonly string[], property: string): void {
+async function expectToReproduce(commands: readonly string[], property: string): Promise<void> {
   expect(commands).not.toEqual([]);
   for (const args of commands) {
-    const { stdout } = inShell(`$BARKSIM ${args} < /dev/null`);
+    const { stdout } = await barksim(splitLikeShell(args));
     expect(`${args}\n${stdout}`).toMatch(new RegExp(`^(Violation|VIOLATION of) ${property}`, 'm'));
     if (args.startsWith('replay'))
       expect(`${args}\n${stdout}`).toContain('same violation, same event, same fingerprint');
@@ -75,20 +75,15 @@ function expectToReproduce(commands: readonly string[], property: string): void 
 beforeEach(() => installPackages());
 
 describe('every seed and command of a report reproduces its failure', () => {
-  it.each(
-    sampled(
-      [
-        ['that the configuration does not match', 'elsewhere.mjs', 'elsewhere.mjs'],
-        ['in the project', 'rare.sim.mjs', 'rare'],
-      ],
-      1,
-    ),
-  )('for a shrunk failure of a scenario %s', async (_name, file, scenario) => {
+  it.each([
+    ['that the configuration does not match', 'elsewhere.mjs', 'elsewhere.mjs'],
+    ['in the project', 'rare.sim.mjs', 'rare'],
+  ])('for a shrunk failure of a scenario %s', async (_name, file, scenario) => {
     fs.writeFileSync(path.join(workingDirectory(), file), SCENARIO);
     const bug = "--bug 'very forgetful'";
     const reporters = '--reporter json=out/report.json --reporter junit=out/report.xml --reporter github';
-    const { stdout } = inShell(
-      `$BARKSIM fuzz ${scenario} ${bug} --until 1500ms --bail --workers 1 --out out ${reporters}`,
+    const { stdout } = await barksim(
+      splitLikeShell(`fuzz ${scenario} ${bug} --until 1500ms --bail --workers 1 --out out ${reporters}`),
     );
     const [{ smallFile }] = JSON.parse(read('out/report.json')).failures;
     const { seed, failingSeed } = JSON.parse(read(smallFile));
@@ -96,21 +91,21 @@ describe('every seed and command of a report reproduces its failure', () => {
 
     const page = read(`out/${filesIn('out').find((name) => name.endsWith('.html'))!}`).split('<script')[0]!;
     const replay = commandsIn(stdout).find((args) => args.startsWith('replay'))!;
-    const later = ['replay', 'debug', 'view --format svg'].map(
-      (command) => inShell(`$BARKSIM ${replay.replace('replay', command)} < /dev/null`).stdout,
-    );
+    const later: string[] = [];
+    for (const command of ['replay', 'debug', 'view --format svg'])
+      later.push((await barksim(splitLikeShell(replay.replace('replay', command)))).stdout);
     const reports = [stdout, read('out/report.json'), read('out/report.xml'), page, ...later].join('\n');
     const seeds = seedsIn(reports);
     expect(seeds).toEqual([`${failingSeed.seed} --until 1500ms`]);
     const runs = seeds.map((each) => `run ${scenario} ${bug} --seed ${each}`);
-    expectToReproduce([...commandsIn(reports), ...runs], 'node/no-exception');
+    await expectToReproduce([...commandsIn(reports), ...runs], 'node/no-exception');
   });
 
   it('for a failure in the liveness phase', async () => {
     const { stdout } = await barksim(['run', 'raft/swarm', '--bug', 'E3', '--liveness']);
     const [, property] = /^Violation (\S+)/.exec(stdout)!;
     expect(seedsIn(stdout)).toEqual(['0 --liveness']);
-    expectToReproduce([...commandsIn(stdout), 'debug raft/swarm --bug E3 --seed 0 --liveness'], property!);
+    await expectToReproduce([...commandsIn(stdout), 'debug raft/swarm --bug E3 --seed 0 --liveness'], property!);
   });
 
   it('for programs without a scenario', async () => {
@@ -120,7 +115,7 @@ describe('every seed and command of a report reproduces its failure', () => {
     const commands = commandsIn(stdout).map((args) => args.replaceAll('%25', '%'));
     // The annotation and the end of the log have the same command, with and without its escapes.
     expect(commands.map((args) => args.split(' ')[0])).toEqual(['replay', 'run', 'run']);
-    expectToReproduce(commands, 'process/no-crash');
+    await expectToReproduce(commands, 'process/no-crash');
   });
 });
 

@@ -38,7 +38,7 @@ async function sentencesOf(...args: string[]): Promise<string[]> {
 it.each(
   sampled(
     scenarios.map(({ name }) => name),
-    3,
+    1,
   ),
 )('tells what the nodes of %s do', async (name) => {
   // The programs of an incident are small, and may say nothing for long.

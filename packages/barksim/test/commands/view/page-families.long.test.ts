@@ -46,6 +46,7 @@ export default defineScenario({
   name: 'visits',
   nodes: { site: nodeProcess('./visits.mjs') },
   test: { steps: 2 },
+  recoversWithin: '2s',
   workload: {
     async visit() {
       if ((await fetch('http://site', { method: 'POST' })).ok) visits += 1;
@@ -101,7 +102,7 @@ it.for(Object.entries(FAMILIES))(
 
     const [, index, node, place] = /look at event (\d+) on ([\w-]+)(?:, at ([^\s;]+))?/.exec(inOneLine(report.stdout))!;
     const selected = events.getByRole('option', { selected: true });
-    await expect.poll(() => selected.getAttribute('id')).toBe(`event-${index}`);
+    await selected.and(page.locator(`#event-${index}`)).waitFor();
     expect(await selected.innerText()).toContain(`Look here ${[node, place ?? []].flat().join(', ')}`);
     if (place !== undefined)
       expect(await page.getByRole('region', { name: 'Source of the event' }).innerText()).toContain(place);

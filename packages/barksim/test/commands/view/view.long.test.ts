@@ -1,32 +1,26 @@
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { readFailureFile } from '@barksim/fuzzer';
-import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest';
+import { afterAll, beforeEach, describe, expect, it, type TestContext } from 'vitest';
+import { temporaryFolder, workingDirectory, writeProject } from '../../../../../test-kit.ts';
 import { formatFailure, type Failure, type Focus } from '@barksim/sim-core';
 import { COUNTER } from '../../support/counter-template.ts';
 import { closeBrowser, openPage, readContent } from '../../support/open-page.ts';
-import { inShell } from '../../support/run-barksim.ts';
+import { barksim, parsed } from '../../support/run-barksim.ts';
+import { saveFailure } from '../../support/tiny-project.ts';
 
 /** Mail servers accept a page of this size. */
 const MAX_BYTES = 500_000;
 
 const WHAT_IF_LOST = { name: 'this message had been lost' };
 
-let directory: string;
-
-beforeAll(() => {
-  directory = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim page '));
-});
 afterAll(closeBrowser);
-afterAll(() => fs.rmSync(directory, { recursive: true }));
 
-/** Runs a campaign that finds a failure. Returns the paths of its page and its file. */
-function findFailure(files: Readonly<Record<string, string>>, command: string): { page: string; file: string } {
-  for (const [name, source] of Object.entries(files)) fs.writeFileSync(path.join(directory, name), source);
-  const out = fs.mkdtempSync(path.join(directory, 'failures '));
-  const { status, stderr } = inShell(`$BARKSIM ${command} --bail --out '${out}'`, directory);
+/** Runs a campaign that finds a failure. Returns the paths of its page and its file, which outlast the test. */
+async function findFailure(command: string): Promise<{ page: string; file: string }> {
+  const out = temporaryFolder('failures ');
+  const { status, stderr } = await barksim([...command.split(' '), '--bail', '--out', out]);
   expect(stderr).not.toContain('barksim:');
   expect(status).toBe(1);
   const file = path.join(out, fs.readdirSync(out).find((name) => name.endsWith('.small.json')) as string);
@@ -37,9 +31,10 @@ describe('the page of a failure', () => {
   let file: string;
   let failure: Failure;
 
-  beforeAll(() => {
-    const files = { 'counter.sim.ts': COUNTER };
-    const found = findFailure(files, 'fuzz counter.sim.ts --bug answers-before-saving');
+  beforeEach(async () => {
+    writeProject({ 'counter.sim.ts': COUNTER });
+    if (file !== undefined) return;
+    const found = await findFailure('fuzz counter.sim.ts --bug answers-before-saving');
     file = found.page;
     failure = readFailureFile(found.file);
   });
@@ -82,7 +77,8 @@ describe('the page of a failure', () => {
     expect(await selected.getAttribute('id')).toBe(violating);
     await page.keyboard.press('/');
     await page.keyboard.type('restarts');
-    await expect.poll(() => page.locator('.event').count()).toBe(1);
+    await page.locator('.event').nth(1).waitFor({ state: 'detached' });
+    expect(await page.locator('.event').allInnerTexts()).toEqual([expect.stringContaining('restarts')]);
   });
 
   it('runs the failure again without a message', async (context) => {
@@ -102,20 +98,22 @@ describe('the page of a failure', () => {
     await page.getByRole('button', { name: 'had crashed here' }).click();
     const download = page.waitForEvent('download');
     await page.getByRole('button', { name: 'Save as a failure file' }).click();
-    const saved = path.join(directory, 'branch.json');
+    const saved = path.join(workingDirectory(), 'branch.json');
     await (await download).saveAs(saved);
     expect(readFailureFile(saved).violation.property).toBe(failure.violation.property);
-    expect(inShell(`cd '${directory}' && $BARKSIM replay branch.json`)).toMatchObject({ status: 1 });
+    expect(await barksim(['replay', 'branch.json'])).toMatchObject({ status: 1 });
   });
 });
 
 describe('a page whose run differs from its file', () => {
   it('says so, and shows the saved story', async (context) => {
-    const { page: pageFile, file } = findFailure({}, 'fuzz raft/swarm --bug E1');
+    const found = await saveFailure(['raft/swarm', '--bug', 'E1']);
+    const shrunk = parsed(await barksim(['shrink', found, '--max-events', '20000', '--json']));
+    const file = path.join(workingDirectory(), shrunk.file);
     const failure = readFailureFile(file);
     fs.writeFileSync(file, fs.readFileSync(file, 'utf8').replace(failure.fingerprint, '0123456789abcdef'));
-    expect(inShell(`$BARKSIM view '${file}'`, directory)).toMatchObject({ status: 0 });
-    const page = await openPage(context, pageFile);
+    expect(await barksim(['view', file])).toMatchObject({ status: 0 });
+    const page = await openPage(context, file.replace('.small.json', '.html'));
     expect(await page.getByRole('alert').innerText()).toContain(`gave the fingerprint ${failure.fingerprint}`);
     const text = await page.locator('body').innerText();
     for (const told of [failure.violation.seen, ...failure.story!.lines.map((line) => line.text)])
@@ -177,8 +175,10 @@ describe('the page of a failure of Node.js processes', () => {
   let focus: Focus;
   let rival: Focus;
 
-  beforeAll(() => {
-    const found = findFailure(NOTES, 'fuzz notes.sim.mjs --workers 1');
+  beforeEach(async () => {
+    if (file !== undefined) return;
+    writeProject(NOTES);
+    const found = await findFailure('fuzz notes.sim.mjs --workers 1');
     const failure = readFailureFile(found.file);
     const eventOf = (words: string): number =>
       failure.story!.lines.find(({ text }) => text.includes(words))!.eventIndex;
@@ -186,7 +186,7 @@ describe('the page of a failure of Node.js processes', () => {
     focus = { eventIndex: eventOf('Fault'), node: 'store', place: { file: 'store.mjs', line: 13 } };
     rival = { eventIndex: eventOf('POST /notes'), node: 'client', place: { file: 'client.mjs', line: 7 } };
     fs.writeFileSync(found.file, formatFailure({ ...failure, story: { ...failure.story!, focus, rival } }));
-    expect(inShell(`$BARKSIM view '${found.file}'`, directory)).toMatchObject({ status: 0 });
+    expect(await barksim(['view', found.file])).toMatchObject({ status: 0 });
     file = found.page;
   });
 

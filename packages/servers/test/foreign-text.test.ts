@@ -3,9 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { simplifySettings } from '@barksim/authoring/protocols';
 import { adaptFailure } from '@barksim/fuzzer';
-import { loadBalancer, postgresServer, redisServer } from '@barksim/servers';
 import { SeededStreams, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
-import { replayFailure, shrinkFailure } from '../../src/runs/runs.ts';
+import { loadBalancer, postgresServer, redisServer } from '../src/index.ts';
 
 function scenarioWith(db: ReturnType<typeof postgresServer>): Scenario {
   return defineScenario({
@@ -67,9 +66,5 @@ describe('a failure with a real server', () => {
     const failure = failureWith({ level: 'CONFIG SET dir /' });
     expect(() => adaptFailure(scenarioWith(redisServer()), failure)).toThrow('does not draw');
     expect(() => adaptFailure(scenarioWith(loadBalancer('db:80')), failure)).not.toThrow();
-  });
-
-  it.each([replayFailure, shrinkFailure])('is refused by the function $name', async (run) => {
-    await expect(run(scenario, failureWith({ level: 'copy' }))).rejects.toThrow('does not draw');
   });
 });

@@ -1,8 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../test-kit.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { sized, SLOW, workingDirectory } from '../../../../test-kit.ts';
 import { barksim, parsed } from '../support/run-barksim.ts';
+import { FAILING, writeTinyProject } from '../support/tiny-project.ts';
+
+beforeEach(writeTinyProject);
 
 describe('--json prints only one object, on one line', () => {
   it('for a run that passes', async () => {
@@ -43,10 +46,8 @@ describe('--json prints only one object, on one line', () => {
   });
 
   it('for a campaign', async () => {
-    const result = parsed(
-      await barksim(['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '3', '--no-shrink', '--json']),
-    );
-    expect(result).toMatchObject({ scenario: 'raft/steady', seedsRun: 3, endedBy: 'seeds' });
+    const result = parsed(await barksim(['fuzz', ...FAILING, '--seeds', '3', '--no-shrink', '--json']));
+    expect(result).toMatchObject({ scenario: 'ticks', seedsRun: 3, endedBy: 'seeds' });
     expect(result.failures).toHaveLength(3);
     expect(Object.keys(result.failures[0])).toEqual([
       'seed',
@@ -63,12 +64,12 @@ describe('--json prints only one object, on one line', () => {
     expect(result.coverage).toBeTypeOf('object');
   });
 
-  it('for a campaign with liveness phases', async () => {
+  it('for a campaign with liveness phases', SLOW, async () => {
     const result = parsed(await barksim(['fuzz', 'raft/steady', '--liveness', '--seeds', '3', '--json']));
     expect(result).toMatchObject({ seedsRun: 3, failures: [], coverage: { 'liveness/phase': 3 } });
   });
 
-  it('for a campaign, with the number of runs in which each kind of fault fired', async () => {
+  it('for a campaign, with the number of runs in which each kind of fault fired', SLOW, async () => {
     const { faults } = parsed(await barksim(['fuzz', 'raft/leader-isolated', '--seeds', '2', '--json']));
     const [[kind, counts]] = Object.entries(faults) as [[string, object]];
     expect(kind).toMatch(/^[a-z-]+$/);
@@ -94,15 +95,15 @@ describe('--json prints only one object, on one line', () => {
 describe('the same seed gives the same result', () => {
   it('with and without a trace', async () => {
     const [first, second] = [
-      await barksim(['run', 'raft/swarm', '--json']),
-      await barksim(['run', 'raft/swarm', '--json', '--trace', 'run.jsonl']),
+      await barksim(['run', 'raft/swarm', '--until', '1s', '--json']),
+      await barksim(['run', 'raft/swarm', '--until', '1s', '--json', '--trace', 'run.jsonl']),
     ];
     const { wallMillis: _one, ...left } = parsed(first);
     const { wallMillis: _other, ...right } = parsed(second);
     expect(right).toEqual(left);
   });
 
-  it('with one and with two workers, including failure files', async () => {
+  it('with one and with two workers, including failure files', SLOW, async () => {
     const campaign = async (workers: number): Promise<unknown> => {
       const args = [
         'fuzz',
@@ -110,11 +111,9 @@ describe('the same seed gives the same result', () => {
         '--bug',
         'R1',
         '--seeds',
-        '40',
+        String(sized(10, 40)),
         '--workers',
         String(workers),
-        '--out',
-        `by-${workers}`,
         '--no-shrink',
         '--json',
       ];
@@ -128,6 +127,7 @@ describe('the same seed gives the same result', () => {
       const files = failures.map(({ file }: { file: string }) =>
         fs.readFileSync(path.join(workingDirectory(), file), 'utf8'),
       );
+      fs.rmSync(path.join(workingDirectory(), 'barksim-failures'), { recursive: true });
       return { rest, files };
     };
     const [one, two] = [await campaign(1), await campaign(2)];
@@ -137,8 +137,8 @@ describe('the same seed gives the same result', () => {
 
   it('with and without --strict, except for the fingerprint', async () => {
     const [plain, strict] = [
-      parsed(await barksim(['run', 'raft/swarm', '--json'])),
-      parsed(await barksim(['run', 'raft/swarm', '--json', '--strict'])),
+      parsed(await barksim(['run', 'raft/swarm', '--until', '1s', '--json'])),
+      parsed(await barksim(['run', 'raft/swarm', '--until', '1s', '--json', '--strict'])),
     ];
     expect(strict.strict).toBe(true);
     expect(strict.fingerprint).not.toBe(plain.fingerprint);

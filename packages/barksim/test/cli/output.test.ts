@@ -1,15 +1,17 @@
-import { execFileSync, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
-import { filesIn, workingDirectory } from '../../../../test-kit.ts';
-import { barksim, MAIN } from '../support/run-barksim.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { barksim } from '../support/run-barksim.ts';
+import { FAILING, writeTinyProject } from '../support/tiny-project.ts';
+
+beforeEach(writeTinyProject);
 
 const ESCAPE = '\u001B[';
 
 describe('colors', () => {
   it('are off in pipes, unless FORCE_COLOR is set and NO_COLOR is not', async () => {
-    const args = ['run', 'raft/steady', '--bug', 'E3'];
+    const args = ['run', ...FAILING];
     expect((await barksim(args)).stdout).not.toContain(ESCAPE);
     expect((await barksim(args, { env: { CI: 'true' } })).stdout).not.toContain(ESCAPE);
     expect((await barksim(args, { env: { FORCE_COLOR: '1' } })).stdout).toContain(ESCAPE);
@@ -17,16 +19,8 @@ describe('colors', () => {
   });
 });
 
-describe('progress', () => {
-  it('is printed as lines on standard error if that is not a terminal', async () => {
-    const ended = await barksim(['fuzz', 'raft/steady', '--time', '3s']);
-    expect(ended.stderr).toMatch(/^([\d,]+ seeds?, 0 failures, \d+s(, about \d+s left)?\n)+$/);
-    expect(ended.stdout).toMatch(/^raft\/steady: /);
-  });
-});
-
 describe('a narrated run', () => {
-  it('prints faults and notes in the order of events, then the result', async () => {
+  it('prints faults and notes in the order of events, then the result', SLOW, async () => {
     const { status, stdout } = await barksim(['run', 'barkfs/tour', '--notes']);
     const lines = stdout.split('\n');
     const cut = lines.findIndex((line) => /fault partition /.test(line));
@@ -54,50 +48,29 @@ describe('a trace', () => {
       expect(line.i).toBeGreaterThanOrEqual(lines[Math.max(0, index - 1)].i);
       expect(line.atMicros).toBeLessThanOrEqual(1_000_000);
     }
-    expect(filesIn('.')).toEqual(['run.jsonl']);
+    expect(filesIn('.')).toEqual(['run.jsonl', 'tiny.sim.mjs']);
   });
 
   it('of a failing run contains the violation', async () => {
-    await barksim(['run', 'raft/steady', '--bug', 'E3', '--trace', 'run.jsonl']);
+    await barksim(['run', ...FAILING, '--trace', 'run.jsonl']);
     const trace = fs.readFileSync(path.join(workingDirectory(), 'run.jsonl'), 'utf8');
     expect(trace).toContain('"kind":"violation"');
     expect(trace.endsWith('}\n')).toBe(true);
   });
 
   it('is the same for a run and its replay', async () => {
-    await barksim(['run', 'raft/steady', '--bug', 'E3', '--trace', 'run.jsonl']);
+    await barksim(['run', ...FAILING, '--trace', 'run.jsonl']);
     await barksim(['replay', `barksim-failures/${filesIn('barksim-failures')[0]}`, '--trace', 'replay.jsonl']);
     const [run, replay] = ['run.jsonl', 'replay.jsonl'].map((name) =>
       fs.readFileSync(path.join(workingDirectory(), name), 'utf8'),
     );
     expect(replay).toBe(run);
   });
-
-  it.skipIf(process.platform === 'win32')('can be written to a pipe that the reader closes early', async () => {
-    const pipe = path.join(workingDirectory(), 'pipe');
-    execFileSync('mkfifo', [pipe]);
-    const reader = spawn('head', ['-n', '3', pipe], { stdio: ['ignore', 'pipe', 'inherit'] });
-    let read = '';
-    reader.stdout.on('data', (chunk: Buffer) => (read += chunk.toString()));
-    const ended = await barksim(['run', 'raft/steady', '--trace', 'pipe', '--json']);
-    expect(ended).toMatchObject({ status: 0, stderr: '' });
-    expect(read.trimEnd().split('\n')).toHaveLength(3);
-    expect(filesIn('.')).toEqual(['pipe']);
-  });
-});
-
-describe('standard output', () => {
-  it.skipIf(process.platform === 'win32')('can be closed early without an error message', () => {
-    const command = `"${process.execPath}" "${MAIN}" list --json | head -c 10; "${process.execPath}" "${MAIN}" list --built-in | head -n 1`;
-    const said = execFileSync('sh', ['-c', `{ ${command}; } 2>&1`], { cwd: workingDirectory(), encoding: 'utf8' });
-    expect(said).toMatch(/^\{"scenario.*raft\/steady/s);
-    expect(said).not.toMatch(/EPIPE|Error/);
-  });
 });
 
 describe('the debugger', () => {
   it('reads commands from standard input', async () => {
-    const ended = await barksim(['debug', 'raft/steady', '--seed', '3'], { input: 'help\nquit\n' });
+    const ended = await barksim(['debug', 'ticks', '--seed', '3'], { input: 'help\nquit\n' });
     expect(ended).toMatchObject({ status: 0, stderr: '' });
     expect(ended.stdout).toContain('step');
   });

@@ -1,14 +1,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
+import { beforeEach, expect, it } from 'vitest';
+import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
+import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
 
-const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '6', '--no-shrink'];
+beforeEach(writeTinyProject);
 
-function read(file: string): string {
-  return fs.readFileSync(path.join(workingDirectory(), file), 'utf8');
-}
+const CAMPAIGN = ['fuzz', ...FAILING, '--seeds', '6', '--no-shrink'];
 
 it('reports shards like the campaign in one piece', async () => {
   for (const shard of ['1/2', '2/2']) {
@@ -34,12 +33,12 @@ it('reports shards like the campaign in one piece', async () => {
   });
 });
 
-it('reports the shrunk failure of a shard, also after its directory has moved', async () => {
+it('reports the shrunk failure of a shard, also after its directory has moved', SLOW, async () => {
   const shard = await barksim([...CAMPAIGN.slice(0, 4), '--seeds', '1', '--shard', '1/1', '--out', 'job', '--json']);
   fs.renameSync(path.join(workingDirectory(), 'job'), path.join(workingDirectory(), 'moved'));
   const smallFile = path.join('moved', path.basename(parsed(shard).failures[0].smallFile));
   expect(parsed(await barksim(['merge', 'moved', '--json'])).failures).toMatchObject([{ smallFile }]);
   const { stdout } = await barksim(['merge', 'moved']);
-  expect(stdout).toContain(`fingerprint ${JSON.parse(read(smallFile)).fingerprint}`);
+  expect(stdout).toContain(`fingerprint ${JSON.parse(readProjectFile(smallFile)).fingerprint}`);
   expect(stdout).toContain(` replay ${smallFile}`);
 });

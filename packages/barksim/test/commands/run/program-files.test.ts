@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
-import { barksim, failureFilesIn, parsed } from '../../support/run-barksim.ts';
+import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
+import { barksim, failureFilesIn, parsed, spawnBarksim } from '../../support/run-barksim.ts';
 
 const PROGRAMS: Readonly<Record<string, string>> = {
   /** Answers every request. */
@@ -38,23 +38,23 @@ beforeEach(() => {
   for (const [name, text] of Object.entries(PROGRAMS)) fs.writeFileSync(path.join(workingDirectory(), name), text);
 });
 
-const ONE_SEED = ['--seeds', '1', '--faults', 'none', '--json'];
+const ONE_SEED = ['--seeds', '1', '--faults', 'none', '--no-shrink', '--json'];
 
 describe('with program files, barksim', () => {
-  it('runs programs on hosts with names of their own', async () => {
+  it('runs programs on hosts with names of their own', SLOW, async () => {
     const options = ['--env', 'GREETING= says hello', '--faults', 'none', '--seed', '1', '--duration', '500ms'];
     const { status, stdout } = await barksim(['run', 'n1,n2=server.ts', 'client.ts', ...options]);
     expect(stdout).toContain('client    n2 says hello (client.ts:5)');
     expect(status).toBe(0);
   });
 
-  it('saves an error that no program catches as a failure to replay', async () => {
-    const options = ['--faults', 'crash', '--seeds', '20', '--bail', '--no-shrink', '--out', 'found'];
+  it('saves an error that no program catches as a failure to replay', SLOW, async () => {
+    const options = ['--faults', 'crash', '--duration', '2s', '--seeds', '20', '--bail', '--no-shrink'];
     const { status, stdout } = await barksim(['fuzz', 'n1,n2=server.ts', 'client.ts', ...options]);
     expect(stdout).toMatch(/seen {6}uncaught TypeError: fetch failed: .+ \(client\.ts:5\)/);
     expect(status).toBe(1);
-    const named = ['--programs', 'n1,n2=server.ts', 'client.ts', '--faults', 'crash'];
-    const replay = await barksim(['replay', `found/${failureFilesIn('found')[0]}`, ...named]);
+    const named = ['--programs', 'n1,n2=server.ts', 'client.ts', '--faults', 'crash', '--duration', '2s'];
+    const replay = await barksim(['replay', `barksim-failures/${failureFilesIn('barksim-failures')[0]}`, ...named]);
     expect(replay.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
   });
 
@@ -62,18 +62,20 @@ describe('with program files, barksim', () => {
     ['an exit code other than 0', ['exits=exits.ts'], 'process/no-crash'],
     ['an endless loop', ['spins=spins.ts'], 'process/no-busy-loop'],
     ['a request without an answer', ['n2=silent.ts', 'client.ts'], 'process/answers'],
-  ])('reports %s', async (_what, programs, property) => {
+  ])('reports %s', SLOW, async (_what, programs, property) => {
     const { failures } = parsed(await barksim(['fuzz', ...programs, ...ONE_SEED]));
     expect(failures).toContainEqual(expect.objectContaining({ property }));
   });
 
-  it('names the function of an infinite loop that has no counter', async () => {
-    const { error } = parsed(await barksim(['fuzz', 'loops=loops.ts', '--seed-time', '3s', ...ONE_SEED]));
+  it('names the function of an infinite loop that has no counter', SLOW, async () => {
+    const { error } = parsed(
+      await spawnBarksim(['fuzz', 'loops=loops.ts', '--seed-time', '2s', '--workers', '1', ...ONE_SEED]),
+    );
     expect(error.message).toContain('It is in loop (loops.ts:4)');
   });
 
-  it('prints the output before an infinite loop, and names its function, in a single run', async () => {
-    const { status, stdout, stderr } = await barksim([
+  it('prints the output before an infinite loop, and names its function, in a single run', SLOW, async () => {
+    const { status, stdout, stderr } = await spawnBarksim([
       'run',
       'loops=loops.ts',
       '--seed',
@@ -81,7 +83,7 @@ describe('with program files, barksim', () => {
       '--faults',
       'none',
       '--seed-time',
-      '3s',
+      '1s',
     ]);
     expect(stdout).toContain('starts (loops.ts:3)');
     expect(stderr).toContain('It is in loop (loops.ts:4)');
@@ -92,6 +94,8 @@ describe('with program files, barksim', () => {
     [['sever.ts', 'client.ts'], 'unknown program file sever.ts: expected a path relative to '],
     [['n1,n1=server.ts'], 'two processes are named n1: expected a different name for each'],
     [['n 1=server.ts'], 'invalid name "n 1" in n 1=server.ts: expected a host name such as n1'],
+    [['n1=server.ts', '--stub', 'n2'], 'unknown host in --stub "n2"'],
+    [['n1=server.ts', '--disable', 'process/answer'], 'unknown rule "process/answer"; did you mean process/answers'],
     [['n1=server.ts', '--env', 'PEERS'], 'invalid --env "PEERS": expected NAME=VALUE'],
     [['n1=server.ts', '--faults', 'crsh'], 'unknown kind in --faults "crsh"; did you mean crash?'],
     [['n1=server.ts', '--faults', 'x'], 'unknown kind in --faults "x": expected one of bridge-partition, '],

@@ -2,9 +2,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
+import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
-import { barksim, parsed } from '../../support/run-barksim.ts';
+import { barksim, parsed, spawnBarksim } from '../../support/run-barksim.ts';
 
 const FILES = {
   'starts.mjs': `import fs from 'node:fs';
@@ -56,7 +56,7 @@ describe('code coverage', () => {
     expect(status).toBe(0);
   });
 
-  it('is the same for workers, shards and tests, and does not change the runs', async () => {
+  it('is the same for workers, shards and tests, and does not change the runs', SLOW, async () => {
     const fuzz = async (...args: string[]): Promise<any> =>
       parsed(await barksim(['fuzz', 'starts', '--seeds', '6', '--json', ...args]));
     const { fingerprint, tested, codeCoverage } = await fuzz('--coverage', '--workers', '1');
@@ -71,7 +71,7 @@ describe('code coverage', () => {
     expect((await barksim(['merge', '1', '2'])).stdout).toContain(UNREACHED);
     expect(takeLcov()).toBe(lcov);
 
-    expect((await barksim([], { main: 'check.mjs' })).stderr).toContain(UNREACHED);
+    expect((await spawnBarksim([], { main: 'check.mjs' })).stderr).toContain(UNREACHED);
     expect(takeLcov()).toBe(lcov);
 
     await fuzz('--workers', '1', '--shard', '2/2', '--out', '2');

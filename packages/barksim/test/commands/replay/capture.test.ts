@@ -11,7 +11,7 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
+import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 
 /** With the bug S5, a primary confirms a write before the last replica has it. */
@@ -61,7 +61,7 @@ it('replays the capture of a correct cluster, and steps through it', async () =>
   expect(debugged).toMatchObject({ status: 0, stdout: expect.stringContaining('replicas') });
 });
 
-it('saves a violation, and shrinks it to the inputs that it needs', async () => {
+it('saves a violation, and shrinks it to the inputs that it needs', SLOW, async () => {
   capture('S5');
   const { verdict, file } = parsed(await barksim(['replay', 'capture', '--json']));
   expect(verdict).toBe('violation');

@@ -1,17 +1,15 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { workingDirectory } from '../../../../../test-kit.ts';
 import { githubReporter } from '../../../src/cli/campaign-reports/campaign-github.ts';
 import { junitReporter } from '../../../src/cli/campaign-reports/campaign-junit.ts';
-import { barksim, ODD_MAIN } from '../../support/run-barksim.ts';
+import { barksim } from '../../support/run-barksim.ts';
+import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
 
-const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '6', '--no-shrink'];
+beforeEach(writeTinyProject);
 
-function read(file: string): string {
-  return fs.readFileSync(path.join(workingDirectory(), file), 'utf8');
-}
+const CAMPAIGN = ['fuzz', ...FAILING, '--seeds', '6', '--no-shrink'];
 
 /** Parses JUnit XML. Lists have at least one element. */
 function parseXml(text: string): any {
@@ -33,23 +31,25 @@ describe('reporters', () => {
     const summary = path.join(workingDirectory(), 'summary.md');
     const ended = await barksim([...CAMPAIGN, ...reporters], { env: { GITHUB_STEP_SUMMARY: summary } });
     expect(ended.status).toBe(1);
-    expect(ended.stdout).toContain('raft/steady with bug E3 planted: 6 of 6 seeds failed');
+    expect(ended.stdout).toContain('ticks with bug skips planted: 6 of 6 seeds failed');
     expect(ended.stdout.match(/^::error .*$/gm)).toEqual([
       expect.stringMatching(
-        /^::error title=raft\/steady%3A raft\/.*::6 of 6 seeds failed: .*%0A#\d+ .*%0AReproduce: .* run raft\/steady --seed 0 --bug E3$/,
+        /^::error title=ticks%3A counts ticks.*::6 of 6 seeds failed: .*%0A#\d+ .*%0AReproduce: .* run ticks --seed 0 --bug skips$/,
       ),
     ]);
-    expect(read('summary.md')).toMatch(/^### barksim: raft\/steady\n\n<pre>raft\/steady with bug E3 planted/);
-    expect(JSON.parse(read('result.json')).failures).toHaveLength(6);
-    const { testsuite } = parseXml(read('reports/barksim.xml'));
-    expect(testsuite).toMatchObject({ name: 'raft/steady', tests: '2', failures: '1', errors: '0' });
+    expect(readProjectFile('summary.md')).toMatch(/^### barksim: ticks\n\n<pre>ticks with bug skips planted/);
+    expect(JSON.parse(readProjectFile('result.json')).failures).toHaveLength(6);
+    const { testsuite } = parseXml(readProjectFile('reports/barksim.xml'));
+    expect(testsuite).toMatchObject({ name: 'ticks', tests: '2', failures: '1', errors: '0' });
     const [campaign, property] = testsuite.testcase;
     expect(campaign).not.toHaveProperty('failure');
-    expect(property.failure['#text']).toMatch(/^Violation raft\/.*Reproduce: .* run raft\/steady --seed 0 --bug E3$/s);
+    expect(property.failure['#text']).toMatch(
+      /^Violation counts ticks.*Reproduce: .* run ticks --seed 0 --bug skips$/s,
+    );
   });
 
   it('report a seed that cannot run as an error of the campaign', async () => {
-    const ended = await barksim(['fuzz', 'odd/broken', '--seeds', '5', '--reporter', 'junit'], { main: ODD_MAIN });
+    const ended = await barksim(['fuzz', 'odd/broken', '--seeds', '5', '--reporter', 'junit']);
     expect(ended.status).toBe(3);
     const { testsuite } = parseXml(ended.stdout);
     expect(testsuite).toMatchObject({ tests: '1', failures: '0', errors: '1' });

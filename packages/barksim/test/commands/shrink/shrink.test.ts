@@ -1,39 +1,38 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { describe, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
+import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
+
+beforeEach(writeTinyProject);
 
 const LIMIT = ['--max-events', '500000'];
 
-function read(file: string): string {
-  return fs.readFileSync(path.join(workingDirectory(), file), 'utf8');
-}
-
 describe('shrink', () => {
-  it('writes a smaller failure beside the original, which stays the same', async () => {
+  it('writes a smaller failure beside the original, which stays the same', SLOW, async () => {
     const { file } = parsed(await barksim(['run', 'raft/swarm', '--bug', 'E9', '--json']));
-    const original = read(file);
+    const original = readProjectFile(file);
     const ended = await barksim(['shrink', file, ...LIMIT, '--json']);
     expect(ended.status).toBe(1);
     const shrunk = parsed(ended);
     expect(shrunk.file).toBe(file.replace('.json', '.small.json'));
     expect(shrunk.events).toBeLessThan(JSON.parse(original).events / 10);
-    expect(read(file)).toBe(original);
+    expect(readProjectFile(file)).toBe(original);
     const replayed = parsed(await barksim(['replay', shrunk.file, '--json']));
     expect(replayed).toMatchObject({ outcome: 'reproduced', events: shrunk.events });
   });
 
   it('says that it has used up its budget, and how to go on', async () => {
-    const { file } = parsed(await barksim(['run', 'raft/steady', '--bug', 'E3', '--json']));
-    const { stdout } = await barksim(['shrink', file, '--max-events', '1000']);
+    const { file } = parsed(await barksim(['run', ...FAILING, '--json']));
+    const { stdout } = await barksim(['shrink', file, '--max-events', '100']);
     expect(stdout).toContain('before shrinking, which used up its budget');
-    expect(stdout).toMatch(new RegExp(`\nShrink further: .* shrink ${file} --max-events 4000\n$`));
+    expect(stdout).toMatch(new RegExp(`\nShrink further: .* shrink ${file} --max-events 400\n$`));
   });
 
   it('exits with status 0 if the failure is gone', async () => {
-    const { file } = parsed(await barksim(['run', 'raft/steady', '--bug', 'E3', '--json']));
-    const failure = JSON.parse(read(file));
+    const { file } = parsed(await barksim(['run', ...FAILING, '--json']));
+    const failure = JSON.parse(readProjectFile(file));
     const fixed = { ...failure, options: { ...failure.options, bug: null } };
     fs.writeFileSync(path.join(workingDirectory(), 'fixed.json'), JSON.stringify(fixed));
     const ended = await barksim(['shrink', 'fixed.json', ...LIMIT]);
@@ -46,7 +45,7 @@ describe('shrink', () => {
 
 describe('fuzz', () => {
   it('shrinks the first failure of each finding, unless told otherwise', async () => {
-    const campaign = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '2', '--json'];
+    const campaign = ['fuzz', ...FAILING, '--seeds', '2', '--json'];
     const [first, second] = parsed(await barksim(campaign)).failures;
     expect(first.smallFile).toBe(first.file.replace('.json', '.small.json'));
     expect(second.smallFile).toBeNull();

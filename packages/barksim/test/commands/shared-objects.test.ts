@@ -1,10 +1,10 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { withStory } from '@barksim/debugger';
-import { failureOf, runSeed } from '@barksim/sim-core';
+import { defineScenario, program } from '@barksim/authoring';
+import { firstSeeds } from '@barksim/fuzzer';
 import { SLOW, workingDirectory } from '../../../../test-kit.ts';
-import { always, defineScenario, firstSeeds, program, runCampaign } from '../../src/index.ts';
+import { runCampaign } from '../../src/runs/runs.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { barksim, parsed } from '../support/run-barksim.ts';
 
@@ -24,22 +24,6 @@ it('a campaign names a default that its nodes share, and reports a run that fail
     { failure: { options: { strict: true }, violation: { seen: expect.stringContaining('is the same object as') } } },
   ]);
   expect(failures[0]!.failure!.story).toBeUndefined();
-});
-
-it('the story of a plain run in which nodes share an object points to --strict', () => {
-  const shared = { count: 0 };
-  const counter = program({
-    start(node) {
-      node.after('1ms', 'tick');
-      shared.count = 0;
-      return { shared };
-    },
-    timers: { tick: (state, node) => void node.after((state.shared.count += 1), 'tick') },
-  });
-  const checks = [always('is small', ({ n }) => n[0].state.shared.count < 9)];
-  const scenario = defineScenario({ name: 'shared', nodes: { n: [2, counter] }, faults: [], checks });
-  const { story } = withStory(scenario, failureOf(scenario, runSeed(scenario, '0'))!);
-  expect(story!.lines).toMatchObject([{ text: expect.stringContaining('share an object: run with --strict') }]);
 });
 
 it('view says in one line why it cannot repeat a run in which nodes share an object', SLOW, async () => {

@@ -1,8 +1,8 @@
 /** The data from which the page draws a failure of Raft, and its story. */
 import { describe, expect, it } from 'vitest';
 import { buildOverview, RunModel, storyOf } from '@barksim/debugger';
-import { findScenario } from '@barksim/scenarios';
 import { Timeline } from '@barksim/sim-core';
+import { findScenario } from '../src/index.ts';
 
 describe('a failure of Raft', () => {
   const timeline = new Timeline(findScenario('raft/figure-8')!, '0', { bug: 'R1' });

@@ -2,8 +2,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
-import { barksim, type Ended } from '../support/run-barksim.ts';
+import { filesIn, workingDirectory } from '../../../../test-kit.ts';
+import { barksim, spawnBarksim, type Ended } from '../support/run-barksim.ts';
 
 const BARKSIM = new URL('../../bundle/index.js', import.meta.url).href;
 
@@ -22,11 +22,11 @@ function writeScenario(start: string): void {
   );
 }
 
-const runScript = (text: string): Promise<Ended> => barksim([], { main: write('script.mjs', text) });
+const runScript = (text: string): Promise<Ended> => spawnBarksim([], { main: write('script.mjs', text) });
 const fuzz = (...options: string[]): Promise<Ended> => barksim(['fuzz', 'case', '--workers', '1', ...options]);
 
 describe('fuzz and assertHolds', () => {
-  it('both report state that leaks between runs, instead of the violation that it causes', SLOW, async () => {
+  it('both report state that leaks between runs, instead of the violation that it causes', async () => {
     writeScenario(`if (boots > 1) throw new Error('booted before'); node.after(boots, 'tick')`);
     const [campaign, test] = [await fuzz('--seeds', '1'), await runScript("await barksim.assertHolds('case');")];
     expect(campaign).toMatchObject({ status: 3, stderr: expect.stringMatching(/^Nondeterminism: /m) });
@@ -35,7 +35,7 @@ describe('fuzz and assertHolds', () => {
     expect(filesIn('.').filter((name) => name.endsWith('.small.json'))).toEqual([]);
   });
 
-  it('both refuse a call that only strict runs notice, and the printed command shows it again', SLOW, async () => {
+  it('both refuse a call that only strict runs notice, and the printed command shows it again', async () => {
     writeScenario('process.env.HOME');
     const [campaign, test] = [await fuzz('--seeds', '3'), await runScript("await barksim.assertHolds('case');")];
     expect(campaign.status).toBe(3);
@@ -45,9 +45,9 @@ describe('fuzz and assertHolds', () => {
   });
 });
 
-it('a strict run can use node:http2, although traps wrap the functions of Node.js', SLOW, async () => {
+it('a strict run can use node:http2, although traps wrap the functions of Node.js', async () => {
   fs.writeFileSync(path.join(workingDirectory(), 'server.mjs'), "import 'node:http2'; setTimeout(() => {}, 1);");
-  const ended = await barksim(['run', 'server=server.mjs', '--strict', '--disable', 'process/takes-part']);
+  const ended = await spawnBarksim(['run', 'server=server.mjs', '--strict', '--disable', 'process/takes-part']);
   expect(ended).toMatchObject({ status: 0, stderr: '' });
 });
 
@@ -56,7 +56,7 @@ describe('barksim/jest', () => {
   const check = (argument: string): Promise<Ended> =>
     runScript(`import { assertHolds } from '${JEST}'; await assertHolds(${argument}, { seeds: 1, shrink: false });`);
 
-  it('runs a scenario file in a child process, and rejects with its report', SLOW, async () => {
+  it('runs a scenario file in a child process, and rejects with its report', async () => {
     writeScenario('');
     expect(await check("'case.sim.mjs'")).toMatchObject({ status: 0, stderr: '' });
     writeScenario("throw new Error('no boot')");
@@ -78,7 +78,7 @@ describe('a script', () => {
     expect(stderr).toMatch(/Error: the result of assertHolds was not awaited[^]*script\.mjs:2:/);
   });
 
-  it('can run a process after an await', SLOW, async () => {
+  it('can run a process after an await', async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'main.mjs'), 'await new Promise((end) => setTimeout(end, 5));');
     const { stdout } = await runScript(`
       const scenario = barksim.defineScenario({ name: 'one', faults: [], nodes: { main: barksim.nodeProcess('./main.mjs') } });

@@ -1,6 +1,6 @@
 import { MINUTE, runSeed, type Scenario } from '@barksim/sim-core';
 import { defineScenario, eventually, program } from '@barksim/authoring';
-import { examineFailure, firstRunOf } from '@barksim/fuzzer';
+import { examineFailure, firstRunOf } from '../src/index.ts';
 import { expect, it } from 'vitest';
 
 /** Its check never holds. Only the time of one early event depends on `delayMicros`. */

@@ -1,0 +1,61 @@
+/** The files that `view` writes. `view.long.test.ts` opens pages in a browser. */
+import path from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { beforeEach, expect, it } from 'vitest';
+import { filesIn, writeProject } from '../../../../../test-kit.ts';
+import { barksim, parsed } from '../../support/run-barksim.ts';
+import { FAILING, readProjectFile, saveFailure, writeTinyProject } from '../../support/tiny-project.ts';
+
+beforeEach(writeTinyProject);
+
+it.each([
+  ['can run a scenario that needs only a browser', '', true],
+  ['cannot run a scenario that imports a Node.js module', "import 'node:os';", false],
+  ['cannot run a scenario that uses a Node.js global', 'process.pid;', false],
+])('the page %s', async (_claim, line, hasSimulator) => {
+  writeProject({
+    'own.sim.mjs': `${line} export { ticks } from './all.mjs';`,
+    'all.mjs': "export * from './tiny.sim.mjs';",
+  });
+  expect(await barksim(['view', 'own.sim.mjs', '--out', 'page.html'])).toMatchObject({
+    status: 0,
+    stdout: 'page.html\n',
+  });
+  expect(readProjectFile('page.html').includes('id="simulator"')).toBe(hasSimulator);
+});
+
+it('the page has the smallest run first, whichever of the two files is named', async () => {
+  const file = await saveFailure();
+  const { file: smallFile } = parsed(await barksim(['shrink', file, '--max-events', '100', '--json']));
+  const page = file.replace('.json', '.html');
+  for (const named of [file, smallFile]) {
+    expect(parsed(await barksim(['view', named, '--json']))).toEqual({ file: page, format: 'html' });
+    const [, packed] = /id="content">([^<]*)/.exec(readProjectFile(page))!;
+    expect(JSON.parse(gunzipSync(Buffer.from(packed!, 'base64')).toString()).runs).toMatchObject([
+      { title: 'Smallest run', command: `barksim replay ${smallFile}` },
+      { title: 'Run as found', command: `barksim replay ${file}` },
+    ]);
+  }
+});
+
+it('the page of a seed is named after its scenario, seed and bug', async () => {
+  const { stdout } = await barksim(['view', ...FAILING, '--seed', '3']);
+  expect(stdout.trim()).toBe(path.join('barksim-failures', 'ticks.seed-3.bug-skips.run.html'));
+});
+
+it('a diagram is printed, and is the same for a seed and its failure file', async () => {
+  const { stdout } = await barksim(['view', ...FAILING, '--format', 'mermaid', '--all']);
+  expect(stdout).toContain('sequenceDiagram');
+  expect(await barksim(['view', await saveFailure(), '--format', 'mermaid', '--all'])).toMatchObject({
+    status: 0,
+    stdout,
+  });
+});
+
+it('a campaign writes pages only with --out', async () => {
+  const campaign = ['fuzz', ...FAILING, '--seeds', '1', '--no-shrink'];
+  await barksim(campaign);
+  await barksim([...campaign, '--out', 'out']);
+  expect(filesIn('barksim-failures')).toEqual(['ticks.seed-0.bug-skips.json']);
+  expect(filesIn('out')).toEqual(['ticks.seed-0.bug-skips.html', 'ticks.seed-0.bug-skips.json']);
+});

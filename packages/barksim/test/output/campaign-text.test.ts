@@ -1,0 +1,208 @@
+import { expect, it } from 'vitest';
+import { keyOfFailure } from '@barksim/fuzzer';
+import { CampaignReports } from '../../src/cli/campaign-reports/campaign-reports.ts';
+import { EarlyReport } from '../../src/commands/fuzz/early-report.ts';
+import { failuresByTitle } from '../../src/output/campaign-report.ts';
+import { failedSeed, failureWith, gapOf, resultWith, take, terminalWith } from '../support/made-up-results.ts';
+
+const SCENARIO = { name: 'shop', bugs: [], expectedCoverage: ['crash', 'refund'] };
+const FOUND = failedSeed('7', { failure: failureWith() });
+const BROKEN = { seed: '3', message: 'no port\n  | its output' };
+const UNDECIDED = [{ seed: '3', reasons: ['no budget'] }];
+const MISMATCHES = [{ seed: '3', divergence: { summary: 'at event 2', suspects: [] } }];
+
+function report(result: object, changes: object = {}, args: object = {}): { status: number; text: string } {
+  const terminal = terminalWith();
+  const campaign = { saved: [], files: new Map(), smallFiles: new Map(), commit: undefined, options: {}, workers: 2 };
+  const reports = new CampaignReports(terminal, args as never);
+  const status = reports.report(SCENARIO as never, { ...campaign, result: resultWith(result), ...changes });
+  return { status, text: take(terminal.output).trimEnd() };
+}
+
+it.each([
+  ['20 seeds, no failures', 0, {}, []],
+  ['1 of 20 seeds failed', 1, { failures: [FOUND] }, ['failure paid']],
+  ['fails even without faults', 1, { failures: [failedSeed('no-faults')] }, ['failure paid']],
+  ['two runs differ for 1 of 20 seeds', 3, { nondeterministic: MISMATCHES }, ['error nondeterminism']],
+  ['stopped at seed 3, after 20 seeds', 3, { broken: BROKEN }, ['error harness error']],
+  ['stopped at seed 3, after 20 seeds', 4, { broken: { ...BROKEN, isTimedOut: true } }, ['failure time limit']],
+  ['20 seeds, inconclusive', 4, { undecided: UNDECIDED }, ['failure inconclusive']],
+  ['20 seeds, inconclusive', 4, { gaps: [gapOf('runs')] }, ['failure runs']],
+  ['tests too little even without faults', 4, { endedBy: 'first-run', gaps: [gapOf('runs')] }, ['failure runs']],
+  ['incomplete after 20 seeds. Missing: pay', 4, { gaps: [gapOf('runs', { pending: 'pay' })] }, ['failure runs']],
+  ['no seed has run (interrupted)', 130, { endedBy: 'interrupted', seedsRun: 0 }, ['error interrupted']],
+])('the verdict "%s" has status %i, and a matching JUnit report', (verdict, status, result, findings) => {
+  const ended = report(result);
+  expect([ended.status, ended.text.match(/^shop: .*/gm)]).toEqual([status, [`shop: ${verdict}`]]);
+  const elements = report(result, {}, { reporter: ['junit'] }).text.matchAll(/<(\w+) type="(.*?)"/g);
+  expect(Array.from(elements, ([, element, type]) => `${element} ${type}`)).toEqual(findings);
+});
+
+it.each([
+  [{}, 1],
+  [{ undecided: UNDECIDED }, 1],
+  [{ broken: BROKEN }, 3],
+])('a saved failure that is not fixed gives a campaign with %j the status %i', (result, status) => {
+  const saved = [{ file: 'a.json' }, { file: 'similar.json', savedFile: 'b.json', failure: failureWith() }];
+  const text = expect.stringMatching(/replay similar\.json\n\nSaved failures: 1 of 2 not fixed.* replay b\.json$/s);
+  expect(report(result, { saved })).toEqual({ status, text });
+});
+
+it('--details has the tables, in as many columns as fit', () => {
+  const tally = { drawn: 1_000, fired: 20, mattered: 3 };
+  const faults = { crash: tally, partition: tally, pause: tally };
+  const coverage = {
+    'fault/crash': 20,
+    'effect/crash': 3,
+    'ignored/votes': 1,
+    'a customer pays for an order twice': 1_500,
+    retry: 7,
+  };
+  const changes = { options: { onlyHarm: true }, commit: { hash: '0123456789abc', isDirty: true } };
+  expect(report({ faults, coverage, verifiedSeeds: 2 }, changes, { details: true }).text).toMatchInlineSnapshot(`
+    "shop: 20 seeds, no failures
+      5,000 events, 60.0s of virtual time
+      in 2.0s with 2 workers
+      at commit 0123456789 with uncommitted changes
+      fingerprint of all seeds together: cafe
+      only harm was checked; broken rules that were ignored: votes
+      each seed ran twice, and 2 also through Immer and in another process
+
+    Tested
+      0 nodes, 0 checks, 20 faults
+
+      node  boots  requests
+
+    Faults (number of runs)
+                 drawn  fired  had effect         drawn  fired  had effect
+      crash      1,000     20           3  pause  1,000     20           3
+      partition  1,000     20           3
+
+    Coverage (total of all runs)
+      a customer pays for an order twice  1,500  retry  7
+      ignored/votes                           1
+
+    Not covered: refund"
+  `);
+});
+
+it('shows the first failure in full, and three seeds of each finding', () => {
+  const failure = failureWith({ options: { strict: true, bug: null } }, { seen: 'code 3\na long diff' });
+  const exits = failedSeed('2', { property: 'no-crash', title: 'no-crash: exits', failure });
+  const failures = [exits, FOUND, ...['8', '9', '10'].map((seed) => failedSeed(seed))];
+  const files = new Map([[keyOfFailure(FOUND), 'a.json']]);
+  const smallFiles = new Map([[keyOfFailure(FOUND), 'a.small.json']]);
+  expect(report({ failures }, { files, smallFiles }).text).toMatchInlineSnapshot(`
+    "Violation paid
+      expected  once
+      seen      twice
+      at        event 100, at 0.000001s of virtual time
+      run       shop, seed 7, fingerprint f00d
+
+    The last events
+
+    Replay: barksim replay a.small.json
+
+    shop: 5 of 20 seeds failed
+      5,000 events, 60.0s of virtual time
+      in 2.0s with 2 workers
+
+    paid: 4 seeds
+      seed 7  event 100  a.json
+      seed 8  event 100
+      seed 9  event 100
+      and 1 more seed
+      Replay: barksim replay a.small.json
+
+    no-crash: exits, 1 seed
+      code 3
+      seed 2  event 100
+      Replay: barksim run shop --seed 2
+
+    If you can live with a finding, give its title and your reason to the scenario: rules: { accept: {
+    'title': 'reason' } }
+
+    To reproduce on another machine:
+      barksim run shop --seed 7
+      barksim run shop --seed 2 --strict"
+  `);
+});
+
+it('says how to reproduce whatever has kept it from passing', () => {
+  const result = { endedBy: 'first-run', broken: BROKEN, gaps: [gapOf('runs')], undecided: UNDECIDED };
+  expect(report(result).text).toMatchInlineSnapshot(`
+    "Harness error: seed 3 cannot run; the campaign stopped
+      no port
+      | its output
+      Reproduce: barksim run shop --seed 3
+
+    Not tested runs
+      It never happens.
+      If this is intended, disable the rule "runs".
+
+    Reproduce: barksim run shop --seed no-faults
+
+    shop: tests too little even without faults
+      5,000 events, 60.0s of virtual time
+      in 2.0s with 2 workers
+
+    Tested (--details has the tables)
+      0 nodes, 0 checks, 0 faults
+
+    Inconclusive: 1 seed
+      seed 3: no budget"
+  `);
+});
+
+it('lists harm first, then checks, then built-in rules by severity', () => {
+  const failures = [
+    failedSeed('1', { title: 'hangs', severity: 'hang' }),
+    failedSeed('2', { title: 'exits', severity: 'crash' }),
+    failedSeed('3'),
+    failedSeed('4', { title: 'lost', failure: failureWith({}, { harm: 'loss' }) }),
+  ];
+  const titles = failuresByTitle(resultWith({ failures })).map(([{ title }]) => title);
+  expect(titles).toEqual(['lost', 'paid', 'exits', 'hangs']);
+});
+
+it.each([
+  ['a few more events', failureWith({}, { eventIndex: 111 }), false],
+  ['many more events', failureWith({}, { eventIndex: 112 }), true],
+  ['another seed', failureWith({ seed: '8' }), true],
+  ['another property', failureWith({}, { property: 'sent' }), true],
+  ['more faults', failureWith({ plan: { faults: [{ kind: 'crash' }] } }), true],
+])('a second story is shown only if it adds something: the first had %s', (_what, told, isShown) => {
+  expect(report({ failures: [FOUND] }, { told }).text).toContain(
+    isShown ? 'seen      twice' : '  Its story is above.\n',
+  );
+});
+
+it.each([
+  [{ problem: 'too slow\ndetails' }, 'stopped after 5 runs, and the rule is still broken.\ntoo slow\n\n'],
+  [{ found: { failure: failureWith({}, { harm: 'loss' }) } }, 'Replay: barksim run shop --seed 7 --only-harm\n'],
+])('the search for harm is in the text and in the JSON (%#)', (search, text) => {
+  const changes = { harm: { rule: 'votes', runs: 5, ...search }, options: { strict: true } };
+  expect(report({}, changes).text).toContain(text);
+  expect(JSON.parse(report({}, changes, { json: true }).text)).toMatchObject({
+    harmSearch: { rule: 'votes', runs: 5, found: 'found' in search ? { harm: 'loss' } : null },
+    eventsPerSecond: 2_500,
+  });
+});
+
+it('the early report has one story, and the first seed and file of each finding', () => {
+  const early = new EarlyReport(terminalWith(), 'shop', {});
+  for (const seed of ['7', '8']) {
+    early.addViolation({ seed, title: 'paid', seen: 'twice\na long diff', isStrict: true } as never);
+    early.addFile('paid', `${seed}.json`);
+  }
+  early.update({ seedsRun: 9 } as never);
+  expect(early.tell(failureWith(), '7.json')).toContain('barksim replay 7.json');
+  expect(early.tell(failureWith(), '8.json')).toBeUndefined();
+  expect(early.summarize()).toMatchInlineSnapshot(`
+    "shop: 1 finding in 9 seeds (interrupted)
+    Seed 7 fails: paid
+      twice
+      barksim run shop --seed 7 --strict
+    Saved: 7.json"
+  `);
+});

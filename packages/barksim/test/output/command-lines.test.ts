@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import { brokenSeedLine, quoted, replayLine, runLine } from '../../src/output/command-lines.ts';
+import { atCommit } from '../../src/output/commit-text.ts';
+import { wordsOfPrograms, type Programs } from '../../src/project/programs.ts';
+import { terminalWith } from '../support/made-up-results.ts';
+
+const terminal = terminalWith();
+
+it.each([
+  ['n1,n2=src/a.ts', 'n1,n2=src/a.ts'],
+  ["it's $x", String.raw`'it'\''s $x'`],
+  ["it's\n", String.raw`$'it\'s\u000a'`],
+])('%j is quoted as %s', (word, text) => expect(quoted(word)).toBe(text));
+
+it('a command repeats every option of the run', () => {
+  const options = { untilMicros: 1_500_000, bug: 'R1', liveness: true, onlyHarm: true, strict: true };
+  expect(runLine(terminal, 'shop', '7', options)).toBe(
+    'barksim run shop --seed 7 --until 1500ms --bug R1 --liveness --only-harm --strict',
+  );
+});
+
+it.each([
+  [{ needsStrict: true }, 'run shop --seed 7 --strict'],
+  [{ isEndless: true, isTimedOut: true }, 'run shop --seed 7'],
+  [{ isEndless: true }, 'fuzz shop --seeds 7..7'],
+  [{ isEndless: true, seed: 'no-faults' }, 'fuzz shop --seeds 1'],
+] as const)('a broken seed with %j is repeated by `%s`', (broken, line) => {
+  expect(brokenSeedLine(terminal, 'shop', { seed: '7', message: '', ...broken }, {})).toBe(`barksim ${line}`);
+});
+
+it.each([
+  [{}, 'a.js'],
+  [{ maelstrom: 'echo', nodes: 3, faults: [] }, 'a.js --maelstrom echo --nodes 3 --faults none'],
+  [{ env: ['A=b=c'], faults: ['crash', 'loss'], duration: 2e6 }, 'a.js --env A=b=c --faults crash,loss --duration 2s'],
+  [{ stub: ['a'], disable: ['checks/run'] }, 'a.js --stub a --disable checks/run'],
+])('commands name the programs with %j again', (options, text) => {
+  const words = wordsOfPrograms({ files: ['a.js'], ...options } as unknown as Programs);
+  const named = { ...terminal, namedScenario: { option: '--programs', words } } as const;
+  expect(runLine(named, 'programs/a', '7', {})).toBe(`barksim run ${text} --seed 7`);
+  expect(replayLine(named, 'a.json')).toBe(`barksim replay a.json --programs ${text}`);
+});
+
+it.each([
+  [undefined, 'run'],
+  [{ hash: 'abc', isDirty: true }, 'run'],
+  [{ hash: 'abc', isDirty: false }, 'git fetch origin abc && git checkout abc && run'],
+])('only a clean commit is checked out: %j', (commit, line) => expect(atCommit(commit, 'run')).toBe(line));

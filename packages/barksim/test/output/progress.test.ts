@@ -1,0 +1,104 @@
+import { performance } from 'node:perf_hooks';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { announcePreparation } from '@barksim/sim-core/internal';
+import {
+  createHarmProgress,
+  createPageProgress,
+  createProgress,
+  createSearchProgress,
+  createShrinkProgress,
+  withProgress,
+  withRunProgress,
+  type ProgressDisplay,
+} from '../../src/output/progress.ts';
+import type { Terminal } from '../../src/output/terminal.ts';
+import { take, terminalWith } from '../support/made-up-results.ts';
+
+const GOAL = { seeds: 100, timeBudgetMillis: undefined };
+const PROGRESS = {
+  stage: 'numbered',
+  stageMillis: 3_000,
+  wallMillis: 4_000,
+  seedsRun: 25,
+  failures: 1,
+};
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval', 'Date'], now: 1_000_000 });
+  vi.spyOn(performance, 'now').mockImplementation(() => Date.now());
+});
+afterEach(() => void vi.useRealTimers());
+
+/** Returns what one update prints after four seconds. */
+function show(terminal: Terminal, display: ProgressDisplay<never>, progress: object): string {
+  vi.setSystemTime(Date.now() + 4_000);
+  display.update(progress as never);
+  display.end();
+  expect(take(terminal.output)).toBe('');
+  return take(terminal.errors);
+}
+
+it.each([
+  ['25 of 100 seeds, 1 failure, 4s, about 9s left', {}, {}],
+  ['25 of 10,000 seeds, 1 failure, 4s, about 20 min left', { seeds: 10_000 }, {}],
+  ['25 seeds, 1 failure, 4s, about 6s left', { seeds: undefined, timeBudgetMillis: 10_000 }, {}],
+  ['0 of 100 seeds, 1 failure, 4s', {}, { seedsRun: 0 }],
+  ['100 of 100 seeds, 1 failure, 4s', {}, { seedsRun: 100 }],
+  ['3 of 5 trials before the seeds, 1 failure, 4s, about 2s left', {}, { stage: 'named', namedRun: 3, namedCount: 5 }],
+  ['finding out what each request writes, 4s', {}, { stage: 'listing' }],
+])('a log gets the line "%s"', (line, goal, progress) => {
+  const terminal = terminalWith();
+  expect(show(terminal, createProgress(terminal, { ...GOAL, ...goal }), { ...PROGRESS, ...progress })).toBe(
+    `${line}\n`,
+  );
+});
+
+it.each<[string, (terminal: Terminal) => ProgressDisplay<never>, object]>([
+  ['25%  25 of 100 seeds  1 failure  9s left', (terminal) => createProgress(terminal, GOAL), PROGRESS],
+  ['25%  looking for harm  5 runs  12s left', createHarmProgress, { runs: 5, maxRuns: 20 }],
+  ['100%  looking for harm  20 runs  4s\u001B', createHarmProgress, { runs: 20, maxRuns: 20 }],
+  [
+    '50%  shrinking: down to 9 events  2 runs tried',
+    createShrinkProgress,
+    { smallestEvents: 9, runs: 2, events: 5, maxEvents: 10 },
+  ],
+  ['50%  10 states  event 3', (terminal) => createSearchProgress(terminal, 100), { states: 10, searched: 5, depth: 3 }],
+  [
+    ' 0%  writing the page: seed 1  loading  4s',
+    (terminal) => createPageProgress(terminal, 4),
+    { run: 'Seed 1', step: 'loading' },
+  ],
+])('a terminal gets a bar with %j', (text, create, progress) => {
+  const terminal = terminalWith({ isTTY: true, columns: 120 });
+  expect(show(terminal, create(terminal), progress)).toContain(text);
+});
+
+it('a log gets its first line after 2 seconds, and then one every 10 seconds', async () => {
+  const terminal = terminalWith();
+  await withProgress(createHarmProgress(terminal), async (update) => {
+    for (let runs = 1; runs < 25; runs += 1) {
+      vi.advanceTimersByTime(1_000);
+      update({ runs, maxRuns: 100 });
+    }
+  });
+  expect(take(terminal.errors).match(/\d+s$/gm)).toEqual(['2s', '12s', '22s']);
+});
+
+it('a stage without updates is shown after 30 seconds, until it ends', async () => {
+  const terminal = terminalWith();
+  await withProgress(createProgress(terminal, { ...GOAL, hasFirstRun: true }), async () =>
+    vi.advanceTimersByTime(35_000),
+  );
+  vi.advanceTimersByTime(60_000);
+  expect(take(terminal.errors)).toBe('running without faults, 30s\n');
+});
+
+it('a preparation is announced once in each command', async () => {
+  for (const terminal of [terminalWith(), terminalWith()]) {
+    await withRunProgress(terminal, 'running', async () => {
+      announcePreparation('building');
+      announcePreparation('building');
+    });
+    expect(take(terminal.errors)).toBe('building\n');
+  }
+});

@@ -1,0 +1,61 @@
+import { expect, it } from 'vitest';
+import { describeReplay, replayAsJson, type ReplayReport } from '../../src/output/replay-text.ts';
+import { failureWith, terminalWith } from '../support/made-up-results.ts';
+
+const terminal = { ...terminalWith(), width: 1_000 };
+const saved = failureWith({ isCheckListed: true });
+
+function reportWith(replay: object, run: object = {}): ReplayReport {
+  const report = { violations: [saved.violation], remarks: [], unmatchedInterventions: [], ...run };
+  return {
+    saved,
+    file: 'a.json',
+    replay: { outcome: 'reproduced', isSameRun: true, report, ...replay },
+  } as unknown as ReplayReport;
+}
+
+it.each([
+  [/^Reproduced: same violation, same event, same fingerprint\.$/, {}, {}],
+  [/at the same event, but the run has changed\. .* ran twice/, { isSameRun: false }, {}],
+  [/at event 5 instead of 100\.$/, {}, { violations: [{ eventIndex: 5 }] }],
+  [
+    /^Another property fails: sent instead of paid\.$/,
+    { outcome: 'different' },
+    { violations: [{ property: 'sent' }] },
+  ],
+  [/^Inconclusive: .* decided: no budget\.$/, { outcome: 'inconclusive' }, { inconclusive: ['no budget'] }],
+  [/^Nondeterministic: .* differ\.$/, { outcome: 'nondeterministic', isSameRun: false }, {}],
+  [/^Gone: paid does not fail any more, in the same run\.$/, { outcome: 'gone' }, {}],
+  [/^Accepted: paid still occurs/, { outcome: 'gone' }, { remarks: [{ title: 'sent' }, { title: 'paid' }] }],
+  [/started again with the installed servers\.$/, { hasDroppedTapes: true }, {}],
+  [/affected nothing: a, b, c\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c'] }],
+  [/affected nothing: a, b, c and 1 more\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c', 'd'] }],
+])('a replay says %s', (text, replay, run) => {
+  expect(describeReplay(terminal, reportWith(replay, run))).toMatch(text);
+});
+
+const CLEAN = { hash: 'aaa', isDirty: false };
+const DIRTY = { hash: 'aaa', isDirty: true };
+const OTHER = { hash: 'bbb', isDirty: false };
+const MOVED = 'The file was saved at commit aaa, and this code is at commit bbb.';
+
+it.each([
+  [CLEAN, CLEAN, false, []],
+  [DIRTY, CLEAN, true, []],
+  [DIRTY, CLEAN, false, ['The file was saved at commit aaa with uncommitted changes.']],
+  [CLEAN, undefined, false, ['The file was saved at commit aaa.']],
+  [CLEAN, OTHER, true, [MOVED]],
+  [CLEAN, OTHER, false, [MOVED, 'To get that code: git fetch origin aaa && git checkout aaa']],
+  [DIRTY, OTHER, false, [MOVED.replace('aaa', 'aaa with uncommitted changes')]],
+])('commits are named if they matter: saved at %j, now at %j, same run: %s', (savedAt, commit, isSameRun, lines) => {
+  const report = { ...reportWith({ isSameRun }), saved: { ...saved, commit: savedAt }, commit };
+  expect(describeReplay(terminal, report).split('\n').slice(1)).toEqual(lines);
+});
+
+it('a failure that is gone counts as reproduced if a similar run has it', () => {
+  const report = { ...reportWith({ outcome: 'gone' }), other: { failure: saved, file: 'b.json' } };
+  expect(describeReplay(terminal, report)).toMatch(
+    /replay b\.json\n\nReproduced: .* a similar one with seed 7 does\.$/,
+  );
+  expect(replayAsJson(report, 0)).toMatchObject({ outcome: 'reproduced', otherSeed: { seed: '7', file: 'b.json' } });
+});
