@@ -44,6 +44,12 @@ describe('the HTML page of a history', () => {
     expect(html).toMatch(/<td>sequential<\/td><td class="yes">yes/);
   });
 
+  it('draws overlapping operations of a client in separate rows, and explains its colors', async () => {
+    const page = pageOf(`{"client":1,"f":"write","value":9,"invoked":0}\n${STALE}`);
+    const [chart] = /<p class="legend">.*(?=<div id="detail")/s.exec(page)!;
+    await expect(chart.replaceAll(/(?=<(?:rect|svg|g|line) )/g, '\n')).toMatchFileSnapshot('golden/history-chart.txt');
+  });
+
   it('escapes names and values', () => {
     expect(html).toContain('&lt;stale&gt;.jsonl');
     expect(html).not.toContain('<stale>');

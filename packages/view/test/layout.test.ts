@@ -1,0 +1,38 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { layOutLanes } from '../src/page/lane-layout.ts';
+import { TextMeasure } from '../src/page/text-height.ts';
+import { recordingContext } from './support/canvas.ts';
+
+it('the width goes to the times, the lanes and the sentences', () => {
+  const layout = layOutLanes({ width: 1_000, height: 500, rem: 10 }, [20, 30], false);
+  expect(layout).toMatchObject({ lanes: [117.5, 192.5], textLeft: 236, room: 752, height: 472 });
+});
+
+it.each([
+  // Page width, nodes, name width, compact; step, heads, their height.
+  [1_000, 2, 20, false, 75, 'described', 28],
+  [1_000, 10, 20, false, 40, 'named', 19],
+  [1_000, 10, 38, false, 40, 'upright', 47],
+  [1_000, 40, 20, false, 19, 'upright', 29],
+  [1_000, 2, 50, true, 59, 'named', 19],
+  [1_000, 2, 90, true, 19, 'upright', 70],
+  [300, 2, 20, false, 66, 'described', 28],
+  [300, 10, 20, false, 13, 'upright', 29],
+  [300, 2, 20, true, 13, 'upright', 29],
+])('%i pixels with %i names of %i pixels, compact: %s, give lanes of %i pixels', (...row) => {
+  const [width, count, nameWidth, isCompact, step, heads, headsHeight] = row;
+  const layout = layOutLanes({ width, height: 500, rem: 10 }, Array(count).fill(nameWidth), isCompact);
+  expect(layout).toMatchObject({ step, heads, headsHeight });
+});
+
+it.each([
+  ['four five5', 1],
+  ['five5 five5', 2],
+  ['a\nb', 2],
+  ['sixsix sixsix sixsix', 3],
+  ['x'.repeat(21), 3],
+])('%j takes %i lines of ten characters', (text, count) => {
+  vi.stubGlobal('document', { createElement: () => ({ getContext: () => recordingContext() }) });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(new TextMeasure('').countLines(text, 50)).toBe(count);
+});
