@@ -2,6 +2,7 @@ import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { failureOf, runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
 import { startDebugSession, targetOfFailure, type DebugTarget } from '../src/index.ts';
 import { answerTo, runScript } from './support/debug-script.ts';
 import { relayScenario } from './support/relay-scenario.ts';
@@ -89,7 +90,7 @@ describe('a session on a terminal', () => {
 });
 
 describe('help', () => {
-  it('lists every command, and its examples are valid', async () => {
+  it('lists every command, and its examples are valid', SLOW, async () => {
     const list = await answerTo(target, 'help');
     const names = [...list.matchAll(/^ {2}([a-z]+)/gm)].map((match) => match[1]!);
     const navigation = 'step back goto next previous violation';
@@ -99,7 +100,7 @@ describe('help', () => {
     const branches = 'branch branches compare save';
     expect(names.join(' ')).toBe(`${navigation} ${lines} ${inspection} ${branches} help quit`);
     const answers = await Promise.all(names.map((name) => answerTo(target, `help ${name}`)));
-    // This scenario has no file, and so no lines. The tests of the command line step by line.
+    // This scenario has no file, and so no lines. The tests in `lines` step by line.
     const isAboutLines = (example: string): boolean =>
       lines.split(' ').includes(example.replace(/^back /, '').split(' ')[0]!);
     const examples = answers

@@ -1,0 +1,75 @@
+/** Builds handwritten runs in which `app` calls `db`. Events are 100 ms apart, and the violation is event 100. */
+import { findFaultDefinition, type Fault, type ReportedViolation, type TraceLine } from '@barksim/sim-core';
+import type { EventMoment, RunActivity, RunCall } from '../../src/model/run-activity.ts';
+import { inWords } from '../../src/model/run-event.ts';
+import type { RunNodes } from '../../src/model/run-nodes.ts';
+import { listFacts, type FactsOfRun } from '../../src/story/services/facts.ts';
+import type { ServiceStory } from '../../src/story/services/service-story.ts';
+
+const NODES = ['app', 'db', 'other'];
+
+export const at = (eventIndex: number): EventMoment => ({ eventIndex, atMicros: eventIndex * 100_000 });
+export const place = (line: number, file = 'app.js') => ({ file, line });
+export const ok = (index: number, body = '') => ({
+  end: { ...at(index), outcome: '200', statusCode: 200, isFailed: false, reply: { body } },
+});
+export const failed = (index: number, outcome = 'ECONNRESET') => ({ end: { ...at(index), outcome, isFailed: true } });
+
+export type CallChanges = { readonly [Field in keyof RunCall]?: RunCall[Field] | undefined };
+
+/** Returns a request that arrives at once, and has no reply unless the changes add one. */
+export function call(start: number, title: string, changes: CallChanges = {}): RunCall {
+  const route = { node: 'app', target: 'db', protocol: 'http', replies: 'status' };
+  const content = { title, kind: title, isRead: title.startsWith('GET'), request: { body: '' } };
+  return { id: `c${start}`, ...route, ...content, start: at(start), arrival: at(start), ...changes } as RunCall;
+}
+
+/** `title` is such as `rename a b`. */
+export function fileCall(index: number, title: string, changes: CallChanges = {}): RunCall {
+  const [action, path, to] = title.split(' ');
+  const file = { action, path, to } as RunCall['file'];
+  const end = { ...at(index), outcome: 'ok', status: '', isFailed: false };
+  return call(index, title, { node: 'db', protocol: 'file', isLocal: true, file, end, ...changes });
+}
+
+export function traced(i: number, kind: string, fields: object = {}): TraceLine {
+  return { i, atMicros: at(i).atMicros, kind, node: 'db', ...fields } as TraceLine;
+}
+
+/** By default, the fault is on `db`. */
+export function fault(index: number, kind: string, until: number, fields: object = { nodes: [1] }): TraceLine {
+  return traced(index, 'fault', {
+    node: '',
+    type: kind,
+    data: { kind, at: at(index).atMicros, until: at(until).atMicros, ...fields },
+  });
+}
+
+export interface Happenings extends Partial<RunActivity> {
+  readonly trace?: readonly TraceLine[];
+  readonly violation?: Partial<ReportedViolation>;
+}
+
+export function runOf({ trace = [], violation, ...given }: Happenings): FactsOfRun {
+  const activity = { calls: [], output: [], crashes: [], exits: [], ...given };
+  const events = [...new Set([...trace.map(({ i }) => i), 100])].map((index) => {
+    const [header = traced(index, 'timer'), ...lines] = trace.filter(({ i }) => i === index);
+    return { index, atMicros: header.atMicros, header, lines };
+  });
+  const nodes = {
+    narratorOf: () => ({ piece: (data: unknown) => data }),
+    definitionOf: ({ kind }: Fault) => findFaultDefinition(kind),
+    targetsOf: (plan: { nodes?: number[] }) => plan.nodes?.map((node) => NODES[node]) ?? [],
+  };
+  return {
+    facts: listFacts({ events, sentences: [] }, activity, nodes as unknown as RunNodes),
+    violation: { property: 'p', expected: 'e', seen: 'wrong', nodes: [], ...at(100), ...violation },
+    nodeNames: NODES,
+    tester: undefined,
+    activity,
+  };
+}
+
+export function linesOf({ lines }: ServiceStory): string[] {
+  return lines.map((line) => `#${line.eventIndex} ${inWords(line)}`);
+}

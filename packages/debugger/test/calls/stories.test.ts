@@ -1,0 +1,222 @@
+/** Whole stories of handwritten runs. */
+import { describe, expect, it } from 'vitest';
+import type { RunCall } from '../../src/model/run-activity.ts';
+import { tellCluster } from '../../src/story/services/cluster-story.ts';
+import { tellServices } from '../../src/story/services/service-story.ts';
+import { at, call, failed, fault, fileCall, linesOf, ok, place, runOf, traced, type Happenings } from './activity.ts';
+
+describe("a service's story", () => {
+  const storyOf = (happenings: Happenings, healthyCalls?: RunCall[]): string[] =>
+    linesOf(tellServices({ ...runOf(happenings), isShrunk: true, healthyCalls }));
+
+  it('leads from a missing item to the write that a power loss has undone', () => {
+    const calls = [
+      call(10, 'PUT /jobs', { ...ok(12), request: { body: 'job7' } }),
+      fileCall(11, 'write jobs', { parent: 'c10', request: { body: 'job7' }, place: place(4, 'db.js') }),
+      call(50, 'GET /health', ok(50)),
+      call(100, 'GET /jobs', ok(100, '["job1"]')),
+    ];
+    const crashes = [
+      { ...at(20), node: 'db', loss: 'power', files: [{ path: 'jobs', before: 'job7', after: '' }] },
+    ] as const;
+    const trace = [fault(20, 'crash', 30), traced(30, 'boot')];
+    expect(storyOf({ calls, crashes, trace, violation: { seen: 'job7 is lost' } })).toMatchInlineSnapshot(`
+      [
+        "#10 app calls db: PUT /jobs job7",
+        "#11 db: write jobs job7 (db.js:4)",
+        "#12 app: PUT /jobs of #10 -> 200 [after 0.2s]",
+        "#20 Fault: db loses power until 3.000000s",
+        "#20 db loses writes that were not synced: jobs had \`job7\`, and now has no content",
+        "#30 db restarts",
+        "#100 app calls db: GET /jobs -> 200 ["job1"] [the reply does not contain job7]",
+      ]
+    `);
+  });
+
+  it('shows a lost rename, and the files with which a node cannot start', () => {
+    const lostEntry = { from: 'tmp', to: 'data' };
+    const files = [
+      { path: 'tmp', before: null, after: 'x', lostEntry },
+      { path: 'data', before: 'x', after: null, lostEntry },
+      { path: 'lock', before: '1', after: '1' },
+    ];
+    const trace = [fault(20, 'crash', 100), traced(100, 'heal'), traced(100, 'boot')];
+    expect(storyOf({ crashes: [{ ...at(20), node: 'db', loss: 'power', files }], trace, violation: { nodes: ['db'] } }))
+      .toMatchInlineSnapshot(`
+      [
+        "#20 Fault: db loses power until 10.000000s",
+        "#20 db loses the rename of tmp to data, because the directory was not synced: data had \`x\`, and is gone; tmp is back, with \`x\`",
+        "#20 db leaves on its disk: lock with \`1\`",
+        "#100 db restarts",
+      ]
+    `);
+  });
+
+  it('shows how far a hanging handler has come, and what its node holds', () => {
+    const calls = [
+      call(5, 'BEGIN', { ...ok(5), node: 'db', target: 'other', place: place(8, 'db.js') }),
+      call(10, 'GET /rates', { handlerPlaces: [place(1, 'pool.js'), place(2, 'pool.js'), place(3, 'db.js')] }),
+    ];
+    const files = ['a', 'b', 'c'].map((name) => ({ kind: 'file', text: `the file ${name}` }) as const);
+    const holdings = {
+      app: [{ kind: 'task', text: 'the step read waits', place: place(9) }],
+      db: [{ kind: 'connection', text: '1 connection', connections: [1] }, ...files],
+    } as const;
+    const connections = [{ id: 1, node: 'db', target: 'other', start: at(1), calls: ['c5'] }];
+    expect(storyOf({ calls, holdings, connections })).toMatchInlineSnapshot(`
+      [
+        "#10 app calls db: GET /rates -> no reply: still waits after 9s [its handler has come as far as pool.js:1, called by db.js:3]",
+        "#100 app: the step read waits",
+        "#100 db then has 1 connection, last used by db.js:8; the file a; the file b; 1 more; no timer",
+      ]
+    `);
+  });
+
+  it('shows a dead connection that is never replaced', () => {
+    const first = { id: 1, node: 'app', target: 'db', start: at(1), calls: [] };
+    const connections = [
+      { ...first, opened: at(2), calls: ['c10'], dropped: { ...at(7), isBusy: true } },
+      first,
+      { ...first, start: at(40) },
+    ];
+    expect(storyOf({ calls: [call(10, 'PING', { arrival: undefined, place: place(2) })], connections }))
+      .toMatchInlineSnapshot(`
+      [
+        "#7 Fault dead-connection: a connection from app to db dies without an error, which only a heartbeat or a timeout that closes it can repair",
+        "#10 app calls db: PING (app.js:2) -> no reply: still waits after 9s [has not reached db]",
+        "#100 A lost connection from app to db, on which no call has arrived since 1.000000s. Its last call is at 1.000000s: app calls db: PING (app.js:2). app keeps it open. Until 10.000000s, app tries to connect to db once in vain",
+      ]
+    `);
+  });
+
+  it('shows a request that arrives after its timeout', () => {
+    const calls = [
+      call(10, 'PUT /job7', { ...failed(20, 'timeout'), arrival: at(30) }),
+      call(90, 'GET /job7', { ...ok(100), arrival: at(95) }),
+    ];
+    expect(storyOf({ calls, violation: { seen: 'job7 exists' } })).toMatchInlineSnapshot(`
+      [
+        "#10 app calls db: PUT /job7 -> timeout [after 1s]",
+        "#30 db receives PUT /job7 of #10 from app, 2s after it was sent",
+        "#90 app calls db: GET /job7 -> 200 [after 1s; arrives 0.5s after it was sent]",
+      ]
+    `);
+  });
+
+  it('shows how the last try ends after a missed deadline, if that differs', () => {
+    const calls = [
+      call(5, 'PING', { ...ok(5), node: 'db', target: 'other' }),
+      ...[100, 110, 120].map((index) => call(index, 'GET /', failed(index))),
+    ];
+    expect(storyOf({ calls })).toEqual(['#100 app calls db: GET / -> ECONNRESET']);
+    expect(
+      storyOf({ calls, output: [{ ...at(120), node: 'db', text: 'pool is closed' }] }).at(-1),
+    ).toMatchInlineSnapshot(
+      `"#100 Later, the last of 2 more tries, at 12.000000s: app calls db: GET / -> ECONNRESET; db prints: pool is closed [db makes no call any more]"`,
+    );
+  });
+
+  it('says which other clients exit in the same way', () => {
+    const exits = ['app', 'other'].map((node, index) => ({
+      ...at(10 + index),
+      node,
+      code: 1,
+      reason: 'it throws',
+      place: place(3),
+      isUncaught: true,
+    }));
+    expect(storyOf({ exits })[0]).toBe('#10 app exits with code 1, because it throws (app.js:3) [later also other]');
+  });
+
+  it('shows the output of a failing node, without routine log records', () => {
+    const printed = ['disk is full\nat save', '{"level":30,"msg":"tick"}'];
+    const trace = printed.map((data, index) => traced(10 + index, 'note', { data }));
+    const output = printed.map((text, index) => ({ ...at(10 + index), node: 'db', text }));
+    expect(storyOf({ trace, output, violation: { nodes: ['db'] } })).toMatchInlineSnapshot(`
+      [
+        "#10 db: disk is full",
+      ]
+    `);
+  });
+
+  it('compares a reply with that of the run without faults', () => {
+    expect(storyOf({ calls: [call(100, 'GET /', failed(100))] }, [call(100, 'GET /', ok(100))])).toMatchInlineSnapshot(`
+      [
+        "#100 app calls db: GET / -> ECONNRESET [first difference: without faults -> 200]",
+      ]
+    `);
+  });
+
+  it.each([
+    ['GET /price', true],
+    ['GET /stock', false],
+  ])('after %s has called another node, a shortcut of GET /price is noted: %s', (title, isNoted) => {
+    const inner = call(11, 'GET /rate', { ...ok(11), node: 'db', target: 'other', parent: 'c10' });
+    const story = storyOf({ calls: [call(10, title, ok(12)), inner, call(99, 'GET /price', ok(100))] });
+    expect(story.at(-1)!.includes('db does not call other this time')).toBe(isNoted);
+  });
+});
+
+describe("a cluster's story", () => {
+  const log = (index: number, data: string) => traced(index, 'note', { data });
+  const storyOf = (happenings: Happenings, isUsualLine?: (kind: string) => boolean): string[] =>
+    linesOf(tellCluster({ ...runOf(happenings), blackBoxes: ['db'], isUsualLine }));
+
+  it('has the faults, the requests with the lost value, and bursts of unusual log lines', () => {
+    const calls = [
+      call(5, 'PUT /key7', failed(5)),
+      call(10, 'PUT /key7', ok(10)),
+      call(12, 'PUT /key8', ok(12)),
+      call(100, 'GET /all', ok(100)),
+    ];
+    const trace = [
+      log(11, 'applied key7'),
+      log(13, 'applied key8'),
+      fault(20, 'kill', 30),
+      traced(30, 'boot'),
+      ...[31, 32, 80].map((index) => log(index, '12:00:01 no leader')),
+      log(81, '\tin main.go'),
+    ];
+    expect(storyOf({ calls, trace, violation: { seen: 'key7 is lost' } }, (kind) => kind.startsWith('applied')))
+      .toMatchInlineSnapshot(`
+      [
+        "#10 app calls db: PUT /key7 -> 200",
+        "#11 db: applied key7",
+        "#20 Fault: db is killed, and stays down until 3.000000s",
+        "#31 db: no leader [2 like this until 3.200000s]",
+        "#80 db: no leader",
+        "#100 app calls db: GET /all -> 200",
+      ]
+    `);
+  });
+
+  it('has without a value the last success, and the last one before a disk loses data', () => {
+    const calls = [5, 10, 40, 50].map((index) => call(index, `PUT /${index}`, { ...ok(index), kind: 'PUT' }));
+    const trace = [
+      traced(20, 'lost', { fact: { type: 'lost-writes', writes: [{ type: 'write', name: 'wal', bytes: 9 }] } }),
+    ];
+    expect(storyOf({ calls, trace, violation: { nodes: ['db'] } })).toMatchInlineSnapshot(`
+      [
+        "#10 app calls db: PUT /10 -> 200",
+        "#20 db loses writes that were not synced: 9 bytes of wal",
+        "#50 app calls db: PUT /50 -> 200",
+      ]
+    `);
+  });
+
+  it('takes for usual, without a rehearsal, what a node logs from its start on', () => {
+    expect(storyOf({ trace: [...[1, 2, 3, 4, 5].map((index) => log(index, 'tick')), log(6, 'panic')] })).toEqual([
+      '#6 db: panic',
+    ]);
+  });
+
+  it('keeps the 24 log lines that are nearest to the violation', () => {
+    const trace = Array.from('abcdefghijklmnopqrstuvwxyz', (letter, index) => log(50 + index, `problem${letter}`));
+    const story = storyOf({ trace });
+    expect([story.length, story[0], story.at(-1)]).toEqual([
+      25,
+      '#52 db: problemc',
+      expect.stringContaining('more unusual lines (2)'),
+    ]);
+  });
+});

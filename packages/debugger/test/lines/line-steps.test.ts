@@ -1,0 +1,134 @@
+/** Steps by line through `doubler.mjs`. Odd events are the client's timers, and even ones are its messages. */
+import { fileURLToPath } from 'node:url';
+import { QUIET_LINK } from '@barksim/sim-core';
+import { afterAll, describe, expect, it } from 'vitest';
+import type { DebugTarget } from '../../src/index.ts';
+import type { Direction, StepKind } from '../../src/lines/line-types.ts';
+import { openSession } from '../../src/session/open-session.ts';
+import { runScript } from '../support/debug-script.ts';
+import { Editor } from '../support/editor.ts';
+
+const catalogUrl = new URL('doubler.mjs', import.meta.url).href;
+const FILE = fileURLToPath(catalogUrl);
+const target: DebugTarget = {
+  scenario: (await import(catalogUrl)).doubler(QUIET_LINK),
+  seed: '1',
+  lineSource: { catalogUrl, threadUrl: new URL('thread.mjs', import.meta.url).href },
+};
+
+describe('a step', () => {
+  const { cursor, lines } = openSession(target, false, () => 100);
+  afterAll(() => lines.close());
+  const position = (): string => `#${cursor.position}:${cursor.stop?.line}`;
+
+  async function stopAt(line: number): Promise<void> {
+    cursor.moveTo(2);
+    await lines.setBreakpoints(FILE, [{ line }]);
+    await lines.resume('forward');
+  }
+
+  it.each<[StepKind, Direction, number, string]>([
+    ['over', 'forward', 23, '#4:24'],
+    ['over', 'forward', 6, '#4:24'],
+    ['over', 'forward', 28, '#5:18'],
+    ['into', 'forward', 18, '#3:19'],
+    ['into', 'forward', 19, '#4:23'],
+    ['into', 'forward', 23, '#4:5'],
+    ['out', 'forward', 5, '#4:24'],
+    ['message', 'forward', 19, '#4:23'],
+    ['message', 'forward', 18, '#3:18'],
+    ['over', 'back', 24, '#4:23'],
+    ['over', 'back', 5, '#4:23'],
+    ['into', 'back', 24, '#4:6'],
+    ['into', 'back', 25, '#4:24'],
+    ['out', 'back', 6, '#4:23'],
+    ['out', 'back', 24, '#3:19'],
+    ['out', 'back', 19, '#1:20'],
+    ['message', 'back', 6, '#3:19'],
+  ])('%s %s from line %i ends at %s', async (kind, direction, line, end) => {
+    await stopAt(line);
+    await lines.step(kind, direction);
+    expect(position()).toBe(end);
+  });
+
+  it.each([
+    ['forward', '#4:23'],
+    ['back', '#4:28'],
+  ] as const)('%s from an event ends at %s', async (direction, end) => {
+    cursor.moveTo(4);
+    await lines.step('into', direction);
+    expect(position()).toBe(end);
+  });
+
+  it('back undoes a step forward', async () => {
+    await stopAt(5);
+    await lines.step('out', 'forward');
+    await lines.step('over', 'back');
+    expect(position()).toBe('#4:5');
+  });
+
+  it('that is canceled does not move', async () => {
+    await stopAt(5);
+    const step = lines.step('over', 'forward');
+    lines.cancel();
+    await expect(step).rejects.toThrow('canceled');
+    expect(position()).toBe('#4:5');
+  });
+});
+
+it('the terminal sets breakpoints, shows frames and variables, and explains bad input', async () => {
+  const commands = [
+    ['goto start', 'break', 'bt', 'break doubler.mjs', 'break other.mjs:1', 'break doubler.mjs:26'],
+    ['break doubler.mjs:5 on client', 'break doubler.mjs:5 on nobody', 'break doubler.mjs:99'],
+    ['break doubler.mjs:6 if value === 2', 'break doubler.mjs:19 log asks for {state.count}', 'continue'],
+    ['bt', 'locals', 'locals 99', 'print result + 1', 'print', 'print missing', 'over 2'],
+    ['print state.results', 'print state.count = 9', 'print state.count', 'receiver', 'sender', 'delete 99', 'delete'],
+    ['break doubler.mjs:22 if missing', 'reverse', 'reverse'],
+  ];
+  const { transcript } = await runScript(target, commands.flat());
+  await expect(transcript).toMatchFileSnapshot('../golden/line-commands.txt');
+});
+
+it('an editor stops on a condition, reads the variables of each frame, and steps', async () => {
+  const editor = new Editor(target);
+  await editor.request('launch', { target: 'doubler' });
+  const { breakpoints } = await editor.request('setBreakpoints', {
+    source: { path: FILE },
+    breakpoints: [
+      { line: 6, condition: '@server value === 2' },
+      { line: 19, logMessage: 'asks for {state.count}' },
+      { line: 26 },
+    ],
+  });
+  expect(breakpoints).toMatchObject([{ verified: true }, { verified: true }, { verified: false }]);
+  await editor.request('configurationDone');
+  let stopped = await editor.event('stopped');
+  const framesAfter = async (command: string): Promise<any[]> => {
+    await editor.request(command, { threadId: stopped.threadId });
+    stopped = await editor.event('stopped');
+    const { stackFrames } = await editor.request('stackTrace', stopped);
+    return stackFrames.filter(({ source }: any) => source?.path === FILE);
+  };
+  const partsOf = async (value: object): Promise<any[]> => (await editor.request('variables', value)).variables;
+  const localsOf = async ({ id }: any) => partsOf((await editor.request('scopes', { frameId: id })).scopes[0]);
+  const shown = (variables: any[]): string[] => variables.map(({ name, value }) => `${name} = ${value}`);
+
+  const frames = await framesAfter('continue');
+  expect(stopped.reason).toBe('breakpoint');
+  expect((await editor.event('output')).output).toMatch(/^client, event 1\b.*: asks for 1\n/);
+  expect(frames.map(({ line }) => line)).toEqual([6, 23, 19, 20, 14]);
+  expect(shown(await localsOf(frames[0]))).toEqual(['result = 4', 'value = 2']);
+  const state = await partsOf((await localsOf(frames[1])).find(({ name }) => name === 'state'));
+  expect(shown(state)).toEqual(['count = 0', 'results = Map(1) { 1 => 2 }']);
+  expect(shown(await partsOf(state[1]))).toEqual(['1 = 2']);
+  for (const context of ['repl', 'hover'])
+    expect(
+      await editor.request('evaluate', { frameId: frames[2].id, context, expression: 'state.count' }),
+    ).toMatchObject({ result: '2' });
+  const lines = [];
+  for (const command of ['stepOut', 'next', 'stepBack', 'stepIn', 'reverseContinue'])
+    lines.push((await framesAfter(command))[0].line);
+  expect(lines).toEqual([24, 25, 24, 25, 6]);
+  await editor.request('disconnect');
+  await editor.ended;
+});

@@ -1,0 +1,44 @@
+import type { LostWrite } from '@barksim/sim-core';
+import { expect, it } from 'vitest';
+import { describeLostWrites } from '../src/rendering/lost-writes.ts';
+import { nameRun, type NamedRun } from '../src/report/run-name.ts';
+
+it.each<[object, string]>([
+  [{ type: 'entry', from: null, to: '/app/a' }, 'the creation of a'],
+  [{ type: 'entry', from: 'a', to: null }, 'the deletion of a'],
+  [{ type: 'resize', bytes: 4 }, 'the resizing of a to 4 bytes'],
+  [{ type: 'write', bytes: 4, isTorn: true }, 'a part of 4 bytes of a'],
+  [{ type: 'records', first: 2, last: 2 }, 'record 2 of log a'],
+  [{ type: 'removal', first: 2, last: 3 }, 'the removal of records 2 to 3 of log a'],
+  [{ type: 'cell', before: 2, after: 1 }, 'cell a had 2, and now has 1'],
+  [{ type: 'cell', before: 2 }, 'cell a had 2, and is gone'],
+  [{ type: 'file', before: null, after: 4 }, 'file a is back, with 4 bytes'],
+  [{ type: 'file', before: 4, after: 4 }, 'a change of file a'],
+])('the lost write %j is "%s"', (write, text) => {
+  expect(describeLostWrites([{ name: 'a', ...write } as LostWrite])).toBe(`loses writes that were not synced: ${text}`);
+});
+
+it('lost writes beyond the third are only counted', () => {
+  expect(describeLostWrites(Array(5).fill({ type: 'write', name: 'a', bytes: 4 }))).toMatch(
+    /: (4 bytes of a; ){3}and 2 more$/,
+  );
+});
+
+it.each<[object, string]>([
+  [{ failingSeed: undefined }, 'shop'],
+  [{ options: { bug: 'R1', strict: true } }, 'shop, seed 7 with --strict, bug R1 planted'],
+  [
+    { failingSeed: { seed: '7', untilMicros: 2_000_000, liveness: true, onlyHarm: true } },
+    'shop, seed 7 with --until 2s --liveness --only-harm',
+  ],
+  [{ foundIn: { events: 90 } }, 'shop, shrunk from seed 7'],
+  [{ foundIn: { events: 10 } }, 'shop, seed 7'],
+])('a run with %j is named "%s"', (changes, name) => {
+  const run: NamedRun = {
+    scenario: 'shop',
+    failingSeed: { seed: '7' },
+    violation: { eventIndex: 10 },
+    options: { bug: null, strict: false },
+  };
+  expect(nameRun({ ...run, ...changes })).toBe(name);
+});
