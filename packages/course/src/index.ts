@@ -1,4 +1,4 @@
 export { compare, DEMONSTRATIONS } from './demonstrations/index.ts';
 export { exercisePrograms, readExerciseFile } from './exercise-files.ts';
-export { skeletonOf, solutionOf, withHolesOf } from './holes.ts';
+export { skeletonOf, solutionOf } from './holes.ts';
 export { LADDER, type Exercise } from './ladder.ts';

@@ -1,13 +1,14 @@
 /** Each demonstration shows its point with any seed. */
 import { runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { sampled } from '../../../test-kit.ts';
+import { sized, SLOW } from '../../../test-kit.ts';
 import { compare, DEMONSTRATIONS } from '../src/demonstrations/index.ts';
 
-const SEEDS = sampled(['0', '1', '2', '3', '4'], 1);
+const SEEDS = Array.from({ length: sized(2, 5) }, (_, seed) => String(seed));
 
-it.each(sampled(Object.entries(DEMONSTRATIONS), 4))(
+it.each(Object.entries(DEMONSTRATIONS))(
   '%s: the switch changes the result with each seed',
+  SLOW,
   (_name, demonstration) => {
     for (const seed of SEEDS) {
       const results = compare(demonstration, (scenario) => runSeed(scenario, seed));
@@ -23,3 +24,14 @@ it.each(sampled(Object.entries(DEMONSTRATIONS), 4))(
     }
   },
 );
+
+it('the tables of `barksim learn` are those in the golden file', async () => {
+  const tables = Object.entries(DEMONSTRATIONS).flatMap(([name, demonstration]) => {
+    const results = compare(demonstration, (scenario) => runSeed(scenario, '1'));
+    const rows = Object.entries(demonstration.rows).map(
+      ([label, row]) => `  ${label}: ${results.map(row).join(' | ')}\n`,
+    );
+    return [`${name}: ${Object.keys(demonstration.positions).join(' | ')}\n`, ...rows];
+  });
+  await expect(tables.join('')).toMatchFileSnapshot('golden/demonstrations.txt');
+});

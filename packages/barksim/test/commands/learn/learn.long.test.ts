@@ -2,52 +2,70 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { LADDER, readExerciseFile, solutionOf } from '@barksim/course';
+import { exercisePrograms, LADDER, readExerciseFile, solutionOf } from '@barksim/course';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 import { workingDirectory } from '../../../../../test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
 import { closeBrowser, openPage } from '../../support/open-page.ts';
-import { inShell } from '../../support/run-barksim.ts';
+import { barksim } from '../../support/run-barksim.ts';
+import { typeErrors } from '../../support/type-errors.ts';
 
 const TRANSCRIPT = fileURLToPath(new URL('golden/learners-journey.txt', import.meta.url));
+
+const npx = (line: string) => barksim(line.trimEnd().split(' '), { commandName: 'npx barksim' });
 
 beforeEach(installPackages);
 afterAll(closeBrowser);
 
 it('leads from the first exercise to the next ones', async () => {
   const transcript: string[] = [];
-  const learn = (action = ''): void => {
-    const { stdout, stderr } = inShell(`node node_modules/.bin/barksim learn ${action}`);
+  const learn = async (action = ''): Promise<void> => {
+    const { stdout, stderr } = await npx(`learn ${action}`);
     transcript.push(`$ npx barksim learn ${action}`.trimEnd(), stdout + stderr);
   };
-  learn();
+  await learn();
   for (const exercise of LADDER.slice(0, 4)) {
-    learn();
-    learn('hint');
+    await learn();
+    await learn('hint');
     const file = path.join('sim/course', exercise.name, exercise.file);
     fs.writeFileSync(path.join(workingDirectory(), file), solutionOf(readExerciseFile(exercise, exercise.file)));
     transcript.push(`(fills the holes in ${file})\n`);
-    learn();
+    await learn();
   }
-  learn('list');
+  await learn('list');
   await expect(transcript.join('\n')).toMatchFileSnapshot(TRANSCRIPT);
 });
 
 it('a failed check offers a command that writes its page, even outside of a project', async (context) => {
-  inShell('node node_modules/.bin/barksim learn');
-  const { stdout } = inShell('node node_modules/.bin/barksim learn');
-  const [, command] = /^View: +npx (.*) --open$/m.exec(stdout)!;
-  const file = inShell(`node node_modules/.bin/${command}`).stdout.trim();
+  await npx('learn');
+  const { stdout } = await npx('learn');
+  const [, command] = /^View: +npx barksim (.*) --open$/m.exec(stdout)!;
+  const file = (await npx(command!)).stdout.trim();
   const page = await openPage(context, path.join(workingDirectory(), file));
   await page.getByRole('listbox', { name: 'Events' }).waitFor();
   expect(await page.locator('h1').innerText()).toContain('each client hears its own words');
 });
 
-it('goes on after a chosen exercise', () => {
-  inShell('node node_modules/.bin/barksim learn worker-pool');
-  expect(inShell('node node_modules/.bin/barksim learn list').stdout).toMatch(/worker-pool .* next/);
+it('goes on after a chosen exercise', async () => {
+  await npx('learn worker-pool');
+  expect((await npx('learn list')).stdout).toMatch(/worker-pool .* next/);
   const exercise = LADDER.find(({ name }) => name === 'worker-pool')!;
   const file = path.join(workingDirectory(), 'sim/course/worker-pool', exercise.file);
   fs.writeFileSync(file, solutionOf(readExerciseFile(exercise, exercise.file)));
-  expect(inShell('node node_modules/.bin/barksim learn').stdout).toContain('Exercise 3 of ');
+  expect((await npx('learn')).stdout).toContain('Exercise 3 of ');
+});
+
+it('an unknown topic is an error that suggests a demonstration', async () => {
+  const { status, stderr } = await barksim(['learn', 'pacel']);
+  expect(status).toBe(2);
+  expect(stderr).toBe('barksim: unknown topic "pacel"; did you mean pacelc?\n');
+});
+
+it('the files of all exercises have no type errors', () => {
+  for (const exercise of LADDER) {
+    fs.mkdirSync(path.join(workingDirectory(), exercise.name));
+    for (const file of exercisePrograms(exercise))
+      fs.writeFileSync(path.join(workingDirectory(), exercise.name, file), readExerciseFile(exercise, file));
+  }
+  expect(typeErrors({ noUnusedLocals: true, exactOptionalPropertyTypes: true })).toBe('');
 });

@@ -1,15 +1,17 @@
-/** Loads attempts at the exercises of the course into the process of a test. */
+/** Loads attempts at the exercises into this process, for tests and measurements. This file is not shipped. */
+/* oxlint-disable eslint/no-restricted-imports -- the files are compiled outside of any simulation */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { exercisePrograms, readExerciseFile, withHolesOf, type Exercise } from '@barksim/course';
-import { isScenario } from '@barksim/project';
-import { runSeed, type Scenario } from '@barksim/sim-core';
+import { pathToFileURL } from 'node:url';
+import type { Scenario } from '@barksim/authoring';
 import { transform } from 'sucrase';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { exercisePrograms, readExerciseFile } from './exercise-files.ts';
+import { withHolesOf } from './holes.ts';
+import type { Exercise } from './ladder.ts';
 
-const EXERCISES = new URL('../../../course/exercises/', import.meta.url);
-const COMPILED = new URL('../../dist/', import.meta.url);
+const EXERCISES = new URL('../exercises/', import.meta.url);
+const require = createRequire(import.meta.url);
 
 export interface WrongSolution {
   readonly name: string;
@@ -39,49 +41,25 @@ function withLinesOf(solution: string, mistake: string): string {
   return text;
 }
 
-/** Returns the scenarios of an exercise, with `text` as the learner's file. */
-export function loadAttempt(exercise: Exercise, text: string): Scenario[] {
-  const folder = temporaryFolder(`${exercise.name}-`);
+/** Returns the scenarios of an exercise, with `text` as the learner's file. Writes them to `folder`, which must be new. */
+export function loadAttempt(exercise: Exercise, text: string, folder: string): Scenario[] {
   for (const file of exercisePrograms(exercise)) {
     const source = file === exercise.file ? text : readExerciseFile(exercise, file);
     fs.writeFileSync(path.join(folder, file.replace(/\.ts$/, '.mjs')), compile(source));
   }
   // Vite's loader would slow down every call between the modules.
-  const exported = createRequire(import.meta.url)(path.join(folder, 'exercise.sim.mjs')) as object;
-  return Object.values(exported).filter(isScenario);
+  const exported = require(path.join(folder, 'exercise.sim.mjs')) as object;
+  return Object.values(exported).filter((value) => typeof value.build === 'function');
 }
 
 /**
  * Removes the types, because Node.js 20 cannot run TypeScript, and keeps the line numbers. The result imports barksim
- * without its bundle, and so shares the engine with the test.
+ * without its bundle, and so shares the engine with the caller.
  */
 function compile(source: string): string {
   return transform(source, { transforms: ['typescript'], disableESTransforms: true })
     .code.replaceAll(/(?<=from '\.\/.*)\.ts'/g, ".mjs'")
-    .replaceAll(/(?<=from )'barksim(?:\/(\w+))?'/g, (_name, entry?: string) =>
-      JSON.stringify(new URL(entry === undefined ? 'index.js' : `entries/${entry}.js`, COMPILED)),
+    .replaceAll(/(?<=from )'barksim([/\w]*)'/g, (_name, entry: string) =>
+      JSON.stringify(pathToFileURL(require.resolve(`@barksim/authoring${entry}`))),
     );
-}
-
-export interface FailingSeed {
-  readonly scenario: Scenario;
-  readonly seed: string;
-  readonly property: string;
-}
-
-/**
- * Returns the lowest seed that violates the property in one of the scenarios. Default: any property, and 1,000 seeds.
- */
-export function findFailingSeed(
-  scenarios: readonly Scenario[],
-  { violates, seedCount = 1_000 }: { readonly violates?: string; readonly seedCount?: number } = {},
-): FailingSeed | undefined {
-  for (let index = 0; index < seedCount; index += 1) {
-    const seed = String(index);
-    for (const scenario of scenarios) {
-      const property = runSeed(scenario, seed, { strict: index === 0 }).violations[0]?.property;
-      if (property !== undefined && property === (violates ?? property)) return { scenario, seed, property };
-    }
-  }
-  return undefined;
 }

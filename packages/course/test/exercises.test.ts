@@ -1,0 +1,70 @@
+/** The exercises of `barksim learn`: solutions pass, and each wrong solution violates the property that it names. */
+import fs from 'node:fs';
+import { runSeed, type Scenario } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { isUpdatingSnapshots, sampled, sized, temporaryFolder } from '../../../test-kit.ts';
+import { loadAttempt, wrongSolutionsOf } from '../src/attempts.ts';
+import { LADDER, readExerciseFile, skeletonOf, solutionOf } from '../src/index.ts';
+
+/** The number of seeds that `barksim learn` tries. */
+const LEARNER_SEEDS = 1_000;
+/** The first failing seed of each wrong solution. To search again: `npm run test:long -- exercises -u`. */
+const SEEDS_FILE = new URL('golden/failing-seeds.json', import.meta.url);
+
+interface FailingSeed {
+  readonly scenario: string;
+  readonly seed: number;
+}
+
+const failingSeeds: Record<string, FailingSeed | undefined> = JSON.parse(fs.readFileSync(SEEDS_FILE, 'utf8'));
+
+function violatedBy(scenario: Scenario, seed: number): string | undefined {
+  return runSeed(scenario, String(seed), { strict: seed === 0 }).violations[0]?.property;
+}
+
+/** Returns the lowest seed that violates the property in one of the scenarios. Default: any property. */
+function findFailingSeed(scenarios: readonly Scenario[], count: number, wanted?: string): FailingSeed | undefined {
+  for (let seed = 0; seed < count; seed += 1) {
+    for (const scenario of scenarios) {
+      const property = violatedBy(scenario, seed);
+      if (property !== undefined && property === (wanted ?? property)) return { scenario: scenario.name, seed };
+    }
+  }
+  return undefined;
+}
+
+describe.each(sampled(LADDER, 1))('$name', (exercise) => {
+  const file = readExerciseFile(exercise, exercise.file);
+  const load = (text: string): Scenario[] => loadAttempt(exercise, text, temporaryFolder(`${exercise.name}-`));
+
+  it('the solution passes', () => {
+    const scenarios = load(solutionOf(file));
+    expect(findFailingSeed(scenarios, sized(5, 300))).toBeUndefined();
+  });
+
+  it('its text names each check, and each rule of Raft that a wrong solution violates', () => {
+    const checks = load(solutionOf(file))
+      .flatMap((scenario) => Object.keys(runSeed(scenario, '1').tested.checks))
+      .filter((name) => !name.startsWith('raft/'));
+    expect(checks).not.toEqual([]);
+    const names = [...checks, ...wrongSolutionsOf(exercise).map(({ violates }) => violates)];
+    const rules = /^## What must hold$[^#]*/m.exec(readExerciseFile(exercise, 'README.md'))![0];
+    expect(names.filter((name) => !rules.includes(name))).toEqual([]);
+  });
+
+  it('the file that the learner starts with fails', () => {
+    expect(findFailingSeed(load(skeletonOf(file)), LEARNER_SEEDS)).toBeDefined();
+  });
+
+  it.for(wrongSolutionsOf(exercise))('$name violates $violates', ({ name, text, violates }, context) => {
+    const scenarios = load(text);
+    const key = `${exercise.name}/${name}`;
+    if (isUpdatingSnapshots(context)) {
+      failingSeeds[key] = findFailingSeed(scenarios, LEARNER_SEEDS, violates);
+      fs.writeFileSync(SEEDS_FILE, `${JSON.stringify(failingSeeds, null, 2)}\n`);
+    }
+    const stored = failingSeeds[key];
+    const scenario = scenarios.find((each) => each.name === stored?.scenario);
+    expect(scenario && violatedBy(scenario, stored!.seed), 'run with -u to search for a seed').toBe(violates);
+  });
+});
