@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * `npm run demo`: shows barksim on a service, on Raft and on BarkFS. Every step prints its command. If a command has an
- * unexpected exit status, the demo stops with exit status 1.
+ * unexpected exit status, the demo stops with exit status 1. It is also the test of the README's search for figure 8.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -63,6 +63,11 @@ barksim(`fuzz raft/swarm --bug R1 --only-harm --bail --out ${OUT}`, VIOLATION);
 chapter('2. Replay the failure', 'The command prints the same report again, and then:');
 const name = fs.readdirSync(path.join(WORKSPACE_ROOT, OUT)).find((each) => /^raft.*\.small\.json$/.test(each));
 const file = `${OUT}/${name}`;
+const { property } = JSON.parse(fs.readFileSync(path.join(WORKSPACE_ROOT, file), 'utf8')).violation;
+if (property !== 'raft/state-machine-safety') {
+  console.error(`Expected that a committed entry is overwritten (raft/state-machine-safety), but found ${property}.`);
+  process.exit(1);
+}
 barksim(`replay ${file}`, VIOLATION, /^Reproduced/);
 
 chapter('3. Test the correct Raft', 'Each seed is a cluster with other faults.');

@@ -21,12 +21,20 @@ import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { linkPackages, skipForMissing, workingDirectory } from '../../../../test-kit.ts';
+import { expect, it, onTestFinished } from 'vitest';
+import {
+  filesIn,
+  IS_NIGHTLY,
+  linkPackages,
+  skipForMissing,
+  workingDirectory,
+  writeProject,
+} from '../../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needEtcd, needPostgres } from '../../../servers/test/installed-servers.ts';
 import { findGo } from '../support/find-go.mjs';
 import { installPackages } from '../support/install-packages.ts';
+import { barksim, type Ended as EndedCommand } from '../support/run-barksim.ts';
 import { typeErrors } from '../support/type-errors.ts';
 
 const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
@@ -80,19 +88,48 @@ function withLastSeed(block: string): string {
   return block.replace(SEED_OF_FILE, (seed) => lastSeed ?? seed);
 }
 
-function run(line: string, input = '', nodeOptions: readonly string[] = []): Ended {
+/** These campaigns only show that a fix works, and their runs are expensive. */
+const PASSING_CAMPAIGN = /^npx barksim fuzz (?:orders|etcd|shop|settings|my-raft|seats) --seeds \d+$/;
+
+/** Before a merge, such a campaign runs a quarter of its seeds and trials. The nightly run has all of them. */
+function withinBudget(line: string): string {
+  return PASSING_CAMPAIGN.test(line) && !IS_NIGHTLY ? `${line} --shard 1/4` : line;
+}
+
+const SHOP_FILES = ['src/shop.ts', 'sim/bank.ts', 'sim/shop.sim.ts'];
+/** Three pages start with the same search. It runs once for each version of the shop's files. */
+const shopSearches = new Map<string, { ended: EndedCommand; failures: Record<string, string> }>();
+
+function readProject(files: readonly string[]): Record<string, string> {
+  return Object.fromEntries(files.map((file) => [file, fs.readFileSync(path.join(workingDirectory(), file), 'utf8')]));
+}
+
+async function runBarksim(args: readonly string[], input: string): Promise<EndedCommand> {
+  const options = { input, commandName: 'npx barksim' };
+  if (args.join(' ') !== 'fuzz shop --bail') return barksim(args, options);
+  const version = JSON.stringify(readProject(SHOP_FILES));
+  const search = shopSearches.get(version) ?? {
+    ended: await barksim(args, options),
+    failures: readProject(filesIn('sim/failures').map((name) => `sim/failures/${name}`)),
+  };
+  shopSearches.set(version, search);
+  writeProject(search.failures);
+  return search.ended;
+}
+
+async function run(line: string, input = '', nodeOptions: readonly string[] = []): Promise<Ended> {
   if (/^npm (install|init) /.test(line)) return { status: 0, output: '' };
   if (line === 'go build') return buildGo();
   if (/^(node|kill) /.test(line)) return runInShell(line);
   const [runner, program, ...args] = line.replace(/ +#.*/, '').split(' ') as [string, string, ...string[]];
   expect(runner, `${line}: a page can run only npx, npm install, npm init, go build, node and kill`).toBe('npx');
   const env = { PATH: process.env['PATH'], NO_COLOR: '1' };
-  const ended = spawnSync(process.execPath, [...nodeOptions, path.join('node_modules/.bin', program), ...args], {
-    cwd: workingDirectory(),
-    env,
-    input,
-    encoding: 'utf8',
-  });
+  const options = { cwd: workingDirectory(), env, input, encoding: 'utf8' } as const;
+  // `--verify` replaces global functions before anything else is loaded.
+  const needsProcess = program !== 'barksim' || nodeOptions.length > 0 || args.includes('--verify');
+  const ended = needsProcess
+    ? spawnSync(process.execPath, [...nodeOptions, path.join('node_modules/.bin', program), ...args], options)
+    : await runBarksim(args, input);
   lastSeed = /^Replay: .*/m.exec(ended.stdout)?.[0].match(SEED_OF_FILE)?.[0] ?? lastSeed;
   return { status: ended.status, output: ended.stdout || ended.stderr };
 }
@@ -124,32 +161,29 @@ function excerpt(output: string): string {
 }
 
 /** Returns the block as the page should have it. */
-function followBlock(block: string, language: string, file: string | undefined, content: string): string {
+async function followBlock(block: string): Promise<string> {
+  const [, language, file, content = ''] = new RegExp(BLOCK).exec(block)!;
   if (file !== undefined) {
-    const target = path.join(workingDirectory(), file);
-    fs.mkdirSync(path.dirname(target), { recursive: true });
-    if (language === 'diff') applyDiff(target, content);
-    else fs.writeFileSync(target, content);
+    if (language === 'diff') applyDiff(path.join(workingDirectory(), file), content);
+    else writeProject({ [file]: content });
     return block;
   }
   if (language === 'sh') {
-    const ended = content
-      .trimEnd()
-      .split('\n')
-      .map((line) => ({ line, ...run(line) }));
+    const ended = [];
+    for (const line of content.trimEnd().split('\n')) ended.push({ line, ...(await run(withinBudget(line))) });
     expect(ended.filter(({ status }) => status !== 0)).toEqual([]);
     return block;
   }
   if (language === 'screen') {
     const [command] = content.split('\n') as [string];
-    const { output } = run(command.slice(2), '', ['--import', FAKE_TERMINAL]);
+    const { output } = await run(command.slice(2), '', ['--import', FAKE_TERMINAL]);
     const lines = Array.from(output.matchAll(DRAWN_LINE), ([, line]) => `${line!.trimEnd()}\n`);
     return `\`\`\`screen\n${command}\n${lines.join('')}\`\`\``;
   }
   if (language === 'console') {
     const [command] = content.split('\n') as [string];
     const typed = Array.from(content.matchAll(PROMPT), ([, line]) => line).join('');
-    const shown = `${command}\n${excerpt(run(command.slice(2), typed).output)}`;
+    const shown = `${command}\n${excerpt((await run(command.slice(2), typed)).output)}`;
     const isStart = content.endsWith('\n…\n') && shown.startsWith(content.slice(0, -'…\n'.length));
     return isStart ? block : `\`\`\`console\n${shown}\`\`\``;
   }
@@ -162,13 +196,13 @@ const FAILURES_PAGE = 'docs/guides/failures.md';
 const DEBUGGING_PAGE = 'docs/guides/debugging.md';
 
 function copyShop(): void {
-  writeFilesOf('docs/guides/node-services.md', ['src/shop.ts', 'sim/bank.ts', 'sim/shop.sim.ts']);
+  writeFilesOf('docs/guides/node-services.md', SHOP_FILES);
 }
 
 function writeFilesOf(page: string, files: readonly string[]): void {
   const guide = fs.readFileSync(path.join(ROOT, page), 'utf8');
-  for (const [block, language, file, content] of guide.matchAll(BLOCK))
-    if (language !== 'diff' && file !== undefined && files.includes(file)) followBlock(block, language, file, content!);
+  for (const [, language, file, content] of guide.matchAll(BLOCK))
+    if (language !== 'diff' && file !== undefined && files.includes(file)) writeProject({ [file]: content! });
 }
 
 /** The reader of this page has copied the protocols. */
@@ -177,14 +211,14 @@ const EXAMPLES_PAGE = 'docs/start/examples.md';
 function copyProtocols(): void {
   const files = path.join(ROOT, 'examples/protocols/sim');
   for (const file of fs.readdirSync(files).filter((name) => name.endsWith('.sim.ts')))
-    followBlock('', 'ts', `sim/${file}`, fs.readFileSync(path.join(files, file), 'utf8'));
+    writeProject({ [`sim/${file}`]: fs.readFileSync(path.join(files, file), 'utf8') });
 }
 
 /** The reader of this page has copied a Raft, and the workflow of the CI guide. */
 const RAFT_PAGE = 'docs/guides/fuzz-your-raft.md';
 
 function copyRaft(): void {
-  followBlock('', 'js', 'src/raft.mjs', fs.readFileSync(path.join(ROOT, 'examples/raft/raft.mjs'), 'utf8'));
+  writeProject({ 'src/raft.mjs': fs.readFileSync(path.join(ROOT, 'examples/raft/raft.mjs'), 'utf8') });
   writeFilesOf('docs/guides/ci.md', ['.github/workflows/fuzz.yml']);
 }
 
@@ -214,21 +248,25 @@ function copyGoRaft(): void {
   fs.chmodSync(workingDirectory(), 0o755);
 }
 
-function tryGoPage(): void {
+async function tryGoPage(): Promise<void> {
   const failure = {
     status: 1,
     output: expect.stringMatching(/loses writes that were not synced: \d+ bytes of raft.db/),
   };
-  expect(run('npx barksim fuzz cluster --bail --no-shrink')).toEqual(failure);
-  expect(run(`npx barksim replay sim/failures/cluster.seed-${lastSeed}.json`)).toEqual(failure);
+  expect(await run('npx barksim fuzz cluster --bail --no-shrink')).toEqual(failure);
+  expect(await run(`npx barksim replay sim/failures/cluster.seed-${lastSeed}.json`)).toEqual(failure);
 }
 
 /** The front page has its commands in sentences and in a table. */
-function tryFrontPage(text: string): void {
+async function tryFrontPage(text: string): Promise<void> {
   // The script of the clone runs the same command line. A test opens no browser.
-  const commands = Array.from(text.matchAll(/`(?:npx barksim|npm run -s barksim --) ([^`]+?)(?: --open)?`/g));
-  expect(commands.map(([, command]) => run(`npx barksim ${command}`, 'quit\n'))).toEqual([
-    { status: 1, output: expect.stringMatching(/^Violation raft\/state-machine-safety/m) },
+  const found = text.matchAll(/`(?:npx barksim|npm run -s barksim --) ([^`]+?)(?: --open)?`/g);
+  const [search, ...others] = Array.from(found, ([, command]) => command);
+  // `.ci/run` runs the demo, which checks what this search finds.
+  expect(fs.readFileSync(path.join(ROOT, 'scripts/demo.mjs'), 'utf8')).toContain(`barksim(\`${search} --out `);
+  const ended = [];
+  for (const command of others) ended.push(await run(`npx barksim ${command}`, 'quit\n'));
+  expect(ended).toEqual([
     { status: 1, output: expect.stringMatching(/^Violation /m) },
     { status: 0, output: expect.stringContaining('raft/figure-8') },
     { status: 0, output: expect.stringContaining('.html') },
@@ -236,8 +274,18 @@ function tryFrontPage(text: string): void {
   ]);
 }
 
-describe('each block works as written', () => {
-  it.for(PAGES)('%s', async (name, context) => {
+/** Each topic has a test file, so that they can run side by side. A page that matches none belongs to `others`. */
+const TOPICS = {
+  databases: /databases|your-service/,
+  clusters: /etcd|raft-in-go/,
+  raft: /raft/,
+  services: /README|quick-start|node-services|failures|debugging|durability/,
+  others: /./,
+};
+
+export function testPages(topic: keyof typeof TOPICS): void {
+  const pages = PAGES.filter((name) => Object.values(TOPICS).find((pattern) => pattern.test(name)) === TOPICS[topic]);
+  it.for(pages)('each block of %s works as written', async (name, context) => {
     if (name === DATABASES_PAGE || name === SERVICE_PAGE) needPostgres(context);
     if (name === 'docs/guides/etcd.md') needEtcd(context);
     if (name === GO_PAGE && findGo() === undefined)
@@ -246,7 +294,7 @@ describe('each block works as written', () => {
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     lastSeed = undefined;
     if (name === FAILURES_PAGE || name === DEBUGGING_PAGE) copyShop();
-    if (name === DEBUGGING_PAGE) run('npx barksim fuzz shop --bail');
+    if (name === DEBUGGING_PAGE) await run('npx barksim fuzz shop --bail');
     if (name === EXAMPLES_PAGE) copyProtocols();
     if (name === RAFT_PAGE) copyRaft();
     if (name === DATABASES_PAGE) copyExample('orders', ['drizzle-orm', 'pg', '@types/pg']);
@@ -254,18 +302,22 @@ describe('each block works as written', () => {
     if (name === GO_PAGE) copyGoRaft();
     const page = path.join(ROOT, name);
     const text = fs.readFileSync(page, 'utf8');
-    const followed = text.replace(BLOCK, (block) => withLastSeed(block).replace(BLOCK, followBlock));
+    const blocks: string[] = [];
+    for (const [block] of text.matchAll(BLOCK)) blocks.push(await followBlock(withLastSeed(block)));
+    const followed = text.replace(BLOCK, () => blocks.shift()!);
     // A fingerprint depends on the build of the server.
     await expect(
       name === DATABASES_PAGE ? followed.replaceAll(/, fingerprint \w+/g, '') : followed,
     ).toMatchFileSnapshot(page);
-    if (name === 'README.md') tryFrontPage(text);
-    if (name === GO_PAGE) tryGoPage();
+    if (name === 'README.md') await tryFrontPage(text);
+    if (name === GO_PAGE) await tryGoPage();
     if (name === SERVICE_PAGE)
-      expect(run('npx barksim fuzz service --bail --no-shrink').output).toContain('Violation every team has a member');
+      expect((await run('npx barksim fuzz service --bail --no-shrink')).output).toContain(
+        'Violation every team has a member',
+      );
     // The declarations of Drizzle import the drivers of other databases.
     if (name === DATABASES_PAGE) expect(typeErrors({ skipLibCheck: true })).toBe('');
     // Express is installed without its types.
     if (text.includes('\n```ts ') || name === EXAMPLES_PAGE) expect(typeErrors({ noImplicitAny: false })).toBe('');
   });
-});
+}
