@@ -3,13 +3,13 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../test-kit.ts';
+import { sized, workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { barksim } from '../support/run-barksim.ts';
 
 const EXAMPLE = fileURLToPath(new URL('../../../../examples/async-raft', import.meta.url));
 const GRPC = fileURLToPath(new URL('../../../processes/node_modules/@grpc', import.meta.url));
-const SEEDS = '3';
+const SEEDS = String(sized(1, 3));
 const TRANSPORTS = ['udp', 'tcp', 'http', 'grpc'];
 const TIMEOUT_MILLIS = 3_600_000;
 

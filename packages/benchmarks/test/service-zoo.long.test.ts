@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { runSeed, type Scenario } from 'barksim';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../../test-kit.ts';
+import { IS_NIGHTLY } from '../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needPostgres, needRedis } from '../../servers/test/installed-servers.ts';
 import { readBugs, ZOO_DIRECTORY } from '../src/service-zoo/catalog.ts';
@@ -35,9 +35,13 @@ describe('the service zoo', () => {
     expect([planted, found].map(Number)).toEqual([bugs.length, countFoundIn100Seeds(bugs)]);
   });
 
-  const passing = names.filter((name) => bugs.find((bug) => bug.name === name)?.needsNoFault !== true);
+  // Before a merge, each program runs once: a twin here, and a bug with its saved seed.
+  const passing = names.filter((name) => {
+    const bug = bugs.find((each) => each.name === name);
+    return bug === undefined || (IS_NIGHTLY && bug.needsNoFault !== true);
+  });
 
-  it.for(sampled(passing, 2))('passes %s without faults', async (wanted, context) => {
+  it.for(passing)('passes %s without faults', async (wanted, context) => {
     const { server } = bugs.find(({ name, twin }) => [name, twin].includes(wanted))!;
     if (server !== undefined) NEEDS[server](context);
     const scenario = scenarios.find(({ name }) => name === wanted)!;
@@ -46,7 +50,7 @@ describe('the service zoo', () => {
   });
 
   // If runs have changed on purpose, `npm run zoo:services -- NAME --write` records another seed.
-  it.for(sampled(bugs, 1))('shows $name in its saved seed', async ({ name, properties, server }, context) => {
+  it.for(bugs)('shows $name in its saved seed', async ({ name, properties, server }, context) => {
     if (server !== undefined) NEEDS[server](context);
     const { violations } = await runSeed(
       scenarios.find((scenario) => scenario.name === name)!,
