@@ -29,6 +29,7 @@ jobs:
           - applications
           - zoo
           - service-zoo
+          - stories
           - tools
           - speed
           - tests-of-node

@@ -16,6 +16,7 @@ const BARKFS = path.join('packages', 'barkfs', 'bin', 'barkfs.js');
 const DRILLS = path.join('packages', 'benchmarks', 'dist', 'real', 'main.js');
 const ZOO = path.join('packages', 'benchmarks', 'dist', 'zoo', 'main.js');
 const SERVICE_ZOO = path.join('packages', 'benchmarks', 'dist', 'service-zoo', 'main.js');
+const STORIES = path.join('packages', 'benchmarks', 'dist', 'stories', 'main.js');
 const VITEST = path.join('node_modules', 'vitest', 'vitest.mjs');
 const BENCHMARK = path.join('packages', 'benchmarks', 'dist', 'speed', 'main.js');
 
@@ -47,6 +48,7 @@ export const TASKS = {
   drill: (args) => commandLine('all', DRILLS, args),
   zoo: (args) => commandLine('all', ZOO, args),
   'zoo:services': (args) => commandLine('all', SERVICE_ZOO, args),
+  'zoo:stories': (args) => commandLine('all', STORIES, args),
 };
 
 /**

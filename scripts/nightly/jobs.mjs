@@ -226,6 +226,11 @@ export function jobsOf(seed) {
       },
     },
     {
+      name: 'stories',
+      steps: () =>
+        forEach(['raft', 'barkfs', 'course'], (name) => ({ name, line: `npm run -s zoo:stories -- ${name}` })),
+    },
+    {
       name: 'tools',
       steps: () =>
         forEach(numbers(COMBINATIONS.length), (row) => ({

@@ -1,8 +1,9 @@
 /** Stories choose their lines by facts. These tests garble the words of all producers, and expect the same choice. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { defineScenario } from '@barksim/authoring';
 import { RunModel, storyOf } from '@barksim/debugger';
-import { postgresServer } from '@barksim/servers';
+import { nodeProcess } from '@barksim/services';
 import {
   callFromEventLoop,
   SECOND,
@@ -13,10 +14,9 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { temporaryFolder } from '../../../../test-kit.ts';
-// oxlint-disable-next-line no-restricted-imports -- test support has no entry
-import { needPostgres } from '../../../servers/test/installed-servers.ts';
-import { defineScenario, nodeProcess } from '../../src/index.ts';
+import { temporaryFolder } from '../../../test-kit.ts';
+import { postgresServer } from '../src/index.ts';
+import { needPostgres } from './installed-servers.ts';
 
 /** Spells each plain word backward. Identifiers such as `job7` or `jobs.json` stay, as they would in any wording. */
 function garble(text: string): string {
@@ -111,7 +111,7 @@ it('tells the request that a built-in rule is about, and what its node holds', a
 
 it('tells the transactions of a race, with the lines of their statements', async (context) => {
   needPostgres(context);
-  const sqlClient = new URL('../../../servers/test/postgres/sql-client.ts', import.meta.url);
+  const sqlClient = new URL('postgres/sql-client.ts', import.meta.url);
   const withdraw = 'update account set balance = balance - 60 where id = 1';
   const app = `import { ask, connect, sleep } from ${JSON.stringify(sqlClient.href)};
     const [a, b] = [await connect(), await connect()];
@@ -120,7 +120,7 @@ it('tells the transactions of a race, with the lines of their statements', async
     await Promise.all([ask(a, '${withdraw}'), sleep(100).then(() => ask(b, 'commit'))]);
     await ask(a, 'commit');`;
   const db = postgresServer({
-    sql: path.relative('.', path.join(import.meta.dirname, '../../../servers/test/postgres/schema.sql')),
+    sql: path.relative('.', path.join(import.meta.dirname, 'postgres/schema.sql')),
     always: { 'no debt': 'select balance from account where balance < 0' },
   });
   const story = await storyInAnyWords(scenarioOf({ db, app }));
@@ -130,7 +130,7 @@ it('tells the transactions of a race, with the lines of their statements', async
 
 it('tells of long transactions the rows that both touch and the tables of the check, with the columns that matter', async (context) => {
   needPostgres(context);
-  const sqlClient = new URL('../../../servers/test/postgres/sql-client.ts', import.meta.url);
+  const sqlClient = new URL('postgres/sql-client.ts', import.meta.url);
   const app = `import { ask, connect } from ${JSON.stringify(sqlClient.href)};
     const sessions = [await connect(), await connect()];
     await ask(sessions[0], \`create table sale (n int); create table cart (id int, n int); create table stock as

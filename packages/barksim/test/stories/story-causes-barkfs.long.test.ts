@@ -1,3 +1,0 @@
-import { runsOfZoo, testStories } from './wrong-events.ts';
-
-testStories('BarkFS', runsOfZoo('barkfs'));

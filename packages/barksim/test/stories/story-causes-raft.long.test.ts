@@ -1,3 +1,0 @@
-import { runsOfZoo, testStories } from './wrong-events.ts';
-
-testStories('Raft', runsOfZoo('raft'));

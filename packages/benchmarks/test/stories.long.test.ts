@@ -1,0 +1,35 @@
+/** The stories of a sample of the planted mistakes. `npm run zoo:stories` checks all of them, and scores them. */
+import { spawnSync } from 'node:child_process';
+import { Timeline } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { temporaryFolder } from '../../../test-kit.ts';
+import { MISTAKES } from '../src/stories/planted-runs.ts';
+import { explainRun, isWrong } from '../src/stories/wrong-events.ts';
+
+/** Known bugs of different kinds, whose runs are short. */
+const BUGS = ['E1', 'R7', 'M1', 'M14', 'F3', 'X6', 'B19', 'S5', 'L1', 'C4'];
+
+describe.each(Object.entries(MISTAKES))('%s', (group, mistakes) => {
+  const sample = mistakes.filter(({ name }, index) => (group === 'course' ? index % 10 === 0 : BUGS.includes(name)));
+
+  it.each(sample)('$name has a story, and a place to look at in it', ({ load }) => {
+    const { lines, focus } = explainRun(load(temporaryFolder('story-'))).story!;
+    expect(lines.map(({ eventIndex }) => eventIndex)).toContain(focus?.eventIndex);
+  });
+
+  it('no event of the correct programs counts as wrong', () => {
+    const { correct, seed } = mistakes[0]!.load(temporaryFolder('story-'));
+    const timeline = new Timeline(correct, seed);
+    expect([1, 2, 3, 5, 8].filter((index) => isWrong({ scenario: correct, correct, seed }, timeline, index))).toEqual(
+      [],
+    );
+  });
+});
+
+it('npm run zoo:stories says whether a story has the mistake', () => {
+  const args = ['dist/stories/main.js', 'E3', 'worker-pool/drops-silently'];
+  expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^E3: \d+ lines, (shows|points at) the mistake\nworker-pool.* misses the mistake\n$/),
+  });
+});
