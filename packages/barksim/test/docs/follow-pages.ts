@@ -39,6 +39,7 @@ import { typeErrors } from '../support/type-errors.ts';
 
 const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
 const BLOCK = /^```(\w+)(?: (\S+))?\n(.*?)^```$/gms;
+const VITEST_CONFIG = fileURLToPath(new URL('../support/installed.vitest.config.mjs', import.meta.url));
 const FAKE_TERMINAL = fileURLToPath(new URL('fake-terminal.mjs', import.meta.url));
 /** The debugger writes each line of its screen between these escape codes. */
 // oxlint-disable-next-line eslint/no-control-regex -- escape codes are control characters
@@ -125,6 +126,7 @@ async function run(line: string, input = '', nodeOptions: readonly string[] = []
   expect(runner, `${line}: a page can run only npx, npm install, npm init, go build, node and kill`).toBe('npx');
   const env = { PATH: process.env['PATH'], NO_COLOR: '1' };
   const options = { cwd: workingDirectory(), env, input, encoding: 'utf8' } as const;
+  if (program === 'vitest') args.push('--config', VITEST_CONFIG);
   // `--verify` replaces global functions before anything else is loaded.
   const needsProcess = program !== 'barksim' || nodeOptions.length > 0 || args.includes('--verify');
   const ended = needsProcess

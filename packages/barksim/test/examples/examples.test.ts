@@ -9,6 +9,7 @@ import { installPackages } from '../support/install-packages.ts';
 import { barksim, failureFilesIn, parsed } from '../support/run-barksim.ts';
 import { typeErrors } from '../support/type-errors.ts';
 
+const VITEST_CONFIG = fileURLToPath(new URL('../support/installed.vitest.config.mjs', import.meta.url));
 const EXAMPLES = fileURLToPath(new URL('../../../../examples', import.meta.url));
 
 /** A seed that finds the bug `ignores-votes` of the counter. */
@@ -25,7 +26,8 @@ function runVitest(
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
 ): { status: number | null; output: string } {
-  const { status, stdout, stderr } = spawnSync(process.execPath, ['node_modules/.bin/vitest', 'run', ...args], {
+  const command = ['node_modules/.bin/vitest', 'run', '--config', VITEST_CONFIG, ...args];
+  const { status, stdout, stderr } = spawnSync(process.execPath, command, {
     cwd: workingDirectory(),
     env: { PATH: process.env['PATH'], NO_COLOR: '1', ...env },
     encoding: 'utf8',

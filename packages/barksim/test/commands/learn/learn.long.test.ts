@@ -4,7 +4,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { exercisePrograms, LADDER, readExerciseFile, solutionOf } from '@barksim/course';
 import { afterAll, beforeEach, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
+import { sized, workingDirectory } from '../../../../../test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
 import { closeBrowser, openPage } from '../../support/open-page.ts';
 import { barksim } from '../../support/run-barksim.ts';
@@ -12,15 +12,18 @@ import { typeErrors } from '../../support/type-errors.ts';
 
 const TRANSCRIPT = fileURLToPath(new URL('golden/learners-journey.txt', import.meta.url));
 
-const npx = (line: string) => barksim(line.trimEnd().split(' '), { commandName: 'npx barksim' });
+const npx = (line: string, env = {}) => barksim(line.trimEnd().split(' '), { commandName: 'npx barksim', env });
+
+/** For the checks of correct solutions, which would run all their seeds. */
+const FEWER_SEEDS = { BARKSIM_SEEDS: String(sized(50, 1_000)) };
 
 beforeEach(installPackages);
 afterAll(closeBrowser);
 
 it('leads from the first exercise to the next ones', async () => {
   const transcript: string[] = [];
-  const learn = async (action = ''): Promise<void> => {
-    const { stdout, stderr } = await npx(`learn ${action}`);
+  const learn = async (action = '', env = {}): Promise<void> => {
+    const { stdout, stderr } = await npx(`learn ${action}`, env);
     transcript.push(`$ npx barksim learn ${action}`.trimEnd(), stdout + stderr);
   };
   await learn();
@@ -30,7 +33,7 @@ it('leads from the first exercise to the next ones', async () => {
     const file = path.join('sim/course', exercise.name, exercise.file);
     fs.writeFileSync(path.join(workingDirectory(), file), solutionOf(readExerciseFile(exercise, exercise.file)));
     transcript.push(`(fills the holes in ${file})\n`);
-    await learn();
+    await learn('', FEWER_SEEDS);
   }
   await learn('list');
   await expect(transcript.join('\n')).toMatchFileSnapshot(TRANSCRIPT);
@@ -52,7 +55,7 @@ it('goes on after a chosen exercise', async () => {
   const exercise = LADDER.find(({ name }) => name === 'worker-pool')!;
   const file = path.join(workingDirectory(), 'sim/course/worker-pool', exercise.file);
   fs.writeFileSync(file, solutionOf(readExerciseFile(exercise, exercise.file)));
-  expect((await npx('learn')).stdout).toContain('Exercise 3 of ');
+  expect((await npx('learn', FEWER_SEEDS)).stdout).toContain('Exercise 3 of ');
 });
 
 it('an unknown topic is an error that suggests a demonstration', async () => {
