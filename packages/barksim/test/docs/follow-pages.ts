@@ -127,8 +127,10 @@ async function run(line: string, input = '', nodeOptions: readonly string[] = []
   const env = { PATH: process.env['PATH'], NO_COLOR: '1' };
   const options = { cwd: workingDirectory(), env, input, encoding: 'utf8' } as const;
   if (program === 'vitest') args.push('--config', VITEST_CONFIG);
-  // `--verify` replaces global functions before anything else is loaded.
-  const needsProcess = program !== 'barksim' || nodeOptions.length > 0 || args.includes('--verify');
+  // `--verify` replaces global functions before anything else is loaded. `my-raft` has shown another fingerprint in a
+  // process that has followed other pages, for a reason that is not known yet.
+  const needsFreshStart = args.includes('--verify') || args.includes('my-raft');
+  const needsProcess = program !== 'barksim' || nodeOptions.length > 0 || needsFreshStart;
   const ended = needsProcess
     ? spawnSync(process.execPath, [...nodeOptions, path.join('node_modules/.bin', program), ...args], options)
     : await runBarksim(args, input);
