@@ -199,9 +199,6 @@ importers:
       rollup-plugin-license:
         specifier: 3.7.2
         version: 3.7.2(picomatch@4.0.7)(rollup@4.71.1)
-      sucrase:
-        specifier: 3.35.1
-        version: 3.35.1
       tinyglobby:
         specifier: 0.2.17
         version: 0.2.17
@@ -245,6 +242,12 @@ importers:
       '@barksim/checkers':
         specifier: workspace:*
         version: link:../checkers
+      '@barksim/course':
+        specifier: workspace:*
+        version: link:../course
+      '@barksim/debugger':
+        specifier: workspace:*
+        version: link:../debugger
       '@barksim/fuzzer':
         specifier: workspace:*
         version: link:../fuzzer
@@ -290,6 +293,9 @@ importers:
       '@barksim/authoring':
         specifier: workspace:*
         version: link:../authoring
+      sucrase:
+        specifier: 3.35.1
+        version: 3.35.1
     devDependencies:
       '@barksim/sim-core':
         specifier: workspace:*
@@ -313,6 +319,9 @@ importers:
         specifier: 1.1.1
         version: 1.1.1
     devDependencies:
+      '@barksim/processes':
+        specifier: workspace:*
+        version: link:../processes
       '@paulirish/trace_engine':
         specifier: 0.0.71
         version: 0.0.71
@@ -344,6 +353,10 @@ importers:
       tinypool:
         specifier: 2.2.0
         version: 2.2.0
+    devDependencies:
+      '@barksim/authoring':
+        specifier: workspace:*
+        version: link:../authoring
 
   packages/gallery:
     devDependencies:
@@ -525,18 +538,21 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
     devDependencies:
-      drizzle-orm:
-        specifier: 0.45.1
-        version: 0.45.1(@opentelemetry/api@1.10.0)(@types/pg@8.15.5)(better-sqlite3@13.2.0)(mysql2@3.27.0(@types/node@20.19.43))(pg@8.23.1)
       express:
         specifier: 5.2.1
         version: 5.2.1
+      fastify:
+        specifier: 5.12.10
+        version: 5.12.10
       mongodb:
         specifier: 7.9.1
         version: 7.9.1(socks@2.8.11)
       mysql2:
         specifier: 3.27.0
         version: 3.27.0(@types/node@20.19.43)
+      nodemailer:
+        specifier: 11.4.0
+        version: 11.4.0
       pg:
         specifier: 8.23.1
         version: 8.23.1
@@ -675,6 +691,9 @@ importers:
         specifier: workspace:*
         version: link:../checkers
     devDependencies:
+      '@barksim/debugger':
+        specifier: workspace:*
+        version: link:../debugger
       '@barksim/sim-core':
         specifier: workspace:*
         version: link:../sim-core
