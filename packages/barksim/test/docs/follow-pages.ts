@@ -90,7 +90,7 @@ function withLastSeed(block: string): string {
 }
 
 /** These campaigns only show that a fix works, and their runs are expensive. */
-const PASSING_CAMPAIGN = /^npx barksim fuzz (?:orders|etcd|shop|settings|my-raft|seats) --seeds \d+$/;
+const PASSING_CAMPAIGN = /^npx barksim fuzz (?:orders|etcd|settings|my-raft|seats) --seeds \d+$/;
 
 /** Before a merge, such a campaign runs a quarter of its seeds and trials. The nightly run has all of them. */
 function withinBudget(line: string): string {
@@ -108,7 +108,7 @@ function readProject(files: readonly string[]): Record<string, string> {
 async function runBarksim(args: readonly string[], input: string): Promise<EndedCommand> {
   const options = { input, commandName: 'npx barksim' };
   if (args.join(' ') !== 'fuzz shop --bail') return barksim(args, options);
-  const version = JSON.stringify(readProject(SHOP_FILES));
+  const version = JSON.stringify([readProject(SHOP_FILES), filesIn('sim/failures')]);
   const search = shopSearches.get(version) ?? {
     ended: await barksim(args, options),
     failures: readProject(filesIn('sim/failures').map((name) => `sim/failures/${name}`)),
@@ -127,10 +127,8 @@ async function run(line: string, input = '', nodeOptions: readonly string[] = []
   const env = { PATH: process.env['PATH'], NO_COLOR: '1' };
   const options = { cwd: workingDirectory(), env, input, encoding: 'utf8' } as const;
   if (program === 'vitest') args.push('--config', VITEST_CONFIG);
-  // `--verify` replaces global functions before anything else is loaded. `my-raft` has shown another fingerprint in a
-  // process that has followed other pages, for a reason that is not known yet.
-  const needsFreshStart = args.includes('--verify') || args.includes('my-raft');
-  const needsProcess = program !== 'barksim' || nodeOptions.length > 0 || needsFreshStart;
+  // `--verify` replaces global functions before anything else is loaded.
+  const needsProcess = program !== 'barksim' || nodeOptions.length > 0 || args.includes('--verify');
   const ended = needsProcess
     ? spawnSync(process.execPath, [...nodeOptions, path.join('node_modules/.bin', program), ...args], options)
     : await runBarksim(args, input);

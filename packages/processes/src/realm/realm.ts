@@ -107,9 +107,13 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   ...SIMULATED_COMPRESSORS,
   [WebAssembly, { compile: compileNow, instantiate: instantiateNow }],
   ...DEFINING_FUNCTIONS,
-  // A scenario may later import graceful-fs, whose version reads the clock. Real servers close files during a run.
-  [fs, { closeSync: fs.closeSync }],
+  [fs, { close: withoutGracefulFs(fs.close), closeSync: withoutGracefulFs(fs.closeSync) }],
 ];
+
+/** graceful-fs makes these functions read the clock, which changes a run. A test may load it before or after barksim. */
+function withoutGracefulFs(close: Function): Function {
+  return Reflect.get(close, Symbol.for('graceful-fs.previous')) ?? close;
+}
 
 /** Undefined until the first run, because Node.js takes long to load its languages. */
 let allReplacements: readonly Property[] | undefined;
