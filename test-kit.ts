@@ -104,7 +104,10 @@ export function filesIn(folder: string): string[] {
 /** Calls `work` with the stack traces that the command line has. vitest maps only the files that it has compiled itself. */
 export async function withSourceMaps<Result>(work: () => Promise<Result>): Promise<Result> {
   const { prepareStackTrace, stackTraceLimit } = Error;
-  Object.assign(Error, { prepareStackTrace: Reflect.get(Error, Symbol.for('original')), stackTraceLimit: 10 });
+  Object.assign(Error, {
+    prepareStackTrace: Reflect.get(Error, Symbol.for('barksim.prepareStackTrace')),
+    stackTraceLimit: 10,
+  });
   process.setSourceMapsEnabled(true);
   try {
     return await work();

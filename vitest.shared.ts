@@ -12,7 +12,7 @@ const config: ViteUserConfig = defineConfig({
     // Node.js loads the other packages itself. Vite's loader would slow down every call between their modules.
     server: { deps: { external: [/\/packages\/[\w-]+\/(dist|bundle)\//] } },
     // For `withSourceMaps`, before vitest replaces the function.
-    execArgv: ['--import=data:text/javascript,Error[Symbol.for("original")]=Error.prepareStackTrace'],
+    execArgv: ['--import=data:text/javascript,Error[Symbol.for("barksim.prepareStackTrace")]=Error.prepareStackTrace'],
     // By default, vitest leaves one core idle.
     maxWorkers: '100%',
     // Only to stop a test that hangs.

@@ -253,7 +253,7 @@ function digestOfBuild(): string {
 export const code: BuildOptions = {
   input: {
     main: fileAt('dist/main.js') + TRACEABLE,
-    // For the tests, which run commands in their own process.
+    // For the tests, which run commands without starting a process.
     'command-line': fileAt('dist/command-line.js'),
     'jest-child': fileAt('dist/test-runners/jest-child.js') + TRACEABLE,
     ...entryFiles('js'),

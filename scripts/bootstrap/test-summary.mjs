@@ -65,10 +65,18 @@ export function readTestResults(root, status) {
  * @returns {string[]} the files that only `npm run test:long` loads
  */
 export function findLongTests(root) {
+  return findTests(root).filter((file) => file.includes('.long.test.'));
+}
+
+/**
+ * @param {string} root
+ * @returns {string[]} the test files of all packages
+ */
+export function findTests(root) {
   return packageFolders(root).flatMap((folder) =>
     fs
       .readdirSync(path.join(root, folder, 'test'), { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.includes('.long.test.'))
+      .filter((file) => /\.test\.(?:ts|mjs)$/.test(file))
       .map((file) => path.join(folder, 'test', file).replaceAll(path.sep, '/')),
   );
 }

@@ -1,20 +1,23 @@
 // @ts-check
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { findLongTests } from '../bootstrap/test-summary.mjs';
+import { findLongTests, findTests } from '../bootstrap/test-summary.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 import { BUDGETS, pathOf, readDurations, totalOf } from '../test-durations/durations.mjs';
 import { describeDurations } from '../test-durations/reporter.mjs';
 import { sortLongestFirst } from '../test-durations/sequencer.mjs';
 
-it.each(/** @type {const} */ (['quick', 'long']))('the committed durations of the %s tier fit its budget', (tier) => {
+const TIERS = /** @type {const} */ (['quick', 'long']);
+
+it.each(TIERS)('the committed durations of the %s tier fit its budget', (tier) => {
   expect(totalOf(readDurations(tier))).toBeLessThanOrEqual(BUDGETS[tier]);
 });
 
-it('every long test file has a committed duration', () => {
-  const durations = readDurations('long');
-  const missing = findLongTests(WORKSPACE_ROOT).filter((file) => !(file in durations));
-  expect(missing, 'run `BARKSIM_SAVE_DURATIONS=1 npm run test:long -- <file>`').toEqual([]);
+it.each(TIERS)('every file of the %s tier has a committed duration', (tier) => {
+  const durations = readDurations(tier);
+  const leftOut = tier === 'quick' ? findLongTests(WORKSPACE_ROOT) : [];
+  const missing = findTests(WORKSPACE_ROOT).filter((file) => !(file in durations) && !leftOut.includes(file));
+  expect(missing, 'save them: see "Budgets" in CONTRIBUTING.md').toEqual([]);
 });
 
 it('the longest files start first, and those of a package stay together', () => {

@@ -126,7 +126,7 @@ export interface CommandLine {
   readonly args: readonly string[];
   readonly project: Project;
   readonly terminal: Terminal;
-  /** Set this in a process that runs many commands. See `CommandContext`. */
+  /** For tests, which run many commands in one process. See `CommandContext`. */
   readonly prefersThisThread?: boolean;
 }
 

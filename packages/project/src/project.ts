@@ -9,7 +9,7 @@ export interface Project {
   /** All environment variables. Nothing is inherited from this process. */
   readonly env: Readonly<NodeJS.ProcessEnv>;
   /** The directory for profiles, builds and server images. Default: `BARKSIM_CACHE` in `env`, or the user's cache. */
-  readonly cache?: string;
+  readonly cache?: string | undefined;
 }
 
 /** Returns the working directory and the environment of this process. */

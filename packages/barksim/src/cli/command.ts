@@ -8,7 +8,7 @@ import type { Catalog } from '../project/catalog.ts';
 
 export interface CommandContext extends Catalog {
   readonly terminal: Terminal;
-  /** Whether a campaign runs in this thread unless it asks for several workers. A thread would first have to warm up. */
+  /** Whether a campaign runs in this thread unless it has `--workers`. A new thread would first have to warm up. */
   readonly prefersThisThread: boolean;
 }
 

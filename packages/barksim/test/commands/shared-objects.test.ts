@@ -39,7 +39,7 @@ const appender = program({
 });
 export default defineScenario({ name: 'shared', nodes: { n: [2, appender] }, faults: ['crash'] });`,
   );
-  const [{ file }] = parsed(await barksim(['fuzz', 'shared', '--seeds', '3', '--workers', '1', '--json'])).failures;
+  const [{ file }] = parsed(await barksim(['fuzz', 'shared', '--seeds', '3', '--json'])).failures;
   expect(await barksim(['view', file, '--format', 'mermaid'])).toMatchObject({
     status: 3,
     stderr: expect.stringMatching(/^barksim: .* Nodes may share an object: .*\n$/),

@@ -32,7 +32,7 @@ it.each(TRANSPORTS)('a vote that is sent without being stored is found over %s',
   const file = path.join(workingDirectory(), 'src/raft.mjs');
   const source = fs.readFileSync(file, 'utf8');
   fs.writeFileSync(file, source.replace('await this.#setTerm(term, from, this.role);', 'this.votedFor = from;'));
-  const { stdout } = await barksim(['fuzz', name, '--seeds', '1', '--bail', '--no-shrink', '--workers', '1']);
+  const { stdout } = await barksim(['fuzz', name, '--seeds', '1', '--bail', '--no-shrink']);
   expect(stdout).toContain('Violation raft/durable-vote');
 });
 

@@ -20,7 +20,7 @@ describe.each([
     const script = inDirectory('marker.cjs');
     write('marker.cjs', `require('node:fs').writeFileSync(${JSON.stringify(inDirectory('marker.txt'))}, '');`);
     const scenario = nameOf(script);
-    const options = ['--bug', 'E3', '--seeds', '1', '--shard', '1/1', '--workers', '1', '--no-shrink', '--json'];
+    const options = ['--bug', 'E3', '--seeds', '1', '--shard', '1/1', '--no-shrink', '--json'];
     const { failures } = parsed(await barksim(['fuzz', 'raft/steady', ...options, '--out', 'shard']));
     for (const name of filesIn('shard').filter((each) => !each.endsWith('.html')))
       write(`shard/${name}`, read(`shard/${name}`).replaceAll('"raft/steady"', JSON.stringify(scenario)));

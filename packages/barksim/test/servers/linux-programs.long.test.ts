@@ -41,7 +41,7 @@ it('caches the rehearsal until a file changes that the program has read', async 
     'src/register.py': source,
   });
   const findCachedFile = async (): Promise<number> => {
-    await barksim(['run', 'idle', '--seed', '1'], { env: { BARKSIM_CACHE: 'cache' } });
+    await barksim(['run', 'idle', '--seed', '1'], { cache: 'cache' });
     const folder = path.join(workingDirectory(), 'cache/profiles');
     return fs.statSync(path.join(folder, fs.readdirSync(folder)[0]!)).ino;
   };

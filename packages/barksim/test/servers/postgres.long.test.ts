@@ -90,7 +90,7 @@ const found = new Map<string, Record<string, string>>();
 /** Writes the failure file of a scenario and its shrunk one, and returns their paths. Searches only once. */
 async function failuresOf(scenario: string): Promise<[whole: string, small: string]> {
   if (!found.has(scenario)) {
-    const ended = await barksim(['fuzz', scenario, '--seeds', '20', '--bail', '--workers', '1', '--no-shrink']);
+    const ended = await barksim(['fuzz', scenario, '--seeds', '20', '--bail', '--no-shrink']);
     expect(ended).toMatchObject({ status: 1 });
     await barksim(['shrink', `sim/failures/${failureFilesIn('sim/failures')[0]}`, '--max-events', '3000']);
     const files = failureFilesIn('sim/failures').map((name) => `sim/failures/${name}`);

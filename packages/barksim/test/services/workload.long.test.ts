@@ -64,7 +64,7 @@ it('runs in node:test', () => {
 
 it('can be verified, shrunk, replayed, debugged and viewed', async () => {
   writeScenarios(WITH_ASSERT);
-  expect(await barksim(['fuzz', 'good', '--verify', '--seeds', '2', '--workers', '1'])).toMatchObject({ status: 0 });
+  expect(await barksim(['fuzz', 'good', '--verify', '--seeds', '2'])).toMatchObject({ status: 0 });
   const { stdout } = await barksim(['run', 'bad', '--seed', '1']);
   const [, failure] = /replay (\S+)/.exec(stdout)!;
   expect(await barksim(['shrink', failure!, '--max-events', '10000'])).toMatchObject({

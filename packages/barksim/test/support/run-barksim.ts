@@ -27,6 +27,8 @@ export interface RunOptions {
 }
 
 export interface InProcessOptions extends RunOptions {
+  /** Default: the cache that all tests share. */
+  readonly cache?: string;
   /** The start of printed commands. Default: `barksim`. */
   readonly commandName?: string;
 }
@@ -35,7 +37,7 @@ export interface InProcessOptions extends RunOptions {
 export async function barksim(args: readonly string[], options: InProcessOptions = {}): Promise<Ended> {
   const { runCommandLine }: typeof CommandLine = await withSourceMaps(() => import(COMMAND_LINE));
   const { input = '' } = options;
-  const project = projectOf(options);
+  const project = { ...projectOf(options), cache: options.cache };
   const output = { stdout: '', stderr: '' };
   const collect = (stream: keyof typeof output): Writable =>
     new Writable({

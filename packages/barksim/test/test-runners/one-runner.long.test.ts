@@ -23,7 +23,7 @@ function writeScenario(start: string): void {
 }
 
 const runScript = (text: string): Promise<Ended> => spawnBarksim([], { main: write('script.mjs', text) });
-const fuzz = (...options: string[]): Promise<Ended> => barksim(['fuzz', 'case', '--workers', '1', ...options]);
+const fuzz = (...options: string[]): Promise<Ended> => barksim(['fuzz', 'case', ...options]);
 
 describe('fuzz and assertHolds', () => {
   it('both report state that leaks between runs, instead of the violation that it causes', async () => {

@@ -198,7 +198,7 @@ export default defineScenario({
   });
 
   describe('after a change of the scenario', () => {
-    const FUZZ = ['--seeds', '1', '--workers', '1', '--json'];
+    const FUZZ = ['--seeds', '1', '--json'];
     const FIXED = PLAYER.replace('int(1, 6)', 'int(1, 5)');
 
     /** Returns the shrunk file. */
@@ -251,7 +251,7 @@ export default defineScenario({
     const rarelyInvalid = PLAYER.replace('int(1, 6)', 'int(1, 500)').replace("<= 5 || 'a six'", '!== 6 || 0');
     fs.writeFileSync(path.join(workingDirectory(), 'sim/dice.sim.ts'), rarelyInvalid);
     const problem = "the check 'no six' gives 0";
-    const { status, stderr } = await barksim(['fuzz', 'dice', '--workers', '1']);
+    const { status, stderr } = await barksim(['fuzz', 'dice']);
     expect(status).toBe(2);
     expect(stderr).toMatch(/^barksim: dice cannot run seed (\d+): .*\n.*Reproduce: .* run dice --seed \1\n$/m);
     expect(stderr).toContain(problem);

@@ -40,7 +40,7 @@ function measure({ name, load }: Mistake): Verdict & { readonly name: string } {
 function settle(file: URL, text: string): void {
   if (isWriting) fs.writeFileSync(file, text);
   else if (fs.readFileSync(file, 'utf8') !== text)
-    fail(`${path.basename(file.pathname)} has another result: if the change is intended, run again with --write`);
+    fail(`${path.basename(file.pathname)} is out of date: if the change is intended, run again with --write`);
 }
 
 function report(group: string, { row, misses, medianLines }: Score): void {

@@ -53,7 +53,7 @@ const ROW_FILES = { sql: { header: `${SQL_HEADER}\n`, noun: 'row' }, documents: 
 /** Does the work of `barksim record`. Rejects with UsageError if the project doesn't allow it. */
 export function record(project: Project, terminal: Terminal, options: RecordOptions): Promise<Outcome> {
   const { scenario, command, watchInterruption } = options;
-  // One visit for both steps, because loading the scenario declares the private values that the recording masks.
+  // Both steps share one call, because loading the scenario declares the private values that the recording masks.
   return withinProject(project, async () => {
     const target = await prepareRecording(project, scenario);
     const interruption = watchInterruption();

@@ -44,6 +44,14 @@ describe('init', () => {
     expect(readTemplate('counter.sim.js').match(comments)).toEqual(COUNTER.match(comments));
   });
 
+  it('has the same run in both languages of the example', async () => {
+    const fingerprintOf = (extension: 'ts' | 'js'): Promise<string> => {
+      writeProject({ 'counter.sim.ts': readTemplate(`counter.sim.${extension}`) });
+      return withScenario((scenario) => runSeed(scenario, '1', { strict: true }).fingerprint);
+    };
+    expect(await fingerprintOf('js')).toBe(await fingerprintOf('ts'));
+  });
+
   it('uses the package manager and the test runner of the project', async () => {
     fs.writeFileSync(at('package.json'), '{"packageManager":"pnpm@10.0.0","scripts":{"test":"node --test"}}');
     fs.mkdirSync(at('bin'));

@@ -1,5 +1,6 @@
 /** Turns a recording into steps. They hand their requests to the test process, which sends them. */
 import { baseDirectoryOf, noteInput } from '@barksim/processes';
+import { projectMap } from '@barksim/processes/current-project';
 import { checkArguments, rememberCaller } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import type { Step, StepContext } from '../workload/test-options.ts';
@@ -22,7 +23,7 @@ export interface ReplayContext extends StepContext {
 
 const recordedSteps = new WeakMap<Step, RecordedStep>();
 /** By the arguments of `recordedRequests`. Undefined if the file is missing. */
-const loaded = new Map<string, Recording | undefined>();
+const loaded = projectMap<string, Recording | undefined>();
 /** The absolute paths of the rows that `barksim record` may write. Only set while it loads scenarios. */
 let awaitedRows: readonly string[] | undefined;
 

@@ -128,7 +128,7 @@ describe('the ports for which a test waits', () => {
     [0.125, true, 0.36],
     [1, true, 2.1],
     [6, false, 10],
-  ])('of a service that listens after %i s are settled: %s, at %s s', (opens, isSettled, seconds) => {
+  ])('of a service that listens after %s s are settled: %s, at %s s', (opens, isSettled, seconds) => {
     const { run, ports } = watchShop(opens * SECOND);
     expect([ports.waitUntilSettled(), run.nowMicros / SECOND]).toEqual([isSettled, seconds]);
   });

@@ -3,7 +3,7 @@ import { withoutGuards } from '../guards/guards.ts';
 
 const CHANNEL = 'barksim/preparations';
 
-/** The texts that the current listeners have got. Several threads may do the same work. */
+/** The texts that the current listeners have received. Several threads may do the same work. */
 const announced = new Set<string>();
 let listener: ((text: string) => void) | undefined;
 

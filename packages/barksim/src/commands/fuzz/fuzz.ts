@@ -142,7 +142,7 @@ function readPlan(
     );
   // A worker without a seed or a trial would only take time to start.
   const maxWorkers = opened.scenario.extension?.namedSeeds ? Infinity : Math.ceil(count / (shard?.count ?? 1));
-  const isInline = prefersThisThread && (args.workers ?? 1) === 1;
+  const isInline = prefersThisThread && args.workers === undefined;
   return {
     ...opened,
     args,

@@ -59,7 +59,7 @@ describe('code coverage', () => {
   it('is the same for workers, shards and tests, and does not change the runs', SLOW, async () => {
     const fuzz = async (...args: string[]): Promise<any> =>
       parsed(await barksim(['fuzz', 'starts', '--seeds', '6', '--json', ...args]));
-    const { fingerprint, tested, codeCoverage } = await fuzz('--coverage', '--workers', '1');
+    const { fingerprint, tested, codeCoverage } = await fuzz('--coverage');
     const lcov = takeLcov();
     expect(lcov).toContain(`DA:2,${tested.nodes.a.a.boots}\n`);
     expect(codeCoverage.unreachedHandlers).toEqual([{ file: 'starts.mjs', line: 7, kind: 'if (error)' }]);
@@ -67,16 +67,16 @@ describe('code coverage', () => {
     await fuzz('--coverage', '--workers', '2');
     expect(takeLcov()).toBe(lcov);
 
-    for (const shard of ['1', '2']) await fuzz('--coverage', '--workers', '1', '--shard', `${shard}/2`, '--out', shard);
+    for (const shard of ['1', '2']) await fuzz('--coverage', '--shard', `${shard}/2`, '--out', shard);
     expect((await barksim(['merge', '1', '2'])).stdout).toContain(UNREACHED);
     expect(takeLcov()).toBe(lcov);
 
     expect((await spawnBarksim([], { main: 'check.mjs' })).stderr).toContain(UNREACHED);
     expect(takeLcov()).toBe(lcov);
 
-    await fuzz('--workers', '1', '--shard', '2/2', '--out', '2');
+    await fuzz('--shard', '2/2', '--out', '2');
     expect((await barksim(['merge', '1', '2'])).stderr).toContain('their values of --coverage are true and false');
-    expect((await fuzz('--workers', '1')).fingerprint).toBe(fingerprint);
+    expect((await fuzz()).fingerprint).toBe(fingerprint);
   });
 
   it('is refused for a scenario without processes', async () => {

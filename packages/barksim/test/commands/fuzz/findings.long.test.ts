@@ -40,7 +40,7 @@ function writeScenario(options: object, limit = Infinity): void {
   );
 }
 
-const fuzz = (...args: string[]) => barksim(['fuzz', 'shop', '--seeds', '2', '--workers', '1', ...args]);
+const fuzz = (...args: string[]) => barksim(['fuzz', 'shop', '--seeds', '2', ...args]);
 const titlesIn = (list: readonly { title?: string; property?: string }[]): unknown[] => [
   ...new Set(list.map(({ title, property }) => title ?? property)),
 ];

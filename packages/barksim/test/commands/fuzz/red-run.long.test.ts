@@ -6,7 +6,7 @@ import { workingDirectory } from '../../../../../test-kit.ts';
 import { barksim, inShell, parsed, splitLikeShell } from '../../support/run-barksim.ts';
 import { readProjectFile } from '../../support/tiny-project.ts';
 
-const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '1', '--workers', '1', '--no-shrink'];
+const CAMPAIGN = ['fuzz', 'raft/steady', '--bug', 'E3', '--seeds', '1', '--no-shrink'];
 const GIT = 'git -c user.name=a -c user.email=a@example.com';
 
 /** Changes a file of the repository in this folder. Returns the hash of the new commit. */
@@ -30,7 +30,7 @@ describe('the story of the run as found', () => {
 });
 
 it('a pass has a few lines, and its tables only with --details', async () => {
-  const campaign = ['fuzz', 'raft/steady', '--seeds', '1', '--workers', '1'];
+  const campaign = ['fuzz', 'raft/steady', '--seeds', '1'];
   const { stdout } = await barksim(campaign);
   expect(stdout).toMatch(/^raft\/steady: 1 seed, no failures\n(.*\n){4} {2}\d+ nodes, \d+ checks, \d+ faults?\n/);
   expect(stdout).not.toMatch(/check +times|fingerprint|events\/s/);

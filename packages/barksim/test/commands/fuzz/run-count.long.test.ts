@@ -38,7 +38,7 @@ async function fuzz(more: Record<string, string> = {}) {
   vi.stubGlobal('countedRuns', runs);
   onTestFinished(() => void vi.unstubAllGlobals());
   const args = ['fuzz', 'shop', '--seeds', '3', '--bail', '--no-shrink'];
-  return { ...(await barksim(args, { env: { BARKSIM_CACHE: 'cache', COUNTS: '1', ...more } })), runs };
+  return { ...(await barksim(args, { cache: 'cache', env: { COUNTS: '1', ...more } })), runs };
 }
 
 beforeEach(() => writeProject(FILES));

@@ -22,7 +22,7 @@ describe('barksim fuzz --verify', () => {
   });
 
   it('exits with status 3 on a mismatch, and shows the event and the cause', async () => {
-    const args = ['fuzz', 'odd/leaky', '--verify', '--seeds', '1', '--until', '100ms', '--workers', '1', '--json'];
+    const args = ['fuzz', 'odd/leaky', '--verify', '--seeds', '1', '--until', '100ms', '--json'];
     const ended = await barksim(args);
     expect(ended.status).toBe(3);
     const [mismatch] = parsed(ended).nondeterministic;
@@ -34,7 +34,7 @@ describe('barksim fuzz --verify', () => {
   });
 
   it('finds a run that differs only in another time zone', async () => {
-    const args = ['fuzz', 'odd/local', '--verify', '--seeds', '2', '--until', '1s', '--workers', '1', '--json'];
+    const args = ['fuzz', 'odd/local', '--verify', '--seeds', '2', '--until', '1s', '--json'];
     const ended = await barksim(args);
     expect(ended.status).toBe(3);
     expect(parsed(ended).nondeterministic).toMatchObject([{ seed: '0', dependence: 'the surroundings' }]);

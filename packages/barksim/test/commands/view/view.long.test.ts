@@ -178,7 +178,7 @@ describe('the page of a failure of Node.js processes', () => {
   beforeEach(async () => {
     if (file !== undefined) return;
     writeProject(NOTES);
-    const found = await findFailure('fuzz notes.sim.mjs --workers 1');
+    const found = await findFailure('fuzz notes.sim.mjs');
     const failure = readFailureFile(found.file);
     const eventOf = (words: string): number =>
       failure.story!.lines.find(({ text }) => text.includes(words))!.eventIndex;
