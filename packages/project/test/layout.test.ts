@@ -8,7 +8,7 @@ import { compiled, inProject } from './in-project.ts';
 function layoutIn(folder: string): Promise<object> {
   return inProject(async () => {
     const layout = await compiled.findLayout(path.resolve(folder));
-    const files = await compiled.findScenarioFiles(layout);
+    const files = compiled.findScenarioFiles(layout);
     return { directory: relative(layout.directory), failures: relative(layout.failures), files: files.map(relative) };
   });
 }
