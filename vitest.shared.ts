@@ -27,3 +27,13 @@ export default config;
 export const inSharedProcesses: ViteUserConfig = mergeConfig(config, {
   test: { isolate: false, restoreMocks: true, unstubEnvs: true },
 });
+
+const COMPILED_SOURCES = { find: /^((?:\.\.\/)+)src\/(.*)\.ts$/, replacement: '$1dist/$2.js' };
+
+/**
+ * The same, but faster, for packages whose tests mock none of their modules. If `npm test` has just built the package, an
+ * import from `src` gets the compiled file, which Node.js loads without Vite.
+ */
+export const withCompiledSources: ViteUserConfig = mergeConfig(inSharedProcesses, {
+  resolve: { alias: process.env['BARKSIM_IS_BUILT'] === '1' ? [COMPILED_SOURCES] : [] },
+});

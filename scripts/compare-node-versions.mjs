@@ -56,7 +56,7 @@ async function passesTests(node) {
   const { output, errorOutput, problem } = await runBounded(node, [VITEST, 'run', ...VERSION_TESTS], {
     timeout: RUN_TIMEOUT_MILLIS,
     cwd,
-    env: { ...process.env, BARKSIM_LONG_TESTS: '1' },
+    env: { ...process.env, BARKSIM_LONG_TESTS: '1', BARKSIM_IS_BUILT: '1' },
   });
   if (problem !== undefined) console.error(output + errorOutput);
   return problem === undefined;
