@@ -33,13 +33,12 @@ import {
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needEtcd, needPostgres } from '../../../servers/test/installed-servers.ts';
 import { findGo } from '../support/find-go.mjs';
-import { installPackages } from '../support/install-packages.ts';
+import { installPackages, VITEST_CONFIG } from '../support/install-packages.ts';
 import { barksim, type Ended as EndedCommand } from '../support/run-barksim.ts';
 import { typeErrors } from '../support/type-errors.ts';
 
 const ROOT = fileURLToPath(new URL('../../../..', import.meta.url));
 const BLOCK = /^```(\w+)(?: (\S+))?\n(.*?)^```$/gms;
-const VITEST_CONFIG = fileURLToPath(new URL('../support/installed.vitest.config.mjs', import.meta.url));
 const FAKE_TERMINAL = fileURLToPath(new URL('fake-terminal.mjs', import.meta.url));
 /** The debugger writes each line of its screen between these escape codes. */
 // oxlint-disable-next-line eslint/no-control-regex -- escape codes are control characters

@@ -8,9 +8,9 @@ import { PersistentVolumeClaim } from 'kubernetes-models/v1/PersistentVolumeClai
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { filesIn, workingDirectory } from '../../../../test-kit.ts';
-import { COUNTER } from '../support/counter-template.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { MAIN } from '../support/run-barksim.ts';
+import { writeTinyProject } from '../support/tiny-project.ts';
 
 const MANIFEST = fs.readFileSync(new URL('../../templates/kubernetes.yml', import.meta.url), 'utf8');
 const objects: any[] = parseAllDocuments(MANIFEST).map((document) => document.toJS());
@@ -63,13 +63,14 @@ describe('the commands of the Jobs', () => {
       mode: 0o755,
     });
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"}}');
-    fs.writeFileSync(at('counter.sim.ts'), scenario);
+    writeTinyProject();
+    fs.writeFileSync(at('counter.sim.ts'), `import { ticks } from './tiny.sim.mjs'; export default ${scenario};`);
   }
 
   /** Runs a container, in a campaign that is smaller than the manifest's. */
   function runPod(job: any, variables: Record<string, string> = {}): { status: number | null; output: string } {
     const { command } = job.spec.template.spec.containers[0];
-    const [program, ...args] = command.map((word: string) => word.replace('999999', '000099'));
+    const [program, ...args] = command.map((word: string) => word.replace('999999', '000001'));
     const small = { SHARDS: '2', WORKERS: '1', RESULTS: at('results') };
     const env = { PATH: process.env['PATH'], ...config.data, ...small, ...variables };
     const { status, stdout, stderr } = spawnSync(program, args, { cwd: workingDirectory(), env, encoding: 'utf8' });
@@ -79,7 +80,7 @@ describe('the commands of the Jobs', () => {
   const runIndex = (index: number) => runPod(fuzz, { JOB_COMPLETION_INDEX: String(index) });
 
   it('fail while a shard is missing, and pass with all', () => {
-    writeProject(COUNTER);
+    writeProject("{ ...ticks, name: 'counter' }");
     expect(runIndex(0)).toMatchObject({ status: 0 });
     expect(runPod(merge)).toEqual({ status: 2, output: expect.stringContaining('missing shards 2/2') });
     expect(runIndex(1)).toMatchObject({ status: 0 });
@@ -87,12 +88,9 @@ describe('the commands of the Jobs', () => {
   });
 
   it('complete a shard that finds a violation, keep its file, and fail in the merge', () => {
-    const scenario = COUNTER.replace('export default', 'const counter =');
-    writeProject(`${scenario}
-      const broken = { ...counter, build: (plan) => counter.build(plan, 'answers-before-saving') };
-      export default broken;`);
+    writeProject("{ ...ticks, name: 'counter', build: (plan) => ticks.build(plan, 'skips') }");
     for (const index of [0, 1]) expect(runIndex(index)).toMatchObject({ status: 0 });
-    expect(runPod(merge)).toEqual({ status: 1, output: expect.stringContaining('linearizable') });
+    expect(runPod(merge)).toEqual({ status: 1, output: expect.stringContaining('counts ticks') });
     expect([1, 2].flatMap((shard) => filesIn(`results/1/${shard}`))).toContainEqual(
       expect.stringMatching(/^counter\.seed-1\d{6}.*\.json$/),
     );

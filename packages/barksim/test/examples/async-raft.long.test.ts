@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, it } from 'vitest';
-import { sized, workingDirectory } from '../../../../test-kit.ts';
+import { IS_NIGHTLY, sized, workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { barksim } from '../support/run-barksim.ts';
 
@@ -24,7 +24,10 @@ it.each([...TRANSPORTS, 'long-timeouts'])(
   'a correct async Raft passes: %s',
   { timeout: TIMEOUT_MILLIS },
   async (name) => {
-    expect(await barksim(['fuzz', name, '--seeds', SEEDS, '--no-shrink'])).toMatchObject({ status: 0 });
+    // A campaign starts with a long run without faults. Before a merge, one transport is enough for that.
+    const isCampaign = IS_NIGHTLY || name === 'tcp';
+    const args = isCampaign ? ['fuzz', name, '--seeds', SEEDS, '--no-shrink'] : ['run', name];
+    expect(await barksim(args)).toMatchObject({ status: 0 });
   },
 );
 

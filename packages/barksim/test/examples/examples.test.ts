@@ -4,12 +4,11 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, it } from 'vitest';
-import { sampled, SLOW, workingDirectory } from '../../../../test-kit.ts';
-import { installPackages } from '../support/install-packages.ts';
+import { IS_NIGHTLY, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { installPackages, VITEST_CONFIG } from '../support/install-packages.ts';
 import { barksim, failureFilesIn, parsed } from '../support/run-barksim.ts';
 import { typeErrors } from '../support/type-errors.ts';
 
-const VITEST_CONFIG = fileURLToPath(new URL('../support/installed.vitest.config.mjs', import.meta.url));
 const EXAMPLES = fileURLToPath(new URL('../../../../examples', import.meta.url));
 
 /** A seed that finds the bug `ignores-votes` of the counter. */
@@ -44,9 +43,16 @@ interface Run {
   readonly fingerprint: string;
 }
 
-it.each(['protocols', 'counter'])('%s survives all faults, and its bugs are found', SLOW, (name) => {
-  copyExample(name);
-  const ended = runVitest([`${name}.test.ts`]);
+it('the protocols survive all faults, and their bugs are found', SLOW, () => {
+  copyExample('protocols');
+  const ended = runVitest(['protocols.test.ts']);
+  expect(ended).toMatchObject({ status: 0, output: expect.stringMatching(/Tests +\d+ passed/) });
+});
+
+it("the counter's own tests pass", SLOW, () => {
+  copyExample('counter');
+  // Before a merge, the demo finds the other bug, and `npm run compare-nodes` fuzzes the correct counter.
+  const ended = IS_NIGHTLY ? runVitest([]) : runVitest(['-t', 'a leader must ask'], { BARKSIM_SEED: SEED });
   expect(ended).toMatchObject({ status: 0, output: expect.stringMatching(/Tests +\d+ passed/) });
 });
 
@@ -56,15 +62,11 @@ const SEARCHES = [
   ['lamport-mutex', 'ignores-ties', 13],
 ] as const;
 
-it.each(sampled(SEARCHES, 1))(
-  'an exhaustive search of %s finds %s after %i events',
-  SLOW,
-  async (name, bug, events) => {
-    copyExample('protocols');
-    const result = parsed(await barksim(['explore', `sim/${name}.sim.ts`, '--bug', bug, '--json']));
-    expect(result).toMatchObject({ violation: { events, isConfirmed: true } });
-  },
-);
+it.each(SEARCHES)('an exhaustive search of %s finds %s after %i events', SLOW, async (name, bug, events) => {
+  copyExample('protocols');
+  const result = parsed(await barksim(['explore', `sim/${name}.sim.ts`, '--bug', bug, '--json']));
+  expect(result).toMatchObject({ violation: { events, isConfirmed: true } });
+});
 
 it('an exhaustive search of two-phase commit ends', SLOW, async () => {
   copyExample('protocols');
@@ -74,9 +76,11 @@ it('an exhaustive search of two-phase commit ends', SLOW, async () => {
 it('counter gives the same run with fuzz, run, replay and vitest', SLOW, async () => {
   copyExample('counter');
   const options = ['--bug', 'ignores-votes', '--json'];
-  await barksim(['fuzz', 'counter', '--seeds', `${SEED}..${SEED}`, '--no-shrink', '--out', 'fuzz', ...options]);
-  const run = parsed(await barksim(['run', 'counter', '--seed', SEED, ...options])) as Run;
-  const replay = parsed(await barksim(['replay', `fuzz/${failureFilesIn('fuzz')[0]}`, '--json'])) as Run;
+  const { failures } = parsed(
+    await barksim(['fuzz', 'counter', '--seeds', `${SEED}..${SEED}`, '--no-shrink', ...options]),
+  );
+  const run = parsed(await barksim(['run', 'counter', '--seed', SEED, '--out', 'run', ...options])) as Run;
+  const replay = parsed(await barksim(['replay', failures[0].file, '--json'])) as Run;
   const test = `
     import { simTest } from 'barksim/vitest';
     import counter from './counter.sim.ts';
@@ -84,7 +88,9 @@ it('counter gives the same run with fuzz, run, replay and vitest', SLOW, async (
   `;
   fs.writeFileSync(path.join(workingDirectory(), 'sim/fails.test.ts'), test);
   expect(runVitest(['fails.test.ts'], { BARKSIM_SEED: SEED })).toMatchObject({ status: 1 });
-  expect([fingerprintIn('fuzz'), replay.fingerprint, fingerprintIn('vitest')]).toEqual(Array(3).fill(run.fingerprint));
+  expect([fingerprintIn('sim/failures'), replay.fingerprint, fingerprintIn('vitest')]).toEqual(
+    Array(3).fill(run.fingerprint),
+  );
 });
 
 it.each([

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { workingDirectory } from '../../../../test-kit.ts';
-import { installPackages } from '../support/install-packages.ts';
+import { installPackages, VITEST_CONFIG } from '../support/install-packages.ts';
 import { barksim } from '../support/run-barksim.ts';
 
 const write = (file: string, text: string): void => fs.writeFileSync(path.join(workingDirectory(), file), text);
@@ -47,7 +47,7 @@ it('runs in vitest, with its expect', () => {
     simTest('passes', good, { seeds: 1 });
     simTest('fails', bad, { seeds: 1, violates: 'finalCheck' });`;
   write('both.test.js', file);
-  expect(node('node_modules/vitest/vitest.mjs', 'run')).toMatch(/Tests +2 passed/);
+  expect(node('node_modules/vitest/vitest.mjs', 'run', '--config', VITEST_CONFIG)).toMatch(/Tests +2 passed/);
 });
 
 it('runs in node:test', () => {

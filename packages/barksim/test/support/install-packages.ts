@@ -8,6 +8,9 @@ import { MAIN } from './run-barksim.ts';
 const VITEST = fileURLToPath(new URL('..', import.meta.resolve('vitest')));
 const EXPRESS = fileURLToPath(new URL('.', import.meta.resolve('express')));
 
+/** Pass this to a vitest that runs in the test's project. */
+export const VITEST_CONFIG = fileURLToPath(new URL('installed.vitest.config.mjs', import.meta.url));
+
 export function installPackages(): void {
   const bin = path.join(workingDirectory(), 'node_modules/.bin');
   fs.mkdirSync(bin, { recursive: true });

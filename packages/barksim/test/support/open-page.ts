@@ -26,7 +26,7 @@ export async function openPage(context: TestContext, file: string, options: Brow
   const executablePath = findBrowser();
   if (executablePath === undefined)
     skipForMissing(context, 'Chromium', 'run `npm run install-test-tools`, or set CHROMIUM to the path of Chrome');
-  browser ??= await chromium.launch({ executablePath, args: ['--no-sandbox'] });
+  browser ??= await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
   const session = await browser.newContext({ offline: true, ...options });
   // Only to stop a test that hangs. A busy machine may need more than the default of 30 s.
   session.setDefaultTimeout(240_000);

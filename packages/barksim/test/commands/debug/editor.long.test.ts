@@ -98,11 +98,11 @@ it('shows the two racing transactions of the orders example', { timeout: TIMEOUT
     const [, cart, written] = /(\w+) (\w+ \d+)/.exec(
       await editor.evaluate(`/* update ${count} */ cart + ' ' + product + ' ' + stock`),
     )!;
-    await editor.takeScreenshot(`orders-transaction-${count}`);
     if ((carts.get(written!) ?? cart) !== cart) break;
     expect(count, 'updates that were visited').toBeLessThan(40);
     carts.set(written!, cart!);
     await editor.find('.action-label[aria-label^="Reverse"]').click();
     stop = await editor.awaitStop(new RegExp(`^(?!.*${/event \d+,/.exec(stop)![0]}).*shop\\.ts\\s*${update}:1`));
   }
+  await editor.takeScreenshot('orders-transaction');
 });

@@ -19,7 +19,10 @@ const SETTINGS = {
   'chat.disableAIFeatures': true,
   'editor.minimap.enabled': false,
   'debug.toolBarLocation': 'commandCenter',
-  // The servers of languages would only take time.
+  // Animations and language servers would only take time.
+  'workbench.reduceMotion': 'on',
+  'editor.cursorBlinking': 'solid',
+  'typescript.tsserver.useSyntaxServer': 'always',
   'typescript.validate.enable': false,
   'typescript.disableAutomaticTypeAcquisition': true,
   'git.enabled': false,
@@ -58,7 +61,7 @@ export class RealEditor {
     for (const stream of [server.stdout, server.stderr]) stream.on('data', (bytes) => (output += bytes));
     await expect.poll(() => output, { timeout: TIMEOUT_MILLIS }).toMatch(/listening on http:\S+\s/);
 
-    const browser = await chromium.launch({ executablePath });
+    const browser = await chromium.launch({ executablePath, args: ['--disable-gpu'] });
     const editor = new RealEditor(await browser.newPage({ viewport: { width: 1500, height: 1000 } }));
     context.onTestFinished(async ({ task }) => {
       if (task.result?.state === 'fail') await editor.takeScreenshot('failed');

@@ -8,7 +8,7 @@ import { filesIn, sized, SLOW, workingDirectory, writeProject } from '../../../.
 import { forOnboarding } from '../../../src/cli/onboarding-terminal.ts';
 import { createTerminal, type Terminal } from '../../../src/output/terminal.ts';
 import { COUNTER } from '../../support/counter-template.ts';
-import { installPackages } from '../../support/install-packages.ts';
+import { installPackages, VITEST_CONFIG } from '../../support/install-packages.ts';
 import { barksim, parsed, spawnBarksim } from '../../support/run-barksim.ts';
 
 function outputOfNode(...args: string[]): string {
@@ -28,7 +28,9 @@ it('writes a test that passes', SLOW, async () => {
   installPackages();
   const stdout = expect.stringContaining('npx vitest run sim/counter.test.ts');
   expect(await spawnBarksim(['init', '--yes'])).toMatchObject({ status: 0, stdout });
-  expect(outputOfNode('node_modules/vitest/vitest.mjs', 'run', 'sim')).toMatch(/Tests .*1 passed/);
+  expect(outputOfNode('node_modules/vitest/vitest.mjs', 'run', '--config', VITEST_CONFIG, 'sim')).toMatch(
+    /Tests .*1 passed/,
+  );
 });
 
 it.each([
