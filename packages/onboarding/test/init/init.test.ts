@@ -15,7 +15,7 @@ describe('init', () => {
     writeProject({
       '.git/HEAD': '',
       'api/package.json': { devDependencies: { barksim: 'file:../barksim.tgz' } },
-      'api/docs/index.md': '',
+      'api/docs/index.txt': '',
     });
     const { outcome, stdout } = await runInit({ directory: 'api/docs' });
     expect(outcome).toBe('pass');
