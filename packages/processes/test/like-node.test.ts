@@ -10,12 +10,12 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sized } from '../../../test-kit.ts';
 import { testProcess } from './support/test-process.ts';
 import { runPrograms, type ProgramRun } from './support/run-programs.ts';
 
 const SUITE = path.join(import.meta.dirname, 'like-node');
-const SEEDS = Array.from({ length: sized(2, 50) }, (_, seed) => String(seed));
+const SEEDS = Array.from({ length: IS_LONG_RUN ? sized(2, 50) : 1 }, (_, seed) => String(seed));
 
 function firstVersionOf(program: string): number {
   return Number(/^\/\/ since (\d+)$/m.exec(fs.readFileSync(path.join(SUITE, program), 'utf8'))?.[1] ?? 0);

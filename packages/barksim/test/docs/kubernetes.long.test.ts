@@ -82,6 +82,8 @@ describe('the commands of the Jobs', () => {
   it('fail while a shard is missing, and pass with all', () => {
     writeProject("{ ...ticks, name: 'counter' }");
     expect(runIndex(0)).toMatchObject({ status: 0 });
+    const [shard] = filesIn('results/1/1');
+    expect(fs.readFileSync(at(`results/1/1/${shard}`), 'utf8'), 'the first seed of campaign 1').toContain('1000000');
     expect(runPod(merge)).toEqual({ status: 2, output: expect.stringContaining('missing shards 2/2') });
     expect(runIndex(1)).toMatchObject({ status: 0 });
     expect(runPod(merge)).toMatchObject({ status: 0 });
@@ -91,9 +93,7 @@ describe('the commands of the Jobs', () => {
     writeProject("{ ...ticks, name: 'counter', build: (plan) => ticks.build(plan, 'skips') }");
     for (const index of [0, 1]) expect(runIndex(index)).toMatchObject({ status: 0 });
     expect(runPod(merge)).toEqual({ status: 1, output: expect.stringContaining('counts ticks') });
-    expect([1, 2].flatMap((shard) => filesIn(`results/1/${shard}`))).toContainEqual(
-      expect.stringMatching(/^counter\.seed-1\d{6}.*\.json$/),
-    );
+    expect(filesIn('results/1/1')).toContain('counter.seed-no-faults.json');
   });
 
   it('fail the pod of a shard that cannot run', () => {

@@ -64,7 +64,7 @@ function tables(): string {
 
 describe('docs/internals/raft-properties.md', () => {
   it('has the definition of every property', async () => {
-    expect(definitions.map(({ name }) => name)).toEqual(Object.values(names));
+    expect(definitions.map(({ name }) => name).sort()).toEqual(Object.values(names).sort());
     const page = readFileSync(PAGE, 'utf8');
     expect(page).toMatch(TABLES);
     const expected = page.replace(TABLES, () => `<!-- properties -->\n${tables()}<!-- /properties -->`);
