@@ -40,23 +40,26 @@ const compilerSourceMaps: Plugin = {
 
 /** Suffix of a program's id: Node uses source maps for the program's stack traces. */
 const TRACEABLE = '?traceable';
+const TRACEABLE_IDS = { id: /\?traceable$/ };
 
 /** The command line and its workers. Most other programs run in a simulated process, which has no compile cache. */
 const RUNS_CAMPAIGNS = /[/\\](barksim|fuzzer)[/\\](src|dist)[/\\]/;
 
 const traceablePrograms: Plugin = {
   name: 'traceable-programs',
-  resolveId: (id) => (id.endsWith(TRACEABLE) ? id : undefined),
-  load(id) {
-    if (!id.endsWith(TRACEABLE)) return undefined;
-    // Before the import: Node reads a source map, and the compiled code of an earlier command, when it loads a module.
-    return [
-      '#!/usr/bin/env node',
-      'process.setSourceMapsEnabled(true);',
-      ...(RUNS_CAMPAIGNS.test(id) ? ["process.getBuiltinModule('node:module').enableCompileCache?.();"] : []),
-      `const program = await import(${JSON.stringify(`./${path.basename(id, TRACEABLE)}`)});`,
-      'export default program.default;',
-    ].join('\n');
+  resolveId: { filter: TRACEABLE_IDS, handler: (id) => id },
+  load: {
+    filter: TRACEABLE_IDS,
+    handler(id) {
+      // Before the import: Node reads a source map, and the compiled code of an earlier command, when it loads a module.
+      return [
+        '#!/usr/bin/env node',
+        'process.setSourceMapsEnabled(true);',
+        ...(RUNS_CAMPAIGNS.test(id) ? ["process.getBuiltinModule('node:module').enableCompileCache?.();"] : []),
+        `const program = await import(${JSON.stringify(`./${path.basename(id, TRACEABLE)}`)});`,
+        'export default program.default;',
+      ].join('\n');
+    },
   },
 };
 
@@ -65,16 +68,19 @@ const REFERENCE = /new URL\('([^']+\.js)', import\.meta\.url\)|import\.meta\.res
 
 const referencedModules: Plugin = {
   name: 'referenced-modules',
-  async transform(code, importer) {
-    let bundled = code;
-    for (const [reference, program, module] of code.matchAll(REFERENCE)) {
-      const resolved = await this.resolve((program ?? module) as string, importer);
-      if (resolved === null) throw new Error(`${importer}: ${reference} leads to no module`);
-      const id = program === undefined ? resolved.id : resolved.id + TRACEABLE;
-      const url = `import.meta.ROLLUP_FILE_URL_${this.emitFile({ type: 'chunk', id })}`;
-      bundled = bundled.replace(reference, program === undefined ? url : `new URL(${url})`);
-    }
-    return bundled === code ? undefined : { code: bundled, map: null };
+  transform: {
+    filter: { code: 'import.meta.' },
+    async handler(code, importer) {
+      let bundled = code;
+      for (const [reference, program, module] of code.matchAll(REFERENCE)) {
+        const resolved = await this.resolve((program ?? module) as string, importer);
+        if (resolved === null) throw new Error(`${importer}: ${reference} leads to no module`);
+        const id = program === undefined ? resolved.id : resolved.id + TRACEABLE;
+        const url = `import.meta.ROLLUP_FILE_URL_${this.emitFile({ type: 'chunk', id })}`;
+        bundled = bundled.replace(reference, program === undefined ? url : `new URL(${url})`);
+      }
+      return bundled === code ? undefined : { code: bundled, map: null };
+    },
   },
 };
 
@@ -212,8 +218,11 @@ function licenseTexts(dependencies: readonly Dependency[]): string {
     .join('\n\n---\n\n');
 }
 
-function noticesIn(file: string): ReturnType<typeof license> {
-  return license({ thirdParty: { output: { file: fileAt(file), template: licenseTexts } } });
+function noticesIn(file: string): Plugin {
+  const plugin = license({ sourcemap: false, thirdParty: { output: { file: fileAt(file), template: licenseTexts } } });
+  // The hook finds the packages of a chunk. It also returns the unchanged code, which would need a costly source map.
+  const findPackages = plugin.renderChunk as (code: string, chunk: unknown) => unknown;
+  return { ...plugin, renderChunk: (_code, chunk) => void findPackages('', chunk) };
 }
 
 /** Returns the absolute path of a file in this package. */
@@ -291,9 +300,10 @@ export const code: BuildOptions = {
 /** Modules of Node.js in browsers. Only code that the page does not call uses others than `node:util`. */
 const browserModules: Plugin = {
   name: 'browser-modules',
-  resolveId(id) {
-    if (id === 'node:util') return fileAt('../view/dist/simulator/node-util.js');
-    return id.startsWith('node:') ? { id: `\0${id}`, moduleSideEffects: false } : undefined;
+  resolveId: {
+    filter: { id: /^node:/ },
+    handler: (id) =>
+      id === 'node:util' ? fileAt('../view/dist/simulator/node-util.js') : { id: `\0${id}`, moduleSideEffects: false },
   },
   load: (id) => (id.startsWith('\0node:') ? '' : undefined),
 };

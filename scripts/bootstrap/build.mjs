@@ -8,7 +8,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { runWithPnpm } from './pnpm.mjs';
 import { SetupError } from './setup-error.mjs';
-import { BUNDLER_CONFIG, foldersIn, hasStamp, readManifest, scratchFile, writeStamp } from './workspace.mjs';
+import { BUNDLER_CONFIG, foldersIn, hasStamp, scratchFile, writeStamp } from './workspace.mjs';
 
 /** @import { Scope } from './workspace.mjs' */
 
@@ -59,9 +59,9 @@ export function isBuilt(root, scope) {
  * @param {string} folder
  */
 function hasOutput(root, folder) {
-  if (readManifest(root, folder).scripts?.build === undefined) return true;
   /** @param {string} name */
   const has = (name) => fs.existsSync(path.join(root, folder, name));
+  if (!has('src')) return true;
   return has('dist') && (has('bundle') || !has(BUNDLER_CONFIG));
 }
 

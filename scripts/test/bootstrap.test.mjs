@@ -126,11 +126,11 @@ describe('a build', () => {
   it('does not come from the cache of turbo if a file beside src has changed', () => {
     const turbo = path.join(WORKSPACE_ROOT, 'node_modules/turbo/bin/turbo');
     const options = { cwd: WORKSPACE_ROOT, env: { ...process.env, TURBO_TELEMETRY_DISABLED: '1' }, maxBuffer: 2 ** 26 };
-    /** @type {{ tasks: { directory: string, command: string, inputs: object }[] }} */
-    const { tasks } = JSON.parse(String(spawnSync(process.execPath, [turbo, 'build', '--dry=json'], options).stdout));
-    const inputs = tasks
-      .filter(({ command }) => command.includes('tsc'))
-      .flatMap((task) => Object.keys(task.inputs).map((file) => path.join(task.directory, file)));
+    /** @type {{ tasks: { directory: string, inputs: object }[] }} */
+    const { tasks } = JSON.parse(
+      String(spawnSync(process.execPath, [turbo, 'build', '--filter=barksim', '--dry=json'], options).stdout),
+    );
+    const inputs = tasks.flatMap((task) => Object.keys(task.inputs).map((file) => path.join(task.directory, file)));
     const isInput = (/** @type {string} */ folder) => inputs.some((file) => file.startsWith(path.normalize(folder)));
     expect(FOLDERS_BESIDE_SRC.filter((folder) => !isInput(folder))).toEqual([]);
   });
