@@ -1,5 +1,6 @@
 /** Lists the objects that all processes use: the global object, classes, prototypes, and the modules of Node.js. */
 import { isBuiltin } from 'node:module';
+import { BARKSIM_DIRECTORY } from '../code-coverage/own-sources.ts';
 import { MODULES, realModule } from '../confinement/modules.ts';
 import { SharedObject } from './shared-object.ts';
 
@@ -78,7 +79,8 @@ export class SharedObjects {
    * assignments count, because some pass on every class of the language.
    */
   findNamedIn(source: string, file: string): SharedObject[] {
-    const uses = /[\\/]node_modules[\\/]/.test(file) ? this.#usesInPackages : this.#usesInPrograms;
+    const isInPackage = /[\\/]node_modules[\\/]/.test(file) || file.startsWith(BARKSIM_DIRECTORY);
+    const uses = isInPackage ? this.#usesInPackages : this.#usesInPrograms;
     const named = new Set<SharedObject>();
     for (const [use, word, assignment] of source.matchAll(uses)) {
       if (use.startsWith('return') || (assignment !== undefined && word! in globalThis)) named.add(this.global);
