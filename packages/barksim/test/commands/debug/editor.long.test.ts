@@ -5,11 +5,10 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { linkPackages, workingDirectory } from '../../../../../test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
-import { barksim, failureFilesIn } from '../../support/run-barksim.ts';
+import { barksim } from '../../support/run-barksim.ts';
 import { RealEditor } from './real-editor.ts';
 
 const ROOT = fileURLToPath(new URL('../../../../..', import.meta.url));
-const TIMEOUT_MILLIS = 600_000;
 
 const read = (file: string): string => fs.readFileSync(path.join(ROOT, file), 'utf8');
 
@@ -28,11 +27,10 @@ function lineOf(file: string, text: string): number {
 
 /** Runs the first seed that fails in a guide. */
 async function saveFailure(scenario: string, guide: string): Promise<string> {
-  installPackages();
   const [, seed] = new RegExp(`failures/${scenario}\\.seed-(\\d+)`).exec(read(`docs/guides/${guide}.md`))!;
   const { stdout, stderr } = await barksim(['run', scenario, '--seed', seed!]);
   expect(stdout + stderr).toContain('Replay:');
-  return `sim/failures/${failureFilesIn('sim/failures')[0]}`;
+  return `sim/failures/${scenario}.seed-${seed}.json`;
 }
 
 /** Sets a breakpoint, opens the failure without a launch.json, and goes back from its violation to the breakpoint. */
@@ -50,46 +48,41 @@ async function reverseTo(editor: RealEditor, failure: string, file: string, line
   return editor.awaitStop(new RegExp(`${path.basename(file)}\\s*${line}:1`));
 }
 
-it(
-  "goes back to the faulty line of the guide's Raft, and to the sender",
-  { timeout: TIMEOUT_MILLIS },
-  async (context) => {
-    write('package.json', '{"name":"user"}');
-    write('src/raft.mjs', read('examples/raft/raft.mjs'));
-    const blocks = read('docs/guides/fuzz-your-raft.md').matchAll(
-      /^```js (sim\/(?:server|raft\.sim)\.mjs)\n(.*?)^```$/gms,
-    );
-    for (const [, file, text] of blocks) write(file!, text!);
-    const failure = await saveFailure('my-raft', 'fuzz-your-raft');
-    const editor = await RealEditor.open(context);
+function copyRaft(): void {
+  write('src/raft.mjs', read('examples/raft/raft.mjs'));
+  const blocks = read('docs/guides/fuzz-your-raft.md').matchAll(
+    /^```js (sim\/(?:server|raft\.sim)\.mjs)\n(.*?)^```$/gms,
+  );
+  for (const [, file, text] of blocks) write(file!, text!);
+}
 
-    const faulty = lineOf('examples/raft/raft.mjs', 'const isUpToDate');
-    const voter = await reverseTo(editor, failure, 'src/raft.mjs', faulty);
-    expect(voter).toMatch(/#onRequestVote \(n\d, event \d+, [\d.]+s\)/);
-    await editor.find('.debug-variables .monaco-list-row', /lastTerm\s*=\s*\d/).waitFor();
-    // The candidate has an older log, and gets the vote because it is long enough.
-    expect(await editor.evaluate('lastTerm < ownTerm && lastIndex >= this.log.length')).toBe('true');
-    await editor.takeScreenshot('raft-faulty-line');
-
-    await editor.find('.action-label[aria-label^="Go Back to the Sender"]').click();
-    const sender = await editor.awaitStop(/#send/);
-    expect(/\((n\d)/.exec(sender)![1]).not.toBe(/\((n\d)/.exec(voter)![1]);
-    await editor.find('.action-label[aria-label^="Step Back Out"]').click();
-    await editor.awaitStop(/#startElection/);
-    expect(await editor.evaluate('this.role')).toBe("'candidate'");
-    await editor.takeScreenshot('raft-sender');
-  },
-);
-
-it('shows the two racing transactions of the orders example', { timeout: TIMEOUT_MILLIS }, async (context) => {
+function copyOrders(): void {
   const filter = (file: string): boolean => !/node_modules|failures/.test(path.relative(ROOT, file));
   fs.cpSync(path.join(ROOT, 'examples/orders'), workingDirectory(), { recursive: true, filter });
   linkPackages(['drizzle-orm', 'pg']);
   // As in the guide.
   write('sim/orders.sim.ts', read('examples/orders/sim/orders.sim.ts').replace("name: 'orders',", '$& faults: [],'));
-  const failure = await saveFailure('orders', 'databases');
-  const editor = await RealEditor.open(context);
+}
 
+async function goBackToFaultyLineAndSender(editor: RealEditor, failure: string): Promise<void> {
+  const faulty = lineOf('examples/raft/raft.mjs', 'const isUpToDate');
+  const voter = await reverseTo(editor, failure, 'src/raft.mjs', faulty);
+  expect(voter).toMatch(/#onRequestVote \(n\d, event \d+, [\d.]+s\)/);
+  await editor.find('.debug-variables .monaco-list-row', /lastTerm\s*=\s*\d/).waitFor();
+  // The candidate has an older log, and gets the vote because it is long enough.
+  expect(await editor.evaluate('lastTerm < ownTerm && lastIndex >= this.log.length')).toBe('true');
+  await editor.takeScreenshot('raft-faulty-line');
+
+  await editor.find('.action-label[aria-label^="Go Back to the Sender"]').click();
+  const sender = await editor.awaitStop(/#send/);
+  expect(/\((n\d)/.exec(sender)![1]).not.toBe(/\((n\d)/.exec(voter)![1]);
+  await editor.find('.action-label[aria-label^="Step Back Out"]').click();
+  await editor.awaitStop(/#startElection/);
+  expect(await editor.evaluate('this.role')).toBe("'candidate'");
+  await editor.takeScreenshot('raft-sender');
+}
+
+async function visitRacingTransactions(editor: RealEditor, failure: string): Promise<void> {
   const update = lineOf('examples/orders/src/shop.ts', 'tx.update(products)');
   let stop = await reverseTo(editor, failure, 'src/shop.ts', update);
   // Two carts write the same stock of one product.
@@ -105,4 +98,17 @@ it('shows the two racing transactions of the orders example', { timeout: TIMEOUT
     stop = await editor.awaitStop(new RegExp(`^(?!.*${/event \d+,/.exec(stop)![0]}).*shop\\.ts\\s*${update}:1`));
   }
   await editor.takeScreenshot('orders-transaction');
+}
+
+// Both failures are in one project, because the editor takes long to start.
+it("goes back to the faulty line of the guide's Raft, and to the racing transactions of the orders example", async (context) => {
+  copyOrders();
+  copyRaft();
+  installPackages();
+  const raftFailure = await saveFailure('my-raft', 'fuzz-your-raft');
+  const ordersFailure = await saveFailure('orders', 'databases');
+  const editor = await RealEditor.open(context);
+  await goBackToFaultyLineAndSender(editor, raftFailure);
+  await editor.stopDebugging();
+  await visitRacingTransactions(editor, ordersFailure);
 });

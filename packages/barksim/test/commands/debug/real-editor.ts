@@ -26,6 +26,11 @@ const SETTINGS = {
   'typescript.validate.enable': false,
   'typescript.disableAutomaticTypeAcquisition': true,
   'git.enabled': false,
+  'files.exclude': { '**/node_modules': true },
+  'json.validate.enable': false,
+  'breadcrumbs.enabled': false,
+  'editor.stickyScroll.enabled': false,
+  'editor.lightbulb.enabled': 'off',
 };
 
 export class RealEditor {
@@ -71,6 +76,8 @@ export class RealEditor {
     await editor.page.goto(
       `${/listening on (http:\S+)/.exec(output)![1]}?folder=${encodeURIComponent(workingDirectory())}`,
     );
+    // Without a GPU, a progress bar keeps a core busy.
+    await editor.page.addStyleTag({ content: '*, ::before, ::after { animation: none !important }' });
     await editor.find('.explorer-folders-view', 'package.json').waitFor();
     return editor;
   }
@@ -102,6 +109,11 @@ export class RealEditor {
   async awaitStop(text: RegExp): Promise<string> {
     const top = this.find('.debug-call-stack .monaco-list-row[data-index="0"] .stack-frame', text);
     return (await top.textContent())!;
+  }
+
+  async stopDebugging(): Promise<void> {
+    await this.find('.action-label[aria-label^="Stop"]').click();
+    await this.find('.debug-call-stack .stack-frame').waitFor({ state: 'hidden' });
   }
 
   /** Returns the answer of the debug console. */
