@@ -34,6 +34,7 @@ async function runExample(node) {
     'counter',
     '--seeds',
     String(EXAMPLE_SEEDS),
+    '--workers=1',
     '--no-shrink',
     '--json',
   ];

@@ -1,4 +1,4 @@
-/** What a campaign must have tested before it may pass. */
+/** The obligations that a campaign must meet before it may pass. */
 import {
   NOTHING_TESTED,
   type DeclaredFaults,

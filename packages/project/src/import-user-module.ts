@@ -41,7 +41,7 @@ let reloadCount = 0;
 onProjectChange(() => {
   if (registration === undefined) return;
   reloadCount += 1;
-  // A limit of Node.js: if an imported file is just `module.exports = require(…)`, it's empty when it is loaded again.
+  // A Node.js limit: if an imported file is just `module.exports = require(…)`, it's empty when it is loaded again.
   const { cache } = module.createRequire(import.meta.url);
   for (const file of Object.keys(cache)) if (!file.includes('node_modules')) delete cache[file];
 });

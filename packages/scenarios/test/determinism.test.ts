@@ -11,7 +11,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { MILLISECOND, runSeed, SECOND, type RunReport, type Scenario } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { IS_LONG_RUN, isUpdatingSnapshots, sized, SLOW } from '../../../test-kit.ts';
+import { IS_LONG_RUN, IS_NIGHTLY, isUpdatingSnapshots, sized, SLOW } from '../../../test-kit.ts';
 import { findScenario, scenarios } from '../src/index.ts';
 import { mitScenarios } from './raft/mit/labs/index.ts';
 
@@ -91,15 +91,16 @@ function longHash(scenario: Scenario): string {
   return hashOfRuns(scenario, scenario.name.startsWith('mit/') ? 2 : 8, 100);
 }
 
-// Each line has a scenario and two hashes. `npm test` compares only the first one, and leaves out the MIT labs.
+// Each line has a scenario and two hashes. Only the nightly run compares the second hash of every scenario.
 it('golden fingerprints do not change', { timeout: 0 }, async (context) => {
-  if (!IS_LONG_RUN && !isUpdatingSnapshots(context)) {
-    const stored = readFileSync(GOLDEN, 'utf8');
-    for (const scenario of scenarios) expect(stored).toContain(`${scenario.name} ${shortHash(scenario)} `);
-    return;
+  const all = [...scenarios, ...mitScenarios];
+  if (IS_NIGHTLY || isUpdatingSnapshots(context)) {
+    const lines = all.map((scenario) => `${scenario.name} ${shortHash(scenario)} ${longHash(scenario)}\n`);
+    return expect(lines.join('')).toMatchFileSnapshot(GOLDEN);
   }
-  const lines = [...scenarios, ...mitScenarios].map(
-    (scenario) => `${scenario.name} ${shortHash(scenario)} ${longHash(scenario)}\n`,
-  );
-  await expect(lines.join('')).toMatchFileSnapshot(GOLDEN);
+  const stored = readFileSync(GOLDEN, 'utf8');
+  for (const scenario of IS_LONG_RUN ? all : scenarios) {
+    const second = IS_LONG_RUN && scenario.name.endsWith('/swarm') ? longHash(scenario) : '';
+    expect(stored).toContain(`${scenario.name} ${shortHash(scenario)} ${second}`);
+  }
 });

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { runSeed, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN, isUpdatingSnapshots, sampled } from '../../../test-kit.ts';
+import { isUpdatingSnapshots, sampled, sized } from '../../../test-kit.ts';
 import { findScenario, scenarios } from '../src/catalog.ts';
 import { knownBugsPage, type KnownSeed } from './known-bugs-page.ts';
 
@@ -43,7 +43,7 @@ describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name,
     if (known === undefined) throw new Error(`${id} has no seed: run this test with -u`);
     const report = runSeed(findScenario(known.scenario)!, `${known.seed}`, { bug: id });
     expect(bug.expectedProperties).toContain(report.violations[0]?.property);
-    if (!IS_LONG_RUN) return;
+    if (bugs.indexOf(bug) % sized(10, 1) !== 0) return;
     // The report's plan reproduces the violation.
     const again = runSeed(findScenario(known.scenario)!, `${known.seed}`, {
       bug: id,

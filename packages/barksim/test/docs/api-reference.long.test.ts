@@ -103,7 +103,7 @@ it.each(ENTRIES)('each function of $entry has a description and an example', ({ 
   expect(incomplete.map(({ name }) => name)).toEqual([]);
 });
 
-it('the examples have no type errors', () => {
+it('the examples and the declarations have no type errors', () => {
   installPackages();
   const write = (file: string, text: string): void => fs.writeFileSync(path.join(workingDirectory(), file), text);
   // Examples that need a scenario import the one of `barksim init`.
@@ -112,7 +112,7 @@ it('the examples have no type errors', () => {
     for (const { name, examples } of exports)
       for (const [i, example] of examples.entries()) write(`${path.basename(entry)}-${name}-${i}.ts`, example);
   }
-  expect(typeErrors({ moduleDetection: 'force', skipLibCheck: true })).toBe('');
+  expect(typeErrors({ moduleDetection: 'force', skipLibCheck: false })).toBe('');
 });
 
 it.each(ENTRIES)('the page of $entry is up to date', async ({ entry, exports }) => {

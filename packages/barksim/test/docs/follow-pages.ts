@@ -89,7 +89,7 @@ function withLastSeed(block: string): string {
 }
 
 /** These campaigns only show that a fix works, and their runs are expensive. */
-const PASSING_CAMPAIGN = /^npx barksim fuzz (?:orders|etcd|settings|my-raft|seats) --seeds \d+$/;
+const PASSING_CAMPAIGN = /^npx barksim fuzz (?:orders|etcd|settings|my-raft|seats|shop|directory) --seeds \d+/;
 
 /** Before a merge, such a campaign runs a quarter of its seeds and trials. The nightly run has all of them. */
 function withinBudget(line: string): string {
@@ -123,7 +123,7 @@ async function run(line: string, input = '', nodeOptions: readonly string[] = []
   if (/^(node|kill) /.test(line)) return runInShell(line);
   const [runner, program, ...args] = line.replace(/ +#.*/, '').split(' ') as [string, string, ...string[]];
   expect(runner, `${line}: a page can run only npx, npm install, npm init, go build, node and kill`).toBe('npx');
-  const env = { PATH: process.env['PATH'], NO_COLOR: '1' };
+  const env = { PATH: process.env['PATH'], NO_COLOR: '1', ...(!IS_NIGHTLY && { BARKSIM_SEEDS: '8' }) };
   const options = { cwd: workingDirectory(), env, input, encoding: 'utf8' } as const;
   if (program === 'vitest') args.push('--config', VITEST_CONFIG);
   // `--verify` replaces global functions before anything else is loaded.
@@ -316,8 +316,7 @@ export function testPages(topic: keyof typeof TOPICS): void {
       expect((await run('npx barksim fuzz service --bail --no-shrink')).output).toContain(
         'Violation every team has a member',
       );
-    // The declarations of Drizzle import the drivers of other databases.
-    if (name === DATABASES_PAGE) expect(typeErrors({ skipLibCheck: true })).toBe('');
+    if (name === DATABASES_PAGE) expect(typeErrors()).toBe('');
     // Express is installed without its types.
     if (text.includes('\n```ts ') || name === EXAMPLES_PAGE) expect(typeErrors({ noImplicitAny: false })).toBe('');
   });

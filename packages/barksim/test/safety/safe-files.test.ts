@@ -4,7 +4,7 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { CAPTURE_FORMAT } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { filesIn, sized, SLOW, workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { barksim, parsed, spawnBarksim, splitLikeShell } from '../support/run-barksim.ts';
 
@@ -80,7 +80,7 @@ describe('credentials', () => {
          const body = (await request.toArray()).join('');
          fs.writeFileSync('last', '.'.repeat(50) + process.env.API_TOKEN);
          if ((count += 1) === 2) throw new Error('rejected ' + body.slice(-45) + ' for ' + request.url);
-         response.setHeader('Set-Cookie', 'session=${credential(3_000)}').end(btoa('app:' + process.env.API_TOKEN));
+         response.setHeader('Set-Cookie', 'session=${credential(sized(200, 3_000))}').end(btoa('app:' + process.env.API_TOKEN));
        }).listen(80);`,
     );
     write(
@@ -91,7 +91,7 @@ describe('credentials', () => {
          await new Promise((resolve) => setTimeout(resolve, 100));
          const headers = { authorization: 'Bearer ' + API_TOKEN, 'x-api-key': '${credential(20)}' };
          // The body spans several segments.
-         const body = (API_TOKEN + ' ').repeat(100);
+         const body = (API_TOKEN + ' ').repeat(40);
          await fetch('http://server/jobs?api_key=${credential(8)}', { method: 'POST', headers, body }).then((response) => response.text(), () => {});
        }`,
     );

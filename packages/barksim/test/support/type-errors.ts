@@ -13,6 +13,8 @@ export function typeErrors(options: object = {}): string {
     target: 'es2023',
     strict: true,
     noEmit: true,
+    // `api-reference.long.test.ts` checks the declarations of barksim, once.
+    skipLibCheck: true,
     allowImportingTsExtensions: true,
     types: ['node'],
     typeRoots: [path.join(MODULES, '@types')],

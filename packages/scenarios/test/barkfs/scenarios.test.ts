@@ -58,19 +58,18 @@ describe('barkfs/swarm', () => {
 });
 
 describe('every BarkFS scenario', () => {
-  it.each(barkfsScenarios.map((scenario) => [scenario.name, scenario] as const))(
-    '%s gives the same strict fingerprint directly and through Immer',
-    SLOW,
-    (_name, scenario) => {
-      const seeds = scenario === barkfsSwarm ? sized(1, 30) : 1;
-      for (let seed = 0; seed < seeds; seed += 1) {
-        const options = { strict: true, untilMicros: 5 * SECOND };
-        const direct = runSeed(scenario, String(seed), options);
-        const immer = runSeed(scenario, String(seed), { ...options, handlers: 'immer' });
-        expect(immer).toEqual(direct);
-      }
-    },
-  );
+  // `determinism.test.ts` compares the first two seconds of each scenario.
+  it.each(
+    (IS_NIGHTLY ? barkfsScenarios : [barkfsSwarm, barkfsTour]).map((scenario) => [scenario.name, scenario] as const),
+  )('%s gives the same strict fingerprint directly and through Immer', SLOW, (_name, scenario) => {
+    const seeds = scenario === barkfsSwarm ? sized(1, 30) : 1;
+    for (let seed = 0; seed < seeds; seed += 1) {
+      const options = { strict: true, untilMicros: 5 * SECOND };
+      const direct = runSeed(scenario, String(seed), options);
+      const immer = runSeed(scenario, String(seed), { ...options, handlers: 'immer' });
+      expect(immer).toEqual(direct);
+    }
+  });
 
   it.each([
     ['a correct BarkFS', undefined],

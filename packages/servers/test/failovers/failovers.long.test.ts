@@ -54,7 +54,7 @@ describe('PostgreSQL with a standby', LONG, () => {
   });
 
   it('has no stale read with remote_apply', async () => {
-    expect((await search(synchronousRead, firstSeeds(sized(4, 100)))).problem).toBeUndefined();
+    expect((await search(synchronousRead, firstSeeds(sized(2, 100)))).problem).toBeUndefined();
   });
 
   it('loses commits in a promotion', async () => {

@@ -1,4 +1,4 @@
-/** What barksim reads in the lines that a Linux program prints. No program runs. */
+/** Reads a Linux program's printed lines. No program runs. */
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { linuxClient, linuxServer, type LinuxServerOptions } from '../../src/index.ts';

@@ -1,4 +1,4 @@
-/** What barksim learns from MongoDB's commands, and what it asks by itself. The server is a script. */
+/** Reads MongoDB commands, and sends barksim's own queries. The server is a script. */
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { encodeMessage, readMessage, type BsonDocument } from '@barksim/wire/mongo';

@@ -1,4 +1,4 @@
-/** What barksim sends to Redis and Sentinel, and how it reads their replies. Each server is a script. */
+/** barksim's requests to Redis and Sentinel, and how it reads their replies. Each server is a script. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { redisSentinel, redisServer, type RedisOptions } from '../../src/index.ts';
 import * as launch from '../../src/redis/launch.ts';

@@ -1,4 +1,4 @@
-/** What barksim learns from the sessions of an SQL server. The server is a script. */
+/** Follows an SQL server's sessions. The server is a script. */
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';

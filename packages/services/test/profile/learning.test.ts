@@ -1,4 +1,4 @@
-/** What a profile learns from the events of a rehearsal. */
+/** A profile learns from a rehearsal's events. */
 import fs from 'node:fs';
 import { noteInput } from '@barksim/processes';
 import { HOUR, kindOfLine, MILLISECOND, SECOND } from '@barksim/sim-core';

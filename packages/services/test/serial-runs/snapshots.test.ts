@@ -1,4 +1,4 @@
-/** What a snapshot keeps of secrets, of the calls to a stub, and of changes that are not compared. */
+/** Snapshots with secrets, with calls to a stub, and with changes that are not compared. */
 import { describe, expect, it } from 'vitest';
 import { NO_NOISE } from '../../src/serial-runs/snapshots/compare.ts';
 import { effectOf } from '../../src/serial-runs/snapshots/effect.ts';

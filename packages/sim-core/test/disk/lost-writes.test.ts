@@ -1,4 +1,4 @@
-/** What a trace says that a power loss has taken. */
+/** A trace lists the writes that a power loss has erased. */
 import { expect, it, vi } from 'vitest';
 import { ExternalDisk } from '../../src/disk/external-files.ts';
 import { findLostWrites } from '../../src/disk/lost-writes.ts';

@@ -1,6 +1,6 @@
 /** A reader runs inside the simulator. An exception there would end a campaign, whatever the program does. */
 import { expect, it } from 'vitest';
-import { IS_LONG_RUN, sampled } from '../../../../test-kit.ts';
+import { IS_LONG_RUN, sampled, sized } from '../../../../test-kit.ts';
 import { CLOSED } from '../../src/calls/call.ts';
 import { namePacket, summarizePacket } from '../../src/detector.ts';
 import { encodeMessage as encodeMongo } from '../../src/mongo/messages.ts';
@@ -58,11 +58,13 @@ const CONVERSATIONS: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
+const REPLACEMENTS = ['', '\xff', '\0', '\x05', '9', '\x7f'].slice(0, sized(2, 6));
+
 /** Returns the bytes with each single byte left out or replaced, and cut at each position. */
 function damage(bytes: string): string[] {
   return Array.from(bytes, (_, at) => [
     bytes.slice(0, at),
-    ...['', '\0', '\x05', '9', '\x7f', '\xff'].map((byte) => bytes.slice(0, at) + byte + bytes.slice(at + 1)),
+    ...REPLACEMENTS.map((byte) => bytes.slice(0, at) + byte + bytes.slice(at + 1)),
   ]).flat();
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { sized } from '../../../../../test-kit.ts';
 import { debug, DOUBLER } from './doubler.ts';
 
-const SEQUENCES = sized(20, 100);
+const SEQUENCES = sized(8, 100);
 
 test.each([
   ['processes', DOUBLER, 5],

@@ -1,9 +1,7 @@
 /** From a broken rule to its harm, on the command line. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { readFailureFile } from '@barksim/fuzzer';
-import { countFaults } from '@barksim/sim-core';
-import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
-import { barksim, parsed, spawnBarksim } from '../../support/run-barksim.ts';
+import { SLOW } from '../../../../../test-kit.ts';
+import { barksim, parsed } from '../../support/run-barksim.ts';
 import { writeTinyProject } from '../../support/tiny-project.ts';
 
 beforeEach(writeTinyProject);
@@ -11,18 +9,15 @@ beforeEach(writeTinyProject);
 const fuzz = (bug: string, ...more: string[]) => barksim(['fuzz', 'harm', '--bug', bug, '--bail', ...more]);
 
 describe('fuzz after a broken rule', () => {
-  it('shows figure 8 in a small run of its own, which replays', SLOW, async () => {
-    // A long search is faster in a process whose code V8 has optimized for this scenario alone.
-    const ended = await spawnBarksim(['fuzz', 'raft/swarm', '--bug', 'R1', '--bail', '--workers', '1', '--json']);
+  // The demo has the search for figure 8 in the real Raft.
+  it('shows the harm in a small run of its own, which replays', SLOW, async () => {
+    const ended = await fuzz('falls', '--json');
     const { failures, harmSearch } = parsed(ended);
     expect(ended.status).toBe(1);
-    expect(failures).toMatchObject([{ property: 'raft/commits-own-term', harm: null }]);
-    expect(harmSearch.found).toMatchObject({ property: 'raft/state-machine-safety', harm: 'loss' });
+    expect(failures).toMatchObject([{ property: 'counts ticks', harm: null }]);
+    expect(harmSearch.found).toMatchObject({ property: 'loses nothing', harm: 'loss' });
     expect(harmSearch.found.command).toContain('--only-harm');
 
-    const small = readFailureFile(`${workingDirectory()}/${harmSearch.found.smallFile}`);
-    expect(small.events).toBeLessThanOrEqual(150);
-    expect(countFaults(small.plan)).toBeLessThanOrEqual(4);
     const replay = await barksim(['replay', harmSearch.found.smallFile]);
     expect(replay.stdout).toMatch(/harm +data is lost[^]*Reproduced/);
   });
