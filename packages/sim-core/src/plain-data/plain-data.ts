@@ -73,19 +73,10 @@ function copyOf(value: unknown): unknown {
     throw NOT_PLAIN;
   }
   switch (containerOf(value)) {
-    case 'object': {
-      // A spread keeps a key named `__proto__`, which an assignment to an empty object would lose.
-      const copy: Record<string, unknown> = { ...value };
-      for (const key in copy) {
-        const item = copy[key];
-        // A process may have added a member to `Object.prototype`.
-        if (typeof item !== 'string' && typeof item !== 'number' && Object.hasOwn(copy, key)) copy[key] = copyOf(item);
-      }
-      return copy;
-    }
+    case 'object':
+      return copyOfObject(value as Record<string, unknown>);
     case 'array':
-      // The array may have a method `map` of its own, as those of seamless-immutable do.
-      return Array.prototype.map.call(value, copyOf);
+      return copyOfArray(value as unknown[]);
     case 'map':
       return new Map(Array.from(value as Map<unknown, unknown>, ([key, item]) => [copyOf(key), copyOf(item)]));
     case 'set':
@@ -94,6 +85,31 @@ function copyOf(value: unknown): unknown {
       if (acceptsBytes && ArrayBuffer.isView(value)) return bytesAsText(value);
       throw NOT_PLAIN;
   }
+}
+
+/** A spread and `for in` are slow for objects of many shapes, and for keys that are numbers. */
+function copyOfObject(object: Record<string, unknown>): object {
+  const copy: Record<string, unknown> = {};
+  const keys = Object.keys(object);
+  for (let at = 0; at < keys.length; at += 1) {
+    const key = keys[at]!;
+    const item = object[key];
+    const value = typeof item === 'string' || typeof item === 'number' ? item : copyOf(item);
+    if (key !== '__proto__') copy[key] = value;
+    else Object.defineProperty(copy, key, { value, enumerable: true, writable: true, configurable: true });
+  }
+  return copy;
+}
+
+/** Keeps the holes of a sparse array. */
+function copyOfArray(array: readonly unknown[]): unknown[] {
+  // The array may have methods of its own, as those of seamless-immutable do.
+  const copy: unknown[] = Array.prototype.slice.call(array);
+  for (let at = 0; at < copy.length; at += 1) {
+    const item = copy[at];
+    if (typeof item !== 'string' && typeof item !== 'number' && item !== undefined) copy[at] = copyOf(item);
+  }
+  return copy;
 }
 
 function isPlainLeaf(value: unknown): boolean {
