@@ -111,6 +111,37 @@ describe('liveness', () => {
     expect(report?.violations).toMatchObject([{ property: 'all are done' }]);
   });
 
+  it('is checked only once in each state on the way to the end', () => {
+    const counter = program({
+      start(node) {
+        node.after('10ms', 'count');
+        return { count: 0 };
+      },
+      timers: {
+        count(state, node) {
+          state.count += 1;
+          node.after('10ms', 'count');
+        },
+      },
+    });
+    const checked: number[] = [];
+    const counting = defineScenario({
+      name: 'counting',
+      nodes: { counter: [1, counter] },
+      faults: [],
+      duration: '1s',
+      checks: [
+        eventually('it reaches 4', ({ counter }) => {
+          const { count } = counter[0]!.state;
+          checked.push(count);
+          return count >= 4 || 'it is lower';
+        }),
+      ],
+    });
+    expect(explore(counting, { bounds: { timers: 3 } })).toMatchObject({ end: 'complete', undecidedStates: 0 });
+    expect(checked).toEqual([0, 1, 2, 3, 4]);
+  });
+
   it('is undecided if the way to the end needs more messages than the bounds allow', () => {
     const { end, undecidedStates } = explore(scenario, { bounds: { messages: 0, timers: 0, crashes: 0 } });
     expect({ end, undecidedStates }).toEqual({ end: 'complete', undecidedStates: 1 });

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import {
   countFaults,
   failureOf,
@@ -12,7 +12,9 @@ import {
 } from '@barksim/sim-core';
 import { IS_LONG_RUN, SLOW } from '../../../test-kit.ts';
 import { replayFailure } from '../src/failure/replay-failure.ts';
+import { changePlan, type StartStage } from '../src/shrink/failing-run.ts';
 import { shrinkFailure, type ShrinkProgress } from '../src/shrink/shrink-failure.ts';
+import * as strategies from '../src/shrink/strategies.ts';
 
 const TICK_MICROS = 1_000;
 const LIMIT = { maxEvents: IS_LONG_RUN ? 500_000 : 150_000 };
@@ -230,4 +232,26 @@ describe('the shrinker', () => {
     const broken = scenarioOf(plan, { never: () => expect.unreachable('the server is missing') });
     await expect(shrinkFailure(broken, failure)).rejects.toThrow('the server is missing');
   });
+});
+
+it.each([
+  ['its last run, if that adds six interventions', 6, 6],
+  ['the best run, if its last one adds more', 7, 0],
+])('a stage that uses up its share of the budget passes on %s', async (_what, added, kept) => {
+  const plan = { settings: { size: 5 }, faults: TWENTY_CRASHES };
+  const scenario = scenarioOf(plan, { 'fifth-down': (view) => isDown(view, 4) });
+  const interventions = Array.from(
+    { length: added },
+    (_, at) => ({ on: `n1>n2 tick #${at + 1}`, action: 'drop' }) as const,
+  );
+  const endless: StartStage = function* (start) {
+    for (;;) yield changePlan(start, { faults: [crash(4, 10_000, 20_000)], interventions });
+  };
+  const round: strategies.Round = function* () {
+    yield endless;
+  };
+  const strategy = { ...strategies.chooseStrategy(scenario, plan), rounds: [round], isBetter: () => false };
+  vi.spyOn(strategies, 'chooseStrategy').mockReturnValue(strategy);
+  const shrunk = (await shrinkFailure(scenario, find(scenario), { maxEvents: 10_000 }))!;
+  expect(shrunk.plan.interventions ?? []).toHaveLength(kept);
 });

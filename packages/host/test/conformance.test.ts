@@ -143,6 +143,17 @@ const SCRIPTS: Readonly<Record<string, Script & { readonly sees: readonly unknow
     },
     sees: ['oÿd'],
   },
+  'a read may start before the prefetched bytes, or end after them': {
+    start({ disk }) {
+      disk.file('file').write(0, Buffer.from('abcdef'));
+      disk.file('file').prefetch(1, 3, the('loaded'));
+    },
+    on(_value, { disk }, see) {
+      for (const offset of [0, 1, 2, 3, 4]) see(payloadText(disk.file('file').readPayload(offset, 2)));
+      see(END);
+    },
+    sees: ['ab', 'bc', 'cd', 'de', 'ef'],
+  },
   'an exit loses timers and notifications, but neither writes nor the monotonic time': {
     start(host, see) {
       const time = host.disk.cell<number>('time');

@@ -39,6 +39,18 @@ it('can be stepped through like any other run', async () => {
   expect(event.lines.map(({ data }) => data)).toEqual([expect.stringContaining('tick')]);
 });
 
+it('emits a warning with the type, code and detail that it was given', async () => {
+  const output = await outputOf(`
+    process.env.NODE_NO_WARNINGS = '1';
+    process.on('warning', (warning) => console.log(Object.values(warning).join()));
+    process.emitWarning('text');
+    process.emitWarning('text', 'Old', 'W1');
+    process.emitWarning('text', 'Old', () => {});
+    process.emitWarning('text', { type: 'Old', code: 'W2', detail: 'more' });
+  `);
+  expect(output).toEqual(['Warning', 'Old,W1', 'Old', 'Old,W2,more']);
+});
+
 it('has no NODE_ENV until an env file gives one', async () => {
   const output = await outputOf(`
     import fs from 'node:fs';

@@ -72,6 +72,26 @@ describe("a service's story", () => {
     `);
   });
 
+  it.each<[string, Happenings, boolean]>([
+    ['does other work', { calls: [fileCall(20, 'write jobs')] }, true],
+    ['restarted before it arrived', { trace: [fault(2, 'crash', 3), traced(3, 'boot')] }, true],
+    ['restarted after it arrived', { trace: [fault(20, 'crash', 30), traced(30, 'boot')] }, false],
+  ])(
+    'counts a node as stuck on a request unless a crash lost it: the node %s',
+    (_what, { calls = [], trace = [] }, isStuck) => {
+      const story = storyOf({ calls: [call(10, 'GET /rates'), ...calls], trace, holdings: { db: [] } });
+      expect(story.includes('#100 db then has no timer')).toBe(isStuck);
+    },
+  );
+
+  it('counts only a node with a lost connection as stuck if no call leads to the violation', () => {
+    const holdings = {
+      app: [{ kind: 'lost connection', text: '1 lost connection' }],
+      db: [{ kind: 'connection', text: '1 connection' }],
+    } as const;
+    expect(storyOf({ holdings })).toEqual(['#100 app then has 1 lost connection; no timer']);
+  });
+
   it('shows a dead connection that is never replaced', () => {
     const first = { id: 1, node: 'app', target: 'db', start: at(1), calls: [] };
     const connections = [

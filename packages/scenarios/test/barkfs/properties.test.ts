@@ -9,8 +9,10 @@ import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../../test-kit.ts';
 import type { ProgramChanges } from '../../src/barkfs/programs.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
+import { checkCloneBandwidth } from '../../src/barkfs/properties/placement-checks.ts';
 import {
   APPEND,
+  CLONE_LIMITS,
   CORRUPTION_FOUND,
   DURABILITY,
   REDUNDANCY,
@@ -267,4 +269,22 @@ describe('properties of BarkFS', () => {
     ]);
     expect(runScripts({ scripts }, seed).report.violations).toEqual([]);
   });
+});
+
+// The first 100 bytes need no time, and the other 1,000 need a second, less 10% for a fast clock.
+it.each([
+  ['reports a clone that is too fast', 899, { version: 2 }, [CLONE_LIMITS]],
+  ['accepts a clone at the limit', 900, { version: 2 }, []],
+  ['ignores a replica of another version', 1, { version: 3 }, []],
+])('the bandwidth check %s', (_claim, tookMillis, replica, expected) => {
+  const violated: string[] = [];
+  const replicas = new Map([[7, { ...replica, length: 1_100 }]]);
+  const context = {
+    view: { nowMicros: SECOND + tookMillis * MILLISECOND, stateOf: () => ({ replicas }), nameOf: String },
+    options: { copyBytes: 100, cloneBytesPerSecond: 1_000, maxDriftPpm: 100_000 },
+    state: { cloneOrders: new Map([['0:7@2', SECOND]]) },
+    report: { violation: (property: string) => violated.push(property) },
+  };
+  checkCloneBandwidth(context as never, 0, { handle: 7, version: 2 });
+  expect(violated).toEqual(expected);
 });

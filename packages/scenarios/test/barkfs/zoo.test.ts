@@ -1,7 +1,7 @@
 import { raftKit } from '@barksim/authoring/raft';
 import { correctChunkServerRules, correctFileClientRules, correctMasterRules } from '@barksim/barkfs-nodes/barkfs';
 import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import * as propertyNames from '../../src/barkfs/properties/property-names.ts';
 import { barkfsZoo } from '../../src/barkfs/zoo/index.ts';
 
@@ -27,4 +27,16 @@ describe('the known BarkFS bugs', () => {
     const properties: string[] = [...Object.values(propertyNames), ...ofKit, 'node/no-exception'];
     expect(properties).toEqual(expect.arrayContaining(barkfsZoo.flatMap((bug) => bug.expectedProperties)));
   });
+});
+
+it.each([
+  ['drops an order to delete a removed chunk', { type: 'delete-replica', handle: 2 }, 0],
+  ['sends an order to delete a replica of a live chunk', { type: 'delete-replica', handle: 1 }, 1],
+  ['sends other messages', { type: 'other' }, 1],
+])('the master of G1 %s', (_claim, message, sentCount) => {
+  const correct: any = { onTimer: (_state: unknown, _timer: unknown, host: any) => host.send(1, message) };
+  const master = barkfsZoo.find(({ id }) => id === 'G1')!.wrapMaster!(correct);
+  const send = vi.fn();
+  master.onTimer({ machine: { chunks: new Map([[1, {}]]) } } as never, {} as never, { send } as never);
+  expect(send).toHaveBeenCalledTimes(sentCount);
 });

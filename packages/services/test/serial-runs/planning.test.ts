@@ -1,6 +1,6 @@
 /** From the calls that a survey has seen to the plans of trials. */
 import { SECOND } from '@barksim/sim-core';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import {
   chooseFaults,
   chooseHolds,
@@ -9,8 +9,10 @@ import {
   groupPairs,
   type Trial,
 } from '../../src/serial-runs/choose-trials.ts';
+import * as scripts from '../../src/serial-runs/run-script.ts';
 import { callsBetween, mayWrite, planOf } from '../../src/serial-runs/run-script.ts';
 import { sidesOf } from '../../src/serial-runs/script.ts';
+import { TrialSearch } from '../../src/serial-runs/trial-search.ts';
 
 const call = (kind: string, fields: object = {}): any => ({
   kind,
@@ -62,6 +64,15 @@ describe('pairs', () => {
       fields,
     );
     expect(groupPairs(survey, choosePairs(survey)).map((group) => group.map(stepsOf).join(' '))).toEqual(groups);
+  });
+
+  it.each([1, 2])("run alone if step %i needs a setup step that touches the other pair's data", (needing) => {
+    const setup = { number: -1 };
+    const survey = surveyOf([{ route: 'PUT /a' }, { route: 'PUT /b' }, { route: 'PUT /c' }], {
+      prefixOf: (examples: Trial['examples']) => (examples[1]!.step.number === needing ? [setup] : []),
+      areApart: (...steps: object[]) => !steps.includes(setup),
+    });
+    expect(groupPairs(survey, choosePairs(survey)).filter((group) => group.length > 1)).toEqual([]);
   });
 });
 
@@ -150,4 +161,24 @@ it.each([
   const earlier: any = { startMicros: 10 * SECOND, firstMicros: 200 };
   const plan = planOf(stage, { variant, sending: { waitMicros: 3 * SECOND } } as never, earlier, aim as never);
   expect([plan.faults, plan.faultsEndMicros]).toEqual([[fault], 16 * SECOND]);
+});
+
+it.each([
+  ['counts if no run has a remark', [], [], true],
+  ['counts if its report has the remarks of all runs', ['slow'], ['slow', 'leak'], true],
+  ['does not count if only a serial run has a remark', ['slow'], [], false],
+  ['does not count if its report lacks one of the remarks', ['slow', 'leak'], ['slow'], false],
+])('a shared race %s', (_claim, serial, race, counts) => {
+  vi.spyOn(scripts, 'runScript').mockImplementation((_stage, { script }): any => ({
+    replies: script!.sending!.order.map((example) => ({ example, isAccepted: true })),
+    state: { nodes: {}, unreadable: {} },
+    calls: [],
+    report: {
+      verdict: 'pass',
+      remarks: (script!.sending!.mode === 'race' ? race : serial).map((title) => ({ title })),
+    },
+  }));
+  const stage: any = { base: {}, ignore: [] };
+  const search = new TrialSearch(stage, { examples: [{}, {}, {}] } as never, { generated: [], times: [] });
+  expect(search.raceTogether() !== undefined).toBe(counts);
 });
