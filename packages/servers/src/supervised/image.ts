@@ -63,5 +63,7 @@ export function packImage(image: Image): Buffer {
 }
 
 export function unpackImage(packed: Buffer): Image {
-  return v8.deserialize(zlib.gunzipSync(packed, { chunkSize: 1 << 20 })) as Image;
+  // gzip ends with the unpacked size. With room to spare, zlib fills one buffer, and has no chunks to join.
+  const chunkSize = packed.readUInt32LE(packed.length - 4) + zlib.constants.Z_MIN_CHUNK;
+  return v8.deserialize(zlib.gunzipSync(packed, { chunkSize })) as Image;
 }
