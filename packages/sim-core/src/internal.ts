@@ -7,7 +7,7 @@ export { WorldSource } from './run/build-world.ts';
 export { limitRuns } from './engine/heartbeat.ts';
 export { MAX_WAITING_WORK, waitingWorkOf } from './engine/overtime.ts';
 export { endTerminatedRun } from './engine/handlers/moment.ts';
-export { withGuards, withoutGuards } from './guards/guards.ts';
+export { areGuardsInstalled, withGuards, withoutGuards } from './guards/guards.ts';
 export { placeOfCaller } from './guards/running-line.ts';
 export { deferFreezing } from './fingerprint/deep-freeze.ts';
 export { AccessTracker } from './timeline/access-tracker.ts';

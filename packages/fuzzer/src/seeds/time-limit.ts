@@ -4,7 +4,7 @@
  */
 import { performance } from 'node:perf_hooks';
 import { formatMicros, type Heartbeat } from '@barksim/sim-core';
-import { limitRuns, withoutGuards } from '@barksim/sim-core/internal';
+import { areGuardsInstalled, limitRuns, withoutGuards } from '@barksim/sim-core/internal';
 import { findSlowdown, findSystemThread, processorMillisOf } from './processor-time.ts';
 
 /** The processor time for one run. Runs of the built-in scenarios take less than a second. */
@@ -49,6 +49,11 @@ export function pauseOfReadings(limitMillis: number): number {
   return Math.max(READINGS.minPauseMillis, limitMillis / READINGS.perLimit);
 }
 
+/** A realm is slow to leave, and between two events it lets barksim read the real files anyway. */
+function withRealFiles(read: () => number): number {
+  return areGuardsInstalled() ? withoutGuards(read) : read();
+}
+
 /** Compares the processor time of a thread with a limit. */
 export class TimeMeter {
   readonly #limitMillis: number;
@@ -71,7 +76,7 @@ export class TimeMeter {
   add(readMillis: number, passedMillis: number): Excess | undefined {
     this.#usedMillis = Math.max(this.#usedMillis, readMillis - this.#startMillis);
     if (this.#usedMillis >= this.#limitMillis) return 'busy';
-    this.#idle.wallMillis += passedMillis / withoutGuards(findSlowdown);
+    this.#idle.wallMillis += passedMillis / withRealFiles(findSlowdown);
     if (this.#usedMillis - this.#idle.usedMillis >= LEAST_SHARE * Math.max(this.#blockedMillis, this.#idle.wallMillis))
       this.#idle = { wallMillis: 0, usedMillis: this.#usedMillis };
     return this.#idle.wallMillis >= this.#blockedMillis ? 'blocked' : undefined;
@@ -89,7 +94,7 @@ let last = { atMillis: -Infinity, readMillis: 0 };
 export function readOwnTime(): number {
   const atMillis = wallMillis();
   if (atMillis - last.atMillis >= FRESH_MILLIS)
-    last = { atMillis, readMillis: withoutGuards(() => processorMillisOf((thread ??= findSystemThread()))) };
+    last = { atMillis, readMillis: withRealFiles(() => processorMillisOf((thread ??= findSystemThread()))) };
   return last.readMillis;
 }
 
