@@ -31,7 +31,7 @@ async function runExample(node) {
   const args = [
     path.join(BARKSIM, 'bundle', 'main.js'),
     'fuzz',
-    'counter',
+    path.join(WORKSPACE_ROOT, 'scripts', 'node-versions', 'counter.sim.mjs'),
     '--seeds',
     String(EXAMPLE_SEEDS),
     '--workers=1',

@@ -35,10 +35,10 @@ export function findGapsWithoutFaults(scenario: Scenario, report: RunReport, run
     ...(scenario.extension?.obligations?.ofFirstRun ?? []),
     ({ tested }) => [anyOperationSucceeds(tested)],
     findEmptyRun,
-    (...run) => fieldsOfStates(scenario, ...run),
+    () => fieldsOfStates(scenario, report, runAgain),
   ];
   for (const find of rules) {
-    const gaps = findUnmet(scenario, find(report, runAgain));
+    const gaps = findUnmet(scenario, find(report, runAgain, scenario));
     if (gaps.length > 0) return withOutput(gaps, runAgain);
   }
   return [];

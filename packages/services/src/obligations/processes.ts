@@ -4,6 +4,7 @@ import {
   describeOutcomes,
   formatMicros,
   isEmptyRun,
+  isRuleOn,
   MINUTE,
   refusedPortOf,
   RULES,
@@ -13,6 +14,7 @@ import {
   type Obligation,
   type RunOptions,
   type RunReport,
+  type Scenario,
   type Tested,
 } from '@barksim/sim-core';
 import { servedRouteOf } from '@barksim/wire';
@@ -83,10 +85,16 @@ export function findMissingPorts(report: RunReport): Obligation[] {
 }
 
 /** Finds clients whose last lines, often their checks, come after the end of the run. An endless loop is no gap. */
-export function findUnfinished(report: RunReport, runAgain: (options: RunOptions) => RunReport): Obligation[] {
+export function findUnfinished(
+  report: RunReport,
+  runAgain: (options: RunOptions) => RunReport,
+  { disabledRules }: Pick<Scenario, 'disabledRules'>,
+): Obligation[] {
   // A run with a workload has waited for its test process. Without one, any node may have that name.
   const tester = report.plan.workload && TEST_NODE;
-  const clients = nodesOf(report).filter(({ name }) => {
+  const clients = nodesOf(report).filter(({ name, group }) => {
+    // The longer run costs as much as ten seeds.
+    if (!isRuleOn(disabledRules, 'process/finishes', group)) return false;
     const status = report.processes[name] as ServiceStatus | undefined;
     return name !== tester && status?.ports.length === 0 && status.isSupervised !== true;
   });

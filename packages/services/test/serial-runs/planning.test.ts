@@ -1,6 +1,6 @@
 /** From the calls that a survey has seen to the plans of trials. */
 import { SECOND } from '@barksim/sim-core';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import {
   chooseFaults,
   chooseHolds,
@@ -9,7 +9,6 @@ import {
   groupPairs,
   type Trial,
 } from '../../src/serial-runs/choose-trials.ts';
-import * as scripts from '../../src/serial-runs/run-script.ts';
 import { callsBetween, mayWrite, planOf } from '../../src/serial-runs/run-script.ts';
 import { sidesOf } from '../../src/serial-runs/script.ts';
 import { TrialSearch } from '../../src/serial-runs/trial-search.ts';
@@ -169,16 +168,14 @@ it.each([
   ['does not count if only a serial run has a remark', ['slow'], [], false],
   ['does not count if its report lacks one of the remarks', ['slow', 'leak'], ['slow'], false],
 ])('a shared race %s', (_claim, serial, race, counts) => {
-  vi.spyOn(scripts, 'runScript').mockImplementation((_stage, { script }): any => ({
-    replies: script!.sending!.order.map((example) => ({ example, isAccepted: true })),
-    state: { nodes: {}, unreadable: {} },
-    calls: [],
-    report: {
-      verdict: 'pass',
-      remarks: (script!.sending!.mode === 'race' ? race : serial).map((title) => ({ title })),
-    },
-  }));
-  const stage: any = { base: {}, ignore: [] };
+  const tester = { program: { start: ({ probe }: any, result: object) => probe.watchScript(result) } };
+  const run = (scenario: any, { script: { sending } }: any): object => {
+    const replies = sending.order.map((example: number) => ({ example, isAccepted: true }));
+    scenario.build().nodes[0].program.start({ probe: {} }, { replies, state: { nodes: {}, unreadable: {} } });
+    const remarks = (sending.mode === 'race' ? race : serial).map((title) => ({ title }));
+    return { verdict: 'pass', violations: [], remarks };
+  };
+  const stage: any = { scenario: { build: () => ({ nodes: [tester] }) }, services: [], run, base: {}, ignore: [] };
   const search = new TrialSearch(stage, { examples: [{}, {}, {}] } as never, { generated: [], times: [] });
   expect(search.raceTogether() !== undefined).toBe(counts);
 });

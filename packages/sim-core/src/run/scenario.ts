@@ -268,7 +268,11 @@ export interface Extension {
   readonly planFields: Readonly<Record<string, JsonCheck>>;
   readonly obligations?: Obligations;
   /** Damages the system in a repetition of the run without faults. Returns warnings if the checks do not notice. */
-  findBlindChecks?(scenario: Scenario, ...run: Parameters<RunObligations>): readonly RuleFinding[];
+  findBlindChecks?(
+    scenario: Scenario,
+    report: RunReport,
+    runAgain: Parameters<RunObligations>[1],
+  ): readonly RuleFinding[];
   /** Whether nodes print lines of this kind all the time, also without faults. See `kindOfLine`. */
   isUsualLine?(plan: Plan, kind: string): boolean;
   readonly work?: PlannedWork | undefined;
@@ -299,7 +303,11 @@ export interface Obligations {
 }
 
 /** Judges a run that had neither faults nor a violation. `runAgain` repeats it with further options. */
-export type RunObligations = (report: RunReport, runAgain: (options: RunOptions) => RunReport) => readonly Obligation[];
+export type RunObligations = (
+  report: RunReport,
+  runAgain: (options: RunOptions) => RunReport,
+  scenario: Scenario,
+) => readonly Obligation[];
 
 /** A list in the plan of what one node does, and when. The shrinker removes any of its items, and moves them in time. */
 export interface PlannedWork<Item extends WorkItem = WorkItem> {

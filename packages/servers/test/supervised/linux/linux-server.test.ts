@@ -197,7 +197,9 @@ describe('a Linux program', SLOW, () => {
     const gapsAt = async (port: number): Promise<string> => {
       const scenario = scenarioOf("await ask('hello')", { port }, [restart]);
       const { report } = await run(scenario);
-      return JSON.stringify(scenario.extension!.obligations!.ofFirstRun.flatMap((find) => find(report, () => report)));
+      return JSON.stringify(
+        scenario.extension!.obligations!.ofFirstRun.flatMap((find) => find(report, () => report, scenario)),
+      );
     };
     expect(await gapsAt(7002)).toMatch(/server1 has not listened on port 7002.*server2 listens on 7000, 7001/);
     expect(await gapsAt(7000)).not.toContain('has not listened');
