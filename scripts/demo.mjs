@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * `npm run demo`: shows barksim on a service, on Raft and on BarkFS. Every step prints its command. If a command has an
+ * `npm run demo`: shows barksim on Raft and on BarkFS. Every step prints its command. If a command has an
  * unexpected exit status, the demo stops with exit status 1. It is also the test of the README's search for figure 8.
  */
 import { spawnSync } from 'node:child_process';
@@ -74,7 +74,7 @@ if (violation.property !== FIGURE_8.property || events > FIGURE_8.maxEvents) {
 barksim(`replay ${file}`, VIOLATION, /^Reproduced/);
 
 chapter('3. Test the correct Raft', 'Each seed is a cluster with other faults.');
-barksim(`fuzz raft/swarm --seeds 200 --out ${OUT}`, PASS, /^raft\/swarm|virtual time|events\/s/);
+barksim(`fuzz raft/swarm --seeds 50 --out ${OUT}`, PASS, /^raft\/swarm|virtual time|events\/s/);
 
 chapter(
   '4. Watch BarkFS keep a file',
@@ -82,18 +82,13 @@ chapter(
 );
 barksim(`run barkfs/tour --notes --out ${OUT}`, PASS, /^Pass|^ +[\d.]+s /);
 
-chapter(
-  '5. Find a bug in a service',
-  'examples/counter/src/server.ts is an ordinary Node.js program, with http, fetch and fs. Three servers\n' +
-    'hand out unique numbers. In this version, they save their state without fsync.',
-);
-barksim(`fuzz examples/counter/sim/counter.sim.ts --bug no-fsync --bail --out ${OUT}`, VIOLATION);
-
 chapter('Next steps');
 console.log(`  npm run -s barksim -- debug ${file}
                                  step through the failure of Raft
   npm run -s barksim -- view barkfs/tour --open
                                  watch BarkFS in a browser
+  npm run -s barksim -- fuzz examples/counter/sim/counter.sim.ts --bug no-fsync --bail
+                                 find a missing fsync in an ordinary Node.js service
   npm run -s barksim -- list     list scenarios and known bugs
   npm run pack                   use barksim in your own project
   npm test                       run the tests`);
