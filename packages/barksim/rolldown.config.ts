@@ -218,7 +218,7 @@ function licenseTexts(dependencies: readonly Dependency[]): string {
     .join('\n\n---\n\n');
 }
 
-function noticesIn(file: string): Plugin {
+function noticesIn(file: string): ReturnType<typeof license> {
   const plugin = license({ sourcemap: false, thirdParty: { output: { file: fileAt(file), template: licenseTexts } } });
   // The hook finds the packages of a chunk. It also returns the unchanged code, which would need a costly source map.
   const findPackages = plugin.renderChunk as (code: string, chunk: unknown) => unknown;

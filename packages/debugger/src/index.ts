@@ -29,7 +29,7 @@ export { describeTraceLine, formatTraceLines } from './rendering/trace-lines.ts'
 export { formatLatency, shortened } from './rendering/values.ts';
 export { printable, withPrintableTexts } from './rendering/printable.ts';
 export { nameRun } from './report/run-name.ts';
-export { describeFocus, storyInLines } from './report/story-text.ts';
+export { storyInLines } from './report/story-text.ts';
 export { describeFailure, type ReportOptions } from './report/violation-report.ts';
 export { wrapped } from './rendering/wrapped.ts';
 

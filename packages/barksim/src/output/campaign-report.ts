@@ -19,12 +19,12 @@ export interface SavedFailure {
 export interface HarmReport {
   readonly rule: string;
   readonly runs: number;
-  readonly found: FoundHarm | undefined;
+  readonly found: ExplainedFailure | undefined;
   /** Why the search has ended early. */
   readonly problem?: string | undefined;
 }
 
-export interface FoundHarm {
+export interface ExplainedFailure {
   /** Shrunk, if there is a `smallFile`. */
   readonly failure: Failure;
   readonly file: string | undefined;
@@ -40,8 +40,6 @@ export interface CampaignReport {
   readonly smallFiles: ReadonlyMap<string, string>;
   /** Undefined if there was no search. */
   readonly harm?: HarmReport | undefined;
-  /** The failure whose story is on the screen already. */
-  readonly told?: Failure | undefined;
   /** That of the code which has run. */
   readonly commit: Commit | undefined;
   readonly options: SeedOptions;

@@ -2,7 +2,6 @@
  * The streams of the command line. Results go to standard output, everything else to standard error. Neither
  * gets a private value.
  */
-import fs from 'node:fs';
 import { createPalette, printable, type Style } from '@barksim/debugger';
 import { maskPrivateValues } from '@barksim/wire';
 
@@ -22,8 +21,6 @@ export interface Terminal {
   readonly hasColor: boolean;
   /** Whether standard error can show a progress bar: a terminal outside of CI. */
   readonly isWatched: boolean;
-  /** Whether both streams go to the same place, such as a terminal or a log. */
-  readonly isOneStream: boolean;
   /** Whether a program can read single keys, and place text anywhere on the screen. */
   readonly hasScreen: boolean;
   /** The file that GitHub Actions shows as the job summary. */
@@ -50,7 +47,6 @@ export function createTerminal(
     errorStyle: createPalette(hasColor(stderr, env)),
     hasColor: hasColor(stdout, env),
     isWatched: stderr.isTTY === true && !isContinuousIntegration && env['TERM'] !== 'dumb',
-    isOneStream: isSameFile(stdout.fd, stderr.fd),
     hasScreen: stdin.isTTY === true && stdout.isTTY === true && env['TERM'] !== 'dumb',
     summaryFile: env['GITHUB_STEP_SUMMARY'] || undefined,
     commandName,
@@ -102,13 +98,6 @@ function hasColor(stream: NodeJS.WriteStream, env: NodeJS.ProcessEnv): boolean {
   if (isSet(env['NO_COLOR'])) return false;
   if (isSet(env['FORCE_COLOR']) && env['FORCE_COLOR'] !== '0') return true;
   return stream.isTTY === true && env['TERM'] !== 'dumb';
-}
-
-/** A stream in memory has no descriptor. On Windows, pipes have no number. */
-function isSameFile(...descriptors: readonly (number | undefined)[]): boolean {
-  // Without `bigint`, the status of a pipe stays in a buffer of Node.js, and its loader then stops following links.
-  const [one, other] = descriptors.map((each) => (each === undefined ? each : fs.fstatSync(each, { bigint: true })));
-  return one !== undefined && one.ino !== 0n && one.ino === other?.ino && one.dev === other.dev;
 }
 
 function isSet(value: string | undefined): boolean {

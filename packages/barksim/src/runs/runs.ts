@@ -7,6 +7,7 @@ import * as fuzzer from '@barksim/fuzzer';
 import * as core from '@barksim/sim-core';
 import type { CampaignOptions, CampaignResult, Replay, ShrinkOptions } from '@barksim/fuzzer';
 import type { Failure, RunOptions, RunReport, Scenario, TraceLine } from '@barksim/sim-core';
+import { failuresByTitle } from '../output/campaign-report.ts';
 
 const TRACE_WIDTH = 100;
 
@@ -57,8 +58,24 @@ export function replayWithStory(
  *
  * const { failures } = await runCampaign({ scenario, seeds: firstSeeds(500), bail: true });
  */
-export function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
-  return fuzzer.runCampaign(options, { withStory, describeTrace });
+export async function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
+  const result = await runCampaignWithoutStories(options);
+  const failures = [...result.failures];
+  for (const [first] of failuresByTitle(result)) {
+    const failure = first.failure && (await addStory(options.scenario, first.failure, options.signal));
+    failures[failures.indexOf(first)] = { ...first, failure };
+  }
+  return { ...result, failures };
+}
+
+/** For callers that shrink a failure first. The story of a long run takes many times as long as that of a small one. */
+export function runCampaignWithoutStories(options: CampaignOptions): Promise<CampaignResult> {
+  return fuzzer.runCampaign(options, describeTrace);
+}
+
+/** Returns the failure with its story. After an interruption there is no time for that, and a replay shows it. */
+export function addStory(scenario: Scenario, failure: Failure, signal?: AbortSignal): Promise<Failure> {
+  return core.callFromEventLoop(() => (signal?.aborted === true ? failure : withStory(scenario, failure)));
 }
 
 /**
@@ -76,9 +93,7 @@ export async function shrinkFailure(
   options: ShrinkOptions = {},
 ): Promise<Failure | undefined> {
   const shrunk = await fuzzer.shrinkFailure(scenario, fuzzer.adaptFailure(scenario, failure), options);
-  // After an interruption, there is no time for a story. A replay tells it.
-  if (options.signal?.aborted === true) return shrunk;
-  return shrunk && core.callFromEventLoop(() => withStory(scenario, shrunk));
+  return shrunk && addStory(scenario, shrunk, options.signal);
 }
 
 /** Formats the last lines of a run that hangs. */

@@ -23,7 +23,7 @@ import {
   describeMissingTrials,
   describeSerialRuns,
 } from '../output/tested-text.ts';
-import { runCampaign } from '../runs/runs.ts';
+import { runCampaignWithoutStories } from '../runs/runs.ts';
 import { describeFailingSeed, TEXT_WIDTH } from './failing-seed.ts';
 import { chooseSeeds, runOptions, type SeedChoice, type SimulationTest } from './options.ts';
 import { explainUsage, SimulationError } from './simulation-error.ts';
@@ -46,7 +46,7 @@ export async function checkSeeds(test: SimulationTest): Promise<void> {
   const run = explainUsage(() => runOptions(scenario, options));
   const { codeCoverage = false } = options;
   if (codeCoverage) explainUsage(() => checkCodeCoverage('codeCoverage', scenario));
-  const result = await runCampaign({
+  const result = await runCampaignWithoutStories({
     scenario,
     seeds: choice.seeds,
     namedSeeds: choice.namedSeeds,

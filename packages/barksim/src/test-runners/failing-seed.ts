@@ -7,7 +7,7 @@ import { maskPrivateValues } from '@barksim/wire';
 import { largerBudgetFor, quoted } from '../output/command-lines.ts';
 import { describeCredentials } from '../output/out-directory.ts';
 import { withCommit } from '../project/commit.ts';
-import { shrinkFailure } from '../runs/runs.ts';
+import { addStory, shrinkFailure } from '../runs/runs.ts';
 import type { SimulationTest } from './options.ts';
 
 /** Maximum number of characters in a line. */
@@ -22,12 +22,13 @@ export async function describeFailingSeed(test: SimulationTest, failure: Failure
   const { violates, shrink = true, seedLimitMillis } = test.options;
   const options = { ...(typeof shrink === 'object' && shrink), seedLimitMillis };
   const shrunk = shrink === false ? undefined : await shrinkFailure(scenario, failure, options).catch(ignoreTimeout);
+  const found = shrunk === undefined ? await addStory(scenario, failure) : failure;
   const lines = [
     `${failure.scenario} ${how}`,
     ...(violates === undefined ? [] : [`The test expects a violation of ${violates}.`]),
     '',
-    describeFailure(shrunk ?? failure, howToRepeat(failure.seed), { width: TEXT_WIDTH }),
-    saveFailure(test, failure, shrunk),
+    describeFailure(shrunk ?? found, howToRepeat(failure.seed), { width: TEXT_WIDTH }),
+    saveFailure(test, found, shrunk),
   ];
   return maskPrivateValues(lines.join('\n'));
 }

@@ -81,7 +81,7 @@ describe.skipIf(process.platform === 'win32').each(['SIGINT', 'SIGTERM'] as cons
 describe.skipIf(process.platform === 'win32')('an interrupted campaign exits with status 130', () => {
   it('and prints and saves its failures so far', async () => {
     const args = ['fuzz', ...FAILING, '--seeds', '1000000000', '--workers', '1', '--json'];
-    const ended = await interrupt(args, 'SIGINT', { after: 'The final report follows' });
+    const ended = await interrupt(args, 'SIGINT', { after: 'Saved.' });
     const { endedBy, failures } = parsed(ended);
     expect([ended.status, endedBy]).toEqual([130, 'interrupted']);
     expect(filesIn('barksim-failures')).toContain(path.basename(failures[0].file));

@@ -166,18 +166,6 @@ it('lists harm first, then checks, then built-in rules by severity', () => {
 });
 
 it.each([
-  ['a few more events', failureWith({}, { eventIndex: 111 }), false],
-  ['many more events', failureWith({}, { eventIndex: 112 }), true],
-  ['another seed', failureWith({ seed: '8' }), true],
-  ['another property', failureWith({}, { property: 'sent' }), true],
-  ['more faults', failureWith({ plan: { faults: [{ kind: 'crash' }] } }), true],
-])('a second story is shown only if it adds something: the first had %s', (_what, told, isShown) => {
-  expect(report({ failures: [FOUND] }, { told }).text).toContain(
-    isShown ? 'seen      twice' : '  Its story is above.\n',
-  );
-});
-
-it.each([
   [{ problem: 'too slow\ndetails' }, 'stopped after 5 runs, and the rule is still broken.\ntoo slow\n\n'],
   [{ found: { failure: failureWith({}, { harm: 'loss' }) } }, 'Replay: barksim run shop --seed 7 --only-harm\n'],
 ])('the search for harm is in the text and in the JSON (%#)', (search, text) => {
@@ -196,8 +184,6 @@ it('the early report has one story, and the first seed and file of each finding'
     early.addFile('paid', `${seed}.json`);
   }
   early.update({ seedsRun: 9 } as never);
-  expect(early.tell(failureWith(), '7.json')).toContain('barksim replay 7.json');
-  expect(early.tell(failureWith(), '8.json')).toBeUndefined();
   expect(early.summarize()).toMatchInlineSnapshot(`
     "shop: 1 finding in 9 seeds (interrupted)
     Seed 7 fails: paid

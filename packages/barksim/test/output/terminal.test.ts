@@ -1,16 +1,13 @@
-import fs from 'node:fs';
-import path from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
-import { workingDirectory } from '../../../../test-kit.ts';
+import { expect, it } from 'vitest';
 import { withCheckedOutput } from '../../src/cli/checked-output.ts';
 import { forOnboarding } from '../../src/cli/onboarding-terminal.ts';
-import { createTerminal, printHarnessError } from '../../src/output/terminal.ts';
+import { printHarnessError } from '../../src/output/terminal.ts';
 import { take, terminalWith } from '../support/made-up-results.ts';
 
 const TTY = { isTTY: true };
 
 it.each([
-  [{}, {}, { width: 100, hasColor: false, isWatched: false, hasScreen: false, isOneStream: false }],
+  [{}, {}, { width: 100, hasColor: false, isWatched: false, hasScreen: false }],
   [TTY, { CI: '', NO_COLOR: '' }, { hasColor: true, isWatched: true, hasScreen: true }],
   [TTY, { CI: '1', NO_COLOR: '1' }, { hasColor: false, isWatched: false, hasScreen: true }],
   [TTY, { TERM: 'dumb' }, { hasColor: false, isWatched: false, hasScreen: false }],
@@ -18,18 +15,6 @@ it.each([
   [{ columns: 200 }, { FORCE_COLOR: '1' }, { width: 140, hasColor: true }],
 ])('streams with %j and the variables %j give %j', (stream, env, expected) => {
   expect(terminalWith(stream, env)).toMatchObject(expected);
-});
-
-it.each([
-  ['output', true],
-  ['errors', false],
-])('two descriptors are one stream only if they lead to one file: output and %s', (other, isOneStream) => {
-  const [stdout, stderr] = ['output', other].map((name) => {
-    const fd = fs.openSync(path.join(workingDirectory(), name), 'w');
-    onTestFinished(() => fs.closeSync(fd));
-    return { fd };
-  });
-  expect(createTerminal({ stdin: {}, stdout, stderr } as never, {}, '')).toMatchObject({ isOneStream });
 });
 
 it.each([

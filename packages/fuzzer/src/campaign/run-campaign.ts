@@ -9,7 +9,7 @@
  * A time budget or an interruption changes only the number of seeds.
  */
 import { performance } from 'node:perf_hooks';
-import { callFromEventLoop, NO_FAULTS, type Failure, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, NO_FAULTS, type Scenario } from '@barksim/sim-core';
 import { divergenceWithoutDetails } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 import type { ColdRun } from '../seeds/cold-run.ts';
@@ -80,13 +80,6 @@ export interface CampaignOptions {
   readonly onProgress?: (progress: CampaignProgress) => void;
 }
 
-/** Puts the findings of a campaign into words. Without it, they have no stories and no traces. */
-export interface CampaignTeller {
-  /** Called for the first failure of each title. */
-  readonly withStory: (scenario: Scenario, failure: Failure) => Failure;
-  readonly describeTrace: DescribeTrace;
-}
-
 export interface CampaignProgress {
   /** The work in progress: listing the named seeds, running them, or running the numbered ones. */
   readonly stage: 'listing' | 'named' | 'numbered';
@@ -101,18 +94,17 @@ export interface CampaignProgress {
 
 /**
  * Runs a scenario with many seeds: at least one, unless it is interrupted. Throws if a seed cannot run, or if a worker
- * fails.
+ * fails. The failures have no stories. `describeTrace` formats the last lines of a run that hangs.
  */
-export async function runCampaign(options: CampaignOptions, teller?: CampaignTeller): Promise<CampaignResult> {
+export async function runCampaign(options: CampaignOptions, describeTrace?: DescribeTrace): Promise<CampaignResult> {
   checkSeeds(options.seeds);
-  const result = await new Campaign(options, teller).run();
+  const result = await new Campaign(options, describeTrace).run();
   if (options.returnsBroken !== true) rejectBrokenSeed(options.scenario, result.broken);
   return options.isShard === true ? result : withCampaignGaps(options.scenario, result);
 }
 
 class Campaign {
   readonly #options: CampaignOptions;
-  readonly #teller: CampaignTeller | undefined;
   readonly #runner: BatchRunner;
   readonly #verifier: Verifier | undefined;
   /** Fingerprints of the seeds that run in a child process at the end. */
@@ -137,11 +129,10 @@ class Campaign {
   #nextToAdd = 0;
   #endedBy: CampaignEnd | undefined = undefined;
 
-  constructor(options: CampaignOptions, teller: CampaignTeller | undefined) {
+  constructor(options: CampaignOptions, describeTrace: DescribeTrace | undefined) {
     this.#options = options;
-    this.#teller = teller;
     const { scenario, runner, workers, seedLimitMillis } = options;
-    const run = seedLimitMillis === undefined ? undefined : runSeedWithin(seedLimitMillis, teller?.describeTrace);
+    const run = seedLimitMillis === undefined ? undefined : runSeedWithin(seedLimitMillis, describeTrace);
     this.#runner =
       runner ??
       (workers === undefined ? new InlineRunner(scenario, run) : new PoolRunner(workers, !hasCostlyRuns(scenario)));
@@ -338,8 +329,7 @@ class Campaign {
     const options = failing.isStrict ? { ...run, strict: true } : run;
     const { failure, divergence } = examineFailure(scenario, seed, options, failing);
     if (divergence !== undefined && !this.#hasMismatch(seed)) this.#totals.nondeterministic.push({ seed, divergence });
-    const told = examined === 0 ? failure && this.#teller?.withStory(scenario, failure) : undefined;
-    this.#report({ ...found, failure: told ?? failure });
+    this.#report({ ...found, failure });
   }
 
   #addNondeterministic(seed: string, isInChildProcess = false): void {

@@ -1,7 +1,7 @@
 /** Reports a campaign as text: the first failure, figures, what was tested, and all failures by title. */
-import { describeFailure, describeFocus, printable, wrapped } from '@barksim/debugger';
+import { describeFailure, printable, wrapped } from '@barksim/debugger';
 import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, verdictOf, type CampaignResult } from '@barksim/fuzzer';
-import { countFaults, IGNORED, titleOf, type Failure } from '@barksim/sim-core';
+import { IGNORED, titleOf } from '@barksim/sim-core';
 import {
   failuresByTitle,
   gapsLine,
@@ -33,8 +33,6 @@ import { faultTable, withoutFaults } from './fault-table.ts';
 import { describeHarm } from './harm-text.ts';
 
 export const SHOWN_PER_TITLE = 3;
-/** A run with as many faults is worth a second story only with less than this share of the events. */
-const SMALLER_SHARE = 0.9;
 
 export const textReporter: CampaignReporter = {
   isDocument: false,
@@ -140,32 +138,10 @@ function firstFailure(terminal: Terminal, report: CampaignReport): string {
     .find(({ failure }) => failure !== undefined);
   if (first?.failure === undefined) return '';
   const file = report.files.get(keyOfFailure(first));
-  const { told } = report;
   const command = reproduceLine(terminal, report, first);
   return [
-    told !== undefined && isNearlyEqual(first.failure, told)
-      ? referToStory(terminal, first.failure, command)
-      : describeFailure(first.failure, command, terminal),
+    describeFailure(first.failure, command, terminal),
     ...(file === undefined ? [] : shrinkFurtherLines(terminal, file, first.failure)),
-  ].join('\n');
-}
-
-function isNearlyEqual(failure: Failure, told: Failure): boolean {
-  return (
-    failure.failingSeed?.seed === told.seed &&
-    titleOf(failure.violation) === titleOf(told.violation) &&
-    countFaults(failure.plan) === countFaults(told.plan) &&
-    failure.violation.eventIndex >= SMALLER_SHARE * told.violation.eventIndex
-  );
-}
-
-function referToStory({ style }: Terminal, { violation, foundIn, story }: Failure, command: string): string {
-  return [
-    `${style.bad('Violation')} ${style.strong(printable(titleOf(violation)))}`,
-    `  Its story is above.${foundIn === undefined ? '' : ' Shrinking has found no run that is much smaller.'}`,
-    // Its events may have other numbers than those above.
-    ...(story?.focus === undefined ? [] : [`  In the saved run, look at ${describeFocus(story)}.`]),
-    `${style.strong('Replay:')} ${command}`,
   ].join('\n');
 }
 

@@ -1,7 +1,7 @@
 /** Reports whether a broken rule leads to harm. */
 import { describeFailure, printable, wrapped } from '@barksim/debugger';
 import { HARMS } from '@barksim/sim-core';
-import type { CampaignReport, FoundHarm } from '../../output/campaign-report.ts';
+import type { CampaignReport, ExplainedFailure } from '../../output/campaign-report.ts';
 import { replayLine, runLine } from '../../output/command-lines.ts';
 import { counted } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
@@ -28,7 +28,11 @@ export function describeHarm(terminal: Terminal, report: CampaignReport): string
 }
 
 /** Returns the command that runs the harm again, as it was found. */
-export function harmLine(terminal: Terminal, { result, options }: CampaignReport, { failure }: FoundHarm): string {
+export function harmLine(
+  terminal: Terminal,
+  { result, options }: CampaignReport,
+  { failure }: ExplainedFailure,
+): string {
   const { liveness: _liveness, strict: _strict, ...shared } = options;
   return runLine(terminal, result.scenario, failure.failingSeed!.seed, { ...shared, onlyHarm: true });
 }

@@ -1,7 +1,6 @@
-/** Reports the violations of a campaign, and the story of the first one, ahead of shrinking, which may take minutes. */
-import { describeFailure, printable, wrapped } from '@barksim/debugger';
+/** Announces a campaign's violations and their files at once, because the final report may take minutes. */
+import { printable, wrapped } from '@barksim/debugger';
 import type { CampaignProgress, SeedOptions, ViolatingSeed } from '@barksim/fuzzer';
-import type { Failure } from '@barksim/sim-core';
 import { replayLine, runLine } from '../../output/command-lines.ts';
 import { counted } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
@@ -14,7 +13,6 @@ export class EarlyReport {
   readonly #violations = new Map<string, string>();
   readonly #files = new Map<string, string>();
   #seedsRun = 0;
-  #told: Failure | undefined;
 
   constructor(terminal: Terminal, scenario: string, options: SeedOptions) {
     this.#terminal = terminal;
@@ -36,23 +34,11 @@ export class EarlyReport {
     return text;
   }
 
-  /** The failure whose story `tell` has returned. */
-  get told(): Failure | undefined {
-    return this.#told;
-  }
-
-  /** Returns the story to print now, or undefined if a failure has been told already. */
-  tell(failure: Failure, file: string | undefined): string | undefined {
-    if (this.#told !== undefined) return undefined;
-    this.#told = failure;
-    const terminal = this.#terminal;
-    const options = { style: terminal.errorStyle, width: terminal.width, showsFingerprint: false };
-    const report = describeFailure(failure, file && replayLine(terminal, file), options);
-    return `\n${report}\n\nThat's the run as barksim found it. The final report follows.\n`;
-  }
-
-  addFile(title: string, file: string): void {
-    if (!this.#files.has(title)) this.#files.set(title, file);
+  /** Returns the line to print now, or undefined if the title has a file already. */
+  addFile(title: string, file: string): string | undefined {
+    if (this.#files.has(title)) return undefined;
+    this.#files.set(title, file);
+    return `  Saved. To see what happened: ${replayLine(this.#terminal, file)}`;
   }
 
   update({ seedsRun }: CampaignProgress): void {

@@ -3,8 +3,8 @@ import os from 'node:os';
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
-import { ignoreTimeout, isTimeoutError, UsageError } from '@barksim/project';
-import { callFromEventLoop, NO_FAULTS, titleOf, type Failure } from '@barksim/sim-core';
+import { isTimeoutError, UsageError } from '@barksim/project';
+import { callFromEventLoop, NO_FAULTS, titleOf } from '@barksim/sim-core';
 import {
   describeError,
   describeFileError,
@@ -12,6 +12,7 @@ import {
   findUnshrunkFailures,
   firstSeeds,
   groupSavedFailures,
+  hasCostlyRuns,
   identifyCampaign,
   keyOfFailure,
   SEED_LIMIT_MILLIS,
@@ -44,9 +45,9 @@ import { printError, printHarnessError, printProblem } from '../../output/termin
 import { isUnknownScenario, type Catalog } from '../../project/catalog.ts';
 import { currentCommit } from '../../project/commit.ts';
 import { replaySavedFile } from '../../runs/replay-saved-file.ts';
-import { runCampaign } from '../../runs/runs.ts';
-import { saveShrunk, shrinkWithProgress } from '../shrink.ts';
+import { runCampaignWithoutStories } from '../../runs/runs.ts';
 import { EarlyReport } from './early-report.ts';
+import { explainFailure, type ExplainOptions } from './explain-failure.ts';
 import { findHarm } from './harm.ts';
 
 const DEFAULT_SEEDS = 1_000;
@@ -182,16 +183,19 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
     return EXIT.harness;
   }
   const isSaved = await callFromEventLoop(() => saveShard(plan, result, files));
-  const { failures, smallFiles } = await shrinkFirstFailures(plan, result, saved, files);
-  const limits = { out: plan.out, seedLimitMillis: args['seed-time'], signal: plan.signal };
-  const harm = mayRunAgain(plan, result) ? await findHarm(terminal, scenario, result, limits) : undefined;
+  const { out, signal } = plan;
+  const seedLimitMillis = args['seed-time'];
+  // A smaller run of a nondeterministic scenario would not fail again.
+  const shrinks = args.shrink && result.nondeterministic.length === 0;
+  const explaining = { terminal, scenario, out, shrinks, seedLimitMillis, signal };
+  const { failures, smallFiles } = await explainFirstFailures({ result, saved, files }, explaining);
+  const harm = shrinks && !signal.aborted ? await findHarm(result, explaining) : undefined;
   const campaign = {
     result: { ...result, failures },
     saved,
     files,
     smallFiles,
     harm,
-    told: terminal.isOneStream ? early.told : undefined,
     commit,
     options,
     workers: plan.workers,
@@ -269,14 +273,12 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
     timeBudgetMillis,
     hasFirstRun: args.bug === undefined,
   });
-  const reportsAtOnce = args.bail === true && !args.shrink;
   const save = (found: CampaignFailure): void => {
     const file = found.failure && saveFailure(terminal, plan.out, found.failure);
-    const story = reportsAtOnce ? undefined : found.failure && early.tell(found.failure, file);
-    if (story !== undefined) progress.print(story);
     if (file === undefined) return;
     files.set(keyOfFailure(found), file);
-    early.addFile(found.title, file);
+    const text = early.addFile(found.title, file);
+    if (text !== undefined) progress.print(text);
     plan.leaveSummary(early.summarize());
   };
   const onFewerWorkers = (count: number): void => {
@@ -286,7 +288,7 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
   const seedLimitMillis = args['seed-time'] ?? SEED_LIMIT_MILLIS;
   const pool = { count: workers, catalogUrl, seedLimitMillis, ...(args.workers === undefined && { onFewerWorkers }) };
   return withProgress(progress, (showProgress) =>
-    runCampaign({
+    runCampaignWithoutStories({
       scenario,
       seeds,
       isShard: shard !== undefined,
@@ -314,43 +316,25 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
   );
 }
 
-/** Whether to look for smaller runs, and for harm. Such a run of a nondeterministic scenario would not fail again. */
-function mayRunAgain({ args, signal }: FuzzPlan, result: CampaignResult): boolean {
-  return args.shrink && !signal.aborted && result.nondeterministic.length === 0;
-}
-
 /**
- * Replaces the first failure of each finding with a smaller one, which is saved beside it. Skips the finding of a
- * saved failure, because that is small already.
+ * Replaces the first failure of each finding with one that has a story. Does not shrink the finding of a saved failure,
+ * because that is small already.
  */
-async function shrinkFirstFailures(
-  plan: FuzzPlan,
-  result: CampaignResult,
-  saved: readonly SavedFailure[],
-  files: ReadonlyMap<string, string>,
+async function explainFirstFailures(
+  { result, saved, files }: Pick<CampaignReport, 'result' | 'saved' | 'files'>,
+  options: ExplainOptions,
 ): Promise<Pick<CampaignResult, 'failures'> & Pick<CampaignReport, 'smallFiles'>> {
+  const failures = [...result.failures];
   const smallFiles = new Map<string, string>();
-  const shrunk = new Map<string, Failure>();
-  const { terminal, scenario, args, signal } = plan;
-  if (!mayRunAgain(plan, result)) return { failures: result.failures, smallFiles };
   const known = saved.map(({ failure }) => failure && titleOf(failure.violation));
   for (const [first] of failuresByTitle(result)) {
-    const [{ title, failure }, key] = [first, keyOfFailure(first)];
-    const file = files.get(key);
-    if (failure === undefined || file === undefined || signal.aborted || known.includes(title)) continue;
-    const small = await shrinkWithProgress(terminal, scenario, failure, {
-      seedLimitMillis: args['seed-time'],
-      signal,
-    }).catch(ignoreTimeout);
-    const smallFile = small && saveShrunk(terminal, file, small);
-    if (smallFile === undefined) continue;
-    shrunk.set(key, small as Failure);
-    smallFiles.set(key, smallFile);
+    if (first.failure === undefined) continue;
+    const key = keyOfFailure(first);
+    const shrinks = options.shrinks && !known.includes(first.title);
+    const { failure, smallFile } = await explainFailure(first.failure, files.get(key), { ...options, shrinks });
+    failures[failures.indexOf(first)] = { ...first, failure };
+    if (smallFile !== undefined) smallFiles.set(key, smallFile);
   }
-  const failures = result.failures.map((each) => ({
-    ...each,
-    failure: shrunk.get(keyOfFailure(each)) ?? each.failure,
-  }));
   return { failures, smallFiles };
 }
 
@@ -360,12 +344,14 @@ async function writePages(
   { result, files, smallFiles, harm }: Pick<CampaignReport, 'result' | 'files' | 'smallFiles' | 'harm'>,
 ): Promise<void> {
   const { terminal } = plan;
+  // With processes, the run as found would take most of the time. `view` still shows both.
+  const runsPerPage = hasCostlyRuns(plan.scenario) ? 1 : 2;
   const named = failuresByTitle(result).flatMap((failures) => failures.slice(0, SHOWN_PER_TITLE));
   const saved = named.map(keyOfFailure).map((key) => ({ file: files.get(key), smallFile: smallFiles.get(key) }));
   for (const { file, smallFile } of [...saved, ...(harm?.found ? [harm.found] : [])]) {
     if (file === undefined || plan.signal.aborted) continue;
     try {
-      const shown = [smallFile ?? [], file].flat() as [string];
+      const shown = [smallFile ?? [], file].flat().slice(0, runsPerPage) as [string];
       writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown));
     } catch (error) {
       printError(terminal, printable(`barksim: cannot write a page beside ${file}: ${describeError(error)}`));

@@ -1,4 +1,4 @@
-/** A failing campaign prints its story at once, and leaves a command for a teammate. */
+/** A failing campaign announces its file at once, and leaves a command for a teammate. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -15,18 +15,12 @@ function commitIn(folder: string): string {
   return inShell(`${script} && git rev-parse HEAD`).stdout.trim();
 }
 
-describe('the story of the run as found', () => {
-  it('goes to standard error before the final report, which is complete without it', async () => {
-    const { stdout, stderr } = await barksim(CAMPAIGN);
-    expect(stderr).toMatch(/What happened.*That's the run as barksim found it/s);
-    expect(stdout).toContain('What happened');
-    expect((stderr + stdout).match(/fingerprint/g)).toHaveLength(1);
-  });
-
-  it('is not repeated on the same stream', () => {
-    const { stdout } = inShell(`$BARKSIM ${CAMPAIGN.join(' ')} 2>&1`);
-    expect(stdout.match(/What happened|Its story is above/g)).toEqual(['What happened', 'Its story is above']);
-  });
+it('a failure is announced with its file, and only the final report has its story', async () => {
+  const { stdout, stderr } = await barksim(CAMPAIGN);
+  const [, file] = /^Seed 0 fails: .*Saved\. To see what happened: barksim replay (\S+)/ms.exec(stderr)!;
+  expect(stderr).not.toContain('What happened');
+  expect(stdout.match(/What happened/g)).toHaveLength(1);
+  expect(JSON.parse(readProjectFile(file!))).toHaveProperty('story');
 });
 
 it('a pass has a few lines, and its tables only with --details', async () => {
