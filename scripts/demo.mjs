@@ -12,7 +12,7 @@ const MAIN = path.join(WORKSPACE_ROOT, 'packages', 'barksim', 'bundle', 'main.js
 const OUT = 'barksim-failures/demo';
 const HAS_COLOR = process.stdout.isTTY === true && !process.env.NO_COLOR;
 
-const FIGURE_8 = { property: 'raft/state-machine-safety', maxEvents: 150 };
+const FIGURE_8 = { property: 'raft/state-machine-safety', maxEvents: 150, maxFaults: 4 };
 
 /** Exit statuses of barksim. */
 const [PASS, VIOLATION] = [0, 1];
@@ -65,10 +65,10 @@ barksim(`fuzz raft/swarm --bug R1 --only-harm --bail --out ${OUT}`, VIOLATION);
 chapter('2. Replay the failure', 'The command prints the same report again, and then:');
 const name = fs.readdirSync(path.join(WORKSPACE_ROOT, OUT)).find((each) => /^raft.*\.small\.json$/.test(each));
 const file = `${OUT}/${name}`;
-const { violation, events } = JSON.parse(fs.readFileSync(path.join(WORKSPACE_ROOT, file), 'utf8'));
-if (violation.property !== FIGURE_8.property || events > FIGURE_8.maxEvents) {
-  const expected = `${FIGURE_8.property} within ${FIGURE_8.maxEvents} events`;
-  console.error(`Expected to violate ${expected}, but found ${violation.property} after ${events}.`);
+const { violation, events, plan } = JSON.parse(fs.readFileSync(path.join(WORKSPACE_ROOT, file), 'utf8'));
+const faults = plan.faults.length + (plan.interventions?.length ?? 0);
+if (violation.property !== FIGURE_8.property || events > FIGURE_8.maxEvents || faults > FIGURE_8.maxFaults) {
+  console.error('Expected figure 8', FIGURE_8, 'but found', { property: violation.property, events, faults });
   process.exit(1);
 }
 barksim(`replay ${file}`, VIOLATION, /^Reproduced/);

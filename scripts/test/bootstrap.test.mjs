@@ -128,7 +128,7 @@ describe('a build', () => {
     const options = { cwd: WORKSPACE_ROOT, env: { ...process.env, TURBO_TELEMETRY_DISABLED: '1' }, maxBuffer: 2 ** 26 };
     /** @type {{ tasks: { directory: string, inputs: object }[] }} */
     const { tasks } = JSON.parse(
-      String(spawnSync(process.execPath, [turbo, 'build', '--filter=barksim', '--dry=json'], options).stdout),
+      String(spawnSync(process.execPath, [turbo, 'build', '--filter=barkfs', '--dry=json'], options).stdout),
     );
     const inputs = tasks.flatMap((task) => Object.keys(task.inputs).map((file) => path.join(task.directory, file)));
     const isInput = (/** @type {string} */ folder) => inputs.some((file) => file.startsWith(path.normalize(folder)));

@@ -32,10 +32,8 @@ const scenario = defineScenario({
 it('a campaign waits once, and reports and tells the failure of the complete run', async () => {
   const { events, fingerprint, violations } = runSeed(scenario, 'no-faults');
   executedTicks = 0;
-  const { failures, nondeterministic } = await runCampaign(
-    { scenario, seeds: firstSeeds(1), checksSample: false },
-    { withStory, describeTrace: () => [] },
-  );
+  const { failures, nondeterministic } = await runCampaign({ scenario, seeds: firstSeeds(1), checksSample: false });
+  withStory(scenario, failures[0]!.failure!);
   expect(executedTicks).toBeLessThan(1.2 * events);
   expect(nondeterministic).toEqual([]);
   expect(failures[0]!.failure).toMatchObject({ events, fingerprint, violation: violations[0] });

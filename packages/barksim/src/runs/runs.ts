@@ -68,7 +68,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   return { ...result, failures };
 }
 
-/** For callers that shrink a failure first. The story of a long run takes many times as long as that of a small one. */
+/** Runs a campaign for callers that shrink first, because a small run's story takes much less time. */
 export function runCampaignWithoutStories(options: CampaignOptions): Promise<CampaignResult> {
   return fuzzer.runCampaign(options, describeTrace);
 }

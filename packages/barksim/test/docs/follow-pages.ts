@@ -96,6 +96,9 @@ function withinBudget(line: string): string {
   return PASSING_CAMPAIGN.test(line) && !IS_NIGHTLY ? `${line} --shard 1/4` : line;
 }
 
+/** The same for the tests on a page. Eight seeds are enough to find each bug that they expect. */
+const TEST_BUDGET = IS_NIGHTLY ? {} : { BARKSIM_SEEDS: '8' };
+
 const SHOP_FILES = ['src/shop.ts', 'sim/bank.ts', 'sim/shop.sim.ts'];
 /** Three pages start with the same search. It runs once for each version of the shop's files. */
 const shopSearches = new Map<string, { ended: EndedCommand; failures: Record<string, string> }>();
@@ -123,7 +126,7 @@ async function run(line: string, input = '', nodeOptions: readonly string[] = []
   if (/^(node|kill) /.test(line)) return runInShell(line);
   const [runner, program, ...args] = line.replace(/ +#.*/, '').split(' ') as [string, string, ...string[]];
   expect(runner, `${line}: a page can run only npx, npm install, npm init, go build, node and kill`).toBe('npx');
-  const env = { PATH: process.env['PATH'], NO_COLOR: '1', ...(!IS_NIGHTLY && { BARKSIM_SEEDS: '8' }) };
+  const env = { PATH: process.env['PATH'], NO_COLOR: '1', ...TEST_BUDGET };
   const options = { cwd: workingDirectory(), env, input, encoding: 'utf8' } as const;
   if (program === 'vitest') args.push('--config', VITEST_CONFIG);
   // `--verify` replaces global functions before anything else is loaded.

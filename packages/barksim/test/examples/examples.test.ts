@@ -51,7 +51,7 @@ it('the protocols survive all faults, and their bugs are found', SLOW, () => {
 
 it("the counter's own tests pass", SLOW, () => {
   copyExample('counter');
-  // Before a merge, the next test has the other bug, and `npm run compare-nodes` fuzzes the correct counter.
+  // Before a merge, the next test covers the other bug, and `npm run compare-nodes` fuzzes the correct counter.
   const ended = IS_NIGHTLY ? runVitest([]) : runVitest(['-t', 'a leader must ask'], { BARKSIM_SEED: SEED });
   expect(ended).toMatchObject({ status: 0, output: expect.stringMatching(/Tests +\d+ passed/) });
 });

@@ -177,7 +177,7 @@ it.each([
   });
 });
 
-it('the early report has one story, and the first seed and file of each finding', () => {
+it('the early report has the first seed and file of each finding', () => {
   const early = new EarlyReport(terminalWith(), 'shop', {});
   for (const seed of ['7', '8']) {
     early.addViolation({ seed, title: 'paid', seen: 'twice\na long diff', isStrict: true } as never);

@@ -159,6 +159,7 @@ describe('credentials', () => {
     expect(replayed.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
     expect(replayed.stdout).toContain('creates ****');
     const files = filesIn('out').map((name) => (name.endsWith('.html') ? contentOfPage : String)(read(`out/${name}`)));
+    expect(files.find((text) => text.includes('Smallest run'))).not.toContain('Run as found');
     for (const text of [found.stdout, replayed.stdout, ...files])
       expect(text.match(new RegExp(`.{0,80}(${PIECES.source}).{0,20}`))?.[0]).toBeUndefined();
   });

@@ -76,7 +76,7 @@ function mergeResults(shards: readonly CampaignResult[]): CampaignResult {
   return totals.result(shards[0]!.scenario, endedBy, Math.max(...shards.map(({ wallMillis }) => wallMillis)));
 }
 
-/** Each shard has told the story of its first failure of a title. Keeps the first one of all. */
+/** Each shard's first failure of a title has a story, unless it was shrunk. Keeps the first one of all. */
 function withFirstStories(failures: readonly CampaignFailure[]): CampaignFailure[] {
   const told = new Set<string>();
   return failures.map((found) => {

@@ -75,7 +75,7 @@ export interface CampaignOptions {
   readonly signal?: AbortSignal;
   /** Called for each violation, in seed order, before its seed runs again. */
   readonly onViolation?: (violation: ViolatingSeed) => void;
-  /** Called for each failure, in seed order. */
+  /** Called for each failure, in seed order. The failure has no story yet. */
   readonly onFailure?: (failure: CampaignFailure) => void;
   readonly onProgress?: (progress: CampaignProgress) => void;
 }

@@ -36,7 +36,7 @@ it.each([
 ])('the master of G1 %s', (_claim, message, sentCount) => {
   const correct: any = { onTimer: (_state: unknown, _timer: unknown, host: any) => host.send(1, message) };
   const master = barkfsZoo.find(({ id }) => id === 'G1')!.wrapMaster!(correct);
-  const send = vi.fn();
+  const send = vi.fn<(to: number, message: any) => void>();
   master.onTimer({ machine: { chunks: new Map([[1, {}]]) } } as never, {} as never, { send } as never);
   expect(send).toHaveBeenCalledTimes(sentCount);
 });

@@ -1,4 +1,4 @@
-/** Follows an SQL server's sessions. The server is a script. */
+/** Follows a SQL server's sessions. The server is a script. */
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { encodeLogin, encodeMessage } from '@barksim/wire/postgres';

@@ -104,7 +104,7 @@ describe('processes', () => {
   ])('are judged by a longer run, in which a client %s', (_what, later, text) => {
     const runAgain = vi.fn<() => any>(() => reportOf(later));
     expect(gapsIn(rules.findUnfinished(reportOf({ processes }), runAgain, {}))).toEqual(gapWith(text));
-    const waiver = { disabledRules: ['process/finishes'] };
+    const waiver = { disabledRules: ['process/finishes'] } as const;
     expect(rules.findUnfinished(reportOf({ processes }), () => expect.unreachable('a run'), waiver)).toEqual([]);
     expect(runAgain).toHaveBeenCalledWith({ untilMicros: 70 * SECOND, maxEvents: 10_600 });
   });

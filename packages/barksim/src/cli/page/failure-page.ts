@@ -1,6 +1,6 @@
 /** The HTML page of a failure, or of any seed. */
 import { nameRun, withStory } from '@barksim/debugger';
-import { adaptFailure, readFailureFile, withUsableTapes, type SeedOptions } from '@barksim/fuzzer';
+import { adaptFailure, hasCostlyRuns, readFailureFile, withUsableTapes, type SeedOptions } from '@barksim/fuzzer';
 import {
   callFromEventLoop,
   failureOf,
@@ -54,7 +54,9 @@ export function renderFailurePage(
       command: replayLine(terminal, file),
       load() {
         const failure = withUsableTapes(found.scenario, saved);
-        const needsStory = failure.story === undefined ? position === 0 : hasMovedLines(found, failure, file);
+        // A browser cannot find lines of code, so a run that it executes needs a saved story.
+        const wantsStory = position === 0 || !hasCostlyRuns(found.scenario);
+        const needsStory = failure.story === undefined ? wantsStory : hasMovedLines(found, failure, file);
         return savedRunOf(needsStory ? withStory(found.scenario, failure) : failure);
       },
     };

@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { linkPackages, workingDirectory } from '../../../../../test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
-import { barksim } from '../../support/run-barksim.ts';
+import { barksim, failureFilesIn } from '../../support/run-barksim.ts';
 import { RealEditor } from './real-editor.ts';
 
 const ROOT = fileURLToPath(new URL('../../../../..', import.meta.url));
@@ -107,6 +107,7 @@ it("goes back to the faulty line of the guide's Raft, and to the racing transact
   installPackages();
   const raftFailure = await saveFailure('my-raft', 'fuzz-your-raft');
   const ordersFailure = await saveFailure('orders', 'databases');
+  expect(failureFilesIn('sim/failures')).toHaveLength(2);
   const editor = await RealEditor.open(context);
   await goBackToFaultyLineAndSender(editor, raftFailure);
   await editor.stopDebugging();

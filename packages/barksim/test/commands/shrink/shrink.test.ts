@@ -49,6 +49,9 @@ describe('fuzz', () => {
     const [first, second] = parsed(await barksim(campaign)).failures;
     expect(first.smallFile).toBe(first.file.replace('.json', '.small.json'));
     expect(second.smallFile).toBeNull();
+    const hasStory = (file: string): boolean => 'story' in JSON.parse(readProjectFile(file));
+    expect([first.file, first.smallFile].map(hasStory)).toEqual([false, true]);
+    expect((await barksim(['replay', first.file])).stdout).toContain('What happened');
     const [unshrunk] = parsed(await barksim([...campaign, '--no-shrink'])).failures;
     expect(unshrunk.smallFile).toBeNull();
   });
