@@ -81,7 +81,7 @@ async function typecheck() {
   // Without --only, turbo would restore the build from its cache, while other steps of `.ci/run` are using it.
   const { status } = await runTurbo(
     root,
-    'run typecheck typecheck-scripts --only --output-logs=errors-only',
+    'run typecheck typecheck-scripts --only --concurrency=100% --output-logs=errors-only',
     'inherit',
   );
   return status;
