@@ -10,7 +10,7 @@ import {
 
 /** Returns the nodes with a check of what they send. Nodes of only one kind need none. */
 export function refuseForeignMessages(nodes: NodeSpec[]): NodeSpec[] {
-  const kinds = nodes.map(({ program }) => nodeKindOf(program));
+  const kinds = [...new Set(nodes.map(({ program }) => nodeKindOf(program)))];
   const checked = (program: AnyProgram): AnyProgram => {
     if (kinds.every((kind) => kind.protocolAdvice === undefined || kind === nodeKindOf(program))) return program;
     return withWrappedHost(program, (host) => ({

@@ -149,17 +149,31 @@ export function compileProgram(
   };
 }
 
+const LIST_PEERS = Symbol('lists the peers');
+
+interface LazyNode extends Omit<Node, 'peers'> {
+  [LIST_PEERS](): readonly NodeId[];
+}
+
+/** The peer lists of a large cluster would fill the memory. All nodes share this getter, or V8 would make them slow. */
+const LAZY_PEERS: PropertyDescriptor = {
+  enumerable: true,
+  get(this: LazyNode) {
+    return this[LIST_PEERS]();
+  },
+};
+
 function createNode(host: Host, group: string, roster: Roster, timers: object): Node {
   const { id, clock, random, disk, probe, history } = host;
   const { names, groups } = roster;
   const members = groups[group] as readonly NodeId[];
-  const peers = members.filter((member) => member !== id);
+  let peers: readonly NodeId[] | undefined;
   const timerOf = (type: string | Typed, data: unknown): NamedTimer => {
     if (typeof type === 'object' && type !== null) return timerOf(type.type, type);
     if (!Object.hasOwn(timers, type)) checkName(type, Object.keys(timers), `timer '${type}' in \`timers\` of ${group}`);
     return data === undefined ? { type } : { type, data };
   };
-  return {
+  const node: LazyNode = {
     id,
     clock,
     random,
@@ -167,7 +181,7 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
     probe,
     history,
     name: names[id] as string,
-    peers,
+    [LIST_PEERS]: () => (peers ??= members.filter((member) => member !== id)),
     majority: (members.length >> 1) + 1,
     group(name) {
       if (!Object.hasOwn(groups, name)) checkName(name, Object.keys(groups), `group '${name}' in node.group()`);
@@ -187,7 +201,7 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
       else for (const each of to) host.sendWhenDurable(each, message);
     },
     sendToPeers(message) {
-      for (const peer of peers) host.send(peer, message);
+      for (const member of members) if (member !== id) host.send(member, message);
     },
     sendToGroup(message) {
       for (const member of members) host.send(member, message);
@@ -199,4 +213,5 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
     cancelTimer: (timer) => host.cancelTimer(timer),
     exit: (code) => host.exit(code),
   };
+  return Object.defineProperty(node, 'peers', LAZY_PEERS) as LazyNode & Node;
 }

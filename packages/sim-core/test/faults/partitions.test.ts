@@ -198,6 +198,17 @@ describe('a partition that heals in steps', () => {
     fc.assert(property, { numRuns: 40, seed: 1 });
   });
 
+  it('heals a large cluster in 16 steps', () => {
+    const ids = Array.from({ length: 80 }, (_, id) => id);
+    const world = worldWith(80, [{ kind: 'partition', groups: [ids.slice(0, 40), ids.slice(40)], ...piecemeal }]);
+    world.runUntil(1_999);
+    const cutCounts = [cutPairs(world).length];
+    while (world.step(7_000)) cutCounts.push(cutPairs(world).length);
+    expect([cutCounts[0], cutCounts.at(-1)]).toEqual([2 * 40 * 40, 0]);
+    expect(cutCounts).toEqual([...new Set(cutCounts)].sort((one, other) => other - one));
+    expect(cutCounts).toHaveLength(1 + 16);
+  });
+
   it('heals at regular intervals, in a random order, and both directions of a pair at once', () => {
     const orders = ['1', '2', '3', '4'].map((seed) => {
       const heals: [number, string][] = [];

@@ -279,14 +279,14 @@ export class FaultController {
   }
 
   #resolveAll(targets: readonly Target[]): NodeId[] | undefined {
-    const nodes: NodeId[] = [];
+    // A role may resolve to a node that the list also names by id.
+    const nodes = new Set<NodeId>();
     for (const target of targets) {
       const node = typeof target === 'number' ? target : this.#resolveRole(target);
       if (node === undefined) return undefined;
-      // A role may resolve to a node that the list also names by id.
-      if (!nodes.includes(node)) nodes.push(node);
+      nodes.add(node);
     }
-    return nodes;
+    return [...nodes];
   }
 
   /** Returns undefined if no node has the role now. */
@@ -324,7 +324,7 @@ export class FaultController {
     world.network.settle(world.nowMicros);
   }
 
-  /** A partition can heal in as many steps as it has links. Each step therefore restores only its own. */
+  /** A partition can heal in hundreds of steps. Each step therefore restores only its own. */
   #healInPart(): void {
     const world = this.#world;
     this.#applyLinkFaults(

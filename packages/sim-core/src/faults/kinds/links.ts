@@ -6,6 +6,7 @@ import { DROP_POLICIES, type DropPolicy } from '../../network/send-queue.ts';
 import type { DelayShape } from '../../random/delay.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import type { FaultWindow, Target } from '../../values/fault-data.ts';
+import { isAmong } from '../../values/target-lists.ts';
 import { HOUR, MILLISECOND, WIDEST_SPREAD, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawEveryNode, drawNodes, type FaultDrawing } from '../fault-drawing.ts';
@@ -49,7 +50,7 @@ function onLinks<F extends LinkFault>({ fields, draw, cuts, apply, ...rest }: Li
 }
 
 function selects({ from, to }: LinkFault, link: LinkEnds): boolean {
-  return (from === undefined || from.includes(link.from)) && (to === undefined || to.includes(link.to));
+  return (from === undefined || isAmong(from, link.from)) && (to === undefined || isAmong(to, link.to));
 }
 
 /** All links, or the links from or to some nodes. */

@@ -2,7 +2,7 @@
  * Faults that separate pairs of nodes. Every partition drops or blocks their messages.
  *
  * By default, a partition heals at once. With `healSpreadMicros`, the separated pairs heal one after the other, in a
- * random order.
+ * random order. In a large cluster, many pairs heal in each step.
  */
 import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
 import type { World } from '../../engine/world.ts';
@@ -11,6 +11,7 @@ import { shuffled } from '../../random/shuffled.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import type { FaultField, FaultWindow, Target } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
+import { isAmong, positionIn } from '../../values/target-lists.ts';
 import type { Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
 import { drawEveryNode, drawNode, drawNodes, drawServerId, type FaultDrawing } from '../fault-drawing.ts';
@@ -71,9 +72,7 @@ function definePartition<F extends AnyPartition>({ separates, fields, ...rest }:
     healingLinks(fault, world) {
       if ((fault.healSpreadMicros ?? 0) === 0 || world.nowMicros < (fault.until ?? Infinity)) return [];
       const { healedAtMicros } = healingOf(fault, world, separates);
-      return world.network
-        .usedLinks()
-        .filter(({ from, to }) => healedAtMicros[pairOf(from, to, world)] === world.nowMicros);
+      return world.network.usedLinks().filter(({ from, to }) => healedAtMicros[pairOf(from, to)] === world.nowMicros);
     },
   };
 }
@@ -86,7 +85,7 @@ function hasHealed<F extends AnyPartition>(
 ): boolean {
   const now = world.faults.linksAppliedAtMicros;
   if (fault.until === undefined || now < fault.until || (fault.healSpreadMicros ?? 0) === 0) return false;
-  return healingOf(fault, world, separates).healedAtMicros[pairOf(from, to, world)]! <= now;
+  return healingOf(fault, world, separates).healedAtMicros[pairOf(from, to)]! <= now;
 }
 
 /** The schedule by which a partition heals. */
@@ -102,21 +101,29 @@ function healingOf<F extends AnyPartition>(fault: F, world: World, separates: Se
   return world.faults.derive(fault, () => scheduleHealing(fault, world, separates));
 }
 
+/** In a larger cluster, nodes heal alike if their ids are equal modulo this number. */
+const MAX_DISTINCT_NODES = 32;
+/** Each step is an event that looks at all links, so a larger cluster heals in only this many. */
+const STEPS_OF_LARGE_CLUSTER = 16;
+
 /** Spaces the pairs evenly over the healing time, in random order. */
 function scheduleHealing<F extends AnyPartition>(fault: F, world: World, separates: Separates<F>): Healing {
+  const isLarge = world.nodes.length > MAX_DISTINCT_NODES;
+  const distinctCount = Math.min(world.nodes.length, MAX_DISTINCT_NODES);
   const pairs: number[] = [];
-  for (let b = 1; b < world.nodes.length; b += 1) {
-    for (let a = 0; a < b; a += 1) {
-      if (separates(fault, a, b) || separates(fault, b, a)) pairs.push(pairOf(a, b, world));
+  for (let b = 0; b < distinctCount; b += 1) {
+    for (let a = 0; a <= b; a += 1) {
+      const maySeparate = isLarge || (a < b && (separates(fault, a, b) || separates(fault, b, a)));
+      if (maySeparate) pairs.push(pairOf(a, b));
     }
   }
   shuffle(pairs, world.streams.fromItsStart(`healing/${fault.kind}/${fault.at}`));
   const { until = Infinity, healSpreadMicros = 0 } = fault;
-  const steps = Math.max(1, pairs.length - 1);
-  const healedAtMicros = new Array<Micros>(world.nodes.length ** 2).fill(Infinity);
+  const steps = isLarge ? STEPS_OF_LARGE_CLUSTER : pairs.length;
+  const healedAtMicros = new Array<Micros>(distinctCount * MAX_DISTINCT_NODES).fill(Infinity);
   const instants = new Set<Micros>();
   for (const [position, pair] of pairs.entries()) {
-    const atMicros = until + Math.floor((healSpreadMicros * position) / steps);
+    const atMicros = until + Math.floor((healSpreadMicros * (position % steps)) / Math.max(1, steps - 1));
     healedAtMicros[pair] = atMicros;
     instants.add(atMicros);
   }
@@ -132,8 +139,10 @@ function shuffle(items: number[], random: RandomStream): void {
 }
 
 /** A number for two nodes in either order. */
-function pairOf(one: NodeId, other: NodeId, { nodes }: World): number {
-  return one < other ? one * nodes.length + other : other * nodes.length + one;
+function pairOf(one: NodeId, other: NodeId): number {
+  const a = one % MAX_DISTINCT_NODES;
+  const b = other % MAX_DISTINCT_NODES;
+  return Math.min(a, b) * MAX_DISTINCT_NODES + Math.max(a, b);
 }
 
 /** Whether two nodes are in different groups. A node without a group joins `others`, or reaches all if that is -1. */
@@ -144,7 +153,7 @@ function areApart(groups: Groups, one: NodeId, other: NodeId, others = -1): bool
 
 function groupOf(groups: Groups, node: NodeId): number | undefined {
   // A plain loop, because this runs for every link whenever a fault starts or ends.
-  for (let group = 0; group < groups.length; group += 1) if (groups[group]!.includes(node)) return group;
+  for (let group = 0; group < groups.length; group += 1) if (isAmong(groups[group]!, node)) return group;
   return undefined;
 }
 
@@ -206,13 +215,13 @@ const isolation = definePartition<IsolationFault>({
   draw(drawing) {
     const { random, cluster } = drawing;
     const clients = Array.from({ length: cluster.nodeCount }, (_, node) => node).filter(
-      (node) => !cluster.servers.includes(node),
+      (node) => !isAmong(cluster.servers, node),
     );
     const except = clients.length > 0 && random.chance(300_000) ? { except: clients } : {};
     return [{ kind: 'isolation', nodes: drawNodes(drawing), ...except, ...drawPartitionWindow(drawing) }];
   },
   separates({ nodes, except = [] }, from, to) {
-    return (nodes.includes(from) || nodes.includes(to)) && !except.includes(from) && !except.includes(to);
+    return (isAmong(nodes, from) || isAmong(nodes, to)) && !isAmong(except, from) && !isAmong(except, to);
   },
 });
 
@@ -252,7 +261,7 @@ const oneWayPartition = definePartition<OneWayPartitionFault>({
 });
 
 function isOnSide(side: readonly Target[], otherSide: readonly Target[], node: NodeId): boolean {
-  return side.length === 0 ? !otherSide.includes(node) : side.includes(node);
+  return side.length === 0 ? !isAmong(otherSide, node) : isAmong(side, node);
 }
 
 export interface PartialPartitionFault extends PartitionWindow {
@@ -327,7 +336,9 @@ const chainPartition = definePartition<ChainPartitionFault>({
     return [{ kind: 'chain-partition', nodes, ...drawPartitionWindow(drawing) }];
   },
   separates({ nodes }, from, to) {
-    return nodes.includes(from) && nodes.includes(to) && Math.abs(nodes.indexOf(from) - nodes.indexOf(to)) !== 1;
+    return (
+      isAmong(nodes, from) && isAmong(nodes, to) && Math.abs(positionIn(nodes, from) - positionIn(nodes, to)) !== 1
+    );
   },
 });
 
@@ -348,8 +359,8 @@ const ringPartition = definePartition<RingPartitionFault>({
     return [{ kind: 'ring-partition', nodes, ...drawPartitionWindow(drawing) }];
   },
   separates({ nodes }, from, to) {
-    const distance = Math.abs(nodes.indexOf(from) - nodes.indexOf(to));
-    return nodes.includes(from) && nodes.includes(to) && distance !== 1 && distance !== nodes.length - 1;
+    const distance = Math.abs(positionIn(nodes, from) - positionIn(nodes, to));
+    return isAmong(nodes, from) && isAmong(nodes, to) && distance !== 1 && distance !== nodes.length - 1;
   },
 });
 
