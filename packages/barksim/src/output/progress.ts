@@ -198,7 +198,7 @@ function progressBar(terminal: Terminal): ProgressDisplay<TimedStage> {
       const texts = {
         done,
         found,
-        left: leftMillis === undefined ? timeLeft(fraction, wallMillis) : describeLeft(leftMillis),
+        left: leftMillis === undefined ? `${Math.round(wallMillis / 1_000)}s` : describeLeft(leftMillis),
       };
       if (isStarted) bar.update(value, texts);
       else bar.start(1_000, value, texts);
@@ -236,9 +236,4 @@ function countOf(run: number, all: number | undefined, noun: string): string {
 
 function describeLeft(millis: number): string {
   return millis < 100_000 ? `${Math.ceil(millis / 1_000)}s left` : `${Math.round(millis / 60_000)} min left`;
-}
-
-function timeLeft(fraction: number, wallMillis: number): string {
-  if (fraction <= 0 || fraction >= 1) return `${Math.round(wallMillis / 1_000)}s`;
-  return describeLeft((wallMillis * (1 - fraction)) / fraction);
 }
