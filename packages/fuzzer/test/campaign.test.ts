@@ -1,8 +1,9 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { nodeKindsOf, SECOND, SeededStreams, type Scenario } from '@barksim/sim-core';
 import { sized, SLOW } from '../../../test-kit.ts';
 import { runCampaign, type CampaignOptions } from '../src/campaign/run-campaign.ts';
 import { verdictOf, type CampaignResult } from '../src/campaign/campaign-result.ts';
+import { PoolRunner, type WorkerPool } from '../src/seeds/batch-runner.ts';
 import {
   firstSeeds,
   isAmongFirst,
@@ -11,6 +12,7 @@ import {
   seedsOfShard,
   type SeedSequence,
 } from '../src/seeds/seed-sequence.ts';
+import { shrinkFailure } from '../src/shrink/shrink-failure.ts';
 import { endless, sometimesEndless, tokenRing } from './support/token-ring.mjs';
 
 const CATALOG = new URL('./support/token-ring.mjs', import.meta.url).href;
@@ -354,4 +356,28 @@ describe('the sample of a campaign', () => {
     expect(result).toMatchObject({ seedsRun: 1, endedBy: 'first-run', failures: [] });
     expect(verdictOf(result)).toBe('nondeterministic');
   });
+});
+
+it("a campaign's workers shrink its failure in the same steps as this thread, even if they break", SLOW, async () => {
+  const runner = new PoolRunner(workers(2)!);
+  onTestFinished(() => runner.close());
+  const { failures } = await runCampaign({
+    scenario: tokenRing,
+    seeds: firstSeeds(100),
+    run: { bug: 'D1' },
+    bail: true,
+    runner,
+  });
+  const shrink = async (pool?: WorkerPool) => {
+    const build = vi.fn<Scenario['build']>((plan, bug) => tokenRing.build(plan, bug));
+    const steps: object[] = [];
+    const options = { maxEvents: 500_000, onProgress: (step: object) => steps.push(step) };
+    const shrunk = await shrinkFailure({ ...tokenRing, build }, failures[0]!.failure!, options, pool);
+    return { result: { shrunk, steps }, ownRuns: build.mock.calls.length };
+  };
+  const alone = await shrink();
+  const shared = await shrink(runner);
+  expect(shared.result).toEqual(alone.result);
+  expect(shared.ownRuns).toBeLessThan(alone.ownRuns / 10);
+  expect(await shrink({ threadCount: 2, call: () => Promise.reject(new Error('out of memory')) })).toEqual(alone);
 });

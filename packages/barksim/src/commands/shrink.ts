@@ -1,7 +1,14 @@
 /** `barksim shrink <file>`: finds a smaller run that violates the same property. */
 import path from 'node:path';
 import { describeFailure, printable } from '@barksim/debugger';
-import { describeFileError, writeShrunkFailure, type ShrinkOptions } from '@barksim/fuzzer';
+import {
+  adaptFailure,
+  describeFileError,
+  shrinkFailure,
+  writeShrunkFailure,
+  type ShrinkOptions,
+  type WorkerPool,
+} from '@barksim/fuzzer';
 import { asHarnessError } from '@barksim/project';
 import { countFaults, type Failure, type Scenario } from '@barksim/sim-core';
 import { defineCommand } from '../cli/command.ts';
@@ -17,7 +24,7 @@ import { createShrinkProgress, withProgress } from '../output/progress.ts';
 import { describeGone, describeUnchecked } from '../output/replay-text.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { withCommit } from '../project/commit.ts';
-import { replayFailure, shrinkFailure } from '../runs/runs.ts';
+import { addStory, replayFailure } from '../runs/runs.ts';
 
 export const shrinkCommand = defineCommand({
   positionals: FILE_ARGUMENT,
@@ -73,15 +80,17 @@ export const shrinkCommand = defineCommand({
   },
 });
 
+/** Returns the smallest failure with its story. */
 export function shrinkWithProgress(
   terminal: Terminal,
   scenario: Scenario,
   failure: Failure,
-  options: ShrinkOptions,
+  { pool, ...options }: ShrinkOptions & { readonly pool?: WorkerPool | undefined },
 ): Promise<Failure | undefined> {
-  return withProgress(createShrinkProgress(terminal), (onProgress) =>
-    shrinkFailure(scenario, failure, { ...options, onProgress }),
-  );
+  return withProgress(createShrinkProgress(terminal), async (onProgress) => {
+    const shrunk = await shrinkFailure(scenario, adaptFailure(scenario, failure), { ...options, onProgress }, pool);
+    return shrunk && addStory(scenario, shrunk, options.signal);
+  });
 }
 
 /** Writes the file beside the original one. If this fails, prints a message and returns undefined. */

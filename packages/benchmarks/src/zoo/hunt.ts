@@ -79,7 +79,6 @@ async function runHunt(hunt: Hunt, pool: BatchRunner, concurrency: number, signa
       wallMillis += batch.wallMillis;
       return batch;
     },
-    async close() {},
   };
   const result = await runCampaign({
     scenario: hunt.scenario,

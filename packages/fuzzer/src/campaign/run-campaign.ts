@@ -56,7 +56,7 @@ export interface CampaignOptions {
   readonly codeCoverage?: boolean;
   /** Without workers, seeds run in this thread. */
   readonly workers?: WorkerOptions;
-  /** Runs the batches instead of `workers`, so that several campaigns can share their threads. */
+  /** Runs the batches instead of `workers`, so that its threads outlive the campaign. The caller closes it. */
   readonly runner?: BatchRunner;
   /** Processor time for one run in this thread. Default: none. Workers have a limit of their own. */
   readonly seedLimitMillis?: number;
@@ -106,6 +106,7 @@ export async function runCampaign(options: CampaignOptions, describeTrace?: Desc
 class Campaign {
   readonly #options: CampaignOptions;
   readonly #runner: BatchRunner;
+  readonly #ownPool: PoolRunner | undefined;
   readonly #verifier: Verifier | undefined;
   /** Fingerprints of the seeds that run in a child process at the end. */
   readonly #verified = new Map<string, string>();
@@ -128,14 +129,15 @@ class Campaign {
   #nextBatch = 0;
   #nextToAdd = 0;
   #endedBy: CampaignEnd | undefined = undefined;
+  /** After an interruption, the caller's runner may finish a batch too late. */
+  #isOver = false;
 
   constructor(options: CampaignOptions, describeTrace: DescribeTrace | undefined) {
     this.#options = options;
     const { scenario, runner, workers, seedLimitMillis } = options;
     const run = seedLimitMillis === undefined ? undefined : runSeedWithin(seedLimitMillis, describeTrace);
-    this.#runner =
-      runner ??
-      (workers === undefined ? new InlineRunner(scenario, run) : new PoolRunner(workers, !hasCostlyRuns(scenario)));
+    this.#ownPool = runner === undefined ? workers && new PoolRunner(workers, !hasCostlyRuns(scenario)) : undefined;
+    this.#runner = runner ?? this.#ownPool ?? new InlineRunner(scenario, run);
     this.#verifier = options.verify && new Verifier(scenario, options.seeds, options.run ?? {}, options.verify);
   }
 
@@ -147,7 +149,8 @@ class Campaign {
       if (!haveFinished) this.#endedBy ??= 'interrupted';
       await callFromEventLoop(() => this.#addRemaining());
     } finally {
-      await this.#runner.close();
+      this.#isOver = true;
+      await this.#ownPool?.close();
     }
     await this.#compareInChildProcess();
     return this.#totals.result(this.#options.scenario.name, this.#endedBy ?? 'seeds', this.#wallMillis());
@@ -243,6 +246,7 @@ class Campaign {
     const sample = checksSample && { sample: { first, coldRun: this.#coldRun } };
     try {
       const result = await this.#runner.run({ ...task, ...sample, ...more });
+      if (this.#isOver) return undefined;
       if (learning !== undefined) learning.profile ??= result.profile;
       if (result.warmRun !== undefined) this.#coldRun = undefined;
       return result;

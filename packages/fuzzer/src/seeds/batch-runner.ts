@@ -13,8 +13,13 @@ export interface BatchRunner {
   /** Number of batches to run concurrently. It may decrease. */
   readonly concurrency: number;
   run(task: BatchTask): Promise<BatchResult>;
-  /** Stops running batches too. */
-  close(): Promise<void>;
+}
+
+/** The worker threads of a finished campaign. Those that have run seeds have loaded and optimized their code. */
+export interface WorkerPool {
+  readonly threadCount: number;
+  /** Calls a module's default export in one of the threads. Adds the field `catalogUrl` to the task. */
+  call<Result>(program: URL, task: object): Promise<Result>;
 }
 
 /** Time for running batches to finish after an interruption. */
@@ -59,8 +64,6 @@ export class InlineRunner implements BatchRunner {
     // Signal handlers and timers run between batches.
     return callFromEventLoop(() => runBatch(this.#scenario, task, this.#run));
   }
-
-  async close(): Promise<void> {}
 }
 
 export interface WorkerOptions {
@@ -79,13 +82,15 @@ export interface WorkerOptions {
  * Runs batches in worker threads. A seed that exceeds its time limit counts as one that cannot run.
  * A thread that does not start rejects with StartError.
  */
-export class PoolRunner implements BatchRunner {
+export class PoolRunner implements BatchRunner, WorkerPool {
   concurrency: number;
+  readonly threadCount: number;
   readonly #pool: Tinypool;
   readonly #catalogUrl: string;
   readonly #seedLimitMillis: number;
   readonly #handlerMillis: number;
   readonly #starts: StartWatch;
+  #closing: Promise<void> | undefined;
   /** Undefined after the first batch. */
   #limitWorkers: (() => void) | undefined;
 
@@ -95,6 +100,7 @@ export class PoolRunner implements BatchRunner {
    */
   constructor(workers: WorkerOptions, queuesBatch = true, maxHandlerMillis = Infinity) {
     this.concurrency = workers.count + Number(queuesBatch);
+    this.threadCount = workers.count;
     this.#catalogUrl = workers.catalogUrl;
     this.#seedLimitMillis = workers.seedLimitMillis ?? SEED_LIMIT_MILLIS;
     this.#handlerMillis = Math.min(this.#seedLimitMillis, maxHandlerMillis);
@@ -142,8 +148,13 @@ export class PoolRunner implements BatchRunner {
     }
   }
 
-  async close(): Promise<void> {
-    await this.#pool.destroy();
+  call<Result>(program: URL, task: object): Promise<Result> {
+    return this.#pool.run({ ...task, catalogUrl: this.#catalogUrl }, { filename: program.href });
+  }
+
+  /** Stops running batches too. */
+  close(): Promise<void> {
+    return (this.#closing ??= this.#pool.destroy());
   }
 }
 

@@ -26,7 +26,26 @@ import {
 import { runStoppable, type Stoppable } from '../seeds/stoppable.ts';
 import { SeedTimeoutError } from '../seeds/time-limit.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
-import type { Strategy } from './strategies.ts';
+import { chooseStrategy, type Strategy } from './strategies.ts';
+
+/** Everything that a candidate's outcome depends on, besides the scenario. Plain data, for worker threads. */
+export interface CandidateSetup {
+  /** The failure that is being shrunk. */
+  readonly found: Pick<Failure, 'plan' | 'options' | 'violation'>;
+  readonly options: RunOptions;
+  /** How long a run waits for the property to hold. Undefined: as long as usual. */
+  readonly patienceMicros: Micros | undefined;
+  /** The processor time for one run. */
+  readonly limitMillis: number;
+}
+
+export interface Outcome {
+  /** Undefined if the run does not violate the property, or not within its maximum number of events. */
+  readonly failing: FailingRun | undefined;
+  /** The part of the budget that the run has used. */
+  readonly events: number;
+  readonly hasThrown?: boolean;
+}
 
 export class CandidateRunner {
   runs = 0;
@@ -39,6 +58,7 @@ export class CandidateRunner {
   readonly #patiencesMicros: Micros[];
   /** The candidates that have not counted, as JSON. */
   readonly #rejected = new Set<string>();
+  readonly #traces = new WeakMap<FailingRun, readonly TraceLine[]>();
   readonly #limitMillis: number;
   #options: RunOptions;
 
@@ -58,6 +78,16 @@ export class CandidateRunner {
     };
   }
 
+  get setup(): CandidateSetup {
+    const { plan, options, violation } = this.#failure;
+    return {
+      found: { plan: withoutTapes(plan), options, violation },
+      options: this.#options,
+      patienceMicros: this.#patiencesMicros[0],
+      limitMillis: this.#limitMillis,
+    };
+  }
+
   /**
    * Runs the failure as it was found. The other runs are strict only if it does not occur otherwise.
    * Returns undefined only if the run has ended without the violation. Throws the errors of the harness, and
@@ -69,9 +99,9 @@ export class CandidateRunner {
     // A migration may take longer than the limit of a run.
     this.#scenario.prepare?.();
     const execute = (): FailingRun | undefined => {
-      const ended = this.#runWithinLimit(original);
+      const ended = runWithinLimit(this.#scenario, this.setup, original);
       if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
-      return this.#judge(original, ended.result);
+      return this.#count(judge(this.#scenario, this.setup, original, ended.result));
     };
     const failing = execute();
     if (failing !== undefined || !options.strict) return failing;
@@ -79,12 +109,17 @@ export class CandidateRunner {
     return execute();
   }
 
-  /** Returns undefined if the run does not violate the property, or not within its maximum number of events. */
-  run(candidate: Candidate): FailingRun | undefined {
-    if (!this.#strategy.skipsRepeats) return this.#execute(candidate);
-    const key = JSON.stringify([candidate.seed, candidate.plan]);
-    const failing = this.#rejected.has(key) ? undefined : this.#execute(candidate);
-    if (failing === undefined) this.#rejected.add(key);
+  /** Whether the candidate is skipped, because the same seed and plan have not counted before. */
+  isRejected({ seed, plan }: Candidate): boolean {
+    return this.#strategy.skipsRepeats && this.#rejected.has(JSON.stringify([seed, plan]));
+  }
+
+  /** Returns the run if it counts. `known` is its outcome, if a worker has run it already. */
+  run(candidate: Candidate, known?: Outcome): FailingRun | undefined {
+    if (this.isRejected(candidate)) return undefined;
+    const failing = this.#count(known ?? runCandidate(this.#scenario, this.setup, candidate));
+    if (failing === undefined && this.#strategy.skipsRepeats)
+      this.#rejected.add(JSON.stringify([candidate.seed, candidate.plan]));
     return failing;
   }
 
@@ -93,37 +128,27 @@ export class CandidateRunner {
     return this.#patiencesMicros.shift() !== undefined;
   }
 
-  #execute(candidate: Candidate): FailingRun | undefined {
-    let ended: Stoppable<RunReport> | undefined;
-    try {
-      ended = this.#runWithinLimit(candidate);
-    } catch {
-      // A simplification may not suit the plan. A lasting error of the harness is thrown by `confirm`.
-    }
-    return this.#judge(candidate, ended?.end === 'done' ? ended.result : undefined);
-  }
-
-  /** Counts a run, and returns it if it violates the property. */
-  #judge({ seed, maxEvents }: Candidate, report: RunReport | undefined): FailingRun | undefined {
+  #count({ failing, events }: Outcome): FailingRun | undefined {
     this.runs += 1;
-    this.events += this.#strategy.costOf(report, maxEvents);
-    const violation = report?.violations[0];
-    // A run that was stopped early may violate properties that must only hold at its end.
-    if (!this.#isWanted(violation) || violation.eventIndex >= maxEvents) return undefined;
-    const { faultsFired, affectedCalls } = report as RunReport;
-    const { eventIndex: events, atMicros, seen } = violation;
-    return { seed, plan: simplestPlan(report as RunReport), faultsFired, affectedCalls, events, atMicros, seen };
+    this.events += events;
+    return failing;
   }
 
-  #isWanted(violation: ReportedViolation | undefined): violation is ReportedViolation {
-    return violation !== undefined && titleOf(violation) === titleOf(this.#failure.violation);
-  }
-
-  /** Returns the trace of a run up to its violation. */
-  readonly trace = ({ seed, plan, events }: FailingRun): readonly TraceLine[] => {
+  /** Returns the trace of a run up to its violation. Several stages ask for the same one. */
+  readonly trace = (run: FailingRun): readonly TraceLine[] => {
+    const known = this.#traces.get(run);
+    if (known !== undefined) return known;
     const lines: TraceLine[] = [];
-    runSeed(this.#scenario, seed, { ...this.#options, ...this.#optionsFor(plan), trace: (line) => lines.push(line) });
-    return lines.filter(({ i }) => i <= events);
+    const trace = (line: TraceLine): void => {
+      if (line.i <= run.events) lines.push(line);
+    };
+    runSeed(this.#scenario, run.seed, {
+      ...this.#options,
+      ...optionsFor(this.#scenario, this.#failure, run.plan),
+      trace,
+    });
+    this.#traces.set(run, lines);
+    return lines;
   };
 
   /** Returns no plans if the scenario cannot draw any. The first one needs a rehearsal, which may fail or hang. */
@@ -143,12 +168,12 @@ export class CandidateRunner {
    */
   confirm({ seed, plan }: FailingRun): Failure | undefined {
     const { untilMicros: _until, ...saved } = replayOptions(this.#failure);
-    const options = { ...saved, ...this.#optionsFor(plan), lastEvents: LAST_EVENTS_KEPT };
+    const options = { ...saved, ...optionsFor(this.#scenario, this.#failure, plan), lastEvents: LAST_EVENTS_KEPT };
     const ended = runStoppable(() => runSeed(this.#scenario, seed, options), this.#limitMillis);
     if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
     const report = ended.result;
     const [violation] = report.violations;
-    if (!this.#isWanted(violation)) return undefined;
+    if (!isWanted(this.#failure, violation)) return undefined;
     const { eventIndex, atMicros } = violation;
     // A check at the end of the run may have found the violation long after it occurred.
     const untilMicros = Math.min(report.untilMicros, atMicros + 1);
@@ -158,23 +183,65 @@ export class CandidateRunner {
     const failure = failureOf(this.#scenario, isSame ? shorter : report) as Failure;
     return { ...failure, ...originOf(this.#failure) };
   }
+}
 
-  #optionsFor(plan: Plan | undefined): Pick<RunOptions, 'plan' | 'untilMicros'> {
-    const { untilMicros } = this.#failure.options;
-    // Each plan then has an end of its own.
-    if (allowsOvertime(this.#scenario, this.#failure.plan, untilMicros)) return plan === undefined ? {} : { plan };
-    if (plan === undefined) return { untilMicros };
-    // The failure may need the time that `--until` has added.
-    const addedMicros = Math.max(0, untilMicros - usualEndMicros(this.#scenario, this.#failure.plan));
-    const endMicros = (this.#scenario.earliestEndMicros?.(plan) ?? Infinity) + addedMicros;
-    return { plan, untilMicros: Math.min(untilMicros, endMicros) };
+export function runCandidate(scenario: Scenario, setup: CandidateSetup, candidate: Candidate): Outcome {
+  try {
+    const ended = runWithinLimit(scenario, setup, candidate);
+    return judge(scenario, setup, candidate, ended.end === 'done' ? ended.result : undefined);
+  } catch {
+    // A simplification may not suit the plan. A lasting error of the harness is thrown by `confirm`.
+    return { ...judge(scenario, setup, candidate, undefined), hasThrown: true };
   }
+}
 
-  #runWithinLimit({ seed, plan, maxEvents }: Candidate): Stoppable<RunReport> {
-    const options = { ...this.#options, maxEvents, ...this.#optionsFor(plan) };
-    const scenario = withPatience(this.#scenario, this.#failure.violation, this.#patiencesMicros[0]);
-    return runStoppable(() => runSeed(scenario, seed, options), this.#limitMillis);
-  }
+function runWithinLimit(
+  scenario: Scenario,
+  setup: CandidateSetup,
+  { seed, plan, maxEvents }: Candidate,
+): Stoppable<RunReport> {
+  const options = { ...setup.options, maxEvents, ...optionsFor(scenario, setup.found, plan) };
+  const impatient = withPatience(scenario, setup.found.violation, setup.patienceMicros);
+  return runStoppable(() => runSeed(impatient, seed, options), setup.limitMillis);
+}
+
+/** `report` is undefined if the run has not ended properly. */
+function judge(
+  scenario: Scenario,
+  { found }: CandidateSetup,
+  { seed, maxEvents }: Candidate,
+  report: RunReport | undefined,
+): Outcome {
+  const events = chooseStrategy(scenario, found.plan).costOf(report, maxEvents);
+  const violation = report?.violations[0];
+  // A run that was stopped early may violate properties that must only hold at its end.
+  if (!isWanted(found, violation) || violation.eventIndex >= maxEvents) return { failing: undefined, events };
+  const { faultsFired, affectedCalls } = report!;
+  const { eventIndex, atMicros, seen } = violation;
+  const plan = simplestPlan(report!);
+  return { failing: { seed, plan, faultsFired, affectedCalls, events: eventIndex, atMicros, seen }, events };
+}
+
+function isWanted(
+  found: CandidateSetup['found'],
+  violation: ReportedViolation | undefined,
+): violation is ReportedViolation {
+  return violation !== undefined && titleOf(violation) === titleOf(found.violation);
+}
+
+function optionsFor(
+  scenario: Scenario,
+  found: CandidateSetup['found'],
+  plan: Plan | undefined,
+): Pick<RunOptions, 'plan' | 'untilMicros'> {
+  const { untilMicros } = found.options;
+  // Each plan then has an end of its own.
+  if (allowsOvertime(scenario, found.plan, untilMicros)) return plan === undefined ? {} : { plan };
+  if (plan === undefined) return { untilMicros };
+  // The failure may need the time that `--until` has added.
+  const addedMicros = Math.max(0, untilMicros - usualEndMicros(scenario, found.plan));
+  const endMicros = (scenario.earliestEndMicros?.(plan) ?? Infinity) + addedMicros;
+  return { plan, untilMicros: Math.min(untilMicros, endMicros) };
 }
 
 /** Returns the scenario with a limit on the overtime of one property. Overtime often takes longer than the run itself. */

@@ -45,6 +45,9 @@ export interface FailingRun {
 /**
  * A stage of the shrinker. Yields candidates, and receives the failing run, or undefined if the candidate does not count.
  * Returns the smallest run.
+ *
+ * A stage has no side effects, because the shrinker starts it again to predict its candidates. A run may come from another
+ * thread, so it shares no objects with its candidate.
  */
 export type Stage = Generator<Candidate, FailingRun, FailingRun | undefined>;
 

@@ -54,8 +54,8 @@ export function* restoreMessages(start: FailingRun): Stage {
   for (let size = Math.ceil((start.plan.interventions?.length ?? 0) / 2); size >= 1; size >>= 1) {
     const all = smallest.plan.interventions ?? [];
     for (let end = all.length; end > 0; end -= size) {
-      const restored = all.slice(Math.max(0, end - size), end);
-      const interventions = smallest.plan.interventions?.filter((each) => !restored.includes(each)) ?? [];
+      const restored = all.slice(Math.max(0, end - size), end).map(({ on }) => on);
+      const interventions = smallest.plan.interventions?.filter(({ on }) => !restored.includes(on)) ?? [];
       smallest = (yield changePlan(smallest, { interventions }, smallest.events + EVENTS_PER_FAULT)) ?? smallest;
     }
   }

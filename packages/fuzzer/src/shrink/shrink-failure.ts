@@ -7,11 +7,14 @@
  * and only a few more interventions. If no fault has started before the violation, the result has none.
  */
 import { callFromEventLoop, countFaults, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
+import type { WorkerPool } from '../seeds/batch-runner.ts';
 import { readOwnTime, SEED_LIMIT_MILLIS } from '../seeds/time-limit.ts';
-import { CandidateRunner } from './candidate-runner.ts';
-import { interventionsLeft, sizeOf, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
+import { CandidateRunner, type Outcome } from './candidate-runner.ts';
+import { interventionsLeft, sizeOf, type Candidate, type FailingRun, type StartStage } from './failing-run.ts';
 import { SEEDS } from './other-seeds.ts';
+import { Speculation } from './speculation.ts';
 import { chooseStrategy, type Round } from './strategies.ts';
+import type { TimedOutcome } from './worker.ts';
 
 export interface ShrinkOptions {
   /**
@@ -46,27 +49,46 @@ interface RoundResult {
   readonly rounds: number;
 }
 
-/** Pauses after every run. `next(true)` ends the search. */
-type Steps<Result> = Generator<ShrinkProgress, Result, boolean | undefined>;
+/** The outcome of a candidate that an interruption has cut off. */
+const NOT_RUN: Outcome = { failing: undefined, events: 0 };
+
+/** Pauses after every run, and yields a promise to wait for a worker. `next(true)` ends the search. */
+type Steps<Result> = Generator<ShrinkProgress | Promise<unknown>, Result, boolean | undefined>;
 
 /**
  * Returns the smallest failure that was found, or undefined if the failure does not occur any more. Throws if the failure
- * cannot run, for example without its real server, or within `seedLimitMillis`.
+ * cannot run, for example without its real server, or within `seedLimitMillis`. Without `pool`, all candidates run in
+ * this thread.
  */
 export async function shrinkFailure(
   scenario: Scenario,
   failure: Failure,
   { onProgress, signal, ...options }: ShrinkOptions = {},
+  pool?: WorkerPool,
 ): Promise<Failure | undefined> {
-  const steps = shrinkInSteps(scenario, failure, options);
+  const steps = shrinkInSteps(scenario, failure, options, pool);
   for (;;) {
     const { done, value } = await callFromEventLoop(() => steps.next(signal?.aborted));
     if (done === true) return value;
-    onProgress?.(value);
+    if (value instanceof Promise) await untilSettledOrAborted(value, signal);
+    else onProgress?.(value);
   }
 }
 
-function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOptions): Steps<Failure | undefined> {
+function untilSettledOrAborted(promise: Promise<unknown>, signal: AbortSignal | undefined): Promise<unknown> {
+  return new Promise((resolve, reject) => {
+    if (signal?.aborted === true) resolve(undefined);
+    signal?.addEventListener('abort', resolve);
+    promise.finally(() => signal?.removeEventListener('abort', resolve)).then(resolve, reject);
+  });
+}
+
+function* shrinkInSteps(
+  scenario: Scenario,
+  failure: Failure,
+  options: ShrinkOptions,
+  pool: WorkerPool | undefined,
+): Steps<Failure | undefined> {
   const strategy = chooseStrategy(scenario, failure.plan);
   const { limitMillis = strategy.limitMillis * Math.max(1, (options.maxEvents ?? 0) / strategy.maxEvents) } = options;
   const stopAtMillis = readOwnTime() + limitMillis;
@@ -81,23 +103,50 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
   let best = found;
   let isOver = false;
   let isTimedOut = false;
+  let workerMillis = 0;
+  let speculation: Speculation | undefined;
 
   const mayHaveFaults = hasFaults(found);
   const maxFaults = countFaults(found.plan);
 
   const isReadable = (run: FailingRun): boolean => interventionsLeft(run, found) >= 0;
 
-  /** Runs a candidate, unless it breaks a rule. */
-  function attempt(candidate: Candidate): FailingRun | undefined {
+  /** Returns the candidate as it will run, or undefined if it breaks a rule or has been tried. */
+  function admit(candidate: Candidate): Candidate | undefined {
     // A plan that is drawn from the seed has faults.
     const addsFaults = candidate.plan === undefined || countFaults(candidate.plan) > countFaults(smallest.plan);
     if (addsFaults && !mayHaveFaults) return undefined;
     if (candidate.maxEvents <= 0 || (candidate.plan?.interventions?.length ?? 0) > maxFaults) return undefined;
-    const failing = runner.run({
+    const admitted = {
       ...candidate,
       plan: candidate.plan && withoutDrawn(candidate.plan),
       maxEvents: strategy.maxEventsOf(candidate, smallest, context.found),
-    });
+    };
+    return runner.isRejected(admitted) ? undefined : admitted;
+  }
+
+  function endSpeculation(): void {
+    speculation?.cancel();
+    speculation = undefined;
+  }
+
+  /** Returns undefined if this thread has to run the candidate. */
+  function* askWorkers(candidate: Candidate, predict: () => Iterator<Candidate>): Steps<Outcome | undefined> {
+    if (pool === undefined) return undefined;
+    speculation ??= new Speculation(pool, scenario, runner.setup, predict());
+    const reply: { outcome?: TimedOutcome | undefined } = {};
+    const replied = speculation.outcomeOf(candidate).then((outcome) => void (reply.outcome = outcome));
+    const beforeMillis = readOwnTime();
+    if ((yield replied) === true) return reply.outcome ?? NOT_RUN;
+    // The worker's time replaces that of the wait, which on some systems includes all threads.
+    workerMillis += (reply.outcome?.processorMillis ?? 0) - (readOwnTime() - beforeMillis);
+    if (reply.outcome === undefined || reply.outcome.failing !== undefined) endSpeculation();
+    return reply.outcome;
+  }
+
+  /** Returns the candidate's run if it counts. */
+  function attempt(candidate: Candidate, outcome: Outcome | undefined): FailingRun | undefined {
+    const failing = runner.run(candidate, outcome);
     if (failing === undefined || (!mayHaveFaults && hasFaults(failing))) return undefined;
     const allowedRun = countFaults(failing.plan) <= maxFaults ? failing : withoutLateFaults(failing);
     return allowedRun && sizeOf(allowedRun) <= (candidate.maxSize ?? Infinity) ? allowedRun : undefined;
@@ -109,16 +158,34 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
     return countFaults(fewer) <= maxFaults ? runner.run({ seed, plan: fewer, maxEvents: events + 1 }) : undefined;
   }
 
-  function* runStage(stage: Stage): Steps<void> {
+  function* runStage(startStage: StartStage): Steps<void> {
+    const start = { run: smallest, lastSeed };
+    const results: (FailingRun | undefined)[] = [];
+
+    /** Brings a copy of the stage to the current candidate, and goes on as if no candidate failed from there on. */
+    function* predict(): Generator<Candidate> {
+      let seed = start.lastSeed;
+      const copy = startStage(start.run, { ...context, newSeed: () => String((seed += 1)) });
+      let next = copy.next();
+      for (const result of results) next = copy.next(result);
+      for (; next.done !== true; next = copy.next()) {
+        const candidate = admit(next.value);
+        if (candidate !== undefined) yield candidate;
+      }
+    }
+
+    const stage = startStage(start.run, context);
     const lastEvents = runner.events + maxEvents * strategy.maxShareOfStage;
     let step = stage.next();
     while (step.done !== true && runner.events < lastEvents) {
-      const failing = attempt(step.value);
+      const candidate = admit(step.value);
+      const failing = candidate && attempt(candidate, yield* askWorkers(candidate, predict));
+      results.push(failing);
       smallest = failing ?? smallest;
       if (isReadable(smallest) && strategy.isBetter(smallest, best)) best = smallest;
       const { runs, events } = runner;
       const isStopped = yield { smallestEvents: smallest.events, runs, events, maxEvents };
-      isTimedOut = readOwnTime() >= stopAtMillis;
+      isTimedOut = readOwnTime() + workerMillis >= stopAtMillis;
       isOver = isStopped === true || isTimedOut || events >= maxEvents;
       if (isOver) return;
       step = stage.next(failing);
@@ -131,7 +198,8 @@ function* shrinkInSteps(scenario: Scenario, failure: Failure, options: ShrinkOpt
     const stages = round(smallest);
     for (let step = stages.next(); step.done !== true; step = stages.next(smallest)) {
       if (isOver) return;
-      yield* runStage(step.value(smallest, context));
+      yield* runStage(step.value);
+      endSpeculation();
     }
   }
 

@@ -15,6 +15,7 @@ import {
   hasCostlyRuns,
   identifyCampaign,
   keyOfFailure,
+  PoolRunner,
   SEED_LIMIT_MILLIS,
   seedsOfShard,
   writeAtomically,
@@ -107,8 +108,15 @@ export const fuzzCommand = defineCommand({
     ['$0 fuzz raft/swarm --time 10m --shard 2/4', 'Run in the second of four CI jobs'],
   ],
   async execute(context, args) {
-    const plan = readPlan(await openScenario(context, args.scenario, args), args, context);
-    return untilInterrupted((signal, leaveSummary) => fuzz(context, { ...plan, signal, leaveSummary }));
+    const wanted = readPlan(await openScenario(context, args.scenario, args), args, context);
+    return untilInterrupted(async (signal, leaveSummary) => {
+      const plan: FuzzPlan = { ...wanted, signal, leaveSummary };
+      try {
+        return await fuzz(context, plan);
+      } finally {
+        await plan.pool?.close();
+      }
+    });
   },
 });
 
@@ -121,6 +129,8 @@ interface FuzzPlan extends OpenScenario {
   workers: number;
   /** Whether the seeds run in this thread, and not in a worker thread. */
   readonly isInline: boolean;
+  /** The worker threads, from the start of the campaign to the end of shrinking. */
+  pool?: PoolRunner;
   readonly out: string;
   /** Aborted by Ctrl-C or SIGTERM. */
   readonly signal: AbortSignal;
@@ -187,9 +197,14 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   const seedLimitMillis = args['seed-time'];
   // A smaller run of a nondeterministic scenario would not fail again.
   const shrinks = args.shrink && result.nondeterministic.length === 0;
-  const explaining = { terminal, scenario, out, shrinks, seedLimitMillis, signal };
+  // If not all threads fit into memory, the shrinker must not wake the unused ones.
+  const keepsPool = shrinks && !signal.aborted && plan.pool?.threadCount === plan.workers;
+  const pool = keepsPool ? plan.pool : undefined;
+  if (!keepsPool) await plan.pool?.close();
+  const explaining = { terminal, scenario, out, shrinks, pool, seedLimitMillis, signal };
   const { failures, smallFiles } = await explainFirstFailures({ result, saved, files }, explaining);
   const harm = shrinks && !signal.aborted ? await findHarm(result, explaining) : undefined;
+  await pool?.close();
   const campaign = {
     result: { ...result, failures },
     saved,
@@ -286,7 +301,13 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
     progress.print(`barksim: going on with ${counted(count, 'worker')}, because more may not fit into memory`);
   };
   const seedLimitMillis = args['seed-time'] ?? SEED_LIMIT_MILLIS;
-  const pool = { count: workers, catalogUrl, seedLimitMillis, ...(args.workers === undefined && { onFewerWorkers }) };
+  const threads = {
+    count: workers,
+    catalogUrl,
+    seedLimitMillis,
+    ...(args.workers === undefined && { onFewerWorkers }),
+  };
+  if (!plan.isInline) plan.pool = new PoolRunner(threads, !hasCostlyRuns(scenario));
   return withProgress(progress, (showProgress) =>
     runCampaignWithoutStories({
       scenario,
@@ -296,7 +317,7 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
       returnsBroken: true,
       bail: args.bail === true,
       codeCoverage: args.coverage === true,
-      ...(plan.isInline ? { seedLimitMillis } : { workers: pool }),
+      ...(plan.pool === undefined ? { seedLimitMillis } : { runner: plan.pool }),
       signal,
       onProgress(totals) {
         showProgress(totals);
