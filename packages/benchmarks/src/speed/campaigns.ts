@@ -2,13 +2,16 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { runTimed } from '../timed-command.ts';
 
 export interface Campaign {
   readonly scenario: string;
   readonly seeds: number;
-  /** The project that has the scenario, unless it is built in. Each checkout runs its own version of it. */
+  /** The project that has the scenario, unless it is built in. A checkout runs its own version, if it has one. */
   readonly project?: string;
+  /** A known bug to plant. The campaign then runs until a seed fails, and takes most of its time for the report. */
+  readonly bug?: string;
   /**
    * The commit that `npm run bench` compares with. It does not follow `main`, so small losses add up until they fail.
    * Move it forward to keep a gain, or to accept a loss, and say which in the commit message.
@@ -21,7 +24,14 @@ export const CAMPAIGNS: readonly Campaign[] = [
   { scenario: 'raft/swarm', seeds: 300, baseline: '2b6ed5ae' },
   { scenario: 'barkfs/swarm', seeds: 100, baseline: 'e82ed654' },
   { scenario: 'counter', seeds: 20, project: 'examples/counter', baseline: 'e82ed654' },
+  { scenario: 'chain', seeds: 200, project: 'examples/protocols', baseline: '2c9bd466' },
+  { scenario: 'multi-paxos', seeds: 200, project: 'examples/protocols', baseline: '2c9bd466' },
+  { scenario: 'udp', seeds: 10, project: 'examples/async-raft', baseline: '2c9bd466' },
+  { scenario: 'gossip', seeds: 10, project: 'packages/benchmarks/large-cluster', baseline: '2c9bd466' },
+  { scenario: 'sharding', seeds: 1_000, project: 'examples/protocols', bug: 'forgets-requests', baseline: '2c9bd466' },
 ];
+
+export const THIS_CHECKOUT = fileURLToPath(new URL('../../../..', import.meta.url));
 
 export interface Cost {
   readonly events: number;
@@ -31,23 +41,24 @@ export interface Cost {
 /** A checkout cannot be built, or cannot run a campaign. */
 export class CheckoutError extends Error {}
 
-/** Runs a campaign with one worker, in a new folder without saved failures. Throws unless all seeds pass. */
-export function runCampaign(checkout: string, { scenario, seeds, project }: Omit<Campaign, 'baseline'>): Cost {
-  if (project !== undefined && !fs.existsSync(path.join(checkout, project)))
-    throw new CheckoutError(`there is no ${project}`);
+/** Runs a campaign with one worker, in a new folder without saved failures. Throws if the verdict is unexpected. */
+export function runCampaign(checkout: string, { scenario, seeds, project, bug }: Omit<Campaign, 'baseline'>): Cost {
   const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-bench-'));
   try {
     if (project !== undefined) {
       const filter = (file: string): boolean => !['failures', 'node_modules'].includes(path.basename(file));
-      fs.cpSync(path.join(checkout, project), cwd, { recursive: true, filter });
+      const owner = fs.existsSync(path.join(checkout, project)) ? checkout : THIS_CHECKOUT;
+      fs.cpSync(path.join(owner, project), cwd, { recursive: true, filter });
       fs.mkdirSync(path.join(cwd, 'node_modules'));
       fs.symlinkSync(path.join(checkout, 'packages', 'barksim'), path.join(cwd, 'node_modules', 'barksim'), 'junction');
     }
-    const args = ['fuzz', scenario, '--seeds', String(seeds), '--workers', '1'];
+    const extent = bug === undefined ? ['--seeds', String(seeds)] : ['--bug', bug, '--bail'];
+    const args = ['fuzz', scenario, ...extent, '--workers', '1'];
     const { status, stdout, stderr, processorSeconds } = runTimed(checkout, [...args, '--json'], { cwd });
-    if (status !== 0 || Number.isNaN(processorSeconds))
+    if (status !== (bug === undefined ? 0 : 1) || Number.isNaN(processorSeconds))
       throw new CheckoutError(`\`barksim ${args.join(' ')}\` ended with status ${status}\n${stderr}`.trim());
-    return { events: (JSON.parse(stdout) as { events: number }).events, processorSeconds };
+    // The time of a report doesn't depend on the events of the search, so the whole command counts.
+    return { events: bug === undefined ? (JSON.parse(stdout) as { events: number }).events : 1, processorSeconds };
   } finally {
     fs.rmSync(cwd, { recursive: true });
   }

@@ -2,10 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { CheckoutError } from './campaigns.ts';
-
-export const THIS_CHECKOUT = fileURLToPath(new URL('../../../..', import.meta.url));
+import { CheckoutError, THIS_CHECKOUT } from './campaigns.ts';
 
 /** Returns the full hash of a commit, branch or tag. */
 export function resolveCommit(name: string): string {

@@ -1,8 +1,8 @@
 /** `npm run bench`: see `USAGE`, and docs/internals/performance.md. */
 import { parseArgs } from 'node:util';
 import { parseCount, refuse } from '../script.ts';
-import { CAMPAIGNS, CheckoutError, runCampaign, type Campaign, type Cost } from './campaigns.ts';
-import { buildCommit, resolveCommit, THIS_CHECKOUT } from './checkouts.ts';
+import { CAMPAIGNS, CheckoutError, runCampaign, THIS_CHECKOUT, type Campaign, type Cost } from './campaigns.ts';
+import { buildCommit, resolveCommit } from './checkouts.ts';
 import { describeComparisons, isTooSlow, ratioOf, takeTurns, type Comparison } from './comparison.ts';
 
 const SCENARIOS = CAMPAIGNS.map(({ scenario }) => scenario);
@@ -40,10 +40,10 @@ function compare(): void {
 
 /** Returns undefined if the commit of `--against` cannot run a scenario that the user has not named. */
 function compareOne(campaign: Campaign): Comparison | undefined {
-  const { scenario, seeds } = campaign;
+  const { scenario, seeds, bug } = campaign;
   const hash = resolveCommit(values.against ?? campaign.baseline);
   const commit = hash.slice(0, 8);
-  say(`${scenario}, ${seeds} seeds, against ${commit}`);
+  say(`${scenario}, ${bug === undefined ? `${seeds} seeds` : `bug ${bug}`}, against ${commit}`);
   const theirs = buildCommit(hash);
   const run = (checkout: string, count: number): Cost => {
     try {

@@ -1,0 +1,26 @@
+/** Each node sends its highest number to a random node, ten times a second. A handler's work is the same at any size. */
+import { always, defineScenario, program } from 'barksim';
+
+const NODES = 1_000;
+
+const gossip = program({
+  start(node) {
+    node.after(node.random.int(0, 100_000), 'tick');
+    return { highest: node.id };
+  },
+  timers: {
+    tick({ highest }, node) {
+      node.send(node.random.pick(node.group('n')), { type: 'rumor', highest });
+      node.after(100_000, 'tick');
+    },
+  },
+  on: { rumor: (state, { highest }) => void (state.highest = Math.max(state.highest, highest)) },
+});
+
+export default defineScenario({
+  name: 'gossip',
+  duration: '2s',
+  nodes: { n: [NODES, gossip] },
+  faults: ['crash', 'partition', 'loss'],
+  checks: [always('each number is an id', (_nodes, { node }) => (node?.state.highest ?? 0) < NODES)],
+});
