@@ -6,12 +6,15 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 
 const MAIN = path.join(WORKSPACE_ROOT, 'packages', 'barksim', 'bundle', 'main.js');
 const OUT = 'barksim-failures/demo';
 const HAS_COLOR = process.stdout.isTTY === true && !process.env.NO_COLOR;
 
+/** The lines of a report that say what went wrong, and how. */
+const STORY = /^(?:Violation|What happened|raft\/swarm| {2}(?:seen|look at|size) |[> ] *#\d)/;
 const FIGURE_8 = { property: 'raft/state-machine-safety', maxEvents: 150, maxFaults: 4 };
 
 /** Exit statuses of barksim. */
@@ -32,7 +35,7 @@ function chapter(title, text) {
  * @param {RegExp} [excerpt] prints only the lines that match
  */
 function barksim(line, expectedStatus, excerpt) {
-  console.log(`\n$ npm run -s barksim -- ${line}\n`);
+  console.log(`$ npm run -s barksim -- ${line}`);
   const { status, signal, stdout, stderr } = spawnSync(process.execPath, [MAIN, ...line.split(' ')], {
     cwd: WORKSPACE_ROOT,
     // A terminal shows progress in one line. A log would get a line every few seconds.
@@ -60,9 +63,9 @@ chapter(
   'This Raft commits entries of earlier terms by counting replicas (figure 8 of the Raft paper).\n' +
     'barksim ignores the broken rule here, and searches until a committed entry is lost.',
 );
-barksim(`fuzz raft/swarm --bug R1 --only-harm --bail --out ${OUT}`, VIOLATION);
+barksim(`fuzz raft/swarm --bug R1 --only-harm --bail --out ${OUT}`, VIOLATION, STORY);
 
-chapter('2. Replay the failure', 'The command prints the same report again, and then:');
+chapter('2. Replay the failure', 'The command prints the whole report, and then:');
 const name = fs.readdirSync(path.join(WORKSPACE_ROOT, OUT)).find((each) => /^raft.*\.small\.json$/.test(each));
 const file = `${OUT}/${name}`;
 const { violation, events, plan } = JSON.parse(fs.readFileSync(path.join(WORKSPACE_ROOT, file), 'utf8'));
@@ -74,7 +77,7 @@ if (violation.property !== FIGURE_8.property || events > FIGURE_8.maxEvents || f
 barksim(`replay ${file}`, VIOLATION, /^Reproduced/);
 
 chapter('3. Test the correct Raft', 'Each seed is a cluster with other faults.');
-barksim(`fuzz raft/swarm --seeds 50 --out ${OUT}`, PASS, /^raft\/swarm|virtual time|events\/s/);
+barksim(`fuzz raft/swarm --seeds 50 --out ${OUT}`, PASS, /^raft\/swarm/);
 
 chapter(
   '4. Watch BarkFS keep a file',
@@ -83,12 +86,9 @@ chapter(
 barksim(`run barkfs/tour --notes --out ${OUT}`, PASS, /^Pass|^ +[\d.]+s /);
 
 chapter('Next steps');
-console.log(`  npm run -s barksim -- debug ${file}
-                                 step through the failure of Raft
-  npm run -s barksim -- view barkfs/tour --open
-                                 watch BarkFS in a browser
-  npm run -s barksim -- fuzz examples/counter/sim/counter.sim.ts --bug no-fsync --bail
-                                 find a missing fsync in an ordinary Node.js service
-  npm run -s barksim -- list     list scenarios and known bugs
-  npm run pack                   use barksim in your own project
-  npm test                       run the tests`);
+console.log(`Step through figure 8:    npm run -s barksim -- debug ${file}
+Find a bug in a service:  npm run -s barksim -- fuzz examples/counter/sim/counter.sim.ts --bug no-fsync --bail
+Use it in your project:   npm run pack
+
+Open this page to watch figure 8 happen:
+${pathToFileURL(path.join(WORKSPACE_ROOT, file.replace('.small.json', '.html'))).href}`);
