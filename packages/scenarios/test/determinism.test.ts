@@ -1,5 +1,5 @@
 /**
- * Checks that the same seed always gives the same run. Scenarios run twice in this process, once through Immer, and
+ * Checks that the same seed always gives the same run. Scenarios run in this process, again through Immer, and
  * once in another process. Strict fingerprints cover all messages and states.
  *
  * `golden/fingerprints.txt` detects unintended changes of behavior. After an intended change, update it with
@@ -52,11 +52,7 @@ describe(
       expect(ofRaft.flatMap(({ violations }) => violations)).toEqual([]);
     });
 
-    it('twice in one process', () => {
-      for (const [i, run] of RUNS.entries()) expect(strictRun(run)).toEqual(reports[i]);
-    });
-
-    it('directly and through Immer', () => {
+    it('twice in one process, directly and through Immer', () => {
       for (const [i, run] of RUNS.entries()) expect(strictRun(run, 'immer')).toEqual(reports[i]);
     });
 
