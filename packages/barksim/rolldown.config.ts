@@ -249,6 +249,8 @@ const SHARED_CHUNKS = [
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
   { name: 'files', test: /fuzzer.dist.*\b(atomic-file|file-errors|make-directory)\.js$/ },
+  { name: 'batches', test: /fuzzer.dist.seeds.(run-batch|stoppable)\.js$/ },
+  { name: 'shrinker', test: /fuzzer.dist.shrink.shrink-failure\.js$/ },
 ];
 
 /** Cached profiles apply only to the build that has learned them. */
