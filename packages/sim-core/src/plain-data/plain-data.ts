@@ -95,6 +95,7 @@ function copyOfObject(object: Record<string, unknown>): object {
     const key = keys[at]!;
     const item = object[key];
     const value = typeof item === 'string' || typeof item === 'number' ? item : copyOf(item);
+    // Assigning to `__proto__` would set the prototype.
     if (key !== '__proto__') copy[key] = value;
     else Object.defineProperty(copy, key, { value, enumerable: true, writable: true, configurable: true });
   }
