@@ -1,5 +1,5 @@
 /**
- * Bundles the compiled package, and all packages that it imports, into `bundle/` and `types/`.
+ * Bundles the compiled package, and all packages that it imports, into `bundle/`.
  *
  * The command line consists of some 800 modules, and a few files start faster. Each command, worker thread and child
  * process loads only the chunks that it needs. The entries of the package are in the same bundle as the command line.
@@ -13,7 +13,6 @@ import { fileURLToPath } from 'node:url';
 import { BUILT_IN_SOURCE, SOURCE_COPIES } from '@barksim/sim-core/built-in-sources';
 import { strToU8, zipSync } from 'fflate';
 import { RolldownMagicString, type BuildOptions, type Plugin } from 'rolldown';
-import { dts } from 'rolldown-plugin-dts';
 import license, { type Dependency } from 'rollup-plugin-license';
 import { globSync } from 'tinyglobby';
 import manifest from './package.json' with { type: 'json' };
@@ -24,7 +23,7 @@ const ENTRIES = Object.keys(manifest.exports)
   .filter((name) => !['', 'jest', 'prisma', 'package.json'].includes(name));
 
 /** Returns the compiled files of the entries by name. */
-function entryFiles(extension: 'js' | 'd.ts'): Record<string, string> {
+export function entryFiles(extension: 'js' | 'd.ts'): Record<string, string> {
   const files = ENTRIES.map((name) => [name, fileAt(`dist/entries/${name}.${extension}`)]);
   return { index: fileAt(`dist/index.${extension}`), ...Object.fromEntries(files) };
 }
@@ -226,13 +225,13 @@ function noticesIn(file: string): ReturnType<typeof license> {
 }
 
 /** Returns the absolute path of a file in this package. */
-function fileAt(relative: string): string {
+export function fileAt(relative: string): string {
   return fileURLToPath(new URL(relative, import.meta.url));
 }
 
 // Dependencies are installed with the package: tinypool starts threads from files of its own, and oxc-transform loads
 // a native library. Development dependencies become part of the bundle.
-const external = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies });
+export const external = Object.keys({ ...manifest.dependencies, ...manifest.peerDependencies });
 
 /**
  * Entries and commands share these modules in many combinations. Each combination would be a file, and files take time
@@ -340,21 +339,6 @@ export const page: readonly BuildOptions[] = [
   pageProgram('packed-simulator', 'dist/cli/page/packed-simulator.js', []),
 ];
 
-const declarations: BuildOptions = {
-  input: entryFiles('d.ts'),
-  // Keeps the modules of `services` that only add to the types of the engine.
-  treeshake: { moduleSideEffects: true },
-  platform: 'node',
-  external,
-  checks: { pluginTimings: false },
-  plugins: [dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false })],
-  output: {
-    dir: fileAt('types'),
-    cleanDir: true,
-    minifyInternalExports: false,
-  },
-};
-
 /**
  * The entries that jest can `require` without flags. `inside` is among them, because programs with unit tests import it.
  * Node.js preloads the recorder and the engine of Prisma with `--require`.
@@ -375,11 +359,4 @@ export const commonJs: readonly BuildOptions[] = COMMON_JS_ENTRIES.map((name) =>
   output: { file: fileAt(`bundle/${path.basename(name)}.cjs`), format: 'cjs' },
 }));
 
-const commonJsDeclarations: BuildOptions = {
-  ...declarations,
-  input: { jest: fileAt('dist/entries/jest.d.ts'), prisma: fileAt('../onboarding/dist/prisma/wasm-engine.d.ts') },
-  plugins: [dts({ dtsInput: true, emitDtsOnly: true, tsconfig: false })],
-  output: { dir: fileAt('types'), entryFileNames: '[name].d.cts' },
-};
-
-export default [code, ...page, ...commonJs, declarations, commonJsDeclarations];
+export default [code, ...page, ...commonJs];

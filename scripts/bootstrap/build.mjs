@@ -78,11 +78,19 @@ export async function build(root, scope) {
   for (const folder of foldersIn(root, scope))
     fs.rmSync(path.join(root, folder, 'bundle'), { recursive: true, force: true });
   const filter = scope === 'all' ? '' : ' --filter=barksim';
-  const { status, output: printed } = await runTurbo(root, `run build${filter} --output-logs=errors-only`, 'keep');
+  await runBuildTask(root, `build${filter}`);
+  writeStamp(scratchFile(root, STAMP), scope, inputs);
+}
+
+/**
+ * @param {string} root
+ * @param {string} task with turbo's options
+ */
+export async function runBuildTask(root, task) {
+  const { status, output: printed } = await runTurbo(root, `run ${task} --output-logs=errors-only`, 'keep');
   if (status !== 0) {
     throw new SetupError(`${printed.trimEnd()}\nThe build failed. The errors are above.`, status > 128 ? status : 3);
   }
-  writeStamp(scratchFile(root, STAMP), scope, inputs);
 }
 
 /**

@@ -3,7 +3,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build, isBuilt, runTurbo } from './build.mjs';
+import { build, isBuilt, runBuildTask, runTurbo } from './build.mjs';
 import { runChild } from './child.mjs';
 import { install, isInstalled } from './install.mjs';
 import { withLock } from './lock.mjs';
@@ -31,13 +31,13 @@ export const TASKS = {
   build: () => inSetup('all', async () => 0),
   test: (args) => inSetup('all', () => test(args, {})),
   'test:long': (args) => inSetup('all', () => test(args, { BARKSIM_LONG_TESTS: '1' })),
-  'test:applications': (args) => script('barksim', 'scripts/test-applications.mjs', args),
-  'test:arm64': (args) => script('barksim', 'scripts/test-arm64.mjs', args),
+  'test:applications': (args) => packingScript('scripts/test-applications.mjs', args),
+  'test:arm64': (args) => packingScript('scripts/test-arm64.mjs', args),
   lint: () => inSetup('all', lint),
   format: () => inSetup('all', () => tool('oxfmt')),
   typecheck: () => inSetup('all', typecheck),
   demo: (args) => script('barksim', 'scripts/demo.mjs', args),
-  pack: (args) => script('barksim', 'scripts/pack.mjs', args),
+  pack: (args) => packingScript('scripts/pack.mjs', args),
   bench: (args) => script('all', BENCHMARK, args),
   'compare-nodes': (args) => script('all', 'scripts/compare-node-versions.mjs', args),
   'check-packages': (args) => script('all', 'scripts/check-packages.mjs', args),
@@ -122,6 +122,17 @@ async function script(scope, file, args) {
     output: 'inherit',
   });
   return status;
+}
+
+/**
+ * Runs a script that packs barksim, and so needs its type declarations too.
+ *
+ * @param {string} file
+ * @param {string[]} args
+ */
+async function packingScript(file, args) {
+  await inSetup('barksim', () => runBuildTask(root, 'declarations --filter=barksim').then(() => 0));
+  return script('barksim', file, args);
 }
 
 /** @param {Scope} scope */
