@@ -24,6 +24,7 @@ const MAX_STEPS = 1_000_000;
 
 const LINEARIZABLE = {
   name: 'linearizable',
+  isPrefixClosed: true,
   expected: 'each operation takes effect at one instant between its request and its answer',
   harm: 'impossible-result',
 } as const;
@@ -168,6 +169,7 @@ export function mutualExclusion(): Check {
 export function uniqueResults(f?: string): Check {
   return checkOf({
     name: 'results are unique',
+    isPrefixClosed: true,
     harm: 'impossible-result',
     expected: `no two ${f === undefined ? 'operations' : `operations '${f}'`} get the same result`,
     isChecked: 'at the end',
@@ -253,7 +255,7 @@ type HistoryVerdict =
   | { readonly verdict: 'violation'; readonly explanation: string; readonly witness: readonly Operation[] };
 
 function historyProperty(
-  described: Pick<Property, 'name' | 'expected' | 'harm'>,
+  described: Pick<Property, 'name' | 'expected' | 'harm' | 'isPrefixClosed'>,
   model: Specification | undefined,
   decide: (operations: readonly Operation[], specification: Specification) => HistoryVerdict,
 ): Property {

@@ -14,6 +14,9 @@ import { defineCheck, type Check, type CheckedRun, type Checker } from './check.
 import { checkHarms, ignoreEvent } from './observers.ts';
 import type { Finding, Moment, Property, RunFacts } from './property.ts';
 
+/** A history is checked again once it has grown by this factor, so all early checks cost about five whole ones. */
+const EARLY_CHECK_GROWTH = 1.25;
+
 export function checkOf(property: Property): Check {
   return defineCheck(() => checkerOf(property));
 }
@@ -90,8 +93,22 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
     return [...nodes.values()].filter((node) => words.has(node.name)).map(({ id }) => id);
   }
 
+  let nextEndedCount = 1;
+
+  /** Ends the run soon after its history has gone wrong. If the check gives up, only the one at the end follows. */
+  function checkEarly(): void {
+    if (history.endedCount < nextEndedCount) return;
+    const moment = { node: undefined, history, memory, view };
+    const finding = property.applies?.(moment, facts) === false ? undefined : property.check(groups, moment, facts);
+    nextEndedCount = finding === undefined ? history.endedCount * EARLY_CHECK_GROWTH : Infinity;
+    if (finding !== undefined && finding.isUndecided !== true) check(-1);
+  }
+
+  // A state machine's remaining events cost less than these checks would, and a checkpoint would have to save the count.
+  const checksEarly = property.isPrefixClosed === true && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
+  const untilTheEnd = { afterEvent: checksEarly ? checkEarly : ignoreEvent, atTheEnd: () => check(-1) };
   return {
-    ...(isChecked === 'always' ? { afterEvent: check } : { afterEvent: ignoreEvent, atTheEnd: () => check(-1) }),
+    ...(isChecked === 'always' ? { afterEvent: check } : untilTheEnd),
     countChecks: () => ({ [countedAs]: count }),
     save: () => memory,
     load(saved: typeof memory) {

@@ -32,6 +32,8 @@ export interface Property {
   readonly expected?: string;
   /** The harm that a violation is, such as `loss`. Default: the property is a rule. */
   readonly harm?: Harm;
+  /** Whether no later operation can repair a history that violates it. A check at the end may then run earlier too. */
+  readonly isPrefixClosed?: boolean;
   /** Only for a check with a time, or `eventually`. */
   readonly about?: Deadline['about'];
   /**
