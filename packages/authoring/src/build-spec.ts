@@ -64,10 +64,10 @@ export class SpecBuilder {
       durationMicros: definition.durationOf(plan),
       patience: definition.sample().waits ? patience : undefined,
     };
-    const hasExposed = checks.checkers.length > 0 && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
+    const declared = plan.skipsChecks === true ? [] : checks.checkers;
+    const hasExposed = declared.length > 0 && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
     const exposed = hasExposed ? new ExposedValues(cluster, !hasDrawnFaults, definition.locate) : undefined;
-    const listed =
-      plan.watchesFields === true ? watchFields(checks.checkers, (node) => cluster.groupOf(node)) : checks.checkers;
+    const listed = plan.watchesFields === true ? watchFields(declared, (node) => cluster.groupOf(node)) : declared;
     const checkers: Checker[] = [
       ...[...listed, ...definition.builtInChecksOf(cluster).checkers].filter(
         ({ harms = {} }) => plan.onlyHarm !== true || Object.keys(harms).length > 0,

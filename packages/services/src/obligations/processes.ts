@@ -12,12 +12,14 @@ import {
   type Counts,
   type NodeActivity,
   type Obligation,
+  type ReportedViolation,
   type RunOptions,
   type RunReport,
   type Scenario,
   type Tested,
 } from '@barksim/sim-core';
 import { servedRouteOf } from '@barksim/wire';
+import { findCached } from '../profile/profile-cache.ts';
 import { describePorts, type ServiceStatus } from '../watch/service-status.ts';
 import { TEST_NODE } from '../workload/planned-steps.ts';
 import { SERVICE_RULES } from '../rules/rule-names.ts';
@@ -88,26 +90,26 @@ export function findMissingPorts(report: RunReport): Obligation[] {
 export function findUnfinished(
   report: RunReport,
   runAgain: (options: RunOptions) => RunReport,
-  { disabledRules }: Pick<Scenario, 'disabledRules'>,
+  scenario: Scenario,
 ): Obligation[] {
   // A run with a workload has waited for its test process. Without one, any node may have that name.
   const tester = report.plan.workload && TEST_NODE;
   const clients = nodesOf(report).filter(({ name, group }) => {
     // The longer run costs as much as ten seeds.
-    if (!isRuleOn(disabledRules, 'process/finishes', group)) return false;
+    if (!isRuleOn(scenario.disabledRules, 'process/finishes', group)) return false;
     const status = report.processes[name] as ServiceStatus | undefined;
     return name !== tester && status?.ports.length === 0 && status.isSupervised !== true;
   });
   if (clients.length === 0 || Object.keys(report.tested.skipped).length > 0) return [];
-  const longer = runAgain(longerThan(report));
-  const [violation] = longer.violations;
+  const longer = findLongerRun(scenario, report, runAgain);
+  const { violation } = longer;
   return clients.flatMap(({ name, group, actions }): Obligation[] => {
     const { isLoading } = report.processes[name]!;
     // An assertion that holds leaves no trace. If the scenario has no other check, it may be in the last lines.
-    const hasWorked = longer.tested.nodes[group]![name]!.actions !== actions || (isLoading && !hasOwnChecks(report));
+    const hasWorked = longer.actions[name] !== actions || (isLoading && !hasOwnChecks(report));
     // A check in a timer is a watchdog, which may well fire once the workload is over.
     const isViolated = violation?.nodes.includes(name) === true && (isLoading || isBuiltIn(violation.property));
-    const hasFinished = violation === undefined && longer.processes[name] === undefined;
+    const hasFinished = violation === undefined && !longer.running.includes(name);
     if (!isViolated && !(hasWorked && hasFinished)) return [];
     const later = isViolated
       ? `At ${formatMicros(violation.atMicros)}, it would violate ${violation.property}: ${violation.seen}`
@@ -115,6 +117,32 @@ export function findUnfinished(
     const missing = `${name} has not finished when the run ends at ${formatMicros(report.untilMicros)}. ${later}. Give the scenario a longer \`duration\`.`;
     return [{ rule: 'process/finishes', subject: group, missing, nodes: [name] }];
   });
+}
+
+/** How the processes go on after the end of a run. Plain JSON. */
+interface LongerRun {
+  readonly violation: ReportedViolation | undefined;
+  /** By node name. */
+  readonly actions: Readonly<Record<string, NodeActivity['actions']>>;
+  /** The nodes whose processes still haven't ended. */
+  readonly running: readonly string[];
+}
+
+/** The run skips the scenario's checks, because the cache wouldn't notice if they changed. */
+function findLongerRun(scenario: Scenario, report: RunReport, runAgain: (options: RunOptions) => RunReport): LongerRun {
+  const options = { ...longerThan(report), plan: { ...report.plan, skipsChecks: true } };
+  const run = (): LongerRun => {
+    const longer = runAgain(options);
+    return {
+      violation: longer.violations[0],
+      actions: Object.fromEntries(nodesOf(longer).map(({ name, actions }) => [name, actions])),
+      running: Object.keys(longer.processes),
+    };
+  };
+  // The cache only knows the programs without a planted bug.
+  if (report.bug !== undefined) return run();
+  const setup = { scenario, ...options, seed: report.seed, fingerprint: report.fingerprint };
+  return findCached('longer-run', setup, run, ({ violation }) => violation === undefined);
 }
 
 function longerThan({ untilMicros, events }: RunReport): RunOptions {

@@ -1,6 +1,7 @@
 /**
- * Keeps profiles and surveys for later commands. The name of a file is a digest of all that their runs get from the
- * scenario. The file lists what the processes have read from the real machine, and applies only while that is unchanged.
+ * Keeps the results of runs that every campaign repeats, such as profiles and surveys. A file's name is a digest of
+ * everything that those runs get from the scenario. The file lists what the processes read from the real machine, and
+ * applies only while that is unchanged.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -28,9 +29,9 @@ export interface DescribedProgram {
 }
 
 /** All its fields are a part of the name of the file. */
-type Setup = Pick<ServiceSetup, 'scenario' | 'cluster' | 'plan'>;
+type Setup = Pick<ServiceSetup, 'scenario' | 'plan'> & Partial<Pick<ServiceSetup, 'cluster'>>;
 
-type Kind = 'profile' | 'survey';
+type Kind = 'profile' | 'survey' | 'longer-run';
 
 interface Cached<Value> {
   readonly inputs: readonly RealInput[];
@@ -85,7 +86,10 @@ function fileOf(kind: Kind, { scenario, cluster, ...options }: Setup): string | 
   if (programs.includes(undefined)) return undefined;
   // The test process finds its functions by the name.
   const { name, disabledRules, accept, failOnWarnings } = scenario;
-  const groups = [cluster.serverGroups, Object.keys(cluster.roster.groups).map((group) => readyOf(cluster, group))];
+  const groups = cluster && [
+    cluster.serverGroups,
+    Object.keys(cluster.roster.groups).map((group) => readyOf(cluster, group)),
+  ];
   const specs = nodes.map(({ program: _program, ...spec }) => spec);
   const all = [name, options, specs, programs, groups, network, disk, disabledRules, accept, failOnWarnings];
   return withoutGuards(() => {
