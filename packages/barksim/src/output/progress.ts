@@ -23,6 +23,8 @@ export interface ProgressGoal {
   readonly timeBudgetMillis: number | undefined;
   /** Whether the campaign starts with the run without faults. */
   readonly hasFirstRun?: boolean;
+  /** Whether the first failure ends the campaign. Nobody knows how long that takes. */
+  readonly mayEndEarly?: boolean;
 }
 
 export interface ProgressDisplay<Progress> {
@@ -52,7 +54,8 @@ export function createProgress(terminal: Terminal, goal: ProgressGoal): Progress
 }
 
 /** Trials and seeds differ in cost, so each have their own estimate. */
-function stageOfCampaign(progress: CampaignProgress, { seeds, timeBudgetMillis = Infinity }: ProgressGoal): Stage {
+function stageOfCampaign(progress: CampaignProgress, goal: ProgressGoal): Stage {
+  const { seeds, timeBudgetMillis = Infinity, mayEndEarly = false } = goal;
   const { stage, stageMillis, namedRun, namedCount, seedsRun, failures, wallMillis } = progress;
   if (stage === 'listing') return { done: 'finding out what each request writes' };
   const [run, all = Infinity] = stage === 'named' ? [namedRun, namedCount] : [seedsRun, seeds];
@@ -62,7 +65,7 @@ function stageOfCampaign(progress: CampaignProgress, { seeds, timeBudgetMillis =
     fraction: Math.min(1, Math.max(run / all, wallMillis / timeBudgetMillis)),
     done: stage === 'named' ? `${countOf(run, all, 'trial')} before the seeds` : countOf(run, seeds, 'seed'),
     found: counted(failures, 'failure'),
-    leftMillis: leftMillis > 0 && leftMillis < Infinity ? leftMillis : undefined,
+    leftMillis: !mayEndEarly && leftMillis > 0 && leftMillis < Infinity ? leftMillis : undefined,
   };
 }
 

@@ -23,15 +23,10 @@ const MAX_REPEATED_OVERTIME = 10_000;
 
 /** The facts about the first run that an examination needs. Plain data. It has `plan` only if that took other runs to find. */
 export interface FirstRun extends Pick<RunOptions, 'focus' | 'plan'> {
-  readonly fingerprint: string;
-  /** Only if the events after the violation do not run again. */
-  readonly long?: LongRun;
-}
-
-interface LongRun {
   /** Without last events. */
   readonly failure: Failure;
-  readonly fingerprintAtViolation: string;
+  /** Only if the events after the violation do not run again. */
+  readonly fingerprintAtViolation?: string | undefined;
 }
 
 /** `violation` is one of those of the report. */
@@ -41,13 +36,14 @@ export function firstRunOf(
   options: SeedOptions,
   violation: ReportedViolation,
 ): FirstRun {
-  const { fingerprint, events, plan } = report;
+  const { events, plan } = report;
   const isLong = events - violation.eventIndex > (hasCostlyRuns(scenario) ? 0 : MAX_REPEATED_OVERTIME);
-  const first = { fingerprint, ...focusOn(violation), ...(plan.sharedSeed !== undefined && { plan }) };
-  const fingerprintAtViolation = report.fingerprintsAt?.[violation.eventIndex];
-  if (!isLong || fingerprintAtViolation === undefined) return first;
-  const failure = failureOf(scenario, { ...report, violations: [violation] }, options)!;
-  return { ...first, long: { failure, fingerprintAtViolation } };
+  return {
+    failure: failureOf(scenario, { ...report, violations: [violation] }, options)!,
+    ...focusOn(violation),
+    ...(plan.sharedSeed !== undefined && { plan }),
+    ...(isLong && { fingerprintAtViolation: report.fingerprintsAt?.[violation.eventIndex] }),
+  };
 }
 
 export interface Examination {
@@ -58,13 +54,10 @@ export interface Examination {
 }
 
 /** A second run that is cut short must miss the same check at the same event, with the same fingerprint. */
-export function examineFailure(
-  scenario: Scenario,
-  seed: string,
-  options: SeedOptions,
-  { fingerprint, long, focus, plan }: FirstRun,
-): Examination {
-  const short = long && { shortOvertime: { violation: long.failure.violation, laterEvents: 0 } };
+export function examineFailure(scenario: Scenario, seed: string, options: SeedOptions, first: FirstRun): Examination {
+  const { failure, focus, plan } = first;
+  const isLong = first.fingerprintAtViolation !== undefined;
+  const short = isLong && { shortOvertime: { violation: failure.violation, laterEvents: 0 } };
   const report = runSeed(scenario, seed, {
     ...options,
     ...short,
@@ -72,17 +65,17 @@ export function examineFailure(
     ...(focus !== undefined && { focus }),
     lastEvents: LAST_EVENTS_KEPT,
   });
-  if (long !== undefined && report.events < long.failure.events && reaches(report, long))
-    return { failure: { ...long.failure, lastEvents: report.lastEvents }, divergence: undefined };
+  if (isLong && report.events < failure.events && reaches(report, first))
+    return { failure: { ...failure, lastEvents: report.lastEvents }, divergence: undefined };
   return {
     failure: failureOf(scenario, report, options),
-    divergence: report.fingerprint === fingerprint ? undefined : findDivergence(scenario, seed, options),
+    divergence: report.fingerprint === failure.fingerprint ? undefined : findDivergence(scenario, seed, options),
   };
 }
 
 function reaches(
   { violations: [found], fingerprintsAt }: RunReport,
-  { failure, fingerprintAtViolation }: LongRun,
+  { failure, fingerprintAtViolation }: FirstRun,
 ): boolean {
   return (
     found?.property === failure.violation.property && fingerprintsAt?.[found.eventIndex] === fingerprintAtViolation

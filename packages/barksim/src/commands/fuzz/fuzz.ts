@@ -25,6 +25,7 @@ import {
   type CampaignResult,
   type SeedOptions,
   type SeedSequence,
+  type ViolatingSeed,
 } from '@barksim/fuzzer';
 import { CampaignReports, REPORT_OPTIONS } from '../../cli/campaign-reports/campaign-reports.ts';
 import { SHOWN_PER_TITLE } from '../../cli/campaign-reports/campaign-text.ts';
@@ -286,9 +287,10 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
   const progress = createProgress(terminal, {
     seeds: seeds.count,
     timeBudgetMillis,
+    mayEndEarly: args.bail === true,
     hasFirstRun: args.bug === undefined,
   });
-  const save = (found: CampaignFailure): void => {
+  const save = (found: CampaignFailure | ViolatingSeed): void => {
     const file = found.failure && saveFailure(terminal, plan.out, found.failure);
     if (file === undefined) return;
     files.set(keyOfFailure(found), file);
@@ -329,6 +331,8 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
         if (text === undefined) return;
         progress.print(text);
         plan.leaveSummary(early.summarize());
+        // `onFailure` adds the last events, but only after another run.
+        save(violation);
       },
       onFailure: save,
       ...(timeBudgetMillis !== undefined && { timeBudgetMillis }),
