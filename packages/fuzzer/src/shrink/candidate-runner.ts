@@ -44,7 +44,6 @@ export interface Outcome {
   readonly failing: FailingRun | undefined;
   /** The part of the budget that the run has used. */
   readonly events: number;
-  readonly hasThrown?: boolean;
 }
 
 export class CandidateRunner {
@@ -98,15 +97,15 @@ export class CandidateRunner {
     const original = { seed, plan: withoutTapes(plan), maxEvents: Infinity };
     // A migration may take longer than the limit of a run.
     this.#scenario.prepare?.();
-    const execute = (): FailingRun | undefined => {
+    const attempt = (): FailingRun | undefined => {
       const ended = runWithinLimit(this.#scenario, this.setup, original);
       if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
       return this.#count(judge(this.#scenario, this.setup, original, ended.result));
     };
-    const failing = execute();
+    const failing = attempt();
     if (failing !== undefined || !options.strict) return failing;
     this.#options = { ...this.#options, strict: true };
-    return execute();
+    return attempt();
   }
 
   /** Whether the candidate is skipped, because the same seed and plan have not counted before. */
@@ -145,6 +144,8 @@ export class CandidateRunner {
     runSeed(this.#scenario, run.seed, {
       ...this.#options,
       ...optionsFor(this.#scenario, this.#failure, run.plan),
+      maxEvents: run.events + 1,
+      checksEnd: false,
       trace,
     });
     this.#traces.set(run, lines);
@@ -185,28 +186,29 @@ export class CandidateRunner {
   }
 }
 
-export function runCandidate(scenario: Scenario, setup: CandidateSetup, candidate: Candidate): Outcome {
+function runCandidate(scenario: Scenario, setup: CandidateSetup, candidate: Candidate): Outcome {
   try {
     const ended = runWithinLimit(scenario, setup, candidate);
     return judge(scenario, setup, candidate, ended.end === 'done' ? ended.result : undefined);
   } catch {
     // A simplification may not suit the plan. A lasting error of the harness is thrown by `confirm`.
-    return { ...judge(scenario, setup, candidate, undefined), hasThrown: true };
+    return judge(scenario, setup, candidate, undefined);
   }
 }
 
-function runWithinLimit(
-  scenario: Scenario,
-  setup: CandidateSetup,
-  { seed, plan, maxEvents }: Candidate,
-): Stoppable<RunReport> {
+function runWithinLimit(scenario: Scenario, setup: CandidateSetup, candidate: Candidate): Stoppable<RunReport> {
+  return runStoppable(() => execute(scenario, setup, candidate), setup.limitMillis);
+}
+
+/** Runs a candidate without a time limit. */
+export function execute(scenario: Scenario, setup: CandidateSetup, { seed, plan, maxEvents }: Candidate): RunReport {
   const options = { ...setup.options, maxEvents, ...optionsFor(scenario, setup.found, plan) };
   const impatient = withPatience(scenario, setup.found.violation, setup.patienceMicros);
-  return runStoppable(() => runSeed(impatient, seed, options), setup.limitMillis);
+  return runSeed(impatient, seed, options);
 }
 
 /** `report` is undefined if the run has not ended properly. */
-function judge(
+export function judge(
   scenario: Scenario,
   { found }: CandidateSetup,
   { seed, maxEvents }: Candidate,

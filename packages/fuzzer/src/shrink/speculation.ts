@@ -13,7 +13,7 @@ import type { Candidate } from './failing-run.ts';
 import type { CandidateTask, TimedOutcome } from './worker.ts';
 
 /** A state machine's run takes about as long as a message to a thread, so several share one, and a second batch waits. */
-const BATCHES = { cheap: { size: 4, perThread: 2 }, costly: { size: 1, perThread: 1 } };
+const BATCHES = { cheap: { size: 12, perThread: 2 }, costly: { size: 1, perThread: 1 } };
 
 interface StartedCandidate {
   /** The candidate as JSON. */

@@ -97,7 +97,7 @@ const FEWEST_EVENTS: Strategy = {
       yield restoreMessages;
     },
   ],
-  patiencesMicros: [],
+  patiencesMicros: [5 * SECOND],
   maxEvents: 10_000_000,
   leastRuns: 0,
   maxShareOfStage: 0.25,

@@ -1,8 +1,9 @@
 /** Runs the shrinker's candidates in a worker thread of a finished campaign. */
-import { callFromEventLoop, setTraps, type Profile } from '@barksim/sim-core';
+import { callFromEventLoop, setTraps, type Profile, type Scenario } from '@barksim/sim-core';
 import { loadScenario } from '../seeds/load-scenario.ts';
+import { runStoppable } from '../seeds/stoppable.ts';
 import { readOwnTime, wallMillis } from '../seeds/time-limit.ts';
-import { runCandidate, type CandidateSetup, type Outcome } from './candidate-runner.ts';
+import { execute, judge, type CandidateSetup, type Outcome } from './candidate-runner.ts';
 import type { Candidate } from './failing-run.ts';
 
 export interface CandidateTask {
@@ -28,17 +29,26 @@ export default async function runCandidates(task: CandidateTask): Promise<TimedO
   if (scenario.learning !== undefined) scenario.learning.profile ??= task.profile;
   return callFromEventLoop(() => {
     scenario.prepare?.();
-    const outcomes: TimedOutcome[] = [];
-    for (const candidate of task.candidates) {
-      if (Atomics.load(task.isCanceled, 0) === 1 || outcomes.at(-1)?.failing !== undefined) break;
-      const start = { processorMillis: readOwnTime(), wallMillis: wallMillis() };
-      const outcome = runCandidate(scenario, task.setup, candidate);
-      // The error may be this thread's own, such as a server that it cannot start.
-      if (outcome.hasThrown === true) break;
-      // Except on Linux, the processor time includes the other threads.
-      const processorMillis = Math.min(readOwnTime() - start.processorMillis, wallMillis() - start.wallMillis);
-      outcomes.push({ ...outcome, processorMillis });
-    }
-    return outcomes;
+    const { setup, candidates } = task;
+    const start = { processorMillis: readOwnTime(), wallMillis: wallMillis() };
+    const outcomes: Outcome[] = [];
+    // One limit for the whole batch, because setting it takes longer than a short run.
+    const { end } = runStoppable(() => addOutcomes(outcomes, scenario, task), setup.limitMillis);
+    if (end !== 'done' && outcomes.length === 0) outcomes.push(judge(scenario, setup, candidates[0]!, undefined));
+    // Except on Linux, the processor time includes the other threads.
+    const millis = Math.min(readOwnTime() - start.processorMillis, wallMillis() - start.wallMillis);
+    return outcomes.map((outcome) => ({ ...outcome, processorMillis: millis / outcomes.length }));
   });
+}
+
+function addOutcomes(outcomes: Outcome[], scenario: Scenario, { setup, candidates, isCanceled }: CandidateTask): void {
+  for (const candidate of candidates.slice(outcomes.length)) {
+    if (Atomics.load(isCanceled, 0) === 1 || outcomes.at(-1)?.failing !== undefined) return;
+    try {
+      outcomes.push(judge(scenario, setup, candidate, execute(scenario, setup, candidate)));
+    } catch {
+      // The error may be this thread's own, such as a server that it cannot start.
+      return;
+    }
+  }
 }
