@@ -1,17 +1,9 @@
 /**
- * Copies all data that a program exchanges with its host, as a real network and a real disk do. A program can therefore
- * send and store parts of its state, and change messages that it has received. Anything but plain data is refused.
+ * Copies the data that a program sends, stores and records, as a real network and a real disk do. A program can
+ * therefore pass parts of its state. Anything but plain data is refused.
  */
-import {
-  copyData,
-  wrapHost,
-  type Cell,
-  type Disk,
-  type Host,
-  type Log,
-  type HistoryWriter,
-  type Typed,
-} from '@barksim/sim-core';
+import { copyData, wrapHost, type Cell, type Disk, type Host, type Log, type HistoryWriter } from '@barksim/sim-core';
+import { IncrementalCopier } from '@barksim/sim-core/internal';
 
 export function copyingHost(host: Host): Host {
   return wrapHost(host, {
@@ -19,8 +11,6 @@ export function copyingHost(host: Host): Host {
     history: copyingHistory(host.history),
     send: (to, message) => host.send(to, copyData(message, 'message')),
     sendWhenDurable: (to, message) => host.sendWhenDurable(to, copyData(message, 'message')),
-    whenDurable: (timer: Typed) => host.whenDurable(copyData(timer, 'timer')),
-    after: (delay, timer: Typed) => host.after(delay, copyData(timer, 'timer')),
   });
 }
 
@@ -34,9 +24,10 @@ function copyingHistory(history: HistoryWriter): HistoryWriter {
 }
 
 function copyingDisk(disk: Disk): Disk {
+  const copiers = new Map<string, IncrementalCopier>();
   return {
     log: <Record>(name: string) => copyingLog<Record>(disk.log(name)),
-    cell: <Value>(name: string) => copyingCell<Value>(disk.cell(name)),
+    cell: <Value>(name: string) => copyingCell<Value>(disk.cell(name), name, copiers),
     cellNames: () => disk.cellNames(),
     file: (name) => disk.file(name),
     fileNames: () => disk.fileNames(),
@@ -46,11 +37,17 @@ function copyingDisk(disk: Disk): Disk {
   };
 }
 
-function copyingCell<Value>(cell: Cell<Value>): Cell<Value> {
+function copyingCell<Value>(cell: Cell<Value>, name: string, copiers: Map<string, IncrementalCopier>): Cell<Value> {
   return {
     read: () => copyData(cell.read()),
-    write: (value) => cell.write(copyData(value)),
-    remove: () => cell.remove(),
+    write(value) {
+      if (!copiers.has(name)) copiers.set(name, new IncrementalCopier());
+      cell.write(copiers.get(name)!.copy(value));
+    },
+    remove() {
+      copiers.delete(name);
+      cell.remove();
+    },
   };
 }
 

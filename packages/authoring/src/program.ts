@@ -129,6 +129,7 @@ export function compileProgram(
   };
   return {
     kind: group,
+    sendsCopies: true,
     messageTypes,
     timerTypes: Object.keys(timers),
     // Only the programs of `createClient` have options.
@@ -141,7 +142,7 @@ export function compileProgram(
             `expected one of ${Object.keys(on).join(', ') || 'no message'}; add '${message.type}' to \`on\` of ${group}`,
         );
       }
-      handler(state, copyData(message), from, nodeOf(host));
+      handler(state, host.handsOverMessages === true ? message : copyData(message), from, nodeOf(host));
     },
     onTimer(state: unknown, { type, data }: NamedTimer, host: Host) {
       timers[type]!(state, nodeOf(host), copyData(data));
@@ -171,7 +172,7 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
   const timerOf = (type: string | Typed, data: unknown): NamedTimer => {
     if (typeof type === 'object' && type !== null) return timerOf(type.type, type);
     if (!Object.hasOwn(timers, type)) checkName(type, Object.keys(timers), `timer '${type}' in \`timers\` of ${group}`);
-    return data === undefined ? { type } : { type, data };
+    return data === undefined ? { type } : { type, data: copyData(data, 'timer.data') };
   };
   const node: LazyNode = {
     id,

@@ -38,3 +38,4 @@ export { ACTIVITY_KINDS, groupByEvent } from './trace/tracer.ts';
 export { announcePreparation, listenToPreparations } from './run/preparations.ts';
 export { checkFaults } from './engine/faults/check-fault.ts';
 export { UnknownNameError } from './validation/contract-error.ts';
+export { IncrementalCopier } from './plain-data/incremental-copier.ts';

@@ -98,58 +98,63 @@ export function checkingReporter(report: Reporter, { nodeCount }: WorldView, loc
 
 /** The engine calls one observer. The result calls all of these, in order. */
 export function combineObservers([first = NO_OBSERVER, ...others]: readonly Observer[]): Observer {
-  return new ObserverPair(first, others.length > 1 ? combineObservers(others) : (others[0] ?? NO_OBSERVER));
+  const second = others.length > 1 ? combineObservers(others) : (others[0] ?? NO_OBSERVER);
+  // Messages cost less if no observer sees them.
+  const seesMessages = first.onSend !== undefined || second.onSend !== undefined;
+  return seesMessages ? new MessageObserverPair(first, second) : new ObserverPair(first, second);
 }
 
 const NO_OBSERVER: Observer = { afterEvent: ignoreEvent, save() {}, load() {} };
 
 /** V8 can inline these calls, but not those in a loop over a list. */
 class ObserverPair implements Observer {
-  readonly #first: Observer;
-  readonly #second: Observer;
+  readonly first: Observer;
+  readonly second: Observer;
 
   constructor(first: Observer, second: Observer) {
-    this.#first = first;
-    this.#second = second;
+    this.first = first;
+    this.second = second;
   }
 
   afterEvent(node: NodeId): void {
-    refuseText(this.#first.afterEvent(node));
-    refuseText(this.#second.afterEvent(node));
+    refuseText(this.first.afterEvent(node));
+    refuseText(this.second.afterEvent(node));
   }
 
   afterAbort(node: NodeId): void {
-    refuseText(this.#first.afterAbort?.(node));
-    refuseText(this.#second.afterAbort?.(node));
-  }
-
-  onSend(from: NodeId, to: NodeId, message: unknown): void {
-    refuseText(this.#first.onSend?.(from, to, message));
-    refuseText(this.#second.onSend?.(from, to, message));
+    refuseText(this.first.afterAbort?.(node));
+    refuseText(this.second.afterAbort?.(node));
   }
 
   onBoot(node: NodeId): void {
-    refuseText(this.#first.onBoot?.(node));
-    refuseText(this.#second.onBoot?.(node));
+    refuseText(this.first.onBoot?.(node));
+    refuseText(this.second.onBoot?.(node));
   }
 
   atTheEnd(): void {
-    refuseText(this.#first.atTheEnd?.());
-    refuseText(this.#second.atTheEnd?.());
+    refuseText(this.first.atTheEnd?.());
+    refuseText(this.second.atTheEnd?.());
   }
 
   countChecks(): Readonly<Record<string, number>> {
-    const [first, second] = [this.#first.countChecks?.(), this.#second.countChecks?.()];
+    const [first, second] = [this.first.countChecks?.(), this.second.countChecks?.()];
     return first && second ? addCounts(first, second) : (first ?? second ?? {});
   }
 
   save(): unknown {
-    return [this.#first.save(), this.#second.save()];
+    return [this.first.save(), this.second.save()];
   }
 
   load([first, second]: readonly unknown[]): void {
-    this.#first.load(first);
-    this.#second.load(second);
+    this.first.load(first);
+    this.second.load(second);
+  }
+}
+
+class MessageObserverPair extends ObserverPair {
+  onSend(from: NodeId, to: NodeId, message: unknown): void {
+    refuseText(this.first.onSend?.(from, to, message));
+    refuseText(this.second.onSend?.(from, to, message));
   }
 }
 

@@ -108,7 +108,15 @@ export class Resources {
   }
 
   get sites(): Site[] {
-    return [...this.#sites.values()];
+    return this.#sitesOf(['file', 'socket', 'accepted socket', 'interval']);
+  }
+
+  #sitesOf(kinds: readonly ResourceKind[]): Site[] {
+    const sites = [...this.#sites.values()].filter(({ kind }) => kinds.includes(kind));
+    // Without stack traces, all files have one site. That only matters to a rule that finds one of them open.
+    if (sites.some(({ kind, open }) => kind === 'file' && open.size > 0))
+      this.#watched.guest.probe.shortcuts.ruleOut('stack-on-open');
+    return sites;
   }
 
   /** The connection that has caused the current event. */
@@ -117,7 +125,7 @@ export class Resources {
   }
 
   list(...kinds: readonly ResourceKind[]): Resource[] {
-    return this.sites.flatMap(({ kind, open }) => (kinds.includes(kind) ? [...open] : []));
+    return this.#sitesOf(kinds).flatMap(({ open }) => [...open]);
   }
 
   siteOf(kind: ResourceKind, stack: string, server = ''): Site {

@@ -41,6 +41,8 @@ export interface NodeProgram<State, Message extends Typed, Timer extends Typed, 
    * Without this handler, a failed sync stops the program. It restarts later, and reads what the cache has kept.
    */
   onSyncFailed?(state: State, error: DiskError, host: Host<Message, Timer>): void;
+  /** Promises that each sent message is a new deep copy. If all programs do, a host may set `handsOverMessages`. */
+  readonly sendsCopies?: boolean;
   /** Set by programs that run other code, such as a Node.js process. Default: `STATE_MACHINE`. */
   readonly nodeKind?: NodeKind<State>;
 }
@@ -80,6 +82,8 @@ export interface Host<Message extends Typed = Typed, Timer extends Typed = Typed
   readonly clock: NodeClock;
   /** Whether the node can look up host names. Default: yes. */
   readonly resolvesNames?: boolean;
+  /** Whether nothing else refers to a received message, so that the program may change it. Default: no. */
+  readonly handsOverMessages?: boolean;
   /** Random numbers of this node. Using them does not affect other nodes. */
   readonly random: RandomStream;
   readonly disk: Disk;

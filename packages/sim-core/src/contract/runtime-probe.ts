@@ -14,8 +14,24 @@ import type { TraceFact } from '../trace/facts.ts';
 /** The fate of connections to a port that is open. `closed` ones are accepted, but never reach the program. */
 export type NewConnections = 'accepted' | 'refused' | 'closed';
 
+/**
+ * Work that a run may skip:
+ *
+ * - `copy-on-receipt`: a second copy of each message, so that checks see it unchanged after its handler
+ * - `stack-on-open`: a stack trace for each opened file, so that a leak can be traced to its line
+ */
+export type Shortcut = 'copy-on-receipt' | 'stack-on-open';
+
+export interface Shortcuts {
+  /** Returns whether the caller may skip this work. */
+  take(shortcut: Shortcut): boolean;
+  /** Call this before reading the work's result. If it was skipped, the run is repeated. */
+  ruleOut(shortcut: Shortcut): void;
+}
+
 /** The probe that the simulator gives to programs. Those that run other code also count what it does. */
 export interface RuntimeProbe extends Probe {
+  readonly shortcuts: Shortcuts;
   /** `about` has the things that `seen` names. Stories read these, and not the words. */
   always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void;
   /** Says that the program contains this check. A campaign in which it never runs is not a pass. */

@@ -16,11 +16,21 @@ export function wrapHost<Message extends Typed, Timer extends Typed>(
   host: Host<Message, Timer>,
   changes: NoInfer<HostChanges<Message, Timer>>,
 ): Host<Message, Timer> {
-  return Object.assign(new ForwardingHost(host), changes);
+  // As class fields, these functions would keep each finished world alive (docs/internals/performance.md).
+  const methods: Omit<Host<Message, Timer>, keyof ForwardingHost> = {
+    send: (to, message) => host.send(to, message),
+    sendWhenDurable: (to, message) => host.sendWhenDurable(to, message),
+    whenDurable: (timer) => host.whenDurable(timer),
+    after: (delay, timer) => host.after(delay, timer),
+    resetTimer: (id, delay) => host.resetTimer(id, delay),
+    cancelTimer: (id) => host.cancelTimer(id),
+    exit: (code) => host.exit(code),
+  };
+  return Object.assign(new ForwardingHost(host), methods, changes);
 }
 
 /** A class, because V8 makes an object literal with a getter a slow dictionary. */
-class ForwardingHost implements Host {
+class ForwardingHost {
   readonly id: Host['id'];
   readonly clock: Host['clock'];
   readonly random: Host['random'];
@@ -42,14 +52,6 @@ class ForwardingHost implements Host {
   get resolvesNames(): boolean {
     return this.#host.resolvesNames ?? true;
   }
-
-  readonly send: Host['send'] = (to, message) => this.#host.send(to, message);
-  readonly sendWhenDurable: Host['sendWhenDurable'] = (to, message) => this.#host.sendWhenDurable(to, message);
-  readonly whenDurable: Host['whenDurable'] = (timer) => this.#host.whenDurable(timer);
-  readonly after: Host['after'] = (delay, timer) => this.#host.after(delay, timer);
-  readonly resetTimer: Host['resetTimer'] = (id, delay) => this.#host.resetTimer(id, delay);
-  readonly cancelTimer: Host['cancelTimer'] = (id) => this.#host.cancelTimer(id);
-  readonly exit: Host['exit'] = (code) => this.#host.exit(code);
 }
 
 /**
@@ -72,6 +74,8 @@ export function withWrappedHost<State, Message extends Typed, Timer extends Type
   };
   return {
     ...program,
+    // The wrapper may keep a message, or send it twice.
+    sendsCopies: false,
     start: (host, options) => program.start(wrapped(host), options),
     onMessage: (state, message, from, host) => program.onMessage(state, message, from, wrapped(host)),
     onTimer: (state, timer, host) => program.onTimer(state, timer, wrapped(host)),

@@ -8,11 +8,14 @@ import type { NodeId } from '../values/ids.ts';
 import type { WorldView } from '../properties/observer.ts';
 import type { Micros } from '../values/time.ts';
 import { ScenarioError } from '../validation/contract-error.ts';
+import type { Shortcuts } from '../contract/runtime-probe.ts';
 import type { Execution } from './handlers/moment.ts';
 import type { SimNode } from './node/sim-node.ts';
 
 interface ViewedWorld extends Execution {
   readonly isStateUntouched: boolean;
+  readonly network: { readonly handsOverMessages: boolean };
+  readonly shortcuts: Shortcuts;
   readonly faults: { readonly faults: readonly AnyFault[]; readonly fired: readonly number[] };
 }
 
@@ -89,6 +92,7 @@ export class View implements WorldView {
   }
 
   get handled(): unknown {
+    if (this.#world.network.handsOverMessages) this.#world.shortcuts.ruleOut('copy-on-receipt');
     return this.#world.handled;
   }
 

@@ -5,7 +5,7 @@
  * The digest of an object combines the digests of its parts. Strict runs hash the state after every event, and reuse
  * the digests of frozen parts, such as log entries.
  */
-import { checkPlainData, containerOf, NOT_PLAIN } from '../plain-data/plain-data.ts';
+import { containerOf, explainRefusal, NOT_PLAIN } from '../plain-data/plain-data.ts';
 import { FROZEN, NO_DIGEST } from './deep-freeze.ts';
 
 const START = 0x51ed270b;
@@ -39,9 +39,7 @@ export function digest(value: unknown, name = 'value'): number {
   try {
     return digestOf(value);
   } catch (error) {
-    // A cycle overflows the stack.
-    if (error === NOT_PLAIN || error instanceof RangeError) checkPlainData(value, name);
-    throw error;
+    return explainRefusal(error, value, name);
   }
 }
 

@@ -42,10 +42,15 @@ export function copyData<T>(value: T, name = 'value'): T {
   try {
     return copyOf(value) as T;
   } catch (error) {
-    // A cycle overflows the stack.
-    if (error === NOT_PLAIN || error instanceof RangeError) checkPlainData(value, name);
-    throw error;
+    return explainRefusal(error, value, name);
   }
+}
+
+/** Throws an error from a walk over `value` again, or one with the path to the part that isn't plain data. */
+export function explainRefusal(error: unknown, value: unknown, name: string): never {
+  // A cycle overflows the stack.
+  if (error === NOT_PLAIN || error instanceof RangeError) checkPlainData(value, name);
+  throw error;
 }
 
 let acceptsBytes = false;
@@ -67,12 +72,13 @@ function bytesAsText({ buffer, byteOffset, byteLength }: ArrayBufferView): strin
 /** Thrown without a path, which is searched only after an error. */
 export const NOT_PLAIN = new TypeError('not plain data');
 
-function copyOf(value: unknown): unknown {
+/** Throws `NOT_PLAIN`. */
+export function copyOf(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) {
     if (isPlainLeaf(value)) return value;
     throw NOT_PLAIN;
   }
-  switch (containerOf(value)) {
+  switch (guessContainer(value)) {
     case 'object':
       return copyOfObject(value as Record<string, unknown>);
     case 'array':
@@ -87,19 +93,35 @@ function copyOf(value: unknown): unknown {
   }
 }
 
-/** A spread and `for in` are slow for objects of many shapes, and for keys that are numbers. */
+/** Like `containerOf`, but faster. An `object` may still inherit from another one, so check its keys with `isOwnKey`. */
+export function guessContainer(value: object): Container | undefined {
+  const { constructor } = value;
+  if (Array.isArray(value)) return constructor === Array ? 'array' : containerOf(value);
+  return constructor === Object ? 'object' : containerOf(value);
+}
+
+/** Checks a key from a `for in` loop, where V8 does it for free. Throws `NOT_PLAIN` if the object isn't plain. */
+export function isOwnKey(object: object, key: string): boolean {
+  if (Object.prototype.hasOwnProperty.call(object, key)) return true;
+  if (containerOf(object) === undefined) throw NOT_PLAIN;
+  return false;
+}
+
+/** A spread is slow for objects of many shapes, and for keys that are numbers. */
 function copyOfObject(object: Record<string, unknown>): object {
   const copy: Record<string, unknown> = {};
-  const keys = Object.keys(object);
-  for (let at = 0; at < keys.length; at += 1) {
-    const key = keys[at]!;
+  for (const key in object) {
+    if (!isOwnKey(object, key)) continue;
     const item = object[key];
-    const value = typeof item === 'string' || typeof item === 'number' ? item : copyOf(item);
-    // Assigning to `__proto__` would set the prototype.
-    if (key !== '__proto__') copy[key] = value;
-    else Object.defineProperty(copy, key, { value, enumerable: true, writable: true, configurable: true });
+    setOwn(copy, key, typeof item === 'string' || typeof item === 'number' ? item : copyOf(item));
   }
   return copy;
+}
+
+export function setOwn(object: Record<string, unknown>, key: string, value: unknown): void {
+  // Assigning to `__proto__` would set the prototype.
+  if (key !== '__proto__') object[key] = value;
+  else Object.defineProperty(object, key, { value, enumerable: true, writable: true, configurable: true });
 }
 
 /** Keeps the holes of a sparse array. */

@@ -5,6 +5,7 @@ import { ImmerRunner } from '../engine/handlers/immer-runner.ts';
 import { watchHandlers, withMoment } from '../engine/handlers/moment.ts';
 import { runningProcesses, testedBy } from '../engine/report-tested.ts';
 import type { SimNode } from '../engine/node/sim-node.ts';
+import { RunShortcuts } from '../engine/shortcuts.ts';
 import type { World } from '../engine/world.ts';
 import type { Fault } from '../faults/fault.ts';
 import { withGuards, withoutGuards } from '../guards/guards.ts';
@@ -12,6 +13,7 @@ import type { CodeCoverage } from '../guards/realm.ts';
 import { StarvationWatch } from '../starvation/starvation.ts';
 import type { Network } from '../network/network.ts';
 import { nodeKindsOf } from '../contract/node-kind.ts';
+import type { Shortcut } from '../contract/runtime-probe.ts';
 import { titleOf } from '../properties/findings.ts';
 import type { ReportedViolation, Violation } from '../properties/observer.ts';
 import { isRuleOn } from '../properties/rules.ts';
@@ -33,7 +35,7 @@ export const NO_EXCEPTION = 'node/no-exception';
  * throws. An exception in a handler is not thrown: it violates `node/no-exception`.
  */
 export function runSeed(scenario: Scenario, seed: string, options: RunOptions = {}): RunReport {
-  const run = (): EndedRun => runToEnd(new WorldSource(scenario, seed, options), options);
+  const run = (): EndedRun => runWithShortcuts(new WorldSource(scenario, seed, options), options);
   // Drawing, building and running each need guards. To install them once saves as much as a hundred events take.
   const hasSameGuards = options.strict !== true && nodeKindsOf(scenario).every(({ realm }) => realm === undefined);
   const { source, world, last, watch, thrown, codeCoverage } = hasSameGuards ? withGuards(run) : run();
@@ -59,7 +61,28 @@ interface EndedRun {
   readonly codeCoverage: CodeCoverage;
 }
 
-function runToEnd(source: WorldSource, options: RunOptions): EndedRun {
+/** By scenario name, because the shrinker and other searches run modified copies of a scenario. */
+const ruledOutShortcuts = new Map<string, Set<Shortcut>>();
+
+/** A scenario's first run takes no shortcuts. It shows most of those that would fail. */
+function runWithShortcuts(source: WorldSource, options: RunOptions): EndedRun {
+  const { trace, peek, lastEvents = 0, strict = false, handlers = 'direct' } = options;
+  const isWatched = (trace ?? peek) !== undefined || lastEvents > 0 || strict || handlers !== 'direct';
+  const { name } = source.scenario;
+  const isFirst = !ruledOutShortcuts.has(name);
+  if (isFirst) ruledOutShortcuts.set(name, new Set());
+  for (;;) {
+    const shortcuts = new RunShortcuts(!isFirst && !isWatched, ruledOutShortcuts.get(name));
+    try {
+      const ended = runToEnd(source, options, shortcuts);
+      if (!shortcuts.hasFailed) return ended;
+    } catch (error) {
+      if (!shortcuts.hasFailed) throw error;
+    }
+  }
+}
+
+function runToEnd(source: WorldSource, options: RunOptions, shortcuts: RunShortcuts): EndedRun {
   const last =
     options.lastEvents === undefined || options.lastEvents === 0 ? undefined : new LastEvents(options.lastEvents);
   const watch = last === undefined || source.plan.liveness === undefined ? undefined : new StarvationWatch();
@@ -67,7 +90,7 @@ function runToEnd(source: WorldSource, options: RunOptions): EndedRun {
   const { peek } = options;
   const mask = <T>(value: T): T => world.secrets.mask(value);
   const trace = joinSinks(batches, last, watch, peek && ((line) => peek(line, mask)));
-  const world: World = source.create({ strict: options.strict ?? false, ...(trace === undefined ? {} : { trace }) });
+  const world: World = source.create({ strict: options.strict ?? false, shortcuts, ...(trace && { trace }) });
   if (options.handlers === 'immer') world.runThroughImmer(new ImmerRunner(false));
   const counting = options.codeCoverage === true ? world.realms : [];
   for (const realm of counting) realm.startCodeCoverage?.();

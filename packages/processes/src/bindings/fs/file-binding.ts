@@ -13,7 +13,6 @@ import type { Guest } from '../../guest/guest.ts';
 import { ProcessEnded } from '../../guest/process-ended.ts';
 import { binding } from '../../node-internals/private-parts.ts';
 import { isPath } from '../../paths/paths.ts';
-import { currentStack } from '../../source-positions.ts';
 import { SystemCalls, systemCallsOf } from './system-calls.ts';
 
 type Call = (...args: any[]) => unknown;
@@ -117,7 +116,7 @@ function simulate(name: string): Call {
     if (!areValid(name, args))
       return original(MODE_POSITIONS.has(name) && isPath(args[0]) ? '' : args[0], ...args.slice(1));
     const calls = systemCallsOf(guest);
-    const stack = name === 'open' || name === 'openFileHandle' ? currentStack() : undefined;
+    const stack = name === 'open' || name === 'openFileHandle' ? calls.stackOfOpen() : undefined;
     const followed = (body: () => unknown): (() => unknown) => guest.listener.files?.follow(body) ?? body;
     const call = followed(() => {
       const result = (calls as unknown as Record<string, Call>)[name]!(...args);

@@ -15,6 +15,7 @@ import { ProcessEnded } from '../../guest/process-ended.ts';
 import { USER_ID } from '../../guest/process/process-credentials.ts';
 import { readInput, writeOutput } from '../../guest/process/standard-streams.ts';
 import { textOf } from '../../paths/paths.ts';
+import { currentStack } from '../../source-positions.ts';
 
 /** Receives the parts of a file that is read at once. */
 const SCRATCH = new Uint8Array(BLOCK_BYTES * 16);
@@ -152,6 +153,11 @@ export class SystemCalls {
     const inode = this.#volume.inode(number)!;
     this.#files.set(this.#nextDescriptor, { path: text, number, inode, flags, position: 0 });
     return this.#nextDescriptor;
+  }
+
+  /** Returns the stack for `announceOpen`. It's empty if the run can do without. */
+  stackOfOpen(): string {
+    return this.#guest.probe.shortcuts.take('stack-on-open') ? '' : currentStack();
   }
 
   /** Tells the listener which call of the program has opened a file. */

@@ -11,7 +11,6 @@ import { systemCallsOf } from '../../bindings/fs/system-calls.ts';
 import { copyModule, denyMembers } from '../../confinement/modules.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { isPath } from '../../paths/paths.ts';
-import { currentStack } from '../../source-positions.ts';
 import { copyTree, copyTreeLater } from './copy-tree.ts';
 import { createStatWatching } from './status-watching.ts';
 
@@ -67,7 +66,7 @@ function withFunctionsOf(
       const complete = isPlain ? Object.create(given, { fs: { value: module, enumerable: true } }) : options;
       const stream = Reflect.construct(target, [name, complete], newTarget) as fs.ReadStream;
       // A stream opens its file later, without the program on the stack.
-      const stack = currentStack();
+      const stack = systemCallsOf(guest).stackOfOpen();
       return stream.once('open', (descriptor) => systemCallsOf(guest).announceOpen(descriptor, stack, stream));
     },
   });

@@ -18,7 +18,7 @@ import { readAlways } from '../../properties/check-result.ts';
 import type { RuleFinding } from '../../properties/findings.ts';
 import { addCounts, increase, type Tally } from '../../properties/tested.ts';
 import type { RandomStream } from '../../random/stream.ts';
-import type { NewConnections, RuntimeProbe } from '../../contract/runtime-probe.ts';
+import type { NewConnections, RuntimeProbe, Shortcuts } from '../../contract/runtime-probe.ts';
 import type { Tape, Tapes } from '../../contract/tapes.ts';
 import type { Micros } from '../../values/time.ts';
 import type { ActivityTrace } from '../../trace/call-records.ts';
@@ -43,6 +43,8 @@ interface Surroundings {
   readonly queue: EventQueue;
   readonly codes: TypeCodes;
   readonly sealing: Sealing;
+  readonly shortcuts: Shortcuts;
+  readonly network: { readonly handsOverMessages: boolean };
   readonly history: SimHistory;
   readonly fingerprint: Fingerprint;
   readonly tally: Tally;
@@ -91,6 +93,10 @@ export class NodeHost implements Host {
 
   get resolvesNames(): boolean {
     return this.#node.resolvesNames;
+  }
+
+  get handsOverMessages(): boolean {
+    return this.#world.network.handsOverMessages;
   }
 
   send(to: NodeId, message: Typed): void {
@@ -232,6 +238,10 @@ class HostProbe implements RuntimeProbe {
   constructor(world: Surroundings, node: SimNode) {
     this.#world = world;
     this.#node = node;
+  }
+
+  get shortcuts(): Shortcuts {
+    return this.#world.shortcuts;
   }
 
   always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void {

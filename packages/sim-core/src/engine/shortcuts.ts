@@ -1,0 +1,30 @@
+/**
+ * Lets a run skip work whose result is rarely read. If something reads it after all, `runSeed` repeats the run without
+ * that shortcut, and later runs of the scenario don't take it either. So a shortcut changes speed, and never a result.
+ */
+import type { Shortcut, Shortcuts } from '../contract/runtime-probe.ts';
+
+export class RunShortcuts implements Shortcuts {
+  /** Whether the run has needed something that it had skipped. */
+  hasFailed = false;
+  readonly #isAllowed: boolean;
+  readonly #ruledOut: Set<Shortcut>;
+  readonly #taken = new Set<Shortcut>();
+
+  /** All runs of a scenario share `ruledOut`. */
+  constructor(isAllowed = false, ruledOut = new Set<Shortcut>()) {
+    this.#isAllowed = isAllowed;
+    this.#ruledOut = ruledOut;
+  }
+
+  take(shortcut: Shortcut): boolean {
+    if (!this.#isAllowed || this.#ruledOut.has(shortcut)) return false;
+    this.#taken.add(shortcut);
+    return true;
+  }
+
+  ruleOut(shortcut: Shortcut): void {
+    this.#ruledOut.add(shortcut);
+    this.hasFailed ||= this.#taken.has(shortcut);
+  }
+}

@@ -1,0 +1,79 @@
+/**
+ * Copies a value again and again, such as a state that a program saves after each change. Each copy shares its
+ * unchanged objects and arrays with the previous copy, so nobody may change a copy.
+ */
+import { copyOf, explainRefusal, guessContainer, isOwnKey, setOwn } from './plain-data.ts';
+
+/** A missing element of a sparse array. */
+const HOLE = Symbol('hole');
+
+export class IncrementalCopier {
+  /** The contents of the previous copy. Comparing with lists is much faster than comparing with an object. */
+  readonly #keys: string[] = [];
+  readonly #items: unknown[] = [];
+  /** The copiers of the items that are objects, by position. */
+  readonly #children: IncrementalCopier[] = [];
+  /** Undefined once a difference has been found. */
+  #previous: object | undefined = undefined;
+
+  /** The outermost object is always new. Throws ContractError if the value is not plain data. */
+  copy<T>(value: T): T {
+    this.#previous = undefined;
+    try {
+      return (typeof value === 'object' && value !== null ? this.#copyContainer(value) : copyOf(value)) as T;
+    } catch (error) {
+      return explainRefusal(error, value, 'value');
+    }
+  }
+
+  #copyContainer(value: object): unknown {
+    const container = guessContainer(value);
+    if (Array.isArray(this.#previous) !== (container === 'array')) this.#previous = undefined;
+    if (container === 'object') return this.#copyObject(value as Record<string, unknown>);
+    return container === 'array' ? this.#copyArray(value as unknown[]) : copyOf(value);
+  }
+
+  #copyObject(object: Record<string, unknown>): object {
+    let count = 0;
+    for (const key in object) {
+      if (!isOwnKey(object, key)) continue;
+      this.#update(this.#keys, count, key);
+      this.#update(this.#items, count, this.#copyItem(count, object[key]));
+      count += 1;
+    }
+    this.#truncate(count);
+    if (this.#previous !== undefined) return this.#previous;
+    const copy = {};
+    for (let at = 0; at < count; at += 1) setOwn(copy, this.#keys[at]!, this.#items[at]);
+    return (this.#previous = copy);
+  }
+
+  #copyArray(array: readonly unknown[]): object {
+    for (let at = 0; at < array.length; at += 1)
+      this.#update(this.#items, at, at in array ? this.#copyItem(at, array[at]) : HOLE);
+    this.#truncate(array.length);
+    if (this.#previous !== undefined) return this.#previous;
+    const copy = this.#items.slice();
+    for (let at = 0; at < copy.length; at += 1) if (copy[at] === HOLE) Reflect.deleteProperty(copy, at);
+    return (this.#previous = copy);
+  }
+
+  #copyItem(position: number, item: unknown): unknown {
+    if (typeof item === 'string' || typeof item === 'number') return item;
+    if (typeof item !== 'object' || item === null) return copyOf(item);
+    return (this.#children[position] ??= new IncrementalCopier()).#copyContainer(item);
+  }
+
+  #update(list: unknown[], position: number, item: unknown): void {
+    if (position < list.length && Object.is(list[position], item)) return;
+    list[position] = item;
+    this.#previous = undefined;
+  }
+
+  #truncate(count: number): void {
+    if (this.#items.length === count) return;
+    this.#items.length = count;
+    this.#children.length = count;
+    this.#previous = undefined;
+  }
+}
