@@ -1,29 +1,64 @@
 /** Looks for a smaller failure with other seeds. */
-import type { FailingRun, Stage } from './failing-run.ts';
+import { countFaults, type Plan, type Scenario } from '@barksim/sim-core';
+import {
+  EVENTS_PER_FAULT,
+  sizeOf,
+  type Candidate,
+  type FailingRun,
+  type Stage,
+  type StageContext,
+} from './failing-run.ts';
+import { applyChange } from './simpler-settings.ts';
 
 /** The shrinker may draw a plan from each seed below this number. */
 export const SEEDS = 1_000;
-const SEEDS_WITH_SAME_PLAN = 300;
+/** A stage gives up after this many seeds in a row without a smaller run. */
+const MAX_MISSES = { otherPlans: 400, similarPlans: 300 };
+/** Another plan must fail within this share of the events. A small gain isn't worth the longer runs. */
+const MAX_SHARE = 0.8;
 
 /** Runs further seeds of the scenario. */
-export function* tryOtherSeeds(start: FailingRun): Stage {
-  return yield* trySeeds(start, SEEDS, () => undefined);
+export function tryOtherSeeds(start: FailingRun): Stage {
+  return trySeeds(start, MAX_MISSES.otherPlans, ({ events }, turn) =>
+    turn < SEEDS ? { seed: String(turn), plan: undefined, maxEvents: Math.floor(MAX_SHARE * events) } : undefined,
+  );
 }
 
-/** Runs the same plan with other seeds: messages then take other times, and clients invoke other operations. */
-export function* trySamePlan(start: FailingRun): Stage {
-  return yield* trySeeds(start, SEEDS_WITH_SAME_PLAN, ({ plan }) => plan);
+/**
+ * Runs the plan and its simpler variants with other seeds, in turn. Nearly any change makes a seed run differently, so a
+ * variant that has lost the violation with one seed may well show it with another.
+ */
+export function trySimilarPlans(start: FailingRun, { scenario, newSeed }: StageContext): Stage {
+  let variants = { of: start, plans: listVariants(scenario, start) };
+  return trySeeds(start, MAX_MISSES.similarPlans, (smallest, turn) => {
+    if (variants.of !== smallest) variants = { of: smallest, plans: listVariants(scenario, smallest) };
+    const plan = variants.plans[turn % variants.plans.length]!;
+    const maxEvents = sizeOf(smallest) - EVENTS_PER_FAULT * countFaults(plan);
+    return { seed: newSeed(), plan, maxEvents };
+  });
 }
 
-function* trySeeds(
+function listVariants(scenario: Scenario, run: FailingRun): Plan[] {
+  const { plan } = run;
+  const withFewerFaults = plan.faults.map((_, position) => ({ ...plan, faults: plan.faults.toSpliced(position, 1) }));
+  const simplified = (scenario.simplifications ?? []).flatMap((change) => applyChange(scenario, run, change) ?? []);
+  return [plan, ...withFewerFaults, ...simplified];
+}
+
+/** Goes on while it finds smaller runs, and while `candidateFor` has candidates. */
+export function* trySeeds(
   start: FailingRun,
-  count: number,
-  planOf: (smallest: FailingRun) => FailingRun['plan'] | undefined,
+  maxMisses: number,
+  candidateFor: (smallest: FailingRun, turn: number) => Candidate | undefined,
 ): Stage {
   let smallest = start;
-  for (let seed = 0; seed < count; seed += 1) {
-    const candidate = { seed: String(seed), plan: planOf(smallest), maxEvents: smallest.events - 1 };
-    smallest = (yield candidate) ?? smallest;
+  let misses = 0;
+  for (let turn = 0; misses < maxMisses; turn += 1) {
+    const candidate = candidateFor(smallest, turn);
+    if (candidate === undefined) break;
+    const failing = yield candidate;
+    misses = failing === undefined ? misses + 1 : 0;
+    smallest = failing ?? smallest;
   }
   return smallest;
 }

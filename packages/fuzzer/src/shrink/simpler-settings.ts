@@ -37,9 +37,8 @@ function* simplify(
   for (let before: FailingRun | undefined; before !== smallest;) {
     before = smallest;
     for (const change of left) {
-      const simpler = change(smallest.plan, smallest.atMicros);
-      if (simpler === undefined || isEqual(simpler, smallest.plan)) continue;
-      const plan = renumberNodes(simpler, nodeNamesOf(scenario, smallest.plan), nodeNamesOf(scenario, simpler));
+      const plan = applyChange(scenario, smallest, change);
+      if (plan === undefined) continue;
       const failing = yield changePlan(smallest, { ...plan, ...addInterventions(plan, added) });
       if (failing === undefined) continue;
       smallest = failing;
@@ -51,6 +50,13 @@ function* simplify(
   return smallest;
 }
 
-function isEqual(left: Plan, right: Plan): boolean {
-  return JSON.stringify(left) === JSON.stringify(right);
+/** Returns the simpler plan, or undefined if the change doesn't apply. */
+export function applyChange(
+  scenario: Scenario,
+  { plan, atMicros }: Pick<FailingRun, 'plan' | 'atMicros'>,
+  change: Simplification,
+): Plan | undefined {
+  const simpler = change(plan, atMicros);
+  if (simpler === undefined || JSON.stringify(simpler) === JSON.stringify(plan)) return undefined;
+  return renumberNodes(simpler, nodeNamesOf(scenario, plan), nodeNamesOf(scenario, simpler));
 }

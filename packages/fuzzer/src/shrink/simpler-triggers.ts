@@ -2,7 +2,7 @@
  * Shrinks a failure that triggers have led to. Its faults hit exact moments, and nearly every change moves those
  * moments. These stages therefore change the triggers and the settings, and let each run find its own faults.
  */
-import { nodeNamesOf, type Plan, type Trigger } from '@barksim/sim-core';
+import type { Plan, Trigger } from '@barksim/sim-core';
 import {
   firstFailing,
   sizeOf,
@@ -12,12 +12,13 @@ import {
   type StageContext,
   type StartStage,
 } from './failing-run.ts';
-import { renumberNodes } from './renumber-nodes.ts';
+import { trySeeds } from './other-seeds.ts';
+import { applyChange } from './simpler-settings.ts';
 
 /** Each change gets the seed of the smallest run, and then this many other ones. */
 const SEEDS_PER_CHANGE = 12;
-const SEEDS_WITH_SAME_TRIGGERS = 200;
-const FUTILE_PASSES = 2;
+const MAX_MISSES_WITH_SAME_TRIGGERS = 80;
+const FUTILE_PASSES = 1;
 
 /** Returns a simpler plan, or undefined. */
 type Change = (plan: Plan) => Plan | undefined;
@@ -80,23 +81,19 @@ function* simplifyTriggeredSettings(start: FailingRun, context: StageContext): S
   let smallest = start;
   for (const simplify of scenario.simplifications ?? []) {
     const { atMicros } = smallest;
-    smallest = yield* tryChange(smallest, newSeedsOf(context), (plan) => {
-      const simpler = simplify(plan, atMicros);
-      return simpler && renumberNodes(simpler, nodeNamesOf(scenario, plan), nodeNamesOf(scenario, simpler));
-    });
+    smallest = yield* tryChange(smallest, newSeedsOf(context), (plan) =>
+      applyChange(scenario, { plan, atMicros }, simplify),
+    );
   }
   return smallest;
 }
 
 /** Looks for a seed with which the same triggers lead to the violation with fewer events or faults. */
-function* trySameTriggers(start: FailingRun, { newSeed }: StageContext): Stage {
-  let smallest = start;
-  for (let turn = 0; turn < SEEDS_WITH_SAME_TRIGGERS; turn += 1) {
+function trySameTriggers(start: FailingRun, { newSeed }: StageContext): Stage {
+  return trySeeds(start, MAX_MISSES_WITH_SAME_TRIGGERS, (smallest) => {
     const plan = asDrawn(smallest.plan);
-    if (plan === undefined) break;
-    smallest = (yield { seed: newSeed(), plan, ...limitsOf(sizeOf(smallest) - 1) }) ?? smallest;
-  }
-  return smallest;
+    return plan && { seed: newSeed(), plan, ...limitsOf(sizeOf(smallest) - 1) };
+  });
 }
 
 function newSeedsOf({ newSeed }: StageContext): OtherSeeds {

@@ -18,7 +18,7 @@ import { keepOneFault, keepPower, removeFaults, removeKinds, simplifyFaults } fr
 import { dropMessages, restoreMessages, silenceLinks } from './fewer-messages.ts';
 import { overlapWork, removeSortsOfWork, removeWork } from './less-work.ts';
 import { replaceFaultsByChance, replaceFaultsByOne } from './other-causes.ts';
-import { tryOtherSeeds, trySamePlan } from './other-seeds.ts';
+import { tryOtherSeeds, trySimilarPlans } from './other-seeds.ts';
 import { leaveSchedule, removeInputs, shortenPauses } from './captured-runs.ts';
 import { simplifySettings, simplifySettingsWithLosses } from './simpler-settings.ts';
 import { removeTriggers, shrinkTriggers } from './simpler-triggers.ts';
@@ -74,7 +74,7 @@ const REPEATED_STAGES: readonly StartStage[] = [
   removeWork,
   simplifySettingsWithLosses,
   removeFaults,
-  trySamePlan,
+  trySimilarPlans,
   silenceLinks,
   dropMessages,
 ];
