@@ -62,6 +62,8 @@ export class KnownValues {
   readonly #secrets = new Map<string, Secret>();
   /** The spellings by their first characters, and by their last ones. Undefined until there are many. */
   #index: Map<string, string[]> | undefined;
+  /** Matches the first or the last characters of any spelling. While there are few, it rules out most texts in one pass. */
+  #anyEdge: RegExp | undefined;
 
   /** Ignores spellings that are shorter than `minLength`, or that an earlier secret has. */
   add(secret: Secret, minLength: number): void {
@@ -69,6 +71,7 @@ export class KnownValues {
       if (spelling.length < minLength || this.#secrets.has(spelling)) continue;
       this.#secrets.set(spelling, secret);
       this.#addToIndex(spelling);
+      this.#anyEdge = undefined;
     }
   }
 
@@ -86,13 +89,17 @@ export class KnownValues {
   }
 
   #addToIndex(spelling: string): void {
-    for (const key of [spelling.slice(0, MIN_VALUE_LENGTH), spelling.slice(-MIN_VALUE_LENGTH)])
+    for (const key of edgesOf(spelling))
       if (this.#index?.get(key)?.push(spelling) === undefined) this.#index?.set(key, [spelling]);
   }
 
   /** Returns the spellings that may occur in a text. */
   #candidatesFor(text: string): Iterable<string> {
-    if (this.#secrets.size <= MAX_UNINDEXED_SPELLINGS) return this.#secrets.keys();
+    if (this.#secrets.size <= MAX_UNINDEXED_SPELLINGS) {
+      const escaped = (edge: string): string => edge.replaceAll(/\W/g, '\\$&');
+      this.#anyEdge ??= new RegExp([...this.#secrets.keys()].flatMap(edgesOf).map(escaped).join('|'));
+      return this.#anyEdge.test(text) ? this.#secrets.keys() : [];
+    }
     if (this.#index === undefined) {
       this.#index = new Map();
       for (const spelling of this.#secrets.keys()) this.#addToIndex(spelling);
@@ -101,6 +108,10 @@ export class KnownValues {
     for (let at = 0; at < text.length; at += 1) lists.add(this.#index.get(text.slice(at, at + MIN_VALUE_LENGTH)));
     return new Set([...lists].flatMap((spellings) => spellings ?? []));
   }
+}
+
+function edgesOf(spelling: string): string[] {
+  return [spelling.slice(0, MIN_VALUE_LENGTH), spelling.slice(-MIN_VALUE_LENGTH)];
 }
 
 function findWhole(text: string, value: string): Span[] {
