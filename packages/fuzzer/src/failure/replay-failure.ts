@@ -58,7 +58,7 @@ export function replayFailure(
 ): Replay {
   const { usable, earlier } = makeUsable(scenario, failure);
   const options = replayOptions(usable);
-  const report = runSeed(scenario, failure.seed, { ...options, ...tracing, lastEvents: LAST_EVENTS_KEPT });
+  const report = runWithLastEvents(scenario, usable, tracing, earlier);
   const found = failureOf(scenario, report);
   const isSameRun = report.fingerprint === failure.fingerprint;
   // After a change of the code or of the file, the seed may pass by itself.
@@ -68,6 +68,23 @@ export function replayFailure(
   if (other !== report.fingerprint)
     return { ...replay, outcome: 'nondeterministic', divergence: findDivergence(scenario, failure.seed, options) };
   return { ...replay, outcome: outcomeOf(scenario, usable, report), divergence: undefined };
+}
+
+/** A wait for a failed check may be most of a run, so it runs only once, and without a trace. `earlier` may be that run. */
+function runWithLastEvents(scenario: Scenario, failure: Failure, tracing: RunOptions, earlier?: RunReport): RunReport {
+  const run = (more: RunOptions): RunReport => runSeed(scenario, failure.seed, { ...replayOptions(failure), ...more });
+  const hasOvertime = failure.simulatedMicros > failure.options.untilMicros;
+  if (!hasOvertime || tracing.trace !== undefined || tracing.peek !== undefined)
+    return run({ ...tracing, lastEvents: LAST_EVENTS_KEPT });
+  // A run that has changed is repeated, to see whether it is deterministic.
+  const report = earlier?.fingerprint === failure.fingerprint ? earlier : run({});
+  const [violation] = report.violations;
+  if (violation === undefined) return report;
+  const { lastEvents, starvation } = run({
+    shortOvertime: { violation, laterEvents: 0 },
+    lastEvents: LAST_EVENTS_KEPT,
+  });
+  return { ...report, lastEvents, starvation };
 }
 
 /**
