@@ -2,19 +2,20 @@
 export { DebugCursor } from './cursor/debug-cursor.ts';
 export {
   describeDetails,
-  describeEventsFrom,
+  describeNodes,
+  detailsOf,
   listExposed,
   type EventDetails,
   type ExposedValue,
+  type NodeDetails,
 } from './cursor/event-details.ts';
 export { inWords, type EventSentence, type RunMessage } from './model/run-event.ts';
 export type { NetworkSplit } from './model/partitions.ts';
 export { predicateOf } from './model/gist.ts';
-export { RunModel } from './model/run-model.ts';
+export { LATER_EVENTS, RunModel } from './model/run-model.ts';
 export { buildOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
 export { tellTurningPoints } from './model/turning-points.ts';
-export { storyModelOf } from './story/services/origin-budget.ts';
-export { storyOf, withStory } from './story/tell-story.ts';
+export { reportedStoryOf, storyOf, toSavedStory, withStory } from './story/tell-story.ts';
 export type { BranchChange } from './branches/change.ts';
 export { openBranch, runBranch } from './branches/run-branch.ts';
 export { failureIn } from './failure-in.ts';

@@ -1,5 +1,5 @@
 /** An event in detail: what it changed, what it depends on, and the nodes after it. Plain JSON without credentials. */
-import { toPlainJson, type TimelineEvent } from '@barksim/sim-core';
+import { toPlainJson } from '@barksim/sim-core';
 import { shownState, type World } from '@barksim/sim-core/internal';
 import type { EventReasons, RunModel } from '../model/run-model.ts';
 import { isWorthTelling } from '../model/short-texts.ts';
@@ -41,46 +41,37 @@ const MAX_WRITES = 8;
 const MAX_PATHS = 4;
 const DISK_WIDTH = 100;
 
+/** The details that only the world right after the event has. */
+export type NodeDetails = Pick<EventDetails, 'index' | 'nodes' | 'disk' | 'state'>;
+
 /** Describes the event at the cursor. */
-export function describeDetails({ model, position, event, world }: DebugCursor): EventDetails {
-  return detailsOf(model, event, model.findReasons(position), world);
+export function describeDetails({ model, event, world }: DebugCursor): EventDetails {
+  return world.secrets.mask(detailsOf(model, describeNodes(model, world, event.header.node)));
 }
 
-/** Describes all events from `first` on. Much faster than a cursor, whose every step sets up the realm of processes. */
-export function describeEventsFrom(model: RunModel, first: number): EventDetails[] {
-  const { timeline } = model;
-  // Both may execute the run, which must not happen during another execution.
-  const events = Array.from({ length: timeline.totalEvents + 1 - first }, (_, at) => ({
-    event: timeline.eventAt(first + at),
-    reasons: model.findReasons(first + at),
-  }));
-  const world = timeline.worldAt(first);
-  const details: EventDetails[] = [];
-  const describeLast = (): void => {
-    const { event, reasons } = events[world.eventCount - first]!;
-    details.push(detailsOf(model, event, reasons, world));
-  };
-  describeLast();
-  timeline.advance(world, timeline.totalEvents, describeLast);
-  world.dispose();
-  return details;
-}
-
-/** `world` is the world after the event. */
-function detailsOf({ nodes }: RunModel, event: TimelineEvent, reasons: EventReasons, world: World): EventDetails {
-  const { index, header, change } = event;
-  const node = world.nodes.find(({ name }) => name === header.node);
-  return world.secrets.mask({
+/** Completes the details of an event. The caller has to mask them. */
+export function detailsOf(model: RunModel, { index, ...ofNodes }: NodeDetails): EventDetails {
+  const { header, change } = model.timeline.eventAt(index);
+  return {
     index,
     changes: change === undefined ? [] : describeChange(change).filter(({ path }) => isWorthTelling(path)),
-    reasons: listReasons(reasons),
+    reasons: listReasons(model.findReasons(index)),
     payload: toPlainJson(header.data),
+    ...ofNodes,
+  };
+}
+
+/** `world` is the world after an event of the node `nodeName`. */
+export function describeNodes({ nodes }: RunModel, world: World, nodeName: string | undefined): NodeDetails {
+  const node = world.nodes.find(({ name }) => name === nodeName);
+  return {
+    index: world.eventCount,
     nodes: world.nodes.map(({ name, isUp, state }) =>
       isUp ? (nodes.narratorOf(name).node?.(state, nodes.names) ?? '') : 'down',
     ),
     disk: node === undefined ? [] : describeDisk(node, { palette: PLAIN, width: DISK_WIDTH }),
     ...(node?.isUp === true && { state: toPlainJson(shownState(node)) }),
-  });
+  };
 }
 
 /** Returns the values that the running nodes expose at the cursor. */

@@ -25,10 +25,16 @@ import { factOf } from './trace-facts.ts';
 const ACTIVITY_STEP = 2 ** -14;
 
 export class ActivityCollector implements ActivityListener {
-  readonly wantsOrigin: ActivityListener['wantsOrigin'];
+  /** Number of stack traces that the processes have offered to take. */
+  originCount = 0;
+  /** What a run that ends at the time of the violation would collect. Undefined until the run has passed that time. */
+  atViolation: { readonly activity: RunActivity; readonly originCount: number } | undefined;
+  readonly #wantsOrigin: ActivityListener['wantsOrigin'];
   readonly #violation: ReportedViolation | undefined;
   readonly #calls = new Map<string, RunCall>();
   readonly #bodies = new Map<string, () => CallBodies>();
+  /** The results of `#bodies`, until the call changes. */
+  readonly #decoded = new Map<string, CallBodies>();
   readonly #connections = new Map<number, RunConnection & { readonly calls: string[] }>();
   readonly #output: OutputLine[] = [];
   readonly #crashes: RunCrash[] = [];
@@ -41,11 +47,18 @@ export class ActivityCollector implements ActivityListener {
 
   constructor(violation?: ReportedViolation, wantsOrigin?: ActivityListener['wantsOrigin']) {
     this.#violation = violation;
-    this.wantsOrigin = wantsOrigin;
+    this.#wantsOrigin = wantsOrigin;
+  }
+
+  wantsOrigin(eventIndex: number): boolean {
+    this.originCount += 1;
+    return this.#wantsOrigin?.(eventIndex) ?? true;
   }
 
   trace(line: TraceLine): void {
     const { i: eventIndex, atMicros, kind, type, node = '', data } = line;
+    if (atMicros > (this.#violation?.atMicros ?? Infinity))
+      this.atViolation ??= { activity: this.finish(), originCount: this.originCount };
     if (eventIndex !== this.#lastIndex) [this.#lastIndex, this.#position] = [eventIndex, 0];
     this.#position = ACTIVITY_KINDS.has(kind) ? this.#position + ACTIVITY_STEP : Math.floor(this.#position) + 1;
     const moment = { eventIndex, atMicros, position: this.#position };
@@ -59,6 +72,7 @@ export class ActivityCollector implements ActivityListener {
       this.#transactions.set(`${node} ${executed.batch.id}`, executed.session.transaction);
     if (kind !== 'call') return;
     const { id, readBodies, firstBatch, ...facts } = data as CallUpdate & CallPlaces;
+    this.#decoded.delete(id);
     if (readBodies !== undefined) return void this.#bodies.set(id, readBodies);
     if (facts.handlerPlaces !== undefined && eventIndex > (this.#violation?.eventIndex ?? Infinity)) return;
     if (type === 'start') return void this.#calls.set(id, { ...(data as CallStart), node, start: moment });
@@ -90,15 +104,17 @@ export class ActivityCollector implements ActivityListener {
     if (world.eventCount === this.#violation?.eventIndex) this.#holdings = listHoldings(world, this.#violation);
   }
 
+  /** Returns the activity so far. Later lines do not change it. */
   finish(): RunActivity {
-    const calls = [...this.#calls.values()].map((call) => ({ ...call, ...this.#bodies.get(call.id)?.() }));
+    for (const [id, read] of this.#bodies) if (!this.#decoded.has(id)) this.#decoded.set(id, read());
+    const calls = [...this.#calls.values()].map((call) => ({ ...call, ...this.#decoded.get(call.id) }));
     const holdings = this.#holdings;
     return {
       calls,
-      connections: [...this.#connections.values()],
-      output: this.#output,
-      crashes: this.#crashes,
-      exits: this.#exits,
+      connections: [...this.#connections.values()].map((each) => ({ ...each, calls: [...each.calls] })),
+      output: [...this.#output],
+      crashes: [...this.#crashes],
+      exits: [...this.#exits],
       ...(holdings && { holdings }),
     };
   }

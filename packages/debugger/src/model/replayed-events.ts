@@ -41,6 +41,7 @@ export interface ReplayedEventsOptions {
   readonly activity?: ActivityCollector | undefined;
   /** Whether the events come with what their handlers have read. */
   readonly withAccesses?: boolean;
+  readonly watch?: (world: World) => void;
 }
 
 /** Executes the run once. */
@@ -48,13 +49,14 @@ export function replayEvents(
   timeline: Timeline,
   first: number,
   last: number,
-  { activity, withAccesses = false }: ReplayedEventsOptions = {},
+  { activity, withAccesses = false, watch }: ReplayedEventsOptions = {},
 ): ReplayedRun {
   let firstStates = new Map<string, unknown>();
   let ending = timeline.hasCheckpoints ? loadEnding(timeline, last) : undefined;
   const clocks = new Map<number, ReplayedEvent['clocksMicros']>();
   const onWorld = (world: World): void => {
     activity?.onWorld(world);
+    watch?.(world);
     if (world.eventCount === first - 1) firstStates = statesOf(world);
     if (world.eventCount >= first && world.eventCount <= last)
       clocks.set(
@@ -89,6 +91,14 @@ export function replayEvents(
   return { events: replayed, firstStates, ending: ending! };
 }
 
+/** Returns the events from `first` to `last`, without executing them again. */
+export function sliceEvents(run: ReplayedRun, first: number, last: number): Omit<ReplayedRun, 'ending'> {
+  const firstStates = new Map(run.firstStates);
+  for (const { changes } of run.events.filter(({ index }) => index < first))
+    for (const { node, after } of changes) firstStates.set(node, after);
+  return { events: run.events.filter(({ index }) => index >= first && index <= last), firstStates };
+}
+
 /** Returns the monotonic clock of a node, or undefined if the node is down. */
 export function clockMicrosOf({ view }: World, node: number): Micros | undefined {
   return view.isUp(node) ? view.monotonicClockOf(node) : undefined;
@@ -102,7 +112,7 @@ function loadEnding(timeline: Timeline, index: number): Ending {
   return ending;
 }
 
-function endingOf(world: World): Ending {
+export function endingOf(world: World): Ending {
   const isUp = world.nodes.map((node) => node.isUp);
   const faults = faultStatuses(world);
   const effectiveFaults = faults.filter(({ fault }) => world.coverage.has(`effect/${fault.kind}`));

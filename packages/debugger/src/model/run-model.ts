@@ -5,19 +5,28 @@
  * Works in browsers too.
  */
 import {
+  allowsOvertime,
   Timeline,
   type ActivityListener,
   type Cause,
   type Failure,
+  type Micros,
   type ReportedViolation,
   type Scenario,
   type TimelineEvent,
 } from '@barksim/sim-core';
-import { explainEvent, type StateWrite } from '@barksim/sim-core/internal';
+import { explainEvent, type StateWrite, type World } from '@barksim/sim-core/internal';
 import { START, toRunEvent } from './describe-event.ts';
 import { Narration } from './narration.ts';
 import { ActivityCollector } from './activity-collector.ts';
-import { replayEvents, type ReplayedRun, type ReplayedEventsOptions } from './replayed-events.ts';
+import {
+  endingOf,
+  replayEvents,
+  sliceEvents,
+  type Ending,
+  type ReplayedRun,
+  type ReplayedEventsOptions,
+} from './replayed-events.ts';
 import type { RunActivity } from './run-activity.ts';
 import type { TracedEvent } from './run-event.ts';
 import { RunNodes } from './run-nodes.ts';
@@ -43,6 +52,14 @@ interface Link {
   readonly notesProblem: boolean;
 }
 
+/** One execution of a run, up to its end. */
+interface Recording {
+  readonly run: ReplayedRun;
+  /** The world at the violation and at the end, by event. */
+  readonly endings: ReadonlyMap<number, Ending>;
+  readonly collector: ActivityCollector;
+}
+
 /** Number of events that `eventAt` describes at once. A run can have millions. */
 const CHUNK_SIZE = 500;
 const CHUNKS_KEPT = 8;
@@ -50,7 +67,7 @@ const CHUNKS_KEPT = 8;
 const EFFECT_SEARCH = 2_000;
 const MAX_ORIGINS = 8;
 /** Events of overtime in the model of a failure. A story tells how the later tries of a final check end. */
-const LATER_EVENTS = { finalCheck: 10_000, other: 1_000 };
+export const LATER_EVENTS = { finalCheck: 10_000, other: 1_000 };
 
 /** The parts of a failure that determine its story. */
 export interface ToldFailure extends Pick<Failure, 'seed' | 'plan' | 'violation' | 'foundIn'> {
@@ -79,6 +96,9 @@ export class RunModel {
   readonly timeline: Timeline;
   readonly nodes: RunNodes;
   readonly violation: ReportedViolation | undefined;
+  /** The time at which the activity ends. */
+  endMicros: Micros;
+  #recording: Recording | undefined = undefined;
   /** By their first event. */
   readonly #chunks = new Map<number, readonly TracedEvent[]>();
   /** Indexed by event. */
@@ -94,6 +114,49 @@ export class RunModel {
     this.timeline = timeline;
     this.nodes = new RunNodes(timeline.scenario, timeline.plan, timeline.bug);
     this.violation = violation;
+    this.endMicros = timeline.endMicros;
+  }
+
+  /**
+   * Executes the run once, and returns its events from `first` on. `watch` gets the world after each event. The activity,
+   * the reasons of events, and narrations up to the violation or the end then need no further execution.
+   */
+  record(first: number, watch: (world: World) => void): readonly TimelineEvent[] {
+    const { timeline, violation } = this;
+    const collector = new ActivityCollector(violation, this.#wantsOrigin);
+    const endings = new Map<number, Ending>();
+    const run = replayEvents(timeline, first, timeline.totalEvents, {
+      activity: collector,
+      watch(world) {
+        if (world.eventCount === violation?.eventIndex) endings.set(world.eventCount, endingOf(world));
+        watch(world);
+      },
+    });
+    this.#recording = { run, endings: endings.set(timeline.totalEvents, run.ending), collector };
+    this.#activity = collector.finish();
+    return run.events;
+  }
+
+  /**
+   * Returns the part of the recording that `timelineOfFailure` would execute. Returns undefined if the recording may end
+   * earlier, or if that part has more than `maxOrigins`.
+   */
+  recordedFailure(maxOrigins: number): RunModel | undefined {
+    if (this.#recording === undefined) return undefined;
+    const { collector } = this.#recording;
+    const { scenario, plan, totalEvents, untilMicros } = this.timeline;
+    const { property, eventIndex, atMicros } = this.violation!;
+    const hasLaterTries = property === 'finalCheck';
+    const goesOn = hasLaterTries || allowsOvertime(scenario, plan, atMicros);
+    const hasSameEnd = hasLaterTries ? totalEvents < eventIndex + LATER_EVENTS.other : untilMicros === atMicros;
+    if (goesOn && !hasSameEnd) return undefined;
+    const cut = goesOn ? undefined : collector.atViolation;
+    if ((cut ?? collector).originCount > maxOrigins) return undefined;
+    const part = new RunModel(this.timeline, this.violation);
+    part.#recording = this.#recording;
+    part.#activity = cut?.activity ?? this.#activity;
+    if (!goesOn) part.endMicros = atMicros;
+    return part;
   }
 
   /** The calls, output and crashes of all processes. Executes the run again, unless `narrate` has done that. */
@@ -109,6 +172,9 @@ export class RunModel {
 
   /** The first replay also collects the activity. */
   #replay(first: number, last: number, options?: ReplayedEventsOptions): ReplayedRun {
+    const { run, endings } = this.#recording ?? {};
+    const ending = endings?.get(last);
+    if (run && ending && first >= run.events[0]!.index) return { ...sliceEvents(run, first, last), ending };
     const collector = this.#activity ? undefined : new ActivityCollector(this.violation, this.#wantsOrigin);
     const replayed = replayEvents(this.timeline, first, last, { ...options, activity: collector });
     this.#activity ??= collector!.finish();

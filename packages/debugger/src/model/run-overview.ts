@@ -96,16 +96,31 @@ const MAX_TOLD = { withStory: 5_000, withoutStory: 50_000 };
 /** A run with fewer turning points also tells the sentences that explain them. */
 const MIN_TURNING_POINTS = 5;
 
-/** `story` explains the violation. A run without one tells its turning points, notes and faults. */
-export function buildOverview(model: RunModel, story: readonly PlacedSentence[] | undefined): RunOverview {
+/**
+ * `tell` returns the story of the violation, and can use the recording of a run without checkpoints. A run without a story
+ * tells its turning points, notes and faults. `watch` gets the world after each event of the overview.
+ */
+export function buildOverview(
+  model: RunModel,
+  tell: () => readonly PlacedSentence[] | undefined,
+  watch?: (world: World) => void,
+): RunOverview {
   const { timeline, nodes, violation = null } = model;
+  const first = Math.max(0, timeline.totalEvents + 1 - MAX_EVENTS);
+  const changes = followChanges(model);
+  const onWorld = (world: World): void => {
+    if (world.eventCount >= first - 1) changes.note(world);
+    if (world.eventCount >= first) watch?.(world);
+  };
+  const recorded = timeline.hasCheckpoints ? undefined : model.record(first, onWorld);
+  const story = tell();
   const fates = new MessageFates();
   const sentences = tellEnd(model, story === undefined ? MAX_TOLD.withoutStory : MAX_TOLD.withStory);
   const told = groupByEvent(sentences);
   const chosen = groupByEvent(story ?? chooseTurningPoints(sentences));
   const described: OverviewEvent[] = [];
   const lastSent: RunMessage[] = [];
-  const traces = traceRun(model, (traced) => {
+  const visit = (traced: TimelineEvent): void => {
     fates.add(traced);
     const event = toRunEvent(nodes, traced, told.get(traced.index));
     if (traced.index === violation?.eventIndex && traced.index === timeline.totalEvents) {
@@ -119,12 +134,14 @@ export function buildOverview(model: RunModel, story: readonly PlacedSentence[] 
     else if (event.kind === 'deadline' && event.index === violation?.eventIndex)
       described.push({ ...event, sentences: [] });
     else described.push(event);
-  });
+  };
+  if (recorded === undefined) traceRun(model, first, visit, onWorld);
+  else recorded.forEach(visit);
   const events = described.map((event) => withLosses(nodes, fates, event));
   return {
     nodeNames: nodes.names,
     events,
-    ...traces,
+    ...changes.finish(),
     lastSent,
     activity: model.activity,
     violation,
@@ -141,10 +158,11 @@ function chooseTurningPoints(sentences: readonly NodeSentence[]): NodeSentence[]
 
 /** Executes the run, and passes its events to `visit`. Keeps neither states nor messages, because a run may be long. */
 function traceRun(
-  { timeline, nodes, activity }: RunModel,
+  { timeline }: RunModel,
+  first: number,
   visit: (event: TimelineEvent) => void,
-): Pick<RunOverview, 'phases' | 'replicas' | 'holdings' | 'faults' | 'splits'> {
-  const first = Math.max(0, timeline.totalEvents + 1 - MAX_EVENTS);
+  onWorld: (world: World) => void,
+): void {
   let lines: TraceLine[] = [];
   let current: TimelineEvent = { ...START, lines };
   const world = timeline.worldAt(Math.max(0, first - 1), (listened) => {
@@ -161,6 +179,16 @@ function traceRun(
       causes.add(line);
     };
   });
+  onWorld(world);
+  timeline.advance(world, timeline.totalEvents, () => onWorld(world));
+  visit(current);
+  world.dispose();
+}
+
+/** Follows the nodes, the links and the faults through one execution. Call `note` after each event. */
+function followChanges(model: RunModel) {
+  const { nodes } = model;
+  let world: World;
   const phases = nodes.names.map((): NodePhase[] => []);
   const replicas = nodes.names.map((): ReplicaChange[] => []);
   const holdings = nodes.names.map((): HoldingsChange[] => []);
@@ -187,16 +215,16 @@ function traceRun(
     const { sides = [], cuts = [] } = splits.at(-1) ?? {};
     if (!isSame([split.sides, split.cuts], [sides, cuts])) splits.push(split);
   };
-  noteAll();
-  timeline.advance(world, timeline.totalEvents, () => {
-    // An event without a node, such as a fault, may affect all nodes.
-    if (world.queue.node < 0) noteAll();
-    else noteNode(world.nodes[world.queue.node]!);
-  });
-  visit(current);
-  const faults = findFaultSpans(world, activity);
-  world.dispose();
-  return { phases, replicas, holdings, faults, splits };
+  return {
+    note(current: World): void {
+      // An event without a node, such as a fault, may affect all nodes.
+      const affectsAll = current !== world || current.queue.node < 0;
+      world = current;
+      if (affectsAll) noteAll();
+      else noteNode(world.nodes[world.queue.node]!);
+    },
+    finish: () => ({ phases, replicas, holdings, faults: findFaultSpans(world, model.activity), splits }),
+  };
 }
 
 function isSame(one: unknown, other: unknown): boolean {

@@ -9,7 +9,7 @@ import { tellCluster } from './services/cluster-story.ts';
 import { excerpt } from './services/excerpts.ts';
 import { listFacts, MAX_EVENTS } from './services/facts.ts';
 import { findHealthyCalls } from './services/first-difference.ts';
-import { modelForStory } from './services/origin-budget.ts';
+import { modelForStory, storyModelOf } from './services/origin-budget.ts';
 import { tellServices } from './services/service-story.ts';
 
 const STATE_WIDTH = 170;
@@ -21,21 +21,32 @@ export interface LinkedStory extends Story {
   readonly lines: readonly PlacedSentence[];
 }
 
+/** The originals of the stories that `toSavedStory` has returned. A page needs their links, which a file lacks. */
+const linkedStories = new WeakMap<Story, LinkedStory>();
+
 /** Adds the story to a failure, unless there is nothing to tell. */
 export function withStory(scenario: Scenario, failure: Failure): Failure {
-  const { lines, ...rest } = orProblem(
-    failure.violation,
-    () => tellStory(modelForStory(scenario, failure), failure).story,
-    failure.options.strict,
-  );
-  const saved = lines.map(({ eventIndex, atMicros, text, isMarked }) => ({
+  const tell = (): LinkedStory => tellStory(modelForStory(scenario, failure), failure).story;
+  const story = orProblem(failure.violation, tell, failure.options.strict);
+  return story.lines.length === 0 ? failure : { ...failure, story: toSavedStory(story) };
+}
+
+/** Returns the story as a failure file has it. */
+export function toSavedStory(linked: LinkedStory): Story {
+  const lines = linked.lines.map(({ eventIndex, atMicros, text, isMarked }) => ({
     eventIndex,
     atMicros,
     text,
     ...(isMarked && { isMarked }),
   }));
-  const story = { lines: saved, ...rest };
-  return lines.length === 0 ? failure : { ...failure, story };
+  const story = { ...linked, lines };
+  linkedStories.set(story, linked);
+  return story;
+}
+
+/** Returns the story that a report tells about the violation. Reuses `saved.story` if it comes from `withStory`. */
+export function reportedStoryOf(model: RunModel, saved: Pick<Failure, 'story' | 'foundIn'>): LinkedStory {
+  return (saved.story && linkedStories.get(saved.story)) ?? storyOf(storyModelOf(model, saved), saved);
 }
 
 /** Returns the story of a run that has a violation. */
@@ -187,7 +198,7 @@ function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {
   const { lines, values, ...marks } = tellServices({
     facts,
     activity,
-    endMicros: timeline.endMicros,
+    endMicros: model.endMicros,
     violation,
     isShrunk,
     nodeNames: nodes.names,

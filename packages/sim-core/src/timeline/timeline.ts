@@ -358,6 +358,8 @@ export class Timeline {
       // This runner records nothing. Without any, state machines would change the recorded states in place.
       world.runThroughImmer(new ImmerRunner(false));
       if (listener !== undefined) this.advance(world, this.totalEvents, () => onWorld?.(world));
+      // This spares `eventAt` an execution of its own.
+      if (!this.hasCheckpoints && findsCauses && first === 0) this.#window = events;
       return events;
     } finally {
       world.dispose();

@@ -1,6 +1,17 @@
 /** Computes what a page shows of a run that it cannot execute, for example because it runs Node.js processes. */
-import { describeEventsFrom, listExposed, buildOverview, RunModel, storyModelOf, storyOf } from '@barksim/debugger';
-import { formatMicros, type Scenario, type StoryLine, type Timeline } from '@barksim/sim-core';
+import {
+  buildOverview,
+  describeNodes,
+  detailsOf,
+  LATER_EVENTS,
+  listExposed,
+  reportedStoryOf,
+  RunModel,
+  toSavedStory,
+  type ExposedValue,
+  type NodeDetails,
+} from '@barksim/debugger';
+import { formatMicros, type Scenario, type Story, type StoryLine, type Timeline } from '@barksim/sim-core';
 import type { ShownRun } from '../page/page-content.ts';
 import { placesOf, timelineOf } from '../simulator/run-simulator.ts';
 import type { SavedRun } from '../simulator/simulator.ts';
@@ -10,42 +21,59 @@ import { filesOfFocus, listPlaces, readSources } from './read-sources.ts';
 
 /** Earlier events have no details. They would make the page too large. */
 const MAX_DETAILS = 2_000;
-/** Events of overtime after the violation. They leave room for the details of the events before it. */
-const LATER_EVENTS = 1_000;
 
-/** Each step executes the run at least once. */
-export const PRECOMPUTING_STEPS = ['running', 'finding the cause', 'listing events', 'reading variables'] as const;
+export const PRECOMPUTING_STEPS = ['running', 'listing events', 'finding the cause', 'reading variables'] as const;
 
-/** Call this from the event loop if the scenario has processes. `onStep` is called before each step. */
+/**
+ * Executes the run twice: first to learn its credentials, which the page masks from the start, and then to record it.
+ * Call this from the event loop if the scenario has processes. `onStep` is called before each step.
+ */
 export function precomputeRun(
   scenario: Scenario,
   saved: SavedRun,
   onStep: (step: (typeof PRECOMPUTING_STEPS)[number]) => void,
-): Pick<ShownRun, 'precomputed' | 'different' | 'sources'> {
+): Pick<ShownRun, 'precomputed' | 'different' | 'sources'> & Pick<SavedRun, 'story'> {
   const { violation } = saved;
   onStep('running');
-  const timeline = timelineOf(
-    scenario,
-    saved,
-    violation ? { shortOvertime: { violation, laterEvents: LATER_EVENTS } } : {},
-  );
+  const timeline = timelineOf(scenario, saved, {
+    ...(violation && { shortOvertime: { violation, laterEvents: LATER_EVENTS.other } }),
+    // Only a traced run finds all credentials, such as those in SQLite statements.
+    listener: { trace() {}, wantsOrigin: () => false },
+  });
   if (!isSameRun(saved, timeline)) return { different: { fingerprint: timeline.fingerprint }, sources: [] };
   const model = new RunModel(timeline);
-  onStep('finding the cause');
-  const story = model.violation && storyOf(storyModelOf(model, saved), saved);
+  let story: Story | undefined;
+  const tell = (): StoryLine[] | undefined => {
+    onStep('finding the cause');
+    story = model.violation && reportedStoryOf(model, saved);
+    return story && [...story.lines, ...describeOmission(timeline, saved)];
+  };
+  const ofNodes: NodeDetails[] = [];
+  let exposed: ExposedValue[] = [];
+  let mask!: <Value>(value: Value) => Value;
   onStep('listing events');
-  const run = buildOverview(model, story && [...story.lines, ...describeOmission(timeline, saved)]);
+  const run = buildOverview(model, tell, (world) => {
+    const { eventCount, nodes, queue } = world;
+    const node = eventCount === 0 ? undefined : nodes[queue.node]?.name;
+    if (eventCount > timeline.totalEvents - MAX_DETAILS) ofNodes.push(describeNodes(model, world, node));
+    if (eventCount === (model.violation?.eventIndex ?? timeline.totalEvents))
+      exposed = listExposed({ world, timeline });
+    mask = world.secrets.mask;
+  });
   onStep('reading variables');
-  const details = describeEventsFrom(model, Math.max(0, timeline.totalEvents + 1 - MAX_DETAILS));
-  const world = timeline.worldAt(run.violation?.eventIndex ?? timeline.totalEvents);
+  const details = ofNodes.map((each) => mask(detailsOf(model, each)));
   const places = listPlaces(run);
   const files = [...places.map(({ file }) => file), ...filesOfFocus(saved.story ?? story)];
-  const sources = readSources(files, world.secrets.mask);
-  const exposed = listExposed({ world, timeline });
-  world.dispose();
   return {
-    precomputed: { run: withShortBodies(withCallNames(run)), ...placesOf(story), details, places, exposed },
-    sources,
+    precomputed: {
+      run: withShortBodies(withCallNames(run)),
+      ...placesOf(story),
+      details,
+      places,
+      exposed: mask(exposed),
+    },
+    sources: readSources(files, mask),
+    ...(story && { story: toSavedStory(story) }),
   };
 }
 
@@ -62,7 +90,7 @@ function isSameRun(saved: SavedRun, timeline: Timeline): boolean {
 }
 
 function endsInOvertime({ totalEvents }: Timeline, { violation, events }: SavedRun): boolean {
-  return violation !== undefined && totalEvents >= violation.eventIndex + LATER_EVENTS && totalEvents < events;
+  return violation !== undefined && totalEvents >= violation.eventIndex + LATER_EVENTS.other && totalEvents < events;
 }
 
 /** Returns a line if the timeline ends in the overtime of the saved run. */

@@ -80,7 +80,7 @@ class RunSimulator implements Simulator {
     const { model } = cursor;
     this.#open.push({ cursor, origin });
     const story = model.violation && storyOf(model, origin);
-    return { id: this.#open.length - 1, run: buildOverview(model, story?.lines), ...placesOf(story) };
+    return { id: this.#open.length - 1, run: buildOverview(model, () => story?.lines), ...placesOf(story) };
   }
 
   describe(run: number, event: number): EventDetails {

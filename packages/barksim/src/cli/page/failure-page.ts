@@ -1,6 +1,6 @@
 /** The HTML page of a failure, or of any seed. */
 import { nameRun, withStory } from '@barksim/debugger';
-import { adaptFailure, hasCostlyRuns, readFailureFile, withUsableTapes, type SeedOptions } from '@barksim/fuzzer';
+import { adaptFailure, readFailureFile, withUsableTapes, type SeedOptions } from '@barksim/fuzzer';
 import {
   callFromEventLoop,
   failureOf,
@@ -9,6 +9,7 @@ import {
   withoutTapes,
   type Failure,
   type RunReport,
+  type Story,
 } from '@barksim/sim-core';
 import {
   filesOfFocus,
@@ -32,7 +33,7 @@ type PageScenario = Pick<FoundScenario, 'scenario' | 'catalogUrl'>;
 
 interface RunToShow extends Pick<ShownRun, 'title' | 'name' | 'command'> {
   /** May execute the run. */
-  readonly load: () => SavedRun;
+  readonly load: () => Failure | SavedRun;
 }
 
 /** Returns the path of the page beside a failure file. */
@@ -40,11 +41,15 @@ export function pageFileOf(file: string): string {
   return file.replace(/(\.small)?(\.json)?$/, '.html');
 }
 
-/** `files` has the failure files that the page shows, with the shrunk one first. */
+/**
+ * `files` has the failure files that the page shows, with the shrunk one first. `told` is the story of the first one, if
+ * this command has just told it.
+ */
 export function renderFailurePage(
   terminal: Terminal,
   found: PageScenario,
   files: readonly [string, ...string[]],
+  told?: Story,
 ): Promise<string> {
   const runs = files.map((file, position): RunToShow => {
     const saved = adaptFailure(found.scenario, readFailureFile(file));
@@ -53,11 +58,9 @@ export function renderFailurePage(
       name: nameRun(saved),
       command: replayLine(terminal, file),
       load() {
-        const failure = withUsableTapes(found.scenario, saved);
-        // A browser cannot find lines of code, so a run that it executes needs a saved story.
-        const wantsStory = position === 0 || !hasCostlyRuns(found.scenario);
-        const needsStory = failure.story === undefined ? wantsStory : hasMovedLines(found, failure, file);
-        return savedRunOf(needsStory ? withStory(found.scenario, failure) : failure);
+        if (position === 0 && told !== undefined) return { ...saved, story: told };
+        const { story, ...failure } = withUsableTapes(found.scenario, saved);
+        return story === undefined || hasMovedLines(found, failure, file) ? failure : { ...failure, story };
       },
     };
   });
@@ -92,14 +95,14 @@ export function renderSeedPage(
     title: `Seed ${seed}`,
     name: nameRun({ ...passed, failingSeed: { ...options, seed } }),
     command: runLine(terminal, scenario, seed, options),
-    load: () => (failure === undefined ? passed : savedRunOf(withStory(found.scenario, failure))),
+    load: () => failure ?? passed,
   };
   return renderRuns(terminal, found, [run]);
 }
 
-/** The page shows all events, so it needs no list of the last ones. */
-function savedRunOf({ lastEvents: _lastEvents, ...saved }: Failure): SavedRun {
-  return saved;
+/** The page shows all events, so it needs no list of the last ones. It also has no use for tapes, which are not masked. */
+function savedRunOf({ lastEvents: _lastEvents, ...saved }: SavedRun & Partial<Failure>): SavedRun {
+  return { ...saved, plan: withoutTapes(saved.plan) };
 }
 
 async function renderRuns(terminal: Terminal, found: PageScenario, wanted: readonly RunToShow[]): Promise<string> {
@@ -114,12 +117,13 @@ async function renderRuns(terminal: Terminal, found: PageScenario, wanted: reado
         onStep('loading');
         const saved = await callFromEventLoop(load);
         if (position === 0) simulator = await findSimulator(found, saved);
-        const content =
-          simulator === undefined
-            ? await callFromEventLoop(() => precomputeRun(scenario, saved, onStep))
-            : { sources: readSources(filesOfFocus(saved.story), maskText) };
-        // The page has no use for tapes, which are not masked.
-        runs.push({ ...words, saved: { ...saved, plan: withoutTapes(saved.plan) }, ...content });
+        const { story: told, ...content }: Partial<ReturnType<typeof precomputeRun>> =
+          simulator === undefined ? await callFromEventLoop(() => precomputeRun(scenario, saved, onStep)) : {};
+        let story = saved.story ?? told;
+        // A browser cannot find lines of code, so a run that it executes needs a saved story.
+        if ('lastEvents' in saved) story ??= await callFromEventLoop(() => withStory(scenario, saved).story);
+        const sources = content.sources ?? readSources(filesOfFocus(story), maskText);
+        runs.push({ ...words, saved: savedRunOf({ ...saved, ...(story && { story }) }), ...content, sources });
       }
     },
   );

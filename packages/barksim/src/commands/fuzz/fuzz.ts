@@ -372,12 +372,15 @@ async function writePages(
   // With processes, the run as found would take most of the time. `view` still shows both.
   const runsPerPage = hasCostlyRuns(plan.scenario) ? 1 : 2;
   const named = failuresByTitle(result).flatMap((failures) => failures.slice(0, SHOWN_PER_TITLE));
-  const saved = named.map(keyOfFailure).map((key) => ({ file: files.get(key), smallFile: smallFiles.get(key) }));
-  for (const { file, smallFile } of [...saved, ...(harm?.found ? [harm.found] : [])]) {
+  const saved = named.map((found) => {
+    const key = keyOfFailure(found);
+    return { failure: found.failure, file: files.get(key), smallFile: smallFiles.get(key) };
+  });
+  for (const { failure, file, smallFile } of [...saved, ...(harm?.found ? [harm.found] : [])]) {
     if (file === undefined || plan.signal.aborted) continue;
     try {
       const shown = [smallFile ?? [], file].flat().slice(0, runsPerPage) as [string];
-      writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown));
+      writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown, failure?.story));
     } catch (error) {
       printError(terminal, printable(`barksim: cannot write a page beside ${file}: ${describeError(error)}`));
     }

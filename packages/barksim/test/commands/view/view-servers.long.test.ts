@@ -105,8 +105,8 @@ it('names each step of slow work on standard error', () => {
   expect([...new Set(progress!.match(/(?<=^writing the page: run as found, )[^,]+/gm))]).toEqual([
     'loading',
     'running',
-    'finding the cause',
     'listing events',
+    'finding the cause',
     'reading variables',
   ]);
 });

@@ -33,8 +33,7 @@ export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): reado
   const { interventions: _interventions, ...plan } = timeline.plan;
   // A trial is compared with its serial runs. Without its fault, its requests may still overlap.
   if (plan.sharedSeed !== undefined) return undefined;
-  let originCount = 0;
-  const collector = new ActivityCollector(undefined, () => (originCount += 1) <= FREE_ORIGINS);
+  const collector = new ActivityCollector(undefined, (): boolean => collector.originCount <= FREE_ORIGINS);
   try {
     timeline.traceActivityOf({ ...plan, faults: [] }, untilMicros, collector);
     return withOwnPlaces(collector.finish().calls);

@@ -17,11 +17,13 @@ const LEAD_EVENTS = 50;
 
 /**
  * Returns the model from which a report tells the violation of this run. The story of services depends on how long the run
- * goes on and on the origins that it takes, and both differ in the model of a page or a debugger.
+ * goes on and on the origins that it takes, so the run executes again unless the model has a recording that fits.
  */
 export function storyModelOf(model: RunModel, { foundIn }: Pick<Failure, 'foundIn'>): RunModel {
   const { scenario, seed, tapes, bug = null, untilMicros } = model.timeline;
   if (scenario.extension === undefined) return model;
+  const recorded = model.recordedFailure(FREE_ORIGINS);
+  if (recorded !== undefined) return recorded;
   const plan = { ...model.timeline.plan, ...(tapes && { tapes }) };
   const options = { bug, untilMicros };
   return modelForStory(scenario, { seed, plan, options, violation: model.violation!, ...(foundIn && { foundIn }) });
@@ -32,21 +34,17 @@ export function modelForStory(scenario: Scenario, failure: ToldFailure): RunMode
   const { violation } = failure;
   // Only services have origins, and a trace would slow down state machines.
   if (scenario.extension === undefined) return new RunModel(timelineOfFailure(scenario, failure), violation);
-  const collector = new ActivityCollector();
+  const collector = new ActivityCollector(undefined, () => false);
   const lines: TraceLine[] = [];
-  let originCount = 0;
   const timeline = timelineOfFailure(scenario, failure, {
     trace(line) {
       collector.trace(line);
       const age = violation.eventIndex - line.i;
       if (line.i > 0 && age >= 0 && age <= MAX_EVENTS && !ACTIVITY_KINDS.has(line.kind)) lines.push(line);
     },
-    wantsOrigin() {
-      originCount += 1;
-      return false;
-    },
+    wantsOrigin: (eventIndex) => collector.wantsOrigin(eventIndex),
   });
-  if (originCount <= FREE_ORIGINS) return new RunModel(timeline, violation);
+  if (collector.originCount <= FREE_ORIGINS) return new RunModel(timeline, violation);
   const near = findEventsNearDraft(timeline, failure, lines, collector.finish());
   return new RunModel(timeline, violation, (eventIndex) => near[eventIndex] === 1);
 }

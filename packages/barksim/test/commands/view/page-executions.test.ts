@@ -1,0 +1,62 @@
+/** How often a page executes a run of processes, and why once is not enough. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { defineScenario } from '@barksim/authoring';
+import { withStory } from '@barksim/debugger';
+import { nodeProcess } from '@barksim/services';
+import { callFromEventLoop, failureOf, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
+import { precomputeRun } from '@barksim/view';
+import { expect, it } from 'vitest';
+import { SLOW, temporaryFolder } from '../../../../../test-kit.ts';
+
+const APP = `setInterval(() => console.log('working'), 10);
+  setTimeout(() => { throw new Error('job7 is lost'); }, 55);`;
+
+function scenarioOf(program: string): Scenario {
+  const file = path.join(temporaryFolder('programs-'), 'app.mjs');
+  fs.writeFileSync(file, program);
+  return defineScenario({ name: 'app', nodes: { app: nodeProcess(file) }, faults: [] });
+}
+
+it('a page executes its run twice, and once more without faults unless its story was just told', SLOW, async () => {
+  const plain = scenarioOf(APP);
+  const faults: Fault[] = [{ kind: 'pause', nodes: [0], at: 15_000, until: 25_000 }];
+  let executions = 0;
+  const scenario: Scenario = {
+    ...plain,
+    draw: (...args) => ({ ...plain.draw(...args), faults }),
+    // Each execution creates one mask.
+    createMask(learned) {
+      executions += 1;
+      return plain.createMask!(learned);
+    },
+  };
+  const count = <Result>(work: () => Result): Promise<{ result: Result; executions: number }> => {
+    executions = 0;
+    return callFromEventLoop(() => ({ result: work(), executions }));
+  };
+  const failure = await callFromEventLoop(() => failureOf(scenario, runSeed(scenario, '1'))!);
+
+  const report = await count(() => withStory(scenario, failure));
+  const page = await count(() => precomputeRun(scenario, failure, () => {}));
+  const pageAfterReport = await count(() => precomputeRun(scenario, report.result, () => {}));
+
+  expect([report.executions, page.executions, pageAfterReport.executions]).toEqual([3, 3, 2]);
+  expect(page.result.story).toEqual(report.result.story);
+  expect(pageAfterReport.result).toEqual(page.result);
+});
+
+it('a page masks a value that only a later SQLite statement shows to be a credential', SLOW, async () => {
+  const scenario = scenarioOf(`import { DatabaseSync } from 'node:sqlite';
+    const db = new DatabaseSync(':memory:');
+    db.exec('CREATE TABLE users (password TEXT)');
+    const value = ['kq83', 'Zr71xw'].join('');
+    setTimeout(() => console.log('got', value), 1);
+    setTimeout(() => db.prepare('INSERT INTO users (password) VALUES (?)').run(value), 20);
+    ${APP}`);
+  const page = await callFromEventLoop(() =>
+    JSON.stringify(precomputeRun(scenario, failureOf(scenario, runSeed(scenario, '1'))!, () => {})),
+  );
+  expect(page).toContain('got **********');
+  expect(page).not.toContain('kq83Zr71xw');
+});
