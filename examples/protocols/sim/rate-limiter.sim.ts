@@ -80,7 +80,7 @@ const gateway = program({
 
 export default defineScenario({
   name: 'rate-limiter',
-  duration: '2s',
+  duration: '4s',
   nodes: { locks, bucket: createBucket(), gateway: [3, gateway] },
   faults: ['crash', 'partition', 'loss', 'slow-link', 'pause'],
   checks: [

@@ -50,7 +50,7 @@ const createMember = (mayShow = isNext) =>
 
 export default defineScenario({
   name: 'vector-clocks',
-  duration: '2s',
+  duration: '4s',
   nodes: { member: [4, createMember()] },
   // Members do not repeat their posts, so no message may be lost.
   faults: ['slow-link', 'pause', 'reorder'],
