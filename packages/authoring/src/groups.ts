@@ -225,7 +225,8 @@ export class Cluster {
   }
 
   groupOf(node: NodeId): string {
-    return this.#groups.find(({ ids }) => ids.includes(node))!.name;
+    // Ids are consecutive.
+    return this.#groups.find(({ ids }) => node <= ids.at(-1)!)!.name;
   }
 
   /** Programs by group. */

@@ -44,11 +44,16 @@ class StateFields {
 
   #watchCheck(check: Property['check'], cluster: CheckedCluster): Property['check'] {
     const memory = new Map<unknown, unknown>();
+    let watched: ReturnType<CheckedCluster['view']> | undefined;
+    let nodes: ReadonlyMap<NodeId | undefined, NodeView> | undefined;
     return (groups, moment, facts) => {
-      const watched = this.#watchNodes(cluster.view(this.#watchView(moment.view)));
-      const node = Object.values(watched)
-        .flat()
-        .find(({ id }) => id === moment.node?.id);
+      watched ??= this.#watchNodes(cluster.view(this.#watchView(moment.view)));
+      nodes ??= new Map(
+        Object.values(watched)
+          .flat()
+          .map((each) => [each.id, each]),
+      );
+      const node = nodes.get(moment.node?.id);
       // A condition may fail only because it gets proxies, for example if it clones a state.
       check(watched, { ...moment, node, memory }, facts);
       return check(groups, moment, facts);
