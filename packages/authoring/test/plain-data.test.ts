@@ -1,7 +1,7 @@
 import vm from 'node:vm';
 import { copyData, runSeed, type RunOptions } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { defineScenario, program, type Node } from '../src/index.ts';
+import { always, defineScenario, observer, program, type Check, type Node } from '../src/index.ts';
 
 class Point {
   x = 1;
@@ -98,5 +98,44 @@ describe('other data than plain data is refused with its path', () => {
 it('data from another realm is plain', () => {
   expect(copyData(vm.runInNewContext('({ list: [new Map([[1, new Set([2])]])] })'))).toEqual({
     list: [new Map([[1, new Set([2])]])],
+  });
+});
+
+describe('a message that its receiver changes', () => {
+  const peer = program({
+    start: (node: Node) => ({ timer: node.after('1ms', 'send') }),
+    timers: {
+      send(_state, node) {
+        node.sendToGroup({ type: 'jobs', jobs: ['only'] });
+        node.after('20ms', 'send');
+      },
+    },
+    on: {
+      jobs: (_state, { jobs }, _from, node) => node.probe.always(jobs.pop() === 'only', 'intact', 'a job', 'none'),
+    },
+  });
+  const seesHandled = always('intact', (_nodes, { view }) => (view.handled as any)?.jobs?.length !== 0);
+  const keepsSent = observer((_view, report) => {
+    let sent = { jobs: ['only'] };
+    return {
+      onSend: (_from, _to, message) => void (sent = message),
+      afterEvent: () => void (sent.jobs.length === 0 && report.violation('intact', 'a job', 'none', [])),
+      save() {},
+      load() {},
+    };
+  });
+
+  it.for<[string, Check[]]>([
+    ['other receivers and duplicates', []],
+    ['a check of the handled message', [seesHandled]],
+    ['an observer of sent messages', [keepsSent]],
+  ])('stays the same for %s', ([who, checks]) => {
+    const name = who.replaceAll(' ', '-');
+    const faults = ['duplication', 'replay'] as const;
+    const scenario = defineScenario({ name, duration: '1s', nodes: { peer: [3, peer] }, faults, checks });
+    const reports = Array.from({ length: 10 }, (_, seed) => runSeed(scenario, String(seed)));
+    expect(reports.flatMap(({ violations }) => violations)).toEqual([]);
+    const covered = reports.flatMap(({ coverage }) => Object.keys(coverage));
+    expect(covered).toEqual(expect.arrayContaining(['network/duplicated', 'network/replayed']));
   });
 });

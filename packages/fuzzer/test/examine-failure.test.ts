@@ -19,7 +19,7 @@ function stuck(delayMicros: () => number): Scenario {
 function examine(scenario: Scenario): ReturnType<typeof examineFailure> {
   const report = runSeed(scenario, '1');
   const first = firstRunOf(scenario, report, {}, report.violations[0]!);
-  expect(first.long).toBeDefined();
+  expect(first.fingerprintAtViolation).toBeDefined();
   return examineFailure(scenario, '1', {}, first);
 }
 

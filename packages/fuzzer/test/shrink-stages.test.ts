@@ -13,10 +13,17 @@ import {
 import { describe, expect, it } from 'vitest';
 import { leaveSchedule, removeInputs, shortenPauses } from '../src/shrink/captured-runs.ts';
 import { startEarlier } from '../src/shrink/earlier-times.ts';
-import type { Candidate, FailingRun, StageContext, StartStage } from '../src/shrink/failing-run.ts';
+import {
+  sizeOf,
+  type Candidate,
+  type FailingRun,
+  type StageContext,
+  type StartStage,
+} from '../src/shrink/failing-run.ts';
 import { aimByTime, endAfterEffects, removeUnused } from '../src/shrink/fault-effects.ts';
 import { overlapWork, removeSortsOfWork, removeWork } from '../src/shrink/less-work.ts';
 import { replaceFaultsByChance, replaceFaultsByOne } from '../src/shrink/other-causes.ts';
+import { trySimilarPlans } from '../src/shrink/other-seeds.ts';
 import { removeTriggers, shrinkTriggers } from '../src/shrink/simpler-triggers.ts';
 import { chooseStrategy } from '../src/shrink/strategies.ts';
 
@@ -57,12 +64,13 @@ function shrink(stage: StartStage, start: FailingRun, fails: Fails, context: Par
   } as StageContext);
   let step = steps.next();
   while (step.done !== true) {
-    const { seed, plan } = step.value;
+    const { seed, plan, maxSize = Infinity } = step.value;
     tried.push(step.value);
     // As in a report, the triggers move to `drawn`.
     const { triggers, ...rest } = plan!;
     const reported = { ...rest, ...(triggers && { drawn: { faults: rest.faults, triggers } }) };
-    step = steps.next(fails(plan!, seed) ? { ...start, seed, plan: reported, faultsFired: rest.faults } : undefined);
+    const run = { ...start, seed, plan: reported, faultsFired: rest.faults };
+    step = steps.next(fails(plan!, seed) && sizeOf(run) <= maxSize ? run : undefined);
   }
   return { ...step.value, tried };
 }
@@ -215,7 +223,7 @@ describe('a failure that needs one of four triggers', () => {
     expect(shrink(removeTriggers, start, fails).plan.drawn).toEqual({ faults: [], triggers: [triggers[1]] });
   });
 
-  it('gets a simpler trigger and simpler settings, until two passes have gained nothing', () => {
+  it('gets a simpler trigger and simpler settings, until a pass has gained nothing', () => {
     const scenario = {
       build: () => ({ nodes: [{ name: 'n1' }] }),
       simplifications: [(plan: Plan) => ({ ...plan, settings: 'simple' })],
@@ -225,11 +233,18 @@ describe('a failure that needs one of four triggers', () => {
     let step = stages.next();
     for (; step.done !== true; step = stages.next(runs.at(-1)!))
       runs.push(shrink(step.value, runs.at(-1)!, fails, { scenario }));
-    expect(step.value).toMatchObject({ seed: 'new', plan: { settings: 'simple' } });
+    expect(step.value.plan.settings).toBe('simple');
     expect(step.value.plan.drawn).toEqual({ faults: [], triggers: [{ ...needed, endsOthers: true }] });
-    // Three passes of three stages.
-    expect(runs.slice(1)).toHaveLength(9);
+    // Two passes of three stages.
+    expect(runs.slice(1)).toHaveLength(6);
   });
+});
+
+it('removes a fault that only the first seed needs, and gives up after a row of misses', () => {
+  const fails: Fails = ({ faults }, seed) => seed === 'new' && faults.length === 1 && faults[0]!.at === 2;
+  const { plan, seed, tried } = shrink(trySimilarPlans, runWith({ faults: [pause(1), pause(2)] }), fails);
+  expect({ faults: plan.faults, seed }).toEqual({ faults: [pause(2)], seed: 'new' });
+  expect(tried).toHaveLength(2 + 300);
 });
 
 describe('the strategy for processes', () => {

@@ -34,7 +34,7 @@ export function trySimilarPlans(start: FailingRun, { scenario, newSeed }: StageC
     if (variants.of !== smallest) variants = { of: smallest, plans: listVariants(scenario, smallest) };
     const plan = variants.plans[turn % variants.plans.length]!;
     const maxEvents = sizeOf(smallest) - EVENTS_PER_FAULT * countFaults(plan);
-    return { seed: newSeed(), plan, maxEvents };
+    return { seed: newSeed(), plan, maxEvents, maxSize: sizeOf(smallest) - 1 };
   });
 }
 

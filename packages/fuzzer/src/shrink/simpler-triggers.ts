@@ -18,22 +18,21 @@ import { applyChange } from './simpler-settings.ts';
 /** Each change gets the seed of the smallest run, and then this many other ones. */
 const SEEDS_PER_CHANGE = 12;
 const MAX_MISSES_WITH_SAME_TRIGGERS = 80;
-const FUTILE_PASSES = 1;
+/** Another pass follows only if the run has shrunk to less than this share. */
+const WORTHWHILE_SHARE = 0.95;
 
 /** Returns a simpler plan, or undefined. */
 type Change = (plan: Plan) => Plan | undefined;
 /** Returns the seeds that a change gets after that of the smallest run. */
 type OtherSeeds = () => readonly string[];
 
-/**
- * Repeats the stages until they have found nothing smaller a few times. A pass may end with a larger run than it got.
- */
+/** Repeats the stages while the run gets smaller. A pass may end with a larger run than it got. */
 export function* shrinkTriggers(start: FailingRun): Generator<StartStage, FailingRun, FailingRun> {
   let best = start;
-  for (let futile = 0; futile < FUTILE_PASSES && best.plan.drawn !== undefined;) {
+  for (let hasGained = true; hasGained && best.plan.drawn !== undefined;) {
     let smallest = best;
     for (const stage of [simplifyTriggers, simplifyTriggeredSettings, trySameTriggers]) smallest = yield stage;
-    futile = sizeOf(smallest) < 0.95 * sizeOf(best) ? 0 : futile + 1;
+    hasGained = sizeOf(smallest) < WORTHWHILE_SHARE * sizeOf(best);
     if (sizeOf(smallest) <= sizeOf(best)) best = smallest;
     else yield () => firstFailing(best, []);
   }

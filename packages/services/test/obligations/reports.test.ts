@@ -106,7 +106,9 @@ describe('processes', () => {
     expect(gapsIn(rules.findUnfinished(reportOf({ processes }), runAgain, {}))).toEqual(gapWith(text));
     const waiver = { disabledRules: ['process/finishes'] } as const;
     expect(rules.findUnfinished(reportOf({ processes }), () => expect.unreachable('a run'), waiver)).toEqual([]);
-    expect(runAgain).toHaveBeenCalledWith({ untilMicros: 70 * SECOND, maxEvents: 10_600 });
+    expect(runAgain.mock.calls).toMatchObject([
+      [{ untilMicros: 70 * SECOND, maxEvents: 10_600, plan: { skipsChecks: true } }],
+    ]);
   });
 
   it.each([
