@@ -14,6 +14,7 @@
  * A `console` block that ends with a line `…` has only the start of the output, because the rest depends on the machine.
  *
  * The name of a failure file, such as `shop.seed-4.json`, must have the seed of the last report.
+ * Before a merge, a guide's search starts at the seed that the guide names next. The other pages search from seed 0.
  *
  * To update the output on the pages: BARKSIM_LONG_TESTS=1 npx vitest run guides -u
  */
@@ -25,6 +26,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import {
   filesIn,
   IS_NIGHTLY,
+  isUpdatingSnapshots,
   linkPackages,
   skipForMissing,
   workingDirectory,
@@ -82,6 +84,8 @@ function buildGo(): Ended {
 
 /** The seed of the last failure that a command has reported. */
 let lastSeed: string | undefined;
+/** Whether the searches of the current page start at seed 0. */
+let searchesFully = true;
 
 /** Lets a block name the last failure, whichever seed has found it. */
 function withLastSeed(block: string): string {
@@ -99,23 +103,26 @@ function withinBudget(line: string): string {
 /** The same for the tests on a page. Eight seeds are enough to find each bug that they expect. */
 const TEST_BUDGET = IS_NIGHTLY ? {} : { BARKSIM_SEEDS: '8' };
 
-const SHOP_FILES = ['src/shop.ts', 'sim/bank.ts', 'sim/shop.sim.ts'];
-/** Three pages start with the same search. It runs once for each version of the shop's files. */
-const shopSearches = new Map<string, { ended: EndedCommand; failures: Record<string, string> }>();
+/** Starts a search at the first seed that `text` names. If that passes with another build, the search goes on. */
+function fromNamedSeed(line: string, text: string): string {
+  const [, seed] = /(?<!-)seed[ -](\d+|no-faults)/.exec(text) ?? [];
+  return Number(seed) > 0 && line.includes(' --bail') && !searchesFully ? `${line} --seeds ${seed}..999` : line;
+}
 
-function readProject(files: readonly string[]): Record<string, string> {
+/** Several pages start with the same search. It runs once for each version of the files in `src` and `sim`. */
+const searches = new Map<string, { ended: EndedCommand; failures: Record<string, string> }>();
+
+function readFolder(folder: string): Record<string, string> {
+  const files = filesIn(folder).flatMap((name) => (path.extname(name) === '' ? [] : `${folder}/${name}`));
   return Object.fromEntries(files.map((file) => [file, fs.readFileSync(path.join(workingDirectory(), file), 'utf8')]));
 }
 
 async function runBarksim(args: readonly string[], input: string): Promise<EndedCommand> {
   const options = { input, commandName: 'npx barksim' };
-  if (args.join(' ') !== 'fuzz shop --bail') return barksim(args, options);
-  const version = JSON.stringify([readProject(SHOP_FILES), filesIn('sim/failures')]);
-  const search = shopSearches.get(version) ?? {
-    ended: await barksim(args, options),
-    failures: readProject(filesIn('sim/failures').map((name) => `sim/failures/${name}`)),
-  };
-  shopSearches.set(version, search);
+  if (!args.includes('--bail')) return barksim(args, options);
+  const version = JSON.stringify([args, ['src', 'sim', 'sim/failures'].map(readFolder)]);
+  const search = searches.get(version) ?? { ended: await barksim(args, options), failures: readFolder('sim/failures') };
+  searches.set(version, search);
   writeProject(search.failures);
   return search.ended;
 }
@@ -164,8 +171,8 @@ function excerpt(output: string): string {
     .replace(/, in [\d.]+m?s: .*$/m, '');
 }
 
-/** Returns the block as the page should have it. */
-async function followBlock(block: string): Promise<string> {
+/** Returns the block as the page should have it. `rest` is the page from this block on. */
+async function followBlock(block: string, rest: string): Promise<string> {
   const [, language, file, content = ''] = new RegExp(BLOCK).exec(block)!;
   if (file !== undefined) {
     if (language === 'diff') applyDiff(path.join(workingDirectory(), file), content);
@@ -187,7 +194,7 @@ async function followBlock(block: string): Promise<string> {
   if (language === 'console') {
     const [command] = content.split('\n') as [string];
     const typed = Array.from(content.matchAll(PROMPT), ([, line]) => line).join('');
-    const shown = `${command}\n${excerpt((await run(command.slice(2), typed)).output)}`;
+    const shown = `${command}\n${excerpt((await run(fromNamedSeed(command.slice(2), rest), typed)).output)}`;
     const isStart = content.endsWith('\n…\n') && shown.startsWith(content.slice(0, -'…\n'.length));
     return isStart ? block : `\`\`\`console\n${shown}\`\`\``;
   }
@@ -200,7 +207,7 @@ const FAILURES_PAGE = 'docs/guides/failures.md';
 const DEBUGGING_PAGE = 'docs/guides/debugging.md';
 
 function copyShop(): void {
-  writeFilesOf('docs/guides/node-services.md', SHOP_FILES);
+  writeFilesOf('docs/guides/node-services.md', ['src/shop.ts', 'sim/bank.ts', 'sim/shop.sim.ts']);
 }
 
 function writeFilesOf(page: string, files: readonly string[]): void {
@@ -252,12 +259,12 @@ function copyGoRaft(): void {
   fs.chmodSync(workingDirectory(), 0o755);
 }
 
-async function tryGoPage(): Promise<void> {
+async function tryGoPage(text: string): Promise<void> {
   const failure = {
     status: 1,
     output: expect.stringMatching(/loses writes that were not synced: \d+ bytes of raft.db/),
   };
-  expect(await run('npx barksim fuzz cluster --bail --no-shrink')).toEqual(failure);
+  expect(await run(fromNamedSeed('npx barksim fuzz cluster --bail --no-shrink', text))).toEqual(failure);
   expect(await run(`npx barksim replay sim/failures/cluster.seed-${lastSeed}.json`)).toEqual(failure);
 }
 
@@ -297,8 +304,8 @@ export function testPages(topic: keyof typeof TOPICS): void {
     installPackages();
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{"devDependencies":{"barksim":"*","vitest":"*"}}');
     lastSeed = undefined;
+    searchesFully = IS_NIGHTLY || isUpdatingSnapshots(context) || !name.startsWith('docs/guides/');
     if (name === FAILURES_PAGE || name === DEBUGGING_PAGE) copyShop();
-    if (name === DEBUGGING_PAGE) await run('npx barksim fuzz shop --bail');
     if (name === EXAMPLES_PAGE) copyProtocols();
     if (name === RAFT_PAGE) copyRaft();
     if (name === DATABASES_PAGE) copyExample('orders', ['drizzle-orm', 'pg', '@types/pg']);
@@ -306,15 +313,17 @@ export function testPages(topic: keyof typeof TOPICS): void {
     if (name === GO_PAGE) copyGoRaft();
     const page = path.join(ROOT, name);
     const text = fs.readFileSync(page, 'utf8');
+    if (name === DEBUGGING_PAGE) await run(fromNamedSeed('npx barksim fuzz shop --bail', text));
     const blocks: string[] = [];
-    for (const [block] of text.matchAll(BLOCK)) blocks.push(await followBlock(withLastSeed(block)));
+    for (const block of text.matchAll(BLOCK))
+      blocks.push(await followBlock(withLastSeed(block[0]), text.slice(block.index)));
     const followed = text.replace(BLOCK, () => blocks.shift()!);
     // A fingerprint depends on the build of the server.
     await expect(
       name === DATABASES_PAGE ? followed.replaceAll(/, fingerprint \w+/g, '') : followed,
     ).toMatchFileSnapshot(page);
     if (name === 'README.md') await tryFrontPage(text);
-    if (name === GO_PAGE) await tryGoPage();
+    if (name === GO_PAGE) await tryGoPage(text);
     if (name === SERVICE_PAGE)
       expect((await run('npx barksim fuzz service --bail --no-shrink')).output).toContain(
         'Violation every team has a member',
