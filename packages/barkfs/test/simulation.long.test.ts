@@ -10,10 +10,6 @@ test.each(seeds(sized(1, 20)))('what WebDAV clients are told is linearizable (se
   expect(await runSeed(webdav, seed)).toMatchObject({ verdict: 'pass', violations: [] });
 });
 
-test.each(webdav.bugs.map(({ id }) => id))('the bug %s is found', async (bug) => {
-  for (const seed of seeds(10)) {
-    const { violations } = await runSeed(webdav, seed, { bug });
-    if (violations.length > 0) return expect(violations).toMatchObject([{ property: 'linearizable' }]);
-  }
-  expect.unreachable('all seeds have passed');
+test.each(webdav.bugs.map(({ id }) => id))('seed 0 finds the bug %s', async (bug) => {
+  expect(await runSeed(webdav, '0', { bug })).toMatchObject({ violations: [{ property: 'linearizable' }] });
 });
