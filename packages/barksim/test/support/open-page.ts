@@ -7,6 +7,11 @@ import type { TestContext } from 'vitest';
 import { skipForMissing } from '../../../../test-kit.ts';
 import { findBrowser } from './find-browser.mjs';
 
+/** With these features, Chromium starts two more renderers for each context, which doubles its cost. */
+const UNUSED_FEATURES = 'WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess';
+/** The last flag replaces Playwright's list, so it repeats `PaintHolding`, which can affect early input. */
+export const BROWSER_ARGS = ['--no-sandbox', '--disable-gpu', `--disable-features=${UNUSED_FEATURES},PaintHolding`];
+
 let browser: Browser | undefined;
 
 /** A file that opens pages calls `afterAll(closeBrowser)`. */
@@ -26,7 +31,7 @@ export async function openPage(context: TestContext, file: string, options: Brow
   const executablePath = findBrowser();
   if (executablePath === undefined)
     skipForMissing(context, 'Chromium', 'run `npm run install-test-tools`, or set CHROMIUM to the path of Chrome');
-  browser ??= await chromium.launch({ executablePath, args: ['--no-sandbox', '--disable-gpu'] });
+  browser ??= await chromium.launch({ executablePath, args: BROWSER_ARGS });
   const session = await browser.newContext({ offline: true, ...options });
   // Only to stop a test that hangs. A busy machine may need more than the default of 30 s.
   session.setDefaultTimeout(240_000);

@@ -36,7 +36,7 @@ async function saveFailure(scenario: string, guide: string): Promise<string> {
 /** Sets a breakpoint, opens the failure without a launch.json, and goes back from its violation to the breakpoint. */
 async function reverseTo(editor: RealEditor, failure: string, file: string, line: number): Promise<string> {
   await editor.openFile(file, line);
-  await editor.run('Debug: Toggle Breakpoint');
+  await editor.page.keyboard.press('F9');
   await editor.openFile(failure);
   await editor.find('.codelens-decoration a', 'Debug this failure').click();
   await editor.awaitStop(/./);

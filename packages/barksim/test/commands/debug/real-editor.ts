@@ -8,6 +8,7 @@ import { expect, type TestContext } from 'vitest';
 import { skipEvenInCi, temporaryFolder, workingDirectory } from '../../../../../test-kit.ts';
 import { findBrowser } from '../../support/find-browser.mjs';
 import { findCodeServer } from '../../support/find-code-server.mjs';
+import { BROWSER_ARGS } from '../../support/open-page.ts';
 import { barksim } from '../../support/run-barksim.ts';
 
 const SCREENSHOTS = fileURLToPath(new URL('../../../.test-results/editor', import.meta.url));
@@ -66,7 +67,7 @@ export class RealEditor {
     for (const stream of [server.stdout, server.stderr]) stream.on('data', (bytes) => (output += bytes));
     await expect.poll(() => output, { timeout: TIMEOUT_MILLIS }).toMatch(/listening on http:\S+\s/);
 
-    const browser = await chromium.launch({ executablePath, args: ['--disable-gpu'] });
+    const browser = await chromium.launch({ executablePath, args: BROWSER_ARGS });
     const editor = new RealEditor(await browser.newPage({ viewport: { width: 1500, height: 1000 } }));
     context.onTestFinished(async ({ task }) => {
       if (task.result?.state === 'fail') await editor.takeScreenshot('failed');
@@ -87,22 +88,13 @@ export class RealEditor {
   }
 
   async openFile(file: string, line = 1): Promise<void> {
-    await this.#pick(`${file}:${line}`, path.basename(file));
+    await this.page.keyboard.press('ControlOrMeta+P');
+    await this.page.locator('.quick-input-box input').fill(`${file}:${line}`);
+    // A tooltip may cover the row.
+    await this.find('.quick-input-list .monaco-list-row.focused', path.basename(file)).waitFor();
+    await this.page.keyboard.press('Enter');
     await this.find('.tab.active', path.basename(file)).waitFor();
     await this.find('.statusbar', `Ln ${line},`).waitFor();
-  }
-
-  /** Runs a command of the palette. */
-  run(title: string): Promise<void> {
-    return this.#pick(`>${title}`, title);
-  }
-
-  async #pick(typed: string, wanted: string): Promise<void> {
-    await this.page.keyboard.press('F1');
-    await this.page.locator('.quick-input-box input').fill(typed);
-    // A tooltip may cover the row.
-    await this.find('.quick-input-list .monaco-list-row.focused', wanted).waitFor();
-    await this.page.keyboard.press('Enter');
   }
 
   /** Waits until the top frame is in view, and has this text. Returns its whole text, with the file and the line. */
@@ -118,7 +110,6 @@ export class RealEditor {
 
   /** Returns the answer of the debug console. */
   async evaluate(expression: string): Promise<string> {
-    await this.run('Debug Console: Focus on Debug Console View');
     await this.page.locator('.repl-input-wrapper').click();
     await this.page.keyboard.insertText(expression);
     await this.page.keyboard.press('Enter');

@@ -145,8 +145,8 @@ it('a service that passes has a page with its requests', async (context) => {
 });
 
 it('a seed that fails has the page of its violation', async (context) => {
-  await barksim(['view', ...FAMILIES.raft.split(' '), '--out', 'page.html']);
+  await barksim(['view', ...FAMILIES.incident.split(' '), '--out', 'page.html']);
   const page = await openPage(context, path.join(workingDirectory(), 'page.html'));
   await page.getByRole('button', { name: 'Look here' }).waitFor();
-  expect(inOneLine((await barksim(['run', ...FAMILIES.raft.split(' ')])).stdout)).toContain(await headlineOf(page));
+  expect(inOneLine((await barksim(['run', ...FAMILIES.incident.split(' ')])).stdout)).toContain(await headlineOf(page));
 });
