@@ -103,6 +103,7 @@ it.each<[object, string]>([
   [{ faultsEnd: '1s' }, "expected `faults.until`, such as faults: { until: '6s' }"],
   [{ clients: 2 }, 'expected a group in `nodes`'],
   [{ accept: {} }, 'expected `rules.accept`'],
+  [{ rules: { accept: { 'is small': '' } } }, 'expected a reason'],
   [{ rules: { disabled: [] } }, 'did you mean disable?'],
   [{ checks: { a: () => true } }, 'invalid `checks`: expected a list'],
   [{ checks: linearizable() }, 'invalid `checks`: expected a list'],

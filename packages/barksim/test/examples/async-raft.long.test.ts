@@ -38,27 +38,3 @@ it.each(TRANSPORTS)('a vote that is sent without being stored is found over %s',
   const { stdout } = await barksim(['fuzz', name, '--seeds', '1', '--bail', '--no-shrink']);
   expect(stdout).toContain('Violation raft/durable-vote');
 });
-
-it('a deploy may drop a request of another Raft node, but not one of a client', async () => {
-  const script = `
-    import http from 'node:http';
-    import { hostname } from 'node:os';
-    import { expose } from 'barksim/inside';
-    expose('raft', () => ({ term: 0, role: 'follower' }));
-    http.createServer((_, response) => setTimeout(() => response.end(), 400)).listen(80);
-    if (hostname() === process.env.CALLER) setTimeout(() => fetch('http://n1/append').catch(() => {}), 2_000);`;
-  const scenarios = `
-    import { defineScenario, nodeProcess } from 'barksim';
-    import { raftKit } from 'barksim/raft';
-    const calledBy = (CALLER) => defineScenario({
-      name: CALLER,
-      nodes: { n: [2, nodeProcess('./slow.mjs', { env: { CALLER } })], client: nodeProcess('./slow.mjs', { env: { CALLER } }) },
-      faults: [{ kind: 'deploy', nodes: [0], at: 2_000_000, until: 6_000_000, graceMicros: 3_000_000 }],
-      checks: [raftKit({ group: 'n', view: (state) => state.exposed.raft, except: ['raft/recovery'] })],
-    });
-    export const [peer, client] = [calledBy('n2'), calledBy('client')];`;
-  fs.writeFileSync(path.join(workingDirectory(), 'slow.mjs'), script);
-  fs.writeFileSync(path.join(workingDirectory(), 'sim/deploy.sim.mjs'), scenarios);
-  expect((await barksim(['run', 'n2'])).stdout).not.toContain('process/stops-gracefully:');
-  expect((await barksim(['run', 'client'])).stdout).toContain('Violation process/stops-gracefully');
-});

@@ -1,7 +1,10 @@
 /** The rule `process/stops-gracefully`. */
-import { SECOND, type Fault } from '@barksim/sim-core';
+import { defineScenario } from '@barksim/authoring';
+import { raftKit } from '@barksim/authoring/raft';
+import { callFromEventLoop, runSeed, SECOND, type Fault } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { verdictOf } from '../support/check-programs.ts';
+import { processOf } from '../support/run-programs.ts';
 
 /** SIGTERM comes at 2.1 s, and the request is in progress from 2 s on. */
 const faults: Fault[] = [{ kind: 'deploy', nodes: [0], at: 2 * SECOND, until: 6 * SECOND, graceMicros: 3 * SECOND }];
@@ -71,4 +74,21 @@ it.each([
   expect(await verdictOf({ server, client: asking('/orders') }, { faults: [...faults, failing], options })).toMatch(
     verdict,
   );
+});
+
+it.each([
+  ['n2', false],
+  ['client', true],
+])('blames a Raft node for a dropped request of %s: %s', async (caller, isBlamed) => {
+  const script = `
+    import http from 'node:http';
+    import { hostname } from 'node:os';
+    http.createServer((_, response) => setTimeout(() => response.end(), 400)).listen(80);
+    if (hostname() === '${caller}') setTimeout(() => fetch('http://n1/append').catch(() => {}), 2_000);`;
+  const slow = processOf('slow', script);
+  const checks = [raftKit({ group: 'n', view: () => ({ term: 0, role: 'follower' }), except: ['raft/recovery'] })];
+  const scenario = defineScenario({ name: 'deploy', nodes: { n: [2, slow], client: slow }, faults, checks });
+  const { violations, remarks = [] } = await callFromEventLoop(() => runSeed(scenario, '0'));
+  expect(violations.map(({ property }) => property)).toEqual(isBlamed ? ['process/stops-gracefully'] : []);
+  expect(remarks).toEqual([]);
 });

@@ -86,11 +86,3 @@ it('fails with a warning if the scenario asks for that', async () => {
   writeScenario({ rules: { ...ACCEPTED.rules, failOnWarnings: true } });
   expect(titlesIn(parsed(await fuzz('--json')).failures)).toEqual([PRINTS]);
 });
-
-it.each([
-  [{ [THROWS]: '' }, 'expected a reason'],
-  [{ 'step pay': 'known' }, 'would hide every error'],
-])('refuses to accept %j', async (accept, message) => {
-  writeScenario({ rules: { accept } });
-  expect(await fuzz()).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
-});

@@ -1,0 +1,48 @@
+/** What the nodes of the built-in scenarios say in whole runs. */
+import { RunModel, tellTurningPoints } from '@barksim/debugger';
+import { runSeed, Timeline } from '@barksim/sim-core';
+import { expect, it } from 'vitest';
+import { sampled, SLOW } from '../../../test-kit.ts';
+import { findScenario, scenarios } from '../src/catalog.ts';
+
+/** Returns the notes and turning points of seed 0. */
+function narrate(name: string, options: { untilMicros?: number } = {}): string {
+  const scenario = findScenario(name)!;
+  const lines: { eventIndex: number; text: string }[] = [];
+  const { plan } = runSeed(scenario, '0', {
+    ...options,
+    peek: ({ kind, i, data }) => kind === 'note' && lines.push({ eventIndex: i, text: String(data) }),
+  });
+  lines.push(...tellTurningPoints(new RunModel(new Timeline(scenario, '0', { ...options, plan }))));
+  lines.sort((one, other) => one.eventIndex - other.eventIndex);
+  return lines.map(({ text }) => text).join('\n');
+}
+
+it.each(sampled(scenarios, 1))('tells what the nodes of $name do', ({ name }) => {
+  // The programs of an incident are small, and may say nothing for long.
+  const text = narrate(name, name.startsWith('incident/') ? {} : { untilMicros: 1_200_000 });
+  expect(text).not.toBe('');
+  expect(text).not.toMatch(/undefined|\bnode \d/);
+});
+
+it('tells of the two primaries of barkfs/clock-drift', SLOW, () => {
+  expect(narrate('barkfs/clock-drift', { untilMicros: 5_500_000 })).toMatch(
+    /cs\d is one of two primaries of chunk \d+: cs\d still trusts its lease/,
+  );
+});
+
+it('tells the tour of BarkFS from its partition to the repair of a corrupt replica', SLOW, () => {
+  const steps = [
+    'writes 1536 bytes',
+    'becomes primary',
+    'declares cs\\d dead',
+    'copies chunk',
+    'two primaries',
+    'deletes its replica',
+    'becomes leader of term 2',
+    'corrupt',
+    'copies chunk',
+    'has read the whole file',
+  ];
+  expect(narrate('barkfs/tour')).toMatch(new RegExp(steps.join('.*'), 's'));
+});
