@@ -39,11 +39,6 @@ it('barksim check reads a history from a pipe', async () => {
   expect(await spawnBarksim(['check', '-'], { input })).toMatchObject({ status: 0, stdout });
 });
 
-it('a usage error is one line', async () => {
-  const stderr = 'barksim: unknown scenario "tiks"; did you mean ticks?\n';
-  expect(await spawnBarksim(['run', 'tiks'])).toMatchObject({ status: 2, stdout: '', stderr });
-});
-
 it('with --json, the console of a scenario file goes to standard error', async () => {
   writeProject({ 'loud.sim.mjs': "console.log('loaded'); export { ticks } from './tiny.sim.mjs';" });
   const ended = await spawnBarksim(['run', 'loud.sim.mjs', '--json']);

@@ -9,6 +9,8 @@ import { writeTinyProject } from '../support/tiny-project.ts';
 /** `spin` has no counter, and `work` takes some milliseconds. */
 const PRELUDE = `
   import { AsyncResource } from 'node:async_hooks';
+  interface Types { are: 'removed' }
+  console.log('starts');
   function spin() { const all = new Set([1]); for (const one of all) all.delete(one), all.add(one); }
   function work() { for (const one of new Uint8Array(300_000)) Math.sqrt(one); }
 `;
@@ -28,19 +30,19 @@ const LIMIT = ['--faults', 'none', '--seed-time', '1s'];
 
 beforeEach(() => {
   for (const [name, text] of Object.entries(PROGRAMS))
-    fs.writeFileSync(path.join(workingDirectory(), `${name}.mjs`), PRELUDE + text);
+    fs.writeFileSync(path.join(workingDirectory(), `${name}.ts`), PRELUDE + text);
 });
 
 describe('a slow run stops between events', () => {
   const STOPPED = /no result after 1 s of processor time\. The run was stopped after event \d+, .* --seed-time/;
 
   it.each(['run', 'debug'])('in %s', async (command) => {
-    const { status, stderr } = await barksim([command, 'app=slow.mjs', ...LIMIT]);
+    const { status, stderr } = await barksim([command, 'app=slow.ts', ...LIMIT]);
     expect([status, stderr]).toEqual([4, expect.stringMatching(STOPPED)]);
   });
 
   it('in a worker', async () => {
-    const ended = await spawnBarksim(['fuzz', 'app=slow.mjs', '--workers', '1', '--json', ...LIMIT]);
+    const ended = await barksim(['fuzz', 'app=slow.ts', '--workers', '1', '--json', ...LIMIT]);
     expect(parsed(ended)).toMatchObject({ verdict: 'timeout', error: { message: expect.stringMatching(STOPPED) } });
     expect(ended.status).toBe(4);
   });
@@ -48,8 +50,9 @@ describe('a slow run stops between events', () => {
 
 // A terminated handler may leave Node.js itself in a bad state, so the process must be seen to exit properly.
 it.each(['scope', 'reaction', 'queued'])('a handler that never returns is terminated and named: %s', async (name) => {
-  const { status, stderr } = await spawnBarksim(['run', `app=${name}.mjs`, ...LIMIT]);
-  expect([status, stderr]).toEqual([4, expect.stringMatching(/may be in an infinite loop\. It is in spin \(/)]);
+  const { status, stdout, stderr } = await spawnBarksim(['run', `app=${name}.ts`, ...LIMIT]);
+  expect(stdout).toContain(`starts (${name}.ts:4)`);
+  expect([status, stderr]).toEqual([4, expect.stringContaining(`infinite loop. It is in spin (${name}.ts:5)`)]);
 });
 
 describe('a run that does not end', () => {
@@ -60,7 +63,7 @@ describe('a run that does not end', () => {
     expect(ended.status).toBe(4);
     expect(ended.stderr).toMatch(/cannot run odd\/spinning, seed 0: .*0\.1 s of .*in build \(.*tiny\.sim\.mjs:\d+\)/);
     expect(parsed(ended)).toMatchObject({ verdict: 'error', violations: [] });
-    expect(filesIn('.').filter((name) => !name.endsWith('.mjs'))).toEqual([]);
+    expect(filesIn('.').filter((name) => !/\.(mjs|ts)$/.test(name))).toEqual([]);
   });
 
   it('cannot be debugged', async () => {

@@ -5,7 +5,7 @@ import createWabt from 'wabt';
 import { expect, it } from 'vitest';
 import { workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, failureFilesIn, parsed, spawnBarksim } from '../support/run-barksim.ts';
+import { barksim, failureFilesIn, parsed } from '../support/run-barksim.ts';
 
 const SCENARIO = `
   import { defineScenario } from 'barksim';
@@ -48,6 +48,6 @@ it('a trap is found by workers, shrunk, replayed, debugged and viewed', async ()
 
 it('an infinite loop is reported with its node', async () => {
   await writeProject('(loop (br 0))');
-  const { error } = parsed(await spawnBarksim(['fuzz', 'ticks.sim.ts', '--seeds', '1', '--seed-time', '1s', '--json']));
+  const { error } = parsed(await barksim(['fuzz', 'ticks.sim.ts', '--workers', '1', '--seed-time', '1s', '--json']));
   expect(error.message).toMatch(/infinite loop.* in onTimer of n\d/);
 });

@@ -6,7 +6,7 @@ import { CAPTURE_FORMAT } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { filesIn, sized, SLOW, workingDirectory } from '../../../../test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
-import { barksim, parsed, spawnBarksim, splitLikeShell } from '../support/run-barksim.ts';
+import { barksim, parsed, splitLikeShell } from '../support/run-barksim.ts';
 
 const inDirectory = (name: string): string => path.join(workingDirectory(), name);
 const read = (name: string): string => fs.readFileSync(inDirectory(name), 'utf8');
@@ -43,7 +43,7 @@ describe.each([
     }
     const launch = JSON.stringify({ seq: 1, type: 'request', command: 'launch', arguments: { target: file } });
     const input = `Content-Length: ${Buffer.byteLength(launch)}\r\n\r\n${launch}`;
-    expect((await spawnBarksim(['debug', '--dap'], { input })).stdout).toMatch(refusal);
+    expect((await barksim(['debug', '--dap'], { input })).stdout).toMatch(refusal);
     expect(filesIn('.')).not.toContain('marker.txt');
   });
 });

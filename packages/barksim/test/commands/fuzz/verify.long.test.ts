@@ -41,12 +41,12 @@ describe('barksim fuzz --verify', () => {
   });
 
   it.each([
-    ['a seed cannot run', 'odd/broken', /^RangeError: a cluster of size 0$/, 3],
-    ['a scenario uses a real file', 'writing', /^ContractError: .*writeFileSync.*expected node\.disk/, 3],
-    ['a seed never ends', 'odd/spinning', / 1 s of .*tiny\.sim\.mjs:\d+\)/, 4],
-  ])('stops if %s, and names the cause', async (_what, scenario, message, status) => {
+    ['a seed cannot run', 'odd/broken', /^RangeError: a cluster of size 0$/, 3, barksim],
+    ['a scenario uses a real file', 'writing', /^ContractError: .*writeFileSync.*expected node\.disk/, 3, spawnBarksim],
+    ['a seed never ends', 'odd/spinning', / 1 s of .*tiny\.sim\.mjs:\d+\)/, 4, barksim],
+  ])('stops if %s, and names the cause', async (_what, scenario, message, status, run) => {
     writeProject({ 'writing.sim.mjs': WRITING });
-    const ended = await spawnBarksim(['fuzz', scenario, '--verify', '--workers', '1', '--seed-time', '1s', '--json']);
+    const ended = await run(['fuzz', scenario, '--verify', '--workers', '1', '--seed-time', '1s', '--json']);
     expect(ended.status).toBe(status);
     expect(parsed(ended)).toMatchObject({
       endedBy: 'broken',

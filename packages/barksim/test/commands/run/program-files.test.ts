@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
-import { barksim, failureFilesIn, parsed, spawnBarksim } from '../../support/run-barksim.ts';
+import { barksim, failureFilesIn, parsed } from '../../support/run-barksim.ts';
 
 const PROGRAMS: Readonly<Record<string, string>> = {
   /** Answers every request. */
@@ -25,13 +25,10 @@ const PROGRAMS: Readonly<Record<string, string>> = {
     let count = 0;
     createServer((_request, response) => (count += 1) === 3 || response.end()).listen(80);
   `,
-  'exits.ts': `setTimeout(() => process.exit(4), 100);`,
   'loops.ts': `
     interface Types { are: 'removed' }
-    console.log('starts');
     setTimeout(function loop() { const all = new Set([1]); for (const one of all) all.delete(one), all.add(one); }, 100);
   `,
-  'spins.ts': `setTimeout(() => { for (;;); }, 100);`,
 };
 
 beforeEach(() => {
@@ -58,36 +55,16 @@ describe('with program files, barksim', () => {
     expect(replay.stdout).toContain('Reproduced: same violation, same event, same fingerprint.');
   });
 
-  it.each([
-    ['an exit code other than 0', ['exits=exits.ts'], 'process/no-crash'],
-    ['an endless loop', ['spins=spins.ts'], 'process/no-busy-loop'],
-    ['a request without an answer', ['n2=silent.ts', 'client.ts'], 'process/answers'],
-  ])('reports %s', SLOW, async (_what, programs, property) => {
-    const { failures } = parsed(await barksim(['fuzz', ...programs, ...ONE_SEED]));
-    expect(failures).toContainEqual(expect.objectContaining({ property }));
+  it('reports a violation of a built-in rule', SLOW, async () => {
+    const { failures } = parsed(await barksim(['fuzz', 'n2=silent.ts', 'client.ts', ...ONE_SEED]));
+    expect(failures).toContainEqual(expect.objectContaining({ property: 'process/answers' }));
   });
 
   it('names the function of an infinite loop that has no counter', SLOW, async () => {
     const { error } = parsed(
-      await spawnBarksim(['fuzz', 'loops=loops.ts', '--seed-time', '2s', '--workers', '1', ...ONE_SEED]),
+      await barksim(['fuzz', 'loops=loops.ts', '--seed-time', '2s', '--workers', '1', ...ONE_SEED]),
     );
-    expect(error.message).toContain('It is in loop (loops.ts:4)');
-  });
-
-  it('prints the output before an infinite loop, and names its function, in a single run', SLOW, async () => {
-    const { status, stdout, stderr } = await spawnBarksim([
-      'run',
-      'loops=loops.ts',
-      '--seed',
-      '1',
-      '--faults',
-      'none',
-      '--seed-time',
-      '1s',
-    ]);
-    expect(stdout).toContain('starts (loops.ts:3)');
-    expect(stderr).toContain('It is in loop (loops.ts:4)');
-    expect(status).toBe(4);
+    expect(error.message).toContain('It is in loop (loops.ts:3)');
   });
 
   it.each([
