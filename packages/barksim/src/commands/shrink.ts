@@ -20,7 +20,7 @@ import { EXIT } from '../exit-status.ts';
 import { asInteger } from '../input/option-values.ts';
 import { replayLine, shrinkFurtherLines } from '../output/command-lines.ts';
 import { checkOutDirectory } from '../output/out-directory.ts';
-import { createShrinkProgress, withProgress } from '../output/progress.ts';
+import { createShrinkProgress, withProgress, withRunProgress } from '../output/progress.ts';
 import { describeGone, describeUnchecked } from '../output/replay-text.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { withCommit } from '../project/commit.ts';
@@ -45,14 +45,13 @@ export const shrinkCommand = defineCommand({
     const { file, out, 'max-events': maxEvents, 'seed-time': seedLimitMillis } = args;
     const { scenario, failure } = await readFailure(catalog, file);
     if (out !== undefined) checkOutDirectory(out);
-    const { shrunk, isInterrupted } = await untilInterrupted(async (signal) => ({
-      shrunk: await shrinkWithProgress(terminal, scenario, failure, {
-        ...(maxEvents && { maxEvents }),
-        seedLimitMillis,
-        signal,
-      }),
-      isInterrupted: signal.aborted,
-    })).catch(asHarnessError(`cannot shrink ${file}`));
+    const { shrunk, isInterrupted } = await untilInterrupted(async (signal) => {
+      const options = { ...(maxEvents && { maxEvents }), seedLimitMillis, signal };
+      const small = await shrinkWithProgress(terminal, scenario, failure, options);
+      const told =
+        small && (await withRunProgress(terminal, 'finding the cause', () => addStory(scenario, small, signal)));
+      return { shrunk: told, isInterrupted: signal.aborted };
+    }).catch(asHarnessError(`cannot shrink ${file}`));
     if (shrunk === undefined) {
       const isUnchecked = !isInterrupted && (await replayFailure(scenario, failure)).outcome === 'unchecked';
       if (args.json === true) printJson(terminal, { events: null, file: null });
@@ -80,17 +79,16 @@ export const shrinkCommand = defineCommand({
   },
 });
 
-/** Returns the smallest failure with its story. */
+/** Returns the smallest failure, without a story. */
 export function shrinkWithProgress(
   terminal: Terminal,
   scenario: Scenario,
   failure: Failure,
   { pool, ...options }: ShrinkOptions & { readonly pool?: WorkerPool | undefined },
 ): Promise<Failure | undefined> {
-  return withProgress(createShrinkProgress(terminal), async (onProgress) => {
-    const shrunk = await shrinkFailure(scenario, adaptFailure(scenario, failure), { ...options, onProgress }, pool);
-    return shrunk && addStory(scenario, shrunk, options.signal);
-  });
+  return withProgress(createShrinkProgress(terminal), (onProgress) =>
+    shrinkFailure(scenario, adaptFailure(scenario, failure), { ...options, onProgress }, pool),
+  );
 }
 
 /** Writes the file beside the original one. If this fails, prints a message and returns undefined. */

@@ -21,9 +21,6 @@ export interface LinkedStory extends Story {
   readonly lines: readonly PlacedSentence[];
 }
 
-/** The originals of the stories that `toSavedStory` has returned. A page needs their links, which a file lacks. */
-const linkedStories = new WeakMap<Story, LinkedStory>();
-
 /** Adds the story to a failure, unless there is nothing to tell. */
 export function withStory(scenario: Scenario, failure: Failure): Failure {
   const tell = (): LinkedStory => tellStory(modelForStory(scenario, failure), failure).story;
@@ -39,14 +36,12 @@ export function toSavedStory(linked: LinkedStory): Story {
     text,
     ...(isMarked && { isMarked }),
   }));
-  const story = { ...linked, lines };
-  linkedStories.set(story, linked);
-  return story;
+  return { ...linked, lines };
 }
 
-/** Returns the story that a report tells about the violation. Reuses `saved.story` if it comes from `withStory`. */
-export function reportedStoryOf(model: RunModel, saved: Pick<Failure, 'story' | 'foundIn'>): LinkedStory {
-  return (saved.story && linkedStories.get(saved.story)) ?? storyOf(storyModelOf(model, saved), saved);
+/** Returns the story that a report tells about the violation. */
+export function reportedStoryOf(model: RunModel, saved: Pick<Failure, 'foundIn'>): LinkedStory {
+  return storyOf(storyModelOf(model, saved), saved);
 }
 
 /** Returns the story of a run that has a violation. */

@@ -73,7 +73,7 @@ export function precomputeRun(
       exposed: mask(exposed),
     },
     sources: readSources(files, mask),
-    ...(story && { story: toSavedStory(story) }),
+    ...(story && story.lines.length > 0 && { story: toSavedStory(story) }),
   };
 }
 

@@ -9,7 +9,6 @@ import {
   withoutTapes,
   type Failure,
   type RunReport,
-  type Story,
 } from '@barksim/sim-core';
 import {
   filesOfFocus,
@@ -31,7 +30,11 @@ import { readPagePart } from './page-parts.ts';
 
 type PageScenario = Pick<FoundScenario, 'scenario' | 'catalogUrl'>;
 
+/** A run as its page shows it, with its story. */
+export type Recording = ReturnType<typeof precomputeRun>;
+
 interface RunToShow extends Pick<ShownRun, 'title' | 'name' | 'command'> {
+  readonly recording?: Recording | undefined;
   /** May execute the run. */
   readonly load: () => Failure | SavedRun;
 }
@@ -42,14 +45,14 @@ export function pageFileOf(file: string): string {
 }
 
 /**
- * `files` has the failure files that the page shows, with the shrunk one first. `told` is the story of the first one, if
- * this command has just told it.
+ * `files` has the failure files that the page shows, with the shrunk one first. `recording` belongs to the first
+ * one, if this command has already recorded it.
  */
 export function renderFailurePage(
   terminal: Terminal,
   found: PageScenario,
   files: readonly [string, ...string[]],
-  told?: Story,
+  recording?: Recording,
 ): Promise<string> {
   const runs = files.map((file, position): RunToShow => {
     const saved = adaptFailure(found.scenario, readFailureFile(file));
@@ -57,8 +60,9 @@ export function renderFailurePage(
       title: saved.foundIn === undefined ? 'Run as found' : 'Smallest run',
       name: nameRun(saved),
       command: replayLine(terminal, file),
+      recording: position === 0 ? recording : undefined,
       load() {
-        if (position === 0 && told !== undefined) return { ...saved, story: told };
+        if (position === 0 && recording !== undefined) return saved;
         const { story, ...failure } = withUsableTapes(found.scenario, saved);
         return story === undefined || hasMovedLines(found, failure, file) ? failure : { ...failure, story };
       },
@@ -100,6 +104,10 @@ export function renderSeedPage(
   return renderRuns(terminal, found, [run]);
 }
 
+function isFailure(run: Failure | SavedRun): run is Failure {
+  return run.violation !== undefined;
+}
+
 /** The page shows all events, so it needs no list of the last ones. It also has no use for tapes, which are not masked. */
 function savedRunOf({ lastEvents: _lastEvents, ...saved }: SavedRun & Partial<Failure>): SavedRun {
   return { ...saved, plan: withoutTapes(saved.plan) };
@@ -112,16 +120,17 @@ async function renderRuns(terminal: Terminal, found: PageScenario, wanted: reado
   await withProgress(
     createPageProgress(terminal, wanted.length * (1 + PRECOMPUTING_STEPS.length)),
     async (onProgress) => {
-      for (const [position, { load, ...words }] of wanted.entries()) {
+      for (const [position, { load, recording, ...words }] of wanted.entries()) {
         const onStep = (step: string): void => onProgress({ run: words.title, step });
         onStep('loading');
         const saved = await callFromEventLoop(load);
         if (position === 0) simulator = await findSimulator(found, saved);
-        const { story: told, ...content }: Partial<ReturnType<typeof precomputeRun>> =
-          simulator === undefined ? await callFromEventLoop(() => precomputeRun(scenario, saved, onStep)) : {};
+        const record = (): Recording => recording ?? precomputeRun(scenario, saved, onStep);
+        const { story: told, ...content }: Partial<Recording> =
+          simulator === undefined ? await callFromEventLoop(record) : {};
         let story = saved.story ?? told;
         // A browser cannot find lines of code, so a run that it executes needs a saved story.
-        if ('lastEvents' in saved) story ??= await callFromEventLoop(() => withStory(scenario, saved).story);
+        if (isFailure(saved)) story ??= await callFromEventLoop(() => withStory(scenario, saved).story);
         const sources = content.sources ?? readSources(filesOfFocus(story), maskText);
         runs.push({ ...words, saved: savedRunOf({ ...saved, ...(story && { story }) }), ...content, sources });
       }

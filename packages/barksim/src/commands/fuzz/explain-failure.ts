@@ -1,7 +1,9 @@
 /** The step of `fuzz` that turns a saved failure into the one that its report shows. */
 import type { WorkerPool } from '@barksim/fuzzer';
 import { ignoreTimeout } from '@barksim/project';
-import type { Failure, Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, type Failure, type Scenario } from '@barksim/sim-core';
+import { precomputeRun } from '@barksim/view';
+import type { Recording } from '../../cli/page/failure-page.ts';
 import type { ExplainedFailure } from '../../output/campaign-report.ts';
 import { saveFailure } from '../../output/out-directory.ts';
 import { withRunProgress } from '../../output/progress.ts';
@@ -15,6 +17,8 @@ export interface ExplainOptions {
   /** The directory of the failure files. */
   readonly out: string;
   readonly shrinks: boolean;
+  /** Collects the recordings for pages, by failure file. Undefined if no page needs one. */
+  readonly recordings: Map<string, Recording> | undefined;
   /** The campaign's threads, which then run the shrinker's candidates. */
   readonly pool: WorkerPool | undefined;
   readonly seedLimitMillis: number | undefined;
@@ -28,16 +32,34 @@ export interface ExplainOptions {
 export async function explainFailure(
   found: Failure,
   file: string | undefined,
-  { terminal, scenario, out, shrinks, ...shrinking }: ExplainOptions,
+  options: ExplainOptions,
 ): Promise<ExplainedFailure> {
-  if (shrinks && file !== undefined && !shrinking.signal.aborted) {
+  const { terminal, scenario, out, shrinks, pool, seedLimitMillis, signal } = options;
+  if (shrinks && file !== undefined && !signal.aborted) {
+    const shrinking = { pool, seedLimitMillis, signal };
     const small = await shrinkWithProgress(terminal, scenario, found, shrinking).catch(ignoreTimeout);
+    // It's saved twice, so that an interruption during the story loses nothing else.
     const smallFile = small && saveShrunk(terminal, file, small);
-    if (smallFile !== undefined) return { failure: small!, file, smallFile };
+    if (smallFile !== undefined) {
+      const failure = await findCause(small!, smallFile, options);
+      saveShrunk(terminal, file, failure);
+      return { failure, file, smallFile };
+    }
   }
-  const failure = await withRunProgress(terminal, 'finding the cause', () =>
-    addStory(scenario, found, shrinking.signal),
-  );
+  const failure = await findCause(found, file, options);
   if (file !== undefined && failure.story !== undefined) saveFailure(terminal, out, failure);
   return { failure, file, smallFile: undefined };
+}
+
+/** Returns the failure with its story. If its page needs a recording, the story comes from the same one. */
+function findCause(failure: Failure, file: string | undefined, options: ExplainOptions): Promise<Failure> {
+  const { terminal, scenario, recordings, signal } = options;
+  return withRunProgress(terminal, 'finding the cause', async () => {
+    if (recordings === undefined || file === undefined || signal.aborted) return addStory(scenario, failure, signal);
+    // The page reports this error later. The report matters more.
+    const recording = await callFromEventLoop(() => precomputeRun(scenario, failure, () => {})).catch(() => undefined);
+    if (recording?.story === undefined) return addStory(scenario, failure, signal);
+    recordings.set(file, recording);
+    return { ...failure, story: recording.story };
+  });
 }

@@ -33,7 +33,7 @@ import { defineCommand, type CommandContext } from '../../cli/command.ts';
 import { untilInterrupted } from '../../cli/interruption.ts';
 import { runLimited } from '../../cli/limited-run.ts';
 import { openScenario, PROGRAM_OPTIONS, SCENARIO_ARGUMENT, type OpenScenario } from '../../cli/named-scenario.ts';
-import { pageFileOf, renderFailurePage } from '../../cli/page/failure-page.ts';
+import { pageFileOf, renderFailurePage, type Recording } from '../../cli/page/failure-page.ts';
 import { COVERAGE_OPTION, OUT_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
 import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { asInteger, asMillis, asSeeds, asShard } from '../../input/option-values.ts';
@@ -202,7 +202,8 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   const keepsPool = shrinks && !signal.aborted && plan.pool?.threadCount === plan.workers;
   const pool = keepsPool ? plan.pool : undefined;
   if (!keepsPool) await plan.pool?.close();
-  const explaining = { terminal, scenario, out, shrinks, pool, seedLimitMillis, signal };
+  const recordings = args.out !== undefined && hasCostlyRuns(scenario) ? new Map<string, Recording>() : undefined;
+  const explaining = { terminal, scenario, out, shrinks, recordings, pool, seedLimitMillis, signal };
   const { failures, smallFiles } = await explainFirstFailures({ result, saved, files }, explaining);
   const harm = shrinks && !signal.aborted ? await findHarm(result, explaining) : undefined;
   await pool?.close();
@@ -219,7 +220,7 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   const status = reports.report(scenario, campaign);
   plan.leaveSummary('');
   // No pages in the project, where the failure files are kept as tests. They come last, because they may take long.
-  if (args.out !== undefined) await writePages(plan, campaign);
+  if (args.out !== undefined) await writePages(plan, campaign, recordings);
   if (plan.signal.aborted) return EXIT.interrupted;
   return isSaved ? status : EXIT.harness;
 }
@@ -367,20 +368,19 @@ async function explainFirstFailures(
 async function writePages(
   plan: FuzzPlan,
   { result, files, smallFiles, harm }: Pick<CampaignReport, 'result' | 'files' | 'smallFiles' | 'harm'>,
+  recordings: ExplainOptions['recordings'],
 ): Promise<void> {
   const { terminal } = plan;
   // With processes, the run as found would take most of the time. `view` still shows both.
   const runsPerPage = hasCostlyRuns(plan.scenario) ? 1 : 2;
   const named = failuresByTitle(result).flatMap((failures) => failures.slice(0, SHOWN_PER_TITLE));
-  const saved = named.map((found) => {
-    const key = keyOfFailure(found);
-    return { failure: found.failure, file: files.get(key), smallFile: smallFiles.get(key) };
-  });
-  for (const { failure, file, smallFile } of [...saved, ...(harm?.found ? [harm.found] : [])]) {
+  const keys = named.filter(({ failure }) => failure !== undefined).map(keyOfFailure);
+  const saved = keys.map((key) => ({ file: files.get(key), smallFile: smallFiles.get(key) }));
+  for (const { file, smallFile } of [...saved, ...(harm?.found ? [harm.found] : [])]) {
     if (file === undefined || plan.signal.aborted) continue;
     try {
       const shown = [smallFile ?? [], file].flat().slice(0, runsPerPage) as [string];
-      writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown, failure?.story));
+      writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown, recordings?.get(shown[0])));
     } catch (error) {
       printError(terminal, printable(`barksim: cannot write a page beside ${file}: ${describeError(error)}`));
     }

@@ -18,7 +18,7 @@ function scenarioOf(program: string): Scenario {
   return defineScenario({ name: 'app', nodes: { app: nodeProcess(file) }, faults: [] });
 }
 
-it('a page executes its run twice, and once more without faults unless its story was just told', SLOW, async () => {
+it('a page with its story takes no more executions than the story alone', SLOW, async () => {
   const plain = scenarioOf(APP);
   const faults: Fault[] = [{ kind: 'pause', nodes: [0], at: 15_000, until: 25_000 }];
   let executions = 0;
@@ -39,11 +39,10 @@ it('a page executes its run twice, and once more without faults unless its story
 
   const report = await count(() => withStory(scenario, failure));
   const page = await count(() => precomputeRun(scenario, failure, () => {}));
-  const pageAfterReport = await count(() => precomputeRun(scenario, report.result, () => {}));
 
-  expect([report.executions, page.executions, pageAfterReport.executions]).toEqual([3, 3, 2]);
+  // One finds the credentials, one is recorded, and one has no faults.
+  expect([report.executions, page.executions]).toEqual([3, 3]);
   expect(page.result.story).toEqual(report.result.story);
-  expect(pageAfterReport.result).toEqual(page.result);
 });
 
 it('a page masks a value that only a later SQLite statement shows to be a credential', SLOW, async () => {
