@@ -240,7 +240,7 @@ describe('a failure that needs one of four triggers', () => {
   });
 });
 
-it('removes a fault that only the first seed needs, and gives up after a row of misses', () => {
+it('removes a fault that only the first seed needs, and gives up after 300 misses in a row', () => {
   const fails: Fails = ({ faults }, seed) => seed === 'new' && faults.length === 1 && faults[0]!.at === 2;
   const { plan, seed, tried } = shrink(trySimilarPlans, runWith({ faults: [pause(1), pause(2)] }), fails);
   expect({ faults: plan.faults, seed }).toEqual({ faults: [pause(2)], seed: 'new' });

@@ -23,6 +23,7 @@ import {
   type Suspicion,
   type TraceLine,
 } from '@barksim/sim-core';
+import { examineFailure, firstRunOf } from '../seeds/examine-failure.ts';
 import { runStoppable, type Stoppable } from '../seeds/stoppable.ts';
 import { SeedTimeoutError } from '../seeds/time-limit.ts';
 import type { Candidate, FailingRun } from './failing-run.ts';
@@ -169,7 +170,7 @@ export class CandidateRunner {
    */
   confirm({ seed, plan }: FailingRun): Failure | undefined {
     const { untilMicros: _until, ...saved } = replayOptions(this.#failure);
-    const options = { ...saved, ...optionsFor(this.#scenario, this.#failure, plan), lastEvents: LAST_EVENTS_KEPT };
+    const options = { ...saved, ...optionsFor(this.#scenario, this.#failure, plan) };
     const ended = runStoppable(() => runSeed(this.#scenario, seed, options), this.#limitMillis);
     if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
     const report = ended.result;
@@ -178,11 +179,13 @@ export class CandidateRunner {
     const { eventIndex, atMicros } = violation;
     // A check at the end of the run may have found the violation long after it occurred.
     const untilMicros = Math.min(report.untilMicros, atMicros + 1);
-    const shorter =
-      untilMicros === report.untilMicros ? report : runSeed(this.#scenario, seed, { ...options, untilMicros });
-    const isSame = shorter.violations[0]?.eventIndex === eventIndex;
-    const failure = failureOf(this.#scenario, isSame ? shorter : report) as Failure;
-    return { ...failure, ...originOf(this.#failure) };
+    const traced = { ...options, untilMicros, lastEvents: LAST_EVENTS_KEPT };
+    const shorter = untilMicros < report.untilMicros ? runSeed(this.#scenario, seed, traced) : undefined;
+    const failure =
+      shorter?.violations[0]?.eventIndex === eventIndex
+        ? failureOf(this.#scenario, shorter)
+        : examineFailure(this.#scenario, seed, options, firstRunOf(this.#scenario, report, options, violation)).failure;
+    return failure && { ...failure, ...originOf(this.#failure) };
   }
 }
 
