@@ -77,8 +77,7 @@ export async function build(root, scope) {
   // turbo restores its cache on top of what is there. A C file of another commit would then be compiled, and packed.
   for (const folder of foldersIn(root, scope))
     fs.rmSync(path.join(root, folder, 'bundle'), { recursive: true, force: true });
-  const filter = scope === 'all' ? '' : ' --filter=barksim';
-  await runBuildTask(root, `build${filter}`);
+  await runBuildTask(root, scope === 'all' ? 'build declarations' : 'build --filter=barksim');
   writeStamp(scratchFile(root, STAMP), scope, inputs);
 }
 
