@@ -117,6 +117,7 @@ export class SpecBuilder {
       ...(endRules && { endRules }),
       ...(checks.phase && { liveness: demandOf(checks.phase, servers, definition.locate) }),
       harms: definition.harmsOf(checks, cluster),
+      checkKeys: declared.map(({ cacheKey }) => cacheKey),
       quietFromMicros,
     };
     const driver = definition.driver === undefined ? [] : cluster.roster.groups[definition.driver.group]!;

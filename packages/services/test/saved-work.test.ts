@@ -1,7 +1,7 @@
 /** Work that runs of processes skip, without a change in their results. */
-import { defineScenario, linearizable, uniqueResults } from '@barksim/authoring';
+import { always, defineScenario, linearizable, uniqueResults, type Check } from '@barksim/authoring';
 import { register } from '@barksim/checkers';
-import { callFromEventLoop, runSeed, SECOND, type RunOptions } from '@barksim/sim-core';
+import { callFromEventLoop, runSeed, SECOND, type RunOptions, type RunReport } from '@barksim/sim-core';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { workingDirectory } from '../../../test-kit.ts';
 import { findUnfinished } from '../src/obligations/processes.ts';
@@ -32,18 +32,34 @@ it.for([
   expect(simulatedMicros).toBeLessThan(SECOND);
 });
 
-it('finds an unfinished client again without a second longer run', async () => {
+it('does not judge a history while an operation is in progress', async () => {
+  const text = `import { history } from 'barksim/inside';
+    const write = history.invoke({ f: 'write', value: 1 });
+    history.ok(history.invoke({ f: 'read' }), 7);
+    setTimeout(() => history.ok(write, null), 2_000);`;
+  const nodes = { client: processOf('client', text) };
+  const scenario = defineScenario({ name: 'open', nodes, faults: [], checks: [linearizable(register())] });
+  const { simulatedMicros } = await callFromEventLoop(() => runSeed(scenario, '0'));
+  expect(Math.floor(simulatedMicros / SECOND)).toBe(2);
+});
+
+it('caches the longer run of a client, but only for the same ready-made checks', async () => {
   // The bundler defines this name. Without it, nothing is cached.
   vi.stubGlobal('BARKSIM_BUILD', 'test');
   vi.stubEnv('BARKSIM_CACHE', workingDirectory());
   onTestFinished(() => void vi.unstubAllGlobals());
-  const client = processOf('client', `import fs from 'node:fs'; setTimeout(fs.writeFileSync, 20_000, 'done', '');`);
-  const scenario = defineScenario({ name: 'slow', nodes: { client }, faults: [], duration: '1s' });
-  const runAgain = vi.fn((options: RunOptions) => runSeed(scenario, 'no-faults', options));
-  const find = () => callFromEventLoop(() => findUnfinished(runSeed(scenario, 'no-faults'), runAgain, scenario));
-  expect([...(await find()), ...(await find())].map(({ rule }) => rule)).toEqual([
-    'process/finishes',
-    'process/finishes',
-  ]);
-  expect(runAgain).toHaveBeenCalledOnce();
+  const text = `import { history } from 'barksim/inside'; import { setTimeout } from 'node:timers/promises';
+    for (;;) await setTimeout(2_000, history.ok(history.invoke({ f: 'read' }), 7));`;
+  const nodes = { client: processOf('client', text) };
+  const judge = async (check: Check) => {
+    const scenario = defineScenario({ name: 'slow', nodes, faults: [], duration: '1s', checks: [check] });
+    const runAgain = vi.fn<(options: RunOptions) => RunReport>((options) => runSeed(scenario, 'no-faults', options));
+    const gaps = await callFromEventLoop(() => findUnfinished(runSeed(scenario, 'no-faults'), runAgain, scenario));
+    return { gaps: gaps.length, runs: runAgain.mock.calls.length };
+  };
+  expect(await judge(uniqueResults('write'))).toEqual({ gaps: 0, runs: 1 });
+  expect(await judge(uniqueResults('write'))).toEqual({ gaps: 0, runs: 0 });
+  expect(await judge(uniqueResults('read'))).toEqual({ gaps: 1, runs: 1 });
+  await judge(always('own', () => true));
+  expect(await judge(always('own', () => true))).toEqual({ gaps: 0, runs: 1 });
 });

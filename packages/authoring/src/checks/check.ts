@@ -45,6 +45,8 @@ export interface Checker {
   readonly condition?: Pick<Property, 'name' | 'expected'> & { readonly maker: string };
   /** Whether it needs the events of a run in their order. An exhaustive search has only states. */
   readonly needsEvents?: boolean;
+  /** Identifies it in the key of a cached run. A check with the user's code has none. */
+  readonly cacheKey?: string;
   /** Creates the observer of a run. */
   readonly observe?: (view: WorldView, report: Reporter, run: CheckedRun) => Observer;
   /** Returns what must hold at a virtual time. `observerOf` returns what `observe` has created for a world. */

@@ -117,6 +117,7 @@ export function noLostWrites(model?: Specification): Check {
 export function serializable(): Check {
   return checkOf({
     name: 'serializable',
+    isReadyMade: true,
     harm: 'impossible-result',
     expected: 'the transactions have the same effect as if they ran one after the other',
     isChecked: 'at the end',
@@ -142,6 +143,7 @@ export function serializable(): Check {
 export function mutualExclusion(): Check {
   return checkOf({
     name: 'at most one client holds the lock',
+    isReadyMade: true,
     harm: 'impossible-result',
     isChecked: 'always',
     // It reads the state of `lockClients`. Operations that other nodes record are not enough.
@@ -169,6 +171,7 @@ export function mutualExclusion(): Check {
 export function uniqueResults(f?: string): Check {
   return checkOf({
     name: 'results are unique',
+    isReadyMade: true,
     isPrefixClosed: true,
     harm: 'impossible-result',
     expected: `no two ${f === undefined ? 'operations' : `operations '${f}'`} get the same result`,
@@ -212,6 +215,7 @@ export function progress(options: { readonly within?: Duration } = {}): Check {
   const withinMicros = toMicros(within, '`within` of progress()');
   return checkOf({
     name: 'clients make progress',
+    isReadyMade: true,
     expected: `each client completes an operation within ${formatMicros(withinMicros)} after the last fault`,
     isChecked: ({ faultsEndMicros }) => faultsEndMicros + withinMicros,
     applies: ({ history }) => history.operations.length > 0,

@@ -25,6 +25,7 @@ export function checkerOf(property: Property): Checker {
   const { name, harm, isChecked } = property;
   const names = {
     propertyNames: [name],
+    ...(property.isReadyMade === true && { cacheKey: `${name}: ${property.expected}` }),
     countedAs: property.countedAs,
     countAs: (countedAs: string) => checkerOf({ ...property, countedAs }),
     ...(harm !== undefined && { harms: checkHarms({ [name]: harm }) }),
@@ -97,7 +98,9 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
 
   /** Ends the run soon after its history has gone wrong. If the check gives up, only the one at the end follows. */
   function checkEarly(): void {
-    if (history.endedCount < nextEndedCount) return;
+    // A user's model may need an operation's result to explain the others.
+    const isAnyInProgress = history.endedCount < history.operations.length;
+    if (isAnyInProgress || history.endedCount < nextEndedCount) return;
     const moment = { node: undefined, history, memory, view };
     const finding = property.applies?.(moment, facts) === false ? undefined : property.check(groups, moment, facts);
     nextEndedCount = finding === undefined ? history.endedCount * EARLY_CHECK_GROWTH : Infinity;

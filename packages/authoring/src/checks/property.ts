@@ -34,6 +34,8 @@ export interface Property {
   readonly harm?: Harm;
   /** Whether no later operation can repair a history that violates it. A check at the end may then run earlier too. */
   readonly isPrefixClosed?: boolean;
+  /** Whether `name` and `expected` identify it completely, because it calls none of the user's code. */
+  readonly isReadyMade?: boolean;
   /** Only for a check with a time, or `eventually`. */
   readonly about?: Deadline['about'];
   /**

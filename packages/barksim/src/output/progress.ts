@@ -23,7 +23,7 @@ export interface ProgressGoal {
   readonly timeBudgetMillis: number | undefined;
   /** Whether the campaign starts with the run without faults. */
   readonly hasFirstRun?: boolean;
-  /** Whether the first failure ends the campaign. Nobody knows how long that takes. */
+  /** Whether the first failure ends the campaign. The time left is then unknown. */
   readonly mayEndEarly?: boolean;
 }
 

@@ -101,7 +101,9 @@ export function findUnfinished(
     return name !== tester && status?.ports.length === 0 && status.isSupervised !== true;
   });
   if (clients.length === 0 || Object.keys(report.tested.skipped).length > 0) return [];
-  const longer = findLongerRun(scenario, report, runAgain);
+  // The scenario's checks only count against a client that is still at its top level.
+  const skipsChecks = !clients.some(({ name }) => report.processes[name]!.isLoading);
+  const longer = findLongerRun(scenario, { ...report, plan: { ...report.plan, skipsChecks } }, runAgain);
   const { violation } = longer;
   return clients.flatMap(({ name, group, actions }): Obligation[] => {
     const { isLoading } = report.processes[name]!;
@@ -128,9 +130,8 @@ interface LongerRun {
   readonly running: readonly string[];
 }
 
-/** The run skips the scenario's checks, because the cache wouldn't notice if they changed. */
 function findLongerRun(scenario: Scenario, report: RunReport, runAgain: (options: RunOptions) => RunReport): LongerRun {
-  const options = { ...longerThan(report), plan: { ...report.plan, skipsChecks: true } };
+  const options = { ...longerThan(report), plan: report.plan };
   const run = (): LongerRun => {
     const longer = runAgain(options);
     return {
@@ -139,9 +140,10 @@ function findLongerRun(scenario: Scenario, report: RunReport, runAgain: (options
       running: Object.keys(longer.processes),
     };
   };
-  // The cache only knows the programs without a planted bug.
-  if (report.bug !== undefined) return run();
-  const setup = { scenario, ...options, seed: report.seed, fingerprint: report.fingerprint };
+  const { checkKeys = [] } = scenario.build(report.plan);
+  // The cache wouldn't notice a change in a planted bug, or in the code of a check.
+  if (report.bug !== undefined || checkKeys.includes(undefined)) return run();
+  const setup = { scenario, ...options, checkKeys, seed: report.seed, fingerprint: report.fingerprint };
   return findCached('longer-run', setup, run, ({ violation }) => violation === undefined);
 }
 

@@ -115,7 +115,7 @@ export class Resources {
     const sites = [...this.#sites.values()].filter(({ kind }) => kinds.includes(kind));
     // Without stack traces, all files have one site. That only matters to a rule that finds one of them open.
     if (sites.some(({ kind, open }) => kind === 'file' && open.size > 0))
-      this.#watched.guest.probe.shortcuts.ruleOut('stack-on-open');
+      this.#watched.guest.probe.shortcuts.need('stack-on-open');
     return sites;
   }
 

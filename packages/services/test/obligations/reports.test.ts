@@ -103,8 +103,9 @@ describe('processes', () => {
     ['fires a watchdog', violating('in time', 'client'), undefined],
   ])('are judged by a longer run, in which a client %s', (_what, later, text) => {
     const runAgain = vi.fn<() => any>(() => reportOf(later));
-    expect(gapsIn(rules.findUnfinished(reportOf({ processes }), runAgain, {}))).toEqual(gapWith(text));
-    const waiver = { disabledRules: ['process/finishes'] } as const;
+    const scenario = { build: () => ({}) } as unknown as Scenario;
+    expect(gapsIn(rules.findUnfinished(reportOf({ processes }), runAgain, scenario))).toEqual(gapWith(text));
+    const waiver = { ...scenario, disabledRules: ['process/finishes'] } as const;
     expect(rules.findUnfinished(reportOf({ processes }), () => expect.unreachable('a run'), waiver)).toEqual([]);
     expect(runAgain.mock.calls).toMatchObject([
       [{ untilMicros: 70 * SECOND, maxEvents: 10_600, plan: { skipsChecks: true } }],

@@ -35,7 +35,7 @@ export class ScriptedProcess {
       report: (finding: RuleFinding) => this.findings.push(finding),
       isUndisturbed: () => true,
       sometimes() {},
-      shortcuts: { ruleOut() {} },
+      shortcuts: { need() {} },
       countRequest: () => {
         const at = this.outcomes.push('open') - 1;
         return (outcome: string) => (this.outcomes[at] = outcome);

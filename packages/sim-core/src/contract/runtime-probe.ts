@@ -24,9 +24,9 @@ export type Shortcut = 'copy-on-receipt' | 'stack-on-open';
 
 export interface Shortcuts {
   /** Returns whether the caller may skip this work. */
-  take(shortcut: Shortcut): boolean;
+  maySkip(shortcut: Shortcut): boolean;
   /** Call this before reading the work's result. If it was skipped, the run is repeated. */
-  ruleOut(shortcut: Shortcut): void;
+  need(shortcut: Shortcut): void;
 }
 
 /** The probe that the simulator gives to programs. Those that run other code also count what it does. */

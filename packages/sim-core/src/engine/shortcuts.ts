@@ -17,13 +17,13 @@ export class RunShortcuts implements Shortcuts {
     this.#ruledOut = ruledOut;
   }
 
-  take(shortcut: Shortcut): boolean {
+  maySkip(shortcut: Shortcut): boolean {
     if (!this.#isAllowed || this.#ruledOut.has(shortcut)) return false;
     this.#taken.add(shortcut);
     return true;
   }
 
-  ruleOut(shortcut: Shortcut): void {
+  need(shortcut: Shortcut): void {
     this.#ruledOut.add(shortcut);
     this.hasFailed ||= this.#taken.has(shortcut);
   }

@@ -92,7 +92,7 @@ export class View implements WorldView {
   }
 
   get handled(): unknown {
-    if (this.#world.network.handsOverMessages) this.#world.shortcuts.ruleOut('copy-on-receipt');
+    if (this.#world.network.handsOverMessages) this.#world.shortcuts.need('copy-on-receipt');
     return this.#world.handled;
   }
 

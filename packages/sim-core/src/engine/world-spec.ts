@@ -81,6 +81,8 @@ export interface WorldSpec {
   readonly budget?: FaultBudget;
   readonly observer?: ObserverFactory;
   readonly harms?: Harms;
+  /** Identifies each of the scenario's checks in the key of a cached run, unless the check has the user's code. */
+  readonly checkKeys?: readonly (string | undefined)[];
   /** Set if the run ignores violations without harm. The assertions of these nodes still count. */
   readonly onlyHarm?: { readonly clients: readonly NodeId[] };
   readonly deadlines?: readonly Deadline[];

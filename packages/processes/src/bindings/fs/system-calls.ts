@@ -157,7 +157,7 @@ export class SystemCalls {
 
   /** Returns the stack for `announceOpen`. It's empty if the run can do without. */
   stackOfOpen(): string {
-    return this.#guest.probe.shortcuts.take('stack-on-open') ? '' : currentStack();
+    return this.#guest.probe.shortcuts.maySkip('stack-on-open') ? '' : currentStack();
   }
 
   /** Tells the listener which call of the program has opened a file. */

@@ -14,6 +14,7 @@ export interface Execution {
   readonly nodes: readonly SimNode[];
   /** Contains the fields of the event. */
   readonly queue: EventQueue;
+  readonly codes: { readonly messageNames: readonly string[] };
   readonly eventCount: number;
   readonly nowMicros: Micros;
   readonly isInHandler: boolean;
@@ -41,7 +42,9 @@ function describeMoment(world: Execution): string | undefined {
   if (node === undefined) return undefined;
   const whose = `of ${node.name} (${node.program.kind})`;
   if (world.bootingNode >= 0) return `in boot ${whose}, ${at}`;
-  const type = (world.handled as Typed | undefined)?.type;
+  // A handler may have changed its message.
+  const type =
+    queue.kind === MESSAGE ? world.codes.messageNames[queue.code] : (world.handled as Typed | undefined)?.type;
   if (queue.kind === MESSAGE)
     return `in onMessage ${whose}, on '${type}' from ${(world.nodes[queue.source] as SimNode).name}, ${at}`;
   return `in onTimer ${whose}${queue.kind === TIMER ? `, on '${type}'` : ''}, ${at}`;

@@ -118,6 +118,8 @@ const WRITES: ReadonlySet<PropertyKey> = new Set([
 
 class WatchedHost implements Host {
   hasCrashed = false;
+  /** A crash point reads the message's type in the middle of its handler. */
+  readonly handsOverMessages = false;
   readonly id: NodeId;
   readonly disk: Disk;
   readonly clock: NodeClock;
