@@ -65,6 +65,12 @@ test('the terminal opens at the last time that the event of the focus runs its l
   expect(refused).toContain('no node reaches line 3');
 });
 
+test('the terminal continues to the end of a run without breakpoints', async () => {
+  await saveFailure();
+  const ended = await barksim(['debug', 'counter.sim.mjs', '--seed', '0', '--until', '1ms'], { input: 'continue\n' });
+  expect(ended).toMatchObject({ status: 0, stdout: expect.stringContaining('No breakpoint stops the run') });
+});
+
 test('an editor opens at the line of the focus, has one thread, and continues to the violation', async () => {
   const [target, , scenario] = await saveFailure();
   const adapter = spawn(process.execPath, [MAIN, 'debug', '--dap'], { cwd: workingDirectory() });

@@ -1,7 +1,7 @@
 /** Commands that step by line, set breakpoints and show variables. They answer later, because a thread runs them. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { formatMicros } from '@barksim/sim-core';
+import { callFromEventLoop, formatMicros } from '@barksim/sim-core';
 import type { LineStop } from '../../cursor/debug-cursor.ts';
 import type {
   BreakpointRequest,
@@ -77,14 +77,18 @@ const moves = [
   move('reverse', 'go back to the previous breakpoint', ({ lines }) => lines.resume('back')),
 ];
 
-function showMove(context: CommandContext, result: MoveResult, around = CONTEXT_LINES.move): string[] {
+async function showMove(context: CommandContext, result: MoveResult, around = CONTEXT_LINES.move): Promise<string[]> {
   const { reason, breakpoints, logs, note } = result;
   const { cursor, style } = context;
   const said = [
     ...logs.map(({ stop, text }) => `${describeMoment(context, stop)}  ${printable(text)}`),
     ...(note === undefined ? [] : [printable(note)]),
   ];
-  if (reason === 'limit') return [...said, 'No breakpoint stops the run on the way here.', ...showPosition(context)];
+  if (reason === 'limit') {
+    // This may execute the run.
+    const position = await callFromEventLoop(() => showPosition(context));
+    return [...said, 'No breakpoint stops the run on the way here.', ...position];
+  }
   if (cursor.stop === undefined) return said;
   const [title, ...source] = showLine(context, cursor.stop, around) as [string, ...string[]];
   const hit = breakpoints.length === 0 ? '' : style.palette.faint(`  breakpoint ${breakpoints.join(', ')}`);
