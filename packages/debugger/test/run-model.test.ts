@@ -27,3 +27,10 @@ describe('the overview of a run', () => {
     expect(phases[1]!.map(({ kind }) => kind)).toEqual(['up', 'down', 'up']);
   });
 });
+
+it('finds the same reasons for all events at once as for each one', () => {
+  const oneByOne = Array.from({ length: model.timeline.totalEvents + 1 }, (_, index) => model.findReasons(index));
+  expect(oneByOne.flatMap(({ writes }) => writes)).not.toEqual([]);
+  expect(model.findReasonsFrom(0)).toEqual(oneByOne);
+  expect(model.findReasonsFrom(3)).toEqual(oneByOne.slice(3));
+});

@@ -50,12 +50,16 @@ export function describeDetails({ model, event, world }: DebugCursor): EventDeta
 }
 
 /** Completes the details of an event. The caller has to mask them. */
-export function detailsOf(model: RunModel, { index, ...ofNodes }: NodeDetails): EventDetails {
+export function detailsOf(
+  model: RunModel,
+  { index, ...ofNodes }: NodeDetails,
+  reasons = model.findReasons(index),
+): EventDetails {
   const { header, change } = model.timeline.eventAt(index);
   return {
     index,
     changes: change === undefined ? [] : describeChange(change).filter(({ path }) => isWorthTelling(path)),
-    reasons: listReasons(model.findReasons(index)),
+    reasons: listReasons(reasons),
     payload: toPlainJson(header.data),
     ...ofNodes,
   };

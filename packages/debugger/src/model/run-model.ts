@@ -31,6 +31,7 @@ import type { RunActivity } from './run-activity.ts';
 import type { TracedEvent } from './run-event.ts';
 import { RunNodes } from './run-nodes.ts';
 import { factOf, isProblemOf } from './trace-facts.ts';
+import { ValueHistory } from './value-history.ts';
 
 /** The earlier events that an event depends on. Lists have the latest event first. */
 export interface EventReasons {
@@ -65,6 +66,8 @@ const CHUNK_SIZE = 500;
 const CHUNKS_KEPT = 8;
 /** Number of later events in which the effect of an event is searched. */
 const EFFECT_SEARCH = 2_000;
+/** Number of earlier events in which `findReasonsFrom` searches. */
+const REASON_SEARCH = 10_000;
 const MAX_ORIGINS = 8;
 /** Events of overtime in the model of a failure. A story tells how the later tries of a final check end. */
 export const LATER_EVENTS = { finalCheck: 10_000, other: 1_000 };
@@ -205,7 +208,23 @@ export class RunModel {
   }
 
   findReasons(index: number): EventReasons {
-    const { cause, reads } = explainEvent(this.timeline, index);
+    return this.#reasonsOf(index, explainEvent(this.timeline, index));
+  }
+
+  /** Returns the reasons of all events from `first` on. With checkpoints, `findReasons` would execute the run for each. */
+  findReasonsFrom(first: number): EventReasons[] {
+    const { hasCheckpoints, totalEvents } = this.timeline;
+    if (!hasCheckpoints)
+      return Array.from({ length: totalEvents + 1 - first }, (_, at) => this.findReasons(first + at));
+    const { events } = this.#replay(Math.max(1, first - REASON_SEARCH), totalEvents, { withAccesses: true });
+    const values = new ValueHistory(events);
+    const reasons = events
+      .filter(({ index }) => index >= first)
+      .map((event) => this.#reasonsOf(event.index, { cause: event.cause, reads: values.writesReadBy(event) }));
+    return first === 0 ? [this.findReasons(0), ...reasons] : reasons;
+  }
+
+  #reasonsOf(index: number, { cause, reads }: ReturnType<typeof explainEvent>): EventReasons {
     if (reads === undefined || this.#isFailedCheck(index)) return { writes: [], origins: this.#findOrigins(index) };
     // State that has not changed for long explains nothing.
     return { cause, writes: reads.filter((write) => write.index > 0), origins: [] };

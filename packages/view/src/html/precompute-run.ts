@@ -61,7 +61,8 @@ export function precomputeRun(
     mask = world.secrets.mask;
   });
   onStep('reading variables');
-  const details = ofNodes.map((each) => mask(detailsOf(model, each)));
+  const reasons = model.findReasonsFrom(ofNodes[0]!.index);
+  const details = ofNodes.map((each, at) => mask(detailsOf(model, each, reasons[at])));
   const places = listPlaces(run);
   const files = [...places.map(({ file }) => file), ...filesOfFocus(saved.story ?? story)];
   return {

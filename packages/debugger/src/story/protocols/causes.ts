@@ -5,7 +5,7 @@ import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import { isWorthTelling } from '../../model/short-texts.ts';
 import { formatPath } from '../../rendering/paths.ts';
-import { ValueHistory } from './value-history.ts';
+import { ValueHistory } from '../../model/value-history.ts';
 
 /** An earlier event, and what connects it to a later one. */
 export interface Link {

@@ -6,7 +6,7 @@ import type { ReportedViolation } from '@barksim/sim-core';
 import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { ChainEvent } from './chain.ts';
-import { changedFields } from './value-history.ts';
+import { changedFields } from '../../model/value-history.ts';
 
 /** Faults come on top. */
 const MAX_LINES = 20;

@@ -7,7 +7,7 @@ import { describeHandling, describeMessage, toldChanges, type PlainSentence } fr
 import type { PlacedSentence } from '../../model/run-event.ts';
 import { listMessages, type RunNodes } from '../../model/run-nodes.ts';
 import { followedValues, type ChainEvent } from './chain.ts';
-import { overlaps } from './value-history.ts';
+import { overlaps } from '../../model/value-history.ts';
 
 /** Operations that take up to this many lines need no line for their start. */
 const SHORT_OPERATION = 3;

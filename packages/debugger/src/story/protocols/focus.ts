@@ -5,7 +5,7 @@ import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import type { ChainEvent } from './chain.ts';
-import { changedFields, overlaps } from './value-history.ts';
+import { changedFields, overlaps } from '../../model/value-history.ts';
 
 /** Below this distance, the chain has passed through only one value. */
 const DIRECT_DISTANCE = 2;

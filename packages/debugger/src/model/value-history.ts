@@ -1,7 +1,7 @@
 /** Finds the event that last changed a value in the state of a node, or a log, cell or file on its disk. */
-import { lookUp, type StatePath } from '@barksim/sim-core/internal';
-import type { NodeChange, ReplayedEvent } from '../../model/replayed-events.ts';
-import { isSameValue, isWorthTelling } from '../../model/short-texts.ts';
+import { lookUp, type StatePath, type StateWrite } from '@barksim/sim-core/internal';
+import type { NodeChange, ReplayedEvent } from './replayed-events.ts';
+import { isSameValue, isWorthTelling } from './short-texts.ts';
 
 /** The events that change a value, in order. Those of its parts are found when they are needed. */
 interface Changes {
@@ -30,6 +30,17 @@ export class ValueHistory {
   lastChange(node: string, path: StatePath, end: number): number | undefined {
     const state = this.#states.get(node);
     return state && path.reduce(changesOfPart, state).changes.findLast(({ index }) => index < end)?.index;
+  }
+
+  /** Returns the events that last changed what an event's handler read, the latest first. */
+  writesReadBy({ index, header, accesses }: ReplayedEvent): StateWrite[] {
+    const writes = new Map<number, StatePath[]>();
+    for (const path of accesses?.reads ?? []) {
+      const writer = this.lastChange(header.node!, path, index) ?? 0;
+      if (!writes.has(writer)) writes.set(writer, []);
+      writes.get(writer)!.push(path);
+    }
+    return Array.from(writes, ([writer, paths]) => ({ index: writer, paths })).sort((a, b) => b.index - a.index);
   }
 
   /** `name` is as in `Accesses`. */
