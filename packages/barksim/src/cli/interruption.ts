@@ -26,6 +26,7 @@ async function withSignalThread<T>(policy: SignalPolicy, work: Interruptible<T>)
   const program = new URL('../../dist/cli/signal-thread.js', import.meta.url);
   // Without NODE_OPTIONS, whose modules would only take time to load.
   const thread = new Worker(program, { workerData: policy, execArgv: ['--expose-internals'], env: {} });
+  const exited = new Promise((resolve) => thread.once('exit', resolve));
   await new Promise<void>((resolve) => {
     thread.on('message', (news: SignalNews) => (news === 'listening' ? resolve() : interruption.abort()));
     // On a version of Node.js without this private module, signals end the process at once.
@@ -39,8 +40,9 @@ async function withSignalThread<T>(policy: SignalPolicy, work: Interruptible<T>)
     failure = error;
   } finally {
     thread.ref();
-    // This also delivers the last news of the thread.
-    await thread.terminate();
+    // Terminating the thread could lose a signal that it hasn't seen yet.
+    thread.postMessage(null);
+    await exited;
   }
   // Ctrl-C also reaches the programs that barksim has started, such as the compiler, which then fail.
   throw interruption.signal.aborted ? new InterruptedError() : failure;

@@ -61,5 +61,9 @@ for (const signal of SIGNALS) {
   startListeningIfSignal(signal);
 }
 // This also keeps the thread alive, which handlers of signals do not.
-parentPort!.on('message', (text: string) => (summary = text && `${text}\n`));
+parentPort!.on('message', (text: string | null) => {
+  if (text !== null) summary = text && `${text}\n`;
+  // Null ends this thread. The loop first polls once more, for a signal that has already arrived.
+  else setImmediate(() => setImmediate(() => process.exit()));
+});
 tell('listening');
