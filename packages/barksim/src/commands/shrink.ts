@@ -4,13 +4,15 @@ import { describeFailure, printable } from '@barksim/debugger';
 import {
   adaptFailure,
   describeFileError,
+  readFailureFile,
   shrinkFailure,
+  shrunkFileOf,
   writeShrunkFailure,
   type ShrinkOptions,
   type WorkerPool,
 } from '@barksim/fuzzer';
 import { asHarnessError } from '@barksim/project';
-import { countFaults, type Failure, type Scenario } from '@barksim/sim-core';
+import { countFaults, replayOptions, type Failure, type Scenario } from '@barksim/sim-core';
 import { defineCommand } from '../cli/command.ts';
 import { readFailure } from '../cli/failure-file.ts';
 import { untilInterrupted } from '../cli/interruption.ts';
@@ -24,7 +26,7 @@ import { createShrinkProgress, withProgress, withRunProgress } from '../output/p
 import { describeGone, describeUnchecked } from '../output/replay-text.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
 import { withCommit } from '../project/commit.ts';
-import { addStory, replayFailure } from '../runs/runs.ts';
+import { addStory, replayFailure, runSeed } from '../runs/runs.ts';
 
 export const shrinkCommand = defineCommand({
   positionals: FILE_ARGUMENT,
@@ -45,8 +47,9 @@ export const shrinkCommand = defineCommand({
     const { file, out, 'max-events': maxEvents, 'seed-time': seedLimitMillis } = args;
     const { scenario, failure } = await readFailure(catalog, file);
     if (out !== undefined) checkOutDirectory(out);
+    const original = out === undefined ? file : path.join(out, path.basename(file));
     const { shrunk, isInterrupted } = await untilInterrupted(async (signal) => {
-      const options = { ...(maxEvents && { maxEvents }), seedLimitMillis, signal };
+      const options = { ...(maxEvents && { maxEvents }), seedLimitMillis, signal, original };
       const small = await shrinkWithProgress(terminal, scenario, failure, options);
       const told =
         small && (await withRunProgress(terminal, 'finding the cause', () => addStory(scenario, small, signal)));
@@ -60,7 +63,7 @@ export const shrinkCommand = defineCommand({
       if (isUnchecked) return EXIT.usage;
       return isInterrupted ? EXIT.interrupted : EXIT.pass;
     }
-    const smallFile = saveShrunk(terminal, out === undefined ? file : path.join(out, path.basename(file)), shrunk);
+    const smallFile = saveShrunk(terminal, original, shrunk);
     const { failingSeed, events, plan, foundIn } = shrunk;
     const result = {
       seed: failingSeed?.seed ?? null,
@@ -79,16 +82,34 @@ export const shrinkCommand = defineCommand({
   },
 });
 
-/** Returns the smallest failure, without a story. */
-export function shrinkWithProgress(
+interface ShrinkingOptions extends ShrinkOptions {
+  readonly pool?: WorkerPool | undefined;
+  /** The file beside which the result will be saved. */
+  readonly original: string;
+}
+
+/** Returns the smallest failure. After an interruption, that may be the one that an earlier command has saved. */
+export async function shrinkWithProgress(
   terminal: Terminal,
   scenario: Scenario,
   failure: Failure,
-  { pool, ...options }: ShrinkOptions & { readonly pool?: WorkerPool | undefined },
+  { pool, original, ...options }: ShrinkingOptions,
 ): Promise<Failure | undefined> {
-  return withProgress(createShrinkProgress(terminal), (onProgress) =>
+  const small = await withProgress(createShrinkProgress(terminal), (onProgress) =>
     shrinkFailure(scenario, adaptFailure(scenario, failure), { ...options, onProgress }, pool),
   );
+  if (small === undefined || options.signal?.aborted !== true) return small;
+  // The file may be missing, or may no longer fit the scenario.
+  const earlier = await findSmaller(scenario, shrunkFileOf(original), small).catch(() => undefined);
+  return earlier ?? small;
+}
+
+/** Returns the failure in the file if it has no more events than `small`, and still reproduces. */
+async function findSmaller(scenario: Scenario, file: string, small: Failure): Promise<Failure | undefined> {
+  const saved = readFailureFile(file);
+  if (saved.violation.eventIndex > small.violation.eventIndex) return undefined;
+  const { fingerprint } = await runSeed(scenario, saved.seed, replayOptions(saved));
+  return fingerprint === saved.fingerprint ? saved : undefined;
 }
 
 /** Writes the file beside the original one. If this fails, prints a message and returns undefined. */

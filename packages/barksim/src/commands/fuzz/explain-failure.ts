@@ -36,7 +36,7 @@ export async function explainFailure(
 ): Promise<ExplainedFailure> {
   const { terminal, scenario, out, shrinks, pool, seedLimitMillis, signal } = options;
   if (shrinks && file !== undefined && !signal.aborted) {
-    const shrinking = { pool, seedLimitMillis, signal };
+    const shrinking = { pool, seedLimitMillis, signal, original: file };
     const small = await shrinkWithProgress(terminal, scenario, found, shrinking).catch(ignoreTimeout);
     // It's saved twice, so that an interruption during the story loses nothing else.
     const smallFile = small && saveShrunk(terminal, file, small);

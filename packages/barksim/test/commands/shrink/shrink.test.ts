@@ -1,7 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { readFailureFile } from '@barksim/fuzzer';
+import { findScenario } from '@barksim/scenarios';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
+import { shrinkWithProgress } from '../../../src/commands/shrink.ts';
+import { createTerminal } from '../../../src/output/terminal.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
 
@@ -21,6 +25,16 @@ describe('shrink', () => {
     expect(readProjectFile(file)).toBe(original);
     const replayed = parsed(await barksim(['replay', shrunk.file, '--json']));
     expect(replayed).toMatchObject({ outcome: 'reproduced', events: shrunk.events });
+  });
+
+  it('keeps the smaller run of an earlier command if it is interrupted', SLOW, async () => {
+    const { file } = parsed(await barksim(['run', 'raft/swarm', '--bug', 'E9', '--json']));
+    const earlier = parsed(await barksim(['shrink', file, ...LIMIT, '--json']));
+    const original = path.resolve(workingDirectory(), file);
+    const terminal = createTerminal(process, {}, 'barksim');
+    const options = { original, signal: AbortSignal.abort() };
+    const kept = await shrinkWithProgress(terminal, findScenario('raft/swarm')!, readFailureFile(original), options);
+    expect(kept!.events).toBe(earlier.events);
   });
 
   it('says that it has used up its budget, and how to go on', async () => {
