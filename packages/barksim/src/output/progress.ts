@@ -3,7 +3,7 @@
  * prints no lines. While a step takes long, its stage is shown again with the time and the position of the run.
  */
 import { performance } from 'node:perf_hooks';
-import { SingleBar } from 'cli-progress';
+import { Format, SingleBar } from 'cli-progress';
 import type { SearchProgress } from '@barksim/explorer';
 import { printable } from '@barksim/debugger';
 import type { CampaignProgress, HarmProgress, ShrinkProgress } from '@barksim/fuzzer';
@@ -82,16 +82,14 @@ export function withRunProgress<Result>(
 }
 
 export function createShrinkProgress(terminal: Terminal): ProgressDisplay<ShrinkProgress> {
-  return display(terminal, { done: 'shrinking' }, ({ smallestEvents, runs, events, maxEvents }) => ({
-    fraction: Math.min(1, events / maxEvents),
+  return display(terminal, { done: 'shrinking' }, ({ smallestEvents, runs }) => ({
     done: `shrinking: down to ${counted(smallestEvents, 'event')}`,
     found: `${counted(runs, 'run')} tried`,
   }));
 }
 
 export function createHarmProgress(terminal: Terminal): ProgressDisplay<HarmProgress> {
-  return display(terminal, { done: 'looking for harm' }, ({ runs, maxRuns }) => ({
-    fraction: runs / maxRuns,
+  return display(terminal, { done: 'looking for harm' }, ({ runs }) => ({
     done: 'looking for harm',
     found: counted(runs, 'run'),
   }));
@@ -182,7 +180,10 @@ function withPosition({ found, ...stage }: Stage, { events, atMicros, awaited }:
 function progressBar(terminal: Terminal): ProgressDisplay<TimedStage> {
   const bar = new SingleBar({
     stream: terminal.errors,
-    format: '  {bar} {percentage}%  {done}  {found}  {left}',
+    format: (options, state, texts) => {
+      const share = texts.hasFraction ? '  {bar} {percentage}%' : '';
+      return Format.Formatter({ ...options, format: `${share}  {done}  {found}  {left}` }, state, texts);
+    },
     barsize: Math.max(6, Math.min(30, (terminal.errors.columns ?? 80) - 74)),
     barCompleteChar: '#',
     barIncompleteChar: '.',
@@ -199,6 +200,7 @@ function progressBar(terminal: Terminal): ProgressDisplay<TimedStage> {
       const { fraction = 0, done, found = '', wallMillis, leftMillis } = stage;
       const value = Math.floor(fraction * 1_000);
       const texts = {
+        hasFraction: stage.fraction !== undefined,
         done,
         found,
         left: leftMillis === undefined ? `${Math.round(wallMillis / 1_000)}s` : describeLeft(leftMillis),

@@ -55,10 +55,9 @@ it.each([
 
 it.each<[string, (terminal: Terminal) => ProgressDisplay<never>, object]>([
   ['25%  25 of 100 seeds  1 failure  9s left', (terminal) => createProgress(terminal, GOAL), PROGRESS],
-  ['25%  looking for harm  5 runs  4s\u001B', createHarmProgress, { runs: 5, maxRuns: 20 }],
-  ['100%  looking for harm  20 runs  4s\u001B', createHarmProgress, { runs: 20, maxRuns: 20 }],
+  ['\u001B[1G  looking for harm  5 runs  4s\u001B', createHarmProgress, { runs: 5, maxRuns: 20 }],
   [
-    '50%  shrinking: down to 9 events  2 runs tried',
+    '\u001B[1G  shrinking: down to 9 events  2 runs tried',
     createShrinkProgress,
     { smallestEvents: 9, runs: 2, events: 5, maxEvents: 10 },
   ],
