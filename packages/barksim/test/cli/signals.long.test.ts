@@ -68,7 +68,7 @@ describe.skipIf(process.platform === 'win32').each(['SIGINT', 'SIGTERM'] as cons
     ]);
     expect([fuzz, shrink]).toMatchObject([stillBusy, stillBusy]);
     expect(fuzz.stderr).toMatch(/: 1 finding in 1 seed \(interrupted\)\nSeed \S+ fails: /);
-    expect(filesIn('.')).toEqual(FILES);
+    expect(filesIn('.')).toEqual(['blocking.seed-0.bug-skips.json', ...FILES]);
   });
 
   it('lets a campaign report if only a worker thread is blocked', async () => {

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
-import { RunModel, storyModelOf, storyOf as tellModel } from '@barksim/debugger';
+import { reportedStoryOf, RunModel } from '@barksim/debugger';
 import { redisServer } from '@barksim/servers';
 import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, SECOND, Timeline, type Fault, type Scenario } from '@barksim/sim-core';
@@ -119,7 +119,7 @@ describe('a story', () => {
         const timeline = new Timeline(scenario, '1', { untilMicros });
         const at = { eventIndex: timeline.indexAt(3 * SECOND), atMicros: 3 * SECOND };
         const violation = { property: 'late', expected: '', seen: '', nodes: [], ...at };
-        return tellModel(storyModelOf(new RunModel(timeline, violation), {}));
+        return reportedStoryOf(new RunModel(timeline, violation), {});
       }),
     );
     expect(short!.lines.length).toBeGreaterThan(1);

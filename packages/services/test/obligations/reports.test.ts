@@ -1,5 +1,5 @@
 /** The obligations that follow from the counts of a report. */
-import { MINUTE, NOTHING_TESTED, SECOND } from '@barksim/sim-core';
+import { MINUTE, NOTHING_TESTED, SECOND, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it, vi } from 'vitest';
 import { finalCheckReads, findBlindChecks } from '../../src/obligations/final-check.ts';
 import * as rules from '../../src/obligations/processes.ts';
