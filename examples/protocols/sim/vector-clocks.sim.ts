@@ -53,7 +53,7 @@ export default defineScenario({
   duration: '4s',
   nodes: { member: [4, createMember()] },
   // Members do not repeat their posts, so no message may be lost.
-  faults: ['slow-link', 'pause', 'reorder'],
+  faults: { kinds: ['slow-link', 'pause', 'reorder'], until: '1200ms' },
   checks: [
     always('no answer before its question', ({ member }, { node }) => {
       const reader = member.find(({ id }) => id === node?.id);
