@@ -12,7 +12,7 @@ import {
   type WorkerPool,
 } from '@barksim/fuzzer';
 import { asHarnessError } from '@barksim/project';
-import { countFaults, replayOptions, type Failure, type Scenario } from '@barksim/sim-core';
+import { countFaults, replayOptions, titleOf, type Failure, type Scenario } from '@barksim/sim-core';
 import { defineCommand } from '../cli/command.ts';
 import { readFailure } from '../cli/failure-file.ts';
 import { untilInterrupted } from '../cli/interruption.ts';
@@ -48,14 +48,12 @@ export const shrinkCommand = defineCommand({
     const { scenario, failure } = await readFailure(catalog, file);
     if (out !== undefined) checkOutDirectory(out);
     const original = out === undefined ? file : path.join(out, path.basename(file));
-    const { shrunk, isInterrupted } = await untilInterrupted(async (signal) => {
-      const options = { ...(maxEvents && { maxEvents }), seedLimitMillis, signal, original };
-      const small = await shrinkWithProgress(terminal, scenario, failure, options);
-      const told =
-        small && (await withRunProgress(terminal, 'finding the cause', () => addStory(scenario, small, signal)));
-      return { shrunk: told, isInterrupted: signal.aborted };
+    const { saved, isInterrupted } = await untilInterrupted(async (signal) => {
+      const explain = (small: Failure): Promise<Failure> => addStory(scenario, small, signal);
+      const options = { ...(maxEvents && { maxEvents }), seedLimitMillis, signal, original, explain };
+      return { saved: await shrinkAndSave(terminal, scenario, failure, options), isInterrupted: signal.aborted };
     }).catch(asHarnessError(`cannot shrink ${file}`));
-    if (shrunk === undefined) {
+    if (saved === undefined) {
       const isUnchecked = !isInterrupted && (await replayFailure(scenario, failure)).outcome === 'unchecked';
       if (args.json === true) printJson(terminal, { events: null, file: null });
       else if (!isInterrupted)
@@ -63,7 +61,7 @@ export const shrinkCommand = defineCommand({
       if (isUnchecked) return EXIT.usage;
       return isInterrupted ? EXIT.interrupted : EXIT.pass;
     }
-    const smallFile = saveShrunk(terminal, original, shrunk);
+    const { failure: shrunk, smallFile } = saved;
     const { failingSeed, events, plan, foundIn } = shrunk;
     const result = {
       seed: failingSeed?.seed ?? null,
@@ -86,34 +84,48 @@ interface ShrinkingOptions extends ShrinkOptions {
   readonly pool?: WorkerPool | undefined;
   /** The file beside which the result will be saved. */
   readonly original: string;
+  /** Returns the small run with its story. */
+  readonly explain: (small: Failure) => Promise<Failure>;
 }
 
-/** Returns the smallest failure. After an interruption, that may be the one that an earlier command has saved. */
-export async function shrinkWithProgress(
+/** Returns undefined if the failure no longer occurs. `smallFile` is undefined if it could not be written. */
+export async function shrinkAndSave(
   terminal: Terminal,
   scenario: Scenario,
   failure: Failure,
-  { pool, original, ...options }: ShrinkingOptions,
-): Promise<Failure | undefined> {
+  { pool, original, explain, ...options }: ShrinkingOptions,
+): Promise<{ readonly failure: Failure; readonly smallFile: string | undefined } | undefined> {
   const small = await withProgress(createShrinkProgress(terminal), (onProgress) =>
     shrinkFailure(scenario, adaptFailure(scenario, failure), { ...options, onProgress }, pool),
   );
-  if (small === undefined || options.signal?.aborted !== true) return small;
-  // The file may be missing, or may no longer fit the scenario.
-  const earlier = await findSmaller(scenario, shrunkFileOf(original), small).catch(() => undefined);
-  return earlier ?? small;
+  if (small === undefined) return undefined;
+  if (options.signal?.aborted === true) {
+    // An earlier command may have got further. Its file may also be missing, or no longer fit the scenario.
+    const earlier = await findSmaller(scenario, shrunkFileOf(original), small).catch(() => undefined);
+    if (earlier !== undefined) return { failure: earlier, smallFile: shrunkFileOf(original) };
+  }
+  // It's saved twice, so that an interruption during the story loses nothing else.
+  const smallFile = saveShrunk(terminal, original, small);
+  const explained = await withRunProgress(terminal, 'finding the cause', () => explain(small));
+  if (smallFile !== undefined) saveShrunk(terminal, original, explained);
+  return { failure: explained, smallFile };
 }
 
-/** Returns the failure in the file if it has no more events than `small`, and still reproduces. */
-async function findSmaller(scenario: Scenario, file: string, small: Failure): Promise<Failure | undefined> {
+/** Returns the failure in the file if it's a smaller run with the same finding, and still reproduces. */
+async function findSmaller(
+  scenario: Scenario,
+  file: string,
+  { plan, violation }: Failure,
+): Promise<Failure | undefined> {
   const saved = readFailureFile(file);
-  if (saved.violation.eventIndex > small.violation.eventIndex) return undefined;
-  const { fingerprint } = await runSeed(scenario, saved.seed, replayOptions(saved));
-  return fingerprint === saved.fingerprint ? saved : undefined;
+  const isSmaller = countFaults(saved.plan) < countFaults(plan) || saved.violation.eventIndex <= violation.eventIndex;
+  if (!isSmaller || titleOf(saved.violation) !== titleOf(violation)) return undefined;
+  const { verdict, fingerprint } = await runSeed(scenario, saved.seed, replayOptions(saved));
+  return verdict === 'violation' && fingerprint === saved.fingerprint ? saved : undefined;
 }
 
 /** Writes the file beside the original one. If this fails, prints a message and returns undefined. */
-export function saveShrunk(terminal: Terminal, original: string, shrunk: Failure): string | undefined {
+function saveShrunk(terminal: Terminal, original: string, shrunk: Failure): string | undefined {
   try {
     return writeShrunkFailure(original, withCommit(shrunk));
   } catch (error) {

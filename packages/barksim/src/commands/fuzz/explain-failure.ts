@@ -9,7 +9,7 @@ import { saveFailure } from '../../output/out-directory.ts';
 import { withRunProgress } from '../../output/progress.ts';
 import type { Terminal } from '../../output/terminal.ts';
 import { addStory } from '../../runs/runs.ts';
-import { saveShrunk, shrinkWithProgress } from '../shrink.ts';
+import { shrinkAndSave } from '../shrink.ts';
 
 export interface ExplainOptions {
   readonly terminal: Terminal;
@@ -17,7 +17,7 @@ export interface ExplainOptions {
   /** The directory of the failure files. */
   readonly out: string;
   readonly shrinks: boolean;
-  /** Collects the recordings for pages, by failure file. Undefined if no page needs one. */
+  /** Collects the recordings for pages, by unshrunk failure file. Undefined if no page needs one. */
   readonly recordings: Map<string, Recording> | undefined;
   /** The campaign's threads, which then run the shrinker's candidates. */
   readonly pool: WorkerPool | undefined;
@@ -35,31 +35,25 @@ export async function explainFailure(
   options: ExplainOptions,
 ): Promise<ExplainedFailure> {
   const { terminal, scenario, out, shrinks, pool, seedLimitMillis, signal } = options;
+  const explain = (failure: Failure): Promise<Failure> => findCause(failure, file, options);
   if (shrinks && file !== undefined && !signal.aborted) {
-    const shrinking = { pool, seedLimitMillis, signal, original: file };
-    const small = await shrinkWithProgress(terminal, scenario, found, shrinking).catch(ignoreTimeout);
-    // It's saved twice, so that an interruption during the story loses nothing else.
-    const smallFile = small && saveShrunk(terminal, file, small);
-    if (smallFile !== undefined) {
-      const failure = await findCause(small!, smallFile, options);
-      saveShrunk(terminal, file, failure);
-      return { failure, file, smallFile };
-    }
+    const shrinking = { pool, seedLimitMillis, signal, original: file, explain };
+    const small = await shrinkAndSave(terminal, scenario, found, shrinking).catch(ignoreTimeout);
+    if (small?.smallFile !== undefined) return { ...small, file };
+    options.recordings?.delete(file);
   }
-  const failure = await findCause(found, file, options);
+  const failure = await withRunProgress(terminal, 'finding the cause', () => explain(found));
   if (file !== undefined && failure.story !== undefined) saveFailure(terminal, out, failure);
   return { failure, file, smallFile: undefined };
 }
 
 /** Returns the failure with its story. If its page needs a recording, the story comes from the same one. */
-function findCause(failure: Failure, file: string | undefined, options: ExplainOptions): Promise<Failure> {
-  const { terminal, scenario, recordings, signal } = options;
-  return withRunProgress(terminal, 'finding the cause', async () => {
-    if (recordings === undefined || file === undefined || signal.aborted) return addStory(scenario, failure, signal);
-    // The page reports this error later. The report matters more.
-    const recording = await callFromEventLoop(() => precomputeRun(scenario, failure, () => {})).catch(() => undefined);
-    if (recording?.story === undefined) return addStory(scenario, failure, signal);
-    recordings.set(file, recording);
-    return { ...failure, story: recording.story };
-  });
+async function findCause(failure: Failure, file: string | undefined, options: ExplainOptions): Promise<Failure> {
+  const { scenario, recordings, signal } = options;
+  if (recordings === undefined || file === undefined || signal.aborted) return addStory(scenario, failure, signal);
+  // The page reports this error later. The report matters more.
+  const recording = await callFromEventLoop(() => precomputeRun(scenario, failure, () => {})).catch(() => undefined);
+  if (recording?.story === undefined) return addStory(scenario, failure, signal);
+  recordings.set(file, recording);
+  return { ...failure, story: recording.story };
 }

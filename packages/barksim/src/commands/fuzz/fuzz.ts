@@ -219,7 +219,7 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   };
   const status = reports.report(scenario, campaign);
   plan.leaveSummary('');
-  // No pages in the project, where the failure files are kept as tests. They come last, because they may take long.
+  // No pages in the project, where the failure files are kept as tests.
   if (args.out !== undefined) await writePages(plan, campaign, recordings);
   if (plan.signal.aborted) return EXIT.interrupted;
   return isSaved ? status : EXIT.harness;
@@ -380,7 +380,7 @@ async function writePages(
     if (file === undefined || plan.signal.aborted) continue;
     try {
       const shown = [smallFile ?? [], file].flat().slice(0, runsPerPage) as [string];
-      writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown, recordings?.get(shown[0])));
+      writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown, recordings?.get(file)));
     } catch (error) {
       printError(terminal, printable(`barksim: cannot write a page beside ${file}: ${describeError(error)}`));
     }

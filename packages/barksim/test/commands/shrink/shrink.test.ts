@@ -4,7 +4,7 @@ import { readFailureFile } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
-import { shrinkWithProgress } from '../../../src/commands/shrink.ts';
+import { shrinkAndSave } from '../../../src/commands/shrink.ts';
 import { createTerminal } from '../../../src/output/terminal.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
@@ -32,9 +32,9 @@ describe('shrink', () => {
     const earlier = parsed(await barksim(['shrink', file, ...LIMIT, '--json']));
     const original = path.resolve(workingDirectory(), file);
     const terminal = createTerminal(process, {}, 'barksim');
-    const options = { original, signal: AbortSignal.abort() };
-    const kept = await shrinkWithProgress(terminal, findScenario('raft/swarm')!, readFailureFile(original), options);
-    expect(kept!.events).toBe(earlier.events);
+    const options = { original, signal: AbortSignal.abort(), explain: () => expect.unreachable('a new story') };
+    const kept = await shrinkAndSave(terminal, findScenario('raft/swarm')!, readFailureFile(original), options);
+    expect(kept!.failure.events).toBe(earlier.events);
   });
 
   it('says that it has used up its budget, and how to go on', async () => {
