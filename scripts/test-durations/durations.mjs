@@ -13,7 +13,7 @@ import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 /** @typedef {Record<string, number>} Durations Reference units by the path of a test file in the repository. */
 
 /** The most that all files of a tier may take together. Try to make tests cheaper before you raise one. */
-export const BUDGETS = { quick: 7_500, long: 80_000 };
+export const BUDGETS = { quick: 7_500, long: 70_000 };
 
 /** @type {Tier} */
 export const CURRENT_TIER = process.env['BARKSIM_LONG_TESTS'] === '1' ? 'long' : 'quick';
