@@ -11,7 +11,8 @@ it('names the line of a leaked file, although earlier runs needed no stack trace
   const text = `import fs from 'node:fs'; import http from 'node:http';
     http.createServer((_, response) => response.end(String(fs.openSync('log', 'a')))).listen(80);`;
   const asks = `import http from 'node:http';
-    for (let at = 1; at < 9; at += 1) setTimeout(() => http.get('http://server', (reply) => reply.resume()), at * 300);`;
+    for (let at = 1; at < 9; at += 1)
+      setTimeout(() => http.get('http://server', (reply) => reply.resume()), at * 300);`;
   const nodes = { server: processOf('server', text), client: processOf('client', asks) };
   const scenario = defineScenario({ name: 'late-leak', nodes, faults: [] });
   await callFromEventLoop(() => runSeed(scenario, '0', { untilMicros: 1 }));

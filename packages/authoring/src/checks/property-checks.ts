@@ -96,7 +96,7 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
 
   let nextEndedCount = 1;
 
-  /** Ends the run soon after its history has gone wrong. If the check gives up, only the one at the end follows. */
+  /** Ends a run with a wrong history while no operation is in progress. Busy clients may leave no such moment. */
   function checkEarly(): void {
     // A user's model may need an operation's result to explain the others.
     const isAnyInProgress = history.endedCount < history.operations.length;
@@ -107,7 +107,8 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
     if (finding !== undefined && finding.isUndecided !== true) check(-1);
   }
 
-  // A state machine's remaining events cost less than these checks would, and a checkpoint would have to save the count.
+  // A state machine's remaining events cost less than these checks would, and a checkpoint would have to save the
+  // count.
   const checksEarly = property.isPrefixClosed === true && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
   const untilTheEnd = { afterEvent: checksEarly ? checkEarly : ignoreEvent, atTheEnd: () => check(-1) };
   return {

@@ -55,7 +55,7 @@ it.each([
 
 it.each<[string, (terminal: Terminal) => ProgressDisplay<never>, object]>([
   ['25%  25 of 100 seeds  1 failure  9s left', (terminal) => createProgress(terminal, GOAL), PROGRESS],
-  ['\u001B[1G  looking for harm  5 runs  4s\u001B', createHarmProgress, { runs: 5, maxRuns: 20 }],
+  ['\u001B[1G  looking for harm  5 runs  4s\u001B', createHarmProgress, { runs: 5 }],
   [
     '\u001B[1G  shrinking: down to 9 events  2 runs tried',
     createShrinkProgress,
@@ -77,7 +77,7 @@ it('a log gets its first line after 2 seconds, and then one every 10 seconds', a
   await withProgress(createHarmProgress(terminal), async (update) => {
     for (let runs = 1; runs < 25; runs += 1) {
       vi.advanceTimersByTime(1_000);
-      update({ runs, maxRuns: 100 });
+      update({ runs });
     }
   });
   expect(take(terminal.errors).match(/\d+s$/gm)).toEqual(['2s', '12s', '22s']);

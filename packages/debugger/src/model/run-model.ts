@@ -121,8 +121,8 @@ export class RunModel {
   }
 
   /**
-   * Executes the run once, and returns its events from `first` on. `watch` gets the world after each event. The activity,
-   * the reasons of events, and narrations up to the violation or the end then need no further execution.
+   * Executes the run once, and returns its events from `first` on. `watch` gets the world after each event. The
+   * activity, the reasons of events, and narrations up to the violation or the end then need no further execution.
    */
   record(first: number, watch: (world: World) => void): readonly TimelineEvent[] {
     const { timeline, violation } = this;
@@ -141,8 +141,8 @@ export class RunModel {
   }
 
   /**
-   * Returns the part of the recording that `timelineOfFailure` would execute. Returns undefined if the recording may end
-   * earlier, or if that part has more than `maxOrigins`.
+   * Returns the part of the recording that `timelineOfFailure` would execute. Returns undefined if the recording may
+   * end earlier, or if that part has more than `maxOrigins`.
    */
   recordedFailure(maxOrigins: number): RunModel | undefined {
     if (this.#recording === undefined) return undefined;
@@ -211,7 +211,9 @@ export class RunModel {
     return this.#reasonsOf(index, explainEvent(this.timeline, index));
   }
 
-  /** Returns the reasons of all events from `first` on. With checkpoints, `findReasons` would execute the run for each. */
+  /**
+   * Returns the reasons of all events from `first` on. With checkpoints, `findReasons` would execute the run for each.
+   */
   findReasonsFrom(first: number): EventReasons[] {
     const { hasCheckpoints, totalEvents } = this.timeline;
     if (!hasCheckpoints)

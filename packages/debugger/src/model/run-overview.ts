@@ -97,8 +97,8 @@ const MAX_TOLD = { withStory: 5_000, withoutStory: 50_000 };
 const MIN_TURNING_POINTS = 5;
 
 /**
- * `tell` returns the story of the violation, and can use the recording of a run without checkpoints. A run without a story
- * tells its turning points, notes and faults. `watch` gets the world after each event of the overview.
+ * `tell` returns the story of the violation, and can use the recording of a run without checkpoints. A run without a
+ * story tells its turning points, notes and faults. `watch` gets the world after each event of the overview.
  */
 export function buildOverview(
   model: RunModel,

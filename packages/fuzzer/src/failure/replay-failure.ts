@@ -70,7 +70,9 @@ export function replayFailure(
   return { ...replay, outcome: outcomeOf(scenario, usable, report), divergence: undefined };
 }
 
-/** A wait for a failed check may be most of a run, so it runs only once, and without a trace. `earlier` may be that run. */
+/**
+ * A wait for a failed check may be most of a run, so it runs only once, and without a trace. `earlier` may be that run.
+ */
 function runWithLastEvents(scenario: Scenario, failure: Failure, tracing: RunOptions, earlier?: RunReport): RunReport {
   const run = (more: RunOptions): RunReport => runSeed(scenario, failure.seed, { ...replayOptions(failure), ...more });
   const hasOvertime = failure.simulatedMicros > failure.options.untilMicros;

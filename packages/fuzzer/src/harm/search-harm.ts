@@ -28,7 +28,6 @@ export interface HarmSearchOptions {
 
 export interface HarmProgress {
   readonly runs: number;
-  readonly maxRuns: number;
 }
 
 export interface HarmSearch {
@@ -81,7 +80,7 @@ export async function searchHarm(
     if (typeof report === 'string')
       return { runs, failure: undefined, problem: `With --only-harm, seed ${seed} cannot run: ${report}` };
     runs += 1;
-    onProgress?.({ runs, maxRuns: MAX_RUNS });
+    onProgress?.({ runs });
     if (report.violations[0]?.harm === undefined) continue;
     const traced = await run(seed, { lastEvents: LAST_EVENTS_KEPT });
     return { runs, failure: failureOf(scenario, typeof traced === 'string' ? report : traced, options) };

@@ -12,7 +12,6 @@ import {
 } from '@barksim/sim-core';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
-import type { SeedOptions } from '../seed-options.ts';
 import { hasCostlyRuns } from './seed-sequence.ts';
 
 /**
@@ -33,7 +32,7 @@ export interface FirstRun extends Pick<RunOptions, 'focus' | 'plan'> {
 export function firstRunOf(
   scenario: Scenario,
   report: RunReport,
-  options: SeedOptions,
+  options: RunOptions,
   violation: ReportedViolation,
 ): FirstRun {
   const { events, plan } = report;
@@ -54,7 +53,7 @@ export interface Examination {
 }
 
 /** A second run that is cut short must miss the same check at the same event, with the same fingerprint. */
-export function examineFailure(scenario: Scenario, seed: string, options: SeedOptions, first: FirstRun): Examination {
+export function examineFailure(scenario: Scenario, seed: string, options: RunOptions, first: FirstRun): Examination {
   const { failure, focus, plan } = first;
   const isLong = first.fingerprintAtViolation !== undefined;
   const short = isLong && { shortOvertime: { violation: failure.violation, laterEvents: 0 } };

@@ -25,8 +25,8 @@ export function tryOtherSeeds(start: FailingRun): Stage {
 }
 
 /**
- * Runs the plan and its simpler variants with other seeds, in turn. Nearly any change makes a seed run differently, so a
- * variant that has lost the violation with one seed may well show it with another.
+ * Runs the plan and its simpler variants with other seeds, in turn. Nearly any change makes a seed run differently, so
+ * a variant that has lost the violation with one seed may well show it with another.
  */
 export function trySimilarPlans(start: FailingRun, { scenario, newSeed }: StageContext): Stage {
   let variants = { of: start, plans: listVariants(scenario, start) };

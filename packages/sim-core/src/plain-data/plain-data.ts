@@ -93,7 +93,9 @@ export function copyOf(value: unknown): unknown {
   }
 }
 
-/** Like `containerOf`, but faster. An `object` may still inherit from another one, so check its keys with `isOwnKey`. */
+/**
+ * Like `containerOf`, but faster. An `object` may still inherit from another one, so check its keys with `isOwnKey`.
+ */
 export function guessContainer(value: object): Container | undefined {
   const { constructor } = value;
   if (Array.isArray(value)) return constructor === Array ? 'array' : containerOf(value);

@@ -57,7 +57,9 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly isExplored?: boolean;
   /** Set for the one run that notices which fields of states the conditions read in vain. */
   readonly watchesFields?: boolean;
-  /** Whether the run leaves out the scenario's `checks`. Built-in rules and the programs' own assertions still apply. */
+  /**
+   * Whether the run leaves out the scenario's `checks`. Built-in rules and the programs' own assertions still apply.
+   */
   readonly skipsChecks?: boolean;
   /** Liveness phase at the end of the run. Most runs have none. */
   readonly liveness?: LivenessPhase;

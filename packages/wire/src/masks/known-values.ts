@@ -62,7 +62,9 @@ export class KnownValues {
   readonly #secrets = new Map<string, Secret>();
   /** The spellings by their first characters, and by their last ones. Undefined until there are many. */
   #index: Map<string, string[]> | undefined;
-  /** Matches the first or the last characters of any spelling. While there are few, it rules out most texts in one pass. */
+  /**
+   * Matches the first or the last characters of any spelling. While there are few, it rules out most texts in one pass.
+   */
   #anyEdge: RegExp | undefined;
 
   /** Ignores spellings that are shorter than `minLength`, or that an earlier secret has. */

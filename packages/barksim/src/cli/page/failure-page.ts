@@ -108,7 +108,9 @@ function isFailure(run: Failure | SavedRun): run is Failure {
   return run.violation !== undefined;
 }
 
-/** The page shows all events, so it needs no list of the last ones. It also has no use for tapes, which are not masked. */
+/**
+ * The page shows all events, so it needs no list of the last ones. It also has no use for tapes, which are not masked.
+ */
 function savedRunOf({ lastEvents: _lastEvents, ...saved }: SavedRun & Partial<Failure>): SavedRun {
   return { ...saved, plan: withoutTapes(saved.plan) };
 }
