@@ -2,7 +2,7 @@
  * Copies a value again and again, such as a state that a program saves after each change. Each copy shares its
  * unchanged objects and arrays with the previous copy, so nobody may change a copy.
  */
-import { copyOf, explainRefusal, guessContainer, isOwnKey, setOwn } from './plain-data.ts';
+import { containerOf, copyOf, explainRefusal, setOwn } from './plain-data.ts';
 
 /** A missing element of a sparse array. */
 const HOLE = Symbol('hole');
@@ -27,24 +27,22 @@ export class IncrementalCopier {
   }
 
   #copyContainer(value: object): unknown {
-    const container = guessContainer(value);
+    const container = containerOf(value);
     if (Array.isArray(this.#previous) !== (container === 'array')) this.#previous = undefined;
     if (container === 'object') return this.#copyObject(value as Record<string, unknown>);
     return container === 'array' ? this.#copyArray(value as unknown[]) : copyOf(value);
   }
 
   #copyObject(object: Record<string, unknown>): object {
-    let count = 0;
-    for (const key in object) {
-      if (!isOwnKey(object, key)) continue;
-      this.#update(this.#keys, count, key);
-      this.#update(this.#items, count, this.#copyItem(count, object[key]));
-      count += 1;
+    const keys = Object.keys(object);
+    for (let at = 0; at < keys.length; at += 1) {
+      this.#update(this.#keys, at, keys[at]);
+      this.#update(this.#items, at, this.#copyItem(at, object[keys[at]!]));
     }
-    this.#truncate(count);
+    this.#truncate(keys.length);
     if (this.#previous !== undefined) return this.#previous;
     const copy = {};
-    for (let at = 0; at < count; at += 1) setOwn(copy, this.#keys[at]!, this.#items[at]);
+    for (let at = 0; at < keys.length; at += 1) setOwn(copy, keys[at]!, this.#items[at]);
     return (this.#previous = copy);
   }
 

@@ -78,7 +78,7 @@ export function copyOf(value: unknown): unknown {
     if (isPlainLeaf(value)) return value;
     throw NOT_PLAIN;
   }
-  switch (guessContainer(value)) {
+  switch (containerOf(value)) {
     case 'object':
       return copyOfObject(value as Record<string, unknown>);
     case 'array':
@@ -93,27 +93,12 @@ export function copyOf(value: unknown): unknown {
   }
 }
 
-/**
- * Like `containerOf`, but faster. An `object` may still inherit from another one, so check its keys with `isOwnKey`.
- */
-export function guessContainer(value: object): Container | undefined {
-  const { constructor } = value;
-  if (Array.isArray(value)) return constructor === Array ? 'array' : containerOf(value);
-  return constructor === Object ? 'object' : containerOf(value);
-}
-
-/** Checks a key from a `for in` loop, where V8 does it for free. Throws `NOT_PLAIN` if the object isn't plain. */
-export function isOwnKey(object: object, key: string): boolean {
-  if (Object.prototype.hasOwnProperty.call(object, key)) return true;
-  if (containerOf(object) === undefined) throw NOT_PLAIN;
-  return false;
-}
-
-/** A spread is slow for objects of many shapes, and for keys that are numbers. */
+/** A spread and `for in` are slow for objects of many shapes, and for keys that are numbers. */
 function copyOfObject(object: Record<string, unknown>): object {
   const copy: Record<string, unknown> = {};
-  for (const key in object) {
-    if (!isOwnKey(object, key)) continue;
+  const keys = Object.keys(object);
+  for (let at = 0; at < keys.length; at += 1) {
+    const key = keys[at]!;
     const item = object[key];
     setOwn(copy, key, typeof item === 'string' || typeof item === 'number' ? item : copyOf(item));
   }
