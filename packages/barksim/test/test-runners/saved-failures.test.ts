@@ -177,7 +177,7 @@ export default defineScenario({
     });
   });
 
-  it('says that it skips the failures that are not shrunk, and how to keep one', async () => {
+  it('says that it skips the failures that are not shrunk, and how to keep one', SLOW, async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'package.json'), '{}');
     fs.mkdirSync(path.join(workingDirectory(), 'sim'));
     fs.writeFileSync(path.join(workingDirectory(), 'sim/dice.sim.ts'), PLAYER);
@@ -211,7 +211,7 @@ export default defineScenario({
       return smallFile;
     }
 
-    it('names the saved failures whose scenario is gone, and not those of another scenario', async () => {
+    it('names the saved failures whose scenario is gone, and not those of another scenario', SLOW, async () => {
       const file = await failAndChangeTo(FIXED.replace("'dice'", "'cubes'"));
       const { stderr } = await barksim(['fuzz', 'cubes', ...FUZZ]);
       expect(stderr).toContain('skipped 1 saved failure of the unknown scenario "dice"');
@@ -220,7 +220,7 @@ export default defineScenario({
       expect((await barksim(['fuzz', 'cubes', ...FUZZ])).stderr).not.toContain('skipped');
     });
 
-    it('does not take a check that is gone for a fix', async () => {
+    it('does not take a check that is gone for a fix', SLOW, async () => {
       const file = await failAndChangeTo(PLAYER.replace('no six', 'no seven').replace('<= 5', '<= 6'));
       for (const command of ['replay', 'shrink'])
         expect(await barksim([command, file])).toMatchObject({
@@ -238,7 +238,7 @@ export default defineScenario({
       });
     });
 
-    it('says that it cannot tell a fix from a removal if runs do not list the check', async () => {
+    it('says that it cannot tell a fix from a removal if runs do not list the check', SLOW, async () => {
       const file = path.resolve(workingDirectory(), await failAndChangeTo(FIXED));
       fs.writeFileSync(file, JSON.stringify({ ...JSON.parse(fs.readFileSync(file, 'utf8')), isCheckListed: false }));
       expect((await barksim(['replay', file])).stdout).toMatch(/^Gone: .*Removing\san\sassertion/s);

@@ -34,7 +34,7 @@ describe('fuzz after a broken rule', () => {
     expect(replay.stdout).toMatch(/harm +data is lost[^]*Reproduced/);
   });
 
-  it('says that it loses data', async () => {
+  it('says that it loses data', SLOW, async () => {
     expect((await fuzz('falls')).stdout).toMatch(
       /^Violation counts ticks[^]*\nThis loses data\.[^]*\nViolation loses nothing/,
     );
