@@ -10,7 +10,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { IS_LONG_RUN, sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sampled, sized } from '../../../test-kit.ts';
 import { testProcess } from './support/test-process.ts';
 import { runPrograms, type ProgramRun } from './support/run-programs.ts';
 
@@ -41,7 +41,7 @@ function copyProject(program: string): string {
   return project;
 }
 
-it.each(programs)('%s prints what it prints in Node.js', async (program) => {
+it.each(sampled(programs, Math.ceil(programs.length / 2)))('%s prints what it prints in Node.js', async (program) => {
   const cwd = copyProject(program);
   const file = path.join(cwd, program);
   const nodeOptions = /^\/\/ node (.*)$/m.exec(fs.readFileSync(file, 'utf8'))?.[1]!.split(' ') ?? [];

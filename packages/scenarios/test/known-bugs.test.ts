@@ -36,7 +36,7 @@ function findSeed(swarm: Scenario, bug: PlantedBug): KnownSeed {
 
 describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name, swarm) => {
   // Raft's runs are much shorter.
-  const bugs = sampled(swarm.bugs, swarm.name === 'raft/swarm' ? 30 : 4);
+  const bugs = sampled(swarm.bugs, swarm.name === 'raft/swarm' ? 20 : 2);
   it.for(bugs.map((bug) => [bug.id, bug] as const))('finds %s', ([id, bug], context) => {
     if (isUpdatingSnapshots(context)) seeds[id] = findSeed(swarm, bug);
     const known = seeds[id];

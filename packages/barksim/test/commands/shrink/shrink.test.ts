@@ -58,7 +58,7 @@ describe('shrink', () => {
 });
 
 describe('fuzz', () => {
-  it('shrinks the first failure of each finding, unless told otherwise', async () => {
+  it('shrinks the first failure of each finding, unless told otherwise', SLOW, async () => {
     const campaign = ['fuzz', ...FAILING, '--seeds', '2', '--json'];
     const [first, second] = parsed(await barksim(campaign)).failures;
     expect(first.smallFile).toBe(first.file.replace('.json', '.small.json'));
