@@ -213,6 +213,8 @@ class Campaign {
     else if (this.#nextSeed > 0 && isLate) this.#endedBy ??= 'time';
     const left = (this.#options.seeds.count ?? Infinity) - this.#nextSeed;
     if (this.#endedBy !== undefined || left <= 0) return false;
+    // That batch ends the campaign as soon as the earlier ones are done.
+    if ([...this.#waiting.values()].some((batch) => bails(this.#options.bail, batch))) return false;
     const named = this.#nextNamed > 0 && isLate ? undefined : this.#namedGroups.shift();
     const seeds = named ?? seedsAt(this.#options.seeds, this.#nextSeed, Math.min(this.#batchSize.current, left));
     const position = this.#nextBatch++;

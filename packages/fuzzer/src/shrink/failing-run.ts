@@ -73,6 +73,11 @@ export function sizeOf({ events, plan }: FailingRun): number {
   return events + EVENTS_PER_FAULT * countFaults(plan);
 }
 
+/** Whether a failing run is as small as its candidate demands. */
+export function isSmallEnough(run: FailingRun, { maxSize = Infinity }: Candidate): boolean {
+  return sizeOf(run) <= maxSize;
+}
+
 /** Returns how many more interventions a run may get. Negative if it has too many to be a result. */
 export function interventionsLeft({ plan }: FailingRun, found: FailingRun): number {
   return MAX_ADDED_INTERVENTIONS + (found.plan.interventions?.length ?? 0) - (plan.interventions?.length ?? 0);

@@ -10,7 +10,7 @@ import { callFromEventLoop, countFaults, type Failure, type Plan, type Scenario 
 import type { WorkerPool } from '../seeds/batch-runner.ts';
 import { readOwnTime, SEED_LIMIT_MILLIS } from '../seeds/time-limit.ts';
 import { CandidateRunner, type Outcome } from './candidate-runner.ts';
-import { interventionsLeft, sizeOf, type Candidate, type FailingRun, type StartStage } from './failing-run.ts';
+import { interventionsLeft, isSmallEnough, type Candidate, type FailingRun, type StartStage } from './failing-run.ts';
 import { SEEDS } from './other-seeds.ts';
 import { Speculation } from './speculation.ts';
 import { chooseStrategy, type Round } from './strategies.ts';
@@ -140,7 +140,7 @@ function* shrinkInSteps(
     if ((yield replied) === true) return reply.outcome ?? NOT_RUN;
     // The worker's time replaces that of the wait, which on some systems includes all threads.
     workerMillis += (reply.outcome?.processorMillis ?? 0) - (readOwnTime() - beforeMillis);
-    if (reply.outcome === undefined || reply.outcome.failing !== undefined) endSpeculation();
+    if (reply.outcome === undefined) endSpeculation();
     return reply.outcome;
   }
 
@@ -149,7 +149,7 @@ function* shrinkInSteps(
     const failing = runner.run(candidate, outcome);
     if (failing === undefined || (!mayHaveFaults && hasFaults(failing))) return undefined;
     const allowedRun = countFaults(failing.plan) <= maxFaults ? failing : withoutLateFaults(failing);
-    return allowedRun && sizeOf(allowedRun) <= (candidate.maxSize ?? Infinity) ? allowedRun : undefined;
+    return allowedRun && isSmallEnough(allowedRun, candidate) ? allowedRun : undefined;
   }
 
   /** The plan of another seed may have more faults, of which few start before its violation. */
@@ -180,6 +180,7 @@ function* shrinkInSteps(
     while (step.done !== true && runner.events < lastEvents) {
       const candidate = admit(step.value);
       const failing = candidate && attempt(candidate, yield* askWorkers(candidate, predict));
+      if (failing !== undefined) endSpeculation();
       results.push(failing);
       smallest = failing ?? smallest;
       if (isReadable(smallest) && strategy.isBetter(smallest, best)) best = smallest;

@@ -21,7 +21,7 @@ interface StartedCandidate {
   readonly outcome: Promise<TimedOutcome | undefined>;
 }
 
-/** One prediction. It holds until a candidate fails. */
+/** One prediction. It holds until a candidate counts. */
 export class Speculation {
   readonly #pool: WorkerPool;
   readonly #task: Omit<CandidateTask, 'candidates' | 'catalogUrl'>;

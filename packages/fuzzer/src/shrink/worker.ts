@@ -4,7 +4,7 @@ import { loadScenario } from '../seeds/load-scenario.ts';
 import { runStoppable } from '../seeds/stoppable.ts';
 import { readOwnTime, wallMillis } from '../seeds/time-limit.ts';
 import { execute, judge, type CandidateSetup, type Outcome } from './candidate-runner.ts';
-import type { Candidate } from './failing-run.ts';
+import { isSmallEnough, type Candidate } from './failing-run.ts';
 
 export interface CandidateTask {
   readonly catalogUrl: string;
@@ -21,7 +21,7 @@ export interface TimedOutcome extends Outcome {
   readonly processorMillis: number;
 }
 
-/** Stops after the first candidate that fails, because the later ones assume that it does not. */
+/** Stops after the first candidate that counts, because the later ones assume that none does. */
 export default async function runCandidates(task: CandidateTask): Promise<TimedOutcome[]> {
   // As in the campaign, which may not have used this thread.
   if (task.setup.found.options.strict) setTraps();
@@ -43,9 +43,11 @@ export default async function runCandidates(task: CandidateTask): Promise<TimedO
 
 function addOutcomes(outcomes: Outcome[], scenario: Scenario, { setup, candidates, isCanceled }: CandidateTask): void {
   for (const candidate of candidates.slice(outcomes.length)) {
-    if (Atomics.load(isCanceled, 0) === 1 || outcomes.at(-1)?.failing !== undefined) return;
+    if (Atomics.load(isCanceled, 0) === 1) return;
     try {
-      outcomes.push(judge(scenario, setup, candidate, execute(scenario, setup, candidate)));
+      const outcome = judge(scenario, setup, candidate, execute(scenario, setup, candidate));
+      outcomes.push(outcome);
+      if (outcome.failing !== undefined && isSmallEnough(outcome.failing, candidate)) return;
     } catch {
       // The error may be this thread's own, such as a server that it cannot start.
       return;
