@@ -22,6 +22,8 @@ const PAUSE_DIVISOR = 8;
 const SLOW_MICROS: Micros = SECOND;
 /** Until then, a check that fails with another text has a new cause. Later, its text may only show the passing time. */
 const SETTLING_MICROS: Micros = 10 * SECOND;
+/** The longest wait with `ShortOvertime`. It's enough to show whether a process reconnects. */
+const SHORT_WAIT_MICROS: Micros = 15 * SECOND;
 
 /** The most work of a wait. The events of state machines are many times faster than those in a realm. */
 export const MAX_WAITING_WORK = { inRealms: 300_000, otherwise: 10_000_000 };
@@ -248,7 +250,8 @@ export class Overtime {
     const { violation, laterEvents } = this.#short;
     const isSame =
       titleOf(violation) === title && violation.eventIndex === miss.eventIndex && violation.atMicros === miss.atMicros;
-    return isSame && this.#world.eventCount - miss.eventIndex >= laterEvents;
+    const { eventCount, nowMicros } = this.#world;
+    return isSame && (eventCount - miss.eventIndex >= laterEvents || nowMicros - miss.atMicros >= SHORT_WAIT_MICROS);
   }
 
   #schedule(atMicros: Micros): void {
@@ -282,6 +285,6 @@ function pauseAfter(waitedMicros: Micros): Micros {
 export interface ShortOvertime {
   /** The result of a complete run. If the same event misses the same check, it becomes the result of this run. */
   readonly violation: ReportedViolation;
-  /** The run ends at the first check that is at least this many events after the miss. */
+  /** The run ends at the first check that is at least this many events, or 15 seconds, after the miss. */
   readonly laterEvents: number;
 }
