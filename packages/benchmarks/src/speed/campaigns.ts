@@ -10,8 +10,8 @@ export interface Campaign {
   readonly seeds: number;
   /** The project that has the scenario, unless it is built in. A checkout runs its own version, if it has one. */
   readonly project?: string;
-  /** A known bug to plant. The campaign then runs until a seed fails, and takes most of its time for the report. */
-  readonly bug?: string;
+  /** A known bug and a seed that it fails. Only that seed runs, so nearly all the time goes into the report. */
+  readonly failing?: { readonly bug: string; readonly seed: number };
   /**
    * The commit that `npm run bench` compares with. It does not follow `main`, so small losses add up until they fail.
    * Move it forward to keep a gain, or to accept a loss, and say which in the commit message.
@@ -28,7 +28,13 @@ export const CAMPAIGNS: readonly Campaign[] = [
   { scenario: 'multi-paxos', seeds: 200, project: 'examples/protocols', baseline: '2c9bd466' },
   { scenario: 'udp', seeds: 10, project: 'examples/async-raft', baseline: '2c9bd466' },
   { scenario: 'gossip', seeds: 10, project: 'packages/benchmarks/large-cluster', baseline: '2c9bd466' },
-  { scenario: 'sharding', seeds: 1_000, project: 'examples/protocols', bug: 'forgets-requests', baseline: '2c9bd466' },
+  {
+    scenario: 'sharding',
+    seeds: 1,
+    project: 'examples/protocols',
+    failing: { bug: 'forgets-requests', seed: 26 },
+    baseline: '2c9bd466',
+  },
 ];
 
 export const THIS_CHECKOUT = fileURLToPath(new URL('../../../..', import.meta.url));
@@ -42,7 +48,7 @@ export interface Cost {
 export class CheckoutError extends Error {}
 
 /** Runs a campaign with one worker, in a new folder without saved failures. Throws if the verdict is unexpected. */
-export function runCampaign(checkout: string, { scenario, seeds, project, bug }: Omit<Campaign, 'baseline'>): Cost {
+export function runCampaign(checkout: string, { scenario, seeds, project, failing }: Omit<Campaign, 'baseline'>): Cost {
   const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-bench-'));
   try {
     if (project !== undefined) {
@@ -52,13 +58,16 @@ export function runCampaign(checkout: string, { scenario, seeds, project, bug }:
       fs.mkdirSync(path.join(cwd, 'node_modules'));
       fs.symlinkSync(path.join(checkout, 'packages', 'barksim'), path.join(cwd, 'node_modules', 'barksim'), 'junction');
     }
-    const extent = bug === undefined ? ['--seeds', String(seeds)] : ['--bug', bug, '--bail'];
+    const extent =
+      failing === undefined
+        ? ['--seeds', String(seeds)]
+        : ['--bug', failing.bug, '--seeds', `${failing.seed}..${failing.seed}`];
     const args = ['fuzz', scenario, ...extent, '--workers', '1'];
     const { status, stdout, stderr, processorSeconds } = runTimed(checkout, [...args, '--json'], { cwd });
-    if (status !== (bug === undefined ? 0 : 1) || Number.isNaN(processorSeconds))
+    if (status !== (failing === undefined ? 0 : 1) || Number.isNaN(processorSeconds))
       throw new CheckoutError(`\`barksim ${args.join(' ')}\` ended with status ${status}\n${stderr}`.trim());
-    // The time of a report doesn't depend on the events of the search, so the whole command counts.
-    return { events: bug === undefined ? (JSON.parse(stdout) as { events: number }).events : 1, processorSeconds };
+    // A report's cost isn't proportional to its run's events, so the whole command is the unit.
+    return { events: failing === undefined ? (JSON.parse(stdout) as { events: number }).events : 1, processorSeconds };
   } finally {
     fs.rmSync(cwd, { recursive: true });
   }
