@@ -40,10 +40,10 @@ function compare(): void {
 
 /** Returns undefined if the commit of `--against` cannot run a scenario that the user has not named. */
 function compareOne(campaign: Campaign): Comparison | undefined {
-  const { scenario, seeds, bug } = campaign;
+  const { scenario, seeds, failing } = campaign;
   const hash = resolveCommit(values.against ?? campaign.baseline);
   const commit = hash.slice(0, 8);
-  say(`${scenario}, ${bug === undefined ? `${seeds} seeds` : `bug ${bug}`}, against ${commit}`);
+  say(`${scenario}, ${failing === undefined ? `${seeds} seeds` : `bug ${failing.bug}`}, against ${commit}`);
   const theirs = buildCommit(hash);
   const run = (checkout: string, count: number): Cost => {
     try {
