@@ -1,4 +1,4 @@
-/** What the nodes of the built-in scenarios say in whole runs. */
+/** Tests the notes and turning points that complete runs of the built-in scenarios produce. */
 import { RunModel, tellTurningPoints } from '@barksim/debugger';
 import { runSeed, Timeline } from '@barksim/sim-core';
 import { expect, it } from 'vitest';

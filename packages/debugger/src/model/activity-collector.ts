@@ -21,13 +21,13 @@ import type {
 } from './run-activity.ts';
 import { factOf } from './trace-facts.ts';
 
-/** The fraction that each line of the activity adds to `position`. Other traces lack them, and count only the ordinary lines. */
+/** An activity line adds only this fraction to `position`, so other lines have the same position in every trace. */
 const ACTIVITY_STEP = 2 ** -14;
 
 export class ActivityCollector implements ActivityListener {
   /** Number of stack traces that the processes have offered to take. */
   originCount = 0;
-  /** What a run that ends at the time of the violation would collect. Undefined until the run has passed that time. */
+  /** The activity and `originCount` at the time of the violation. Undefined until the run has passed that time. */
   atViolation: { readonly activity: RunActivity; readonly originCount: number } | undefined;
   readonly #wantsOrigin: ActivityListener['wantsOrigin'];
   readonly #violation: ReportedViolation | undefined;
