@@ -45,8 +45,9 @@ interface Run {
 
 it('the protocols survive all faults, and their bugs are found', SLOW, () => {
   copyExample('protocols');
-  const ended = runVitest(['protocols.test.ts']);
-  expect(ended).toMatchObject({ status: 0, output: expect.stringMatching(/Tests +\d+ passed/) });
+  const passed = { status: 0, output: expect.stringMatching(/Tests +\d+ passed/) };
+  expect(runVitest(['protocols.test.ts'])).toMatchObject(passed);
+  if (IS_NIGHTLY) expect(runVitest(['-t', 'a search finds'], { BARKSIM_SEEDS: '500' })).toMatchObject(passed);
 });
 
 it("the counter's own tests pass", SLOW, () => {
