@@ -14,7 +14,7 @@ const fuzz = (bug: string, ...more: string[]) => barksim(['fuzz', 'harm', '--bug
 describe('fuzz after a broken rule', () => {
   it("gets from Raft's broken commit rule to figure 8", SLOW, async () => {
     const scenario = findScenario('raft/swarm')!;
-    const { failures } = await runCampaign({ scenario, seeds: firstSeeds(100), run: { bug: 'R1' }, bail: true });
+    const { failures } = await runCampaign({ scenario, seeds: firstSeeds(1), run: { bug: 'R1' } });
     const broken = failures[0]!.failure!;
     expect(broken).toMatchObject({ violation: { property: 'raft/commits-own-term' }, story: { focus: {} } });
     // The search starts with the failing seed. This is the one that the demo finds.

@@ -83,7 +83,7 @@ describe('every seed and command of a report reproduces its failure', () => {
     const bug = "--bug 'very forgetful'";
     const reporters = '--reporter json=out/report.json --reporter junit=out/report.xml --reporter github';
     const { stdout } = await barksim(
-      splitLikeShell(`fuzz ${scenario} ${bug} --until 1500ms --bail --out out ${reporters}`),
+      splitLikeShell(`fuzz ${scenario} ${bug} --until 1500ms --seeds 2..2 --out out ${reporters}`),
     );
     const [{ smallFile }] = JSON.parse(read('out/report.json')).failures;
     const { seed, failingSeed } = JSON.parse(read(smallFile));
@@ -110,7 +110,7 @@ describe('every seed and command of a report reproduces its failure', () => {
 
   it('for programs without a scenario', async () => {
     fs.writeFileSync(path.join(workingDirectory(), 'my job.mjs'), JOB);
-    const options = ['--env', 'LIMIT=1 %', '--faults', 'crash', '--duration', '2s', '--bail', '--no-shrink'];
+    const options = ['--env', 'LIMIT=1 %', '--faults', 'crash', '--duration', '2s', '--seeds', '1..1', '--no-shrink'];
     const { stdout } = await barksim(['fuzz', 'job=my job.mjs', ...options, '--reporter', 'github']);
     const commands = commandsIn(stdout).map((args) => args.replaceAll('%25', '%'));
     // The annotation and the end of the log have the same command, with and without its escapes.

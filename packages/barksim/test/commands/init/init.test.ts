@@ -70,7 +70,7 @@ it('gives a pull request fixed seeds and the saved failures, and the nightly run
   // Saves a failure of a bug, and then fixes the bug.
   const broken = "export default { ...correct, build: (plan) => correct.build(plan, 'answers-before-saving') };";
   writeProject({ 'sim/counter.sim.ts': COUNTER.replace('export default', 'const correct =') + broken });
-  await barksim(['fuzz', 'counter', '--bail']);
+  await barksim(['fuzz', 'counter', '--seeds', '2..2']);
   writeProject({ 'sim/counter.sim.ts': COUNTER });
   const workflow = fs.readFileSync(path.join(workingDirectory(), '.github/workflows/barksim.yml'), 'utf8');
   const argumentsFor = (event: string, runNumber: string): string[] => {

@@ -46,7 +46,7 @@ describe('with program files, barksim', () => {
   });
 
   it('saves an error that no program catches as a failure to replay', SLOW, async () => {
-    const options = ['--faults', 'crash', '--duration', '2s', '--seeds', '20', '--bail', '--no-shrink'];
+    const options = ['--faults', 'crash', '--duration', '2s', '--seeds', '1..1', '--no-shrink'];
     const { status, stdout } = await barksim(['fuzz', 'n1,n2=server.ts', 'client.ts', ...options]);
     expect(stdout).toMatch(/seen {6}uncaught TypeError: fetch failed: .+ \(client\.ts:5\)/);
     expect(status).toBe(1);
