@@ -8,8 +8,7 @@ import { PersistentVolumeClaim } from 'kubernetes-models/v1/PersistentVolumeClai
 import { describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { filesIn, workingDirectory } from '../../../../test-kit.ts';
-import { installPackages } from '../support/install-packages.ts';
-import { MAIN } from '../support/run-barksim.ts';
+import { barksim } from '../support/run-barksim.ts';
 import { writeTinyProject } from '../support/tiny-project.ts';
 
 const MANIFEST = fs.readFileSync(new URL('../../templates/kubernetes.yml', import.meta.url), 'utf8');
@@ -56,48 +55,47 @@ describe('the commands of the Jobs', () => {
   const at = (file: string): string => path.join(workingDirectory(), file);
 
   function writeProject(scenario: string): void {
-    installPackages();
-    // npm makes the program executable when it installs it. The build does not.
-    fs.rmSync(at('node_modules/.bin/barksim'));
-    fs.writeFileSync(at('node_modules/.bin/barksim'), `#!/bin/sh\nexec "${process.execPath}" "${MAIN}" "$@"`, {
-      mode: 0o755,
-    });
     fs.writeFileSync(at('package.json'), '{"devDependencies":{"barksim":"*"}}');
     writeTinyProject();
     fs.writeFileSync(at('counter.sim.ts'), `import { ticks } from './tiny.sim.mjs'; export default ${scenario};`);
   }
 
   /** Runs a container, in a campaign that is smaller than the manifest's. */
-  function runPod(job: any, variables: Record<string, string> = {}): { status: number | null; output: string } {
+  async function runPod(job: any, variables: Record<string, string> = {}) {
     const { command } = job.spec.template.spec.containers[0];
-    const [program, ...args] = command.map((word: string) => word.replace('999999', '000001'));
+    const [shell, flag, script] = command.map((word: string) => word.replace('999999', '000001'));
     const small = { SHARDS: '2', WORKERS: '1', RESULTS: at('results') };
     const env = { PATH: process.env['PATH'], ...config.data, ...small, ...variables };
-    const { status, stdout, stderr } = spawnSync(program, args, { cwd: workingDirectory(), env, encoding: 'utf8' });
-    return { status, output: stdout + stderr };
+    const runWithNpx = (body: string) =>
+      spawnSync(shell, [flag, `npx() { ${body}; }\n${script}`], { cwd: workingDirectory(), env, encoding: 'utf8' });
+    // The script runs twice: to expand barksim's arguments, and then to handle its exit status.
+    const words = runWithNpx(`printf '%s\\n' "$@"`).stdout.trimEnd().split('\n');
+    expect(words.slice(0, 2)).toEqual(['--no', 'barksim']);
+    const { status, stdout, stderr } = await barksim(words.slice(2));
+    return { status: runWithNpx(`return ${status}`).status, output: stdout + stderr };
   }
 
   const runIndex = (index: number) => runPod(fuzz, { JOB_COMPLETION_INDEX: String(index) });
 
-  it('fail while a shard is missing, and pass with all', () => {
+  it('fail while a shard is missing, and pass with all', async () => {
     writeProject("{ ...ticks, name: 'counter' }");
-    expect(runIndex(0)).toMatchObject({ status: 0 });
+    expect(await runIndex(0)).toMatchObject({ status: 0 });
     const [shard] = filesIn('results/1/1');
     expect(fs.readFileSync(at(`results/1/1/${shard}`), 'utf8'), 'the first seed of campaign 1').toContain('1000000');
-    expect(runPod(merge)).toEqual({ status: 2, output: expect.stringContaining('missing shards 2/2') });
-    expect(runIndex(1)).toMatchObject({ status: 0 });
-    expect(runPod(merge)).toMatchObject({ status: 0 });
+    expect(await runPod(merge)).toEqual({ status: 2, output: expect.stringContaining('missing shards 2/2') });
+    expect(await runIndex(1)).toMatchObject({ status: 0 });
+    expect(await runPod(merge)).toMatchObject({ status: 0 });
   });
 
-  it('complete a shard that finds a violation, keep its file, and fail in the merge', () => {
+  it('complete a shard that finds a violation, keep its file, and fail in the merge', async () => {
     writeProject("{ ...ticks, name: 'counter', build: (plan) => ticks.build(plan, 'skips') }");
-    for (const index of [0, 1]) expect(runIndex(index)).toMatchObject({ status: 0 });
-    expect(runPod(merge)).toEqual({ status: 1, output: expect.stringContaining('counts ticks') });
+    for (const index of [0, 1]) expect(await runIndex(index)).toMatchObject({ status: 0 });
+    expect(await runPod(merge)).toEqual({ status: 1, output: expect.stringContaining('counts ticks') });
     expect(filesIn('results/1/1')).toContain('counter.seed-no-faults.json');
   });
 
-  it('fail the pod of a shard that cannot run', () => {
+  it('fail the pod of a shard that cannot run', async () => {
     writeProject('broken');
-    expect(runIndex(0)).toMatchObject({ status: 2 });
+    expect(await runIndex(0)).toMatchObject({ status: 2 });
   });
 });

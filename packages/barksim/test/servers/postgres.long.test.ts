@@ -10,7 +10,14 @@ import { workingDirectory } from '../../../../test-kit.ts';
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { listServerProcesses } from '../../../servers/test/server-processes.ts';
-import { barksim, failureFilesIn, parsed, spawnBarksim, type Ended } from '../support/run-barksim.ts';
+import {
+  assertHoldsInProject,
+  barksim,
+  failureFilesIn,
+  parsed,
+  spawnBarksim,
+  type Ended,
+} from '../support/run-barksim.ts';
 
 const PACKAGE = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -59,13 +66,6 @@ const PROJECT = {
       await ask('insert into deposit default values; update account set balance = ' + (rows[0].balance + 1));
     }`,
   'ask.js': "import { ask } from './bank.js'; await ask(process.argv[2]).catch(() => {});",
-  'test.js': `
-    import { assertHolds } from 'barksim';
-    import { race } from './bank.sim.js';
-    await assertHolds(race, { seeds: 1 });`,
-  'other-system.cjs': `
-    // The addons of oxc are installed only for Linux.
-    Object.defineProperty(process, 'platform', { get: () => (new Error().stack.includes('/oxc-') ? 'linux' : 'darwin') });`,
 };
 
 const inProject = (name: string): string => path.join(workingDirectory(), name);
@@ -74,7 +74,6 @@ const edit = (name: string, change: (text: string) => string): void =>
 
 /** Neither a server, a compiler nor a cache. */
 const NOTHING = { PATH: '', BARKSIM_POSTGRES: '/none', CC: '/none', BARKSIM_CACHE: '/dev/null/none' };
-const OTHER_SYSTEM = { ...NOTHING, NODE_OPTIONS: '--require ./other-system.cjs' };
 const ONLY_PROGRESS = expect.stringMatching(/^(?:writing the page: .*\n)*$/);
 
 beforeEach((context) => {
@@ -87,10 +86,10 @@ beforeEach((context) => {
 
 const found = new Map<string, Record<string, string>>();
 
-/** Writes the failure file of a scenario and its shrunk one, and returns their paths. Searches only once. */
+/** Writes the failure file of a scenario and its shrunk one, and returns their paths. Runs it only once. */
 async function failuresOf(scenario: string): Promise<[whole: string, small: string]> {
   if (!found.has(scenario)) {
-    const ended = await barksim(['fuzz', scenario, '--seeds', '20', '--bail', '--no-shrink']);
+    const ended = await barksim(['fuzz', scenario, '--seeds', '1', '--no-shrink']);
     expect(ended).toMatchObject({ status: 1 });
     await barksim(['shrink', `sim/failures/${failureFilesIn('sim/failures')[0]}`, '--max-events', '3000']);
     const files = failureFilesIn('sim/failures').map((name) => `sim/failures/${name}`);
@@ -113,7 +112,7 @@ function statusWithOnly(message: string, { status, stdout, stderr }: Ended): num
   return isOnce && !/^\s+at .*:\d+:\d+/m.test(output) ? status : output;
 }
 
-/** Does to this process what `other-system.cjs` does to a new one. */
+/** Only oxc still sees Linux, because its addons are installed for no other system. */
 function pretendMacOs(): void {
   const original = Object.getOwnPropertyDescriptor(process, 'platform')!;
   onTestFinished(() => void Object.defineProperty(process, 'platform', original));
@@ -148,7 +147,7 @@ describe('a failure file', () => {
     const [whole] = await failuresOf('race');
     const source = path.join(PACKAGE, 'test/servers/forbid-ptrace.c');
     execFileSync('cc', ['-shared', '-fPIC', '-o', inProject('forbid-ptrace.so'), source]);
-    // This path cannot contain spaces.
+    // A seccomp filter is permanent, so it needs a new process. This path cannot contain spaces.
     const env = { LD_PRELOAD: './forbid-ptrace.so' };
     expect(parsed(await spawnBarksim(['replay', whole, '--json'], { env }))).toMatchObject({ outcome: 'reproduced' });
     const ended = await spawnBarksim(['fuzz', 'race', '--seeds', '4', '--workers', '2'], { env });
@@ -171,14 +170,13 @@ describe('a failure file', () => {
     const message = 'the scenario does not draw settings = "copy"';
     for (const command of ['replay', 'view', 'debug', 'shrink'])
       expect(statusWithOnly(message, await barksim([command, small]))).toBe(2);
-    expect((await spawnBarksim([], { main: 'test.js' })).stderr).toContain(message);
+    await expect(assertHoldsInProject('race', { seeds: 1 })).rejects.toThrow(message);
   });
 
   it('fails a test without a server', async () => {
     await failuresOf('race');
-    expect((await spawnBarksim([], { main: 'test.js', env: OTHER_SYSTEM })).stderr).toContain(
-      'race still fails in the run of',
-    );
+    pretendMacOs();
+    await expect(assertHoldsInProject('race', { seeds: 1 }, NOTHING)).rejects.toThrow('race still fails in the run of');
   });
 
   it('of changed code is one error without the server, and gets a notice with it', async () => {

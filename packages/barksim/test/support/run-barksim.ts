@@ -4,12 +4,14 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { PassThrough, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import type { Project } from '@barksim/project';
+import { withinProject, type Project } from '@barksim/project';
 import { filesIn, testProject, withSourceMaps, workingDirectory } from '../../../../test-kit.ts';
 import type * as CommandLine from '../../src/command-line.ts';
+import type * as Library from '../../src/index.ts';
 import { createTerminal } from '../../src/output/terminal.ts';
 
 const COMMAND_LINE = new URL('../../bundle/command-line.js', import.meta.url).href;
+export const LIBRARY = new URL('../../bundle/index.js', import.meta.url).href;
 export const MAIN = fileURLToPath(new URL('../../bundle/main.js', import.meta.url));
 
 export interface Ended {
@@ -31,6 +33,8 @@ export interface InProcessOptions extends RunOptions {
   readonly cache?: string;
   /** The start of printed commands. Default: `barksim`. */
   readonly commandName?: string;
+  /** For a dialog with the command. They replace `input` and the collected standard output. */
+  readonly streams?: { readonly stdin: PassThrough; readonly stdout: PassThrough };
 }
 
 /** Runs a command in this process, where the code is already loaded and optimized. Await it before you start another. */
@@ -46,7 +50,12 @@ export async function barksim(args: readonly string[], options: InProcessOptions
         done();
       },
     });
-  const streams = { stdin: new PassThrough().end(input), stdout: collect('stdout'), stderr: collect('stderr') };
+  const streams = {
+    stdin: new PassThrough().end(input),
+    stdout: collect('stdout'),
+    stderr: collect('stderr'),
+    ...options.streams,
+  };
   const line = {
     args,
     project,
@@ -55,6 +64,16 @@ export async function barksim(args: readonly string[], options: InProcessOptions
   };
   const status = await withSourceMaps(() => runCommandLine(line));
   return { status, signal: null, ...output };
+}
+
+/** Calls the bundle's `assertHolds` in the test's project, and in this process. */
+export async function assertHoldsInProject(
+  name: string,
+  options: Library.SimulationOptions = {},
+  env = {},
+): Promise<void> {
+  const { assertHolds }: typeof Library = await withSourceMaps(() => import(LIBRARY));
+  await withinProject(testProject(env), () => assertHolds(name, options));
 }
 
 function projectOf({ directory = '', env }: RunOptions): Project {

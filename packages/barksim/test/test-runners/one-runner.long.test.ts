@@ -1,15 +1,16 @@
 /** The command line and the test runners reach the same verdict. */
 import fs from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { withinProject } from '@barksim/project';
 import { describe, expect, it } from 'vitest';
-import { filesIn, workingDirectory } from '../../../../test-kit.ts';
-import { barksim, spawnBarksim, type Ended } from '../support/run-barksim.ts';
-
-const BARKSIM = new URL('../../bundle/index.js', import.meta.url).href;
+import { filesIn, testProject, workingDirectory } from '../../../../test-kit.ts';
+import { assertHoldsInProject, barksim, LIBRARY, spawnBarksim, type Ended } from '../support/run-barksim.ts';
 
 function write(file: string, text: string): string {
   const absolute = path.join(workingDirectory(), file);
-  fs.writeFileSync(absolute, `import * as barksim from '${BARKSIM}';\n${text}`);
+  fs.writeFileSync(absolute, `import * as barksim from '${LIBRARY}';\n${text}`);
   return absolute;
 }
 
@@ -28,20 +29,20 @@ const fuzz = (...options: string[]): Promise<Ended> => barksim(['fuzz', 'case', 
 describe('fuzz and assertHolds', () => {
   it('both report state that leaks between runs, instead of the violation that it causes', async () => {
     writeScenario(`if (boots > 1) throw new Error('booted before'); node.after(boots, 'tick')`);
-    const [campaign, test] = [await fuzz('--seeds', '1'), await runScript("await barksim.assertHolds('case');")];
+    const [campaign, test] = [await fuzz('--seeds', '1'), await assertHoldsInProject('case').catch(String)];
     expect(campaign).toMatchObject({ status: 3, stderr: expect.stringMatching(/^Nondeterminism: /m) });
     expect(campaign.stdout).toContain('case: two runs differ');
-    expect(test).toMatchObject({ status: 1, stderr: expect.stringContaining('SimulationError: Nondeterminism: ') });
+    expect(test).toContain('SimulationError: Nondeterminism: ');
     expect(filesIn('.').filter((name) => name.endsWith('.small.json'))).toEqual([]);
   });
 
   it('both refuse a call that only strict runs notice, and the printed command shows it again', async () => {
     writeScenario('process.env.HOME');
-    const [campaign, test] = [await fuzz('--seeds', '3'), await runScript("await barksim.assertHolds('case');")];
+    const [campaign, test] = [await fuzz('--seeds', '3'), await assertHoldsInProject('case').catch(String)];
     expect(campaign.status).toBe(3);
     expect(campaign.stdout).toMatch(/^Harness error: seed (\S+) cannot run[^]* run case --seed \1 --strict\n/);
     expect(campaign.stdout).not.toContain('no failures');
-    expect(test.stderr).toMatch(/case cannot run seed \S+: ContractError: .*process\.env/);
+    expect(test).toMatch(/case cannot run seed \S+: ContractError: .*process\.env/);
   });
 });
 
@@ -52,21 +53,20 @@ it('a strict run can use node:http2, although traps wrap the functions of Node.j
 });
 
 describe('barksim/jest', () => {
-  const JEST = new URL('../../bundle/jest.cjs', import.meta.url).href;
-  const check = (argument: string): Promise<Ended> =>
-    runScript(`import { assertHolds } from '${JEST}'; await assertHolds(${argument}, { seeds: 1, shrink: false });`);
+  const { assertHolds } = createRequire(import.meta.url)('../../bundle/jest.cjs');
+  const check = (scenario: unknown): Promise<void> =>
+    withinProject(testProject(), () => assertHolds(scenario, { seeds: 1, shrink: false }));
 
   it('runs a scenario file in a child process, and rejects with its report', async () => {
     writeScenario('');
-    expect(await check("'case.sim.mjs'")).toMatchObject({ status: 0, stderr: '' });
+    await check('case.sim.mjs');
     writeScenario("throw new Error('no boot')");
-    const { status, stderr } = await check("new URL('case.sim.mjs', import.meta.url)");
-    expect(status).toBe(1);
-    expect(stderr).toMatch(/SimulationError: case [^]*no boot/);
+    const url = pathToFileURL(path.join(workingDirectory(), 'case.sim.mjs'));
+    expect(await check(url).catch(String)).toMatch(/SimulationError: case [^]*no boot/);
   });
 
   it('refuses a scenario object, and says what to write', async () => {
-    expect((await check("{ name: 'case' }")).stderr).toContain("write assertHolds('sim/store.sim.ts')");
+    await expect(check({ name: 'case' })).rejects.toThrow("write assertHolds('sim/store.sim.ts')");
   });
 });
 

@@ -1,7 +1,5 @@
 /** Talks to the debug adapter like an editor, and keeps a transcript. */
-import type { ChildProcessWithoutNullStreams } from 'node:child_process';
-import { once } from 'node:events';
-import { PassThrough } from 'node:stream';
+import { PassThrough, type Readable, type Writable } from 'node:stream';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { startDebugAdapter, type DebugTarget } from '../../src/index.ts';
 
@@ -17,14 +15,14 @@ interface Message {
 export class Editor {
   readonly transcript: string[] = [];
   /** Resolves when the adapter ends. */
-  readonly ended: Promise<void>;
+  readonly ended: Promise<unknown>;
   readonly #input = new PassThrough();
   readonly #received: Message[] = [];
   #sequence = 0;
   #wake = (): void => {};
 
-  /** Starts an adapter for a target, or connects to a process of `barksim debug --dap`. */
-  constructor(adapter: DebugTarget | ChildProcessWithoutNullStreams) {
+  /** Starts an adapter for a target, or connects to a running `barksim debug --dap`. */
+  constructor(adapter: DebugTarget | { stdin: Writable; stdout: Readable; ended: Promise<unknown> }) {
     const output = new PassThrough();
     let unread = Buffer.alloc(0);
     output.on('data', (bytes: Buffer) => {
@@ -40,7 +38,7 @@ export class Editor {
     if ('stdin' in adapter) {
       this.#input.pipe(adapter.stdin);
       adapter.stdout.pipe(output);
-      this.ended = once(adapter, 'exit').then(() => {});
+      this.ended = adapter.ended;
     } else this.ended = startDebugAdapter({ input: this.#input, output, findTarget: async () => adapter });
   }
 

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -35,7 +36,7 @@ test('an editor stops on a condition, reads the frames that wait, and types comm
   const cwd = fs.realpathSync(workingDirectory());
   const adapter = spawn(process.execPath, [MAIN, 'debug', '--dap'], { cwd });
   onTestFinished(() => void adapter.kill());
-  const editor = new Editor(adapter);
+  const editor = new Editor({ stdin: adapter.stdin, stdout: adapter.stdout, ended: once(adapter, 'exit') });
   await editor.request('launch', { target: 'doubler.sim.ts', seed: 'no-faults' });
   const { breakpoints } = await editor.request('setBreakpoints', {
     source: { path: path.join(cwd, 'server.ts') },

@@ -1,9 +1,10 @@
 /** The lines at which the debugger stops, and the one at which it opens. */
-import { spawn, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { PassThrough } from 'node:stream';
 import type { Failure, Focus } from '@barksim/sim-core';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { linkPackages, workingDirectory } from '../../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { Editor } from '../../../../debugger/test/support/editor.ts';
@@ -73,9 +74,8 @@ test('the terminal continues to the end of a run without breakpoints', async () 
 
 test('an editor opens at the line of the focus, has one thread, and continues to the violation', async () => {
   const [target, , scenario] = await saveFailure();
-  const adapter = spawn(process.execPath, [MAIN, 'debug', '--dap'], { cwd: workingDirectory() });
-  onTestFinished(() => void adapter.kill());
-  const editor = new Editor(adapter);
+  const streams = { stdin: new PassThrough(), stdout: new PassThrough() };
+  const editor = new Editor({ ...streams, ended: barksim(['debug', '--dap'], { streams }) });
   await editor.request('launch', { target, scenario });
   const topFrameAfter = async (command: string): Promise<any> => {
     await editor.request(command);
@@ -94,7 +94,7 @@ test('an editor opens at the line of the focus, has one thread, and continues to
   await editor.ended;
 });
 
-test('an installed barksim shows the TypeScript of Raft, BarkFS and a known bug, with the names of the source', () => {
+test('an installed barksim shows the TypeScript of Raft, BarkFS and a known bug, with the names of the source', async () => {
   const installed = inProject('node_modules/barksim');
   fs.cpSync(path.dirname(MAIN), path.join(installed, 'bundle'), { recursive: true });
   fs.writeFileSync(path.join(installed, 'package.json'), JSON.stringify(manifest));
@@ -135,6 +135,7 @@ test('an installed barksim shows the TypeScript of Raft, BarkFS and a known bug,
   expect(locals!.match(/(?<=^ {2})\S+/gm)).toEqual(['core', 'state', 'timer', 'host']);
   expect(both).toContain('raft/replication.ts:');
 
-  const [, inBarkfs] = answersOf('debug barkfs/swarm --until 1s', ['next cs1 message', 'into']);
-  expect(inBarkfs).toMatch(/sources\/barkfs-nodes\/src\/barkfs\/.*\.ts:\d+/);
+  const { stdout } = await barksim(['debug', 'barkfs/swarm', '--until', '1s'], { input: 'next cs1 message\ninto\n' });
+  const [inBarkfs] = /barkfs-nodes\/src\/barkfs\/.*\.ts(?=:\d+)/.exec(stdout)!;
+  expect(fs.existsSync(path.join(installed, 'bundle/sources', inBarkfs))).toBe(true);
 });

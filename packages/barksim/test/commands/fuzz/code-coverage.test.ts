@@ -1,10 +1,10 @@
 /** `--coverage` in the commands, and `codeCoverage` in tests. The package `processes` tests which lines count. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
-import { barksim, parsed, spawnBarksim } from '../../support/run-barksim.ts';
+import { assertHoldsInProject, barksim, parsed } from '../../support/run-barksim.ts';
 
 const FILES = {
   'starts.mjs': `import fs from 'node:fs';
@@ -25,8 +25,6 @@ export default defineScenario({
   faults: ['kill'],
   checks: [eventually('ends', () => true)],
 });`,
-  'check.mjs': `import { assertHolds } from 'barksim';
-await assertHolds('starts', { seeds: 6, codeCoverage: true });`,
 };
 
 const LCOV = 'coverage/barksim/starts.lcov';
@@ -71,7 +69,9 @@ describe('code coverage', () => {
     expect((await barksim(['merge', '1', '2'])).stdout).toContain(UNREACHED);
     expect(takeLcov()).toBe(lcov);
 
-    expect((await spawnBarksim([], { main: 'check.mjs' })).stderr).toContain(UNREACHED);
+    const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+    await assertHoldsInProject('starts', { seeds: 6, codeCoverage: true });
+    expect(write).toHaveBeenCalledWith(expect.stringContaining(UNREACHED));
     expect(takeLcov()).toBe(lcov);
 
     await fuzz('--shard', '2/2', '--out', '2');

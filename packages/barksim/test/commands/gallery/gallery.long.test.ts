@@ -1,8 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
-import os from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { workingDirectory } from '../../../../../test-kit.ts';
+import { installPackages } from '../../support/install-packages.ts';
 import { barksim } from '../../support/run-barksim.ts';
 
 it('shows an incident with its source, its story and the control', async () => {
@@ -25,49 +25,43 @@ it.each([
 });
 
 describe('in a project that has only barksim', () => {
-  let project: string;
   const here = (file: string): string => path.join(import.meta.dirname, '../../..', file);
-  const there = (file: string): string => path.join(project, file);
-  const gallery = (...args: string[]) =>
-    spawnSync(process.execPath, ['node_modules/barksim/bundle/main.js', 'gallery', ...args], {
-      cwd: project,
-      encoding: 'utf8',
-    });
+  const there = (file: string): string => path.join(workingDirectory(), file);
+  const gallery = (...args: string[]) => barksim(['gallery', ...args]);
 
-  beforeAll(() => {
-    project = fs.mkdtempSync(path.join(os.tmpdir(), 'gallery-'));
-    for (const file of ['bundle', 'package.json'])
-      fs.cpSync(here(file), there(`node_modules/barksim/${file}`), { recursive: true });
-    fs.symlinkSync(here('node_modules'), there('node_modules/barksim/node_modules'));
-  });
-  afterAll(() => fs.rmSync(project, { recursive: true }));
-
-  it('shows the saved report of a defect, and says so', () => {
-    expect(gallery('kafkajs').stdout).toMatch(/This is a saved report.*What happened.*gallery kafkajs --copy/s);
+  beforeEach(() => {
+    installPackages();
+    // The published package has no `src`, so it takes the entries from its bundle.
+    const { existsSync } = fs;
+    vi.spyOn(fs, 'existsSync').mockImplementation((file) => file !== here('src') && existsSync(file));
   });
 
-  it('checks the outages, and says what it has left out', () => {
-    expect(gallery('--check')).toMatchObject({
+  it('shows the saved report of a defect, and says so', async () => {
+    expect((await gallery('kafkajs')).stdout).toMatch(/This is a saved report.*What happened.*gallery kafkajs --copy/s);
+  });
+
+  it('checks the outages, and says what it has left out', async () => {
+    expect(await gallery('--check')).toMatchObject({
       status: 0,
       stdout: expect.stringMatching(/12 ok, 0 failed\nNot run: \d+ defects/),
     });
   });
 
-  it('runs a copy once its packages are installed, and notices a wrong control', () => {
-    expect(gallery('steno', '--copy').stdout).toContain('npm install --prefix barksim-gallery/steno');
-    expect(gallery('steno', '--check').status).toBe(2);
+  it('runs a copy once its packages are installed, and notices a wrong control', async () => {
+    expect((await gallery('steno', '--copy')).stdout).toContain('npm install --prefix barksim-gallery/steno');
+    expect((await gallery('steno', '--check')).status).toBe(2);
     fs.symlinkSync(here('../gallery/node_modules/steno'), there('node_modules/steno'));
-    expect(gallery('steno', '--hunt').stdout).toMatch(/seed \d+ fails \(\d+ seeds? in .*\), control passes/);
+    expect((await gallery('steno', '--hunt')).stdout).toMatch(/seed \d+ fails \(\d+ seeds? in .*\), control passes/);
 
     const file = there('barksim-gallery/steno/entry.sim.ts');
     const source = fs.readFileSync(file, 'utf8');
     fs.writeFileSync(file, source.replace('flush: true', 'flush: false'));
-    expect(gallery('steno', '--check')).toMatchObject({
+    expect(await gallery('steno', '--check')).toMatchObject({
       status: 1,
       stdout: expect.stringContaining('control fails too'),
     });
     fs.writeFileSync(file, source.replace('lib/index.js', 'index.js'));
-    expect(gallery('steno', '--check')).toMatchObject({
+    expect(await gallery('steno', '--check')).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('cannot patch steno/index.js'),
     });
