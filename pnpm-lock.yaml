@@ -837,6 +837,28 @@ importers:
       preact:
         specifier: 11.3.0
         version: 11.3.0
+    devDependencies:
+      '@barksim/authoring':
+        specifier: workspace:*
+        version: link:../authoring
+      '@barksim/project':
+        specifier: workspace:*
+        version: link:../project
+      '@barksim/servers':
+        specifier: workspace:*
+        version: link:../servers
+      '@barksim/services':
+        specifier: workspace:*
+        version: link:../services
+      pg:
+        specifier: 8.23.1
+        version: 8.23.1
+      playwright-core:
+        specifier: 1.66.0
+        version: 1.66.0
+      rolldown:
+        specifier: 1.2.19
+        version: 1.2.19
 
   packages/wire:
     devDependencies:

@@ -10,7 +10,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the script must look where the tests look
-import { findBrowser } from '../packages/barksim/test/support/find-browser.mjs';
+import { findBrowser } from '../packages/view/test/support/find-browser.mjs';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the same
 import { CODE_SERVER_PREFIX, findCodeServer } from '../packages/barksim/test/support/find-code-server.mjs';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the same

@@ -10,7 +10,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the script must look where the tests look
-import { findBrowser } from '../packages/barksim/test/support/find-browser.mjs';
+import { findBrowser } from '../packages/view/test/support/find-browser.mjs';
 import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
 
 const BARKSIM = path.join(WORKSPACE_ROOT, 'packages/barksim');

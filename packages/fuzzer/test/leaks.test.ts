@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process';
+import { defineScenario, program } from '@barksim/authoring';
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../test-kit.ts';
-import { describeError } from '../src/index.ts';
+import { describeError, firstSeeds, runCampaign } from '../src/index.ts';
 import { diagnose } from '../src/verify/diagnose.ts';
 
 const CATALOG = new URL('support/leaky-catalog.mjs', import.meta.url).href;
@@ -95,6 +96,23 @@ describe('a strict run detects', () => {
       /\(n1 \(leaky\) changed runs of state: state.runs of n1 is the same object as one in the state of n1 in an earlier run: a module or a closure keeps it; /,
     );
   });
+});
+
+it('a campaign names a default that its nodes share, and reports a run that fails again', async () => {
+  const DEFAULTS = { list: [] as number[] };
+  const appender = program({
+    start(node) {
+      node.after('50ms', 'tick');
+      return { ...DEFAULTS };
+    },
+    timers: { tick: (state) => void state.list.push(1) },
+  });
+  const scenario = defineScenario({ name: 'defaults', nodes: { n: [2, appender] }, faults: ['crash'] });
+  const { failures, nondeterministic } = await runCampaign({ scenario, seeds: firstSeeds(3) });
+  expect(nondeterministic).toEqual([]);
+  expect(failures).toMatchObject([
+    { failure: { options: { strict: true }, violation: { seen: expect.stringContaining('is the same object as') } } },
+  ]);
 });
 
 /** Nondeterminism that only a second run reveals: what the run depends on, and the first difference. */

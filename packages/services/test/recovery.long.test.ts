@@ -1,6 +1,7 @@
 import { defineScenario, eventually, type ScenarioOptions } from '@barksim/authoring';
 import { callFromEventLoop, MINUTE, runSeed, SECOND } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
+import { createProject, runInProject } from './support/run-project.ts';
 import { processOf } from './support/run-programs.ts';
 
 /** Returns the message of the violation, if any. The job of the queue is due after 200 seconds. */
@@ -36,4 +37,29 @@ it('waits for a clock that was set back, unless the scenario has declared its ti
   const polling = 'setInterval(poll, 300); setTimeout(() => (runAt -= 150_000));';
   expect(await seenWith(polling, { faults })).toBeUndefined();
   expect(await seenWith(polling, { faults, recoversWithin: '6m' })).toContain('too slow or stuck');
+});
+
+it('passes a busy service that repairs a value after five minutes, and counts the late final check', async () => {
+  createProject({
+    'server.cjs': `let value = 'lost';
+      setInterval(() => {}, 100);
+      setTimeout(() => (value = 'saved'), 300_000);
+      require('node:http').createServer((request, response) => {
+        if (request.method === 'PUT') value = 'saved';
+        response.end(value);
+      }).listen(80);`,
+    'shop.sim.mjs': `import assert from 'node:assert';
+      import { defineScenario } from '@barksim/authoring';
+      import { nodeProcess } from '@barksim/services';
+      export default defineScenario({
+        name: 'shop',
+        nodes: { shop: nodeProcess('server.cjs') },
+        faults: [{ kind: 'crash', nodes: [0], at: 2_000_000, until: 3_000_000 }],
+        setup: () => fetch('http://shop', { method: 'PUT' }),
+        finalCheck: async () => assert.equal(await (await fetch('http://shop')).text(), 'saved'),
+      });`,
+  });
+  const { verdict, coverage } = await runInProject('shop.sim.mjs', 'shop', '1');
+  expect(verdict).toBe('pass');
+  expect(Object.keys(coverage)).toContainEqual(expect.stringMatching(/^recovered\/\d{3}s\/finalCheck/));
 });

@@ -1,5 +1,7 @@
 import { performance } from 'node:perf_hooks';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { defineScenario, eventually, program } from '@barksim/authoring';
+import { MILLISECOND, runSeed } from '@barksim/sim-core';
 import { announcePreparation } from '@barksim/sim-core/internal';
 import {
   createHarmProgress,
@@ -92,12 +94,27 @@ it('a stage without updates is shown after 30 seconds, until it ends', async () 
   expect(take(terminal.errors)).toBe('running without faults, 30s\n');
 });
 
-it('a preparation is announced once in each command', async () => {
-  for (const terminal of [terminalWith(), terminalWith()]) {
+it.each([true, false])('each command shows a preparation once, before it blocks, with isTTY %s', async (isTTY) => {
+  for (const terminal of [terminalWith({ isTTY }), terminalWith({ isTTY })]) {
     await withRunProgress(terminal, 'running', async () => {
       announcePreparation('building');
       announcePreparation('building');
+      expect(take(terminal.errors)).toBe('building\n');
     });
-    expect(take(terminal.errors)).toBe('building\n');
   }
+});
+
+it.each([true, false])('a long run shows its position, with isTTY %s', async (isTTY) => {
+  // Is idle for the usual 10 seconds, and then has 2,000 events per second.
+  const busy = program({
+    start: (node) => node.after('10s', 'tick'),
+    timers: { tick: (_state, node) => node.after(MILLISECOND / 2, 'tick') },
+  });
+  const checks = [eventually('never', () => false)];
+  const terminal = terminalWith({ isTTY, columns: 120 });
+  await withRunProgress(terminal, 'running', async () => {
+    vi.setSystemTime(Date.now() + 60_000);
+    runSeed(defineScenario({ name: 'busy', nodes: { busy }, faults: [], checks }), '1');
+  });
+  expect(take(terminal.errors)).toMatch(/running,? +event 65,536 at 42\.\d+s, waiting for never/);
 });

@@ -6,9 +6,11 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Locator, type Page } from 'playwright-core';
 import { expect, type TestContext } from 'vitest';
 import { skipEvenInCi, temporaryFolder, workingDirectory } from '../../../../../test-kit.ts';
-import { findBrowser } from '../../support/find-browser.mjs';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { findBrowser } from '../../../../view/test/support/find-browser.mjs';
 import { findCodeServer } from '../../support/find-code-server.mjs';
-import { BROWSER_ARGS } from '../../support/open-page.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { BROWSER_ARGS } from '../../../../view/test/support/open-page.ts';
 import { barksim } from '../../support/run-barksim.ts';
 
 const SCREENSHOTS = fileURLToPath(new URL('../../../.test-results/editor', import.meta.url));

@@ -7,21 +7,19 @@ const FILES = {
   'package.json': '{}',
   'server.js': `
     let value = 'lost';
-    const repair = () => { value = 'saved'; };
     setInterval(() => {}, 100);
-    if (process.env.REPAIRS) setTimeout(repair, 300_000);
     require('node:http').createServer((request, response) => {
-      if (request.method === 'PUT') repair();
+      if (request.method === 'PUT') value = 'saved';
       response.end(value);
     }).listen(80);`,
   // Only seed 1 has a fault. Every execution creates one mask.
   'shop.sim.mjs': `
     import assert from 'node:assert';
     import { defineScenario, nodeProcess } from 'barksim';
-    const { REPAIRS = '', COUNTS } = process.env;
+    const { COUNTS } = process.env;
     export const shop = defineScenario({
       name: 'shop',
-      nodes: { shop: nodeProcess('server.js', { env: { REPAIRS } }) },
+      nodes: { shop: nodeProcess('server.js') },
       setup: () => fetch('http://shop', { method: 'PUT' }),
       finalCheck: async () => assert.equal(await (await fetch('http://shop')).text(), 'saved'),
     });
@@ -33,12 +31,12 @@ const FILES = {
     }`,
 };
 
-async function fuzz(more: Record<string, string> = {}) {
+async function fuzz() {
   const runs: string[] = [];
   vi.stubGlobal('countedRuns', runs);
   onTestFinished(() => void vi.unstubAllGlobals());
   const args = ['fuzz', 'shop', '--seeds', '3', '--bail', '--no-shrink'];
-  return { ...(await barksim(args, { cache: 'cache', env: { COUNTS: '1', ...more } })), runs };
+  return { ...(await barksim(args, { cache: 'cache', env: { COUNTS: '1' } })), runs };
 }
 
 beforeEach(() => writeProject(FILES));
@@ -52,11 +50,4 @@ it('fuzz reports seed 1 with its story after 9 runs, and a second command learns
   expect(first.stdout).toContain('test calls shop: GET /');
   expect(first.runs).toEqual(['<rehearsal>', ...runs]);
   expect((await fuzz()).runs).toEqual(runs);
-});
-
-it('a busy service passes if it repairs a value that has been wrong for five minutes', async () => {
-  expect(await fuzz({ REPAIRS: '1' })).toMatchObject({
-    status: 0,
-    stdout: expect.stringContaining('slow, but not stuck'),
-  });
 });

@@ -6,7 +6,8 @@ import { exercisePrograms, LADDER, readExerciseFile, solutionOf } from '@barksim
 import { afterAll, beforeEach, expect, it } from 'vitest';
 import { sized, workingDirectory } from '../../../../../test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
-import { closeBrowser, openPage } from '../../support/open-page.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { closeBrowser, openPage } from '../../../../view/test/support/open-page.ts';
 import { barksim } from '../../support/run-barksim.ts';
 import { typeErrors } from '../../support/type-errors.ts';
 

@@ -7,7 +7,8 @@ import type { Page } from 'playwright-core';
 import { afterAll, expect, it } from 'vitest';
 import { workingDirectory } from '../../../../../test-kit.ts';
 import { COUNTER } from '../../support/counter-template.ts';
-import { closeBrowser, openPage } from '../../support/open-page.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { closeBrowser, openPage } from '../../../../view/test/support/open-page.ts';
 import { barksim, failureFilesIn } from '../../support/run-barksim.ts';
 
 afterAll(closeBrowser);

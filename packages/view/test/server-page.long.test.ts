@@ -1,13 +1,12 @@
 /** The page of a service that calls the real PostgreSQL, Redis and HTTP. It is written without a server. */
 import fs from 'node:fs';
-import path from 'node:path';
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
-import { linkPackages, temporaryFolder, writeProject } from '../../../../../test-kit.ts';
+import { afterAll, beforeEach, describe, expect, it } from 'vitest';
+import { linkPackages, writeProject } from '../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
-import { needPostgres, needRedis } from '../../../../servers/test/installed-servers.ts';
-import { closeBrowser, openPage, readContent } from '../../support/open-page.ts';
-import { barksim, failureFilesIn } from '../../support/run-barksim.ts';
+import { needPostgres, needRedis } from '../../servers/test/installed-servers.ts';
+import { closeBrowser, openPage, readContent } from './support/open-page.ts';
+import { failureOfSeed, writePage } from './support/write-page.ts';
 
 /** The program computes them, so that only its calls could bring them into the page. */
 const SECRETS = { sql: '19-13-21-17-19', redis: '23-15-16-20-27' };
@@ -46,8 +45,9 @@ await add(other, 2, -20);
 await Promise.all([add(one, 2, 10), add(other, 1, 20)]);`,
   'archive.mjs': `import http from 'node:http';
 http.createServer((request, response) => request.resume().on('end', () => response.end())).listen(80);`,
-  'bank.sim.mjs': `import { defineScenario, nodeProcess } from 'barksim';
-import { postgresServer, redisServer } from 'barksim/servers';
+  'bank.sim.mjs': `import { defineScenario } from '@barksim/authoring';
+import { nodeProcess } from '@barksim/services';
+import { postgresServer, redisServer } from '@barksim/servers';
 const aimAt = (call, action) => ({ kind: 'call-fault', nodes: ['bank'], at: 0, call, action, durationMicros: 5_000 });
 export default defineScenario({
   name: 'bank',
@@ -63,31 +63,21 @@ export default defineScenario({
 
 const WITHOUT_SERVER = { BARKSIM_POSTGRES: '/none', CC: '/none', BARKSIM_CACHE: '/dev/null/none' };
 
-const file = path.join(temporaryFolder('page-'), 'page.html');
 afterAll(closeBrowser);
 
-let progress: string | undefined;
+let file: string;
 let page: Page;
-
-/** Returns the standard error of `view`. */
-async function writePage(): Promise<string> {
-  writeProject(PROJECT);
-  linkPackages(['pg']);
-  const run = await barksim(['run', 'bank.sim.mjs', '--seed', '1', '--out', 'failures']);
-  expect(run.stdout + run.stderr).toContain('deadlock detected');
-  // With this clock, every step is slow.
-  let millis = 0;
-  const clock = vi.spyOn(performance, 'now').mockImplementation(() => (millis += 60_000));
-  const args = ['view', `failures/${failureFilesIn('failures')[0]}`, '--out', file];
-  const view = await barksim(args, { env: WITHOUT_SERVER }).finally(() => clock.mockRestore());
-  expect(view).toMatchObject({ status: 0 });
-  return view.stderr;
-}
 
 beforeEach(async (context) => {
   needPostgres(context);
   needRedis(context);
-  progress ??= await writePage();
+  if (file === undefined) {
+    writeProject(PROJECT);
+    linkPackages(['@barksim', 'pg']);
+    const failure = await failureOfSeed('bank.sim.mjs', '1');
+    expect(failure.violation.seen).toContain('deadlock detected');
+    file = await writePage('bank.sim.mjs', failure, WITHOUT_SERVER);
+  }
   page ??= await openPage(context, file, { viewport: { width: 1_440, height: 900 } });
   await page.getByRole('searchbox').fill('');
   await page.getByRole('tab', { name: 'Requests' }).click();
@@ -100,16 +90,6 @@ async function select(name: string): Promise<string> {
   await rowOf(name).click();
   return page.getByRole('region', { name: 'Selected request' }).innerText();
 }
-
-it('names each step of slow work on standard error', () => {
-  expect([...new Set(progress!.match(/(?<=^writing the page: run as found, )[^,]+/gm))]).toEqual([
-    'loading',
-    'running',
-    'listing events',
-    'finding the cause',
-    'reading variables',
-  ]);
-});
 
 describe('SQL', () => {
   it('is told by transaction, with who waits for whom', async () => {

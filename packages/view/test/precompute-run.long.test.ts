@@ -5,9 +5,9 @@ import { defineScenario } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
 import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, failureOf, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
-import { precomputeRun } from '@barksim/view';
 import { expect, it } from 'vitest';
-import { SLOW, temporaryFolder } from '../../../../../test-kit.ts';
+import { temporaryFolder } from '../../../test-kit.ts';
+import { precomputeRun } from '../src/index.ts';
 
 const APP = `setInterval(() => console.log('working'), 10);
   setTimeout(() => { throw new Error('job7 is lost'); }, 55);`;
@@ -18,7 +18,7 @@ function scenarioOf(program: string): Scenario {
   return defineScenario({ name: 'app', nodes: { app: nodeProcess(file) }, faults: [] });
 }
 
-it('a page with its story takes no more executions than the story alone', SLOW, async () => {
+it('a page with its story takes no more executions than the story alone', async () => {
   const plain = scenarioOf(APP);
   const faults: Fault[] = [{ kind: 'pause', nodes: [0], at: 15_000, until: 25_000 }];
   let executions = 0;
@@ -45,7 +45,7 @@ it('a page with its story takes no more executions than the story alone', SLOW, 
   expect(page.result.story).toEqual(report.result.story);
 });
 
-it('a page masks a value that only a later SQLite statement shows to be a credential', SLOW, async () => {
+it('a page masks a value that only a later SQLite statement shows to be a credential', async () => {
   const scenario = scenarioOf(`import { DatabaseSync } from 'node:sqlite';
     const db = new DatabaseSync(':memory:');
     db.exec('CREATE TABLE users (password TEXT)');

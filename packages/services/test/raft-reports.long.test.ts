@@ -1,31 +1,25 @@
 /** The reports about copies of `examples/async-raft` with one mistake each. */
-import fs from 'node:fs';
 import path from 'node:path';
+import { describeFailure, withStory } from '@barksim/debugger';
+import { loadScenarioFile, withinProject } from '@barksim/project';
+import { callFromEventLoop, failureOf, runSeed } from '@barksim/sim-core';
 import { beforeEach, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../test-kit.ts';
-import { installPackages } from '../support/install-packages.ts';
-import { barksim } from '../support/run-barksim.ts';
+import { testProject } from '../../../test-kit.ts';
+import { copyRaft, edit, SCENARIO } from './support/async-raft.ts';
 
-const SCENARIO = 'sim/raft.sim.mjs';
 const CRASH = { kind: 'crash', nodes: [0, 1, 2], at: 400_000, until: 410_000 };
 
-beforeEach(() => {
-  installPackages();
-  fs.cpSync(new URL('../../../../examples/async-raft', import.meta.url), workingDirectory(), { recursive: true });
-});
+beforeEach(() => copyRaft('udp'));
 
-function edit(name: string, before: string, after: string): void {
-  const file = path.join(workingDirectory(), name);
-  const source = fs.readFileSync(file, 'utf8');
-  expect(source).toContain(before);
-  fs.writeFileSync(file, source.replace(before, after));
-}
-
-/** Returns the output of a run as one line. */
+/** Returns the report or the error of a run as one line. */
 async function run(...faults: object[]): Promise<string> {
   edit(SCENARIO, 'checks: [', `faults: { draw: () => ${JSON.stringify(faults)} }, $&`);
-  const { stdout, stderr } = await barksim(['run', 'udp', '--seed', '0']);
-  return (stdout + stderr).replaceAll(/\s+/g, ' ');
+  const text = await withinProject(testProject(), async () => {
+    const scenario = (await loadScenarioFile(path.resolve(SCENARIO), process.cwd())).scenarios[0]!;
+    const failure = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '0'))!));
+    return describeFailure(failure, undefined);
+  }).catch(String);
+  return text.replaceAll(/\s+/g, ' ');
 }
 
 it.each([
@@ -64,14 +58,4 @@ it('a story tells the request behind a vote, and no fault without an effect', as
   expect(report).toContain('slow-disk');
   expect(report).not.toContain('no-keep-alive');
   expect(report).not.toContain('HTTP');
-});
-
-it('a pass counts the uncaught errors that `onError` allows', async () => {
-  edit(SCENARIO, "'report'", "'restart'");
-  edit(
-    'sim/server.mjs',
-    'await raft.start();',
-    '$& if (raft.id === 0 && raft.term === 0) setTimeout(() => boom, 300);',
-  );
-  expect(await run(CRASH)).toContain('allowed by onError, 1 time: a process throws ReferenceError: boom');
 });

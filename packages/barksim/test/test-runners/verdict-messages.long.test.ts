@@ -2,9 +2,6 @@
 import assert from 'node:assert';
 import fs from 'node:fs';
 import path from 'node:path';
-import { PLAIN } from '@barksim/debugger';
-import type { CampaignResult } from '@barksim/fuzzer';
-import { NOTHING_TESTED, UNREACHED_TIMER } from '@barksim/sim-core';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryFolder } from '../../../../test-kit.ts';
 import {
@@ -16,7 +13,6 @@ import {
   program,
   type NodeProcess,
 } from '../../src/index.ts';
-import { describeMissingTrials, describeTested } from '../../src/output/tested-text.ts';
 
 function processOf(text: string): NodeProcess {
   const file = path.join(temporaryFolder('program-'), 'program.cjs');
@@ -63,20 +59,6 @@ it('starts with a fault that had no effect, unless the test repeats one seed', a
   vi.stubEnv('BARKSIM_SEED', '1');
   onTestFinished(() => void vi.unstubAllEnvs());
   expect(await messageOf(options)).toBe('pass');
-});
-
-it('counts the trials that a passing campaign has not run', () => {
-  const serialRuns = { planned: { pairs: { 2: 1 }, faults: { 0: 1 } }, tried: 1 };
-  const findings = { failures: [], gaps: [], undecided: [], nondeterministic: [] };
-  const result = { ...findings, endedBy: 'time', tested: { serialRuns } } as unknown as CampaignResult;
-  expect(describeMissingTrials(result)).toBe('; 1 of 2 trials did not run');
-});
-
-it('names the timers that no outage meets', () => {
-  const result = { tested: NOTHING_TESTED, coverage: { [`${UNREACHED_TIMER}app.js:23`]: 1 } };
-  expect(describeTested({ style: PLAIN, width: 120 } as never, result, false)).toContain(
-    'timers that fire too late for any outage: app.js:23',
-  );
 });
 
 it('passes in a test with fake timers', async () => {

@@ -1,0 +1,40 @@
+/** The story and the page of `examples/async-raft` over each kind of connection, with written faults. */
+import { expect, it } from 'vitest';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { copyRaft, edit, SCENARIO } from '../../services/test/support/async-raft.ts';
+import { readContent } from './support/open-page.ts';
+import { failureOfSeed, writePage } from './support/write-page.ts';
+
+/** Three later faults follow the partition. */
+const FAULTS = [
+  { kind: 'partition', groups: [[0], [1, 2]], at: 1, until: 500_000 },
+  { kind: 'call-fault', nodes: [1, 2], action: 'delay', durationMicros: 1_000, at: 1, until: 500_000 },
+  ...[0, 1, 2].map((node) => ({ kind: 'pause', nodes: [node], at: 600_000 + node, until: 700_000 })),
+];
+
+const TRANSPORTS = ['http', 'tcp', 'grpc'];
+
+it.each(TRANSPORTS)('a failure over %s names its faults, and the messages on its arrows', async (name) => {
+  copyRaft(name);
+  const check = "always('ends early', ({ n }) => n[0].clockMicros < 750_000 || 'n1, n2 and n3 go on')";
+  edit(SCENARIO, 'checks: [', `faults: { draw: () => ${JSON.stringify(FAULTS)} }, $& ${check},`);
+  const failure = await failureOfSeed(SCENARIO, '0');
+  const story = JSON.stringify(failure.story);
+  expect(story).toContain('Fault partition: groups {n1} {n2 n3}');
+  expect(story).toMatch(/Fault: n\d sends [^"]* \(node n\d\)/);
+
+  const arrows = new Set<string>();
+  JSON.parse(readContent(await writePage(SCENARIO, failure)), (key, value) => {
+    if (key === 'arrival' && value?.name !== undefined) arrows.add(value.name.replaceAll(/\d+/g, 'N'));
+    return value;
+  });
+  // Over TCP, replies have only the id of their request.
+  expect([...arrows]).toEqual(
+    expect.arrayContaining([
+      'vote request of term N',
+      'vote of term N',
+      'AppendEntries of term N after entry N',
+      'ack of term N up to entry N',
+    ]),
+  );
+});

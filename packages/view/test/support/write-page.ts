@@ -1,0 +1,42 @@
+/** Writes the page of a failure in the test's project. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { nameRun, withStory } from '@barksim/debugger';
+import { loadScenarioFile, withinProject } from '@barksim/project';
+import { callFromEventLoop, failureOf, runSeed, withoutTapes, type Failure, type Scenario } from '@barksim/sim-core';
+import { build } from 'rolldown';
+import { temporaryFolder, testProject, withSourceMaps } from '../../../../test-kit.ts';
+import { precomputeRun, renderPage } from '../../src/index.ts';
+
+const SHEETS = ['page', 'service/service', 'logs/logs', 'holdings/holdings'];
+
+/** Loads the file's scenario again, as a new command would. */
+function withScenario<Result>(file: string, work: (scenario: Scenario) => Result, env = {}): Promise<Result> {
+  return withinProject(testProject(env), async () => {
+    const { scenarios } = await loadScenarioFile(path.resolve(file), process.cwd());
+    return withSourceMaps(() => callFromEventLoop(() => work(scenarios[0]!)));
+  });
+}
+
+export function failureOfSeed(file: string, seed: string): Promise<Failure> {
+  return withScenario(file, (scenario) => withStory(scenario, failureOf(scenario, runSeed(scenario, seed))!));
+}
+
+/** Returns the path of the page, which lasts until the end of the test file. */
+export async function writePage(file: string, failure: Failure, env = {}): Promise<string> {
+  const content = await withScenario(file, (scenario) => precomputeRun(scenario, failure, () => {}), env);
+  const saved = { ...failure, plan: withoutTapes(failure.plan) };
+  const runs = [{ title: 'Run as found', name: nameRun(failure), command: 'barksim replay', saved, ...content }];
+  const { output } = await build({
+    input: 'dist/page/main.js',
+    external: /^node:/,
+    treeshake: { moduleSideEffects: false },
+    output: { minify: true },
+    write: false,
+  });
+  const styles = SHEETS.map((sheet) => fs.readFileSync(`src/page/${sheet}.css`, 'utf8')).join('\n');
+  const parts = { styles, program: output[0].code, simulator: undefined, notices: '' };
+  const page = path.join(temporaryFolder('page-'), 'page.html');
+  fs.writeFileSync(page, renderPage({ summary: '', runs }, parts));
+  return page;
+}
