@@ -1,4 +1,4 @@
-/** Renders components without a browser. The document has no layout: the tests of `barksim view` check that in Chromium. */
+/** Renders components without a browser. The document has no layout: the long tests check that in Chromium. */
 import { h, render, type FunctionComponent } from 'preact';
 import { act } from 'preact/test-utils';
 import { onTestFinished, vi } from 'vitest';
