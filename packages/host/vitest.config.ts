@@ -1,1 +1,1 @@
-export { inSharedProcesses as default } from '../../vitest.shared.ts';
+export { withCompiledSources as default } from '../../vitest.shared.ts';
