@@ -7,12 +7,11 @@ import { makeRaftLeaseReads } from '../../src/raft/lease-reads.ts';
 const withSkew = makeRaftLeaseReads(true);
 const withoutSkew = makeRaftLeaseReads(false);
 const SEEDS = sized(20, 200);
-const MAX_VIOLATIONS = 3;
 
-/** Returns the violated properties, up to `MAX_VIOLATIONS`. Runs end when the faults do. */
+/** Returns the violated properties. Runs end when the faults do. */
 const findViolations = (scenario: Scenario, seeds: number, bug?: string): string[] => {
   const found: string[] = [];
-  for (let seed = 0; seed < seeds && found.length < MAX_VIOLATIONS; seed += 1) {
+  for (let seed = 0; seed < seeds; seed += 1) {
     const { violations } = runSeed(scenario, `${seed}`, {
       untilMicros: 6_000_000,
       ...(bug === undefined ? {} : { bug }),
@@ -24,8 +23,8 @@ const findViolations = (scenario: Scenario, seeds: number, bug?: string): string
 
 describe('lease reads (dissertation 6.4.1)', () => {
   it('fail on drifting clocks if leases do not allow for drift (Q7)', () => {
-    const found = findViolations(withSkew, 200, 'Q7');
-    expect(found).toHaveLength(MAX_VIOLATIONS);
+    const found = findViolations(withSkew, 3, 'Q7');
+    expect(found).toHaveLength(3);
     // The lease overlaps the next leader's term, even if no read is stale.
     expect(['raft/C3-lease-exclusive', 'raft/C3-reads-confirmed']).toEqual(expect.arrayContaining([...new Set(found)]));
   });

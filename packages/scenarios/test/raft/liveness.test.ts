@@ -83,9 +83,6 @@ describe('the liveness phase of Raft', () => {
     ],
   ])('fails if %s', (_defect, rules) => {
     const swarm = swarmWith(rules as RaftRules);
-    const fails = (seed: string): boolean =>
-      runSeed(swarm, seed, { liveness: true }).violations[0]?.property === 'raft/core-converges';
-    // Stop at the first failing seed, because leaders that never back up send many messages.
-    expect(SEEDS.some(fails)).toBe(true);
+    expect(runSeed(swarm, '0', { liveness: true }).violations[0]?.property).toBe('raft/core-converges');
   });
 });

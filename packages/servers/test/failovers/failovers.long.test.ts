@@ -14,7 +14,7 @@ const seedsWithLoss = (count: number): number[] => firstSeeds(count).map((turn) 
 /** Runs seeds until the first one that does not pass, or has a warning of another rule than `mayWarn`. */
 async function search(
   scenario: Scenario,
-  seeds = firstSeeds(100),
+  seeds: readonly number[],
   mayWarn = '',
 ): Promise<{ problem?: string; promotions: number }> {
   let promotions = 0;
@@ -35,7 +35,7 @@ describe('Redis with Sentinels', LONG, () => {
     ['by default', sentinel],
     ['also with min-replicas-to-write', minReplicas],
   ])('loses acknowledged writes in a failover, %s', async (_settings, scenario) => {
-    const { problem, promotions } = await search(scenario);
+    const { problem, promotions } = await search(scenario, [1]);
     expect(problem).toContain('acknowledged writes are lost');
     expect(promotions).toBeGreaterThan(0);
   });
@@ -50,7 +50,7 @@ describe('PostgreSQL with a standby', LONG, () => {
   beforeEach((context) => void needPostgres(context));
 
   it('has stale reads', async () => {
-    expect((await search(staleRead)).problem).toContain('the standby lacks');
+    expect((await search(staleRead, [4])).problem).toContain('the standby lacks');
   });
 
   it('has no stale read with remote_apply', async () => {

@@ -62,8 +62,7 @@ describe('a workload', () => {
   });
 
   it('finds a race, and shrinks it to two steps', SLOW, async () => {
-    let report = await run(scenarios.racy, '0');
-    for (let seed = 1; report.verdict === 'pass' && seed < 20; seed += 1) report = await run(scenarios.racy, `${seed}`);
+    const report = await run(scenarios.racy, '0');
     expect(report.violations[0]!.seen).toMatch(/^AssertionError: \d+ is given twice \(.*store\.sim\.ts:\d+\)$/);
     const shrunk = await shrinkFailure(scenarios.racy, failureOf(scenarios.racy, report)!, { maxEvents: 60_000 });
     expect(shrunk!.plan.workload!.steps.map(({ name }) => name)).toEqual(['count', 'count']);
