@@ -67,11 +67,7 @@ export async function barksim(args: readonly string[], options: InProcessOptions
 }
 
 /** Calls the bundle's `assertHolds` in the test's project, and in this process. */
-export async function assertHoldsInProject(
-  name: string,
-  options: Library.SimulationOptions = {},
-  env = {},
-): Promise<void> {
+export async function assertHoldsInProject(name: string, options = {}, env = {}): Promise<void> {
   const { assertHolds }: typeof Library = await withSourceMaps(() => import(LIBRARY));
   await withinProject(testProject(env), () => assertHolds(name, options));
 }

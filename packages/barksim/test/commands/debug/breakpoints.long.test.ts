@@ -5,7 +5,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { beforeEach, expect, it } from 'vitest';
-import { filesIn, workingDirectory } from '../../../../../test-kit.ts';
+import { filesIn, workingDirectory, writeProject } from '../../../../../test-kit.ts';
 import { barksim, MAIN } from '../../support/run-barksim.ts';
 
 const CLIENT = fileURLToPath(new URL('breakpoint-client.mjs', import.meta.url));
@@ -49,11 +49,7 @@ export default defineScenario({
 };
 
 beforeEach(async () => {
-  for (const [name, text] of Object.entries(FILES)) {
-    const file = path.join(workingDirectory(), name);
-    fs.mkdirSync(path.dirname(file), { recursive: true });
-    fs.writeFileSync(file, text);
-  }
+  writeProject(FILES);
   const { stdout } = await barksim(['run', 'orders', '--seed', '1']);
   expect(stdout).toContain('Violation one order');
 });

@@ -1,8 +1,6 @@
 /** A service in TypeScript and its test, to step through. */
-import fs from 'node:fs';
-import path from 'node:path';
 import { expect } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
+import { writeProject } from '../../../../../test-kit.ts';
 import { barksim } from '../../support/run-barksim.ts';
 
 const SERVER = `import { createServer } from 'node:http';
@@ -43,8 +41,7 @@ export default defineScenario({
 `;
 
 export function writeDoubler(): void {
-  fs.writeFileSync(path.join(workingDirectory(), 'server.ts'), SERVER);
-  fs.writeFileSync(path.join(workingDirectory(), 'doubler.sim.ts'), SCENARIO);
+  writeProject({ 'server.ts': SERVER, 'doubler.sim.ts': SCENARIO });
 }
 
 /** Returns the answer to each command. */

@@ -5,10 +5,10 @@ import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import type { Failure, Focus } from '@barksim/sim-core';
 import { expect, test } from 'vitest';
-import { linkPackages, workingDirectory } from '../../../../../test-kit.ts';
+import { linkPackages, workingDirectory, writeProject } from '../../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { Editor } from '../../../../debugger/test/support/editor.ts';
-import { barksim, MAIN } from '../../support/run-barksim.ts';
+import { barksim, failureFilesIn, MAIN } from '../../support/run-barksim.ts';
 import manifest from '../../../package.json' with { type: 'json' };
 
 const COUNTER = `import { expose } from 'barksim/inside';
@@ -41,14 +41,10 @@ const inProject = (file: string): string => path.join(workingDirectory(), file);
 
 /** Saves the failure of the counter, whose third timer violates the check. Its story gets a focus in the second one. */
 async function saveFailure(): Promise<string[]> {
-  fs.writeFileSync(inProject('counter.mjs'), COUNTER);
-  fs.writeFileSync(inProject('counter.sim.mjs'), SCENARIO);
+  writeProject({ 'counter.mjs': COUNTER, 'counter.sim.mjs': SCENARIO });
   const { stdout, stderr } = await barksim(['run', 'counter.sim.mjs', '--seed', '0', '--out', 'out']);
   expect(stdout + stderr).toContain('the count is small');
-  const file = path.join(
-    'out',
-    fs.readdirSync(inProject('out')).find((name) => name.endsWith('.json'))!,
-  );
+  const file = path.join('out', failureFilesIn('out')[0]!);
   const failure = JSON.parse(fs.readFileSync(inProject(file), 'utf8')) as Failure;
   const eventIndex = failure.violation.eventIndex - 1;
   // A stack trace may name a line in the middle of a statement.
