@@ -207,18 +207,29 @@ export class Definition {
     return 'defaults' in network ? network : { defaults: { ...QUIET_LINK, ...network } };
   }
 
-  /** Null if faults never end. */
-  faultsEndOf({ settings, faultsEndMicros }: Pick<Plan, 'settings' | 'faultsEndMicros'>): Micros | null {
+  /** Null if faults never end. A plan cannot bring a fixed end forward if one of its checks needs the whole run. */
+  faultsEndOf({
+    settings,
+    faultsEndMicros,
+    onlyHarm,
+  }: Pick<Plan, 'settings' | 'faultsEndMicros' | 'onlyHarm'>): Micros | null {
     const { until = Math.floor(this.durationMicros * 0.6) } = this.faultOptions;
-    const end = faultsEndMicros ?? forRun(until, settings);
-    return typeof end === 'string' ? toMicros(end, '`faults.until`') : end;
+    if (faultsEndMicros === undefined) {
+      const end = forRun(until, settings);
+      return typeof end === 'string' ? toMicros(end, '`faults.until`') : end;
+    }
+    if (this.driver !== undefined || typeof until === 'function') return faultsEndMicros;
+    const keepsEnd = this.checksFor(settings).checkers.some(
+      ({ needsWholeRun = false, harms = {} }) => needsWholeRun && (onlyHarm !== true || Object.keys(harms).length > 0),
+    );
+    return keepsEnd ? Math.max(faultsEndMicros, this.faultsEndOf({ settings }) ?? 0) : faultsEndMicros;
   }
 
   /** If the shrinker ends the faults earlier, the run gets shorter by as much. */
   durationOf(plan: Plan): Micros {
     if (this.driver !== undefined) return this.driver.plannedEndOf(plan);
-    const { settings, faultsEndMicros } = plan;
-    if (faultsEndMicros === undefined) return this.durationMicros;
-    return this.durationMicros + faultsEndMicros - (this.faultsEndOf({ settings }) ?? faultsEndMicros);
+    if (plan.faultsEndMicros === undefined) return this.durationMicros;
+    const endMicros = this.faultsEndOf(plan)!;
+    return this.durationMicros + endMicros - (this.faultsEndOf({ settings: plan.settings }) ?? endMicros);
   }
 }

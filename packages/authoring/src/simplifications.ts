@@ -67,7 +67,7 @@ export function endFaultsEarlier(faultsEndOf: (plan: Plan) => Micros | null): Si
   return (plan, failedAtMicros) => {
     const before = faultsEndOf(plan);
     if (before === null || failedAtMicros < before) return undefined;
-    const faultsEndMicros = lastFaultEndMicros(plan.faults, before);
+    const faultsEndMicros = faultsEndOf({ ...plan, faultsEndMicros: lastFaultEndMicros(plan.faults, before) })!;
     return faultsEndMicros < before ? { ...plan, faultsEndMicros } : undefined;
   };
 }

@@ -24,6 +24,14 @@ it('ends a run at the usual time if its checks hold then', () => {
   expect(runSeed(holdsAfter(5), '1')).toMatchObject({ verdict: 'pass', simulatedMicros: 10 * SECOND });
 });
 
+it.each([{ duration: '5s' }, { recoversWithin: '1s' }] as const)(
+  'checks no earlier in a shrunk plan: %j',
+  (options) => {
+    const plan = { settings: null, faults: [], faultsEndMicros: 0 };
+    expect(runSeed(holdsAfter(4, options), '1', { plan }).verdict).toBe('pass');
+  },
+);
+
 it('goes on until a check holds, and counts how long that took', () => {
   const { verdict, simulatedMicros, coverage, tested } = runSeed(holdsAfter(12), '1');
   expect([verdict, tested.checks, coverage]).toEqual(['pass', { late: 1 }, { 'recovered/7s/late': 1 }]);

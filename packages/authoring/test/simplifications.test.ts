@@ -31,7 +31,7 @@ it.each([
   [300, 1_000, 200],
   [null, 1_000, undefined],
 ])('if faults end at %s and the run fails at %i, they can end at %s', (before, failedAtMicros, after) => {
-  expect(endFaultsEarlier(() => before)(PLAN, failedAtMicros)?.faultsEndMicros).toBe(after);
+  expect(endFaultsEarlier((plan) => plan.faultsEndMicros ?? before)(PLAN, failedAtMicros)?.faultsEndMicros).toBe(after);
 });
 
 it('a partition lasts until its last link has healed', () => {

@@ -41,6 +41,8 @@ export interface Checker {
   readonly harms?: Harms;
   /** Whether a run without a fixed duration goes on until it holds. */
   readonly waits?: boolean;
+  /** Whether it may expect work that takes the scenario's usual time, so that it could fail in any shorter run. */
+  readonly needsWholeRun?: boolean;
   /** Set if it runs a condition of the user. `maker` is the function that has made it, such as `always()`. */
   readonly condition?: Pick<Property, 'name' | 'expected'> & { readonly maker: string };
   /** Whether it needs the events of a run in their order. An exhaustive search has only states. */

@@ -84,5 +84,9 @@ function readCondition(maker: string, { name: given, condition, isChecked }: Arg
     const seen = runCheck(name, () => condition(nodes, moment), locate);
     return seen === undefined ? undefined : { seen };
   };
-  return { ...checkerOf({ ...described, isChecked, check }), condition: { ...described, maker } };
+  return {
+    ...checkerOf({ ...described, isChecked, check }),
+    condition: { ...described, maker },
+    needsWholeRun: isChecked !== 'always',
+  };
 }

@@ -42,6 +42,7 @@ export function observer<Settings = any>(create: CreateObserver<Settings>, harms
       throw new ContractError('invalid argument of observer(): expected a function, such as (view, report) => ({ … })');
     return {
       needsEvents: true,
+      needsWholeRun: true,
       harms: checkHarms(harms),
       observe: (view, report, { plan }) => checkObserver(create(view, report, plan)),
     };

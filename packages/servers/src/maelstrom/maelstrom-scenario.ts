@@ -1,7 +1,6 @@
 /** Runs an unchanged program for Maelstrom, the workbench of the Gossip Glomers challenges, with one of its workloads. */
 import {
   defineScenario,
-  eventually,
   group,
   MILLISECOND,
   MINUTE,
@@ -81,7 +80,8 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
     // The clients keep their times if the shrinker ends the faults earlier.
     recoversWithin: loadMicros + MINUTE,
     checks: [
-      eventually<any>('requests succeed after the faults', describeStandstill),
+      // Unlike eventually(), this lets the shrinker shorten the run.
+      checkOf({ name: 'requests succeed after the faults', isChecked: 'eventually', check: findStandstill }),
       ...(workload.checks ?? []),
       ...(workload.finalRead === undefined ? [] : [checkFinalReads(workload.finalRead)]),
     ],
@@ -124,15 +124,16 @@ function withHalfLoad(plan: Plan<Settings>, settlingMicros: Micros): Plan<Settin
   return { ...plan, settings: { loadMicros }, faults, faultsEndMicros: loadMicros + settlingMicros };
 }
 
-function describeStandstill({ n: nodes, c: clients }: Views): string | true {
+function findStandstill({ n: nodes, c: clients }: Views): { seen: string } | undefined {
   const silent = nodes.find(({ state }) => state.awaited !== null);
   if (silent !== undefined)
-    return `${silent.name} has not replied to ${silent.state.awaited}. Does it set in_reply_to, and flush each line?`;
+    return {
+      seen: `${silent.name} has not replied to ${silent.state.awaited}. Does it set in_reply_to, and flush each line?`,
+    };
   const waiting = clients.find(({ state }) => state.lastId === null);
-  return (
-    waiting === undefined ||
-    `no request of ${waiting.name}, a client of ${nodes[clients.indexOf(waiting) % nodes.length]!.name}, succeeds: ${waiting.state.problem}`
-  );
+  if (waiting === undefined) return undefined;
+  const { name } = nodes[clients.indexOf(waiting) % nodes.length]!;
+  return { seen: `no request of ${waiting.name}, a client of ${name}, succeeds: ${waiting.state.problem}` };
 }
 
 function checkFinalReads(finalRead: NonNullable<Workload['finalRead']>): Check {
