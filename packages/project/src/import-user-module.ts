@@ -7,6 +7,7 @@ import { describeError, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
 import { onProjectChange } from '@barksim/processes/current-project';
 import { declareEnvFiles } from '@barksim/processes/env-files';
 import { ScenarioError, trapModules } from '@barksim/sim-core';
+import { rereadEnvironment } from '@barksim/wire';
 import { HarnessError } from './harness-error.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -50,7 +51,8 @@ onProjectChange(() => {
 export async function importUserModule(file: string, directory: string): Promise<Readonly<Record<string, unknown>>> {
   await registerTypeScriptHooks();
   declareEnvFiles(directory);
-  const loading = importFile(file, directory);
+  // The module may put secrets into `process.env`.
+  const loading = importFile(file, directory).finally(rereadEnvironment);
   // The campaign watches its worker threads.
   return isMainThread ? withinLimit(loading, file) : loading;
 }

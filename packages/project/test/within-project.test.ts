@@ -85,6 +85,12 @@ describe('the next command', () => {
     expect(await load('main.ts')).toBe(2);
   });
 
+  it('masks a secret that a file puts into the environment', async () => {
+    writeProject({ 'main.ts': "process.env.API_TOKEN = 'zq7Xk9vW2mLp4Rt';" });
+    await load('main.ts');
+    expect(maskPrivateValues('got zq7Xk9vW2mLp4Rt')).not.toContain('zq7');
+  });
+
   it('loads a file that was broken before', async () => {
     writeProject({ 'main.ts': 'export default =' });
     await expect(load('main.ts')).rejects.toThrow('SyntaxError');

@@ -24,7 +24,7 @@ export { MessageReader } from './http/message-reader.ts';
 export * from './calls/reply-outcome.ts';
 export { spellingsOf, type Secret } from './masks/known-values.ts';
 export { Mask, maskPrivateValues, maskText, maskVariable } from './masks/mask.ts';
-export { declareOrigins, privateValues, resetOrigins } from './masks/origins.ts';
+export { declareOrigins, privateValues, rereadEnvironment, resetOrigins } from './masks/origins.ts';
 export { findTokens, findValues } from './masks/places.ts';
 export type { Payload, Protocol } from './protocol.ts';
 export { ValueSplitter, type RedisValue } from './redis/values.ts';

@@ -60,6 +60,13 @@ export function declareOrigins({ privateFiles = [], templates = [], names = [] }
   current = undefined;
 }
 
+/** Adds the secrets that were put into the environment variables since they were read. */
+export function rereadEnvironment(): void {
+  const known = new Set(shellSecrets.map(({ value }) => value));
+  shellSecrets.push(...readShellSecrets().filter(({ value }) => !known.has(value)));
+  current = undefined;
+}
+
 /** Forgets the declared origins, and reads the environment variables again. */
 export function resetOrigins(): void {
   shellSecrets = readShellSecrets();
