@@ -16,6 +16,11 @@ export function findCache(folder: (typeof FOLDERS)[number] | 'builds'): string {
   );
 }
 
+/** Whether the file is in one of the cache's folders. The cache directory itself may have other files. */
+export function isInCache(file: string): boolean {
+  return [...FOLDERS, 'builds' as const].some((folder) => path.resolve(file).startsWith(findCache(folder) + path.sep));
+}
+
 /** Returns 16 hexadecimal digits that depend on all parts. */
 export function digestOf(...parts: readonly unknown[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 16);

@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { globSync } from 'tinyglobby';
+import { isInCache } from '@barksim/processes/cache-directory';
 
 /** A checkout or a copy writes its files in any order, within about this time. */
 const SLACK_MILLIS = 2_000;
@@ -21,7 +22,7 @@ export function findChangedSources(failureFile: string, definedAt = ''): string[
   return files
     .filter((file) => !others.includes(file))
     .map((file) => ({ file, at: modifiedAt(file) }))
-    .filter(({ file, at }) => at > savedAt + SLACK_MILLIS && !isWrittenByBarksim(file))
+    .filter(({ file, at }) => at > savedAt + SLACK_MILLIS && !isInCache(file) && !isWrittenByBarksim(file))
     .sort((one, other) => other.at - one.at)
     .map(({ file }) => file);
 }

@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { FAILURE_FORMAT, formatVersionedFile } from '@barksim/sim-core';
 import { temporaryFolder } from '../../../../test-kit.ts';
 import { findChangedSources } from '../../src/project/changed-sources.ts';
@@ -19,11 +19,14 @@ it('leaves out the files of other scenarios, unless the scenario imports them', 
   ]);
 });
 
-it('leaves out failure files, in any folder', () => {
+it('leaves out failure files and the cache, in any folder', () => {
   const before = process.cwd();
   process.chdir(temporaryFolder('sources-'));
   onTestFinished(() => process.chdir(before));
-  fs.mkdirSync('out');
+  vi.stubEnv('BARKSIM_CACHE', 'out');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  fs.mkdirSync('out/profiles', { recursive: true });
+  fs.writeFileSync('out/profiles/profile.json', '{}');
   for (const file of ['a.json', 'b.json', 'out/c.json'])
     fs.writeFileSync(file, formatVersionedFile(FAILURE_FORMAT, {}));
   fs.writeFileSync('settings.json', '{}');
