@@ -217,7 +217,10 @@ describe('a campaign', () => {
     };
     const result = await runCampaign({ scenario: broken, seeds: firstSeeds(1_000), returnsBroken: true });
     expect(result.endedBy).toBe('broken');
-    expect(result.broken).toEqual({ seed: String(result.seedsRun), message: 'RangeError: cluster of size 0' });
+    expect(result.broken).toEqual({
+      seed: String(result.seedsRun),
+      message: expect.stringMatching(/^RangeError: cluster of size 0 \(at \S+:\d+\)$/),
+    });
   });
 
   it('throws if no seed can run, instead of returning an empty list of failures', async () => {

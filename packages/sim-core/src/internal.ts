@@ -6,6 +6,8 @@ export { World } from './engine/world.ts';
 export { WorldSource } from './run/build-world.ts';
 export { limitRuns } from './engine/heartbeat.ts';
 export { MAX_WAITING_WORK, waitingWorkOf } from './engine/overtime.ts';
+export { isRefusedChange } from './engine/handlers/alias-detector.ts';
+export { callSite } from './guards/call-site.ts';
 export { endTerminatedRun } from './engine/handlers/moment.ts';
 export { areGuardsInstalled, withGuards, withoutGuards } from './guards/guards.ts';
 export { placeOfCaller } from './guards/running-line.ts';

@@ -105,8 +105,8 @@ Debug:  npx barksim debug ${file}`.trim(),
       throw new RangeError('a cluster of size 0');
     };
     const { message, stack } = await errorOf({ ...dice(), build });
-    expect(message).toBe(
-      'dice cannot run seed no-faults: RangeError: a cluster of size 0\n\nReplay: run this test again with BARKSIM_SEED=no-faults',
+    expect(message).toMatch(
+      /^dice cannot run seed no-faults: RangeError: a cluster of size 0 \(at .*\)\n\nReplay: .* BARKSIM_SEED=no-faults$/,
     );
     expect(stack).toMatch(/\n\s+at \S*build \(.*assert-holds\.test\.ts:\d+:\d+\)/);
   });

@@ -16,7 +16,7 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
-import { StaleTapeError } from '@barksim/sim-core/internal';
+import { isRefusedChange, StaleTapeError } from '@barksim/sim-core/internal';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 
@@ -56,6 +56,14 @@ export function replayFailure(
   failure: Failure,
   tracing: Pick<RunOptions, 'trace' | 'peek'> = {},
 ): Replay {
+  const replay = replayAndCompare(scenario, failure, tracing);
+  if (replay.outcome !== 'nondeterministic' || !failure.options.strict) return replay;
+  // Strict runs freeze an object that outlives a run only when a second run meets it.
+  const later = replayAndCompare(scenario, failure, {});
+  return later.outcome === 'reproduced' && isRefusedChange(later.report.exception) ? later : replay;
+}
+
+function replayAndCompare(scenario: Scenario, failure: Failure, tracing: RunOptions): Replay {
   const { usable, earlier } = makeUsable(scenario, failure);
   const options = replayOptions(usable);
   const report = runWithLastEvents(scenario, usable, tracing, earlier);

@@ -23,7 +23,7 @@ import {
   type Scenario,
   type Tested,
 } from '@barksim/sim-core';
-import { deferFreezing, withGuards } from '@barksim/sim-core/internal';
+import { callSite, deferFreezing, isRefusedChange, withGuards } from '@barksim/sim-core/internal';
 import { judgeBlindChecks } from '../obligations/extra-runs.ts';
 import { coverageOfWritten } from '../obligations/faults.ts';
 import { findGapsWithoutFaults } from '../obligations/first-run.ts';
@@ -397,7 +397,11 @@ function runChecked(
 function brokenSeed(seed: string, error: unknown): BrokenSeed {
   if (error instanceof SeedTimeoutError) return { seed, message: error.message, isEndless: true, isTimedOut: true };
   if (error instanceof ScenarioError) return { seed, message: error.message, isUsageError: true };
-  return { seed, message: describeError(error), ...(error instanceof ContractError ? { needsStrict: true } : {}) };
+  if (error instanceof ContractError) return { seed, message: describeError(error), needsStrict: true };
+  const place = error instanceof Error ? callSite(error.stack) : undefined;
+  const message = describeError(error) + (place === undefined ? '' : ` (at ${place})`);
+  if (!isRefusedChange(error)) return { seed, message };
+  return { seed, message: `${message}. Strict runs freeze messages and records, so change a copy`, needsStrict: true };
 }
 
 /** Describes an error without its stack. `barksim run` with the same seed prints the stack. */

@@ -41,7 +41,7 @@ describe('barksim fuzz --verify', () => {
   });
 
   it.each([
-    ['a seed cannot run', 'odd/broken', /^RangeError: a cluster of size 0$/, 3, barksim],
+    ['a seed cannot run', 'odd/broken', /^RangeError: a cluster of size 0 \(at tiny\.sim\.mjs:\d+\)$/, 3, barksim],
     ['a scenario uses a real file', 'writing', /^ContractError: .*writeFileSync.*expected node\.disk/, 3, spawnBarksim],
     ['a seed never ends', 'odd/spinning', / 1 s of .*tiny\.sim\.mjs:\d+\)/, 4, barksim],
   ])('stops if %s, and names the cause', async (_what, scenario, message, status, run) => {

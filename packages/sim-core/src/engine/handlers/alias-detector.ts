@@ -150,6 +150,11 @@ export class AliasDetector {
   }
 }
 
+/** Whether the error comes from changing a frozen object. */
+export function isRefusedChange(error: unknown): boolean {
+  return error instanceof TypeError && changesRefusedBy(error.message).length > 0;
+}
+
 type Accepts = (part: object) => boolean;
 
 /** Returns predicates for the objects that can cause this error message of V8, the likeliest first. */

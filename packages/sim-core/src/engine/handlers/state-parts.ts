@@ -10,13 +10,18 @@ export interface StatePart {
 
 /**
  * Calls `enter` once for each object in `root`, with its path. A container comes before its parts. If `enter` returns
- * false, the parts are skipped.
+ * false, the parts are skipped. `meetAgain` gets each further path of an object, and its first one.
  */
-export function visit(root: unknown, enter: (part: object, path: string) => boolean): void {
-  const seen = new Set<object>();
+export function visit(
+  root: unknown,
+  enter: (part: object, path: string) => boolean,
+  meetAgain?: (part: object, path: string, firstPath: string) => void,
+): void {
+  const seen = new Map<object, string>();
   const visitValue = (value: unknown, path: string): void => {
-    if (typeof value !== 'object' || value === null || seen.has(value)) return;
-    seen.add(value);
+    if (typeof value !== 'object' || value === null) return;
+    if (seen.has(value)) return meetAgain?.(value, path, seen.get(value)!);
+    seen.set(value, path);
     if (!enter(value, path)) return;
     if (Array.isArray(value)) {
       for (let at = 0; at < value.length; at += 1)
@@ -43,16 +48,17 @@ export function visit(root: unknown, enter: (part: object, path: string) => bool
  * `second` is a new world of the same run.
  */
 export function findChangedParts(second: World, index: number, nodeId: NodeId): StatePart[] {
-  second.bootAll();
-  while (second.eventCount < index - 1 && second.step(Infinity)) {
-    // One event per iteration.
-  }
-  const before = second.nodes[nodeId]?.state;
-  second.runThroughImmer(new ImmerRunner(false));
+  let before: unknown;
   try {
+    second.bootAll();
+    while (second.eventCount < index - 1 && second.step(Infinity)) {
+      // One event per iteration.
+    }
+    before = second.nodes[nodeId]?.state;
+    second.runThroughImmer(new ImmerRunner(false));
     second.step(Infinity);
   } catch {
-    // The handler tried to change something outside the state.
+    // The handler tried to change something outside the state, or an earlier one met an object that is frozen by now.
     return [];
   }
   // Immer copies the changed parts and all their containers, and reuses the other parts.
