@@ -238,7 +238,9 @@ describe('the chain of a story', () => {
         else host.send(from, { type: 'answer', value });
       },
     });
-    expect(story).toEqual([expect.stringMatching(/the state of server differs .* one object in two places/)]);
+    expect(story).toEqual([
+      expect.stringMatching(/the state of server differs .* both state.jobs\[0\] and state.current/),
+    ]);
   });
 
   it('tells what differs between a log and its shorter copy, and nothing that is equal', () => {

@@ -123,9 +123,7 @@ describe('exit status 3', () => {
   it('if the run differs when the debugger repeats it; the message names the event', async () => {
     const { status, stderr } = await barksim(['debug', 'odd/drifting'], { input: 'step\n' });
     expect(status).toBe(3);
-    expect(stderr).toMatch(
-      /^barksim: seed 0 is nondeterministic: .*event \d+ .* `barksim fuzz --verify` for other causes\n$/,
-    );
+    expect(stderr).toMatch(/^barksim: event \d+ .* `barksim fuzz --verify` for other causes\n$/);
   });
 
   it('if two replays of a failure file differ', async () => {
@@ -136,6 +134,13 @@ describe('exit status 3', () => {
     expect(replay.status).toBe(3);
     expect(replay.stdout).toContain('Nondeterministic: two replays of the same file differ.');
     expect(replay.stderr).toMatch(/^Nondeterminism: /);
+    const saved = path.resolve(workingDirectory(), file);
+    edit(file, (content) => ({ ...content, options: { ...content.options, bug: null } }));
+    fs.renameSync(saved, saved.replace('.json', '.small.json'));
+    expect(await barksim(['fuzz', 'odd/leaky', '--seeds', '1'])).toMatchObject({
+      status: 3,
+      stderr: expect.stringMatching(/^barksim: .* two replays of \S+\.small\.json differ\. .*\n$/),
+    });
   });
 });
 

@@ -1,8 +1,9 @@
 /** Executes events of a run again, and checks that they are the same as in its first execution. */
+import { visit } from '../engine/handlers/state-parts.ts';
 import type { World } from '../engine/world.ts';
 import { digest } from '../fingerprint/digest.ts';
 import type { ReportedViolation, Violation } from '../properties/observer.ts';
-import { NO_EXCEPTION } from '../run/run-seed.ts';
+import { execute, NO_EXCEPTION } from '../run/run-seed.ts';
 import type { Micros } from '../values/time.ts';
 import type { EventHashes } from './event-hashes.ts';
 
@@ -11,11 +12,13 @@ export class DivergenceError extends Error {
   override readonly name = 'DivergenceError';
 }
 
-const IDENTITY_ADVICE =
-  'barksim repeats it with copies of the states, so a state must not have one object in two places, or compare objects with ===.';
+const IDENTITY_RULE =
+  'barksim repeats a run with copies of the states, so a state must not have one object in two places';
+
+/** Limits the search for a shared object, which reads a whole state after every event. */
+const MAX_SEARCHED_EVENTS = 10_000;
 
 interface FirstExecution {
-  readonly seed: string;
   readonly untilMicros: Micros;
   readonly hashes: EventHashes;
   /** The violation that ended the run, or null if the run ended at its time. */
@@ -25,12 +28,14 @@ interface FirstExecution {
 
 export class Repetition {
   readonly #first: FirstExecution;
+  readonly #createWorld: () => World;
   readonly #totalEvents: number;
   /** The digests of the states after the last event. Only for runs with checkpoints. */
   readonly #lastStates: readonly number[];
 
   /** `world` has just finished the first execution. */
-  constructor(world: World, first: FirstExecution) {
+  constructor(world: World, first: FirstExecution, createWorld: () => World) {
+    this.#createWorld = createWorld;
     this.#first = first;
     this.#totalEvents = world.eventCount;
     this.#lastStates = world.canCheckpoint ? world.nodes.map(({ state }) => digestOfState(state)) : [];
@@ -38,15 +43,10 @@ export class Repetition {
 
   /** Executes the next event, and compares its hash. Returns false at the end of the run. */
   step(world: World): boolean {
-    const { seed, untilMicros, hashes } = this.#first;
+    const { untilMicros, hashes } = this.#first;
     const hasStepped = world.step(untilMicros);
     const index = hasStepped ? world.eventCount : world.eventCount + 1;
-    if (hashes.at(index) !== (hasStepped ? hashOf(world) : undefined)) {
-      throw new DivergenceError(
-        `seed ${seed} is nondeterministic: event ${index} differs when the run is repeated. ${IDENTITY_ADVICE} ` +
-          'Nodes may share an object: run with --strict to find it, or `barksim fuzz --verify` for other causes',
-      );
-    }
+    if (hashes.at(index) !== (hasStepped ? hashOf(world) : undefined)) throw this.#explain(`event ${index}`, world);
     this.repeatViolation(world);
     return hasStepped;
   }
@@ -54,17 +54,25 @@ export class Repetition {
   /**
    * The hashes of events cover no states. Immer discards the changes of a handler that throws, so its node is left out.
    */
-  compareLastStates({ nodes, queue }: World): void {
+  compareLastStates(world: World): void {
+    const { nodes, queue } = world;
     const hasThrown = this.#first.violation?.property === NO_EXCEPTION;
     const differing = nodes.find(
       ({ id, state }) =>
         id in this.#lastStates && !(hasThrown && id === queue.node) && digestOfState(state) !== this.#lastStates[id],
     );
-    if (differing === undefined) return;
-    throw new DivergenceError(
-      `the state of ${differing.name} differs when seed ${this.#first.seed} is repeated. ${IDENTITY_ADVICE} ` +
-        'Nodes may also share an object: run with --strict to find it',
-    );
+    if (differing !== undefined) throw this.#explain(`the state of ${differing.name}`, world);
+  }
+
+  #explain(differing: string, { canCheckpoint, eventCount }: World): DivergenceError {
+    const events = Math.min(eventCount, MAX_SEARCHED_EVENTS);
+    const shared = canCheckpoint ? findSharedChange(this.#createWorld(), events) : undefined;
+    const advice =
+      shared === undefined
+        ? `${IDENTITY_RULE}, or compare objects with ===. ` +
+          'Nodes may share an object: run with --strict to find it, or `barksim fuzz --verify` for other causes'
+        : `${shared}. ${IDENTITY_RULE}. Keep it in one place, and its index or id in the other`;
+    return new DivergenceError(`${differing} differs when the run is repeated. ${advice}`);
   }
 
   /** Reports the violation after the last event of the run. */
@@ -75,6 +83,35 @@ export class Repetition {
     const events = { at: { eventIndex, atMicros }, ...(evidence !== undefined && { evidence }) };
     world.violation(property, expected, seen, nodes, events);
   }
+}
+
+/** Runs a new world, and describes the first change of an object that a state has in two places. */
+function findSharedChange(world: World, maxEvents: number): string | undefined {
+  let found: string | undefined;
+  execute(world, () => {
+    world.bootAll();
+    const shared = world.nodes.map(({ state }) => listSharedParts(state));
+    while (found === undefined && world.eventCount < maxEvents && world.step(Infinity)) {
+      const node = world.nodes[world.queue.node];
+      if (node === undefined) continue;
+      const changed = shared[node.id]!.find(({ part, before }) => digestOfState(part) !== before);
+      found = changed && `In event ${world.eventCount}, ${node.name} changes an object that is both ${changed.paths}`;
+      shared[node.id] = listSharedParts(node.state);
+    }
+  });
+  world.dispose();
+  return found;
+}
+
+function listSharedParts(state: unknown): { part: object; before: number; paths: string }[] {
+  const shared: ReturnType<typeof listSharedParts> = [];
+  visit(
+    state,
+    () => true,
+    (part, path, first) =>
+      shared.push({ part, before: digestOfState(part), paths: `state.${first} and state.${path}` }),
+  );
+  return shared;
 }
 
 /** Returns 0 for a state that is not plain data. The run reports that itself. */

@@ -147,8 +147,8 @@ export class Timeline {
       this.violation = violation && reportViolation(world, violation);
       this.brokenRule = world.findings.firstIgnored;
       this.fingerprint = world.fingerprint.toString();
-      const first = { seed, untilMicros: this.untilMicros, hashes: this.#hashes, ending, violation: this.violation };
-      this.#repetition = new Repetition(world, first);
+      const first = { untilMicros: this.untilMicros, hashes: this.#hashes, ending, violation: this.violation };
+      this.#repetition = new Repetition(world, first, () => this.#source.create({}));
     } finally {
       world.dispose();
     }

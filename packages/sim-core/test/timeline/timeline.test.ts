@@ -325,7 +325,7 @@ describe('the timeline of a nondeterministic run', () => {
     const timeline = new Timeline(ticking(), '1');
     expect(timeline.totalEvents).toBe(20);
     expect(() => look(timeline)).toThrow(DivergenceError);
-    expect(() => look(timeline)).toThrow('seed 1 is nondeterministic: event 2 differs when the run is repeated');
+    expect(() => look(timeline)).toThrow('event 2 differs when the run is repeated');
   });
 });
 

@@ -3,8 +3,8 @@ import os from 'node:os';
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
-import { isTimeoutError, UsageError } from '@barksim/project';
-import { callFromEventLoop, NO_FAULTS, titleOf } from '@barksim/sim-core';
+import { isDivergenceError, isTimeoutError, UsageError } from '@barksim/project';
+import { callFromEventLoop, DivergenceError, NO_FAULTS, titleOf } from '@barksim/sim-core';
 import {
   describeError,
   describeFileError,
@@ -39,7 +39,7 @@ import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { asInteger, asMillis, asSeeds, asShard } from '../../input/option-values.ts';
 import { failuresByTitle, type CampaignReport, type SavedFailure } from '../../output/campaign-report.ts';
 import { checkCodeCoverage } from '../../output/code-coverage.ts';
-import { brokenSeedLine, shrinkLine } from '../../output/command-lines.ts';
+import { brokenSeedLine, replayLine, shrinkLine } from '../../output/command-lines.ts';
 import { counted } from '../../output/numbers.ts';
 import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
 import { createProgress, withProgress, withRunProgress } from '../../output/progress.ts';
@@ -184,11 +184,11 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
     if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
   } catch (error) {
     if (error instanceof UsageError) throw error;
-    if (isTimeoutError(error)) {
+    if (isTimeoutError(error) || isDivergenceError(error)) {
       const message = `cannot replay the saved failures of ${scenario.name}: ${error.message}`;
       printProblem(terminal, message);
       reports.reportError(scenario.name, message);
-      return EXIT.inconclusive;
+      return isTimeoutError(error) ? EXIT.inconclusive : EXIT.harness;
     }
     reports.reportError(scenario.name, printHarnessError(terminal, `cannot fuzz ${scenario.name}`, error));
     return EXIT.harness;
@@ -273,7 +273,8 @@ async function replaySaved({ terminal, scenario, catalogUrl, failures, args }: F
     const { replay, similar } = await replaySavedFile(scenario, file, (run, work) =>
       runLimited({ ...run, ...limits }, work),
     );
-    if (replay.divergence !== undefined) throw new Error(`nondeterminism: ${replay.divergence.summary}`);
+    if (replay.divergence !== undefined)
+      throw new DivergenceError(`two replays of ${file} differ. To see how: ${replayLine(terminal, file)}`);
     const similarFile = similar && saveFailure(terminal, path.dirname(file), similar.failure);
     saved.push({ savedFile: file, file: similarFile ?? file, failure: similar?.failure ?? replay.failure });
   }
