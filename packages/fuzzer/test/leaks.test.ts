@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
-import { defineScenario, program } from '@barksim/authoring';
-import { runSeed, type Scenario } from '@barksim/sim-core';
+import { defineScenario, observer, program } from '@barksim/authoring';
+import { failureOf, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { SLOW } from '../../../test-kit.ts';
-import { describeError, firstSeeds, runCampaign } from '../src/index.ts';
+import { describeError, firstSeeds, replayFailure, runCampaign, shrinkFailure } from '../src/index.ts';
 import { diagnose } from '../src/verify/diagnose.ts';
 
 const CATALOG = new URL('support/leaky-catalog.mjs', import.meta.url).href;
@@ -180,4 +180,43 @@ it('these tests cover all scenarios of the catalog', () => {
     ...Object.keys(DEPENDENCES),
   ];
   expect([...LEAKS].sort()).toEqual(found.sort());
+});
+
+/** Each call has its own default, as a new process would. */
+function sharingAfterRestart(): Scenario {
+  const EMPTY = { votes: [] as string[] };
+  const voter = program({
+    start(node) {
+      const isRestart = node.disk.cell('started').read() === true;
+      node.disk.cell('started').write(true);
+      node.disk.sync();
+      node.after('50ms', 'vote');
+      return isRestart ? { ...EMPTY } : { votes: [] };
+    },
+    timers: { vote: (state, node) => void state.votes.push(node.name) },
+  });
+  return defineScenario({ name: 'votes', nodes: { n: [3, voter] }, faults: ['crash'] });
+}
+
+it.each([[[100_000]], [[100_000, 300_000]]])(
+  'a shared default still fails in a replay: crashes at %j',
+  async (times) => {
+    const scenario = sharingAfterRestart();
+    const faults = times.map((at): Fault => ({ kind: 'crash', nodes: [0], at, until: at + 1_000 }));
+    const run = () => failureOf(scenario, runSeed(scenario, '1', { strict: true, plan: { settings: null, faults } }));
+    const small = (await shrinkFailure(scenario, (run() ?? run())!))!;
+    expect(small.plan.faults).toEqual(faults);
+    expect(replayFailure(sharingAfterRestart(), small).outcome).toBe('reproduced');
+  },
+);
+
+it('a campaign names the line of an observer that changes a message, which only a strict run shows', async () => {
+  const message = { type: 'm', list: [2, 1] };
+  const sender = program({ start: (node) => (node.sendToPeers(message), {}), on: { m() {} } });
+  const checks = [
+    observer(() => ({ afterEvent() {}, save() {}, load() {}, onSend: (_from, _to, { list }) => list.sort() })),
+  ];
+  const scenario = defineScenario({ name: 'sorted', nodes: { n: [2, sender] }, faults: [], checks });
+  const { broken } = await runCampaign({ scenario, seeds: firstSeeds(1), returnsBroken: true });
+  expect(broken).toMatchObject({ needsStrict: true, message: expect.stringContaining('(at leaks.test.ts:') });
 });

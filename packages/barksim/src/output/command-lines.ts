@@ -46,11 +46,12 @@ export function largerBudgetFor({ foundIn }: Failure): number | undefined {
   return foundIn?.maxEvents === undefined ? undefined : 4 * foundIn.maxEvents;
 }
 
-/** Returns a line to append to the report of `shrunk`, if a limit has ended the search. `file` has the run as found. */
+/** Returns a line to append to the report of `shrunk`, if the search has ended early. `file` has the run as found. */
 export function shrinkFurtherLines(terminal: Terminal, file: string, shrunk: Failure): string[] {
   const maxEvents = largerBudgetFor(shrunk);
-  if (maxEvents === undefined) return [];
-  return [`${terminal.style.strong('Shrink further:')} ${shrinkLine(terminal, file)} --max-events ${maxEvents}`];
+  if (maxEvents === undefined && shrunk.foundIn?.isInterrupted !== true) return [];
+  const budget = maxEvents === undefined ? '' : ` --max-events ${maxEvents}`;
+  return [`${terminal.style.strong('Shrink further:')} ${shrinkLine(terminal, file)}${budget}`];
 }
 
 /** A command that reads a failure file. */

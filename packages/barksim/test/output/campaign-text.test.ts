@@ -189,6 +189,7 @@ it('the early report has the first seed and file of each finding', () => {
     Seed 7 fails: paid
       twice
       barksim run shop --seed 7 --strict
-    Saved: 7.json"
+    Saved: 7.json
+      To shrink it: barksim shrink 7.json"
   `);
 });

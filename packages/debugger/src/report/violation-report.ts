@@ -89,6 +89,7 @@ function describeSize(
   const faults = countFaults(plan);
   const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
   const size = `${counted(events, 'event')}, ${counted(faults, 'fault')}; ${counted(found.events, 'event')} before shrinking`;
+  if (found.isInterrupted === true) return `${size}, which was interrupted`;
   if (found.isTimedOut === true) return `${size}, which stopped at its time limit`;
   return found.maxEvents === undefined ? size : `${size}, which used up its budget`;
 }

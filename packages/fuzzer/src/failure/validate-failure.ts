@@ -95,7 +95,7 @@ const failure = fields(
   {
     failingSeed: fields({ seed: text }, { untilMicros: count, liveness: trueOrFalse, onlyHarm: trueOrFalse }),
     commit: fields({ hash: commitHash, isDirty: trueOrFalse }),
-    foundIn: fields({ events: count }, { maxEvents: count, isTimedOut: trueOrFalse }),
+    foundIn: fields({ events: count }, { maxEvents: count, isTimedOut: trueOrFalse, isInterrupted: trueOrFalse }),
     isCheckListed: trueOrFalse,
     tapesWithCredentials: listOf(text),
     withheldTapes: listOf(text),

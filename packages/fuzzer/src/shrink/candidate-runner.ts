@@ -4,6 +4,7 @@ import {
   failureOf,
   LAST_EVENTS_KEPT,
   learnAndDraw,
+  NO_EXCEPTION,
   originOf,
   replayOptions,
   runSeed,
@@ -23,6 +24,7 @@ import {
   type Suspicion,
   type TraceLine,
 } from '@barksim/sim-core';
+import { isRefusedChange } from '@barksim/sim-core/internal';
 import { examineFailure, firstRunOf } from '../seeds/examine-failure.ts';
 import { runStoppable, type Stoppable } from '../seeds/stoppable.ts';
 import { SeedTimeoutError } from '../seeds/time-limit.ts';
@@ -107,6 +109,17 @@ export class CandidateRunner {
     if (failing !== undefined || !options.strict) return failing;
     this.#options = { ...this.#options, strict: true };
     return attempt();
+  }
+
+  /**
+   * Whether the run changes an object that an earlier strict run has left frozen, such as a module's constant. Smaller
+   * runs would then fail in this thread, but not in a replay.
+   */
+  dependsOnEarlierRuns({ seed, plan, events }: FailingRun): boolean {
+    if (!this.#failure.options.strict || this.#failure.violation.property !== NO_EXCEPTION) return false;
+    const plain = { ...this.setup, options: { ...this.#options, strict: false } };
+    const ended = runWithinLimit(this.#scenario, plain, { seed, plan, maxEvents: events + 1 });
+    return ended.end === 'done' && isRefusedChange(ended.result.exception);
   }
 
   /** Whether the candidate is skipped, because the same seed and plan have not counted before. */

@@ -101,7 +101,8 @@ function* shrinkInSteps(
   const context = { scenario, work: scenario.extension?.work, found, newSeed, trace: runner.trace, draw: runner.draw };
   let smallest = found;
   let best = found;
-  let isOver = false;
+  let isOver = runner.dependsOnEarlierRuns(found);
+  let isInterrupted = false;
   let isTimedOut = false;
   let workerMillis = 0;
   let speculation: Speculation | undefined;
@@ -185,9 +186,9 @@ function* shrinkInSteps(
       smallest = failing ?? smallest;
       if (isReadable(smallest) && strategy.isBetter(smallest, best)) best = smallest;
       const { runs, events } = runner;
-      const isStopped = yield { smallestEvents: smallest.events, runs, events, maxEvents };
+      isInterrupted = (yield { smallestEvents: smallest.events, runs, events, maxEvents }) === true;
       isTimedOut = readOwnTime() + workerMillis >= stopAtMillis;
-      isOver = isStopped === true || isTimedOut || events >= maxEvents;
+      isOver = isInterrupted || isTimedOut || events >= maxEvents;
       if (isOver) return;
       step = stage.next(failing);
     }
@@ -238,6 +239,7 @@ function* shrinkInSteps(
     events: failure.foundIn?.events ?? failure.violation.eventIndex,
     ...(isAtLimit && { maxEvents }),
     ...(isTimedOut ? { isTimedOut } : {}),
+    ...(isInterrupted ? { isInterrupted } : {}),
   };
   return shrunk && { ...shrunk, foundIn };
 }

@@ -34,9 +34,14 @@ export interface Failure {
   readonly events: number;
   /**
    * The run before shrinking, with its `events` up to the violation. If a limit has ended the search, `maxEvents` is
-   * its budget. `isTimedOut` is true for the time limit.
+   * its budget. `isTimedOut` is true for the time limit, and `isInterrupted` after Ctrl-C.
    */
-  readonly foundIn?: { readonly events: number; readonly maxEvents?: number; readonly isTimedOut?: boolean };
+  readonly foundIn?: {
+    readonly events: number;
+    readonly maxEvents?: number;
+    readonly isTimedOut?: boolean;
+    readonly isInterrupted?: boolean;
+  };
   readonly simulatedMicros: Micros;
   /** 16 hexadecimal digits. */
   readonly fingerprint: string;

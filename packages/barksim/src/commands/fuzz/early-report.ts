@@ -1,7 +1,7 @@
 /** Announces a campaign's violations and their files at once, because the final report may take minutes. */
 import { printable, wrapped } from '@barksim/debugger';
 import type { CampaignProgress, SeedOptions, ViolatingSeed } from '@barksim/fuzzer';
-import { replayLine, runLine } from '../../output/command-lines.ts';
+import { replayLine, runLine, shrinkLine } from '../../output/command-lines.ts';
 import { counted } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
 
@@ -49,7 +49,9 @@ export class EarlyReport {
   summarize(): string {
     const findings = counted(this.#violations.size, 'finding');
     const totals = `${this.#scenario}: ${findings} in ${counted(this.#seedsRun, 'seed')} (interrupted)`;
-    const saved = [...this.#files.values()].map((file) => `Saved: ${printable(file)}`);
+    const saved = [...this.#files.values()].map(
+      (file) => `Saved: ${printable(file)}\n  To shrink it: ${shrinkLine(this.#terminal, file)}`,
+    );
     return [totals, ...this.#violations.values(), ...saved].join('\n');
   }
 }

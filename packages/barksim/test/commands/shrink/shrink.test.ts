@@ -1,10 +1,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { readFailureFile } from '@barksim/fuzzer';
+import { describeFailure } from '@barksim/debugger';
+import { readFailureFile, shrinkFailure } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
 import { shrinkAndSave } from '../../../src/commands/shrink.ts';
+import { shrinkFurtherLines } from '../../../src/output/command-lines.ts';
 import { createTerminal } from '../../../src/output/terminal.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
@@ -35,6 +37,15 @@ describe('shrink', () => {
     const options = { original, signal: AbortSignal.abort(), explain: () => expect.unreachable('a new story') };
     const kept = await shrinkAndSave(terminal, findScenario('raft/swarm')!, readFailureFile(original), options);
     expect(kept!.failure.events).toBe(earlier.events);
+  });
+
+  it('says that it was interrupted, and how to go on', async () => {
+    const { file } = parsed(await barksim(['run', 'raft/swarm', '--bug', 'E9', '--json']));
+    const found = readFailureFile(path.resolve(workingDirectory(), file));
+    const small = (await shrinkFailure(findScenario('raft/swarm')!, found, { signal: AbortSignal.abort() }))!;
+    expect(describeFailure(small, undefined)).toContain('before shrinking, which was interrupted');
+    const terminal = createTerminal(process, { NO_COLOR: '1' }, 'barksim');
+    expect(shrinkFurtherLines(terminal, file, small)).toEqual([`Shrink further: barksim shrink ${file}`]);
   });
 
   it('says that it has used up its budget, and how to go on', async () => {
