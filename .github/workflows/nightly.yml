@@ -28,6 +28,7 @@ jobs:
           - published-bugs
           - applications
           - zoo
+          - protocol-zoo
           - service-zoo
           - stories
           - tools

@@ -15,6 +15,7 @@ const COMMAND_LINE = path.join('packages', 'barksim', 'bundle', 'main.js');
 const BARKFS = path.join('packages', 'barkfs', 'bin', 'barkfs.js');
 const DRILLS = path.join('packages', 'benchmarks', 'dist', 'real', 'main.js');
 const ZOO = path.join('packages', 'benchmarks', 'dist', 'zoo', 'main.js');
+const PROTOCOL_ZOO = path.join('packages', 'benchmarks', 'dist', 'protocol-zoo', 'main.js');
 const SERVICE_ZOO = path.join('packages', 'benchmarks', 'dist', 'service-zoo', 'main.js');
 const STORIES = path.join('packages', 'benchmarks', 'dist', 'stories', 'main.js');
 const VITEST = path.join('node_modules', 'vitest', 'vitest.mjs');
@@ -48,6 +49,7 @@ export const TASKS = {
   drill: (args) => commandLine('all', DRILLS, args),
   zoo: (args) => commandLine('all', ZOO, args),
   'zoo:services': (args) => commandLine('all', SERVICE_ZOO, args),
+  'zoo:protocols': (args) => commandLine('all', PROTOCOL_ZOO, args),
   'zoo:stories': (args) => commandLine('all', STORIES, args),
 };
 

@@ -213,6 +213,20 @@ export function jobsOf(seed) {
       },
     },
     {
+      name: 'protocol-zoo',
+      async steps() {
+        /** @type {{ PROTOCOLS: { name: string }[], readBugs: () => { name: string }[] }} */
+        const { PROTOCOLS, readBugs } = await load('packages/benchmarks/dist/protocol-zoo/catalog.js');
+        /** @type {(options: string) => (chosen: { name: string }) => Step} */
+        const stepWith = (options) => (chosen) => ({
+          name: chosen.name,
+          line: `npm run -s zoo:protocols -- ${chosen.name} --range ${seed} ${options}`,
+        });
+        const controls = forEach(PROTOCOLS, stepWith('--repeats 0 --correct 100'));
+        return [...controls, ...forEach(readBugs(), stepWith('--repeats 1'))];
+      },
+    },
+    {
       name: 'service-zoo',
       async steps() {
         /** @type {{ name: string, twin: string, server?: string }[]} */

@@ -1,9 +1,12 @@
 /** Runs the command line of any checkout of barksim, and measures its processor time. */
-import { spawnSync } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 
-const PRINT_PROCESSOR_TIME = new URL('print-processor-time.js', import.meta.url).href;
+// These paths also hold for tests, which import this file from `src`.
+const PRINT_PROCESSOR_TIME = new URL('../dist/print-processor-time.js', import.meta.url).href;
+const LIMIT_PROCESSOR_TIME = new URL('../dist/limit-processor-time.js', import.meta.url).href;
+const OUTPUT = { encoding: 'utf8', maxBuffer: 2 ** 28 } as const;
 
 export interface TimedCommand {
   readonly status: number | null;
@@ -19,15 +22,34 @@ export function runTimed(
   args: readonly string[],
   options: { readonly cwd: string; readonly env?: NodeJS.ProcessEnv },
 ): TimedCommand {
+  return readTime(spawnSync(process.execPath, nodeArguments(checkout, args), { ...options, ...OUTPUT }));
+}
+
+/** Like `runTimed`, but runs in the background, and interrupts the command after `limitSeconds` of processor time. */
+export function runLimited(
+  checkout: string,
+  args: readonly string[],
+  { cwd, limitSeconds }: { readonly cwd: string; readonly limitSeconds: number },
+): Promise<TimedCommand> {
+  const limited = ['--import', `${LIMIT_PROCESSOR_TIME}?seconds=${limitSeconds}`, ...nodeArguments(checkout, args)];
+  return new Promise((resolve) => {
+    const child = execFile(process.execPath, limited, { cwd, ...OUTPUT }, (_error, stdout, stderr) => {
+      const command = readTime({ status: child.exitCode, stdout, stderr });
+      // A process that dies of the signal doesn't print its time.
+      resolve(child.signalCode === 'SIGTERM' ? { ...command, processorSeconds: limitSeconds } : command);
+    });
+  });
+}
+
+function nodeArguments(checkout: string, args: readonly string[]): string[] {
   const folder = path.resolve(checkout, 'packages', 'barksim');
   const { bin } = JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8')) as {
     bin: { barksim: string };
   };
-  const { status, stdout, stderr } = spawnSync(
-    process.execPath,
-    ['--import', PRINT_PROCESSOR_TIME, path.join(folder, bin.barksim), ...args],
-    { ...options, encoding: 'utf8', maxBuffer: 2 ** 28 },
-  );
+  return ['--import', PRINT_PROCESSOR_TIME, path.join(folder, bin.barksim), ...args];
+}
+
+function readTime({ status, stdout, stderr }: Omit<TimedCommand, 'processorSeconds'>): TimedCommand {
   const lines = stderr.split('\n');
   const micros = /^\d+$/.test(lines.at(-1)!) ? Number(lines.pop()) : NaN;
   return { status, stdout, stderr: lines.join('\n'), processorSeconds: micros / 1e6 };

@@ -4,6 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { NO_FAULTS } from '@barksim/sim-core';
+import { copyProject, THIS_CHECKOUT } from '../project-copy.ts';
 import { runTimed } from '../timed-command.ts';
 import { ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
 
@@ -39,9 +40,6 @@ interface Report {
   readonly gaps?: readonly unknown[];
 }
 
-/** As in the configuration of the zoo. */
-const FAILURES = 'barksim-failures';
-const CHECKOUT = fileURLToPath(new URL('../../../..', import.meta.url));
 const PG = fileURLToPath(new URL('../../node_modules/pg', import.meta.url));
 
 /** Campaigns in a copy of the zoo, so that they leave no files in the repository. */
@@ -51,10 +49,7 @@ export class Campaigns {
 
   constructor(workers: number) {
     this.#workers = workers;
-    const barksim = path.join(CHECKOUT, 'packages', 'barksim');
-    fs.cpSync(ZOO_DIRECTORY, this.#directory, { recursive: true, filter: (file) => !file.includes(FAILURES) });
-    fs.mkdirSync(path.join(this.#directory, 'node_modules'), { recursive: true });
-    fs.symlinkSync(barksim, path.join(this.#directory, 'node_modules', 'barksim'), 'junction');
+    copyProject(ZOO_DIRECTORY, this.#directory, THIS_CHECKOUT);
     fs.symlinkSync(PG, path.join(this.#directory, 'node_modules', 'pg'), 'junction');
   }
 
@@ -87,7 +82,7 @@ export class Campaigns {
   /** Throws if the campaign neither passes nor finds a violation under faults. */
   #fuzz(name: string, args: readonly string[]): TwinCampaign {
     const options = [`--workers=${this.#workers}`, '--no-shrink', '--json'];
-    const { status, stdout, stderr, processorSeconds } = runTimed(CHECKOUT, ['fuzz', name, ...args, ...options], {
+    const { status, stdout, stderr, processorSeconds } = runTimed(THIS_CHECKOUT, ['fuzz', name, ...args, ...options], {
       cwd: this.#directory,
     });
     if (stdout === '') throw new Error(`${name} does not run: ${stderr}`);

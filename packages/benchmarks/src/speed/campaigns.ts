@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { copyProject, THIS_CHECKOUT } from '../project-copy.ts';
 import { runTimed } from '../timed-command.ts';
 
 export interface Campaign {
@@ -37,8 +37,6 @@ export const CAMPAIGNS: readonly Campaign[] = [
   },
 ];
 
-export const THIS_CHECKOUT = fileURLToPath(new URL('../../../..', import.meta.url));
-
 export interface Cost {
   readonly events: number;
   readonly processorSeconds: number;
@@ -52,11 +50,8 @@ export function runCampaign(checkout: string, { scenario, seeds, project, failin
   const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-bench-'));
   try {
     if (project !== undefined) {
-      const filter = (file: string): boolean => !['failures', 'node_modules'].includes(path.basename(file));
       const owner = fs.existsSync(path.join(checkout, project)) ? checkout : THIS_CHECKOUT;
-      fs.cpSync(path.join(owner, project), cwd, { recursive: true, filter });
-      fs.mkdirSync(path.join(cwd, 'node_modules'));
-      fs.symlinkSync(path.join(checkout, 'packages', 'barksim'), path.join(cwd, 'node_modules', 'barksim'), 'junction');
+      copyProject(path.join(owner, project), cwd, checkout);
     }
     const extent =
       failing === undefined

@@ -2,7 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { CheckoutError, THIS_CHECKOUT } from './campaigns.ts';
+import { THIS_CHECKOUT } from '../project-copy.ts';
+import { CheckoutError } from './campaigns.ts';
 
 /** Returns the full hash of a commit, branch or tag. */
 export function resolveCommit(name: string): string {

@@ -1,7 +1,8 @@
 /** `npm run bench`: see `USAGE`, and docs/internals/performance.md. */
 import { parseArgs } from 'node:util';
+import { THIS_CHECKOUT } from '../project-copy.ts';
 import { parseCount, refuse } from '../script.ts';
-import { CAMPAIGNS, CheckoutError, runCampaign, THIS_CHECKOUT, type Campaign, type Cost } from './campaigns.ts';
+import { CAMPAIGNS, CheckoutError, runCampaign, type Campaign, type Cost } from './campaigns.ts';
 import { buildCommit, resolveCommit } from './checkouts.ts';
 import { describeComparisons, isTooSlow, ratioOf, takeTurns, type Comparison } from './comparison.ts';
 

@@ -1,0 +1,3 @@
+import { defineConfig } from 'barksim';
+
+export default defineConfig({ scenarios: ['*/*.sim.mjs', '*/*.sim.ts'] });

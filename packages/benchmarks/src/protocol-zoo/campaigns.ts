@@ -1,0 +1,97 @@
+/** Searches for a protocol's bug with the command line, as a user does. */
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { NO_FAULTS } from '@barksim/sim-core';
+import { runLimited } from '../timed-command.ts';
+import { plant, type Variant } from './catalog.ts';
+
+/** The first half is for the campaign with all checks, and the second for `--only-harm`. */
+export const SEEDS_PER_SEARCH = 1_000_000;
+
+/** Mostly fields of `fuzz --json`. */
+export interface Campaign {
+  readonly seedsRun: number;
+  readonly failures: readonly { readonly seed: string; readonly property: string; readonly harm: string | null }[];
+  readonly harmSearch?: { readonly found: { readonly property: string } | null } | null;
+  readonly verdict?: string;
+  readonly processorSeconds: number;
+}
+
+export interface Find {
+  readonly property: string;
+  /** The seed or the step that found it. */
+  readonly origin: string;
+  /** Of all commands of the search so far. */
+  readonly processorSeconds: number;
+}
+
+export interface Search {
+  violation?: Find;
+  harm?: Find;
+  /** The error that ended the search early. */
+  problem?: string;
+}
+
+export const seedRange = (first: number, count: number): string => `--seeds=${first}..${first + count - 1}`;
+
+/** Runs `fuzz` in a new copy, which has no saved failures to replay. Throws if the command ends with an error. */
+export async function fuzz(
+  checkout: string,
+  variant: Variant,
+  options: readonly string[],
+  limitSeconds = Infinity,
+): Promise<Campaign> {
+  const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-zoo-'));
+  try {
+    plant(variant, cwd, checkout);
+    const args = ['fuzz', variant.protocol.scenario, ...options, '--workers=1', '--json'];
+    const { stdout, stderr, processorSeconds } = await runLimited(checkout, args, { cwd, limitSeconds });
+    if (stdout === '' && processorSeconds >= limitSeconds) return { seedsRun: 0, failures: [], processorSeconds };
+    const report = stdout === '' ? { error: stderr.trim() } : JSON.parse(stdout);
+    if (report.error !== null) throw new Error(`barksim ${args.join(' ')}: ${JSON.stringify(report.error)}`);
+    return { ...report, processorSeconds };
+  } finally {
+    fs.rmSync(cwd, { recursive: true });
+  }
+}
+
+/** Takes the three steps of docs/internals/protocol-zoo.md, until one reaches harm or the processor time is used up. */
+export async function search(
+  checkout: string,
+  bug: Variant,
+  firstSeed: number,
+  budgetSeconds: number,
+): Promise<Search> {
+  const half = SEEDS_PER_SEARCH / 2;
+  const result: Search = {};
+  let processorSeconds = 0;
+  const goesOn = (): boolean => result.harm === undefined && processorSeconds < budgetSeconds;
+
+  /** Records what a command finds. Returns its failing seed, or NaN if it has no numbered one. */
+  async function step(...options: string[]): Promise<number> {
+    const campaign = await fuzz(checkout, bug, [...options, '--bail'], budgetSeconds - processorSeconds);
+    processorSeconds += campaign.processorSeconds;
+    for (const { seed, property, harm } of campaign.failures) {
+      if (seed === NO_FAULTS) throw new Error(`"${property}" is violated without faults`);
+      const origin = options.includes('--only-harm') ? `seed ${seed} with --only-harm` : `seed ${seed}`;
+      result.violation ??= { property, origin, processorSeconds };
+      if (harm !== null) result.harm ??= { property, origin, processorSeconds };
+    }
+    const found = campaign.harmSearch?.found;
+    if (found) result.harm ??= { property: found.property, origin: 'after the broken rule', processorSeconds };
+    return Number(campaign.failures[0]?.seed);
+  }
+
+  try {
+    const failing = await step(seedRange(firstSeed, half), '--no-shrink');
+    if (goesOn()) await step(seedRange(Number.isNaN(failing) ? firstSeed : failing, 1));
+    // An exception in a handler also ends a campaign with --only-harm, but is no harm.
+    let next = firstSeed + half;
+    while (goesOn() && !Number.isNaN(next))
+      next = 1 + (await step(seedRange(next, half), '--only-harm', '--no-shrink'));
+  } catch (error) {
+    result.problem = (error as Error).message;
+  }
+  return result;
+}

@@ -1,0 +1,50 @@
+/** The output of the protocol zoo. */
+import { markdown } from '../script.ts';
+import type { Campaign, Search } from './campaigns.ts';
+import { SETS, type ProtocolBug } from './catalog.ts';
+
+const GOALS = ['violation', 'harm'] as const;
+type Goal = (typeof GOALS)[number];
+
+export interface BugResult {
+  readonly bug: ProtocolBug;
+  readonly searches: Search[];
+}
+
+export function describeSearch(search: Search): string {
+  const finds = GOALS.map((goal) => {
+    const find = search[goal];
+    if (find === undefined) return `no ${goal}`;
+    return `${goal} in ${find.processorSeconds.toFixed(1)} s (${find.property}, ${find.origin})`;
+  });
+  return finds.concat(search.problem ?? []).join('; ');
+}
+
+export function describeCampaign({ verdict, failures, seedsRun, processorSeconds }: Campaign): string {
+  const figures = `${verdict}, ${failures.length} false alarms in ${seedsRun} seeds, ${processorSeconds.toFixed(1)} s`;
+  return [figures, ...failures.map(({ seed, property }) => `seed ${seed} (${property})`)].join('; ');
+}
+
+/** Returns a table for each set, with the time of each search, and the totals. */
+export function describeResults(results: readonly BugResult[]): string {
+  return SETS.flatMap((set) => {
+    const ofSet = results.filter(({ bug }) => bug.set === set);
+    if (ofSet.length === 0) return [];
+    const rows = ofSet.map(({ bug, searches }) => [bug.name, ...GOALS.map((goal) => timesOf(searches, goal))]);
+    const totals = ['total', ...GOALS.map((goal) => totalOf(ofSet, goal))];
+    return ['', ...markdown([`${set} bug`, 'seconds to a violation', 'seconds to harm'], [...rows, totals])];
+  }).join('\n');
+}
+
+function timesOf(searches: readonly Search[], goal: Goal): string {
+  return searches
+    .map((search) => search[goal]?.processorSeconds.toFixed(1) ?? (search.problem ? 'error' : '-'))
+    .join(', ');
+}
+
+function totalOf(results: readonly BugResult[], goal: Goal): string {
+  const succeeds = (search: Search): boolean => search[goal] !== undefined;
+  const all = results.flatMap(({ searches }) => searches);
+  const found = results.filter(({ searches }) => searches.some(succeeds));
+  return `${all.filter(succeeds).length} of ${all.length} searches, ${found.length} of ${results.length} bugs`;
+}
