@@ -1,6 +1,5 @@
 // An application that embeds the registers, and uses them all the time.
 import { randomUUID } from 'node:crypto';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { expose, history } from 'barksim/inside';
 import { get, put, registers } from './abd.mjs';
 
@@ -8,8 +7,10 @@ const written = {};
 expose('registers', () => registers);
 expose('written', () => written);
 
-for (;;) {
-  await sleep(Math.random() * 200);
+const operateSoon = () => setTimeout(() => void operate().then(operateSoon), Math.random() * 200);
+operateSoon();
+
+async function operate() {
   const key = Math.random() < 0.5 ? 'x' : 'y';
   if (Math.random() < 0.6) {
     const operation = history.invoke({ f: 'get', key });
