@@ -1,7 +1,11 @@
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { THIS_CHECKOUT } from '../src/project-copy.ts';
-import { fuzz, search } from '../src/protocol-zoo/campaigns.ts';
-import { PROTOCOLS, readBugs, sourceOf } from '../src/protocol-zoo/catalog.ts';
+import { search } from '../src/protocol-zoo/campaigns.ts';
+import { plant, PROTOCOLS, readBugs, sourceOf } from '../src/protocol-zoo/catalog.ts';
+import { runTimed } from '../src/timed-command.ts';
 
 const bugs = readBugs();
 
@@ -20,8 +24,11 @@ describe('the protocol zoo', () => {
     expect(own.filter(({ set }) => set === 'held-out')).toHaveLength(own.length / 3);
   });
 
-  it.for(PROTOCOLS)('passes a seed of the correct $name', async (protocol) => {
-    expect(await fuzz(THIS_CHECKOUT, { protocol }, ['--seeds=1'])).toMatchObject({ verdict: 'pass', failures: [] });
+  it.for(PROTOCOLS)('passes a seed of the correct $name', (protocol, { onTestFinished }) => {
+    const cwd = fs.mkdtempSync(path.join(os.tmpdir(), 'protocol-zoo-'));
+    onTestFinished(() => fs.rmSync(cwd, { recursive: true }));
+    plant({ protocol }, cwd);
+    expect(runTimed(THIS_CHECKOUT, ['run', protocol.scenario, '--seed=2'], { cwd })).toMatchObject({ status: 0 });
   });
 
   it('ends a search when its processor time is used up', async () => {
