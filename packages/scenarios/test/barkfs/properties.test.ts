@@ -9,9 +9,9 @@ import { describe, expect, it } from 'vitest';
 import { sampled } from '../../../../test-kit.ts';
 import type { ProgramChanges } from '../../src/barkfs/programs.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
+import { findLostMutation } from '../../src/barkfs/properties/models/chunk-ledger.ts';
 import { checkCloneBandwidth } from '../../src/barkfs/properties/placement-checks.ts';
 import {
-  APPEND,
   CLONE_LIMITS,
   CORRUPTION_FOUND,
   DURABILITY,
@@ -20,6 +20,8 @@ import {
   FAILURE_HAS_NO_EFFECT,
   INTEGRITY,
   LEASES_EXTENDED,
+  MASTERS_AGREE,
+  NAMESPACE_LINEARIZABLE,
   NO_STALE_PARTICIPATION,
   OLD_MESSAGES_IGNORED,
   READ_CONTENTS,
@@ -34,6 +36,7 @@ import {
   WRITE_WHOLE,
 } from '../../src/barkfs/properties/property-names.ts';
 import { barkfsZoo } from '../../src/barkfs/zoo/index.ts';
+import { findScenario } from '../../src/catalog.ts';
 import { CHUNK_BYTES, perform, runScripts, swarmWith, wait } from './script-runs.ts';
 
 const MAX_SEEDS = 300;
@@ -77,19 +80,19 @@ function failingWrites(errno: Errno): ProgramChanges {
 
 /** Each search starts at the seed that is known to fail. If that has changed, the test prints the new one. */
 const MUTATIONS: readonly (readonly [what: string, ProgramChanges, property: string, firstSeed?: number])[] = [
-  ['a primary that does not wait for its secondaries', { chunkServerRules: { isComplete: () => true } }, APPEND, 2],
+  ['a primary that does not wait for its secondaries', { chunkServerRules: { isComplete: () => true } }, REDUNDANCY, 2],
   [
     'a primary that does not wait for its last secondary',
     { chunkServerRules: { isComplete: (mutation) => mutation.waitingFor.length <= 1 } },
-    DURABILITY,
+    REDUNDANCY,
   ],
   [
     'a version that becomes current once one replica has adopted it',
     { masterRules: { roundIsComplete: (round) => round.adopted.length > 0 } },
-    DURABILITY,
+    REDUNDANCY,
   ],
   ['a lease with one replica', { masterRules: { hasEnoughReplicas: (count) => count > 0 } }, REDUNDANCY, 24],
-  ['clones without a fence', { masterRules: { mustFenceBeforeClone: () => false } }, DURABILITY, 6],
+  ['clones without a fence', { masterRules: { mustFenceBeforeClone: () => false } }, REDUNDANCY, 6],
   ['a new lease before the old one has expired', { masterRules: { leaseIsOver: () => true } }, UNIQUE_PRIMARY, 19],
   [
     'a master whose leases expire too early',
@@ -268,6 +271,36 @@ describe('properties of BarkFS', () => {
       { property: WRITE_WHOLE, seen: expect.stringContaining('c2 wrote to file 1 and file 2') },
     ]);
     expect(runScripts({ scripts }, seed).report.violations).toEqual([]);
+  });
+});
+
+describe('harm in BarkFS', () => {
+  const runs: readonly (readonly [claim: string, bug: string, seed: string, harm?: string])[] = [
+    ['data that one replica lacks is not lost', 'V2', '0'],
+    ['data that is on no usable replica may still have a copy', 'V7', '202'],
+    ['data is lost when its last replica is deleted', 'B25', '98', DURABILITY],
+    ['data is lost when its last copy is corrupt without a disk fault', 'S3', '194', DURABILITY],
+    ['leases of different versions may overlap', 'P2', '112'],
+    ['masters that all make the same mistake agree', 'G4', '8'],
+    ['masters with different metadata disagree', 'K3', '1', MASTERS_AGREE],
+    ['a client sees a mistake that all masters make', 'K4', '1', NAMESPACE_LINEARIZABLE],
+  ];
+  it.for(sampled(runs, 1))('%s', ([, bug, seed, harm]) => {
+    const { verdict, violations } = runSeed(findScenario('barkfs/swarm')!, seed, { bug, onlyHarm: true });
+    expect(violations[0]?.property ?? verdict).toBe(harm ?? 'pass');
+  });
+
+  it.each([
+    ['is kept if the copies have its bytes between them', 'write', ['a?', '?b'], undefined],
+    ['is lost if no copy has one of its bytes', 'write', ['a', 'a?'], 1],
+    ['may be replaced by a write', 'write', ['xy'], undefined],
+    ['is lost if another record replaces it everywhere', 'append', ['xy'], 0],
+  ])('an acknowledged record %s', (_claim, laterKind, copies, lostByte) => {
+    const mutations = [
+      { kind: 'append', offset: 0, data: 'ab', acknowledged: true },
+      { kind: laterKind, offset: 0, data: 'xy', acknowledged: false },
+    ];
+    expect(findLostMutation({ mutations } as never, copies)?.position).toBe(lostByte);
   });
 });
 

@@ -13,6 +13,7 @@ import { checkGarbage } from './garbage-checks.ts';
 import { checkHistory } from './history-checks.ts';
 import { checkFinalMetadata, checkMaster } from './master-checks.ts';
 import { checkMessage } from './message-checks.ts';
+import { checkFinalNamespace } from './namespace-checks.ts';
 import type { ObserverContext, ObserverState, SentMessage } from './observer-context.ts';
 import { newObserverState } from './observer-context.ts';
 import { checkRest } from './rest-checks.ts';
@@ -79,6 +80,7 @@ export function barkfsObserver(
         if (record.operation.f === 'read' && record.outcome === 'open') checkUnsuccessfulRead(context, record);
       }
       checkFinalMetadata(context);
+      checkFinalNamespace(context);
       checkGarbage(context);
       checkRest(context);
     },

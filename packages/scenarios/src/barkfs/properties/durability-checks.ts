@@ -1,22 +1,23 @@
 /**
  * Checks durability and the equality of replicas. An acknowledged byte must be on all current replicas at first. It must
  * stay on `minReplicas` usable replicas, less one for each disk that a fault has damaged. If that leaves none, it may
- * still only be lost if the faults have hit its own replicas.
+ * still only be lost if the faults have hit its own replicas. Only the loss of the last copy violates `DURABILITY`.
  *
  * Later checks run when data could be lost: when a version becomes current, when a replica changes or disappears, when
  * a server boots, and at the end.
  */
 import type { ChunkHandle, ChunkMetadata } from '@barksim/barkfs-nodes/barkfs';
 import type { NodeId } from '@barksim/authoring';
-import { APPEND, DURABILITY, REDUNDANCY, REPLICAS_EQUAL } from './property-names.ts';
+import { DURABILITY, REDUNDANCY, REPLICAS_EQUAL } from './property-names.ts';
 import type { ChunkLedger, LedgerMutation } from './models/chunk-ledger.ts';
-import { evidenceOf, findMissingByte, mayShow } from './models/chunk-ledger.ts';
+import { evidenceOf, findLostMutation, findMissingByte, mayShow } from './models/chunk-ledger.ts';
 import { promisedCopies, requiredCopies } from './models/excuses.ts';
 import { hasAllBlocks } from './models/lost-blocks.ts';
 import type { ObserverContext } from './observer-context.ts';
 import { chunkOf, serverStateOf } from './observer-context.ts';
 import {
   findDurableReplica,
+  intactBytes,
   isIntact,
   readDurableReplica,
   readReplica,
@@ -44,7 +45,7 @@ export function checkAcknowledgedMutation(
     const { view, report } = context;
     const end = mutation.offset + mutation.data.length;
     report.violation(
-      mutation.kind === 'append' ? APPEND : DURABILITY,
+      REDUNDANCY,
       `the acknowledged bytes ${mutation.offset} to ${end} of chunk ${ledger.handle} are durable on all replicas at version ${chunk.version}`,
       `${view.nameOf(server)} differs from byte ${missing} on; its replica has ${stored.data.length} bytes`,
       [server],
@@ -79,6 +80,7 @@ export function checkDurability(context: ObserverContext, handle: ChunkHandle): 
   const ledger = context.state.ledgers.get(handle);
   const chunk = chunkOf(context, handle);
   if (ledger === undefined || chunk === undefined || ledger.acknowledgedData === '') return;
+  if (ledger.hasOverwrittenRecord) checkLastCopy(context, ledger, chunk);
   const required = requiredCopies(context.view, context.options, chunk);
   const current: ReplicaWithData[] = [];
   let copies = 0;
@@ -91,20 +93,42 @@ export function checkDurability(context: ObserverContext, handle: ChunkHandle): 
       current.push(stored);
     }
   }
-  const lost = findLostByte(ledger, current);
+  const lost = findUnusableByte(ledger, current);
   if (lost < 0 && copies < required) {
     const expected = `after the faults so far, the acknowledged bytes of chunk ${handle} are on ${required} usable replicas`;
     context.report.violation(REDUNDANCY, expected, `they are on ${copies}`, ledger.members.slice());
   }
-  if (lost < 0 || (required <= 0 && isLostToFaults(context, ledger, chunk))) return;
+  if (lost < 0 || isLostToFaults(context, ledger, chunk)) return;
+  checkLastCopy(context, ledger, chunk);
   context.report.violation(
-    DURABILITY,
+    REDUNDANCY,
     `the acknowledged byte ${lost} of chunk ${handle} is on a replica at version ${chunk.settledVersion} or later`,
     current.length === 0
       ? 'no intact replica has that version'
       : `it is on none of the ${current.length} intact replicas at that version`,
     ledger.members.slice(),
     evidenceOf(ledger, lost),
+  );
+}
+
+/** Checks that some server has each acknowledged byte, even if its replica is stale, partly corrupt or not durable. */
+function checkLastCopy(context: ObserverContext, ledger: ChunkLedger, chunk: ChunkMetadata): void {
+  const { view, options, report, state } = context;
+  if (!state.knowsMetadata) return;
+  const { handle, members } = ledger;
+  const copies = options.chunkServers
+    .flatMap((server) => [readDurableReplica(view, server, handle), readReplica(view, server, handle)])
+    .filter((stored) => stored !== undefined)
+    .map((stored) => intactBytes(stored, options));
+  const lost = findLostMutation(ledger, copies);
+  if (lost === undefined || isLostToFaults(context, ledger, chunk)) return;
+  const { mutation, position } = lost;
+  report.violation(
+    DURABILITY,
+    `the acknowledged ${mutation.kind} at offset ${mutation.offset} of chunk ${handle} is not lost`,
+    `no chunk server has an intact copy of byte ${position}`,
+    members.slice(),
+    { evidence: mutation.appliedIn },
   );
 }
 
@@ -147,7 +171,7 @@ export function checkIdenticalReplicas(
   report.violation(REPLICAS_EQUAL, expected, 'their checksums differ', members.slice());
 }
 
-function findLostByte(ledger: ChunkLedger, current: readonly ReplicaWithData[]): number {
+function findUnusableByte(ledger: ChunkLedger, current: readonly ReplicaWithData[]): number {
   for (let position = 0; position < ledger.acknowledgedData.length; position += 1) {
     const isAcknowledged = !mayShow(ledger, position, undefined);
     if (isAcknowledged && !current.some((stored) => mayShow(ledger, position, stored.data[position]))) return position;
@@ -160,6 +184,7 @@ function findLostByte(ledger: ChunkLedger, current: readonly ReplicaWithData[]):
  * unsettled version may have been deleted after clones, so it is enough that faults have hit `minReplicas` members.
  */
 function isLostToFaults(context: ObserverContext, { members, damaged }: ChunkLedger, chunk: ChunkMetadata): boolean {
+  if (requiredCopies(context.view, context.options, chunk) > 0) return false;
   const lost = members.filter((server) => damaged.includes(server) || isDamagedNow(context, server, chunk.handle));
   return (
     lost.length >= (chunk.settledVersion === chunk.version ? members.length : promisedCopies(context.options, chunk))

@@ -15,7 +15,13 @@ import {
 import { formatMicros, type NodeId } from '@barksim/authoring';
 import { findFaultDefinition, targetsOf } from '@barksim/authoring/protocols';
 import { ledgerOf, type ObserverContext } from './observer-context.ts';
-import { CONTENTS_KEPT, NO_RESURRECTION, REFERENCES_COUNTED, SNAPSHOT_ISOLATION } from './property-names.ts';
+import {
+  CONTENTS_KEPT,
+  DURABILITY,
+  NO_RESURRECTION,
+  REFERENCES_COUNTED,
+  SNAPSHOT_ISOLATION,
+} from './property-names.ts';
 
 /** The files at the visible paths, before a change. */
 export type FilesByPath = ReadonlyMap<string, FileId>;
@@ -55,7 +61,7 @@ export function checkChangedFiles(
   if (kept !== undefined && kept.keepUntilWall !== null) return;
   const expected = `the file that was at ${replaced} is kept until it expires`;
   const seen = kept === undefined ? 'it was removed at once' : 'it has no time of expiry';
-  context.report.violation(CONTENTS_KEPT, expected, seen, context.options.masters);
+  context.report.violation(kept === undefined ? DURABILITY : CONTENTS_KEPT, expected, seen, context.options.masters);
 }
 
 /** Called after `undelete` has found no file, although its directory exists. */
@@ -76,7 +82,7 @@ export function checkExpiry({ state, view, options, report }: ObserverContext, l
   const keptMicros = view.wallClockOf(leader) - deletion.wall;
   if (keptMicros >= retentionMicros) return;
   const expected = `the file that was at ${deletion.path} can be restored for ${formatMicros(retentionMicros)}`;
-  report.violation(CONTENTS_KEPT, expected, `it was removed after ${formatMicros(keptMicros)}`, [leader]);
+  report.violation(DURABILITY, expected, `it was removed after ${formatMicros(keptMicros)}`, [leader]);
 }
 
 function fileAt({ state }: ObserverContext, path: string): FileId | undefined {

@@ -2,25 +2,22 @@
 import type { Harms } from '@barksim/authoring/protocols';
 import {
   APPEND,
-  CONTENTS_KEPT,
   DURABILITY,
   MASTERS_AGREE,
   NAMESPACE_LINEARIZABLE,
   READ_CONTENTS,
-  REPLICAS_EQUAL,
-  UNIQUE_PRIMARY,
   WRITE_WHOLE,
 } from './property-names.ts';
 
-/** All other properties are rules. */
+/**
+ * All other properties are rules. A replica that lacks data may be replaced before a client reads it, and of two
+ * primaries, only the one with the later version can complete a write.
+ */
 export const BARKFS_HARMS: Harms = {
   [DURABILITY]: 'loss',
-  [APPEND]: 'loss',
-  [WRITE_WHOLE]: 'loss',
-  [CONTENTS_KEPT]: 'loss',
-  [REPLICAS_EQUAL]: 'disagreement',
   [MASTERS_AGREE]: 'disagreement',
-  [UNIQUE_PRIMARY]: 'two-leaders',
+  [APPEND]: 'impossible-result',
+  [WRITE_WHOLE]: 'impossible-result',
   [READ_CONTENTS]: 'impossible-result',
   [NAMESPACE_LINEARIZABLE]: 'impossible-result',
 };

@@ -26,6 +26,7 @@ export function checkHistory(context: ObserverContext): void {
   while (state.endedSeen < ended.length) {
     const record = ended[state.endedSeen++]!;
     addNamespaceOperation(state.namespace, record);
+    if (!state.knowsMetadata) continue;
     if (record.outcome !== 'ok') {
       checkError(context, record);
       if (record.operation.f === 'read' && record.outcome === 'failed') checkUnsuccessfulRead(context, record);

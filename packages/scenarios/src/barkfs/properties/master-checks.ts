@@ -26,7 +26,7 @@ import {
 } from './file-checks.ts';
 import { parentOf } from './models/namespace-model.ts';
 import { checkRoundServers } from './placement-checks.ts';
-import { DRAINED, MASTERS_AGREE, VERSION_MONOTONIC } from './property-names.ts';
+import { DRAINED, MASTERS_AGREE, METADATA_FOLLOWS_LOG, VERSION_MONOTONIC } from './property-names.ts';
 import {
   checkDurability,
   checkFenceKeepsReplicas,
@@ -49,6 +49,7 @@ export function checkMaster(context: ObserverContext, node: NodeId): void {
   for (let index = Math.max(before, baseIndex) + 1; index <= lastApplied; index += 1)
     checkApplied(context, node, index, log[index - baseIndex - 1]!);
   if (lastApplied === state.terms.length - 1) checkSameMetadata(context, node);
+  if (!state.knowsMetadata) checkMastersAgree(context, node);
 }
 
 /** Compares the whole metadata of each master that is up to date. Too slow for every entry, so it runs at the end. */
@@ -60,7 +61,8 @@ export function checkFinalMetadata(context: ObserverContext): void {
     checkReferences(context, node, machine);
     if (digest(takeCheckpoint(machine)) === digest(takeCheckpoint(state.metadata))) continue;
     const expected = `after entry ${lastApplied}, every master has the metadata that results from the log`;
-    report.violation(MASTERS_AGREE, expected, `${view.nameOf(node)} has other metadata`, [node]);
+    checkMastersAgree(context, node);
+    report.violation(METADATA_FOLLOWS_LOG, expected, `${view.nameOf(node)} has other metadata`, [node]);
   }
 }
 
@@ -69,7 +71,20 @@ function checkSameMetadata({ state, view, report }: ObserverContext, node: NodeI
   const { machine }: MasterState = view.stateOf(node);
   if (hasSameSizes(machine, state.metadata)) return;
   const condition = `after entry ${state.terms.length - 1}, every master has ${describeSizes(state.metadata)}`;
-  report.violation(MASTERS_AGREE, condition, `${view.nameOf(node)} has ${describeSizes(machine)}`, [node]);
+  state.knowsMetadata = false;
+  report.violation(METADATA_FOLLOWS_LOG, condition, `${view.nameOf(node)} has ${describeSizes(machine)}`, [node]);
+}
+
+/** Compares a master with the others. Wrong metadata is no disagreement if they have all made the same mistake. */
+function checkMastersAgree({ view, options, report }: ObserverContext, node: NodeId): void {
+  const { lastApplied, machine }: MasterState = view.stateOf(node);
+  for (const other of options.masters) {
+    const peer: MasterState = view.stateOf(other);
+    if (other === node || !view.isUp(other) || peer.lastApplied !== lastApplied) continue;
+    if (digest(takeCheckpoint(peer.machine)) === digest(takeCheckpoint(machine))) continue;
+    const expected = `after entry ${lastApplied}, all masters have the same metadata`;
+    report.violation(MASTERS_AGREE, expected, `${view.nameOf(node)} differs from ${view.nameOf(other)}`, [node, other]);
+  }
 }
 
 function hasSameSizes(left: MasterMetadata, right: MasterMetadata): boolean {
@@ -119,7 +134,7 @@ function onAppliedOperation(context: ObserverContext, operation: MasterOperation
   if (operation.kind === 'versions') return onVersions(context, operation);
   if (operation.kind === 'drain') return onDrain(context, operation);
   const result = apply(context, operation);
-  if (operation.kind === 'expire' && result.kind === 'expired' && proposer !== undefined)
+  if (operation.kind === 'expire' && result.kind === 'expired' && proposer !== undefined && state.knowsMetadata)
     checkExpiry(context, proposer, operation.fileId);
   if (operation.kind === 'add-chunk' && result.kind === 'chunk-added') recordChange(context, operation.fileId);
 }

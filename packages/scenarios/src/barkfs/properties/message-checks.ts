@@ -7,15 +7,15 @@ import { formatMicros, type NodeId } from '@barksim/authoring';
 import { payloadText } from '@barksim/authoring/protocols';
 import { checkCloneBandwidth, checkCloneOrder } from './placement-checks.ts';
 import {
-  APPEND,
   APPLIED_ONCE,
-  DURABILITY,
   INTEGRITY,
   NO_FALSE_DEATH,
   NO_RESURRECTION,
   NO_STALE_PARTICIPATION,
   OLD_MESSAGES_IGNORED,
   READ_FRESHNESS,
+  REDUNDANCY,
+  REPLICA_ORDER,
   VERSION_MONOTONIC,
 } from './property-names.ts';
 import { acknowledge, findMutation, findStaleByte, mutationOrder } from './models/chunk-ledger.ts';
@@ -200,7 +200,7 @@ function checkCopies(
   const copies = 1 + secondaries.length;
   if (copies >= least) return;
   context.report.violation(
-    DURABILITY,
+    REDUNDANCY,
     `acknowledged mutations of chunk ${handle} are on at least ${least} disks`,
     `the lease has ${copies} ${copies === 1 ? 'replica' : 'replicas'}`,
     [primary],
@@ -244,7 +244,7 @@ function recordAck(
   const mutation = findMutation(ledger, mutationOrder(version, serial));
   if (mutation === undefined) {
     context.report.violation(
-      APPEND,
+      REPLICA_ORDER,
       'the primary only acknowledges mutations that it has applied',
       `${context.view.nameOf(primary)} acknowledged mutation ${serial} of chunk ${handle} at version ${version}, which it has not applied`,
       [primary],

@@ -60,7 +60,7 @@ export function addNamespaceOperation(history: NamespaceHistory, record: Operati
 export function checkNamespace(context: ObserverContext): void {
   const { state } = context;
   const { namespace, metadata } = state;
-  if (!namespace.operations.some(isAnswered)) return;
+  if (!state.knowsMetadata || !namespace.operations.some(isAnswered)) return;
   const entries = visibleEntries(metadata);
   // Fast path: usually, the operations took effect in the order in which their replies arrived.
   const { operations } = namespace;
@@ -79,6 +79,15 @@ export function checkNamespace(context: ObserverContext): void {
   namespace.operations = operations
     .filter((operation) => mayStillTakeEffect(operation, operations))
     .map((operation) => ({ ...operation, isOfEarlierCheck: true }));
+}
+
+/** Checks the results since the last check on their own, if the entries of the master are not known. */
+export function checkFinalNamespace(context: ObserverContext): void {
+  const { state, view } = context;
+  if (state.knowsMetadata) return;
+  const history = { ...state.namespace, operations: state.namespace.operations.slice() };
+  for (const record of view.history.operations) if (record.outcome === 'open') addNamespaceOperation(history, record);
+  searchOrder(context, history.operations);
 }
 
 function isLegalOrder(before: VisibleEntries, operations: readonly Operation[]): boolean {

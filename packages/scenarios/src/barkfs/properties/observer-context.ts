@@ -103,6 +103,8 @@ export interface ObserverState {
   fileNames: FileName[];
   /** After all operations that any master has applied. */
   metadata: MasterMetadata;
+  /** False once a master has had other metadata. File ids and handles may then mean other things, and prove no harm. */
+  knowsMetadata: boolean;
   /** When the chunks of removed files were removed. */
   removedChunks: Map<ChunkHandle, Micros>;
   /** Term of each applied entry, by index. */
@@ -139,6 +141,7 @@ export function newObserverState(): ObserverState {
     namespace: { entries: {}, operations: [] },
     fileNames: [],
     metadata: emptyMetadata(),
+    knowsMetadata: true,
     removedChunks: new Map(),
     terms: [0],
     appliedBy: new Map(),

@@ -15,6 +15,7 @@ export const LOST_READS_FAIL = 'barkfs/lost-reads-fail';
 export const WRITE_WHOLE = 'barkfs/write-whole';
 export const NAMESPACE_LINEARIZABLE = 'barkfs/namespace-linearizable';
 export const MASTERS_AGREE = 'barkfs/masters-agree';
+export const METADATA_FOLLOWS_LOG = 'barkfs/metadata-follows-log';
 export const LIVE_CHUNKS_KEPT = 'barkfs/live-chunks-kept';
 export const GARBAGE_DELETED = 'barkfs/garbage-deleted';
 export const APPEND = 'barkfs/append';

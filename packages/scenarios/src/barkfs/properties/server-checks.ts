@@ -5,8 +5,8 @@
 import { isCorrupt, type AppliedMutation, type ChunkHandle, type ChunkServerState } from '@barksim/barkfs-nodes/barkfs';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import {
-  APPEND,
   LIVE_CHUNKS_KEPT,
+  REDUNDANCY,
   REPLICA_ORDER,
   REPLICAS_STAY_INTACT,
   SIZE_LIMITS,
@@ -97,12 +97,12 @@ function recordMutation(
       `${name} applied ${what} after a later one`,
       [server],
     );
-  } else if (applied.asPrimary) {
+  }
+  if (applied.asPrimary) {
     if (known !== undefined) {
       context.report.violation(REPLICA_ORDER, `there is one ${what}`, `${name} used the number again, as primary`, [
         server,
       ]);
-      return;
     }
     checkSizeLimits(context, server, applied);
     checkNothingOverwritten(context, server, ledger, applied);
@@ -176,8 +176,9 @@ function checkNothingOverwritten(
       other.offset + other.data.length > applied.offset,
   );
   if (hit !== undefined) {
+    ledger.hasOverwrittenRecord = true;
     context.report.violation(
-      APPEND,
+      REDUNDANCY,
       `the acknowledged record at ${hit.offset} to ${hit.offset + hit.data.length} of chunk ${ledger.handle} is not overwritten`,
       `${context.view.nameOf(server)}, as primary, wrote ${applied.kind === 'pad' ? 'padding' : 'another record'} at ${applied.offset} to ${end}`,
       [server],

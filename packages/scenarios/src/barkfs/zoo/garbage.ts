@@ -1,6 +1,6 @@
 /** Known bugs in how replicas and files are deleted. */
 import { wrapHost } from '@barksim/authoring/protocols';
-import { COMES_TO_REST, GARBAGE_DELETED, MASTERS_AGREE } from '../properties/property-names.ts';
+import { COMES_TO_REST, GARBAGE_DELETED, METADATA_FOLLOWS_LOG } from '../properties/property-names.ts';
 import { assumeSuccess } from './changed-master.ts';
 import { barkfsBug, type PlantedBarkfsBug } from './planted-barkfs-bug.ts';
 
@@ -55,7 +55,7 @@ export const garbageBugs: readonly PlantedBarkfsBug[] = [
     id: 'G4',
     summary: 'a file that is restored and deleted again while its expiry is being committed is removed at once',
     source: 'an earlier version of BarkFS',
-    expectedProperties: [MASTERS_AGREE],
+    expectedProperties: [METADATA_FOLLOWS_LOG],
     needs: ['a slow commit'],
     wrapMetadata: (machine) => ({
       ...machine,

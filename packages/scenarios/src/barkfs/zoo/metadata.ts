@@ -6,6 +6,7 @@ import {
   GARBAGE_DELETED,
   LIVE_CHUNKS_KEPT,
   MASTERS_AGREE,
+  METADATA_FOLLOWS_LOG,
   NAMESPACE_LINEARIZABLE,
   READ_CONTENTS,
   REPLICAS_EQUAL,
@@ -30,7 +31,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     summary: 'the master applies a namespace change again when the client retries it',
     source: 'HDFS-4942',
     // A repeated truncate or rename puts another file in the place of the one that was written.
-    expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, WRITE_WHOLE],
+    expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, METADATA_FOLLOWS_LOG, WRITE_WHOLE],
     needs: ['loss or duplication'],
     // Has no retry cache: forgets the changes of a client when the next request arrives.
     wrapMaster: (master) => ({
@@ -52,6 +53,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
       NAMESPACE_LINEARIZABLE,
       VERSION_MONOTONIC,
       MASTERS_AGREE,
+      METADATA_FOLLOWS_LOG,
       LIVE_CHUNKS_KEPT,
       DURABILITY,
       REDUNDANCY,
@@ -70,7 +72,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     id: 'B05',
     summary: 'a restarted master applies operations again that its checkpoint already contains',
     source: 'HADOOP-1978',
-    expectedProperties: ['raft/index-order', MASTERS_AGREE],
+    expectedProperties: ['raft/index-order', MASTERS_AGREE, METADATA_FOLLOWS_LOG],
     needs: ['snapshots', 'crash'],
     wrapMaster: (master) => ({
       ...master,
@@ -85,7 +87,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     id: 'K1',
     summary: 'checkpoints do not contain the replies to clients, and a retry is applied again',
     source: 'a variant of HDFS-4942',
-    expectedProperties: [MASTERS_AGREE, NAMESPACE_LINEARIZABLE],
+    expectedProperties: [MASTERS_AGREE, METADATA_FOLLOWS_LOG, NAMESPACE_LINEARIZABLE],
     needs: ['snapshots', 'crash or partition'],
     wrapMetadata: (machine) => ({
       ...machine,
@@ -99,7 +101,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     id: 'K2',
     summary: 'after it restores a checkpoint, a master gives new chunks the handles of removed ones',
     source: 'a textbook mutation of GFS §2.6.1',
-    expectedProperties: [MASTERS_AGREE, LIVE_CHUNKS_KEPT, REPLICAS_EQUAL, GARBAGE_DELETED],
+    expectedProperties: [MASTERS_AGREE, METADATA_FOLLOWS_LOG, LIVE_CHUNKS_KEPT, REPLICAS_EQUAL, GARBAGE_DELETED],
     needs: ['snapshots', 'crash or partition'],
     wrapMetadata: (machine) => ({
       ...machine,
@@ -114,7 +116,13 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     summary: 'each master removes expired files by its own clock, without a log entry',
     source: 'HDFS-17137, HDFS-17722',
     // The log may change a chunk that the master has already removed, which throws.
-    expectedProperties: [MASTERS_AGREE, NAMESPACE_LINEARIZABLE, LIVE_CHUNKS_KEPT, 'node/no-exception'],
+    expectedProperties: [
+      MASTERS_AGREE,
+      METADATA_FOLLOWS_LOG,
+      NAMESPACE_LINEARIZABLE,
+      LIVE_CHUNKS_KEPT,
+      'node/no-exception',
+    ],
     needs: [],
     wrapMaster: (master) => ({
       ...master,
@@ -130,7 +138,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     id: 'K4',
     summary: 'a directory that is not empty can be deleted',
     source: 'a textbook mutation of the error table',
-    expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, WRITE_WHOLE, READ_CONTENTS],
+    expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, METADATA_FOLLOWS_LOG, WRITE_WHOLE, READ_CONTENTS],
     needs: [],
     wrapMetadata: (machine) => ({
       ...machine,
@@ -144,7 +152,7 @@ export const metadataBugs: readonly PlantedBarkfsBug[] = [
     id: 'K5',
     summary: 'renaming a directory leaves the files in it behind',
     source: 'a textbook mutation of GFS §4.1',
-    expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, WRITE_WHOLE, READ_CONTENTS],
+    expectedProperties: [NAMESPACE_LINEARIZABLE, MASTERS_AGREE, METADATA_FOLLOWS_LOG, WRITE_WHOLE, READ_CONTENTS],
     needs: [],
     wrapMetadata: (machine) => ({
       ...machine,

@@ -62,7 +62,7 @@ export const replicaBugs: readonly PlantedBarkfsBug[] = [
     id: 'B47',
     summary: 'a secondary appends records at its own end instead of the offset the primary chose',
     source: 'GFS §3.3',
-    expectedProperties: [REPLICA_ORDER, APPEND],
+    expectedProperties: [REPLICA_ORDER, REDUNDANCY],
     needs: ['loss'],
     chunkServerRules: {
       // Shows once the secondary has missed an append, so that its replica is shorter.

@@ -6,6 +6,7 @@ import {
   INTEGRITY,
   LIVE_CHUNKS_KEPT,
   MASTERS_AGREE,
+  METADATA_FOLLOWS_LOG,
   READ_CONTENTS,
   REFERENCES_COUNTED,
   REPLICA_ORDER,
@@ -21,7 +22,7 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
     id: 'B45',
     summary: 'a snapshot does not revoke leases',
     source: 'GFS §3.4',
-    expectedProperties: [MASTERS_AGREE],
+    expectedProperties: [METADATA_FOLLOWS_LOG],
     needs: [],
     wrapMetadata: (machine) => ({
       ...machine,
@@ -37,7 +38,7 @@ export const snapshotBugs: readonly PlantedBarkfsBug[] = [
     id: 'B27',
     summary: 'checkpoints do not contain reference counts, and a chunk is removed while another file has it',
     source: 'a variant of HDDS-8129',
-    expectedProperties: [REFERENCES_COUNTED, MASTERS_AGREE, 'node/no-exception'],
+    expectedProperties: [REFERENCES_COUNTED, MASTERS_AGREE, METADATA_FOLLOWS_LOG, 'node/no-exception'],
     needs: ['crash or partition'],
     wrapMetadata: (machine) => ({
       ...machine,

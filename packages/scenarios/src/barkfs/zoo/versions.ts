@@ -10,6 +10,7 @@ import {
   INTEGRITY,
   LIVE_CHUNKS_KEPT,
   MASTERS_AGREE,
+  METADATA_FOLLOWS_LOG,
   NO_STALE_PARTICIPATION,
   PLACEMENT,
   READ_FRESHNESS,
@@ -93,7 +94,7 @@ export const versionBugs: readonly PlantedBarkfsBug[] = [
     id: 'B49',
     summary: 'the master believes a higher version that a chunk server reports, although its round was abandoned',
     source: 'GFS §4.5',
-    expectedProperties: [READ_FRESHNESS, LIVE_CHUNKS_KEPT, MASTERS_AGREE, NO_STALE_PARTICIPATION],
+    expectedProperties: [READ_FRESHNESS, LIVE_CHUNKS_KEPT, MASTERS_AGREE, METADATA_FOLLOWS_LOG, NO_STALE_PARTICIPATION],
     needs: ['crash or partition'],
     wrapMaster: (master) => ({
       ...master,

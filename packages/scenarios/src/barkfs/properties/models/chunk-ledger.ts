@@ -47,6 +47,8 @@ export interface ChunkLedger {
   members: NodeId[];
   /** Members whose disk has lost the replica since. */
   damaged: NodeId[];
+  /** Whether a primary has appended over an acknowledged record. `acknowledgedData` may then lack that record. */
+  hasOverwrittenRecord: boolean;
 }
 
 export function newLedger(handle: ChunkHandle): ChunkLedger {
@@ -59,6 +61,7 @@ export function newLedger(handle: ChunkHandle): ChunkLedger {
     grantedAtMicros: 0,
     members: [],
     damaged: [],
+    hasOverwrittenRecord: false,
   };
 }
 
@@ -122,7 +125,7 @@ export function addMutation(
   appliedIn: number,
 ): void {
   const order = mutationOrder(version, serial);
-  const position = ledger.mutations.findLastIndex((other) => other.order < order) + 1;
+  const position = ledger.mutations.findLastIndex((other) => other.order <= order) + 1;
   ledger.mutations.splice(position, 0, {
     order,
     kind,
@@ -161,6 +164,24 @@ export function acknowledge(ledger: ChunkLedger, mutation: LedgerMutation, nowMi
 /** Whether a current replica may have this byte: that of the last acknowledged mutation, or of a later one. */
 export function mayShow(ledger: ChunkLedger, position: number, byte: string | undefined): boolean {
   return isFreshEnough(ledger, position, byte, isAcknowledged);
+}
+
+/** Returns an acknowledged write or record with a byte that no copy has. Only a later write may replace a byte. */
+export function findLostMutation(
+  { mutations }: ChunkLedger,
+  copies: readonly ArrayLike<string | undefined>[],
+): { readonly mutation: LedgerMutation; readonly position: number } | undefined {
+  const replaced = new Set<number>();
+  for (const mutation of mutations.toReversed()) {
+    const { kind, offset, data, acknowledged } = mutation;
+    if (kind === 'pad') continue;
+    for (let position = offset; position < offset + data.length; position += 1) {
+      const isKept = replaced.has(position) || copies.some((copy) => copy[position] === data[position - offset]);
+      if (!isKept && acknowledged) return { mutation, position };
+      if (isKept && kind === 'write') replaced.add(position);
+    }
+  }
+  return undefined;
 }
 
 function isAcknowledged({ acknowledged }: LedgerMutation): boolean {

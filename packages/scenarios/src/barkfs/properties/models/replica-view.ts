@@ -4,6 +4,7 @@
  */
 import {
   applyRecord,
+  blockChecksums,
   blocksAreIntact,
   handleOf,
   overlayBytes,
@@ -66,6 +67,13 @@ export function readDurableReplica(view: WorldView, server: NodeId, handle: Chun
 
 export function isIntact({ data, checksums }: ReplicaWithData, options: BarkfsOptions): boolean {
   return blocksAreIntact(data, checksums, options.checksumBlockBytes);
+}
+
+/** Returns the bytes of a replica, with undefined for those of corrupt blocks. */
+export function intactBytes({ data, checksums }: ReplicaWithData, options: BarkfsOptions): (string | undefined)[] {
+  const blockBytes = options.checksumBlockBytes;
+  const areIntact = blockChecksums(data, blockBytes).map((checksum, block) => checksum === checksums[block]);
+  return Array.from(data, (byte, position) => (areIntact[Math.floor(position / blockBytes)] ? byte : undefined));
 }
 
 function cacheOf(disk: Disk): DiskView {
