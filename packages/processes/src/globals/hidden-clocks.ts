@@ -7,7 +7,10 @@ import { createVirtualDate, wallMillis } from './virtual-date.ts';
 
 export type Property = readonly [owner: object, key: string, property: PropertyDescriptor];
 
-/** Also gives each function the name and the length of the one that it replaces. */
+/**
+ * Also gives each function the name and the length of the one that it replaces. If that one allows `new`, as most of
+ * Node's own do, the replacement must not be an arrow function or a method.
+ */
 export function valueProperties(owner: object, values: object): Property[] {
   return Object.entries(values).map(([key, value]) => {
     if (typeof value === 'function') imitate(value, Reflect.get(owner, key));

@@ -8,20 +8,31 @@ interface WaitOptions {
   readonly ref?: boolean;
 }
 
-const setTimeout = (callback: unknown, delayMillis?: number, ...args: unknown[]): Timeout =>
-  currentGuest().timers.setTimer(callback, delayMillis ?? 1, args);
-const setInterval = (callback: unknown, delayMillis?: number, ...args: unknown[]): Timeout => {
+function setTimeout(callback: unknown, delayMillis?: number, ...args: unknown[]): Timeout {
+  return currentGuest().timers.setTimer(callback, delayMillis ?? 1, args);
+}
+
+function setInterval(callback: unknown, delayMillis?: number, ...args: unknown[]): Timeout {
   const { timers, listener } = currentGuest();
   const timer = timers.setTimer(callback, delayMillis ?? 1, args, true);
   listener.onIntervalSet?.(timer);
   return timer;
-};
-const setImmediate = (callback: unknown, ...args: unknown[]): unknown => {
+}
+
+function setImmediate(callback: unknown, ...args: unknown[]): unknown {
   const guest = currentGuest();
   guest.busyLoops.countTurn('immediates');
   return guest.timers.setImmediate(callback, args);
-};
+}
+
 const clear = (timer: unknown): void => currentGuest().timers.clear(timer);
+
+/** Each of the three functions gets a name of its own. */
+function createClear(): typeof clear {
+  return function (timer) {
+    clear(timer);
+  };
+}
 
 /** Resolves when `start` calls back, or rejects if the signal is aborted. */
 function wait<Value>(
@@ -87,9 +98,9 @@ export const TIMER_FUNCTIONS = {
   setTimeout,
   setInterval,
   setImmediate,
-  clearTimeout: (timer: unknown): void => clear(timer),
-  clearInterval: (timer: unknown): void => clear(timer),
-  clearImmediate: (timer: unknown): void => clear(timer),
+  clearTimeout: createClear(),
+  clearInterval: createClear(),
+  clearImmediate: createClear(),
   promises: {
     setTimeout: sleep,
     setImmediate: nextImmediate,

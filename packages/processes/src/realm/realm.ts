@@ -69,11 +69,20 @@ function queueGuestMicrotask(callback: () => void): void {
 }
 
 /** Memory that is not cleared has the data of earlier runs. */
-const { allocUnsafe, allocUnsafeSlow } = Buffer;
-const clearedBuffers = {
-  allocUnsafe: (size: number) => allocUnsafe(size).fill(0),
-  allocUnsafeSlow: (size: number) => allocUnsafeSlow(size).fill(0),
-};
+function clearing(allocate: (size: number) => Buffer): typeof allocate {
+  return function (size) {
+    return allocate(size).fill(0);
+  };
+}
+
+/** `path.resolve` uses it. */
+function cwd(): string {
+  return findCurrentGuest()?.workingDirectory ?? WORKING_DIRECTORY;
+}
+
+function emitWarning(...args: Parameters<Guest['process']['emitWarning']>): void {
+  currentGuest().process.emitWarning(...args);
+}
 
 const { promises: _promises, ...globalTimers } = TIMER_FUNCTIONS;
 
@@ -84,20 +93,12 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   [Error, STACK_TRACES],
   [Math, { random: drawFloat }],
   [performance, { now: () => currentGuest().clock.uptimeMicros / 1_000 }],
-  [Buffer, clearedBuffers],
+  [Buffer, { allocUnsafe: clearing(Buffer.allocUnsafe), allocUnsafeSlow: clearing(Buffer.allocUnsafeSlow) }],
   [globalThis, { structuredClone: cloneInPlace }],
   [Blob.prototype, { stream: streamBlob }],
   [AbortSignal, { any: combineSignals, timeout: abortAfter }],
   [webcrypto, { getRandomValues: fillWithRandomBytes, randomUUID: drawUuid }],
-  [
-    process,
-    {
-      // `path.resolve` uses it.
-      cwd: () => findCurrentGuest()?.workingDirectory ?? WORKING_DIRECTORY,
-      emitWarning: (...args: Parameters<Guest['process']['emitWarning']>) =>
-        currentGuest().process.emitWarning(...args),
-    },
-  ],
+  [process, { cwd, emitWarning }],
   [fileBinding, SIMULATED_FILE_CALLS],
   ...SIMULATED_FILE_JOBS,
   [watchPrototype, SIMULATED_WATCH],
@@ -122,7 +123,7 @@ let allReplacements: readonly Property[] | undefined;
 const LANGUAGE_CLOCKS = languageClocks(globalThis);
 const FIXED_REPLACEMENTS = REPLACEMENTS.flatMap(([owner, members]) => valueProperties(owner, members));
 
-function collectReplacements(): Property[] {
+export function collectReplacements(): Property[] {
   const values = [privateKeyReplacement(), ...languageReplacements(), ...denySharedFunctions()];
   return [
     ...FIXED_REPLACEMENTS,
