@@ -126,6 +126,8 @@ function readSubject(definition: Definition, plan: Plan, rule: Rule, name: strin
       const known = declared.find(name, (settings) => definition.checksFor(settings).countedNames);
       return { sort: 'check', name, known };
     }
+    case 'run/exchanges-end':
+      return { sort: 'group', name, known: declared.groups(name) };
     case 'checks/exist':
     case 'run/complete':
     case 'run/has-events':

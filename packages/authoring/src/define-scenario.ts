@@ -129,7 +129,8 @@ function describe(definition: Definition): Scenario {
     },
     prepare: () => sample().cluster.prepare(),
     learning,
-    draw: (streams, purpose = ALL_CHECKS) => callOptions(locate, () => drawPlan(definition, streams, purpose)),
+    draw: (streams, purpose = ALL_CHECKS) =>
+      callOptions(locate, () => withBusyRoutes(definition, drawPlan(definition, streams, purpose))),
     drawSettings: (streams) => callOptions(locate, () => definition.drawRun(streams)),
     drawWithoutFaults: (streams) => callOptions(locate, () => drawWithoutFaults(definition, streams)),
     get withLiveness() {
@@ -156,6 +157,13 @@ function describe(definition: Definition): Scenario {
   };
   outlines.set(scenario, () => ({ cluster: sample().cluster, localhost }));
   return scenario;
+}
+
+/** The rehearsal stands for all runs only if they have the same settings. */
+function withBusyRoutes(definition: Definition, plan: Plan): Plan {
+  const { faults, options, faultOptions } = definition;
+  if (!faults.isDrawn || (options.settings ?? faultOptions.draw) !== undefined) return plan;
+  return { ...plan, busyRoutes: definition.profile.busyRoutes };
 }
 
 function learn(definition: Definition, scenario: Scenario, hasFaults: boolean): void {

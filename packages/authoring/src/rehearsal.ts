@@ -7,6 +7,7 @@ import {
   MILLISECOND,
   nodeKindOf,
   STATE_MACHINE,
+  usualEndMicros,
   withWrappedHost,
   type Call,
   type Host,
@@ -18,7 +19,7 @@ import {
   type Scenario,
   type TimerId,
 } from '@barksim/sim-core';
-import { OpenRun } from '@barksim/sim-core/internal';
+import { nameRoute, OpenRun } from '@barksim/sim-core/internal';
 import type { Cluster } from './groups.ts';
 import type { ActivityProfile, RehearsedCall } from './swarm/profile.ts';
 
@@ -26,6 +27,8 @@ export const REHEARSAL_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timeout belongs to a call if the caller sets it at most this long before or after the call. */
 const NEAR_MICROS: Micros = 10 * MILLISECOND;
+/** An exchange of this many messages in a row may be much longer in another run. */
+const BUSY_HOPS = 100;
 
 /** The timers that one place in the code sets, or those of one type. */
 interface TimerUse {
@@ -57,7 +60,7 @@ export class Rehearsal extends OpenRun {
 
   /** `addToProbe` returns further methods for the probe of one node of a group. */
   constructor({ scenario, plan, cluster }: RehearsalSetup, addToProbe?: (group: string) => object) {
-    const notes = new Notes(cluster);
+    const notes = new Notes(cluster, () => this);
     const observe = (node: NodeSpec, id: NodeId): NodeSpec =>
       notes.observe(node, cluster.groupOf(id), addToProbe?.(cluster.groupOf(id)));
     const build: Scenario['build'] = () => {
@@ -82,7 +85,12 @@ export class Rehearsal extends OpenRun {
       stateMoments: this.#listStateMoments(),
       readsWallClock: notes.readsWallClock,
       usesNetwork: notes.usesNetwork,
+      busyRoutes: this.busyRoutes,
     };
+  }
+
+  get busyRoutes(): string[] {
+    return [...this.#notes.busyRoutes];
   }
 
   #listStateMoments(): ActivityProfile['stateMoments'] {
@@ -101,7 +109,10 @@ export function rehearse(setup: RehearsalSetup): ActivityProfile {
   try {
     run.boot();
     run.runUntil(setup.untilMicros);
-    return run.profile();
+    const profile = run.profile();
+    // Timers show early, but a loop may start at any time.
+    run.runUntil(usualEndMicros(setup.scenario, setup.plan));
+    return { ...profile, busyRoutes: run.busyRoutes };
   } finally {
     run.dispose();
   }
@@ -110,6 +121,7 @@ export function rehearse(setup: RehearsalSetup): ActivityProfile {
 /** Records the timers, calls and other activity of the nodes. */
 class Notes {
   readonly diskUsers = new Set<string>();
+  readonly busyRoutes = new Set<string>();
   readsWallClock = false;
   usesNetwork = false;
   readonly #timers = new Map<string, TimerUse>();
@@ -117,8 +129,10 @@ class Notes {
   /** For each node, in order. */
   readonly #moments: Moment[][] = [];
   readonly #cluster: Cluster;
+  readonly #run: () => OpenRun;
 
-  constructor(cluster: Cluster) {
+  constructor(cluster: Cluster, run: () => OpenRun) {
+    this.#run = run;
     this.#cluster = cluster;
   }
 
@@ -168,6 +182,8 @@ class Notes {
         this.usesNetwork ||= to !== host.id;
         if (to !== host.id) noteCall?.({ kind: message.type, medium: 'message' });
         host[send](to, message);
+        const { hops, view } = this.#run();
+        if (hops >= BUSY_HOPS) this.busyRoutes.add(nameRoute(view.kindOf(host.id), view.kindOf(to), message.type));
       };
     const wall = (): Micros => {
       this.readsWallClock = true;

@@ -41,3 +41,4 @@ export { announcePreparation, listenToPreparations } from './run/preparations.ts
 export { checkFaults } from './engine/faults/check-fault.ts';
 export { UnknownNameError } from './validation/contract-error.ts';
 export { IncrementalCopier } from './plain-data/incremental-copier.ts';
+export { nameRoute } from './engine/exchanges.ts';

@@ -45,3 +45,4 @@ export {
 export * from './sql/statement.ts';
 export * from './sql/table-access.ts';
 export { textKind } from './text/text.ts';
+export { withoutFrameMask } from './websocket/frames.ts';

@@ -17,6 +17,8 @@ export interface ActivityProfile extends Profile {
   readonly readsWallClock: boolean;
   /** Whether any node has sent a message to another one. */
   readonly usesNetwork: boolean;
+  /** See `Plan.busyRoutes`. */
+  readonly busyRoutes: readonly string[];
 }
 
 /** The calls of one kind that the nodes of one group make. */

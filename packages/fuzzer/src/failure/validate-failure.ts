@@ -55,6 +55,7 @@ const planFields = {
   focus: text,
   sharedSeed: text,
   drawsNoFaults: trueOrFalse,
+  busyRoutes: listOf(text),
   isExplored: trueOrFalse,
   liveness,
   interventions: listOf(interventionProblem),

@@ -1,13 +1,13 @@
 /** Describes processes for the debugger. */
 import path from 'node:path';
 import type { NodeInspector, ProcessStatus } from '@barksim/sim-core';
-import { maskVariable, shownBytes, summarizePacket } from '@barksim/wire';
+import { maskVariable, shownBytes, summarizePacket, withoutFrameMask } from '@barksim/wire';
 import { projectDirectory } from '../current-project.ts';
 import { filesOf } from '../files/named-files.ts';
 import type { GuestTimers } from '../guest/guest-timers.ts';
 import type { Guest } from '../guest/guest.ts';
 import type { Life, ProcessTimer } from '../guest/life.ts';
-import type { Segment } from '../tcp/segment.ts';
+import type { Data, Segment } from '../tcp/segment.ts';
 import type { TcpConnection } from '../tcp/tcp-connection.ts';
 import type { Datagram } from '../udp/udp-stack.ts';
 import type { Machine } from './machine.ts';
@@ -32,6 +32,7 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
       const { bytes } = payload as Partial<Datagram>;
       return bytes?.includes('\0') === true ? describe(payload as Segment | Datagram) : bytes;
     },
+    contentOf: (message) => withoutFrameMask((message as Data | Datagram).bytes),
     isRoutine: ({ type }) => type !== 'data' && type !== 'udp' && type !== 'setTimeout',
     whenSet: (state, timer) =>
       timer.type === 'setTimeout' && !('task' in timer)

@@ -43,6 +43,7 @@ export const SEVERITY_OF_RULE: Readonly<Partial<Record<Rule, Severity>>> = {
   'process/no-cut-response': 'wrong-data',
   'process/no-crash': 'crash',
   'process/no-busy-loop': 'crash',
+  'run/exchanges-end': 'malfunction',
   'process/recovers': 'malfunction',
   'process/no-leak': 'malfunction',
   'process/retries-subside': 'malfunction',

@@ -150,6 +150,8 @@ export interface NodeInspector<State = any> {
   describe?(payload: Typed): string;
   /** Returns the whole text that a message carries, or undefined if it has none. */
   textOf?(payload: Typed): string | undefined;
+  /** Returns what a message carries, without the parts that the transport changes each time. */
+  contentOf?(message: Typed): unknown;
   /** Whether a message or timer only belongs to the transport or the system, such as an acknowledgement. */
   isRoutine?(payload: Typed): boolean;
   /**

@@ -29,6 +29,8 @@ class Entry {
   code = 0;
   ticket = 0;
   payload: unknown = undefined;
+  origin = 0;
+  hops = 0;
 }
 
 export class EventQueue {
@@ -53,6 +55,16 @@ export class EventQueue {
   /** Identifies a timer, sync or job. If it is no longer the current one, the entry is dead. */
   ticket = 0;
   payload: unknown = undefined;
+  /** The event from which the entry follows without a timer, or 0 for the boot. New entries inherit it. */
+  origin = 0;
+  /** The number of messages in a row that lead from `origin` to the entry. New entries inherit it. */
+  hops = 0;
+
+  /** Makes the event the origin of the entries that it adds. */
+  startExchange(eventIndex: number): void {
+    this.origin = eventIndex;
+    this.hops = 0;
+  }
 
   /** Whether the earliest entry is due at or before the time. */
   isDueBy(time: Micros): boolean {
@@ -81,6 +93,8 @@ export class EventQueue {
     entry.code = code;
     entry.ticket = ticket;
     entry.payload = payload;
+    entry.origin = this.origin;
+    entry.hops = this.hops;
     // The sequence number wraps around after 2^32 entries. The queue never contains two entries that far apart.
     this.#sequence = (this.#sequence + 1) >>> 0;
     this.#insert(entry);
@@ -115,6 +129,8 @@ export class EventQueue {
     this.code = entry.code;
     this.ticket = entry.ticket;
     this.payload = entry.payload;
+    this.origin = entry.origin;
+    this.hops = entry.hops;
     this.size -= 1;
     this.#first = entry.next ?? this.#takeFromHeap();
     entry.payload = undefined;
@@ -174,9 +190,9 @@ export class EventQueue {
     const entries = [...this.#heap];
     for (let entry = this.#first; entry !== null; entry = entry.next) entries.push(entry);
     return entries
-      .map(({ time, tie, sequence, kind, node, source, code, ticket, payload }) => {
+      .map(({ time, tie, sequence, kind, node, source, code, ticket, payload, origin, hops }) => {
         const order = tie * TWO_TO_32 + sequence;
-        return { time, order, kind, node, source, code, ticket, payload };
+        return { time, order, kind, node, source, code, ticket, payload, origin, hops };
       })
       .sort((a, b) => a.time - b.time || a.order - b.order);
   }
@@ -190,7 +206,9 @@ export class EventQueue {
     this.#first = null;
     this.#heap = [];
     this.#heapMicros = Infinity;
-    for (const { time, order, kind, node, source, code, ticket, payload } of saved.entries) {
+    for (const { time, order, kind, node, source, code, ticket, payload, origin, hops } of saved.entries) {
+      this.origin = origin;
+      this.hops = hops;
       this.#sequence = order >>> 0;
       this.push(time, Math.floor(order / TWO_TO_32), kind, node, source, code, ticket, payload);
     }
@@ -213,4 +231,6 @@ export interface QueueEntry {
   readonly code: number;
   readonly ticket: number;
   readonly payload: unknown;
+  readonly origin: number;
+  readonly hops: number;
 }

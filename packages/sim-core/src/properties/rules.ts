@@ -11,6 +11,7 @@ export const RULES = [
   'faults/take-effect',
   'run/has-events',
   'run/complete',
+  'run/exchanges-end',
 ] as const;
 
 // oxlint-disable-next-line typescript/no-redundant-type-constituents -- empty until another package adds to it

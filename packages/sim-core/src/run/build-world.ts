@@ -59,8 +59,8 @@ export class WorldSource {
   /** Returns a new world at time 0, in which no node has booted. Throws ScenarioError if the plan does not fit its nodes. */
   create(options: WorldOptions = {}): World {
     if (options.strict === true) trapModules();
-    const { faults, triggers, liveness, reseed, tapes, focus, sharedSeed: seed = this.seed } = this.plan;
-    const { accept, failOnWarnings } = this.scenario;
+    const { faults, triggers, liveness, reseed, tapes, focus, busyRoutes, sharedSeed: seed = this.seed } = this.plan;
+    const { accept, failOnWarnings, disabledRules } = this.scenario;
     const severities = this.scenario.extension?.severities;
     const interventions = this.#interventions;
     const fromPlan = {
@@ -72,6 +72,7 @@ export class WorldSource {
       shortOvertime: this.#shortOvertime,
       createMask: this.scenario.createMask,
       learnedSecrets: this.#learnedSecrets,
+      exchanges: { busyRoutes, disabledRules, endMicros: usualEndMicros(this.scenario, this.plan) },
       findings: { accept, failOnWarnings, focus, severities, endsAt: this.#shortOvertime?.violation.title },
     };
     const all = { ...options, ...fromPlan };

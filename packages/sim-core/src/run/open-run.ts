@@ -60,6 +60,11 @@ export class OpenRun {
     return this.#world.eventCount;
   }
 
+  /** The number of messages in a row that have led to the current event. */
+  get hops(): number {
+    return this.#world.queue.hops;
+  }
+
   get extraWork(): RunReport['extraWork'] {
     return Math.ceil(this.#world.tally.extraWork);
   }

@@ -46,6 +46,11 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly faultsEndMicros?: Micros;
   /** The title of the violation that the run reports first, if it has several. It does not change the run. */
   readonly focus?: string;
+  /**
+   * The messages that belong to long exchanges even without faults, such as `follower>leader fetch`. Absent if no
+   * rehearsal stands for the run. For the rule `run/exchanges-end`.
+   */
+  readonly busyRoutes?: readonly string[];
   /** Set for the seed `no-faults`. */
   readonly drawsNoFaults?: boolean;
   /**

@@ -2,6 +2,7 @@
  * Checkpoints: the complete state of a world, as plain data. A checkpoint can be loaded any number of times, into new
  * worlds of the same run.
  */
+import type { ExchangeState } from '../engine/exchanges.ts';
 import type { FaultSave } from '../engine/faults/fault-controller.ts';
 import type { HistorySave } from '../history/history.ts';
 import type { InterventionSave } from '../interventions/intervention-controller.ts';
@@ -31,6 +32,8 @@ export interface Checkpoint {
   readonly firstViolation: Violation | null;
   readonly observer: unknown;
   readonly overtime: OvertimeState;
+  readonly exchanges: ExchangeState;
+  readonly nextWatchedEvent: number;
   readonly liveness: LivenessSave | undefined;
   readonly interventions: InterventionSave | undefined;
 }
@@ -53,6 +56,8 @@ export function saveWorld(world: World): Checkpoint {
     firstViolation: world.firstViolation,
     observer: world.saveObserver(),
     overtime: world.overtime.state,
+    exchanges: world.exchanges.state,
+    nextWatchedEvent: world.nextWatchedEvent,
     liveness: world.liveness?.save(),
     interventions: world.interventions?.save(),
   });
@@ -78,6 +83,8 @@ export function loadWorld(world: World, checkpoint: Checkpoint): void {
   world.firstViolation = saved.firstViolation;
   world.loadObserver(saved.observer);
   world.overtime.load(saved.overtime);
+  world.exchanges.state = saved.exchanges;
+  world.nextWatchedEvent = saved.nextWatchedEvent;
   if (saved.liveness !== undefined) world.liveness?.load(saved.liveness);
   if (saved.interventions !== undefined) world.interventions?.load(saved.interventions);
 }

@@ -46,7 +46,7 @@ describe('a runaway', () => {
       100,
       10_000,
     );
-    const [violation] = runSeed(avalanche, '1').violations;
+    const [violation] = runSeed({ ...avalanche, disabledRules: ['run/exchanges-end'] }, '1').violations;
     expect(violation).toMatchObject({
       property: 'run/no-runaway',
       expected: expect.stringMatching(/^at most 1000000 /),

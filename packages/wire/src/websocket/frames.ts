@@ -36,3 +36,10 @@ export function unmask({ mask, payload }: Frame): string {
   if (mask === '') return payload;
   return payload.replace(/[^]/g, (byte, at) => String.fromCharCode(byte.charCodeAt(0) ^ mask.charCodeAt(at % 4)));
 }
+
+/** Returns the payload if the bytes are exactly one masked frame of text or binary data, or else the bytes. */
+export function withoutFrameMask(bytes: string): string {
+  return /^[\x81\x82][\x80-\xff]/.test(bytes) && findFrameEnd(bytes, 0) === bytes.length
+    ? unmask(readFrame(bytes))
+    : bytes;
+}

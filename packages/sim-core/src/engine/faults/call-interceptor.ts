@@ -138,6 +138,7 @@ export class CallInterceptor {
     this.#resolve(chosen, call);
     const { position, previousMicros } = chosen;
     this.affectedCalls.push({ position, node: node.id, atMicros: this.#world.nowMicros, previousMicros });
+    this.#world.exchanges.noteFault('call-fault', this.#durationOf(position));
     return position;
   }
 

@@ -147,6 +147,7 @@ export class FaultController {
     }
     this.faults[position] = fault;
     this.fired.push(position);
+    if (fault.kind !== 'call-fault') this.#world.exchanges.noteFault(fault.kind);
     this.#effectsAtStart[position] = this.#world.effectsOf(fault.kind);
     this.#world.sometimes(`fault/${fault.kind}`);
     const nodes = this.#nodesOf(fault);

@@ -1,0 +1,90 @@
+import { learnAndDraw, runSeed, SECOND, Timeline, type Fault, type Scenario } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../test-kit.ts';
+import { defineScenario, program, type Node } from '../src/index.ts';
+
+interface Sync {
+  readonly type: 'sync';
+  readonly offset: number;
+}
+
+/** Returns the offsets to reply with. */
+type Reply = (offset: number, state: { count: number }) => number[];
+
+const CRASH: Fault = { kind: 'crash', nodes: [0], at: 100_000, until: 200_000 };
+const echo: Reply = (offset) => [offset];
+
+/** A node starts an exchange when it restarts, or at each boot. */
+function scenarioWith(reply: Reply, options: object = {}, startsAlways = false): Scenario {
+  const peer = program({
+    start(node: Node<Sync>) {
+      if (startsAlways || node.clock.monotonic() > 0) node.send(node.peers, { type: 'sync', offset: 0 });
+      return { count: 0 };
+    },
+    on: {
+      sync(state, message, from, node) {
+        for (const offset of reply(message.offset, state)) node.send(from, { type: 'sync', offset });
+      },
+    },
+  });
+  return defineScenario({ name: 'sync', nodes: { peer: [2, peer] }, faults: ['crash'], duration: '1s', ...options });
+}
+
+function planOf(scenario: Scenario, faults = [CRASH]) {
+  return { plan: { ...learnAndDraw(scenario, '0'), faults, triggers: [] } };
+}
+
+const run = (scenario: Scenario, faults?: Fault[]) => runSeed(scenario, '0', planOf(scenario, faults));
+
+describe('an exchange that never ends', () => {
+  it('is a violation that names the nodes and its start', () => {
+    const [violation] = run(scenarioWith(echo)).violations;
+    expect(violation).toMatchObject({ property: 'run/exchanges-end', nodes: ['peer1', 'peer2'], evidence: 2 });
+    expect(violation!.seen).toContain('goes back to event 2, after the crash at 0.1');
+  });
+
+  it('has the same verdict from a checkpoint', () => {
+    const scenario = scenarioWith(echo);
+    const timeline = new Timeline(scenario, '0', { ...planOf(scenario), checkpointEvery: 500 });
+    expect(timeline.checkpointBefore(timeline.totalEvents)).toBeGreaterThan(0);
+    const world = timeline.worldAt(timeline.totalEvents);
+    world.runUntil(SECOND);
+    world.finish();
+    expect(world.firstViolation?.seen).toBe(run(scenario).violations[0]!.seen);
+  });
+
+  it('is a warning if the settings of the rehearsal may differ', () => {
+    const report = run(scenarioWith(echo, { settings: () => ({}) }));
+    expect(report).toMatchObject({ violations: [], remarks: [{ kind: 'warning' }] });
+  });
+
+  it.each([
+    { disable: ['run/exchanges-end:peer'] },
+    { accept: { 'run/exchanges-end: messages of * never stop': 'known' } },
+  ])('passes with the rules %j', (rules) => expect(run(scenarioWith(echo, { rules })).violations).toEqual([]));
+
+  it('ends the run if it multiplies', SLOW, () => {
+    expect(run(scenarioWith(() => [0, 0])).violations[0]!.seen).toContain('they multiply');
+  });
+});
+
+describe('a long exchange passes', () => {
+  const count: Reply = (offset, state) => {
+    state.count += 1;
+    return [offset];
+  };
+
+  it.each([
+    ['its messages change', scenarioWith((offset) => [offset + 1])],
+    ['it changes a state', scenarioWith(count)],
+    ['it also runs without faults', scenarioWith(echo, {}, true)],
+  ])('if %s', (_, scenario) => {
+    const { violations, remarks, events } = run(scenario);
+    expect([...violations, ...remarks]).toEqual([]);
+    expect(events).toBeGreaterThan(1_000);
+  });
+
+  it('if it ends before the run does', () => {
+    expect(run(scenarioWith(echo), [CRASH, { kind: 'crash', nodes: [1], at: 990_000 }]).violations).toEqual([]);
+  });
+});
