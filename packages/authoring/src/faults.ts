@@ -30,7 +30,7 @@ import type { Role } from './node-view.ts';
 import type { PerRun } from './per-run.ts';
 import type { ActivityProfile } from './swarm/profile.ts';
 import { CallAimer, type AimOptions } from './swarm/aim-at-calls.ts';
-import { DEFAULT_FAULTS } from './swarm/default-faults.ts';
+import { DATAGRAM_FAULTS, DEFAULT_FAULTS } from './swarm/default-faults.ts';
 import { drawSwarmFaults, type DrawFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
 import { drawFailovers, FAILOVER_KINDS, failoverMicrosFor } from './swarm/failovers.ts';
 import { findUnsupportedTarget, supportsFault } from './swarm/fault-support.ts';
@@ -424,8 +424,9 @@ export class FaultPlan {
   #exceptionFor(definition: FaultDefinition, targets: FaultTargets, profile: ActivityProfile): SwarmException | false {
     const { servers, groups, versions, hasCapacity } = targets;
     const kind = definition.kind as FaultKind;
-    if (!this.draws(kind) || (this.isDefault && this.#extension()?.steering.isInSwarms(kind, targets) === false))
-      return false;
+    const isForDatagrams = this.isDefault && profile.sendsOnlyDatagrams && DATAGRAM_FAULTS.includes(kind);
+    const isDrawn = isForDatagrams ? !this.#except.includes(kind) : this.draws(kind);
+    if (!isDrawn || (this.isDefault && this.#extension()?.steering.isInSwarms(kind, targets) === false)) return false;
     const supporting = servers.filter((id) => supportsFault(targets, id, kind));
     if (supporting.length === 0) return false;
     const writers = profile.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => supporting.includes(id));

@@ -85,6 +85,7 @@ export class Rehearsal extends OpenRun {
       stateMoments: this.#listStateMoments(),
       readsWallClock: notes.readsWallClock,
       usesNetwork: notes.usesNetwork,
+      sendsOnlyDatagrams: notes.usesSockets && !notes.opensConnections,
       busyRoutes: this.busyRoutes,
     };
   }
@@ -124,6 +125,8 @@ class Notes {
   readonly busyRoutes = new Set<string>();
   readsWallClock = false;
   usesNetwork = false;
+  usesSockets = false;
+  opensConnections = false;
   readonly #timers = new Map<string, TimerUse>();
   readonly #calls = new Map<string, Omit<RehearsedCall, 'timeouts'> & { readonly times: Micros[] }>();
   /** For each node, in order. */
@@ -176,10 +179,13 @@ class Notes {
   }
 
   #observeUse(host: Host, noteCall: ((call: Call) => void) | undefined): Partial<Host> {
+    const { handshakeType } = this.#cluster.nodeKinds[host.id]!;
     const observed =
       (send: 'send' | 'sendWhenDurable'): Host['send'] =>
       (to, message) => {
         this.usesNetwork ||= to !== host.id;
+        this.usesSockets ||= to !== host.id && handshakeType !== undefined;
+        this.opensConnections ||= message.type === handshakeType;
         if (to !== host.id) noteCall?.({ kind: message.type, medium: 'message' });
         host[send](to, message);
         const { hops, view } = this.#run();

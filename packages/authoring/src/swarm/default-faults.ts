@@ -15,3 +15,6 @@ export const DEFAULT_FAULTS: readonly FaultKind[] = [
   'start-date',
   'call-fault',
 ];
+
+/** TCP hides these from a program, so they are common faults only for processes that do without it. */
+export const DATAGRAM_FAULTS: readonly FaultKind[] = ['loss', 'duplication', 'reorder'];

@@ -8,10 +8,11 @@ const OF_WALL_CLOCKS: readonly FaultKind[] = ['clock-step', 'clock-slew', 'leap-
 /** `writers` are the servers that use their disks. */
 export function isFutile(
   { kind, family, needs }: FaultDefinition,
-  { usesNetwork, readsWallClock }: ActivityProfile,
+  { usesNetwork, sendsOnlyDatagrams, readsWallClock }: ActivityProfile,
   writers: readonly NodeId[],
 ): boolean {
   if (family === 'disks') return writers.length === 0;
+  if (sendsOnlyDatagrams && (needs === 'connections' || kind === 'dual-stack')) return true;
   if (family === 'links' || family === 'partitions' || needs === 'connections') return !usesNetwork;
   return OF_WALL_CLOCKS.includes(kind as FaultKind) && !readsWallClock;
 }

@@ -17,6 +17,8 @@ export interface ActivityProfile extends Profile {
   readonly readsWallClock: boolean;
   /** Whether any node has sent a message to another one. */
   readonly usesNetwork: boolean;
+  /** Whether processes have talked to each other, and none has opened a connection. */
+  readonly sendsOnlyDatagrams: boolean;
   /** See `Plan.busyRoutes`. */
   readonly busyRoutes: readonly string[];
 }

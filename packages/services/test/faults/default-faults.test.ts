@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
-import { callFromEventLoop, learnAndDraw, targetsOf, type NodeId } from '@barksim/sim-core';
+import { callFromEventLoop, learnAndDraw, targetsOf, type Fault, type NodeId } from '@barksim/sim-core';
 import { stub } from '../../src/index.ts';
 import { processOf } from '../support/run-programs.ts';
 
@@ -14,13 +14,19 @@ const caller = (host: string) =>
 const shop = processOf('shop', serve(call('store')));
 const store = processOf('store', serve(''));
 
-/** Returns the names of the nodes that crash in any of some seeds. */
-async function crashed(nodes: Parameters<typeof defineScenario>[0]['nodes'], on?: string[]): Promise<string[]> {
+type Nodes = Parameters<typeof defineScenario>[0]['nodes'];
+
+async function faultsOf(nodes: Nodes, on?: string[]): Promise<Fault[]> {
   const scenario = defineScenario({ name: 'shop', nodes, duration: '2s', ...(on && { faults: { on } }) });
   const plans = await callFromEventLoop(() =>
     Array.from({ length: 50 }, (_, seed) => learnAndDraw(scenario, String(seed))),
   );
-  const targets = plans.flatMap(({ faults }) => faults.filter(({ kind }) => kind === 'crash').flatMap(targetsOf));
+  return plans.flatMap(({ faults }) => faults);
+}
+
+/** Returns the names of the nodes that crash in any of some seeds. */
+async function crashed(nodes: Nodes, on?: string[]): Promise<string[]> {
+  const targets = (await faultsOf(nodes, on)).filter(({ kind }) => kind === 'crash').flatMap(targetsOf);
   return Object.keys(nodes).filter((_, id: NodeId) => targets.includes(id));
 }
 
@@ -34,4 +40,21 @@ it('crashes no stub', async () => {
 
 it('crashes the groups that the scenario names', async () => {
   expect(await crashed({ shop, store, buyer: caller('shop') }, ['store'])).toEqual(['store']);
+});
+
+it('draws faults of datagrams instead of those of connections if all traffic is UDP', async () => {
+  const ofConnections = ['connection-reset', 'dual-stack', 'no-keep-alive', 'refused-connections', 'slow-reader'];
+  const ofDatagrams = ['duplication', 'loss', 'reorder'];
+  const peer = processOf(
+    'peer',
+    `import dgram from 'node:dgram';
+    const socket = dgram.createSocket('udp4').bind(7);
+    setInterval(() => socket.send('ping', 7, 'peer1'), 500);`,
+  );
+  const drawnFor = async (nodes: Nodes): Promise<string[]> => {
+    const kinds = new Set<string>((await faultsOf(nodes)).map(({ kind }) => kind));
+    return [...ofConnections, ...ofDatagrams].filter((kind) => kinds.has(kind));
+  };
+  expect(await drawnFor({ peer: [2, peer] })).toEqual(ofDatagrams);
+  expect(await drawnFor({ peer: [2, peer], store, buyer: caller('store') })).toEqual(ofConnections);
 });
