@@ -64,7 +64,8 @@ const createServer = (isCurrent = (view: number, mine?: number) => view === mine
       report({ view, readyFor, store }, node) {
         if (view?.primary === node.id && view.backup !== null)
           node.sendWhenDurable(view.backup, { type: 'copy', view: view.number, store, client: node.id, answer: null });
-        node.send(node.find('monitor'), { type: 'alive', readyFor });
+        // A backup is ready only once its copy is on disk.
+        node.sendWhenDurable(node.find('monitor'), { type: 'alive', readyFor });
         node.after('20ms', 'report');
       },
     },
