@@ -18,8 +18,9 @@ const LEAST_SHARE = 1 / 50;
 const MIN_BLOCKED_MILLIS = 1_000;
 /** Checks that follow each other within this time become rarer. */
 const QUICK_MILLIS = 2;
-/** Runs that start within this time share their first reading. */
+/** A reading is reused for this long. A run's first one may be older, by this share of its limit. */
 const FRESH_MILLIS = 10;
+const STALE_SHARE = 1 / 200;
 
 /** Guards and realms replace the method of the object, and not that of its class. */
 export const wallMillis: () => number = Object.getPrototypeOf(performance).now.bind(performance);
@@ -91,9 +92,9 @@ let thread: number | undefined;
 let last = { atMillis: -Infinity, readMillis: 0 };
 
 /** Returns the processor time of this thread and of its running servers, in milliseconds. */
-export function readOwnTime(): number {
+export function readOwnTime(maxAgeMillis = FRESH_MILLIS): number {
   const atMillis = wallMillis();
-  if (atMillis - last.atMillis >= FRESH_MILLIS)
+  if (atMillis - last.atMillis >= maxAgeMillis)
     last = { atMillis, readMillis: withRealFiles(() => processorMillisOf((thread ??= findSystemThread()))) };
   return last.readMillis;
 }
@@ -107,7 +108,7 @@ export class TimeLimit {
 
   constructor(limitMillis: number) {
     this.#limitMillis = limitMillis;
-    this.#meter = new TimeMeter(limitMillis, readOwnTime());
+    this.#meter = new TimeMeter(limitMillis, readOwnTime(FRESH_MILLIS + STALE_SHARE * limitMillis));
   }
 
   /** The processor time up to the last reading. */
