@@ -27,6 +27,7 @@ jobs:
           - real-servers
           - published-bugs
           - applications
+          - harm-zoo
           - zoo
           - protocol-zoo
           - service-zoo

@@ -69,9 +69,8 @@ export class SpecBuilder {
     const exposed = hasExposed ? new ExposedValues(cluster, !hasDrawnFaults, definition.locate) : undefined;
     const listed = plan.watchesFields === true ? watchFields(declared, (node) => cluster.groupOf(node)) : declared;
     const checkers: Checker[] = [
-      ...[...listed, ...definition.builtInChecksOf(cluster).checkers].filter(
-        ({ harms = {} }) => plan.onlyHarm !== true || Object.keys(harms).length > 0,
-      ),
+      ...listed,
+      ...definition.builtInChecksOf(cluster).checkers,
       ...(exposed ? [exposed] : []),
     ];
     const checked: CheckedRun = {

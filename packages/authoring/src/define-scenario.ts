@@ -18,10 +18,11 @@ import { declareOrigins, Mask } from '@barksim/wire';
 import { SpecBuilder } from './build-spec.ts';
 import type { RunRules } from './checks/property.ts';
 import { ALL_CHECKS, Definition, type Sample } from './definition.ts';
-import { drawPlan, drawWithoutFaults, withLiveness } from './draw-plan.ts';
+import { drawPlan, drawWithoutFaults, withLiveness } from './plans/draw-plan.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
 import type { Cluster, Groups } from './groups.ts';
 import { REHEARSAL_SEED, rehearse, type RehearsalSetup } from './rehearsal.ts';
+import { allowsBranches, roundScopeOf } from './plans/round-scope.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplifications.ts';
 
@@ -129,10 +130,13 @@ function describe(definition: Definition): Scenario {
     },
     prepare: () => sample().cluster.prepare(),
     learning,
-    draw: (streams, purpose = ALL_CHECKS) =>
-      callOptions(locate, () => withBusyRoutes(definition, drawPlan(definition, streams, purpose))),
+    draw: (streams, purpose = ALL_CHECKS) => callOptions(locate, () => drawPlan(definition, streams, purpose)),
     drawSettings: (streams) => callOptions(locate, () => definition.drawRun(streams)),
     drawWithoutFaults: (streams) => callOptions(locate, () => drawWithoutFaults(definition, streams)),
+    roundScopeOf(plan) {
+      learning.learn();
+      return allowsBranches(definition) ? roundScopeOf(definition, plan) : undefined;
+    },
     get withLiveness() {
       return sample().checks.phase && addPhase;
     },
@@ -157,13 +161,6 @@ function describe(definition: Definition): Scenario {
   };
   outlines.set(scenario, () => ({ cluster: sample().cluster, localhost }));
   return scenario;
-}
-
-/** The rehearsal stands for all runs only if they have the same settings. */
-function withBusyRoutes(definition: Definition, plan: Plan): Plan {
-  const { faults, options, faultOptions } = definition;
-  if (!faults.isDrawn || (options.settings ?? faultOptions.draw) !== undefined) return plan;
-  return { ...plan, busyRoutes: definition.profile.busyRoutes };
 }
 
 function learn(definition: Definition, scenario: Scenario, hasFaults: boolean): void {

@@ -207,7 +207,7 @@ export class Definition {
     return 'defaults' in network ? network : { defaults: { ...QUIET_LINK, ...network } };
   }
 
-  /** Null if faults never end. A plan cannot bring a fixed end forward if one of its checks needs the whole run. */
+  /** Null if faults never end. A plan cannot bring the end forward if one of its checks needs the whole run. */
   faultsEndOf({
     settings,
     faultsEndMicros,
@@ -218,7 +218,7 @@ export class Definition {
       const end = forRun(until, settings);
       return typeof end === 'string' ? toMicros(end, '`faults.until`') : end;
     }
-    if (this.driver !== undefined || typeof until === 'function') return faultsEndMicros;
+    if (this.driver !== undefined) return faultsEndMicros;
     const keepsEnd = this.checksFor(settings).checkers.some(
       ({ needsWholeRun = false, harms = {} }) => needsWholeRun && (onlyHarm !== true || Object.keys(harms).length > 0),
     );

@@ -305,7 +305,7 @@ export class FaultPlan {
   }
 
   /** Returns the nodes that the faults affect. */
-  targetsIn(cluster: Cluster): ReturnType<Cluster['faultTargets']> {
+  targetsIn(cluster: Cluster): ReturnType<Cluster['faultTargets']> & Pick<FaultTargets, 'peers'> {
     const on = this.on ?? (this.isDefault ? cluster.serverGroups : undefined);
     return { ...cluster.faultTargets(on), ...this.#extension()?.steering.findTargets(cluster) };
   }
@@ -318,7 +318,7 @@ export class FaultPlan {
     return (areBlackBoxes === true ? mixOfBlackBoxes : mixOf)(seed, hasFailovers);
   }
 
-  /** Whether a seed has a turn in the rounds of faults that aim at calls. */
+  /** Whether a seed has faults that aim at calls. */
   hasAims(seed: string, targets: FaultTargets): boolean {
     return this.draws('call-fault') && 'turn' in this.mixOf(seed, targets);
   }

@@ -304,12 +304,6 @@ export class Cluster {
     return this.#groups.filter(({ program }) => isReadyMadeClient(program)).flatMap(({ ids }) => ids);
   }
 
-  /** The types of the messages that the programs of these nodes handle. */
-  messageTypesOf(nodes: readonly NodeId[]): string[] {
-    const groups = this.#groups.filter(({ ids }) => ids.some((id) => nodes.includes(id)));
-    return [...new Set(groups.flatMap(({ program }) => messageTypesOf(program)))];
-  }
-
   /** Whether clients record operations. */
   get hasClients(): boolean {
     return this.#groups.some(({ program }) => isClient(program));

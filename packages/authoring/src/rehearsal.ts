@@ -3,10 +3,8 @@
  * what they use. Faults aim at these. It depends only on the code, so all shards get the same profile.
  */
 import {
-  listStateMoments,
   MILLISECOND,
   nodeKindOf,
-  STATE_MACHINE,
   usualEndMicros,
   withWrappedHost,
   type Call,
@@ -56,7 +54,6 @@ export interface RehearsalSetup {
 /** A run that has none of the scenario's checks. */
 export class Rehearsal extends OpenRun {
   readonly #notes: Notes;
-  readonly #cluster: Cluster;
 
   /** `addToProbe` returns further methods for the probe of one node of a group. */
   constructor({ scenario, plan, cluster }: RehearsalSetup, addToProbe?: (group: string) => object) {
@@ -69,7 +66,6 @@ export class Rehearsal extends OpenRun {
     };
     super({ ...scenario, build }, REHEARSAL_SEED, plan);
     this.#notes = notes;
-    this.#cluster = cluster;
   }
 
   /** Returns what the run has shown so far. */
@@ -82,25 +78,16 @@ export class Rehearsal extends OpenRun {
       timers: notes.timers(),
       calls: notes.calls(),
       diskUsers: [...notes.diskUsers],
-      stateMoments: this.#listStateMoments(),
       readsWallClock: notes.readsWallClock,
       usesNetwork: notes.usesNetwork,
-      sendsOnlyDatagrams: notes.usesSockets && !notes.opensConnections,
+      sendsOnlyDatagrams: notes.contacts.size > 0 && !notes.opensConnections,
+      contacts: [...notes.contacts.values()],
       busyRoutes: this.busyRoutes,
     };
   }
 
   get busyRoutes(): string[] {
     return [...this.#notes.busyRoutes];
-  }
-
-  #listStateMoments(): ActivityProfile['stateMoments'] {
-    const { roster, nodeKinds } = this.#cluster;
-    const momentsOf = (id: NodeId): string[] =>
-      nodeKinds[id] === STATE_MACHINE ? listStateMoments(this.view.stateOf(id)) : [];
-    return Object.fromEntries(
-      Object.entries(roster.groups).map(([group, ids]) => [group, [...new Set(ids.flatMap(momentsOf))]]),
-    );
   }
 }
 
@@ -125,7 +112,7 @@ class Notes {
   readonly busyRoutes = new Set<string>();
   readsWallClock = false;
   usesNetwork = false;
-  usesSockets = false;
+  readonly contacts = new Map<string, readonly [string, string]>();
   opensConnections = false;
   readonly #timers = new Map<string, TimerUse>();
   readonly #calls = new Map<string, Omit<RehearsedCall, 'timeouts'> & { readonly times: Micros[] }>();
@@ -179,17 +166,18 @@ class Notes {
   }
 
   #observeUse(host: Host, noteCall: ((call: Call) => void) | undefined): Partial<Host> {
-    const { handshakeType } = this.#cluster.nodeKinds[host.id]!;
+    const { handshakeType, datagramType } = this.#cluster.nodeKinds[host.id]!;
     const observed =
       (send: 'send' | 'sendWhenDurable'): Host['send'] =>
       (to, message) => {
         this.usesNetwork ||= to !== host.id;
-        this.usesSockets ||= to !== host.id && handshakeType !== undefined;
+        const isContact = message.type === handshakeType || message.type === datagramType;
+        if (isContact && to !== host.id) this.#noteContact(this.#cluster.groupOf(host.id), this.#cluster.groupOf(to));
         this.opensConnections ||= message.type === handshakeType;
         if (to !== host.id) noteCall?.({ kind: message.type, medium: 'message' });
         host[send](to, message);
         const { hops, view } = this.#run();
-        if (hops >= BUSY_HOPS) this.busyRoutes.add(nameRoute(view.kindOf(host.id), view.kindOf(to), message.type));
+        if (hops >= BUSY_HOPS) this.busyRoutes.add(nameRoute(view.kindOf(host.id), message.type));
       };
     const wall = (): Micros => {
       this.readsWallClock = true;
@@ -200,6 +188,10 @@ class Notes {
       sendWhenDurable: observed('sendWhenDurable'),
       clock: { wall, monotonic: () => host.clock.monotonic() },
     };
+  }
+
+  #noteContact(from: string, to: string): void {
+    this.contacts.set(`${from} ${to}`, [from, to]);
   }
 
   timers(): Micros[] {

@@ -31,7 +31,8 @@ function scenarioWith(reply: Reply, options: object = {}, startsAlways = false):
 }
 
 function planOf(scenario: Scenario, faults = [CRASH]) {
-  return { plan: { ...learnAndDraw(scenario, '0'), faults, triggers: [] } };
+  const { rounds: _rounds, ...plan } = learnAndDraw(scenario, '0');
+  return { plan: { ...plan, faults } };
 }
 
 const run = (scenario: Scenario, faults?: Fault[]) => runSeed(scenario, '0', planOf(scenario, faults));
@@ -55,6 +56,20 @@ describe('an exchange that never ends', () => {
 
   it('is a warning if the settings of the rehearsal may differ', () => {
     const report = run(scenarioWith(echo, { settings: () => ({}) }));
+    expect(report).toMatchObject({ violations: [], remarks: [{ kind: 'warning' }] });
+  });
+
+  it('is a warning if a timer might still end it', () => {
+    const peer = program({
+      start(node: Node<{ type: 'poll' }>) {
+        node.after('5s', 'stop');
+        if (node.clock.monotonic() > 0) node.send(node.peers, { type: 'poll' });
+        return {};
+      },
+      timers: { stop() {} },
+      on: { poll: (_state, message, from, node) => node.send(from, message) },
+    });
+    const report = run(scenarioWith(echo, { nodes: { peer: [2, peer] } }));
     expect(report).toMatchObject({ violations: [], remarks: [{ kind: 'warning' }] });
   });
 

@@ -1,5 +1,5 @@
 /** Rules and harm, and clients that hide no loss. */
-import { learnAndDraw, runSeed, type Scenario } from '@barksim/sim-core';
+import { learnAndDraw, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import {
   always,
@@ -11,6 +11,7 @@ import {
   type Check,
   type Node,
 } from '../src/index.ts';
+import { raftKit } from '../src/raft/raft-kit.ts';
 import type { Message } from './support.ts';
 
 const client = storeClients<Message>({
@@ -60,12 +61,43 @@ describe('ready-made clients', () => {
   });
 });
 
+it("a state that the kit can't read is a usage error before any fault, and ends only its run after one", () => {
+  const view = ({ writes }: { writes: number }) => ({ term: writes < 2 ? 0 : Number.NaN, role: 'follower' as const });
+  const scenario = scenarioWith(raftKit({ group: 'store', view }));
+  const runWith = (faults: Fault[]) => runSeed(scenario, '0', { plan: { settings: null, faults } });
+  expect(() => runWith([])).toThrow('`term` of store is NaN');
+  expect(runWith([{ kind: 'pause', nodes: [0], at: 0, until: 10 }])).toMatchObject({
+    verdict: 'inconclusive',
+    inconclusive: [expect.stringContaining('`term` of store is NaN')],
+  });
+});
+
+it('an invalid delay after a fault is a violation, and no error of the harness', () => {
+  const forgetful = program({
+    start(node) {
+      node.after(node.clock.monotonic() > 0 ? Number.NaN : 1_000, 'tick');
+      return {};
+    },
+    timers: { tick() {} },
+  });
+  const faults: Fault[] = [{ kind: 'crash', nodes: [0], at: 100_000, until: 200_000 }];
+  const { violations } = runSeed(defineScenario({ name: 'forgetful', nodes: { forgetful }, faults }), '0');
+  expect(violations).toMatchObject([{ property: 'node/no-exception', seen: expect.stringContaining('NaN') }]);
+});
+
 describe('a run that checks only harm', () => {
   it('goes on after a broken rule, and marks the harm', () => {
     const scenario = scenarioWith(fewWrites, linearizable());
     expect(violationOf(scenario, true)).toMatchObject({ property: 'few writes' });
     expect(violationOf(scenario, true)).not.toHaveProperty('harm');
     expect(violationOf(scenario, true, true)).toMatchObject({ property: 'linearizable', harm: 'impossible-result' });
+  });
+
+  it('lists the rules that it breaks, and is the same run up to the first one', () => {
+    const scenario = scenarioWith(fewWrites, linearizable());
+    const { eventIndex, atMicros } = runSeed(scenario, '3').violations[0]!;
+    const { brokenRules } = runSeed(scenario, '3', { onlyHarm: true });
+    expect(brokenRules).toMatchObject([{ rule: 'few writes', eventIndex, atMicros }]);
   });
 
   it('has the conditions and the properties of observers that are marked', () => {
@@ -96,7 +128,7 @@ describe('a run that checks only harm', () => {
     );
     expect(runSeed(scenarioWith(brittle), '0', { onlyHarm: true })).toMatchObject({
       verdict: 'inconclusive',
-      inconclusive: ['early: a check could not go on after this broken rule: Error: confused'],
+      inconclusive: ['early: the run could not go on after this broken rule: Error: confused'],
       coverage: { 'ignored/early': 1 },
     });
   });

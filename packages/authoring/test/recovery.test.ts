@@ -62,11 +62,11 @@ it('lets a timeline go through the overtime, from checkpoints', () => {
   expect(timeline.worldAt(timeline.indexAt(20.1 * SECOND)).view.stateOf(0)).toEqual({ seconds: 20 });
 });
 
-it('repeats only the first seconds of a long wait, even if they have few events', () => {
+it('repeats only the first minute of a long wait, even if it has few events', () => {
   const violation = runSeed(holdsAfter(1_000), '1').violations[0]!;
   const short = runSeed(holdsAfter(1_000), '1', { shortOvertime: { violation, laterEvents: Infinity } });
   expect(short.violations).toEqual([violation]);
-  expect(short.simulatedMicros - violation.atMicros).toBeLessThan(20 * SECOND);
+  expect(short.simulatedMicros - violation.atMicros).toBeLessThan(70 * SECOND);
 });
 
 it('cuts the overtime short only if the run has the miss of a known violation', () => {

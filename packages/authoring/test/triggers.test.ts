@@ -1,10 +1,8 @@
 /** Faults that fire on what happens. */
-import { MILLISECOND, runSeed, SECOND, Timeline, type Fault, type Scenario, type Trigger } from '@barksim/sim-core';
+import { MILLISECOND, runSeed, SECOND, type Fault, type Scenario, type Trigger } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../../test-kit.ts';
 import type { FaultOptions } from '../src/faults.ts';
 import { defineScenario, program, type Node } from '../src/index.ts';
-import { storeScenario } from './support.ts';
 
 /** Counts from 1 to 5 again and again, one step in 100 ms. Only at 1 does it send a message. */
 const counter = program({
@@ -108,26 +106,5 @@ describe('a trigger', () => {
     [{ nodes: [3] }, 'triggers[0].nodes has 3; expected 0 to 2'],
   ])('%j is refused', (trigger, message) => {
     expect(() => faultsOf([trigger])).toThrow(message);
-  });
-});
-
-describe('drawn triggers', () => {
-  const reports = Array.from({ length: 18 }, (_, seed) => runSeed(storeScenario, `${seed}`));
-  const triggered = reports.filter(({ plan }) => plan.drawn !== undefined);
-
-  it('are in some runs of a protocol that names no moments, and have only its kinds of faults', () => {
-    expect(triggered.length).toBeGreaterThan(2);
-    expect(triggered.length).toBeLessThan(12);
-    const triggers = triggered.flatMap(({ plan }) => plan.drawn!.triggers);
-    expect(triggers.map(({ when }) => when)).toEqual(expect.arrayContaining(['sends:answer', 'grows:writes']));
-    for (const { fault } of triggers) expect(['crash', 'partition', 'loss', 'pause']).toContain(fault.kind);
-  });
-
-  it('leave a plan with times that gives the same run, also in a timeline', () => {
-    for (const { seed, plan, fingerprint } of sampled(triggered, 2)) {
-      expect(plan.triggers).toBeUndefined();
-      expect(runSeed(storeScenario, seed, { plan: JSON.parse(JSON.stringify(plan)) }).fingerprint).toBe(fingerprint);
-      expect(new Timeline(storeScenario, seed, { checkpointEvery: 500 }).fingerprint).toBe(fingerprint);
-    }
   });
 });

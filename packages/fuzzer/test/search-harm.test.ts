@@ -1,6 +1,8 @@
+import { always, defineScenario, program } from '@barksim/authoring';
 import { failureOf, NO_EXCEPTION, NO_RUNAWAY, runSeed, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { mayLeadToHarm, searchHarm } from '../src/harm/search-harm.ts';
+import { firstSeeds, replayFailure, runCampaign } from '../src/index.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
 const failure = failureOf(tokenRing, runSeed(tokenRing, '2', { bug: 'D1' }))!;
@@ -32,29 +34,67 @@ it('there is no search if the scenario names no harm, or if the run has checked 
   expect(mayLeadToHarm(harmful, { ...failure, plan: { ...failure.plan, onlyHarm: true } })).toBe(false);
 });
 
-it.each([
-  ['2', 1],
-  ['1', 3],
-])('a search that starts with the failing seed %s reaches harm in run %i', async (seed, runs) => {
-  expect(await searchHarm(harmful, { ...failure, failingSeed: { seed, untilMicros: 450_000 } })).toMatchObject({
-    runs,
-    failure: {
-      violation: { harm: 'impossible-result' },
-      failingSeed: { seed: '2', onlyHarm: true, untilMicros: 450_000 },
-    },
+/** Counts its boots. */
+const replica = program({
+  start(node) {
+    node.after('20ms', 'tick');
+    const boots = node.disk.cell<number>('boots');
+    boots.write((boots.read() ?? 0) + 1);
+    node.disk.sync();
+    return { boots: boots.read()! };
+  },
+  timers: { tick: (_state, node) => void node.after('20ms', 'tick') },
+});
+
+/** A seed restarts one node once, which breaks the rule. Harm takes several restarts. */
+function restarting(on: ('n' | 'spare')[] = ['n'], limits: object = { atMost: { impaired: 3 } }): Scenario {
+  return defineScenario({
+    name: 'restarting',
+    duration: '2s',
+    nodes: { n: [3, replica], spare: replica },
+    faults: { on, ...limits, draw: () => [{ kind: 'crash', nodes: [0], at: 100_000, until: 110_000 }] },
+    checks: [
+      always('no restart', ({ n }) => n.every(({ state }) => state.boots < 2)),
+      always({ name: 'few restarts', harm: 'loss' }, ({ n }) => n.every(({ state }) => state.boots < 4)),
+    ],
   });
+}
+
+const broken = failureOf(restarting(), runSeed(restarting(), '0'))!;
+
+it('the search first continues the failing run', async () => {
+  expect(await searchHarm(harmful, failure)).toMatchObject({ runs: 1, failure: { fingerprint: failure.fingerprint } });
+});
+
+it('branches reach harm that no seed has, with only the kinds of faults that the scenario draws', async () => {
+  const found = (await searchHarm(restarting(), broken)).failure!;
+  expect(new Set(found.plan.faults.map(({ kind }) => kind))).toEqual(new Set(['crash']));
+  expect(found.plan).not.toHaveProperty('rounds');
+  expect(found).not.toHaveProperty('failingSeed');
+  expect(replayFailure(restarting(), found).outcome).toBe('reproduced');
+});
+
+it.each([
+  ['n', ['few restarts']],
+  ['spare', []],
+] as const)('a campaign for harm branches from its seeds; with faults on %s, it finds %j', async (group, expected) => {
+  const result = await runCampaign({ scenario: restarting([group]), seeds: firstSeeds(1), run: { onlyHarm: true } });
+  expect(result.failures.map((each) => each.failure?.violation.property)).toEqual(expected);
+  expect(result.nondeterministic).toEqual([]);
+});
+
+it("there are no branches if the scenario draws its own faults, and doesn't say what it survives", async () => {
+  const result = await runCampaign({ scenario: restarting(['n'], {}), seeds: firstSeeds(1), run: { onlyHarm: true } });
+  expect(result.failures).toEqual([]);
 });
 
 it('an interrupted search says so', async () => {
   const interruption = new AbortController();
   const options = { signal: interruption.signal, onProgress: () => interruption.abort() };
-  expect(await searchHarm(harmful, { ...failure, failingSeed: { seed: '1' } }, options)).toEqual({
-    runs: 1,
-    problem: 'It was interrupted.',
-  });
+  expect(await searchHarm(restarting(), broken, options)).toEqual({ runs: 1, problem: 'It was interrupted.' });
 });
 
-it('a search ends at a seed that cannot run', async () => {
+it('a search ends at a run that throws', async () => {
   const search = await searchHarm({ ...harmful, build: () => tokenRing.build(failure.plan, 'D9') }, failure);
-  expect(search).toEqual({ runs: 0, problem: expect.stringMatching(/seed 0 cannot run: .*no bug D9/) });
+  expect(search).toEqual({ runs: 0, problem: expect.stringMatching(/could not go on .*no bug D9/) });
 });

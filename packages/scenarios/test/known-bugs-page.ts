@@ -1,23 +1,23 @@
 /** Generates docs/internals/known-bugs.md. */
-import type { Harm, PlantedBug, Scenario } from '@barksim/sim-core';
+import type { Harm, Plan, PlantedBug, Scenario } from '@barksim/sim-core';
+import { HARMLESS_BUGS } from './harmless-bugs.ts';
 
 export interface KnownSeed {
   readonly scenario: string;
   readonly seed: number;
 }
 
-/** The first seed of a swarm with harm, and the events of all runs up to it. */
-export interface FoundHarm {
-  readonly seed: number;
-  readonly events: number;
+/** A run in which a bug does harm. */
+interface SavedHarm {
   readonly harm: Harm;
+  /** The events that the last search has taken. Null if it has found nothing, and the run is from an earlier one. */
+  readonly events: number | null;
+  readonly seed: string;
+  readonly plan: Plan;
 }
 
-/** Null: not within the budget. */
-export interface KnownHarm {
-  readonly any: FoundHarm | null;
-  readonly seenByClient: FoundHarm | null;
-}
+/** The bugs that may do harm. Those with null are open. */
+export type KnownHarms = Readonly<Record<string, SavedHarm | null>>;
 
 const INTRODUCTION = `# The zoo of known bugs
 
@@ -35,45 +35,56 @@ and writes the page. \`npm run zoo\` measures the search itself.
 | replaces | the rule that the bug replaces, or "wrapper" |
 | needs | faults and features that the bug needs to show |
 | seed | a seed in which the bug violates one of its expected properties |
-| harm | the first [harm](../reference/scenario.md#rules-and-harm) with \`--only-harm\`: its kind, the events of all seeds up to it, and its seed |
-| client | the same for the first impossible result that a client sees |
+| harm | the bug's [harm](../reference/scenario.md#rules-and-harm), and the events that the search took from that seed |
 
-A broken rule often mirrors the planted bug, so the last two columns say more about the search. They are empty for bugs that
-only cost time. "not found" means within 3 million events: the bug may still do harm. Each figure is from one search, and
-another may differ by a factor of ten. \`npm run test:long -- known-harm -u\` searches again, in about half an hour. Run it
-before the command above.`;
+A broken rule often mirrors the planted bug, so the last column says more about the search. Each harm has a saved run in
+\`packages/scenarios/test/golden/known-harm.json\`. "Saved run" means that only another search has found it. "Open" means
+that the bug may do harm, but no run shows it yet. Each figure is from one search of at most 3 million events, and another
+search may differ by a factor of ten. \`npm run zoo:harm -- --save\` searches again.`;
+
+const HARMLESS = `## Harmless bugs
+
+These bugs break a rule, but can't do harm. Each reason is an argument from the code, and not a proof.
+
+| bugs | reason |
+|---|---|
+${HARMLESS_BUGS.map(({ bugs, reason }) => `| ${bugs.join(', ')} | ${reason} |`).join('\n')}`;
 
 export function knownBugsPage(
   swarms: readonly Scenario[],
   seeds: Readonly<Record<string, KnownSeed>>,
-  harms: Readonly<Record<string, KnownHarm>>,
+  harms: KnownHarms,
 ): string {
   const sections = swarms.map(({ name, bugs }) =>
     [
       `## ${name}`,
       '',
-      summarize(bugs.flatMap(({ id }) => harms[id] ?? [])),
+      summarize(bugs.map(({ id }) => harms[id]).filter((each) => each !== undefined)),
       '',
-      '| bug | description | replaces | source | needs | seed | harm | client |',
-      '|---|---|---|---|---|---:|---|---|',
+      '| bug | description | replaces | source | needs | seed | harm |',
+      '|---|---|---|---|---|---:|---|',
       ...bugs.filter(({ id }) => id in seeds).map((bug) => row(bug, name, seeds[bug.id]!, harms[bug.id])),
     ].join('\n'),
   );
-  return `${[INTRODUCTION, ...sections].join('\n\n')}\n`;
+  return `${[INTRODUCTION, ...sections, HARMLESS].join('\n\n')}\n`;
 }
 
-function summarize(harms: readonly KnownHarm[]): string {
-  const count = (which: keyof KnownHarm): number => harms.filter((each) => each[which] !== null).length;
-  return `Of ${harms.length} bugs that break a rule of safety, ${count('any')} reach harm. A client sees it for ${count('seenByClient')}.`;
+function summarize(harms: readonly (SavedHarm | null)[]): string {
+  const saved = harms.filter((each) => each !== null);
+  const found = saved.filter(({ events }) => events !== null);
+  return (
+    `Of the ${harms.length} bugs that may do harm, the search reaches it for ${found.length}. ` +
+    `With a saved run: ${saved.length}. Open: ${harms.length - saved.length}.`
+  );
 }
 
-function describeHarm(found: FoundHarm | null | undefined, withKind: boolean): string {
-  if (found === undefined) return '';
-  if (found === null) return 'not found';
-  return `${withKind ? `${found.harm}, ` : ''}${found.events.toLocaleString('en-US')} events, seed ${found.seed}`;
+function describeHarm(saved: SavedHarm | null | undefined): string {
+  if (saved === undefined) return '[harmless](#harmless-bugs)';
+  if (saved === null) return 'open';
+  return `${saved.harm}, ${saved.events === null ? 'saved run' : `${saved.events.toLocaleString('en-US')} events`}`;
 }
 
-function row(bug: PlantedBug, swarm: string, { scenario, seed }: KnownSeed, harm: KnownHarm | undefined): string {
+function row(bug: PlantedBug, swarm: string, { scenario, seed }: KnownSeed, harm?: SavedHarm | null): string {
   const cells = [
     bug.id,
     bug.summary,
@@ -81,8 +92,7 @@ function row(bug: PlantedBug, swarm: string, { scenario, seed }: KnownSeed, harm
     bug.source,
     bug.needs.length === 0 ? 'nothing' : bug.needs.join(', '),
     scenario === swarm ? `${seed}` : `${seed} of \`${scenario}\``,
-    describeHarm(harm?.any, true),
-    describeHarm(harm?.seenByClient, false),
+    describeHarm(harm),
   ];
   return `| ${cells.map((cell) => cell.replaceAll('|', String.raw`\|`)).join(' | ')} |`;
 }

@@ -1,39 +1,28 @@
-/**
- * The known bugs reach their harm with fixed seeds. After a change of behavior, `npm run test:long -- known-harm -u`
- * searches for the seeds again.
- */
+/** The known bugs' saved runs do harm. After a change of behavior, `npm run zoo:harm -- --save` finds new ones. */
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { isUpdatingSnapshots, sampled } from '../../../test-kit.ts';
+import { sampled, SLOW } from '../../../test-kit.ts';
 import { scenarios } from '../src/catalog.ts';
-import { isSafetyBug, runForHarm, searchHarm } from './harm-search.ts';
-import type { KnownHarm } from './known-bugs-page.ts';
+import { HARMLESS_BUGS } from './harmless-bugs.ts';
+import type { KnownHarms } from './known-bugs-page.ts';
 
-const GOLDEN = fileURLToPath(new URL('./golden/known-harm.json', import.meta.url));
-const SEARCH_MILLIS = 600_000;
-
-const harms: Record<string, KnownHarm> = JSON.parse(readFileSync(GOLDEN, 'utf8'));
+const harms: KnownHarms = JSON.parse(readFileSync(new URL('./golden/known-harm.json', import.meta.url), 'utf8'));
 const swarms = scenarios.filter(({ name }) => name.endsWith('/swarm'));
 
 describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name, swarm) => {
-  const ids = sampled(swarm.bugs.filter(isSafetyBug), 1).map(({ id }) => id);
-  it.for(ids)('has the known harm of %s', { timeout: SEARCH_MILLIS }, (id, context) => {
-    if (isUpdatingSnapshots(context)) harms[id] = searchHarm(swarm, id);
-    expect(harms, 'run this test with -u').toHaveProperty(id);
-    for (const [which, found] of Object.entries(harms[id]!)) {
-      if (found === null) continue;
-      expect(runForHarm(swarm, id, found.seed, which === 'seenByClient').violations[0]?.harm).toBe(found.harm);
-    }
+  const ids = swarm.bugs.map(({ id }) => id).filter((id) => harms[id]);
+  it.for(sampled(ids, 1))('does harm with the bug %s', SLOW, (bug) => {
+    const { seed, plan, harm } = harms[bug]!;
+    expect(runSeed(swarm, seed, { bug, plan }).violations[0]?.harm).toBe(harm);
   });
 });
 
 it('figure 8, a vote that is not durable, and a vote of an earlier term reach harm', () => {
-  expect(['R1', 'E3', 'E5'].filter((id) => !harms[id]?.any)).toEqual([]);
+  expect(['R1', 'E3', 'E5'].filter((id) => !harms[id])).toEqual([]);
 });
 
-it('golden/known-harm.json has current bugs only', async () => {
-  const known = swarms.flatMap(({ bugs }) => bugs.filter((bug) => isSafetyBug(bug) && bug.id in harms));
-  const lines = known.map(({ id }) => `  "${id}": ${JSON.stringify(harms[id])}`);
-  await expect(`{\n${lines.join(',\n')}\n}\n`).toMatchFileSnapshot(GOLDEN);
+it('each bug has a saved run, is listed as open, or has a reason why it is harmless', () => {
+  const listed = [...Object.keys(harms), ...HARMLESS_BUGS.flatMap(({ bugs }) => bugs)];
+  expect(listed.sort()).toEqual(swarms.flatMap(({ bugs }) => bugs.map(({ id }) => id)).sort());
 });

@@ -26,7 +26,7 @@ export { NO_RUNAWAY } from './engine/runaway.ts';
 export { callFromEventLoop } from './guards/event-loop.ts';
 export { listenToHeartbeat, type Heartbeat } from './engine/heartbeat.ts';
 export { allowsOvertime, learnAndDraw, NO_FAULTS, usualEndMicros } from './run/build-world.ts';
-export { ContractError, ScenarioError } from './validation/contract-error.ts';
+export { ContractError, ScenarioError, UnreadableStateError } from './validation/contract-error.ts';
 export { callOptions, checkArguments, listCallers, rememberCaller } from './guards/call-site.ts';
 export { checkPpm } from './validation/check-options.ts';
 export { didYouMean, similarNames } from './validation/did-you-mean.ts';
@@ -93,8 +93,9 @@ export type { FaultBudget } from './engine/faults/fault-budget.ts';
 export type { ImpairmentLimit } from './engine/faults/impairment-limit.ts';
 export { CRASH_POINTS } from './engine/node/crash-points.ts';
 
-// Triggers
-export { listStateMoments, SENDS, watchChanges } from './engine/faults/trigger-moments.ts';
+// Triggers and rounds
+export { ROUND_KINDS, type Rounds, type RoundScope } from './engine/faults/rounds.ts';
+export { watchChanges } from './engine/faults/trigger-moments.ts';
 export { TRIGGER_CHECK, type TriggerOf } from './engine/faults/trigger.ts';
 export type { Trigger, TriggeredFault } from './faults/fault.ts';
 

@@ -8,9 +8,7 @@ import {
   type Narrator,
   type NodeId,
   type NodeKind,
-  type RandomStream,
   type RandomStreams,
-  type Trigger,
 } from '@barksim/sim-core';
 import type { Role } from '../node-view.ts';
 import type { Roster } from '../program.ts';
@@ -30,8 +28,12 @@ export interface Kit {
   readonly replica: NonNullable<Narrator['replica']>;
   /** The moments of its nodes, at which triggers start faults. */
   readonly moments: Moments;
-  /** Returns the triggers of a run that has some. */
-  drawTriggers(random: RandomStream, options: Pick<TriggerOptions, 'nodes' | 'allows'>, cluster: KitCluster): Trigger[];
+  /** The moments that triggers are drawn for. */
+  readonly triggerMoments: Pick<TriggerOptions, 'moments' | 'progress'>;
+  /** Returns the time after which its nodes give up on another one. */
+  timeoutOf(cluster: Pick<KitCluster, 'timeouts' | 'endMicros'>): Micros;
+  /** Whether the protocol stays safe under this kind of fault, among those that triggers and rounds use. */
+  survives(kind: FaultKind): boolean;
   /** Replaces the kinds of faults of a scenario that names none. */
   readonly defaultFaults?: readonly FaultKind[];
   /** Returns situations, each of which is a list of faults. A run gets those whose kinds the scenario allows. */

@@ -2,10 +2,10 @@
 import type { Micros, NodeId, NodeSpec, Plan, RandomStream } from '@barksim/sim-core';
 import type { ClientRun } from './client-program.ts';
 
-/** With the runs that have triggers, half of all runs have a mix. */
+/** The share of the runs without triggers or rounds that have a mix. */
 const MIX_PPM = 250_000;
 
-/** Triggers aim at the loss of data, so their runs always have a mix, and mostly one that hides no loss. */
+/** Triggers and rounds aim at data loss, so their runs always have a mix, and mostly one that hides no loss. */
 export function drawClientMix(random: RandomStream, hasTriggers: boolean): Pick<Plan, 'clientMix'> {
   if (!hasTriggers && !random.chance(MIX_PPM)) return {};
   const onlyAppends = random.chance(hasTriggers ? 700_000 : 400_000);

@@ -11,7 +11,6 @@ import { defineCheck, type Check } from '../checks/check.ts';
 import { areProcesses, serversOf, type Kit } from '../checks/kit.ts';
 import { toMicros } from '../duration.ts';
 import type { NodeView, Role } from '../node-view.ts';
-import { drawTriggers } from '../swarm/draw-triggers.ts';
 import { raftMoments, raftMomentsOf } from './moments.ts';
 import { lastIndexOf, raftNarrator } from './narrator.ts';
 import { HARMS_OF_RAFT, PROPERTIES, PROPERTY_NAMES, type RaftProperty } from './properties.ts';
@@ -91,13 +90,9 @@ export function raftKit<State = any, Entry = any, Message = any>(
     // A node without a disk cannot be safe after a restart.
     ...(disk === 'none' && { defaultFaults: ['pause', 'partition', 'connection-reset', 'slow-link'] }),
     drawSituations: (streams, cluster) => drawSituations(streams, cluster, electionMicros, disk !== 'none'),
-    drawTriggers: (random, { allows = () => true, ...others }, cluster) =>
-      drawTriggers(random, {
-        ...others,
-        ...raftMoments,
-        timeoutMicros: electionTimeoutOf(cluster, electionMicros),
-        allows: (kind) => allows(kind) && (disk !== 'none' || (kind !== 'crash' && kind !== 'kill')),
-      }),
+    triggerMoments: raftMoments,
+    timeoutOf: (cluster) => electionTimeoutOf(cluster, electionMicros),
+    survives: (kind) => disk !== 'none' || (kind !== 'crash' && kind !== 'kill'),
   };
   return defineCheck(() => ({
     propertyNames: PROPERTY_NAMES,

@@ -83,7 +83,10 @@ export function drawSituations(
 }
 
 /** Returns the time to which the lengths of faults are scaled. */
-export function electionTimeoutOf({ timeouts, endMicros }: KitCluster, electionMicros: Micros | undefined): Micros {
+export function electionTimeoutOf(
+  { timeouts, endMicros }: Pick<KitCluster, 'timeouts' | 'endMicros'>,
+  electionMicros: Micros | undefined,
+): Micros {
   const given = Math.min(electionMicros ?? guessTimeout(timeouts, endMicros), Math.floor(endMicros / 4));
   // Some situations have a fault for each timeout.
   return Math.max(given, MILLISECOND);

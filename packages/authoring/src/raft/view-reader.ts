@@ -3,6 +3,7 @@ import {
   checkArguments,
   checkName,
   ScenarioError,
+  UnreadableStateError,
   type DurableView,
   type OptionNames,
   type WorldView,
@@ -184,7 +185,7 @@ export class ViewReader {
   }
 
   #refuseEntry(node: number, entry: unknown, term: unknown): never {
-    return this.refuse(
+    return this.#refuseValue(
       `the \`log\` of ${this.nameOf(node)} has an entry whose term is ${show(term)}: expected an integer in ` +
         `\`entry.term\`, or from the option \`termOf\`; the entry is ${show(entry)}`,
     );
@@ -226,7 +227,7 @@ export class ViewReader {
   }
 
   #refuseMessage(problem: string): never {
-    return this.refuse(`${problem}; the message is ${showMessage(this.#lastMessage)}`);
+    return this.#refuseValue(`${problem}; the message is ${showMessage(this.#lastMessage)}`);
   }
 
   frameLength(bytes: Uint8Array): number | undefined {
@@ -290,11 +291,15 @@ export class ViewReader {
   }
 
   #refuseThrown(name: string, error: unknown): never {
-    return this.refuse(`${name} has thrown ${String(error)}`);
+    return this.#refuseValue(`${name} has thrown ${String(error)}`);
   }
 
   #refuseField(node: number, field: string, value: unknown, expected: string): never {
-    return this.refuse(`\`${field}\` of ${this.nameOf(node)} is ${show(value)}: expected ${expected}`);
+    return this.#refuseValue(`\`${field}\` of ${this.nameOf(node)} is ${show(value)}: expected ${expected}`);
+  }
+
+  #refuseValue(problem: string): never {
+    throw new UnreadableStateError(`raftKit(): ${problem}`, this.#kit.locate());
   }
 
   refuse(problem: string): never {

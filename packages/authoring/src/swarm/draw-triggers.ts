@@ -3,7 +3,6 @@
  * own subset. No entry here knows a protocol or a bug.
  */
 import {
-  SENDS,
   type DrawPurpose,
   type FaultKind,
   type Micros,
@@ -13,10 +12,9 @@ import {
   type Trigger,
   type TriggeredFault,
 } from '@barksim/sim-core';
-import type { ActivityProfile } from './profile.ts';
 
 /**
- * Decides whether a run gets triggers: a third of all runs, and most of those that check only harm. Some bugs need the
+ * Decides whether a run gets triggers: a third of all seeds, and most runs of a search for harm. Some bugs need the
  * faults that the others get instead.
  *
  * @example
@@ -221,28 +219,6 @@ function drawShortLength({ random, timeoutMicros }: Drawing): Micros {
 function drawLogarithmic(random: RandomStream, mostMicros: Micros): Micros {
   const most = Math.max(2, Math.floor(mostMicros / 2 ** random.int(0, 6)));
   return random.int(Math.floor(most / 2), most);
-}
-
-/** Returns the moments of servers that name none: each type of message, and each field of the state. */
-export function findMoments(
-  cluster: { groupOf(node: NodeId): string; messageTypesOf(nodes: readonly NodeId[]): string[] },
-  servers: readonly NodeId[],
-  { calls, stateMoments }: ActivityProfile,
-): Pick<TriggerOptions, 'moments' | 'progress'> {
-  const groups = new Set(servers.map((id) => cluster.groupOf(id)));
-  const usual = calls.filter(({ group }) => groups.has(group)).map(({ kind }) => kind);
-  const unusual = cluster.messageTypesOf(servers).filter((type) => !calls.some(({ kind }) => kind === type));
-  const sends = (weight: number) => (type: string) => ({ when: SENDS + type, isFrequent: true, weight });
-  const ofStates = new Set([...groups].flatMap((group) => stateMoments[group] ?? []));
-  return {
-    moments: [
-      ...[...new Set(usual)].map(sends(1)),
-      // A message that a run without faults lacks belongs to a recovery, where most bugs are.
-      ...unusual.map(sends(4)),
-      ...Array.from(ofStates, (when) => ({ when, isFrequent: true })),
-    ],
-    progress: [...new Set(usual)].map((type) => SENDS + type),
-  };
 }
 
 /** Takes the longest timeout that leaves time for several faults. */

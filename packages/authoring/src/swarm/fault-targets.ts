@@ -12,6 +12,8 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly replicated?: readonly (readonly NodeId[])[];
   /** Whether all nodes but clients and stubs are black boxes. Only an extension aims at them. */
   readonly areBlackBoxes?: boolean;
+  /** The user's Node.js processes that talk to each other. Undefined if the scenario has only state machines. */
+  readonly peers?: readonly NodeId[];
   /** The duration of a run. No timeout counts as longer. */
   readonly durationMicros: Micros;
 }

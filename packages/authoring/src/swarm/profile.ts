@@ -12,13 +12,13 @@ export interface ActivityProfile extends Profile {
   readonly calls: readonly RehearsedCall[];
   /** The groups of real servers, of processes that change files, and of state machines that touch their disks. */
   readonly diskUsers: readonly string[];
-  /** The moments that the states of state machines may have, by group. */
-  readonly stateMoments: Readonly<Record<string, readonly string[]>>;
   readonly readsWallClock: boolean;
   /** Whether any node has sent a message to another one. */
   readonly usesNetwork: boolean;
   /** Whether processes have talked to each other, and none has opened a connection. */
   readonly sendsOnlyDatagrams: boolean;
+  /** The groups at both ends of each connection or datagram between two nodes. */
+  readonly contacts: readonly (readonly [from: string, to: string])[];
   /** See `Plan.busyRoutes`. */
   readonly busyRoutes: readonly string[];
 }

@@ -2,7 +2,7 @@
 import { keyOfFailure, type CampaignFailure, type CampaignResult, type SeedOptions } from '@barksim/fuzzer';
 import { NO_FAULTS, rankOf, type Commit, type Failure, type PlantedBug } from '@barksim/sim-core';
 import type { CodeCoverageReport } from './code-coverage.ts';
-import { replayLine, runLine } from './command-lines.ts';
+import { failingSeedLine, replayLine, runLine } from './command-lines.ts';
 import type { Terminal } from './terminal.ts';
 
 /** A saved failure that ran before the campaign. */
@@ -18,6 +18,8 @@ export interface SavedFailure {
 /** The search for harm after a broken rule. */
 export interface HarmReport {
   readonly rule: string;
+  /** The seed that has broken it. */
+  readonly seed: string;
   readonly runs: number;
   readonly found: ExplainedFailure | undefined;
   /** Why the search has ended early. */
@@ -90,7 +92,9 @@ export function reproduceLine(
   failure: CampaignFailure,
 ): string {
   const file = smallFiles.get(keyOfFailure(failure)) ?? files.get(keyOfFailure(failure));
-  return file === undefined ? runLine(terminal, result.scenario, failure.seed, options) : replayLine(terminal, file);
+  return file === undefined
+    ? failingSeedLine(terminal, result.scenario, failure.seed, options)
+    : replayLine(terminal, file);
 }
 
 /** Returns the command that shows the gaps again, if they are those of a single run. */

@@ -1,6 +1,6 @@
 /** Command lines that users can copy from the output into a shell. */
 import { printable } from '@barksim/debugger';
-import type { BrokenSeed, SeedOptions } from '@barksim/fuzzer';
+import { isNamedSeed, type BrokenSeed, type SeedOptions } from '@barksim/fuzzer';
 import { formatDuration, NO_FAULTS, type Failure } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
@@ -14,8 +14,17 @@ export function brokenSeedLine(terminal: Terminal, scenario: string, broken: Bro
   // Only a worker thread survives a full heap.
   if (isEndless !== true || isTimedOut === true)
     return runLine(terminal, scenario, seed, needsStrict ? { ...options, strict: true } : options);
-  // Every campaign starts with the run without faults.
-  const seeds = seed === NO_FAULTS ? '1' : `${seed}..${seed}`;
+  return fuzzLine(terminal, scenario, seed, options);
+}
+
+/** Returns the command that makes a campaign's seed fail again. With `onlyHarm`, only one of its branches may fail. */
+export function failingSeedLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
+  return (options.onlyHarm === true ? fuzzLine : runLine)(terminal, scenario, seed, options);
+}
+
+export function fuzzLine(terminal: Terminal, scenario: string, seed: string, options: SeedOptions): string {
+  // Every campaign starts with the named seeds, such as the run without faults.
+  const seeds = seed === NO_FAULTS || isNamedSeed(seed) ? '1' : `${seed}..${seed}`;
   return scenarioLine(terminal, 'fuzz', scenario, ['--seeds', seeds, ...wordsOf(options)]);
 }
 

@@ -10,7 +10,7 @@ interface Violated extends Pick<ReportedViolation, 'property' | 'harm'> {
 
 /** Returns the rules that the bug is not expected to violate. Any bug may do harm. Empty without a bug. */
 export function unexpectedProperties(bug: PlantedBug | undefined, violations: readonly Violated[]): string[] {
-  if (bug === undefined) return [];
+  if (bug === undefined || bug.expectedProperties.length === 0) return [];
   const violated = new Set(violations.map(({ property }) => property));
   for (const each of violations)
     if ((each.failure?.violation ?? each).harm !== undefined) violated.delete(each.property);

@@ -100,8 +100,10 @@ function withinBudget(line: string): string {
   return PASSING_CAMPAIGN.test(line) && !IS_NIGHTLY ? `${line} --shard 1/4` : line;
 }
 
-/** The same for the tests on a page. Eight seeds are enough to find each bug that they expect. */
-const TEST_BUDGET = IS_NIGHTLY ? {} : { BARKSIM_SEEDS: '8' };
+/** The same for the tests on a page. They need nine seeds to draw each fault, and must reach the last failing one. */
+function testBudget(): Record<string, string> {
+  return IS_NIGHTLY ? {} : { BARKSIM_SEEDS: String(Math.max(9, (Number(lastSeed) || 0) + 1)) };
+}
 
 /** Starts a search at the first seed that `text` names. If that passes with another build, the search goes on. */
 function fromNamedSeed(line: string, text: string): string {
@@ -133,7 +135,7 @@ async function run(line: string, input = '', nodeOptions: readonly string[] = []
   if (/^(node|kill) /.test(line)) return runInShell(line);
   const [runner, program, ...args] = line.replace(/ +#.*/, '').split(' ') as [string, string, ...string[]];
   expect(runner, `${line}: a page can run only npx, npm install, npm init, go build, node and kill`).toBe('npx');
-  const env = { PATH: process.env['PATH'], NO_COLOR: '1', ...TEST_BUDGET };
+  const env = { PATH: process.env['PATH'], NO_COLOR: '1', ...testBudget() };
   const options = { cwd: workingDirectory(), env, input, encoding: 'utf8' } as const;
   if (program === 'vitest') args.push('--config', VITEST_CONFIG);
   // `--verify` replaces global functions before anything else is loaded.

@@ -12,7 +12,7 @@ import { typeErrors } from '../support/type-errors.ts';
 const EXAMPLES = fileURLToPath(new URL('../../../../examples', import.meta.url));
 
 /** A seed that finds the bug `ignores-votes` of the counter. */
-const SEED = '8';
+const SEED = '11';
 
 beforeEach(installPackages);
 

@@ -167,9 +167,9 @@ it('lists harm first, then checks, then built-in rules by severity', () => {
 
 it.each([
   [{ problem: 'too slow\ndetails' }, 'stopped after 5 runs, and the rule is still broken.\ntoo slow\n\n'],
-  [{ found: { failure: failureWith({}, { harm: 'loss' }) } }, 'Replay: barksim run shop --seed 7 --only-harm\n'],
+  [{ found: { failure: failureWith({}, { harm: 'loss' }) } }, 'Replay: barksim fuzz shop --seeds 7..7 --strict\n'],
 ])('the search for harm is in the text and in the JSON (%#)', (search, text) => {
-  const changes = { harm: { rule: 'votes', runs: 5, ...search }, options: { strict: true } };
+  const changes = { harm: { rule: 'votes', seed: '7', runs: 5, ...search }, options: { strict: true } };
   expect(report({}, changes).text).toContain(text);
   expect(JSON.parse(report({}, changes, { json: true }).text)).toMatchObject({
     harmSearch: { rule: 'votes', runs: 5, found: 'found' in search ? { harm: 'loss' } : null },

@@ -32,7 +32,7 @@ export const CAMPAIGNS: readonly Campaign[] = [
     scenario: 'sharding',
     seeds: 1,
     project: 'examples/protocols',
-    failing: { bug: 'forgets-requests', seed: 26 },
+    failing: { bug: 'forgets-requests', seed: 272 },
     baseline: '2c9bd466',
   },
 ];

@@ -115,6 +115,7 @@ class Campaign {
   readonly #startedAt = performance.now();
   /** Finished batches that wait for an earlier one, by position. */
   readonly #waiting = new Map<number, BatchResult>();
+  readonly #isCanceled = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   readonly #examined = new Map<string, number>();
   /** Undefined once a batch has repeated it. */
   #coldRun: ColdRun | undefined;
@@ -242,6 +243,7 @@ class Campaign {
       seeds,
       options: run,
       bail,
+      isCanceled: this.#isCanceled,
       codeCoverage,
       profile: learning?.profile,
     };
@@ -290,6 +292,7 @@ class Campaign {
   #add(batch: BatchResult): void {
     // Ignore later seeds than the one that ended the campaign.
     if (this.#endedBy === 'bail' || this.#endedBy === 'broken') return;
+    if (bails(this.#options.bail, batch)) this.#isCanceled[0] = 1;
     this.#totals.add(batch);
     this.#namedRun += batch.namedRun;
     // Failing seeds run again, which may take long.

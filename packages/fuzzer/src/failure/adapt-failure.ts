@@ -13,7 +13,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { WorldSource } from '@barksim/sim-core/internal';
-import { renumberNodes } from '../shrink/renumber-nodes.ts';
+import { renumberNodes } from '../simpler-plan.ts';
 import { refuseForeignText } from './foreign-text.ts';
 import { checkPlan } from './validate-failure.ts';
 

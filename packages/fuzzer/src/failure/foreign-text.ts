@@ -3,7 +3,7 @@
  * a statement. Each text in the settings must therefore be one that the scenario itself can put there.
  */
 import { nodeKindOf, ScenarioError, SeededStreams, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
-import { SEEDS as SEEDS_OF_SHRINKER } from '../shrink/other-seeds.ts';
+import { SEEDS as SEEDS_OF_SHRINKER } from '../seed-options.ts';
 
 const MAX_SHOWN_LENGTH = 200;
 

@@ -10,6 +10,7 @@ import {
   ScenarioError,
   type Failure,
   type Scenario,
+  ROUND_KINDS,
 } from '@barksim/sim-core';
 import { json, type JsonCheck } from '@barksim/sim-core/internal';
 
@@ -45,9 +46,21 @@ const liveness = fields({
 /** A world checks the fields of triggers, and of the faults that it gets. */
 const objects = listOf(fields({}, {}, anything));
 
+const rounds = fields(
+  {
+    nodes: listOf(count),
+    kinds: listOf(oneOf(ROUND_KINDS)),
+    timeoutMicros: count,
+    fromMicros: count,
+    untilMicros: count,
+    style: count,
+  },
+  { count, variant: count, firstNode: count, repeats: objects },
+);
+
 const planFields = {
   triggers: objects,
-  drawn: fields({ faults: objects, triggers: objects }),
+  drawn: fields({ faults: objects, triggers: objects }, { rounds }),
   clientMix: fields({ readPpm: count, burstLength: count, onlyAppends: trueOrFalse }),
   onlyHarm: trueOrFalse,
   nodeCounts: anything,

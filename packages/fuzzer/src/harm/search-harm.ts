@@ -1,6 +1,6 @@
 /**
- * Looks for the harm behind a broken rule. The runs check only harm, so each goes on after the rule has broken. The
- * result depends only on the scenario and the failure, unless the time limit ends the search.
+ * Looks for the harm behind a failure that has only broken a rule. The result depends only on the scenario and the
+ * failure, unless the time limit ends the search.
  */
 import {
   callFromEventLoop,
@@ -9,18 +9,23 @@ import {
   NO_EXCEPTION,
   NO_RUNAWAY,
   runSeed,
+  withoutTapes,
   type Failure,
   type RunOptions,
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
+import { HarmSearch, hasHarm } from '../branching/harm-search.ts';
 import { describeError } from '../seeds/run-batch.ts';
 import { runStoppable } from '../seeds/stoppable.ts';
-import { readOwnTime, SEED_LIMIT_MILLIS } from '../seeds/time-limit.ts';
+import { readOwnTime, SEED_LIMIT_MILLIS, SeedTimeoutError } from '../seeds/time-limit.ts';
+import { asDrawn } from '../shrink/simpler-triggers.ts';
 
 export interface HarmSearchOptions {
   /** Processor time for one run. Default: one minute. */
   readonly seedLimitMillis?: number | undefined;
+  /** The shrunk failure. Its run is continued first, because harm in it needs little more shrinking. */
+  readonly shrunk?: Failure | undefined;
   readonly onProgress?: (progress: HarmProgress) => void;
   /** Ends the search early. */
   readonly signal?: AbortSignal;
@@ -30,7 +35,7 @@ export interface HarmProgress {
   readonly runs: number;
 }
 
-export interface HarmSearch {
+export interface HarmSearchResult {
   /** The number of runs that have ended. */
   readonly runs: number;
   /** A run with harm. Undefined if there was none, which does not mean that the rule is harmless. */
@@ -39,7 +44,7 @@ export interface HarmSearch {
   readonly problem?: string;
 }
 
-const MAX_RUNS = 300;
+const MAX_RUNS = 1_000;
 /** Processor time. State machines seldom need it all. */
 const LIMIT_MILLIS = 20_000;
 
@@ -58,32 +63,44 @@ export function mayLeadToHarm(scenario: Scenario, { violation, plan, options, no
   return !(nodes.length === 1 && clients.includes(nodeNames.indexOf(nodes[0]!)));
 }
 
-/** Runs seeds, most of which then draw triggers. */
+/** Continues the failing run, and then branches from it. */
 export async function searchHarm(
   scenario: Scenario,
-  { failingSeed, options: { bug } }: Failure,
-  { seedLimitMillis = SEED_LIMIT_MILLIS, onProgress, signal }: HarmSearchOptions = {},
-): Promise<HarmSearch> {
-  const untilMicros = failingSeed?.untilMicros;
+  failure: Failure,
+  { seedLimitMillis = SEED_LIMIT_MILLIS, shrunk, onProgress, signal }: HarmSearchOptions = {},
+): Promise<HarmSearchResult> {
+  const { bug } = failure.options;
+  const untilMicros = failure.failingSeed?.untilMicros;
   const options = { onlyHarm: true, ...(bug !== null && { bug }), ...(untilMicros !== undefined && { untilMicros }) };
-  const run = (seed: string, more?: RunOptions): Promise<RunReport | string> =>
-    callFromEventLoop(() => {
-      const ended = runStoppable(() => runSeed(scenario, seed, { ...options, ...more }), seedLimitMillis);
-      return ended.end === 'done' ? ended.result : ended.message;
-    }).catch(describeError);
+  function run(seed: string, more: RunOptions): RunReport {
+    const ended = runStoppable(() => runSeed(scenario, seed, { ...options, ...more }), seedLimitMillis);
+    if (ended.end !== 'done') throw new SeedTimeoutError(ended.message);
+    return ended.result;
+  }
+  // Triggers and rounds go on after the broken rule too.
+  const goOn = ({ seed, plan }: Failure): Promise<RunReport> =>
+    callFromEventLoop(() => run(seed, { plan: withoutTapes(asDrawn(plan) ?? plan) }));
   const stopAtMillis = readOwnTime() + LIMIT_MILLIS;
   let runs = 0;
-  while (runs < MAX_RUNS && signal?.aborted !== true && readOwnTime() < stopAtMillis) {
-    // The failing seed comes first, because its settings are known to break the rule.
-    const seed = runs === 0 ? (failingSeed?.seed ?? '0') : String(runs);
-    const report = await run(seed);
-    if (typeof report === 'string')
-      return { runs, failure: undefined, problem: `With --only-harm, seed ${seed} cannot run: ${report}` };
-    runs += 1;
-    onProgress?.({ runs });
-    if (report.violations[0]?.harm === undefined) continue;
-    const traced = await run(seed, { lastEvents: LAST_EVENTS_KEPT });
-    return { runs, failure: failureOf(scenario, typeof traced === 'string' ? report : traced, options) };
+  try {
+    const small = shrunk && (await goOn(shrunk));
+    const first = small !== undefined && hasHarm(small) ? small : await goOn(failure);
+    const search = await callFromEventLoop(() => new HarmSearch(scenario, first, run));
+    let found = hasHarm(first) ? first : undefined;
+    for (runs = 1; found === undefined; runs += 1) {
+      onProgress?.({ runs });
+      if (signal?.aborted === true) return { runs, failure: undefined, problem: 'It was interrupted.' };
+      if (runs >= MAX_RUNS || readOwnTime() >= stopAtMillis) return { runs, failure: undefined };
+      found = await callFromEventLoop(() => search.step());
+    }
+    const traced = await callFromEventLoop(() => run(found.seed, { plan: found.plan, lastEvents: LAST_EVENTS_KEPT }));
+    if (hasHarm(traced)) return { runs, failure: failureOf(scenario, traced) };
+    return { runs, failure: undefined, problem: 'A run did harm, but its replay did not. Check it with --verify.' };
+  } catch (error) {
+    return {
+      runs,
+      failure: undefined,
+      problem: `A run could not go on after the broken rule: ${describeError(error)}`,
+    };
   }
-  return { runs, failure: undefined, ...(signal?.aborted === true && { problem: 'It was interrupted.' }) };
 }

@@ -20,7 +20,7 @@ import { hasCostlyRuns } from './seed-sequence.ts';
  */
 const MAX_REPEATED_OVERTIME = 10_000;
 
-/** The facts about the first run that an examination needs. Plain data. It has `plan` only if that took other runs to find. */
+/** What an examination needs from the first run. Plain data. It has `plan` unless the seed simply draws it. */
 export interface FirstRun extends Pick<RunOptions, 'focus' | 'plan'> {
   /** Without last events. */
   readonly failure: Failure;
@@ -40,7 +40,7 @@ export function firstRunOf(
   return {
     failure: failureOf(scenario, { ...report, violations: [violation] }, options)!,
     ...focusOn(violation),
-    ...(plan.sharedSeed !== undefined && { plan }),
+    ...((options.plan ?? plan.sharedSeed) !== undefined && { plan: options.plan ?? plan }),
     ...(isLong && { fingerprintAtViolation: report.fingerprintsAt?.[violation.eventIndex] }),
   };
 }
@@ -66,9 +66,11 @@ export function examineFailure(scenario: Scenario, seed: string, options: RunOpt
   });
   if (isLong && report.events < failure.events && reaches(report, first))
     return { failure: { ...failure, lastEvents: report.lastEvents }, divergence: undefined };
+  // A plan that doesn't follow from the seed must not be named after it.
+  const origin = plan !== undefined && failure.failingSeed === undefined ? { ...options, plan } : options;
   return {
-    failure: failureOf(scenario, report, options),
-    divergence: report.fingerprint === failure.fingerprint ? undefined : findDivergence(scenario, seed, options),
+    failure: failureOf(scenario, report, origin),
+    divergence: report.fingerprint === failure.fingerprint ? undefined : findDivergence(scenario, seed, origin),
   };
 }
 

@@ -24,6 +24,7 @@ import {
   type Tested,
 } from '@barksim/sim-core';
 import { callSite, deferFreezing, isRefusedChange, withGuards } from '@barksim/sim-core/internal';
+import { HarmSearch } from '../branching/harm-search.ts';
 import { judgeBlindChecks } from '../obligations/extra-runs.ts';
 import { coverageOfWritten } from '../obligations/faults.ts';
 import { findGapsWithoutFaults } from '../obligations/first-run.ts';
@@ -43,6 +44,9 @@ import { findMismatches } from './verify-batch.ts';
  */
 const MAX_FIRST_WORK = 12_000;
 
+/** With `onlyHarm`, a seed that has broken a rule gets this many further runs. */
+const BRANCHES_PER_SEED = { cheap: 100, costly: 25 };
+
 /** Plain data, because it is sent to worker threads. */
 export interface BatchTask {
   readonly scenario: string;
@@ -52,6 +56,8 @@ export interface BatchTask {
   readonly options: SeedOptions & Pick<RunOptions, 'plan'>;
   /** See `CampaignOptions.bail`. */
   readonly bail: boolean | string;
+  /** Shared memory. Its only element becomes 1 once the campaign has ended, and the batch may then stop early. */
+  readonly isCanceled?: Int32Array;
   readonly codeCoverage?: boolean;
   /** Spares the thread a rehearsal. */
   readonly profile?: Profile | undefined;
@@ -212,6 +218,7 @@ class Batch {
     const startedAt = performance.now();
     const { seeds, profile } = this.#task;
     for (const [position, seed] of seeds.entries()) {
+      if (this.#isCanceled) break;
       this.#attempt(seed, position);
       if (this.#broken !== undefined || this.#bails()) break;
     }
@@ -254,6 +261,10 @@ class Batch {
     }
   }
 
+  get #isCanceled(): boolean {
+    return this.#task.isCanceled?.[0] === 1;
+  }
+
   #bails(): boolean {
     return bails(this.#task.bail, { failing: this.#failing, nondeterministic: this.#nondeterministic });
   }
@@ -294,8 +305,31 @@ class Batch {
     this.#codeCoverage?.add(report.codeCoverage ?? {});
     this.#remarks = addRemarks(this.#remarks, remarksOf(report));
     this.#failing.push(...violationsOf(this.#scenario, judged, options));
-    if (judged.violations.length === 0 && report.inconclusive.length > 0)
-      this.#undecided.push({ seed, reasons: report.inconclusive });
+    if (judged.violations.length > 0) return;
+    const reasons = [...report.inconclusive];
+    try {
+      const branch = this.#searchHarm(each, report);
+      if (branch !== undefined)
+        return void this.#failing.push(...violationsOf(this.#scenario, branch, { plan: branch.plan }));
+    } catch (error) {
+      reasons.push(`a branch could not go on after the broken rule: ${describeError(error)}`);
+    }
+    if (reasons.length > 0) this.#undecided.push({ seed, reasons });
+  }
+
+  /** Returns a branch that fails, preferably with harm, if the run has ignored a broken rule. */
+  #searchHarm({ seed, position }: BatchSeed, report: RunReport): RunReport | undefined {
+    const { options } = this.#task;
+    const mayBranch = options.onlyHarm === true && options.plan === undefined && seed !== NO_FAULTS;
+    if (!mayBranch || report.brokenRules.length === 0) return undefined;
+    const search = new HarmSearch(this.#scenario, report, (_seed, more) =>
+      this.#run({ seed, position }, { ...options, ...more }),
+    );
+    const maxRuns = BRANCHES_PER_SEED[hasCostlyRuns(this.#scenario) ? 'costly' : 'cheap'];
+    let found: RunReport | undefined;
+    while (found === undefined && search.hasLeads && search.runs < maxRuns && !this.#isCanceled) found = search.step();
+    this.#events += search.events;
+    return found ?? search.otherFailure;
   }
 
   #repeatColdRun(position: number): void {
@@ -333,7 +367,7 @@ class Batch {
   }
 }
 
-function violationsOf(scenario: Scenario, report: RunReport, options: SeedOptions): ViolatingSeed[] {
+function violationsOf(scenario: Scenario, report: RunReport, options: RunOptions): ViolatingSeed[] {
   return report.violations.map((each) => ({
     seed: report.seed,
     property: each.property,

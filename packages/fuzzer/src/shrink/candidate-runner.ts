@@ -24,7 +24,7 @@ import {
   type Suspicion,
   type TraceLine,
 } from '@barksim/sim-core';
-import { isRefusedChange } from '@barksim/sim-core/internal';
+import { isRefusedChange, withGuards } from '@barksim/sim-core/internal';
 import { examineFailure, firstRunOf } from '../seeds/examine-failure.ts';
 import { runStoppable, type Stoppable } from '../seeds/stoppable.ts';
 import { SeedTimeoutError } from '../seeds/time-limit.ts';
@@ -219,6 +219,9 @@ function runWithinLimit(scenario: Scenario, setup: CandidateSetup, candidate: Ca
 /** Runs a candidate without a time limit. */
 export function execute(scenario: Scenario, setup: CandidateSetup, { seed, plan, maxEvents }: Candidate): RunReport {
   const options = { ...setup.options, maxEvents, ...optionsFor(scenario, setup.found, plan) };
+  // Plans that are drawn for harm reach it much more often than the seeds' own ones.
+  if (plan === undefined && options.onlyHarm === true)
+    options.plan = withGuards(() => learnAndDraw(scenario, seed, options));
   const impatient = withPatience(scenario, setup.found.violation, setup.patienceMicros);
   return runSeed(impatient, seed, options);
 }

@@ -1,5 +1,7 @@
 /** Looks for a smaller failure with other seeds. */
 import { countFaults, type Plan, type Scenario } from '@barksim/sim-core';
+import { SEEDS } from '../seed-options.ts';
+import { applyChange } from '../simpler-plan.ts';
 import {
   EVENTS_PER_FAULT,
   sizeOf,
@@ -8,10 +10,7 @@ import {
   type Stage,
   type StageContext,
 } from './failing-run.ts';
-import { applyChange } from './simpler-settings.ts';
 
-/** The shrinker may draw a plan from each seed below this number. */
-export const SEEDS = 1_000;
 /** A stage gives up after this many seeds in a row without a smaller run. */
 const MAX_MISSES = { otherPlans: 400, similarPlans: 300 };
 /** Another plan must fail within this share of the events. A small gain isn't worth the longer runs. */

@@ -7,11 +7,11 @@
  * and only a few more interventions. If no fault has started before the violation, the result has none.
  */
 import { callFromEventLoop, countFaults, type Failure, type Plan, type Scenario } from '@barksim/sim-core';
+import { SEEDS } from '../seed-options.ts';
 import type { WorkerPool } from '../seeds/batch-runner.ts';
 import { readOwnTime, SEED_LIMIT_MILLIS } from '../seeds/time-limit.ts';
 import { CandidateRunner, type Outcome } from './candidate-runner.ts';
 import { interventionsLeft, isSmallEnough, type Candidate, type FailingRun, type StartStage } from './failing-run.ts';
-import { SEEDS } from './other-seeds.ts';
 import { Speculation } from './speculation.ts';
 import { chooseStrategy, type Round } from './strategies.ts';
 import type { TimedOutcome } from './worker.ts';

@@ -1,8 +1,8 @@
 /** Applies the simplifications that the scenario offers. */
-import { nodeNamesOf, type Intervention, type Plan, type Scenario, type Simplification } from '@barksim/sim-core';
+import type { Intervention, Scenario, Simplification } from '@barksim/sim-core';
+import { applyChange } from '../simpler-plan.ts';
 import { changePlan, interventionsLeft, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 import { addInterventions, lostMessages, restoreMessages } from './fewer-messages.ts';
-import { renumberNodes } from './renumber-nodes.ts';
 
 export function* simplifySettings(start: FailingRun, { scenario }: StageContext): Stage {
   return yield* simplify(start, scenario, new Set(scenario.simplifications), []);
@@ -48,15 +48,4 @@ function* simplify(
     }
   }
   return smallest;
-}
-
-/** Returns the simpler plan, or undefined if the change doesn't apply. */
-export function applyChange(
-  scenario: Scenario,
-  { plan, atMicros }: Pick<FailingRun, 'plan' | 'atMicros'>,
-  change: Simplification,
-): Plan | undefined {
-  const simpler = change(plan, atMicros);
-  if (simpler === undefined || JSON.stringify(simpler) === JSON.stringify(plan)) return undefined;
-  return renumberNodes(simpler, nodeNamesOf(scenario, plan), nodeNamesOf(scenario, simpler));
 }

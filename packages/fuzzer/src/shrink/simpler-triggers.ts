@@ -1,8 +1,9 @@
 /**
- * Shrinks a failure that triggers have led to. Its faults hit exact moments, and nearly every change moves those
- * moments. These stages therefore change the triggers and the settings, and let each run find its own faults.
+ * Shrinks a failure that triggers or rounds have led to. Its faults hit exact moments, and nearly every change moves
+ * them. These stages therefore change the triggers and the settings, and let each run find its own faults.
  */
 import type { Plan, Trigger } from '@barksim/sim-core';
+import { applyChange } from '../simpler-plan.ts';
 import {
   firstFailing,
   sizeOf,
@@ -13,7 +14,6 @@ import {
   type StartStage,
 } from './failing-run.ts';
 import { trySeeds } from './other-seeds.ts';
-import { applyChange } from './simpler-settings.ts';
 
 /** Each change gets the seed of the smallest run, and then this many other ones. */
 const SEEDS_PER_CHANGE = 12;
@@ -120,8 +120,8 @@ function* tryChange(start: FailingRun, otherSeeds: OtherSeeds, change: Change): 
   return start;
 }
 
-/** Returns the plan with its triggers instead of their faults. Returns undefined if it has had none. */
-function asDrawn({ drawn, ...plan }: Plan): Plan | undefined {
+/** Returns the plan with its triggers or rounds instead of their faults. Returns undefined if it has had none. */
+export function asDrawn({ drawn, ...plan }: Plan): Plan | undefined {
   return drawn && { ...plan, ...drawn };
 }
 

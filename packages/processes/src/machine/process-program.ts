@@ -30,6 +30,7 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   eventCost: 50,
   features: ['dns', 'connections', 'signals', 'dates', 'partial-writes', 'long-timeouts'],
   handshakeType: 'syn',
+  datagramType: 'udp',
   protocolAdvice:
     'expected TCP or UDP. Write the sender as a nodeProcess() too; a client records its operations with `history` from barksim/inside',
   countsActions: true,

@@ -99,6 +99,7 @@ export const barkfsSwarm: Scenario = defineScenario({
       if (random.chance(CHAIN_PPM)) return withFaultChains(random, plan);
       return drawsTriggers(random, purpose) ? withTriggers(random, plan) : plan;
     },
+    on: ['m', 'cs'],
     budget: (settings) => barkfsBudget(clusterOptions(settings), settings.mayDamageAllReplicas),
     simplifications: barkfsSimplifications,
   },

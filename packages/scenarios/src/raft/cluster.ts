@@ -72,10 +72,9 @@ export function raftNodes({ raft, clientCount, operators, clocks, capacity, ...s
 /** `testerCount` is the number of additional clients with their own programs. They follow the other clients. */
 export function observeExtensions(testerCount = 0): CreateObserver<RaftSettings> {
   return (view, report, { settings, liveness, onlyHarm }) => {
-    if (onlyHarm === true) return observeHarm(view, report, settings.raft.clusterSize);
-    // In runs with a liveness phase, some faults never end.
-    const hasQuietTime = liveness === undefined;
-    return new ExtensionObserver(view, report, {
+    // In runs with a liveness phase, some faults never end. A lack of progress leads to no harm.
+    const hasQuietTime = liveness === undefined && onlyHarm !== true;
+    const options = {
       clusterSize: settings.raft.clusterSize,
       spareCount: settings.raft.spareCount,
       clientCount: settings.clientCount + testerCount,
@@ -84,7 +83,8 @@ export function observeExtensions(testerCount = 0): CreateObserver<RaftSettings>
       quietFromMicros: hasQuietTime ? (settings.quietFromMicros ?? Infinity) : Infinity,
       stableFromMicros: hasQuietTime ? stableFromMicros(settings) : Infinity,
       catchUpMicros: settings.progressBoundMicros,
-    });
+    };
+    return onlyHarm === true ? observeHarm(view, report, options) : new ExtensionObserver(view, report, options);
   };
 }
 

@@ -114,6 +114,6 @@ export const raftSwarm: Scenario = defineScenario({
     ],
     disable: phaseMayLack(CORE_CONVERGES),
   },
-  faults: { ...raftCluster.faults, draw, budget: raftBudget },
+  faults: { ...raftCluster.faults, on: ['n'], draw, budget: raftBudget },
   checks: (settings) => [...raftChecks(settings), phaseOf(settings)],
 });

@@ -42,6 +42,20 @@ it('crashes the groups that the scenario names', async () => {
   expect(await crashed({ shop, store, buyer: caller('shop') }, ['store'])).toEqual(['store']);
 });
 
+it('gives rounds to the processes that call each other, and not to a chain of services', async () => {
+  const nodesInRounds = async (nodes: Nodes): Promise<readonly NodeId[] | undefined> => {
+    const scenario = defineScenario({ name: 'shop', nodes, duration: '2s' });
+    return (await callFromEventLoop(() => learnAndDraw(scenario, '2'))).rounds?.nodes;
+  };
+  const peer = processOf(
+    'peer',
+    `import dgram from 'node:dgram';
+    dgram.createSocket('udp4').bind(7).send('ping', 7, 'peer1');`,
+  );
+  expect(await nodesInRounds({ peer: [2, peer], store, buyer: caller('store') })).toEqual([0, 1]);
+  expect(await nodesInRounds({ shop, store, buyer: caller('shop') })).toBeUndefined();
+});
+
 it('draws faults of datagrams instead of those of connections if all traffic is UDP', async () => {
   const ofConnections = ['connection-reset', 'dual-stack', 'no-keep-alive', 'refused-connections', 'slow-reader'];
   const ofDatagrams = ['duplication', 'loss', 'reorder'];

@@ -37,6 +37,8 @@ export interface NodeKind<State = any> {
   readonly protocolAdvice?: string;
   /** The type of the message that opens a connection. The network never copies it: a real handshake refuses a copy. */
   readonly handshakeType?: string;
+  /** The type of the messages that need no connection. */
+  readonly datagramType?: string;
   /** Whether the program calls `countAction` of its probe. A node without actions has then tested nothing. */
   readonly countsActions?: boolean;
   /** Whether the program calls `beginCall` of its probe. Otherwise each message that it sends is a call. */

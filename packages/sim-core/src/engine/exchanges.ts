@@ -5,7 +5,7 @@
  * exchange counts only if it repeats its messages, changes no state, and outlasts the faults. That takes time to check,
  * so only a sample of the events is examined until one of them belongs to a long exchange.
  */
-import { MESSAGE, SYNC } from '../events/event-kind.ts';
+import { MESSAGE, SYNC, TIMER } from '../events/event-kind.ts';
 import { digest } from '../fingerprint/digest.ts';
 import type { RuleFinding } from '../properties/findings.ts';
 import { isRuleOn, type DisabledRule } from '../properties/rules.ts';
@@ -46,6 +46,7 @@ interface Route {
 /** What an exchange has done while it was followed. */
 interface Exchange {
   readonly origin: number;
+  readonly firstEventIndex: number;
   readonly firstHops: number;
   /** The hops at the first occurrence of each step: a message's content together with the change of state it causes. */
   readonly steps: Map<number, number>;
@@ -71,9 +72,9 @@ export interface ExchangeState {
   affectedUntilMicros: Micros;
 }
 
-/** Returns an entry of `Plan.busyRoutes`. `from` and `to` are kinds of programs. */
-export function nameRoute(from: string, to: string, type: string): string {
-  return `${from}>${to} ${type}`;
+/** Returns an entry of `Plan.busyRoutes`. It has only the sender's kind, because a failover changes the receiver. */
+export function nameRoute(from: string, type: string): string {
+  return `${from} ${type}`;
 }
 
 export class ExchangeWatch {
@@ -94,6 +95,8 @@ export class ExchangeWatch {
   /** Call this when a fault starts. A fault at a call starts when it meets the call, and has a duration of its own. */
   noteFault(kind: string, durationMicros: Micros = 0): void {
     const { eventCount: eventIndex, nowMicros: atMicros } = this.#world;
+    // The fault may end before the next sample, and what came before it no longer counts.
+    this.state.followed.clear();
     this.state.faults.push({ kind, eventIndex, atMicros });
     this.state.affectedUntilMicros = Math.max(this.state.affectedUntilMicros, atMicros + durationMicros);
   }
@@ -134,7 +137,16 @@ export class ExchangeWatch {
     if (this.#world.nowMicros < (this.#options.endMicros ?? Infinity)) return;
     for (const exchange of this.state.followed.values())
       if (exchange.hops - exchange.firstHops >= COMPARED_EVENTS && this.#countInFlight(exchange) > 0)
-        this.#judgeLoop(exchange);
+        this.#judgeLoop(exchange, this.#awaitsTimer(exchange));
+  }
+
+  /** Whether a timer has been pending for as long as the exchange was followed. It might end it in a longer run. */
+  #awaitsTimer(exchange: Exchange): boolean {
+    const { queue, nodes } = this.#world;
+    const members = findCycles(exchange).map(({ from }) => from);
+    const timers = queue.entries().filter(({ kind, node }) => kind === TIMER && members.includes(node));
+    const pending = timers.filter(({ node, source, ticket }) => nodes[node]!.timers.slots[source]?.ticket === ticket);
+    return pending.some(({ origin }) => origin <= exchange.firstEventIndex);
   }
 
   #sample(): void {
@@ -149,18 +161,27 @@ export class ExchangeWatch {
     const leastHops = postponed.get(origin) ?? (this.#isCrowded ? 2 : LONG_HOPS);
     if (queue.kind !== MESSAGE || hops < leastHops || followed.has(origin)) return;
     const counts = { firstHops: hops, hops, events: 0, lastEventIndex: eventCount, nextCountEvents: COMPARED_EVENTS };
-    followed.set(origin, { origin, steps: new Map(), routes: new Map(), hasRecurred: false, ...counts });
+    followed.set(origin, {
+      origin,
+      firstEventIndex: eventCount,
+      steps: new Map(),
+      routes: new Map(),
+      hasRecurred: false,
+      ...counts,
+    });
   }
 
   get #isCrowded(): boolean {
     return this.#world.queue.size * this.#eventCost > LIMITS.inFlight;
   }
 
-  /** Whether there have been faults, and none is in progress. The end of a fault may still end a loop. */
+  /** Whether there have been faults, and none has yet to end, which might end a loop too. */
   get #isAfterFaults(): boolean {
     const { faults, nowMicros } = this.#world;
     if (this.state.faults.length === 0 || nowMicros < this.state.affectedUntilMicros) return false;
-    return faults.active.every((position) => faults.faults[position]!.kind === 'call-fault');
+    return faults.active
+      .map((position) => faults.faults[position]!)
+      .every(({ kind, until }) => kind === 'call-fault' || until === undefined);
   }
 
   /** Returns the digest of the message's content, or 0 if it only belongs to the transport. */
@@ -188,15 +209,19 @@ export class ExchangeWatch {
     this.state.postponed.set(origin, 2 * hops);
   }
 
-  #judgeLoop(exchange: Exchange): void {
+  #judgeLoop(exchange: Exchange, mayEnd = false): void {
     this.#postpone(exchange);
     const { view } = this.#world;
     const { busyRoutes } = this.#options;
-    const isUsual = findCycles(exchange).some(({ from, to, type }) =>
-      busyRoutes?.includes(nameRoute(view.kindOf(from), view.kindOf(to), type)),
+    const isUsual = findCycles(exchange).some(({ from, type }) =>
+      busyRoutes?.includes(nameRoute(view.kindOf(from), type)),
     );
     if (isUsual || !this.#isAfterFaults) return;
-    this.#report(exchange, `${exchange.hops} in a row so far, each caused by the one before`, busyRoutes === undefined);
+    this.#report(
+      exchange,
+      `${exchange.hops} in a row so far, each caused by the one before`,
+      mayEnd || busyRoutes === undefined,
+    );
   }
 
   #judgeFlood(exchange: Exchange): void {

@@ -28,6 +28,8 @@ export interface FindingOptions extends FindingPolicy {
 export class FindingLog {
   /** By title. */
   readonly remarks = new Map<string, Remark>();
+  /** Empty unless the run checks only harm. */
+  readonly brokenRules: BrokenRule[] = [];
   /** By title, in the order in which they were found. */
   readonly #failing = new Map<string, { readonly violation: Violation; readonly error: unknown }>();
   /** By event index. */
@@ -36,9 +38,8 @@ export class FindingLog {
   readonly #options: FindingOptions;
   readonly #harms: Harms;
   readonly #onlyHarm: WorldSpec['onlyHarm'];
-  #firstIgnored: { readonly rule: string; readonly eventIndexes: number[] } | undefined;
-  /** The `seen` of the last report of that rule. */
-  #lastIgnored: string | undefined;
+  /** The `seen` of the last report, by blamed node and broken rule. */
+  readonly #lastIgnored = new Map<string, string>();
 
   constructor(
     world: World,
@@ -62,18 +63,15 @@ export class FindingLog {
     return onlyHarm === undefined || this.harmOf(property) !== undefined || onlyHarm.clients.includes(node);
   }
 
-  /** Counts the first broken rule of a run that checks only harm. Later ones may only follow from it. */
-  ignore(rule: string, seen: string): void {
-    if (this.#firstIgnored === undefined) this.#world.sometimes(IGNORED + rule);
-    this.#firstIgnored ??= { rule, eventIndexes: [] };
+  /** Records a broken rule in a run that checks only harm. Coverage has only the first, which may cause the others. */
+  ignore(rule: string, seen: string, node: NodeId | undefined): void {
+    const { eventCount, nowMicros, queue } = this.#world;
+    if (this.brokenRules.length === 0) this.#world.sometimes(IGNORED + rule);
     // An invariant that stays false is reported again after each event.
-    if (rule !== this.#firstIgnored.rule || seen === this.#lastIgnored) return;
-    this.#lastIgnored = seen;
-    this.#firstIgnored.eventIndexes.push(this.#world.eventCount);
-  }
-
-  get firstIgnored(): BrokenRule | undefined {
-    return this.#firstIgnored;
+    const key = `${node} ${rule}`;
+    if (seen === this.#lastIgnored.get(key)) return;
+    this.#lastIgnored.set(key, seen);
+    this.brokenRules.push({ rule, node: node ?? queue.node, eventIndex: eventCount, atMicros: nowMicros });
   }
 
   /** All violations of the run: that of `focus`, then that of a check of the scenario, then the others by severity. */

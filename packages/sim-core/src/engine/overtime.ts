@@ -23,7 +23,7 @@ const SLOW_MICROS: Micros = SECOND;
 /** Until then, a check that fails with another text has a new cause. Later, its text may only show the passing time. */
 const SETTLING_MICROS: Micros = 10 * SECOND;
 /** The longest wait with `ShortOvertime`. It's enough to show whether a process reconnects. */
-const SHORT_WAIT_MICROS: Micros = 15 * SECOND;
+const SHORT_WAIT_MICROS: Micros = 60 * SECOND;
 
 /** The most work of a wait. The events of state machines are many times faster than those in a realm. */
 export const MAX_WAITING_WORK = { inRealms: 300_000, otherwise: 10_000_000 };
@@ -285,6 +285,6 @@ function pauseAfter(waitedMicros: Micros): Micros {
 export interface ShortOvertime {
   /** The result of a complete run. If the same event misses the same check, it becomes the result of this run. */
   readonly violation: ReportedViolation;
-  /** The run ends at the first check that is at least this many events, or 15 seconds, after the miss. */
+  /** The run ends at the first check that is at least this many events, or a minute, after the miss. */
   readonly laterEvents: number;
 }

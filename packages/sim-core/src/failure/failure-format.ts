@@ -27,7 +27,7 @@ export function failureFileName(failure: Failure): string {
   // A seed may have several findings of built-in rules.
   if (failure.violation.title !== undefined) parts.push(shortHash(failure.violation.title));
   if (bug !== null) parts.push(`bug-${bug}`);
-  if (failure.failingSeed?.onlyHarm === true) parts.push('harm');
+  if ((failure.failingSeed ?? failure.plan).onlyHarm === true) parts.push('harm');
   if (strict) parts.push('strict');
   return `${safeFileName(parts.join('.'))}.json`;
 }

@@ -2,6 +2,8 @@
  * Harm is what users of a system suffer. A violation without harm breaks a rule, which only may lead to harm
  * (docs/reference/scenario.md, Rules and harm).
  */
+import type { NodeId } from '../values/ids.ts';
+import type { Micros } from '../values/time.ts';
 
 /** For each kind of harm, a description and a verdict on the system. */
 export const HARMS = {
@@ -20,10 +22,13 @@ export type Harm = keyof typeof HARMS;
 /** The properties whose violation is harm, by name. */
 export type Harms = Readonly<Record<string, Harm>>;
 
-/** A rule that a run has ignored, and the events that broke it. */
+/** An event that has broken a rule, in a run that checks only harm. */
 export interface BrokenRule {
   readonly rule: string;
-  readonly eventIndexes: readonly number[];
+  /** The first node that the rule blames, or else that of the event. -1 if there is none. */
+  readonly node: NodeId;
+  readonly eventIndex: number;
+  readonly atMicros: Micros;
 }
 
 /** Starts the coverage of the first rule that an observer has reported in a run that checks only harm. */

@@ -41,7 +41,8 @@ export class WorldSource {
     this.#isPhaseForced = options.liveness === true;
     this.#shortOvertime = options.shortOvertime;
     const { plan, built } = withGuards(() => {
-      const drawn = options.plan ?? learnAndDraw(scenario, seed, options);
+      // A seed has the same plan with `onlyHarm`, so that its run goes on where it would have failed.
+      const drawn = options.plan ?? learnAndDraw(scenario, seed, { liveness: this.#isPhaseForced });
       const focused = options.focus === undefined ? drawn : { ...drawn, focus: options.focus };
       const checked = options.onlyHarm === true ? { ...focused, onlyHarm: true } : focused;
       return { plan: checked, built: scenario.build(checked, options.bug) };
@@ -59,7 +60,8 @@ export class WorldSource {
   /** Returns a new world at time 0, in which no node has booted. Throws ScenarioError if the plan does not fit its nodes. */
   create(options: WorldOptions = {}): World {
     if (options.strict === true) trapModules();
-    const { faults, triggers, liveness, reseed, tapes, focus, busyRoutes, sharedSeed: seed = this.seed } = this.plan;
+    const { faults, triggers, rounds, liveness, reseed, tapes, focus, busyRoutes } = this.plan;
+    const seed = this.plan.sharedSeed ?? this.seed;
     const { accept, failOnWarnings, disabledRules } = this.scenario;
     const severities = this.scenario.extension?.severities;
     const interventions = this.#interventions;
@@ -76,7 +78,7 @@ export class WorldSource {
       findings: { accept, failOnWarnings, focus, severities, endsAt: this.#shortOvertime?.violation.title },
     };
     const all = { ...options, ...fromPlan };
-    const planned = { faults, triggers, kinds: faultKindsOf(this.scenario) };
+    const planned = { faults, triggers, rounds, kinds: faultKindsOf(this.scenario) };
     const { locate = () => undefined } = this.scenario;
     return withGuards(() => checkArguments(locate, () => new World(this.#spec, planned, seed, all)));
   }

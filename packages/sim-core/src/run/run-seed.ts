@@ -23,7 +23,13 @@ import { withoutTapes, type Plan, type Scenario } from './scenario.ts';
 import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import { LastEvents } from '../trace/tracer.ts';
-import { ContractError, ScenarioError, UnknownNameError } from '../validation/contract-error.ts';
+import {
+  ContractError,
+  InvalidValueError,
+  ScenarioError,
+  UnknownNameError,
+  UnreadableStateError,
+} from '../validation/contract-error.ts';
 
 /** The property that a handler violates if it throws. */
 export const NO_EXCEPTION = 'node/no-exception';
@@ -153,23 +159,30 @@ export function execute(world: World, body: () => void): unknown {
 /**
  * Runs `body`. Turns an exception in a handler into a violation, and returns it. Rethrows other exceptions, such as
  * those of observers, because they are errors of the harness. After an ignored rule, they only make the run
- * inconclusive.
+ * inconclusive, and so does a state that is unreadable after a fault.
  */
 export function reportExceptions(world: World, body: () => void): unknown {
   try {
     body();
     return undefined;
   } catch (error) {
-    const { firstIgnored } = world.findings;
-    if (!world.isInHandler && firstIgnored !== undefined) {
+    const [firstIgnored] = world.findings.brokenRules;
+    const isAfterFault = world.faults.fired.length > 0;
+    const isMisuse = error instanceof ContractError && !(error instanceof InvalidValueError && isAfterFault);
+    const isViolation = world.isInHandler && !isMisuse;
+    if (!isViolation && firstIgnored !== undefined) {
       world.giveUp(
         firstIgnored.rule,
-        `a check could not go on after this broken rule: ${String(error).split('\n', 1)[0]}`,
+        `the run could not go on after this broken rule: ${String(error).split('\n', 1)[0]}`,
       );
       return undefined;
     }
+    if (error instanceof UnreadableStateError && isAfterFault) {
+      world.giveUp('a check cannot read a node after a fault, so a bug may have damaged it', error.message);
+      return undefined;
+    }
     if (!world.isInHandler || error instanceof ScenarioError) throw error;
-    if (error instanceof ContractError) {
+    if (isMisuse) {
       error.message = withMoment(world, error.message, error.stack);
       throw error instanceof UnknownNameError ? new ScenarioError(error.message, undefined) : error;
     }
@@ -233,11 +246,12 @@ export function reportViolation({ nodes, secrets }: World, violation: Violation)
   return { ...violation, ...texts, nodes: violation.nodes.map((id) => (nodes[id] as SimNode).name) };
 }
 
-/** Returns the plan of a finished run, with nodes instead of roles, and with faults instead of triggers. */
+/** Returns the plan of a finished run, with nodes instead of roles, and with faults instead of triggers or rounds. */
 export function resolvedPlan(given: Plan, { faults, liveness }: World): Plan {
-  const { triggers = [], ...plan } = withoutTapes(given);
+  const { triggers = [], rounds, ...plan } = withoutTapes(given);
   const phase = liveness === null ? {} : { liveness: liveness.phase };
-  const drawn = triggers.length === 0 ? {} : { drawn: { faults: plan.faults, triggers } };
+  const hasAdversary = triggers.length > 0 || rounds !== undefined;
+  const drawn = hasAdversary && { drawn: { faults: plan.faults, triggers, ...(rounds && { rounds }) } };
   return { ...plan, faults: [...(faults.faults as Fault[])], ...phase, ...drawn };
 }
 
@@ -308,6 +322,7 @@ function reportRun(
     untilMicros,
     verdict: hasFailed ? 'violation' : isInconclusive ? 'inconclusive' : 'pass',
     violations: violations.map((violation) => reportViolation(world, violation)),
+    brokenRules: findings.brokenRules,
     remarks: [...findings.remarks.values()],
     inconclusive: [...new Set(world.inconclusive)],
     tested,

@@ -7,6 +7,7 @@ import type { CodeCoverage } from '../guards/realm.ts';
 import type { Starvation } from '../starvation/starvation.ts';
 import type { ProcessStatus } from '../contract/node-kind.ts';
 import type { Remark } from '../properties/findings.ts';
+import type { BrokenRule } from '../properties/harm.ts';
 import type { ReportedViolation } from '../properties/observer.ts';
 import type { Tested } from '../properties/tested.ts';
 import type { Plan } from './scenario.ts';
@@ -34,7 +35,7 @@ export interface RunOptions {
   readonly focus?: string;
   /** Adds a liveness phase to the plan if it has none. */
   readonly liveness?: boolean;
-  /** Checks only the properties whose violation is harm. A handler that throws still ends the run. */
+  /** Goes on after a broken rule, and fails only for harm. A handler that throws still ends the run. */
   readonly onlyHarm?: boolean;
   /** Hashes messages and states into the fingerprint, and freezes values passed to the host. Slower. */
   readonly strict?: boolean;
@@ -64,6 +65,8 @@ export interface RunReport {
   readonly verdict: Verdict;
   /** A violated check of the scenario stops the run, and comes first. Built-in rules add one for each title. */
   readonly violations: readonly ReportedViolation[];
+  /** With `onlyHarm`: the rules that the run has broken, in order. */
+  readonly brokenRules: readonly BrokenRule[];
   /** Warnings, and the findings that the scenario accepts. */
   readonly remarks: readonly Remark[];
   /** The error of a program, if this is the first violation. Its stack leads to the line in the program. */

@@ -12,6 +12,7 @@ import type { Fault, Trigger } from '../faults/fault.ts';
 import type { ProgramFaultKind } from '../faults/program-faults.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { Intervention } from '../interventions/intervention.ts';
+import type { Rounds, RoundScope } from '../engine/faults/rounds.ts';
 import type { NodeKind } from '../contract/node-kind.ts';
 import type { FindingPolicy, RuleFinding, Severities } from '../properties/findings.ts';
 import type { Obligation } from '../properties/obligation.ts';
@@ -34,8 +35,14 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly faults: readonly Fault[];
   /** Add faults during the run. The plan of its report has those faults instead, and `drawn`. */
   readonly triggers?: readonly Trigger[];
-  /** The faults and triggers that have led to `faults`. They do not change the run. The shrinker starts from them. */
-  readonly drawn?: { readonly faults: readonly Fault[]; readonly triggers: readonly Trigger[] };
+  /** Add faults during the run too. A plan has either triggers or rounds. */
+  readonly rounds?: Rounds;
+  /** What was drawn and has led to `faults`. It does not change the run. The shrinker starts from it. */
+  readonly drawn?: {
+    readonly faults: readonly Fault[];
+    readonly triggers: readonly Trigger[];
+    readonly rounds?: Rounds;
+  };
   /** The mix of operations of the ready-made clients. Default: about as many reads as writes, at an even pace. */
   readonly clientMix?: ClientMix;
   /** Set if the run checks only the properties whose violation is harm. */
@@ -47,7 +54,7 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   /** The title of the violation that the run reports first, if it has several. It does not change the run. */
   readonly focus?: string;
   /**
-   * The messages that belong to long exchanges even without faults, such as `follower>leader fetch`. Absent if no
+   * The messages that belong to long exchanges even without faults, such as `follower fetch`. Absent if no
    * rehearsal stands for the run. For the rule `run/exchanges-end`.
    */
   readonly busyRoutes?: readonly string[];
@@ -82,7 +89,7 @@ export interface Plan<Settings = any> extends AddedPlanFields {
 
 /** The purpose of the run that a plan is drawn for. */
 export interface DrawPurpose {
-  /** Whether the run checks only harm. It then needs no quiet time for checks of progress. */
+  /** Whether a search for harm draws the plan, which then needs no quiet time for checks of progress. */
   readonly onlyHarm: boolean;
 }
 
@@ -200,6 +207,8 @@ export interface Scenario extends FindingPolicy {
    * Default: the settings of `draw`, and no faults.
    */
   drawWithoutFaults?(streams: RandomStreams): Plan;
+  /** Returns what rounds may do in a branch of a run with this plan, or undefined if the scenario allows none. */
+  roundScopeOf?(plan: Plan): RoundScope | undefined;
   /** Adds a liveness phase to a plan that has none. Absent if the scenario does not support one. */
   readonly withLiveness?: ((plan: Plan, streams: RandomStreams) => Plan) | undefined;
   /**

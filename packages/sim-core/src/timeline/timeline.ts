@@ -73,10 +73,10 @@ export interface TimelineEvent {
 /** Number of events that `headers` and `findPrevious` execute at once. */
 const CHUNK_SIZE = 2_000;
 
-/** Runs a plan with triggers once, to learn its faults. Checkpoints and changes of the plan need faults with times. */
-function withoutTriggers(source: WorldSource, { listener: _listener, ...options }: TimelineOptions): WorldSource {
+/** Runs a plan with triggers or rounds once, because checkpoints and changes of the plan need faults with times. */
+function withTimedFaults(source: WorldSource, { listener: _listener, ...options }: TimelineOptions): WorldSource {
   const { scenario, seed, plan: given } = source;
-  if (given.triggers === undefined) return source;
+  if ((given.triggers ?? given.rounds) === undefined) return source;
   return new WorldSource(scenario, seed, {
     ...options,
     plan: runSeed(scenario, seed, { ...options, plan: given }).plan,
@@ -97,8 +97,8 @@ export class Timeline {
   readonly totalEvents: number;
   readonly endMicros: Micros;
   readonly violation: ReportedViolation | undefined;
-  /** In a run that checks only harm: the first rule that it has ignored. */
-  readonly brokenRule: BrokenRule | undefined;
+  /** In a run that checks only harm: each break of the rule that broke first. */
+  readonly firstRuleBreaks: readonly BrokenRule[];
   readonly fingerprint: string;
   readonly #source: WorldSource;
   readonly #repetition: Repetition;
@@ -113,7 +113,7 @@ export class Timeline {
    * another plan, to skip the events that both have.
    */
   constructor(scenario: Scenario, seed: string, options: TimelineOptions = {}, origin?: Timeline) {
-    this.#source = withoutTriggers(new WorldSource(scenario, seed, options), options);
+    this.#source = withTimedFaults(new WorldSource(scenario, seed, options), options);
     this.scenario = scenario;
     this.seed = seed;
     this.bug = options.bug;
@@ -145,7 +145,8 @@ export class Timeline {
       this.endMicros = world.nowMicros;
       const [violation] = world.findings.violations;
       this.violation = violation && reportViolation(world, violation);
-      this.brokenRule = world.findings.firstIgnored;
+      const { brokenRules } = world.findings;
+      this.firstRuleBreaks = brokenRules.filter(({ rule }) => rule === brokenRules[0]!.rule);
       this.fingerprint = world.fingerprint.toString();
       const first = { untilMicros: this.untilMicros, hashes: this.#hashes, ending, violation: this.violation };
       this.#repetition = new Repetition(world, first, () => this.#source.create({}));

@@ -12,6 +12,9 @@ export class OutsideError extends ContractError {}
 /** A name is not among the known ones. It becomes a ScenarioError, also if a handler has used the name. */
 export class UnknownNameError extends ContractError {}
 
+/** A handler has computed an invalid delay or receiver. After a fault, this is a violation like any other exception. */
+export class InvalidValueError extends ContractError {}
+
 /** An option or a check of a scenario is invalid. This is a usage error, and its message names the file and line. */
 export class ScenarioError extends ContractError {
   override readonly name = 'ScenarioError';
@@ -25,3 +28,9 @@ export class ScenarioError extends ContractError {
     this.problem = problem;
   }
 }
+
+/**
+ * A check cannot make sense of a node's state or message. Before any fault, the scenario is wrong. Afterward, a bug may
+ * have damaged the state, so only that run is inconclusive.
+ */
+export class UnreadableStateError extends ScenarioError {}

@@ -8,7 +8,7 @@ import {
   type FailureGroup,
   type SavedFailure,
 } from '../../output/campaign-report.ts';
-import { brokenSeedLine, replayLine, runLine } from '../../output/command-lines.ts';
+import { brokenSeedLine, failingSeedLine, replayLine, runLine } from '../../output/command-lines.ts';
 import { atCommit } from '../../output/commit-text.ts';
 import { counted, grouped } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
@@ -50,7 +50,7 @@ export function findingsOf(terminal: Terminal, report: CampaignReport): Campaign
   const harm = report.harm?.found;
   if (harm !== undefined) {
     const { violation: found } = harm.failure;
-    const command = harmLine(terminal, report, harm);
+    const command = harmLine(terminal, report);
     const summary = printable(`${HARMS[found.harm!].verdict}: ${found.seen}`);
     const details = describeFailure(harm.failure, undefined);
     findings.push({ kind: 'violation', name: found.property, summary, details, command, ...storyOf(harm.failure) });
@@ -89,7 +89,7 @@ function recurrence(terminal: Terminal, { savedFile: file, failure }: SavedFailu
 function violation(terminal: Terminal, report: CampaignReport, failures: FailureGroup): CampaignFinding {
   const [{ seed, title, failure }] = failures;
   const { scenario } = report.result;
-  const command = runLine(terminal, scenario, seed, {
+  const command = failingSeedLine(terminal, scenario, seed, {
     ...report.options,
     ...(failure?.options.strict === true ? { strict: true } : {}),
   });

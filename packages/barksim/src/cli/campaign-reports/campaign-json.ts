@@ -2,7 +2,7 @@
 import { storyInLines } from '@barksim/debugger';
 import { keyOfFailure, verdictOf } from '@barksim/fuzzer';
 import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
-import { runLine } from '../../output/command-lines.ts';
+import { failingSeedLine } from '../../output/command-lines.ts';
 import type { Terminal } from '../../output/terminal.ts';
 import { unexpectedProperties } from '../../output/unexpected-text.ts';
 import { harmLine } from './harm-text.ts';
@@ -24,7 +24,7 @@ export const jsonReporter: CampaignReporter = {
         property,
         title,
         harm: failure?.violation.harm ?? null,
-        command: runLine(terminal, result.scenario, seed, options),
+        command: failingSeedLine(terminal, result.scenario, seed, options),
         file: files.get(keyOfFailure({ seed, title })) ?? null,
         smallFile: smallFiles.get(keyOfFailure({ seed, title })) ?? null,
         story: failure?.story === undefined ? null : storyInLines(failure.story),
@@ -64,7 +64,7 @@ function harmSearchOf(terminal: Terminal, report: CampaignReport): object | null
   return {
     rule,
     runs,
-    found: { property, harm, command: harmLine(terminal, report, found), file, smallFile },
+    found: { property, harm, command: harmLine(terminal, report), file, smallFile },
     problem,
   };
 }

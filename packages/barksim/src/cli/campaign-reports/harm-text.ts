@@ -1,8 +1,8 @@
 /** Reports whether a broken rule leads to harm. */
 import { describeFailure, printable, wrapped } from '@barksim/debugger';
 import { HARMS } from '@barksim/sim-core';
-import type { CampaignReport, ExplainedFailure } from '../../output/campaign-report.ts';
-import { replayLine, runLine } from '../../output/command-lines.ts';
+import type { CampaignReport } from '../../output/campaign-report.ts';
+import { fuzzLine, replayLine, shrinkFurtherLines } from '../../output/command-lines.ts';
 import { counted } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
 
@@ -22,17 +22,16 @@ export function describeHarm(terminal: Terminal, report: CampaignReport): string
   }
   const { failure, file, smallFile } = found;
   const saved = smallFile ?? file;
-  const command = saved === undefined ? harmLine(terminal, report, found) : replayLine(terminal, saved);
+  const command = saved === undefined ? harmLine(terminal, report) : replayLine(terminal, saved);
   const verdict = style.bad(`${HARMS[failure.violation.harm!].verdict}.`);
-  return `${verdict} This run ignores the rules, and goes on until the harm is done:\n\n${describeFailure(failure, command, { ...terminal, showsFingerprint: false })}`;
+  return [
+    `${verdict} This run ignores the rules, and goes on until the harm is done:\n`,
+    describeFailure(failure, command, { ...terminal, showsFingerprint: false }),
+    ...(file === undefined ? [] : shrinkFurtherLines(terminal, file, failure)),
+  ].join('\n');
 }
 
-/** Returns the command that runs the harm again, as it was found. */
-export function harmLine(
-  terminal: Terminal,
-  { result, options }: CampaignReport,
-  { failure }: ExplainedFailure,
-): string {
-  const { liveness: _liveness, strict: _strict, ...shared } = options;
-  return runLine(terminal, result.scenario, failure.failingSeed!.seed, { ...shared, onlyHarm: true });
+/** Returns the command that finds the harm again. */
+export function harmLine(terminal: Terminal, { result, options, harm }: CampaignReport): string {
+  return fuzzLine(terminal, result.scenario, harm!.seed, options);
 }

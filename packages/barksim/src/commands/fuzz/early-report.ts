@@ -1,7 +1,7 @@
 /** Announces a campaign's violations and their files at once, because the final report may take minutes. */
 import { printable, wrapped } from '@barksim/debugger';
 import type { CampaignProgress, SeedOptions, ViolatingSeed } from '@barksim/fuzzer';
-import { replayLine, runLine, shrinkLine } from '../../output/command-lines.ts';
+import { failingSeedLine, replayLine, shrinkLine } from '../../output/command-lines.ts';
 import { counted } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
 
@@ -28,7 +28,7 @@ export class EarlyReport {
     const text = [
       `${terminal.errorStyle.bad(`Seed ${seed} fails:`)} ${printable(title)}`,
       wrapped(printable(seen.split('\n', 1)[0]!), terminal.width, '  ', '  '),
-      `  ${runLine(terminal, this.#scenario, seed, options)}`,
+      `  ${failingSeedLine(terminal, this.#scenario, seed, options)}`,
     ].join('\n');
     this.#violations.set(title, text);
     return text;

@@ -205,7 +205,7 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   const recordings = args.out !== undefined && hasCostlyRuns(scenario) ? new Map<string, Recording>() : undefined;
   const explaining = { terminal, scenario, out, shrinks, recordings, pool, seedLimitMillis, signal };
   const { failures, smallFiles } = await explainFirstFailures({ result, saved, files }, explaining);
-  const harm = shrinks && !signal.aborted ? await findHarm(result, explaining) : undefined;
+  const harm = shrinks && !signal.aborted ? await findHarm(result, failures, explaining) : undefined;
   await pool?.close();
   const campaign = {
     result: { ...result, failures },

@@ -7,16 +7,22 @@ import { explainFailure, type ExplainOptions } from './explain-failure.ts';
 
 /**
  * Saves and shrinks the run that it finds. Returns undefined if the campaign has found harm itself, or no broken rule.
+ * `explained` has the campaign's failures after shrinking.
  */
-export async function findHarm(result: CampaignResult, options: ExplainOptions): Promise<HarmReport | undefined> {
+export async function findHarm(
+  result: CampaignResult,
+  explained: CampaignResult['failures'],
+  options: ExplainOptions,
+): Promise<HarmReport | undefined> {
   const { terminal, scenario, out, seedLimitMillis, signal } = options;
   const failures = failuresByTitle(result).flatMap(([first]) => first.failure ?? []);
   const broken = failures.find((failure) => mayLeadToHarm(scenario, failure));
   if (broken === undefined || failures.some(({ violation }) => violation.harm !== undefined)) return undefined;
+  const shrunk = explained[result.failures.findIndex((each) => each.failure === broken)]!.failure;
   const { runs, failure, problem } = await withProgress(createHarmProgress(terminal), (onProgress) =>
-    searchHarm(scenario, broken, { seedLimitMillis, signal, onProgress }),
+    searchHarm(scenario, broken, { shrunk, seedLimitMillis, signal, onProgress }),
   );
-  const rule = broken.violation.property;
-  if (failure === undefined) return { rule, runs, found: undefined, problem };
-  return { rule, runs, found: await explainFailure(failure, saveFailure(terminal, out, failure), options) };
+  const search = { rule: broken.violation.property, seed: broken.seed, runs };
+  if (failure === undefined) return { ...search, found: undefined, problem };
+  return { ...search, found: await explainFailure(failure, saveFailure(terminal, out, failure), options) };
 }

@@ -1,9 +1,6 @@
 /** From a broken rule to its harm, on the command line. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { firstSeeds, searchHarm } from '@barksim/fuzzer';
-import { findScenario } from '@barksim/scenarios';
 import { SLOW } from '../../../../../test-kit.ts';
-import { runCampaign } from '../../../src/runs/runs.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 import { writeTinyProject } from '../../support/tiny-project.ts';
 
@@ -12,23 +9,13 @@ beforeEach(writeTinyProject);
 const fuzz = (bug: string, ...more: string[]) => barksim(['fuzz', 'harm', '--bug', bug, '--bail', ...more]);
 
 describe('fuzz after a broken rule', () => {
-  it("gets from Raft's broken commit rule to figure 8", SLOW, async () => {
-    const scenario = findScenario('raft/swarm')!;
-    const { failures } = await runCampaign({ scenario, seeds: firstSeeds(1), run: { bug: 'R1' } });
-    const broken = failures[0]!.failure!;
-    expect(broken).toMatchObject({ violation: { property: 'raft/commits-own-term' }, story: { focus: {} } });
-    // The search starts with the failing seed. This is the one that the demo finds.
-    const { failure } = await searchHarm(scenario, { ...broken, failingSeed: { seed: '37' } });
-    expect(failure?.violation).toMatchObject({ property: 'raft/state-machine-safety', harm: 'loss' });
-  });
-
   it('shows the harm in a small run of its own, which replays', SLOW, async () => {
     const ended = await fuzz('falls', '--json');
     const { failures, harmSearch } = parsed(ended);
     expect(ended.status).toBe(1);
     expect(failures).toMatchObject([{ property: 'counts ticks', harm: null }]);
     expect(harmSearch.found).toMatchObject({ property: 'loses nothing', harm: 'loss' });
-    expect(harmSearch.found.command).toContain('--only-harm');
+    expect(harmSearch.found.command).toContain('fuzz harm --seeds 0..0');
 
     const replay = await barksim(['replay', harmSearch.found.smallFile]);
     expect(replay.stdout).toMatch(/harm +data is lost[^]*Reproduced/);

@@ -12,7 +12,7 @@ import { installPackages, VITEST_CONFIG } from '../../support/install-packages.t
 import { barksim, parsed, spawnBarksim } from '../../support/run-barksim.ts';
 
 function outputOfNode(...args: string[]): string {
-  const env = { ...process.env, BARKSIM_SEEDS: String(sized(5, 200)) };
+  const env = { ...process.env, BARKSIM_SEEDS: String(sized(10, 200)) };
   return spawnSync(process.execPath, args, { cwd: workingDirectory(), env, encoding: 'utf8' }).stdout;
 }
 
@@ -70,7 +70,7 @@ it('gives a pull request fixed seeds and the saved failures, and the nightly run
   // Saves a failure of a bug, and then fixes the bug.
   const broken = "export default { ...correct, build: (plan) => correct.build(plan, 'answers-before-saving') };";
   writeProject({ 'sim/counter.sim.ts': COUNTER.replace('export default', 'const correct =') + broken });
-  await barksim(['fuzz', 'counter', '--seeds', '2..2']);
+  await barksim(['fuzz', 'counter', '--seeds', '4..4']);
   writeProject({ 'sim/counter.sim.ts': COUNTER });
   const workflow = fs.readFileSync(path.join(workingDirectory(), '.github/workflows/barksim.yml'), 'utf8');
   const argumentsFor = (event: string, runNumber: string): string[] => {

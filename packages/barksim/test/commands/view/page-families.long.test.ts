@@ -66,7 +66,7 @@ const FAMILIES = {
   raft: 'raft/swarm --bug E1 --seed 0',
   barkfs: 'barkfs/swarm --bug S1 --seed 0',
   incident: `${incident.scenario.name} --bug ${incident.bug} --seed 0`,
-  'state machine': 'counter.sim.ts --bug answers-before-saving --seed 2',
+  'state machine': 'counter.sim.ts --bug answers-before-saving --seed 4',
   raftServers: 'stock.sim.mjs --seed no-faults',
   service: 'visits.sim.mjs --seed no-faults',
   'built-in rule': 'crash.sim.mjs --seed no-faults',

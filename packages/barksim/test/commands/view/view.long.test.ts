@@ -30,12 +30,12 @@ describe('the page of a failure', () => {
       'fuzz',
       'counter.sim.ts',
       '--bug=answers-before-saving',
-      '--seeds=2..2',
+      '--seeds=4..4',
       '--out',
       out,
     ]);
     expect(ended).toMatchObject({ status: 1, stderr: expect.not.stringContaining('barksim:') });
-    file = path.join(out, 'counter.seed-2.bug-answers-before-saving.html');
+    file = path.join(out, 'counter.seed-4.bug-answers-before-saving.html');
     failure = readFailureFile(file.replace('.html', '.small.json'));
   });
 

@@ -56,9 +56,13 @@ export function walkBack(model: RunModel, narration: Narration): ChainEvent[] {
  * Returns an event that is wrong by itself, if the chain has one: the nearest that breaks an ignored rule before the
  * violation, or else the last that destroys the only copy of what a client has written.
  */
-export function findCulprit(chain: readonly ChainEvent[], { brokenRule, violation }: Timeline): ChainEvent | undefined {
+export function findCulprit(
+  chain: readonly ChainEvent[],
+  { firstRuleBreaks, violation }: Timeline,
+): ChainEvent | undefined {
   const breaking = chain.filter(
-    ({ event }) => event.index !== violation?.eventIndex && brokenRule?.eventIndexes.includes(event.index),
+    ({ event }) =>
+      event.index !== violation?.eventIndex && firstRuleBreaks.some(({ eventIndex }) => eventIndex === event.index),
   );
   const [nearest] = breaking.sort((a, b) => a.distance - b.distance);
   return nearest ?? chain.find(({ links }) => links.some(({ losesLastCopy }) => losesLastCopy));

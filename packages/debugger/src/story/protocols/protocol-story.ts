@@ -60,13 +60,15 @@ export function tellOfProtocol(run: FailedRun): ProtocolStory {
 
 function describeWithRemarks(step: ToldEvent, { model, narration }: FailedRun): StepSentence[] {
   const { index } = step.event;
-  const { brokenRule } = model.timeline;
+  const { firstRuleBreaks } = model.timeline;
   const earlier = step.repeats.filter((other) => other <= index);
   // A loop explains why nothing else happens.
   const isLoop = !isOfEvent(model.violation!, narration) && earlier.length > 2;
   const remarks = [
     ...(isLoop ? [`${earlier.length} times like this since #${earlier[0]}`] : []),
-    ...(brokenRule?.eventIndexes.includes(index) === true ? [`breaks the rule ${brokenRule.rule}`] : []),
+    ...(firstRuleBreaks.some(({ eventIndex }) => eventIndex === index)
+      ? [`breaks the rule ${firstRuleBreaks[0]!.rule}`]
+      : []),
   ];
   const sentences = describeStep(step, narration, model.nodes);
   const main = sentences.toSorted((a, b) => (b.importance ?? 0) - (a.importance ?? 0))[0];

@@ -1,6 +1,6 @@
 /**
- * Replaces the `ExtensionObserver` in runs that check only harm. That one compares with the committed log, which means
- * nothing once a rule is broken. This one assumes nothing about the nodes.
+ * The observer of runs that check only harm. The `ExtensionObserver` compares with the committed log, which means
+ * nothing once a rule is broken, so here it only reports rules. The harm checks assume nothing about the nodes.
  */
 import {
   checkPrefixes,
@@ -15,12 +15,13 @@ import {
 import type { NodeId } from '@barksim/authoring';
 import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes/raft';
 import { MAX_SEARCH_STEPS, operationOf } from './clients/operation-checks.ts';
-import { LINEARIZABLE, READ_FRESHNESS, STORES_AGREE } from './property-names.ts';
+import { ExtensionObserver, type ExtensionOptions } from './extension-observer.ts';
+import { LINEARIZABLE, READ_FRESHNESS, VALUES_AGREE } from './property-names.ts';
 import { digestOfStore } from './reference/reference-store.ts';
 
 /** The harms beyond those of the Raft kit. */
 export const RAFT_HARMS: Harms = {
-  [STORES_AGREE]: 'disagreement',
+  [VALUES_AGREE]: 'disagreement',
   [LINEARIZABLE]: 'impossible-result',
   [READ_FRESHNESS]: 'impossible-result',
 };
@@ -32,8 +33,22 @@ interface AppliedStore {
   readonly digest: number;
 }
 
-export function observeHarm(view: WorldView, report: Reporter, clusterSize: number): Observer {
+export function observeHarm(view: WorldView, report: Reporter, options: ExtensionOptions): Observer {
   let stores = new Map<number, AppliedStore>();
+  const violation: Reporter['violation'] = (property, ...details) => {
+    if (!Object.hasOwn(RAFT_HARMS, property)) report.violation(property, ...details);
+  };
+  const rules: Observer = new ExtensionObserver(view, { ...report, violation }, options);
+  let haveRulesFailed = false;
+
+  /** The rules assume that all others hold, so they may throw. The run goes on without them. */
+  function checkRules(check: () => void): void {
+    try {
+      if (!haveRulesFailed) check();
+    } catch {
+      haveRulesFailed = true;
+    }
+  }
 
   function compareStore(node: NodeId): void {
     const { lastApplied, machine }: RaftState<KeyValueState> = view.stateOf(node);
@@ -42,7 +57,7 @@ export function observeHarm(view: WorldView, report: Reporter, clusterSize: numb
     if (first === undefined) stores.set(lastApplied, { node, eventIndex: view.eventCount, digest });
     if (first === undefined || first.digest === digest) return;
     report.violation(
-      STORES_AGREE,
+      VALUES_AGREE,
       `after entry ${lastApplied}, all nodes have the same values`,
       `${view.nameOf(node)} has ${JSON.stringify(machine.values)}, and ${view.nameOf(first.node)} had others`,
       [...new Set([node, first.node])],
@@ -67,13 +82,20 @@ export function observeHarm(view: WorldView, report: Reporter, clusterSize: numb
 
   return {
     afterEvent(node) {
-      if (node >= 0 && node < clusterSize && view.isUp(node)) compareStore(node);
+      // The rules about clients would shorten the history, which `checkHistory` needs.
+      if (node < 0 || node >= options.clusterSize) return;
+      checkRules(() => rules.afterEvent(node));
+      if (view.isUp(node)) compareStore(node);
     },
+    afterAbort: (node) => checkRules(() => rules.afterAbort?.(node)),
+    onBoot: (node) => checkRules(() => rules.onBoot?.(node)),
+    onSend: (from, to, message) => checkRules(() => rules.onSend?.(from, to, message)),
     atTheEnd: checkHistory,
-    countChecks: () => ({ [STORES_AGREE]: stores.size, [LINEARIZABLE]: view.history.endedCount }),
-    save: () => stores,
-    load(saved: typeof stores) {
-      stores = saved;
+    countChecks: () => ({ [VALUES_AGREE]: stores.size, [LINEARIZABLE]: view.history.endedCount }),
+    save: () => ({ stores, haveRulesFailed, rules: rules.save() }),
+    load(saved: { stores: typeof stores; haveRulesFailed: boolean; rules: unknown }) {
+      ({ stores, haveRulesFailed } = saved);
+      rules.load(saved.rules);
     },
   };
 }

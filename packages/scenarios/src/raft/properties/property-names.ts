@@ -14,6 +14,8 @@ export const PRE_VOTE_TERM_DURABLE = 'raft/S18-pre-vote-term-durable';
 export const TRUNCATED_ON_DISK = 'raft/S18-truncated-on-disk';
 /** After applying an entry, every node has the values and client sessions of the reference store (figure 3). */
 export const STORES_AGREE = 'raft/S5-stores-agree';
+/** After applying an entry, any two nodes have the same values. Only in runs that check only harm. */
+export const VALUES_AGREE = 'raft/S5-values-agree';
 /** A node moves to the later term of a candidate, unless it has just heard from a leader (§5.1, chapter 4.2.3). */
 export const CANDIDATES_HEARD = 'raft/S16-candidates-heard';
 /** A vote has the term of the request that it grants (§5.2). */

@@ -1,7 +1,7 @@
 /** Decides which services the drawn faults affect, from the options of a scenario and from its profile. */
 import type { Cluster, FaultPlan, FaultTargets } from '@barksim/authoring/internal';
 import type { FaultKind, NodeId } from '@barksim/sim-core';
-import { findReplicated, groupsWith, withoutReadyMade, type Traffic } from '../../profile/traffic.ts';
+import { findReplicated, groupsWith, withoutReadyMade, type GroupPath, type Traffic } from '../../profile/traffic.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
 import type { MemberGroup } from './failover-runs.ts';
 
@@ -14,7 +14,7 @@ export interface Dependency {
 /** The cluster, as far as the faults of services depend on it. */
 export interface ServiceTargets extends Pick<
   FaultTargets,
-  'deployed' | 'paths' | 'dateReaders' | 'dateChanges' | 'replicated' | 'areBlackBoxes'
+  'deployed' | 'paths' | 'dateReaders' | 'dateChanges' | 'replicated' | 'areBlackBoxes' | 'peers'
 > {
   /** Whether `dateChanges` has those of another time zone than UTC. */
   readonly usesLocalTime?: boolean;
@@ -44,6 +44,16 @@ export function needsProfile(faults: FaultPlan, cluster: Cluster): boolean {
 export function findFailoverTargets({ on }: FaultPlan, traffic: Traffic, cluster: Cluster): NodeId[][] {
   const servers = cluster.serversByGroup(on).flat();
   return findReplicated(traffic, cluster).filter((members) => members.some((node) => servers.includes(node)));
+}
+
+/** Returns the user's Node.js processes that call each other: within a group, or two groups in both directions. */
+export function findPeers({ on }: FaultPlan, contacts: readonly GroupPath[], cluster: Cluster): NodeId[] {
+  const paths = withoutReadyMade(contacts, cluster);
+  const mutual = paths.filter(([from, to]) => paths.some((back) => back[0] === to && back[1] === from));
+  const groups = new Set(mutual.flat());
+  const servers = cluster.serversByGroup(on).flat();
+  const peers = servers.filter((id) => groups.has(cluster.groupOf(id)) && cluster.nodeKinds[id]!.isBlackBox !== true);
+  return peers.length > 1 ? peers : [];
 }
 
 /** Remembers groups and not nodes, because the settings of a run may change their sizes. */

@@ -23,7 +23,7 @@ import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
 import { PROCESS_FAULTS } from '../kinds/processes.ts';
 import { drawBlackBoxTriggers } from './black-box-triggers.ts';
 import { drawFailoverRun, findMemberGroups } from './failover-runs.ts';
-import { findFailoverTargets, needsProfile, TargetFinder, type ServiceTargets } from './fault-targets.ts';
+import { findFailoverTargets, findPeers, needsProfile, TargetFinder, type ServiceTargets } from './fault-targets.ts';
 import { drawFocusedRun, focusAt, stallsMicrosFor } from './focused-runs.ts';
 import { planFirstOutage, planOutages } from './lasting-outage.ts';
 
@@ -60,15 +60,16 @@ export class ServiceFaults implements FaultSteering {
   }
 
   findTargets(cluster: Cluster): ServiceTargets {
-    const { traffic } = profileOf(this.#scenario);
+    const { traffic, contacts } = profileOf(this.#scenario);
     const replicated = findFailoverTargets(this.#faults, traffic, cluster);
     const memberGroups = findMemberGroups(replicated, traffic, cluster);
     const servers = cluster.serversByGroup(undefined).flat();
     const areBlackBoxes = servers.every((id) => cluster.nodeKinds[id]!.isBlackBox === true);
-    if (!needsProfile(this.#faults, cluster)) return { replicated, memberGroups, areBlackBoxes };
+    const targets = { replicated, memberGroups, areBlackBoxes, peers: findPeers(this.#faults, contacts, cluster) };
+    if (!needsProfile(this.#faults, cluster)) return targets;
     const hasStartDate = this.#scenario.startDateMillis !== undefined;
     this.#targetFinder ??= new TargetFinder(this.#faults, traffic, hasStartDate);
-    return { ...this.#targetFinder.find(cluster), replicated, memberGroups, areBlackBoxes };
+    return { ...this.#targetFinder.find(cluster), ...targets };
   }
 
   drawTriggers(random: RandomStream, targets: Targets): Trigger[] {

@@ -20,6 +20,7 @@ import { checkFaults, checkNode } from './check-fault.ts';
 import { isWithinBudget, type FaultBudget } from './fault-budget.ts';
 import type { FaultEffect, FaultEffects } from './fault-effect.ts';
 import type { StartedFault } from './impairment-limit.ts';
+import type { Rounds } from './rounds.ts';
 import type { AnyTrigger } from './trigger.ts';
 
 type Roles = Readonly<Record<string, (view: WorldView) => NodeId | undefined>>;
@@ -28,6 +29,7 @@ type Roles = Readonly<Record<string, (view: WorldView) => NodeId | undefined>>;
 export interface PlannedFaults {
   readonly faults: readonly AnyFault[];
   readonly triggers?: readonly AnyTrigger[] | undefined;
+  readonly rounds?: Rounds | undefined;
   readonly kinds: FaultEffects;
 }
 

@@ -4,9 +4,6 @@ import type { Moments, MomentWatcher } from '../../contract/node-kind.ts';
 /** The prefix of the moment at which a node sends a message. Its type follows. */
 export const SENDS = 'sends:';
 
-/** The number of levels of a state that `listStateMoments` looks at. */
-const MAX_DEPTH = 2;
-
 /** `changes` returns the text of the value, because a value that becomes false or undefined has changed too. */
 const COMPARISONS: Readonly<Record<string, (before: unknown, after: unknown) => unknown>> = {
   changes: (before, after) => !Object.is(before, after) && String(after),
@@ -39,20 +36,6 @@ export function watchChanges<Value>(
     last.value = after;
     return compare(before, after);
   };
-}
-
-/** Returns the names of the moments that a state with this shape may have. */
-export function listStateMoments(state: unknown, path: readonly string[] = []): string[] {
-  const value = measure(state);
-  const field = path.join('.');
-  if (typeof value !== 'object' || value === null) {
-    if (field === '') return [];
-    return typeof value === 'number' ? [`grows:${field}`, `shrinks:${field}`] : [`changes:${field}`];
-  }
-  if (path.length === MAX_DEPTH) return [];
-  // Other keys are data, such as the ids of nodes.
-  const named = Object.entries(value).filter(([key]) => /^[a-z_]\w*$/i.test(key));
-  return named.flatMap(([key, part]) => listStateMoments(part, [...path, key]));
 }
 
 /** Returns the number of items of a collection, and any other value as it is. */

@@ -42,7 +42,7 @@ export function boot(node: SimNode, world: World): void {
   node.state = state;
   world.aliasDetector?.scanState(node);
   world.observer?.onBoot?.(node.id);
-  world.triggers?.onBoot(node.id);
+  world.adversary?.onBoot(node.id);
 }
 
 /** Returns the new state, or undefined if the node crashed or the program ended. */

@@ -25,7 +25,7 @@ import type { ActivityTrace } from '../../trace/call-records.ts';
 import type { TraceFact } from '../../trace/facts.ts';
 import type { Secrets, Variables } from '../../trace/secrets.ts';
 import type { Tracer } from '../../trace/tracer.ts';
-import { ContractError } from '../../validation/contract-error.ts';
+import { InvalidValueError } from '../../validation/contract-error.ts';
 import { NOTIFICATION } from './awaiting-sync-queue.ts';
 import { ExitSignal } from '../handlers/exit-signal.ts';
 import type { FaultController } from '../faults/fault-controller.ts';
@@ -208,7 +208,7 @@ export class NodeHost implements Host {
 }
 
 function refuseDelay({ name }: SimNode, delay: unknown): never {
-  throw new ContractError(
+  throw new InvalidValueError(
     `${name} set a timer with a delay of ${String(delay)}: expected microseconds, an integer >= 0`,
   );
 }
@@ -251,8 +251,10 @@ class HostProbe implements RuntimeProbe {
     if (condition === true && typeof name === 'string') return;
     // oxlint-disable-next-line typescript/unbound-method -- not called: marks where the stack trace starts
     const wrong = readAlways(condition, name, seen, () => rememberCaller(this.always)());
-    if (wrong !== undefined && this.#world.findings.isChecked(name, this.#node.id))
-      this.#world.violation(name, expected ?? name, wrong, [this.#node.id], about ? { about } : {});
+    if (wrong === undefined) return;
+    const { findings } = this.#world;
+    if (!findings.isChecked(name, this.#node.id)) findings.ignore(name, wrong, this.#node.id);
+    else this.#world.violation(name, expected ?? name, wrong, [this.#node.id], about ? { about } : {});
   }
 
   declareCheck(name: string): void {

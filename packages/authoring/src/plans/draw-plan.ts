@@ -1,4 +1,4 @@
-/** Draws the plan of a seed: its settings, the work of a driver, faults and triggers. */
+/** Draws the plan of a seed: its settings, the work of a driver, faults, and triggers or rounds. */
 import {
   ContractError,
   SECOND,
@@ -8,23 +8,27 @@ import {
   type Plan,
   type RandomStream,
   type RandomStreams,
+  type Rounds,
   type Trigger,
 } from '@barksim/sim-core';
-import { areProcesses, serversOf, type Kit, type KitCluster } from './checks/kit.ts';
-import { drawsPhase, withPhase } from './checks/liveness.ts';
-import { drawClientMix } from './clients/client-mix.ts';
-import type { Definition } from './definition.ts';
-import { moveFaults } from './simplifications.ts';
-import { isOfNetwork } from './swarm/draw-swarm-faults.ts';
-import { drawsTriggers, drawTriggers, findMoments, guessTimeout } from './swarm/draw-triggers.ts';
-import { supportsFault } from './swarm/fault-support.ts';
-import type { FaultTargets } from './swarm/fault-targets.ts';
+import { areProcesses, serversOf, type Kit, type KitCluster } from '../checks/kit.ts';
+import { drawsPhase, withPhase } from '../checks/liveness.ts';
+import { drawClientMix } from '../clients/client-mix.ts';
+import type { Definition } from '../definition.ts';
+import { isAllowedInKit, roundScopeOf } from './round-scope.ts';
+import { moveFaults } from '../simplifications.ts';
+import { drawsTriggers, drawTriggers } from '../swarm/draw-triggers.ts';
+import type { FaultTargets } from '../swarm/fault-targets.ts';
 
 interface GuidedCluster extends KitCluster {
   readonly kit: Kit;
 }
 
 const LATE_CALLS: Micros = 4 * SECOND;
+/** The share of a state machine's runs that have rounds. */
+const ROUNDS_PPM = 667_000;
+/** Rounds restart nodes, and a process takes long to boot. */
+const MAX_PROCESS_ROUNDS = 30;
 
 export function drawPlan(definition: Definition, streams: RandomStreams, purpose: DrawPurpose): Plan {
   definition.sample();
@@ -32,13 +36,14 @@ export function drawPlan(definition: Definition, streams: RandomStreams, purpose
   if (drawn.faults.length > 0) definition.faults.checkSupport(definition.clusterFor(drawn), drawn.faults);
   const faults = [...definition.faults.fixed, ...drawn.faults];
   const run = withWork(definition, { ...drawn, faults }, streams, true);
-  const { faults: ofKinds, triggers } = drawKinds(definition, run, streams, purpose);
+  const { faults: ofKinds, triggers, rounds } = drawKinds(definition, run, streams, purpose);
   const hasTriggers = triggers.length + (run.triggers?.length ?? 0) > 0;
   const plan = {
     ...withDrawn(definition, run, ofKinds),
     ...(hasTriggers && { triggers: [...(run.triggers ?? []), ...triggers] }),
+    ...(rounds && { rounds }),
     ...(definition.clusterFor(run).readyMadeClients.length > 0 &&
-      drawClientMix(streams.stream('clients'), hasTriggers)),
+      drawClientMix(streams.stream('clients'), hasTriggers || rounds !== undefined)),
     ...usualBehavior(definition),
   };
   const { phase } = definition.checksFor(plan.settings);
@@ -72,7 +77,7 @@ function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults']): P
 function usualBehavior(definition: Definition): Partial<Plan> {
   if (!definition.faults.isDrawn || (definition.options.settings ?? definition.faultOptions.draw) !== undefined)
     return {};
-  return definition.extension?.usualBehavior() ?? {};
+  return { ...definition.extension?.usualBehavior(), busyRoutes: definition.profile.busyRoutes };
 }
 
 /** Draws the kinds of faults that the option `faults` names. */
@@ -81,7 +86,7 @@ function drawKinds(
   plan: Plan,
   streams: RandomStreams,
   purpose: DrawPurpose,
-): Required<Pick<Plan, 'faults' | 'triggers'>> {
+): Required<Pick<Plan, 'faults' | 'triggers'>> & Pick<Plan, 'rounds'> {
   const { faults } = definition;
   if (!faults.isDrawn) return { faults: [], triggers: [] };
   // Faults are drawn as if the run started with the work of its driver.
@@ -101,9 +106,13 @@ function drawKinds(
   const hasTriggers = targets.areBlackBoxes
     ? faults.mixOf(streams.seed, targets).sort === 'triggers'
     : drawsTriggers(random, purpose);
-  const triggers = hasTriggers ? drawRunTriggers(definition, plan, random, targets, ofKit) : [];
-  // Other faults often spoil what triggers set up. Some bugs need both.
-  const isAlone = triggers.length > 0 && random.chance(500_000);
+  const triggers = hasTriggers ? drawRunTriggers(definition, random, targets, ofKit) : [];
+  const rounds = ofKit === undefined ? drawRounds(definition, plan, streams, targets) : undefined;
+  // Rounds stand still once a protocol without timers is idle, and do little without partitions.
+  const hasPartitions = rounds !== undefined && rounds.nodes.length > 1 && rounds.kinds.includes('partition');
+  const mayBeAlone = triggers.length > 0 || (hasPartitions && profile.timers.length > 0);
+  // Other faults often spoil what triggers and rounds set up. Some bugs need both.
+  const isAlone = mayBeAlone && random.chance(500_000);
   // Aimed faults go through all calls from seed to seed, so no turn may be left out.
   const hasUsual = !isAlone || faults.hasAims(streams.seed, targets);
   const timed = [
@@ -112,36 +121,42 @@ function drawKinds(
   ];
   return {
     faults: moveFaults(timed, startMicros),
+    ...(rounds && { rounds }),
     triggers: startMicros === 0 ? triggers : triggers.map((trigger) => ({ ...trigger, fromMicros: startMicros })),
   };
 }
 
-/** Uses the moments of the kit or the extension, or else those of the messages and states of state machines. */
+/** Triggers need named moments, which only a kit or an extension has. */
 function drawRunTriggers(
-  definition: Definition,
-  plan: Plan,
+  { faults, extension }: Definition,
   random: RandomStream,
   targets: FaultTargets,
   ofKit: GuidedCluster | undefined,
 ): Trigger[] {
-  const { faults } = definition;
-  if (ofKit !== undefined) {
-    const nodes = ofKit.servers;
-    const isSpared = nodes.some((node) => !targets.servers.includes(node));
-    const allows = (kind: FaultKind): boolean =>
-      faults.allowsInKit(kind) &&
-      (!isSpared || isOfNetwork(kind)) &&
-      nodes.every((node) => supportsFault(targets, node, kind));
-    return ofKit.kit.drawTriggers(random, { nodes, allows }, ofKit);
-  }
-  if (definition.extension !== undefined) return definition.extension.steering.drawTriggers(random, targets);
-  const timeoutMicros = guessTimeout(faults.timersOf(definition.profile), targets.endMicros);
-  return drawTriggers(random, {
-    nodes: targets.servers,
-    ...findMoments(definition.clusterFor(plan), targets.servers, definition.profile),
-    timeoutMicros,
-    allows: (kind) => faults.draws(kind),
-  });
+  if (ofKit === undefined) return extension?.steering.drawTriggers(random, targets) ?? [];
+  const { kit, servers: nodes } = ofKit;
+  const allows = (kind: FaultKind): boolean => isAllowedInKit(faults, ofKit, targets, kind);
+  return drawTriggers(random, { nodes, allows, ...kit.triggerMoments, timeoutMicros: kit.timeoutOf(ofKit) });
+}
+
+/** State machines get rounds, and so do processes that talk to each other. The scenario's own triggers replace them. */
+function drawRounds(
+  definition: Definition,
+  plan: Plan,
+  streams: RandomStreams,
+  targets: FaultTargets,
+): Rounds | undefined {
+  const { peers } = targets;
+  if (peers?.length === 0 || (plan.triggers ?? []).length > 0) return undefined;
+  const random = streams.stream('faults/rounds');
+  const hasProcesses = peers !== undefined;
+  // The other runs of processes each set up one situation, which rounds would spoil.
+  const hasRounds = hasProcesses
+    ? definition.faults.mixOf(streams.seed, targets).sort === 'aims-and-swarm'
+    : random.chance(ROUNDS_PPM);
+  if (!hasRounds) return undefined;
+  const scope = roundScopeOf(definition, plan);
+  return scope && { ...scope, style: random.next() >>> 0, ...(hasProcesses && { count: MAX_PROCESS_ROUNDS }) };
 }
 
 function withWork(definition: Definition, plan: Plan, streams: RandomStreams, hasFaults = false): Plan {

@@ -1,5 +1,27 @@
-/** Adapts the faults of a plan to a cluster with fewer nodes. */
-import { fieldsOf, TARGET_FIELDS, targetsOf, type Fault, type NodeId, type Plan } from '@barksim/sim-core';
+/** Applies a scenario's simplification to a plan, and adapts the faults to a cluster with fewer nodes. */
+import {
+  fieldsOf,
+  nodeNamesOf,
+  TARGET_FIELDS,
+  targetsOf,
+  type Fault,
+  type Micros,
+  type NodeId,
+  type Plan,
+  type Scenario,
+  type Simplification,
+} from '@barksim/sim-core';
+
+/** Returns the simpler plan, or undefined if the change doesn't apply. */
+export function applyChange(
+  scenario: Scenario,
+  { plan, atMicros }: { readonly plan: Plan; readonly atMicros: Micros },
+  change: Simplification,
+): Plan | undefined {
+  const simpler = change(plan, atMicros);
+  if (simpler === undefined || JSON.stringify(simpler) === JSON.stringify(plan)) return undefined;
+  return renumberNodes(simpler, nodeNamesOf(scenario, plan), nodeNamesOf(scenario, simpler));
+}
 
 /**
  * Replaces the node ids in the faults. Nodes are matched by name. If a group such as `n1`, `n2`, `n3` has become smaller,
@@ -8,12 +30,13 @@ import { fieldsOf, TARGET_FIELDS, targetsOf, type Fault, type NodeId, type Plan 
 export function renumberNodes(plan: Plan, before: readonly string[], after: readonly string[]): Plan {
   if (before.join() === after.join()) return plan;
   const ids = matchNodes(plan.faults, before, after);
-  const { liveness, triggers, drawn: _drawn, ...others } = plan;
+  const { liveness, triggers, rounds, drawn: _drawn, ...others } = plan;
   return {
     ...others,
     ...(triggers && {
       triggers: triggers.map((each) => ({ ...each, nodes: each.nodes.flatMap((id) => ids.get(id) ?? []) })),
     }),
+    ...(rounds && { rounds: { ...rounds, nodes: rounds.nodes.flatMap((id) => ids.get(id) ?? []), repeats: [] } }),
     faults: plan.faults.flatMap((fault) => renumber(fault, ids) ?? []),
     // The core must be chosen again, because it may be too small now.
     ...(liveness === undefined ? {} : { liveness: { ...liveness, core: null } }),
@@ -39,7 +62,7 @@ function matchNodes(
 }
 
 /** The name without its number. */
-function groupOf(name: string): string {
+export function groupOf(name: string): string {
   return name.replace(/\d+$/, '');
 }
 

@@ -1,0 +1,85 @@
+/** Decides which nodes and kinds of faults rounds may use, so that they stay within what the scenario declares. */
+import { ROUND_KINDS, SeededStreams, type FaultKind, type NodeId, type Plan, type RoundScope } from '@barksim/sim-core';
+import { serversOf, type Kit } from '../checks/kit.ts';
+import type { Definition } from '../definition.ts';
+import type { DrawnRun, FaultPlan } from '../faults.ts';
+import { isOfNetwork } from '../swarm/draw-swarm-faults.ts';
+import { guessTimeout } from '../swarm/draw-triggers.ts';
+import { supportsFault } from '../swarm/fault-support.ts';
+import type { FaultTargets } from '../swarm/fault-targets.ts';
+
+type Limits = Pick<RoundScope, 'nodes' | 'kinds' | 'timeoutMicros'>;
+
+/** The number of seeds that show which kinds of faults a scenario's own `draw` returns. */
+const SAMPLE_SEEDS = 30;
+/** A scenario with its own `draw` has no profile. Its faults are assumed to last for this many timeouts. */
+const ASSUMED_TIMEOUTS = 20;
+
+const samples = new WeakMap<Definition, readonly DrawnRun<unknown>[]>();
+
+/** Returns undefined if the scenario draws none of the kinds that rounds use. */
+export function roundScopeOf(definition: Definition, plan: Plan): RoundScope | undefined {
+  const fromMicros = definition.driver?.startMicros ?? 0;
+  const untilMicros = definition.faultsEndOf(plan) ?? definition.durationMicros;
+  const findLimits = definition.faults.isDrawn ? limitsOfKinds : limitsOfOwnDraw;
+  const limits = findLimits(definition, plan, untilMicros - fromMicros);
+  const isEmpty = limits.kinds.length === 0 || limits.nodes.length === 0 || untilMicros <= fromMicros;
+  return isEmpty ? undefined : { ...limits, fromMicros, untilMicros };
+}
+
+/**
+ * Whether a search may cut, move and add faults. Only the scenario knows which rules its own `draw` follows, unless it
+ * declares what the system survives. The checks of a scripted run expect exactly its faults.
+ */
+export function allowsBranches(definition: Definition): boolean {
+  const { draw, atMost, budget } = definition.faultOptions;
+  if (draw === undefined) return true;
+  return (
+    (atMost ?? budget) !== undefined && sampleOf(definition).every(({ requiresFaults }) => requiresFaults !== true)
+  );
+}
+
+function limitsOfKinds(definition: Definition, plan: Plan, endMicros: number): Limits {
+  const { faults, profile } = definition;
+  const cluster = definition.clusterFor(plan);
+  const targets = faults.targetsIn(cluster);
+  const { kit } = definition.checksFor(plan.settings);
+  if (kit === undefined) {
+    const { peers = [], servers } = targets;
+    const nodes = peers.length > 0 ? peers : servers;
+    const isSupported = (kind: FaultKind): boolean => nodes.every((node) => supportsFault(targets, node, kind));
+    const kinds = ROUND_KINDS.filter((kind) => faults.draws(kind) && isSupported(kind));
+    return { nodes, kinds, timeoutMicros: guessTimeout(faults.timersOf(profile), endMicros) };
+  }
+  const servers = serversOf(kit, cluster.roster);
+  const kinds = ROUND_KINDS.filter((kind) => isAllowedInKit(faults, { kit, servers }, targets, kind));
+  return { nodes: servers, kinds, timeoutMicros: kit.timeoutOf({ timeouts: faults.timeoutsOf(profile), endMicros }) };
+}
+
+function limitsOfOwnDraw(definition: Definition, plan: Plan, endMicros: number): Limits {
+  const isDrawn = (kind: FaultKind): boolean =>
+    sampleOf(definition).some(({ faults }) => faults.some((fault) => fault.kind === kind));
+  return {
+    nodes: definition.clusterFor(plan).serversByGroup(definition.faults.on).flat(),
+    kinds: ROUND_KINDS.filter(isDrawn),
+    timeoutMicros: Math.ceil(endMicros / ASSUMED_TIMEOUTS),
+  };
+}
+
+function sampleOf(definition: Definition): readonly DrawnRun<unknown>[] {
+  const draw = (_: unknown, seed: number): DrawnRun<unknown> => definition.drawRun(new SeededStreams(`${seed}`));
+  if (!samples.has(definition)) samples.set(definition, Array.from({ length: SAMPLE_SEEDS }, draw));
+  return samples.get(definition)!;
+}
+
+/** Whether the servers of a kit may get faults of this kind. If `faults.on` spares any, only the network fails. */
+export function isAllowedInKit(
+  faults: FaultPlan,
+  { kit, servers }: { readonly kit: Kit; readonly servers: readonly NodeId[] },
+  targets: Pick<FaultTargets, 'servers' | 'nodeKinds'>,
+  kind: FaultKind,
+): boolean {
+  const isSpared = servers.some((node) => !targets.servers.includes(node));
+  if (isSpared && !isOfNetwork(kind)) return false;
+  return faults.allowsInKit(kind) && kit.survives(kind) && servers.every((node) => supportsFault(targets, node, kind));
+}

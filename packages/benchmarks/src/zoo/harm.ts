@@ -1,0 +1,84 @@
+/** `npm run zoo:harm`: measures how many events the search takes from a known bug's failing seed to its harm. */
+import fs from 'node:fs';
+import { parseArgs } from 'node:util';
+import { HarmSearch, hasHarm } from '@barksim/fuzzer';
+import { findScenario } from '@barksim/scenarios';
+import { runSeed, type Harm, type Plan, type RunOptions, type RunReport } from '@barksim/sim-core';
+import { parseCount, refuse } from '../script.ts';
+
+const USAGE = `usage: npm run zoo:harm -- [BUG ...] [options]
+  --events N   the budget of each search (default: 3000000)
+  --name TEXT  another name gives another search
+  --save       save the runs in packages/scenarios/test/golden/known-harm.json`;
+
+const OPTIONS = {
+  events: { type: 'string', default: '3000000' },
+  name: { type: 'string', default: '' },
+  save: { type: 'boolean', default: false },
+} as const;
+
+const SEEDS = new URL('../../../scenarios/test/golden/known-bugs.json', import.meta.url);
+const HARMS = new URL('known-harm.json', SEEDS);
+
+/** An entry of known-harm.json. */
+interface SavedHarm {
+  readonly harm: Harm;
+  readonly events: number | null;
+  readonly seed: string;
+  readonly plan: Plan;
+}
+
+const seeds: Record<string, { scenario: string; seed: number }> = JSON.parse(fs.readFileSync(SEEDS, 'utf8'));
+const { values: options, positionals } = readArguments();
+const maxEvents = parseCount('events', options.events);
+const bugs = positionals.length > 0 ? positionals : Object.keys(readHarms());
+for (const bug of bugs) if (!Object.hasOwn(seeds, bug)) refuse(`unknown bug "${bug}"\n${USAGE}`);
+
+let foundCount = 0;
+for (const bug of bugs) {
+  const found = search(bug);
+  console.log(`${bug}: ${found === undefined ? 'no harm' : `${found.harm} after ${found.events} events`}`);
+  if (found !== undefined) foundCount += 1;
+  if (options.save) save(bug, found);
+}
+console.log(`${foundCount} of ${bugs.length} bugs reach harm`);
+
+function run(bug: string, seed: string, more: RunOptions = {}): RunReport {
+  return runSeed(findScenario(seeds[bug]!.scenario)!, seed, { bug, onlyHarm: true, ...more });
+}
+
+function search(bug: string): SavedHarm | undefined {
+  const first = run(bug, String(seeds[bug]!.seed));
+  const scenario = findScenario(first.scenario)!;
+  const onward = new HarmSearch(scenario, first, (seed, more) => run(bug, seed, more), options.name);
+  let found = hasHarm(first) ? first : undefined;
+  while (found === undefined && first.events + onward.events < maxEvents) found = onward.step();
+  if (found === undefined) return undefined;
+  const { drawn: _drawn, faults, ...others } = found.plan;
+  const plan = { ...others, faults: faults.filter(({ at }) => at <= found.simulatedMicros) };
+  if (!hasHarm(runSeed(scenario, found.seed, { plan })))
+    return { harm: found.violations[0]!.harm!, events: first.events + onward.events, seed: found.seed, plan };
+  console.error(`${bug}: false alarm: the run does harm even without the bug: ${found.violations[0]!.seen}`);
+  process.exitCode = 1;
+  return undefined;
+}
+
+/** Keeps the run of an earlier search for as long as it does harm. */
+function save(bug: string, found: SavedHarm | undefined): void {
+  const earlier = readHarms()[bug];
+  const kept = earlier && hasHarm(run(bug, earlier.seed, { plan: earlier.plan })) ? { ...earlier, events: null } : null;
+  const harms = Object.entries({ ...readHarms(), [bug]: found ?? kept });
+  fs.writeFileSync(HARMS, `{\n${harms.map(([id, each]) => `  "${id}": ${JSON.stringify(each)}`).join(',\n')}\n}\n`);
+}
+
+function readHarms(): Record<string, SavedHarm | null> {
+  return JSON.parse(fs.readFileSync(HARMS, 'utf8'));
+}
+
+function readArguments(): ReturnType<typeof parseArgs<{ options: typeof OPTIONS; allowPositionals: true }>> {
+  try {
+    return parseArgs({ options: OPTIONS, allowPositionals: true });
+  } catch (error) {
+    return refuse(`${(error as Error).message}\n${USAGE}`);
+  }
+}

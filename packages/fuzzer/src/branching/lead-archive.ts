@@ -1,0 +1,113 @@
+/** Remembers where runs have broken rules, and chooses where to branch next, as in Go-Explore (Ecoffet et al.). */
+import {
+  SECOND,
+  type BrokenRule,
+  type Fault,
+  type Micros,
+  type Plan,
+  type RandomStream,
+  type Rounds,
+  type RunReport,
+} from '@barksim/sim-core';
+
+/** Where a run comes from. */
+export interface Origin {
+  /** The run's last rounds, if it had any. */
+  readonly rounds: Rounds | undefined;
+  /** The faults that the scenario itself has drawn for these settings, as far as rounds can repeat them. */
+  readonly ownFaults: readonly Fault[];
+  readonly serverCount: number;
+  /** Shared by all runs that descend from one drawn plan. Its settings may rule out harm, so the search moves on. */
+  readonly family: { tries: number };
+}
+
+/** A broken rule, and the run that has led to it. */
+export interface Lead extends BrokenRule, Origin {
+  /** Has only faults with times. */
+  readonly plan: Plan;
+  readonly eventsPerSecond: number;
+  tries: number;
+}
+
+interface RuleLeads {
+  /** Grows with each run that breaks the rule, and with each branch from it. */
+  uses: number;
+  readonly leads: Lead[];
+}
+
+const LEADS_PER_RULE = 16;
+const RECENT_EVENTS = 300;
+/** Building a world takes about as long as this many events. */
+const SETUP_EVENTS = 600;
+
+export class LeadArchive {
+  readonly #random: RandomStream;
+  readonly #rules = new Map<string, RuleLeads>();
+
+  constructor(random: RandomStream) {
+    this.#random = random;
+  }
+
+  get isEmpty(): boolean {
+    return this.#rules.size === 0;
+  }
+
+  /** Keeps the first break of each rule after `afterMicros`, and one at random. */
+  add(report: RunReport, origin: Origin, afterMicros: Micros): void {
+    const { drawn: _drawn, liveness: _liveness, ...plan } = report.plan;
+    const eventsPerSecond = (report.events * SECOND) / (report.simulatedMicros + 1);
+    for (const [rule, ofRule] of groupBreaks(report.brokenRules, afterMicros)) {
+      const known = this.#rules.get(rule) ?? { uses: 0, leads: [] };
+      this.#rules.set(rule, known);
+      known.uses += 1;
+      for (const each of new Set([ofRule[0]!, this.#random.pick(ofRule)]))
+        this.#keep(known.leads, { ...each, ...origin, plan, eventsPerSecond, tries: 0 });
+    }
+  }
+
+  #keep(leads: Lead[], lead: Lead): void {
+    const position = leads.length < LEADS_PER_RULE ? leads.length : this.#random.int(0, LEADS_PER_RULE - 1);
+    const rival = leads[position];
+    if (rival === undefined || costOf(lead) < costOf(rival)) leads[position] = lead;
+  }
+
+  /** Prefers a rule that few runs have broken, because it is likely to be closer to harm, and then a cheap lead. */
+  choose(): Lead {
+    const rule = this.#pickCheap([...this.#rules.values()], ({ uses }) => uses);
+    const lead = this.#pickCheap(rule.leads, costOf);
+    rule.uses += 1;
+    lead.tries += 1;
+    lead.family.tries += 1;
+    return lead;
+  }
+
+  /** An item's probability is inversely proportional to its cost. */
+  #pickCheap<Item>(items: readonly Item[], cost: (item: Item) => number): Item {
+    const total = items.reduce((sum, item) => sum + 1 / cost(item), 0);
+    let left = (total * this.#random.int(0, 999_999)) / 1_000_000;
+    return items.find((item) => (left -= 1 / cost(item)) < 0) ?? items[0]!;
+  }
+}
+
+/** A rule that several nodes have broken lately is a step further, and counts as another rule. */
+function groupBreaks(breaks: readonly BrokenRule[], afterMicros: Micros): Map<string, BrokenRule[]> {
+  const groups = new Map<string, BrokenRule[]>();
+  const latest = new Map<string, BrokenRule>();
+  for (const each of breaks) {
+    const previous = latest.get(each.rule) ?? each;
+    latest.set(each.rule, each);
+    if (each.atMicros <= afterMicros) continue;
+    const isShared = previous.node !== each.node && each.eventIndex - previous.eventIndex < RECENT_EVENTS;
+    const name = isShared ? `${each.rule}, by several nodes` : each.rule;
+    if (!groups.has(name)) groups.set(name, []);
+    groups.get(name)!.push(each);
+  }
+  return groups;
+}
+
+/** Each branch repeats the events before its lead. Of all clusters, one of three needs the fewest faults for harm. */
+function costOf({ eventIndex, eventsPerSecond, serverCount, tries, family }: Lead): number {
+  const events = SETUP_EVENTS + eventIndex + eventsPerSecond;
+  const difficulty = 1 + Math.abs(serverCount - 3);
+  return events * difficulty * (3 + tries) * (20 + family.tries);
+}
