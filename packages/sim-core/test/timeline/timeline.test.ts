@@ -302,8 +302,8 @@ describe('the timeline of a run that ends early', () => {
   });
 
   it('cannot be created after an error of the harness', () => {
-    const broken = failing((host) => host.send(9, { type: 'Token' }));
-    expect(() => new Timeline(broken, '9')).toThrow('message sent to unknown node 9');
+    const broken = failing((host) => host.send(0, { type: 'Undeclared' }));
+    expect(() => new Timeline(broken, '9')).toThrow('Undeclared');
   });
 });
 
