@@ -69,8 +69,8 @@ const EFFECT_SEARCH = 2_000;
 /** Number of earlier events in which `findReasonsFrom` searches. */
 const REASON_SEARCH = 10_000;
 const MAX_ORIGINS = 8;
-/** Events of overtime in the model of a failure. A story tells how the later tries of a final check end. */
-export const LATER_EVENTS = { finalCheck: 10_000, other: 1_000 };
+/** How many events of a failed check's wait a story or a page executes again, to show how later tries end. */
+export const LATER_EVENTS = 1_000;
 
 /** The parts of a failure that determine its story. */
 export interface ToldFailure extends Pick<Failure, 'seed' | 'plan' | 'violation' | 'foundIn'> {
@@ -89,7 +89,7 @@ export function timelineOfFailure(scenario: Scenario, failure: ToldFailure, list
   return new Timeline(scenario, seed, {
     plan,
     untilMicros: hasLaterTries ? untilMicros : violation.atMicros,
-    shortOvertime: { violation, laterEvents: hasLaterTries ? LATER_EVENTS.finalCheck : LATER_EVENTS.other },
+    shortOvertime: { violation, laterEvents: LATER_EVENTS },
     ...(bug !== null && { bug }),
     listener,
   });
@@ -147,11 +147,11 @@ export class RunModel {
   recordedFailure(maxOrigins: number): RunModel | undefined {
     if (this.#recording === undefined) return undefined;
     const { collector } = this.#recording;
-    const { scenario, plan, totalEvents, untilMicros } = this.timeline;
-    const { property, eventIndex, atMicros } = this.violation!;
+    const { scenario, plan, untilMicros } = this.timeline;
+    const { property, atMicros } = this.violation!;
     const hasLaterTries = property === 'finalCheck';
     const goesOn = hasLaterTries || allowsOvertime(scenario, plan, atMicros);
-    const hasSameEnd = hasLaterTries ? totalEvents < eventIndex + LATER_EVENTS.other : untilMicros === atMicros;
+    const hasSameEnd = hasLaterTries || untilMicros === atMicros;
     if (goesOn && !hasSameEnd) return undefined;
     const cut = goesOn ? undefined : collector.atViolation;
     if ((cut ?? collector).originCount > maxOrigins) return undefined;

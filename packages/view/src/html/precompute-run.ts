@@ -36,7 +36,7 @@ export function precomputeRun(
   const { violation } = saved;
   onStep('running');
   const timeline = timelineOf(scenario, saved, {
-    ...(violation && { shortOvertime: { violation, laterEvents: LATER_EVENTS.other } }),
+    ...(violation && { shortOvertime: { violation, laterEvents: LATER_EVENTS } }),
     // Only a traced run finds all credentials, such as those in SQLite statements.
     listener: { trace() {}, wantsOrigin: () => false },
   });
@@ -91,7 +91,7 @@ function isSameRun(saved: SavedRun, timeline: Timeline): boolean {
 }
 
 function endsInOvertime({ totalEvents }: Timeline, { violation, events }: SavedRun): boolean {
-  return violation !== undefined && totalEvents >= violation.eventIndex + LATER_EVENTS.other && totalEvents < events;
+  return violation !== undefined && totalEvents >= violation.eventIndex + LATER_EVENTS && totalEvents < events;
 }
 
 /** Returns a line if the timeline ends in the overtime of the saved run. */
