@@ -79,6 +79,7 @@ export {
   partsOfError,
   placeOfCall,
   placeInStack,
+  stackUnlessSkipped,
   withProgramFrames,
 } from './source-positions.ts';
 export { keepSourceMaps } from './loader/compile-module.ts';

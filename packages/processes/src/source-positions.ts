@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { textAt, type SourcePlace } from '@barksim/sim-core';
+import { textAt, type RuntimeProbe, type Shortcut, type SourcePlace } from '@barksim/sim-core';
 import { columnWithoutCounters, hasMarks } from './code-coverage/counting.ts';
 import { BARKSIM_DIRECTORY } from './code-coverage/own-sources.ts';
 import { projectDirectory } from './current-project.ts';
@@ -101,6 +101,11 @@ export function currentStack(): string {
 /** The same for the call of `callee`, with the frames of Node.js and barksim. */
 export function wholeStackOf(callee: Function): string {
   return captureStack(callee, formatCalls);
+}
+
+/** Returns `currentStack()`, or an empty string if the run can do without. */
+export function stackUnlessSkipped({ shortcuts }: RuntimeProbe, shortcut: Shortcut): string {
+  return shortcuts.maySkip(shortcut) ? '' : currentStack();
 }
 
 function captureStack(callee: Function, format: typeof formatCalls): string {

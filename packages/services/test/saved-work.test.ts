@@ -7,17 +7,22 @@ import { workingDirectory } from '../../../test-kit.ts';
 import { findUnfinished } from '../src/obligations/processes.ts';
 import { processOf } from './support/run-programs.ts';
 
-it('names the line of a leaked file, although earlier runs needed no stack traces', async () => {
-  const text = `import fs from 'node:fs'; import http from 'node:http';
-    http.createServer((_, response) => response.end(String(fs.openSync('log', 'a')))).listen(80);`;
-  const asks = `import http from 'node:http';
-    for (let at = 1; at < 9; at += 1)
+it.for([
+  ['the file', "fs.openSync('log', 'a')"],
+  ['an interval', 'setInterval(() => {}, 60_000)'],
+  ['a connection', "net.connect(81, 'client')"],
+] as const)('names the line that leaks %s, although earlier runs needed no stack traces', async ([leaked, open]) => {
+  const text = `import fs from 'node:fs'; import http from 'node:http'; import net from 'node:net';
+    http.createServer((_, response) => response.end(String(${open}))).listen(80);`;
+  const asks = `import http from 'node:http'; import net from 'node:net';
+    net.createServer().listen(81);
+    for (let at = 1; at < 12; at += 1)
       setTimeout(() => http.get('http://server', (reply) => reply.resume()), at * 300);`;
   const nodes = { server: processOf('server', text), client: processOf('client', asks) };
   const scenario = defineScenario({ name: 'late-leak', nodes, faults: [] });
   await callFromEventLoop(() => runSeed(scenario, '0', { untilMicros: 1 }));
   const { remarks } = await callFromEventLoop(() => runSeed(scenario, '0'));
-  expect(remarks).toMatchObject([{ seen: expect.stringMatching(/holds the file log .*server.ts:2/) }]);
+  expect(remarks).toMatchObject([{ seen: expect.stringMatching(`holds ${leaked} .*server.ts:2`) }]);
 });
 
 it.for([

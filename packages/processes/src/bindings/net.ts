@@ -7,7 +7,7 @@ import { errnoOf } from '../errors/system-error.ts';
 import type { Timeout } from '../guest/guest-timers.ts';
 import type { SharedAddress } from '../guest/ipc/cluster-member.ts';
 import { assumeMembers, binding, findSymbol, required } from '../node-internals/private-parts.ts';
-import { currentStack } from '../source-positions.ts';
+import { stackUnlessSkipped } from '../source-positions.ts';
 import { callableClass } from './callable-class.ts';
 import type { HandleContext } from './handles/base-handle.ts';
 import { ConnectionHandle } from './handles/connection-handle.ts';
@@ -88,7 +88,7 @@ export function createNet(context: HandleContext): SimulatedNet {
     }
     if (internals._handle) return;
     internals._handle = new ConnectionHandle(context);
-    internals._handle.stack = currentStack();
+    internals._handle.stack = stackUnlessSkipped(guest.probe, 'socket-stack');
     adoptHandle(socket);
   }
 
@@ -172,7 +172,7 @@ export function createNet(context: HandleContext): SimulatedNet {
         else exclusiveServers.delete(this);
         if (args[0]?.reusePort && HAS_REUSE_PORT) reusingServers.add(this);
         else reusingServers.delete(this);
-        listenStacks.set(this, currentStack());
+        listenStacks.set(this, stackUnlessSkipped(guest.probe, 'socket-stack'));
         return super.listen(...args);
       }
 

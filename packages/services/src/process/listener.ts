@@ -1,5 +1,12 @@
 /** Passes the events of a process on to the rules, to the faults that aim at calls, and to the tracers. */
-import { currentStack, locateCall, type Guest, type GuestListener, type Timeout } from '@barksim/processes';
+import {
+  currentStack,
+  locateCall,
+  stackUnlessSkipped,
+  type Guest,
+  type GuestListener,
+  type Timeout,
+} from '@barksim/processes';
 import { ConnectionProxy } from '../faults/effects/connection-proxy.ts';
 import { FileCalls } from '../faults/effects/file-calls.ts';
 import { ProcessEffects } from '../faults/effects/process-effects.ts';
@@ -51,7 +58,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
       activity?.noteTimer(timer);
       return watchTimer(guest, timer);
     },
-    onIntervalSet: (timer) => resources.openInterval(timer, currentStack()),
+    onIntervalSet: (timer) => resources.openInterval(timer, stackUnlessSkipped(guest.probe, 'interval-stack')),
     onTimerCleared: (timer) => resources.close(resources.findInterval(timer)),
     onTimerFired: (timer) => callHistory.noteTimer(timer),
     stallMicros: (dateMicros) => effects.stallMicros(dateMicros),

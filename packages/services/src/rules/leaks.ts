@@ -21,10 +21,11 @@ const LEVELED_SHARE = 0.7;
 type Evidence = Pick<ProcessSuspicion, 'seen' | 'sinceMicros'>;
 
 export function findLeaks(watched: WatchedProcess, surroundings: Surroundings): ProcessSuspicion[] {
-  const sites = watched.resources.sites.filter(({ kind, open }) => kind !== 'accepted socket' && open.size > 0);
+  const sites = watched.resources.sites.filter((site) => site.kind !== 'accepted socket' && mayLeak(watched, site));
   const sessions = findSessions(watched);
   return [
     ...sites.flatMap((site) => {
+      site.requireStack();
       const spare = findSpare(watched, site, sessions);
       if (spare.length === 0) return [];
       const left = findLeftByFailures(watched, spare, surroundings.isProbing);
@@ -37,6 +38,18 @@ export function findLeaks(watched: WatchedProcess, surroundings: Surroundings): 
     ...findDeadSockets(watched, surroundings),
     ...findGrowingQueues(watched),
   ];
+}
+
+/** Whether some of the site's resources could be evidence, whichever lines have opened them. */
+function mayLeak(watched: WatchedProcess, { open }: Site): boolean {
+  return (
+    open.size >= GROWTH_STEPS || [...open].some((each) => isOrphan(each) || findLeftover(watched, each) !== undefined)
+  );
+}
+
+/** Whether an interval has outlived the connection that it was started for. */
+function isOrphan({ site, owner }: Resource): boolean {
+  return site.kind === 'interval' && owner?.closedMicros !== undefined && owner.hasAnswered !== true;
 }
 
 /** Returns the start of each request in progress, and of each connection of a client that is not plain HTTP. */
@@ -92,8 +105,8 @@ function findLeftByFailures(
 
 /** Finds intervals that outlive their connections, while later connections get new ones. */
 function findOrphans({ resources }: WatchedProcess, spare: readonly Resource[]): Evidence | undefined {
-  const oldest = spare.find(({ owner }) => owner?.closedMicros !== undefined && owner.hasAnswered !== true);
-  if (oldest?.site.kind !== 'interval') return undefined;
+  const oldest = spare.find(isOrphan);
+  if (oldest === undefined) return undefined;
   const sinceMicros = oldest.owner!.closedMicros!;
   const { open } = oldest.site;
   const successors = [...open].filter(({ owner }) => owner !== undefined && owner.openedMicros >= sinceMicros);

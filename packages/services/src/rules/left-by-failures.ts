@@ -76,6 +76,7 @@ function findAlike(
   { resources }: WatchedProcess,
   { site, calls }: Resource,
 ): { open: Resource[]; closed: ClosedResource[] } {
+  site.requireStack();
   const work = calls?.lastWork;
   const isAlike = (other: Site): boolean =>
     other === site || (work?.statement !== undefined && other.server === site.server);

@@ -8,7 +8,7 @@ import {
   type Timeout,
   type WriteQueue,
 } from '@barksim/processes';
-import { SECOND, type Micros, type SourcePlace } from '@barksim/sim-core';
+import { SECOND, type Micros, type Shortcuts, type SourcePlace } from '@barksim/sim-core';
 import { isUpgradeResponse } from '@barksim/wire';
 import type { OutgoingCalls } from './outgoing-calls.ts';
 import type { WatchedProcess } from './watched-process.ts';
@@ -24,9 +24,6 @@ export class Site {
   readonly kind: ResourceKind;
   /** Such as `2:5432`. Empty unless the process has opened a connection. */
   readonly server: string;
-  readonly source: SourcePlace | undefined;
-  /** The same as text, such as `src/server.ts:12`. */
-  readonly place: string | undefined;
   /** Oldest first. */
   readonly open = new Set<Resource>();
   /** Those that the program has closed without an error. */
@@ -35,12 +32,32 @@ export class Site {
   isReused = false;
   /** How often data has arrived on its own sockets. */
   inputCount = 0;
+  readonly #source: SourcePlace | undefined;
+  readonly #shortcuts: Shortcuts;
 
-  constructor(kind: ResourceKind, stack: string, server: string) {
+  constructor(kind: ResourceKind, stack: string, server: string, shortcuts: Shortcuts) {
     this.kind = kind;
     this.server = server;
-    this.source = placeInStack(stack);
-    this.place = this.source && `${this.source.file}:${this.source.line}`;
+    this.#source = placeInStack(stack);
+    this.#shortcuts = shortcuts;
+  }
+
+  get source(): SourcePlace | undefined {
+    this.requireStack();
+    return this.#source;
+  }
+
+  /** The same as text, such as `src/server.ts:12`. */
+  get place(): string | undefined {
+    return this.source && `${this.source.file}:${this.source.line}`;
+  }
+
+  /**
+   * Call this before relying on which resources share this site. A run that skips stack traces can't tell chains of
+   * calls apart, and is then repeated with them.
+   */
+  requireStack(): void {
+    this.#shortcuts.need(this.kind === 'accepted socket' ? 'socket-stack' : `${this.kind}-stack`);
   }
 }
 
@@ -96,6 +113,7 @@ export class Resources {
   inputCount = 0;
   readonly #watched: WatchedProcess;
   readonly #sites = new Map<string, Site>();
+  readonly #open = new Set<Resource>();
   readonly #intervals = new WeakMap<Timeout, Resource>();
   #lastInput: { readonly connection: Resource; readonly atMicros: Micros } | undefined = undefined;
 
@@ -108,15 +126,7 @@ export class Resources {
   }
 
   get sites(): Site[] {
-    return this.#sitesOf(['file', 'socket', 'accepted socket', 'interval']);
-  }
-
-  #sitesOf(kinds: readonly ResourceKind[]): Site[] {
-    const sites = [...this.#sites.values()].filter(({ kind }) => kinds.includes(kind));
-    // Without stack traces, all files have one site. That only matters to a rule that finds one of them open.
-    if (sites.some(({ kind, open }) => kind === 'file' && open.size > 0))
-      this.#watched.guest.probe.shortcuts.need('stack-on-open');
-    return sites;
+    return [...this.#sites.values()];
   }
 
   /** The connection that has caused the current event. */
@@ -124,13 +134,14 @@ export class Resources {
     return this.#lastInput?.atMicros === this.#nowMicros ? this.#lastInput.connection : undefined;
   }
 
+  /** Returns the open resources, oldest first. */
   list(...kinds: readonly ResourceKind[]): Resource[] {
-    return this.#sitesOf(kinds).flatMap(({ open }) => [...open]);
+    return [...this.#open].filter(({ site }) => kinds.includes(site.kind));
   }
 
   siteOf(kind: ResourceKind, stack: string, server = ''): Site {
     const key = `${kind} ${server} ${identifyCaller(stack)}`;
-    if (!this.#sites.has(key)) this.#sites.set(key, new Site(kind, stack, server));
+    if (!this.#sites.has(key)) this.#sites.set(key, new Site(kind, stack, server, this.#watched.guest.probe.shortcuts));
     return this.#sites.get(key)!;
   }
 
@@ -141,6 +152,7 @@ export class Resources {
     const [owner, requestMicros] = [this.activeConnection, request?.receivedMicros];
     const resource = { site, target, openedMicros: now, usedMicros: now, inputsBefore, owner, requestMicros };
     site.open.add(resource);
+    this.#open.add(resource);
     return resource;
   }
 
@@ -159,7 +171,7 @@ export class Resources {
     return {
       onUse: () => this.#use(file),
       onClose: () => this.close(file),
-      onReplaced: () => file.site.open.delete(file),
+      onReplaced: () => this.#forget(file),
     };
   }
 
@@ -184,12 +196,18 @@ export class Resources {
   }
 
   close(resource: Resource | undefined): void {
-    if (resource === undefined || !resource.site.open.delete(resource)) return;
+    if (resource === undefined || !this.#forget(resource)) return;
     const { site, openedMicros, requestMicros, hasPeerEnded, connection, calls } = resource;
     resource.closedMicros = this.#nowMicros;
     const hasFailed = hasPeerEnded === true && connection?.hasEnded === false;
     if (hasFailed || connection?.isOpen === false || site.kind === 'accepted socket') return;
     site.closed.push({ openedMicros, requestMicros, closing: this.#closingOf(resource), callKinds: calls?.kinds });
+  }
+
+  /** Returns whether the resource was open. */
+  #forget(resource: Resource): boolean {
+    resource.site.open.delete(resource);
+    return this.#open.delete(resource);
   }
 
   #closingOf({ requestMicros }: Resource): ClosedResource['closing'] {

@@ -35,7 +35,7 @@ export class ScriptedProcess {
       report: (finding: RuleFinding) => this.findings.push(finding),
       isUndisturbed: () => true,
       sometimes() {},
-      shortcuts: { need() {} },
+      shortcuts: { maySkip: () => false, need() {} },
       countRequest: () => {
         const at = this.outcomes.push('open') - 1;
         return (outcome: string) => (this.outcomes[at] = outcome);
@@ -119,10 +119,8 @@ export class ScriptedProcess {
   }
 
   #siteOf(kind: ResourceKind, file: string): Site {
-    return Object.assign(this.watched.resources.siteOf(kind, '', file), {
-      source: { file, line: 7 },
-      place: `${file}:7`,
-    });
+    const site = this.watched.resources.siteOf(kind, '', file);
+    return Object.defineProperty(site, 'source', { value: { file, line: 7 }, configurable: true });
   }
 }
 

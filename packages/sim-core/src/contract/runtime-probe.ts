@@ -18,9 +18,9 @@ export type NewConnections = 'accepted' | 'refused' | 'closed';
  * Work that a run may skip:
  *
  * - `copy-on-receipt`: a second copy of each message, so that checks see it unchanged after its handler
- * - `stack-on-open`: a stack trace for each opened file, so that a leak can be traced to its line
+ * - `file-stack`, `socket-stack`, `interval-stack`: a stack trace for each one, so that a rule can name its line
  */
-export type Shortcut = 'copy-on-receipt' | 'stack-on-open';
+export type Shortcut = 'copy-on-receipt' | 'file-stack' | 'socket-stack' | 'interval-stack';
 
 export interface Shortcuts {
   /** Returns whether the caller may skip this work. */

@@ -15,7 +15,7 @@ import { ProcessEnded } from '../../guest/process-ended.ts';
 import { USER_ID } from '../../guest/process/process-credentials.ts';
 import { readInput, writeOutput } from '../../guest/process/standard-streams.ts';
 import { textOf } from '../../paths/paths.ts';
-import { currentStack } from '../../source-positions.ts';
+import { stackUnlessSkipped } from '../../source-positions.ts';
 
 /** Receives the parts of a file that is read at once. */
 const SCRATCH = new Uint8Array(BLOCK_BYTES * 16);
@@ -157,7 +157,7 @@ export class SystemCalls {
 
   /** Returns the stack for `announceOpen`. It's empty if the run can do without. */
   stackOfOpen(): string {
-    return this.#guest.probe.shortcuts.maySkip('stack-on-open') ? '' : currentStack();
+    return stackUnlessSkipped(this.#guest.probe, 'file-stack');
   }
 
   /** Tells the listener which call of the program has opened a file. */
