@@ -12,7 +12,7 @@ export interface TimedCommand {
   readonly status: number | null;
   readonly stdout: string;
   readonly stderr: string;
-  /** Of all threads and of the programs that it starts, from the start of Node.js to its exit. */
+  /** The processor time of the whole command, including its threads and child processes. */
   readonly processorSeconds: number;
 }
 

@@ -17,7 +17,7 @@ export interface Failure {
    * not come from a seed, as for a capture or a branch.
    */
   readonly failingSeed?: SeedRun;
-  /** For a find of the search for harm: the seed that broke the rule. It names the file. */
+  /** Set if the search for harm found this failure: the seed that it started from. The file is named after it. */
   readonly ruleSeed?: string;
   /** The commit at which the file was saved. Missing outside of a Git repository. */
   readonly commit?: Commit;
