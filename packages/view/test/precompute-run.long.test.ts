@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { isBuiltin } from 'node:module';
 import path from 'node:path';
-import { defineScenario } from '@barksim/authoring';
+import { defineScenario, eventually, type Check } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
 import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, failureOf, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
@@ -13,10 +13,10 @@ import { precomputeRun } from '../src/index.ts';
 const APP = `setInterval(() => console.log('working'), 10);
   setTimeout(() => { throw new Error('job7 is lost'); }, 55);`;
 
-function scenarioOf(program: string): Scenario {
+function scenarioOf(program: string, checks: Check[] = []): Scenario {
   const file = path.join(temporaryFolder('programs-'), 'app.mjs');
   fs.writeFileSync(file, program);
-  return defineScenario({ name: 'app', nodes: { app: nodeProcess(file) }, faults: [] });
+  return defineScenario({ name: 'app', nodes: { app: nodeProcess(file) }, faults: [], checks });
 }
 
 it('a page with its story takes no more executions than the story alone', async () => {
@@ -44,6 +44,13 @@ it('a page with its story takes no more executions than the story alone', async 
   // One finds the credentials, one is recorded, and one has no faults.
   expect([report.executions, page.executions]).toEqual([3, 3]);
   expect(page.result.story).toEqual(report.result.story);
+});
+
+it('a page shows a failed check of a quiet system, without its whole wait', async () => {
+  const scenario = scenarioOf(`setInterval(() => console.log('idle'), 1_000);`, [eventually('done', () => false)]);
+  const failure = await callFromEventLoop(() => failureOf(scenario, runSeed(scenario, '1'))!);
+  const page = await callFromEventLoop(() => precomputeRun(scenario, failure, () => {}));
+  expect(page.precomputed?.run.endMicros).toBeLessThan(failure.simulatedMicros);
 });
 
 it('a page masks a value that only a later SQLite statement shows to be a credential', async (context) => {

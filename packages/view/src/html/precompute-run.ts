@@ -91,7 +91,7 @@ function isSameRun(saved: SavedRun, timeline: Timeline): boolean {
 }
 
 function endsInOvertime({ totalEvents }: Timeline, { violation, events }: SavedRun): boolean {
-  return violation !== undefined && totalEvents >= violation.eventIndex + LATER_EVENTS && totalEvents < events;
+  return violation !== undefined && totalEvents > violation.eventIndex && totalEvents < events;
 }
 
 /** Returns a line if the timeline ends in the overtime of the saved run. */
