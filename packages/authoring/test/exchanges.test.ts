@@ -44,6 +44,11 @@ describe('an exchange that never ends', () => {
     expect(violation!.seen).toContain('goes back to event 2, after the crash at 0.1');
   });
 
+  it('is still found after another fault has interrupted it', () => {
+    const faults = [CRASH, { ...CRASH, at: 500_000, until: 500_001 }];
+    expect(run(scenarioWith(echo), faults).violations).toMatchObject([{ property: 'run/exchanges-end' }]);
+  });
+
   it('has the same verdict from a checkpoint', () => {
     const scenario = scenarioWith(echo);
     const timeline = new Timeline(scenario, '0', { ...planOf(scenario), checkpointEvery: 500 });

@@ -34,6 +34,14 @@ it.each([
   ]);
 });
 
+it('reports a loop with many messages in flight long before 2,000 in a row', async () => {
+  const { violations } = await run(`for (let opened = 0; opened < 30; opened += 1) {
+    const other = net.connect({ port: 80, host: 'server', noDelay: true });
+    other.pipe(other).write('sync');
+  }`);
+  expect(Number(/(\d+) in a row/.exec(violations[0]!.seen)![1])).toBeLessThan(1_500);
+});
+
 it.each([
   ['a long catch-up', `if (count < 2_000) socket.write('entry ' + count)`, false],
   ['a bulk transfer of zeros', `if (count === 1) socket.write(Buffer.alloc(8_000_000))`, false],

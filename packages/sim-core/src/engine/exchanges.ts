@@ -25,7 +25,7 @@ const MAX_STEPS = 64;
 /** States may be large, so they are compared only in the first events. No verdict rests on fewer. */
 const COMPARED_EVENTS = 500;
 /** The run ends early at these limits, divided by the `eventCost` of the nodes. */
-const LIMITS = { hops: 100_000, inFlight: 100_000 };
+const LIMITS = { hops: 100_000, events: 1_000_000, inFlight: 100_000 };
 /** An exchange has ended if it has no event among this many, beyond those that the queue holds. */
 const SILENT_EVENTS = 1_000;
 
@@ -110,7 +110,7 @@ export class ExchangeWatch {
     const { queue, eventCount } = world;
     const { followed } = this.state;
     if (eventCount % SAMPLE_EVENTS === 0) this.#sample();
-    world.nextWatchedEvent = eventCount + (followed.size > 0 ? 1 : SAMPLE_EVENTS);
+    world.nextWatchedEvent = eventCount + (followed.size > 0 ? 1 : SAMPLE_EVENTS - (eventCount % SAMPLE_EVENTS));
     const exchange = followed.get(queue.origin);
     if (exchange === undefined) return false;
     this.#content = queue.kind === MESSAGE ? this.#noteMessage(exchange) : 0;
@@ -133,8 +133,14 @@ export class ExchangeWatch {
     exchange.events += 1;
     exchange.lastEventIndex = eventCount;
     if (steps.size > MAX_STEPS || Number.isNaN(step)) this.#postpone(exchange);
-    else if (exchange.hops - exchange.firstHops >= LIMITS.hops / this.#eventCost) this.#judgeLoop(exchange);
+    else if (this.#isAtLimit(exchange)) this.#judgeLoop(exchange);
     else if (exchange.events >= exchange.nextCountEvents && this.#isCrowded) this.#judgeFlood(exchange);
+  }
+
+  /** A loop with many messages in flight would take too long to reach the limit on hops. */
+  #isAtLimit({ hops, firstHops, events }: Exchange): boolean {
+    const isCostly = events >= LIMITS.events / this.#eventCost;
+    return hops - firstHops >= (isCostly ? COMPARED_EVENTS : LIMITS.hops / this.#eventCost);
   }
 
   /** Judges the exchanges that outlast the run. */
