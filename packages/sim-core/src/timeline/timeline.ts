@@ -140,6 +140,11 @@ export class Timeline {
           world.finish();
         }
       });
+      // A check has thrown after the last event. Repetitions have no checks, so they finish that event.
+      if (!world.isInHandler && this.#hashes.at(world.eventCount) === undefined) {
+        this.#hashes.push(hashOf(world));
+        ending = world.firstViolation;
+      }
       this.plan = resolvedPlan(this.#source.plan, world);
       this.totalEvents = world.eventCount;
       this.endMicros = world.nowMicros;
