@@ -1,5 +1,13 @@
 import { always, defineScenario, program, type Check } from '@barksim/authoring';
-import { failureFileName, failureOf, NO_EXCEPTION, NO_RUNAWAY, runSeed, type Scenario } from '@barksim/sim-core';
+import {
+  failureFileName,
+  failureOf,
+  NO_EXCEPTION,
+  Timeline,
+  NO_RUNAWAY,
+  runSeed,
+  type Scenario,
+} from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { mayLeadToHarm, searchHarm } from '../src/harm/search-harm.ts';
 import { firstSeeds, replayFailure, runCampaign } from '../src/index.ts';
@@ -126,7 +134,10 @@ it('a check that relies on the number of nodes shows no harm', async () => {
     duration: '500ms',
     nodes: { n: [5, replica] },
     faults: ['crash'],
-    checks: [always('rule', () => false), always({ name: 'all there', harm: 'loss' }, ({ n }) => n.length === 5)],
+    checks: [
+      always('rule', () => false),
+      always({ name: 'all there', harm: 'loss' }, ({ n }) => n.length === 5 || n.every(({ isUp }) => isUp)),
+    ],
   });
   expect((await runCampaign({ scenario, seeds: firstSeeds(1), run: { onlyHarm: true } })).failures).toEqual([]);
 });
@@ -139,6 +150,17 @@ it('a check that crashes in a branch leaves its seed undecided', async () => {
   const scenario = restarting(['n'], undefined, [typo]);
   const { undecided } = await runCampaign({ scenario, seeds: firstSeeds(1), run: { onlyHarm: true } });
   expect(undecided).toMatchObject([{ seed: '0', reasons: [expect.stringContaining('in a branch')] }]);
+});
+
+it('a run can be stepped through although a check crashes in the event that breaks a rule', () => {
+  const typo = always({ name: 'typo', harm: 'loss' }, ({ n }) => n[0].state.no.field);
+  const scenario = defineScenario({
+    name: 'both',
+    nodes: { n: [3, replica] },
+    checks: [always('rule', () => false), typo],
+  });
+  const plan = { settings: null, faults: [{ kind: 'crash', nodes: [1], at: 0 }] } as const;
+  expect(new Timeline(scenario, '0', { plan }).worldAt(1).firstViolation?.property).toBe('rule');
 });
 
 it('an interrupted search says so', async () => {

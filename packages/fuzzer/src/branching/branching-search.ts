@@ -6,11 +6,9 @@
  * The runs depend only on the first one and the scenario.
  */
 import {
-  ContractError,
   findFaultDefinition,
   learnAndDraw,
   nodeNamesOf,
-  ScenarioError,
   SeededStreams,
   targetsOf,
   type Fault,
@@ -72,8 +70,6 @@ export class BranchingSearch {
   readonly #maxEvents: number;
   /** Whether some harm is a missed deadline, which a run that is cut short would never reach. */
   readonly #hasDeadlines: boolean;
-  /** Whether a smaller cluster passes without faults, by its node counts as JSON. */
-  readonly #workingCounts = new Map<string, boolean>();
   #lastDrawn: number;
 
   /** `first` is a run with `onlyHarm`. Another `name` gives another search from the same run. */
@@ -226,29 +222,12 @@ export class BranchingSearch {
       // Harm needs clients, and two majorities that differ.
       if (next.groups < size.groups || next.servers < Math.min(3, size.servers)) continue;
       if (next.nodes === size.nodes && !random.chance(otherPpm)) continue;
-      if (!this.#hasWorkingCounts(simpler)) continue;
+      // A program or check may rely on the declared number of nodes, so only the scenario's settings may change it.
+      if (simpler.nodeCounts !== plan.nodeCounts) continue;
       plan = simpler;
       size = next;
     }
     return { ...lead, plan: { ...plan, faults: [] }, ownFaults: plan.faults, repeats: plan.faults };
-  }
-
-  /** A program or check may rely on the declared number of nodes. Its failure with fewer nodes is no harm. */
-  #hasWorkingCounts(plan: Plan): boolean {
-    if (plan.nodeCounts === undefined) return true;
-    const key = JSON.stringify(plan.nodeCounts);
-    if (!this.#workingCounts.has(key)) this.#workingCounts.set(key, this.#passesWithoutFaults(plan));
-    return this.#workingCounts.get(key)!;
-  }
-
-  #passesWithoutFaults(plan: Plan): boolean {
-    try {
-      return this.#run(this.#seed, { plan: { ...plan, faults: [] } }).verdict === 'pass';
-    } catch (error) {
-      // For example, a message to a node that no longer exists.
-      if (error instanceof ContractError || error instanceof ScenarioError) return false;
-      throw error;
-    }
   }
 
   #sizeOf(plan: Plan): Record<'nodes' | 'groups' | 'servers', number> {
