@@ -424,7 +424,7 @@ export class FaultPlan {
   #exceptionFor(definition: FaultDefinition, targets: FaultTargets, profile: ActivityProfile): SwarmException | false {
     const { servers, groups, versions, hasCapacity } = targets;
     const kind = definition.kind as FaultKind;
-    const isForDatagrams = this.isDefault && profile.sendsOnlyDatagrams && DATAGRAM_FAULTS.includes(kind);
+    const isForDatagrams = this.isDefault && profile.sendsDatagrams && DATAGRAM_FAULTS.includes(kind);
     const isDrawn = isForDatagrams ? !this.#except.includes(kind) : this.draws(kind);
     if (!isDrawn || (this.isDefault && this.#extension()?.steering.isInSwarms(kind, targets) === false)) return false;
     const supporting = servers.filter((id) => supportsFault(targets, id, kind));

@@ -80,7 +80,8 @@ export class Rehearsal extends OpenRun {
       diskUsers: [...notes.diskUsers],
       readsWallClock: notes.readsWallClock,
       usesNetwork: notes.usesNetwork,
-      sendsOnlyDatagrams: notes.contacts.size > 0 && !notes.opensConnections,
+      sendsDatagrams: notes.sendsDatagrams,
+      opensConnections: notes.opensConnections,
       contacts: [...notes.contacts.values()],
       busyRoutes: this.busyRoutes,
     };
@@ -114,6 +115,7 @@ class Notes {
   usesNetwork = false;
   readonly contacts = new Map<string, readonly [string, string]>();
   opensConnections = false;
+  sendsDatagrams = false;
   readonly #timers = new Map<string, TimerUse>();
   readonly #calls = new Map<string, Omit<RehearsedCall, 'timeouts'> & { readonly times: Micros[] }>();
   /** For each node, in order. */
@@ -173,6 +175,7 @@ class Notes {
         this.usesNetwork ||= to !== host.id;
         const isContact = message.type === handshakeType || message.type === datagramType;
         if (isContact && to !== host.id) this.#noteContact(this.#cluster.groupOf(host.id), this.#cluster.groupOf(to));
+        this.sendsDatagrams ||= message.type === datagramType && to !== host.id;
         this.opensConnections ||= message.type === handshakeType;
         if (to !== host.id) noteCall?.({ kind: message.type, medium: 'message' });
         host[send](to, message);

@@ -16,5 +16,5 @@ export const DEFAULT_FAULTS: readonly FaultKind[] = [
   'call-fault',
 ];
 
-/** TCP hides these from a program, so they are common faults only for processes that do without it. */
+/** TCP hides these from a program, so they are common faults only for processes that use UDP. */
 export const DATAGRAM_FAULTS: readonly FaultKind[] = ['loss', 'duplication', 'reorder'];

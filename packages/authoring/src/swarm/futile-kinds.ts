@@ -8,11 +8,12 @@ const OF_WALL_CLOCKS: readonly FaultKind[] = ['clock-step', 'clock-slew', 'leap-
 /** `writers` are the servers that use their disks. */
 export function isFutile(
   { kind, family, needs }: FaultDefinition,
-  { usesNetwork, sendsOnlyDatagrams, readsWallClock }: ActivityProfile,
+  { usesNetwork, sendsDatagrams, opensConnections, readsWallClock }: ActivityProfile,
   writers: readonly NodeId[],
 ): boolean {
   if (family === 'disks') return writers.length === 0;
-  if (sendsOnlyDatagrams && (needs === 'connections' || kind === 'dual-stack')) return true;
+  const usesOnlyUdp = sendsDatagrams && !opensConnections;
+  if (usesOnlyUdp && (needs === 'connections' || kind === 'dual-stack')) return true;
   if (family === 'links' || family === 'partitions' || needs === 'connections') return !usesNetwork;
   return OF_WALL_CLOCKS.includes(kind as FaultKind) && !readsWallClock;
 }

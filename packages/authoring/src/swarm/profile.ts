@@ -15,8 +15,9 @@ export interface ActivityProfile extends Profile {
   readonly readsWallClock: boolean;
   /** Whether any node has sent a message to another one. */
   readonly usesNetwork: boolean;
-  /** Whether processes have talked to each other, and none has opened a connection. */
-  readonly sendsOnlyDatagrams: boolean;
+  /** Whether a node sends a UDP datagram to another node. */
+  readonly sendsDatagrams: boolean;
+  readonly opensConnections: boolean;
   /** The groups at both ends of each connection or datagram between two nodes. */
   readonly contacts: readonly (readonly [from: string, to: string])[];
   /** See `Plan.busyRoutes`. */

@@ -56,7 +56,7 @@ it('gives rounds to the processes that call each other, and not to a chain of se
   expect(await nodesInRounds({ shop, store, buyer: caller('shop') })).toBeUndefined();
 });
 
-it('draws faults of datagrams instead of those of connections if all traffic is UDP', async () => {
+it('draws datagram faults for UDP traffic, and connection faults for TCP traffic', async () => {
   const ofConnections = ['connection-reset', 'dual-stack', 'no-keep-alive', 'refused-connections', 'slow-reader'];
   const ofDatagrams = ['duplication', 'loss', 'reorder'];
   const peer = processOf(
@@ -70,5 +70,9 @@ it('draws faults of datagrams instead of those of connections if all traffic is 
     return [...ofConnections, ...ofDatagrams].filter((kind) => kinds.has(kind));
   };
   expect(await drawnFor({ peer: [2, peer] })).toEqual(ofDatagrams);
-  expect(await drawnFor({ peer: [2, peer], store, buyer: caller('store') })).toEqual(ofConnections);
+  expect(await drawnFor({ peer: [2, peer], store, buyer: caller('store') })).toEqual([
+    ...ofConnections,
+    ...ofDatagrams,
+  ]);
+  expect(await drawnFor({ store, buyer: caller('store') })).toEqual(ofConnections);
 });
