@@ -20,4 +20,4 @@ export { noteFailedRace, prepareSnapshots, readSnapshot } from './serial-runs/sn
 export type { ServiceStatus } from './watch/service-status.ts';
 export type { ReplicatedProgram } from './faults/aiming/failover-runs.ts';
 export { isLostMember } from './faults/kinds/lost-member.ts';
-export { CRASH_CAUSE } from './watch/last-output.ts';
+export { LastOutput } from './watch/last-output.ts';

@@ -7,7 +7,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { noteInput } from '@barksim/processes';
-import { CRASH_CAUSE } from '@barksim/services/internal';
+import { LastOutput } from '@barksim/services/internal';
 import { ScenarioError } from '@barksim/sim-core';
 import { Framer } from '@barksim/wire';
 import { captureImage, restoreImage, type Image } from './image.ts';
@@ -220,9 +220,9 @@ export class SupervisedServer {
     const { log } = this.#descriptors;
     const position = Math.max(0, fs.fstatSync(log).size - this.#buffer.length);
     const end = this.#buffer.toString('utf8', 0, fs.readSync(log, this.#buffer, { position }));
-    const lines = end.trim().split('\n');
-    const cause = lines.slice(-CRASH_CAUSE.writes, -SHOWN_LOG_LINES).findLast((line) => CRASH_CAUSE.pattern.test(line));
-    return [...(cause === undefined ? [] : [cause, '…']), ...lines.slice(-SHOWN_LOG_LINES)].join('\n');
+    const output = new LastOutput(SHOWN_LOG_LINES);
+    for (const line of end.trim().split('\n')) output.add(line);
+    return output.list().join('\n');
   };
 }
 

@@ -3,11 +3,11 @@ import { inOneLine } from '@barksim/processes';
 
 const KEPT_WRITES = 3;
 const MAX_CHARACTERS = 400;
-/** Go, Java and Rust print the cause first, and then a stack trace of up to about this many lines. */
-export const CRASH_CAUSE: { readonly pattern: RegExp; readonly writes: number } = {
-  pattern: /^(?:panic: |fatal error: |Caused by: |Exception in thread |thread .* panicked at )/,
-  writes: 500,
-};
+/** Go, Java and Rust print the cause of a crash first, and then a stack trace with the innermost frame on top. */
+const CRASH_CAUSE = /^(?:panic: |fatal error: |Caused by: |Exception in thread |thread .* panicked at )/;
+/** Enough for the cause and two of Go's frames. */
+const KEPT_CRASH_WRITES = 7;
+const MAX_TRACE_WRITES = 500;
 
 /** Returns printed text as one line of limited length. */
 export function describeOutput(text: string): string {
@@ -16,20 +16,38 @@ export function describeOutput(text: string): string {
 }
 
 export class LastOutput {
+  readonly #keptWrites: number;
   readonly #writes: string[] = [];
-  #cause: { readonly text: string; age: number } | undefined = undefined;
+  /** The latest cause of a crash, and the first writes after it. */
+  #crash: string[] = [];
+  /** Includes the cause. */
+  #writesSinceCrash = Infinity;
+
+  constructor(keptWrites: number = KEPT_WRITES) {
+    this.#keptWrites = keptWrites;
+  }
 
   add(text: string): void {
-    if (CRASH_CAUSE.pattern.test(text)) this.#cause = { text, age: 0 };
-    else if (this.#cause !== undefined) this.#cause.age += 1;
-    if (this.#writes.push(text) > KEPT_WRITES) this.#writes.shift();
+    if (CRASH_CAUSE.test(text)) {
+      this.#crash = [];
+      this.#writesSinceCrash = 0;
+    }
+    this.#writesSinceCrash += 1;
+    if (this.#writesSinceCrash <= KEPT_CRASH_WRITES) this.#crash.push(text);
+    if (this.#writes.push(text) > this.#keptWrites) this.#writes.shift();
+  }
+
+  /** Returns the start of a recent crash report, and then the last writes. */
+  list(): readonly string[] {
+    const earlierCount = this.#writesSinceCrash - this.#keptWrites;
+    if (earlierCount <= 0 || this.#writesSinceCrash > MAX_TRACE_WRITES) return this.#writes;
+    const gap = earlierCount > this.#crash.length ? ['…'] : [];
+    return [...this.#crash.slice(0, earlierCount), ...gap, ...this.#writes];
   }
 
   /** Returns one line. */
   describe(): string {
-    const { text = '', age = 0 } = this.#cause ?? {};
-    const cause = age >= KEPT_WRITES && age < CRASH_CAUSE.writes ? [text, '…'] : [];
-    const lines = [...cause, ...this.#writes].map(describeOutput);
+    const lines = this.list().map(describeOutput);
     return lines.length === 0 ? 'it has printed nothing' : `its last output: ${lines.join(' | ')}`;
   }
 }

@@ -11,10 +11,11 @@ it.each([
   [[], 'it has printed nothing'],
   [['a', 'b', 'c', 'd'], 'its last output: b | c | d'],
   [['panic: no', 'a', 'b'], 'its last output: panic: no | a | b'],
-  [['panic: no', 'a', 'b', 'c'], 'its last output: panic: no | … | a | b | c'],
+  [['panic: no', 'a', 'b', 'c'], 'its last output: panic: no | a | b | c'],
+  [['panic: no', ...'1234567abc'.split('')], 'its last output: panic: no | 1 | 2 | 3 | 4 | 5 | 6 | … | a | b | c'],
   [['panic: no', ...Array(500).fill('a')], 'its last output: a | a | a'],
   [['x'.repeat(401)], `its last output: ${'x'.repeat(400)}…`],
-])('keeps three writes, and the recent cause of a crash: case %#', (writes, text) => {
+])('keeps three writes, and the start of a recent crash report: case %#', (writes, text) => {
   const output = new LastOutput();
   for (const each of writes) output.add(each);
   expect(output.describe()).toBe(text);
