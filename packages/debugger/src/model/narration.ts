@@ -78,7 +78,7 @@ export class Narration {
       this.#states.set(node, change.after);
       const narrated = { ...event, ...change, nodeNames: nodes.names, stateOf, clockMicrosOf, memory: this.#memory };
       // The steps of a Linux program's protocol say more than its log.
-      const hidesLog = nodes.blackBoxes.includes(node) && nodes.narratorOf(node).replica !== undefined;
+      const hidesLog = nodes.printsState(node);
       const lines = hidesLog ? event.lines.filter((line) => factOf(line, 'placed-note') === undefined) : event.lines;
       const sentences: PlainSentence[] = [
         ...(nodes.narratorOf(node).event?.(narrated) ?? []).map((sentence) => ({

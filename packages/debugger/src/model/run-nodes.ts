@@ -35,6 +35,11 @@ export class RunNodes {
     return this.#specs.get(node)?.narrator ?? {};
   }
 
+  /** Whether the node is a black box whose printed lines a kit reads. */
+  printsState(node: string): boolean {
+    return this.blackBoxes.includes(node) && this.narratorOf(node).replica !== undefined;
+  }
+
   inspectorOf(node: string | undefined): NodeInspector {
     return nodeKindOf(this.#specs.get(node)?.program ?? {}).inspector;
   }

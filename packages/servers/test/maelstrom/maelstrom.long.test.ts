@@ -1,6 +1,7 @@
 /** The workloads and services of Maelstrom, with `node.py` as the program. */
 import { beforeEach, expect, it } from 'vitest';
-import { runSeed, SECOND, type RunReport } from '@barksim/sim-core';
+import { withStory } from '@barksim/debugger';
+import { failureOf, runSeed, SECOND, type RunReport, type Scenario } from '@barksim/sim-core';
 import {
   MAELSTROM_WORKLOADS,
   maelstromScenario,
@@ -10,13 +11,12 @@ import { needPython, pythonProgram } from '../python-program.ts';
 
 beforeEach(needPython);
 
-function run(workload: string, mistake = 'none', faults?: MaelstromOptions['faults']): RunReport {
+function scenarioOf(workload: string, mistake = 'none', faults?: MaelstromOptions['faults']): Scenario {
   const program = pythonProgram(new URL('node.py', import.meta.url), workload, mistake);
-  return runSeed(
-    maelstromScenario({ name: 'maelstrom', workload, program, nodeCount: 2, faults, loadMicros: 4 * SECOND }),
-    '1',
-  );
+  return maelstromScenario({ name: 'maelstrom', workload, program, nodeCount: 2, faults, loadMicros: 4 * SECOND });
 }
+
+const run = (...options: Parameters<typeof scenarioOf>): RunReport => runSeed(scenarioOf(...options), '1');
 
 it.each(MAELSTROM_WORKLOADS)('passes a right solution of %s, after all checks have run', (workload) => {
   const { verdict, violations, tested } = run(workload);
@@ -39,6 +39,17 @@ it.each([
 ])('finds the mistake of %s: %s', (workload, mistake, pattern) => {
   const [violation] = run(workload, mistake, workload === 'echo' ? [] : undefined).violations;
   expect(`${violation?.property}: ${violation?.seen}`).toMatch(pattern);
+});
+
+it.each([
+  ['no-retry', 'partition', /Fault partition.*sends broadcast .*lost/s],
+  ['none', 'kill', /Fault kill.*: starts/s],
+] as const)('follows only the lost value in a story, with the mistake %s and a %s', (mistake, fault, cause) => {
+  const scenario = scenarioOf('broadcast', mistake, [fault]);
+  const { story, violation } = withStory(scenario, failureOf(scenario, runSeed(scenario, '1'))!);
+  const text = story!.lines.map((line) => line.text).join('\n');
+  expect(text).toMatch(cause);
+  expect(new Set(text.match(/(?<="message":)\d+/g))).toEqual(new Set(violation.seen.match(/\d{4,}/g)));
 });
 
 it('notices a type of request that never succeeds', () => {

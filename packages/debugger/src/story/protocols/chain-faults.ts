@@ -39,7 +39,7 @@ export function describeFaults(model: RunModel, narration: Narration, chain: Cha
     .sort((a, b) => a.at - b.at);
   // The date explains events long after the start, so every story tells it.
   const dates = faults.map(({ fault }) => fault).filter(({ kind }) => kind === 'start-date');
-  const told = chain === undefined ? started : chooseFaults(started, listExposures(chain, narration), model);
+  const told = chain === undefined ? started : chooseFaults(started, listExposures(chain, narration, model), model);
   const inWords = (fault: Fault): string => faultInWords(fault, model.nodes.names, model.nodes.definitionOf(fault));
   return [
     ...dates.map((fault) => ({ eventIndex: 0, atMicros: 0, text: inWords(fault), isFault: true })),
@@ -77,11 +77,13 @@ function chooseFaults(faults: readonly Fault[], exposures: readonly Exposure[], 
   return [...certain, ...possible.slice(-MAX_POSSIBLE)];
 }
 
-function listExposures({ events, lost }: Chain, narration: Narration): Exposure[] {
-  return [...events.flatMap((event) => exposuresOfEvent(event, narration)), ...lost.map(exposureOfLoss)];
+function listExposures({ events, lost }: Chain, narration: Narration, { nodes }: RunModel): Exposure[] {
+  const members = nodes.names.filter((name) => nodes.printsState(name));
+  return [...events.flatMap((event) => exposuresOfEvent(event, narration, members)), ...lost.map(exposureOfLoss)];
 }
 
-function exposuresOfEvent(event: ReplayedEvent, { fates }: Narration): Exposure[] {
+/** `members` only print their state. Their lost messages rarely show, so any partition among them may matter. */
+function exposuresOfEvent(event: ReplayedEvent, { fates }: Narration, members: readonly string[]): Exposure[] {
   const { index, atMicros: toMicros, cause, changes } = event;
   const fromMicros = cause?.atMicros ?? toMicros;
   return changes.flatMap(({ node, hasBooted }): Exposure[] => {
@@ -96,6 +98,7 @@ function exposuresOfEvent(event: ReplayedEvent, { fates }: Narration): Exposure[
     return [
       { ...own, families: ['processes', 'clocks', 'load', ...(usesDisk ? (['disks'] as const) : [])] },
       ...(isOdd ? [{ ...own, families: ['links' as const], nodes: [node, event.header.from!] }] : []),
+      ...members.map((member): Exposure => ({ ...own, families: ['partitions'], nodes: [member, node] })),
     ];
   });
 }

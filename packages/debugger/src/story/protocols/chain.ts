@@ -5,7 +5,7 @@ import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { Causes, type Link, type NodeValue } from './causes.ts';
-import { followWrittenValues } from './written-values.ts';
+import { findWrittenValues, followInMessages, followInStates, type WrittenValues } from './written-values.ts';
 
 /** An event has many causes, but only one message. So the way to its sender counts as a fraction of a step. */
 const MESSAGE_STEP = 1 / 4;
@@ -30,14 +30,19 @@ export interface ChainLink extends Link {
 /** Returns the events that have led to the violation, latest first. */
 export function walkBack(model: RunModel, narration: Narration): ChainEvent[] {
   const causes = new Causes(narration);
+  const { eventIndex, evidence } = model.violation!;
+  const values = findWrittenValues(narration, [eventIndex, evidence]);
+  const route = followInMessages(narration, values, model.nodes);
+  // The route of a value is a fact, while any other cause within a black box is a guess.
+  const maxDistance = route.length > 0 ? MESSAGE_STEP : MAX_DISTANCE;
   const reached = new Map<number, ChainLink[]>();
   const reach = (link: Link, distance: number, effect?: number): void => {
-    if (distance > MAX_DISTANCE) return;
+    if (distance > maxDistance) return;
     if (!reached.has(link.index)) reached.set(link.index, []);
     reached.get(link.index)!.push({ ...link, distance, effect });
   };
-  const { certain, possible } = findRoots(model, narration, causes);
-  for (const root of certain) reach(root, 0);
+  const { certain, possible } = findRoots(model, narration, causes, values);
+  for (const root of [...certain, ...route]) reach(root, 0);
   for (const root of possible) reach(root, 1);
   // Each cause is earlier than its effect, so an event has all its links when its turn comes.
   return narration.events.toReversed().flatMap((event) => {
@@ -78,7 +83,12 @@ export function followedValues({ links, distance }: ChainEvent): NodeValue[] {
  * Returns the direct causes of the violation: its events, those that wrote what its check has read, and those that
  * moved the values of its operations. If the reads from a node are unknown, its last events are possible causes.
  */
-function findRoots(model: RunModel, narration: Narration, causes: Causes): Record<'certain' | 'possible', Link[]> {
+function findRoots(
+  model: RunModel,
+  narration: Narration,
+  causes: Causes,
+  values: WrittenValues,
+): Record<'certain' | 'possible', Link[]> {
   const { timeline, nodes } = model;
   const violation = model.violation!;
   const { eventIndex, evidence } = violation;
@@ -96,7 +106,7 @@ function findRoots(model: RunModel, narration: Narration, causes: Causes): Recor
       ...(isOfEvent(violation, narration) ? [{ index: eventIndex }] : findLastOfEachKind(narration, involved)),
       ...(evidence === undefined ? [] : [{ index: evidence }]),
       ...causes.writersOf(checked, eventIndex + 1),
-      ...(hasStates ? followWrittenValues(narration, [eventIndex, evidence]) : []),
+      ...(hasStates ? followInStates(narration, values) : []),
     ],
     possible: [
       ...unread.flatMap((node) => causes.lastStepsOf(node, eventIndex)),

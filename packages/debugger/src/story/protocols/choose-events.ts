@@ -72,7 +72,9 @@ function logarithm(value: number, base: number): number {
 }
 
 /** The chain leads through a sync that only releases messages, and through the packets of a process, without a line. */
-function isTellable({ index, header, accesses }: ReplayedEvent, narration: Narration): boolean {
+function isTellable({ index, header, accesses, changes }: ReplayedEvent, narration: Narration): boolean {
+  const isRestart = index > 0 && changes.some(({ hasBooted }) => hasBooted);
+  if (accesses === undefined && isRestart) return true;
   if (accesses === undefined || header.node === undefined) return narration.sentencesIn(index).length > 0;
   return (header.kind !== 'sync' && header.kind !== 'release') || accesses.notified.length > 0;
 }

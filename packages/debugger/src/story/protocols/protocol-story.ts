@@ -6,7 +6,7 @@ import type { RunModel } from '../../model/run-model.ts';
 import { describeCallFaults, describeInterventions } from '../describe-faults.ts';
 import { describeExit, listExits } from '../exits.ts';
 import { describeFaults, describeHealing } from './chain-faults.ts';
-import { findCulprit, isOfEvent, walkBack } from './chain.ts';
+import { findCulprit, isOfEvent, walkBack, type ChainEvent } from './chain.ts';
 import { chooseEvents, type ToldEvent } from './choose-events.ts';
 import { describeCrashLosses } from './crash-losses.ts';
 import { describeSilence } from './describe-silence.ts';
@@ -30,7 +30,7 @@ export function tellOfProtocol(run: FailedRun): ProtocolStory {
   const { model, narration } = run;
   const { timeline, nodes, activity } = model;
   const violation = model.violation!;
-  const chain = walkBack(model, narration);
+  const chain = walkBack(model, narration).filter((step) => !isUnrelatedCall(step, run));
   const culprit = findCulprit(chain, timeline);
   const told = chooseEvents(chain, narration, violation, culprit);
   const focus = findFocus(told, run, culprit);
@@ -56,6 +56,12 @@ export function tellOfProtocol(run: FailedRun): ProtocolStory {
     involved: involved.map((name) => nodes.names.indexOf(name)),
     ...(focus && { focus }),
   };
+}
+
+/** A printed state doesn't say which request has changed it. So only the calls of the violation itself are causes. */
+function isUnrelatedCall({ event, distance }: ChainEvent, { model: { nodes }, narration }: FailedRun): boolean {
+  if (distance < 1 || !nodes.blackBoxes.some((name) => nodes.printsState(name))) return false;
+  return narration.sentencesIn(event.index).every(({ node, call }) => call !== undefined || !nodes.printsState(node));
 }
 
 function describeWithRemarks(step: ToldEvent, { model, narration }: FailedRun): StepSentence[] {

@@ -1,19 +1,24 @@
 /**
- * Follows the values that clients have written through the states of the nodes. A value that is missing has no last
+ * Follows the values that clients have written through states or messages. A value that is missing has no last
  * writer to walk back to, so this finds where it was stored, and where it vanished.
  */
 import { lookUp, type StatePath } from '@barksim/sim-core/internal';
 import type { Narration } from '../../model/narration.ts';
+import type { RunNodes } from '../../model/run-nodes.ts';
 import type { Link } from './causes.ts';
 
 /** Smaller numbers, such as indexes and terms, are all over a state. */
 const MIN_NUMBER = 1_000;
 
-/**
- * Returns the events in which a node gets or loses a value of the operations that end in the given events. Follows only
- * values that a single operation has written.
- */
-export function followWrittenValues(narration: Narration, eventIndexes: readonly (number | undefined)[]): Link[] {
+export interface WrittenValues {
+  /** The values to follow. Only a single operation has written each of them. */
+  readonly wanted: readonly unknown[];
+  /** The values of all operations. */
+  readonly all: readonly unknown[];
+}
+
+/** The wanted values are those of the operations that end in the given events. */
+export function findWrittenValues(narration: Narration, eventIndexes: readonly (number | undefined)[]): WrittenValues {
   const dataOf = (kind: string, events = narration.events): any[] =>
     events.flatMap(({ lines }) => lines.filter((line) => line.kind === kind).map(({ data }) => data));
   const written = new Map<number, unknown[]>(
@@ -28,7 +33,37 @@ export function followWrittenValues(narration: Narration, eventIndexes: readonly
   const values = ended.flatMap(({ id, result }) => [...(written.get(id) ?? []), result]);
   const isUnique = (value: unknown): boolean =>
     (typeof value === 'string' || Number(value) >= MIN_NUMBER) && all.filter((each) => each === value).length === 1;
-  return [...new Set(values)].filter(isUnique).flatMap((value) => followValue(narration, value, all));
+  return { wanted: [...new Set(values)].filter(isUnique), all };
+}
+
+/** Returns the events in which a node gets or loses a wanted value. */
+export function followInStates(narration: Narration, { wanted, all }: WrittenValues): Link[] {
+  return wanted.flatMap((value) => followValue(narration, value, all));
+}
+
+/**
+ * Returns the events that send a wanted value to a black box that hasn't received it yet, and the restarts of those that
+ * have. Only the first lost message on each link counts. The pieces of a stream show no values.
+ */
+export function followInMessages({ events, fates }: Narration, { wanted }: WrittenValues, nodes: RunNodes): Link[] {
+  const receivers = nodes.blackBoxes.filter((name) => nodes.narratorOf(name).piece === undefined);
+  return wanted.flatMap((value) => {
+    const links: Link[] = [];
+    const holders = new Set<string>();
+    const lossyLinks = new Set<string>();
+    for (const { index, changes } of events) {
+      for (const { node, hasBooted } of changes) if (hasBooted && holders.delete(node)) links.push({ index });
+      for (const message of fates.sentBy(index)) {
+        const { from, to, data } = message.line;
+        if (!receivers.includes(to!) || holders.has(to!) || !leavesOf(data).includes(value)) continue;
+        const hasArrived = message.arrivals.length > 0;
+        if (hasArrived || !lossyLinks.has(`${from} ${to}`)) links.push({ index, message });
+        if (hasArrived) holders.add(to!);
+        else lossyLinks.add(`${from} ${to}`);
+      }
+    }
+    return links;
+  });
 }
 
 /** `written` has the values of all operations. */
