@@ -24,14 +24,14 @@ export function watchJoining(guest: Guest): (sender: NodeId) => void {
 }
 
 /**
- * Returns the groups under test: that of a ready-made client, or else all servers if they are black boxes.
+ * Returns the groups under test: that of a ready-made client, and all servers if they are black boxes.
  * Each comes with the groups that count as its peers.
  */
 export function findClusterGroups(cluster: Cluster, calledGroup: string | undefined): [string, string[]][] {
   const servers = cluster.serversByGroup(undefined).flat();
   const blackBoxes = servers.filter((id) => cluster.nodeKinds[id]!.isBlackBox).map((id) => cluster.groupOf(id));
-  if (calledGroup !== undefined) return [[calledGroup, [calledGroup, ...blackBoxes]]];
-  return areBlackBoxes(cluster) ? blackBoxes.map((group) => [group, blackBoxes]) : [];
+  const groups = [calledGroup ?? [], areBlackBoxes(cluster) ? blackBoxes : []].flat();
+  return groups.map((group) => [group, [...new Set([group, ...blackBoxes])]]);
 }
 
 /** The whole campaign counts, because members may first meet after a fault. */
@@ -49,7 +49,7 @@ function findAlone({ nodes, senders = {} }: Tested, group: string, peerGroups: r
   const members = Object.keys(nodes[group] ?? {});
   const peers = peerGroups.flatMap((each) => Object.keys(nodes[each] ?? {}));
   const alone = members.filter((name) => !peers.some((peer) => senders[name]?.[peer] ?? senders[peer]?.[name]));
-  if (members.length < 2 || alone.length === 0) return [];
+  if (peers.length < 2 || alone.length === 0) return [];
   const advice = 'Check the arguments with which the members find each other.';
   const missing = `${alone.join(' and ')} never exchanged data with another member of the cluster. ${advice}`;
   return [{ rule: 'process/joins', subject: group, missing }];

@@ -43,19 +43,27 @@ it('does not pass a cluster that one member never joins', SLOW, async () => {
   expect(gaps).toMatchObject([{ rule: 'process/joins', text: expect.stringContaining('store3 never exchanged') }]);
 });
 
-it('takes a black box of another group for a peer, but not a client', () => {
-  const groups = ['first', 'rest', 'rest'];
+/** Returns the groups that violate `process/joins`. A black box such as `a1` is in the group `a`. */
+function findUnjoined(names: readonly string[], senders: object, calledGroup?: string): unknown[] {
   const cluster: any = {
-    serversByGroup: () => [[0], [1, 2]],
-    nodeKinds: groups.map(() => ({ isBlackBox: true })),
-    groupOf: (id: number) => groups[id],
+    serversByGroup: () => [[...names.keys()]],
+    nodeKinds: names.map(() => ({ isBlackBox: true })),
+    groupOf: (id: number) => names[id]![0],
   };
-  const tested: any = {
-    nodes: { first: { first: {} }, rest: { rest1: {}, rest2: {} }, test: { test: {} } },
-    senders: { first: { rest1: 1 }, rest2: { test: 1 } },
-  };
-  const obligations = withMembers({ ofCampaign: () => [] } as any, new Map(findClusterGroups(cluster, undefined)));
-  expect(obligations.ofCampaign(tested)).toMatchObject([{ missing: expect.stringMatching(/^rest2 never/) }]);
+  const nodes: any = { test: { test: {} } };
+  for (const name of names) nodes[name[0]!] = { ...nodes[name[0]!], [name]: {} };
+  const obligations = withMembers({ ofCampaign: () => [] } as any, new Map(findClusterGroups(cluster, calledGroup)));
+  return obligations.ofCampaign({ nodes, senders } as any).map(({ subject }) => subject);
+}
+
+it('takes a black box of another group for a peer, but not a client', () => {
+  expect(findUnjoined(['a', 'b1', 'b2'], { a: { b1: 1, b2: 1 } })).toEqual([]);
+  expect(findUnjoined(['a', 'b1', 'b2'], { a: { b1: 1 }, b2: { test: 1 } })).toEqual(['b']);
+});
+
+it.each([undefined, 'a'])('expects a group of one to join, unless it is the only server (client of %s)', (called) => {
+  expect(findUnjoined(['a', 'b', 'c'], { a: { b: 1 } }, called)).toEqual(['c']);
+  expect(findUnjoined(['a'], {}, called)).toEqual([]);
 });
 
 it('refuses a client whose history it cannot check', SLOW, async () => {
