@@ -209,7 +209,11 @@ export function deviceProcess(
       return {
         ...options,
         describeDevice: () => describeDevice(places),
-        guest: { ...options.guest, localhost: undefined, createDevice: (guest) => createDevice(hostOf(guest, places)) },
+        guest: {
+          ...options.guest,
+          localhost: undefined,
+          createDevice: (guest) => createDevice(hostOf(guest, places, rules.kitGroup === group)),
+        },
       };
     },
     () => undefined,

@@ -15,7 +15,10 @@ export class RaftLines {
   readonly #readView: ReadRaftView | undefined;
   #view: RaftView | undefined = undefined;
 
+  /** Throws ScenarioError if no kit would check the results of `readView`. */
   constructor(host: DeviceHost, readView: ReadRaftView | undefined) {
+    if (readView !== undefined && !host.hasKit)
+      throw new ScenarioError(`\`raftView\` has no effect without the Raft kit. ${adviseKit(host)}`, undefined);
     this.#host = host;
     this.#readView = readView;
   }
@@ -25,6 +28,7 @@ export class RaftLines {
     const json = RAFT_LINE.exec(line)?.[1];
     const view = json === undefined ? this.#map(line) : this.#parse(json);
     if (view === undefined) return false;
+    if (this.#view === undefined && !this.#host.hasKit) this.#warnOfMissingKit();
     this.#view = view;
     this.#host.expose('raft', () => this.#view);
     return json !== undefined;
@@ -33,6 +37,17 @@ export class RaftLines {
   /** Call this if the program starts again within the node's life. */
   forget(): void {
     this.#view = undefined;
+  }
+
+  /** One binary may serve scenarios with and without the kit, so this is only a warning. */
+  #warnOfMissingKit(): void {
+    this.#host.report({
+      rule: 'process/has-kit',
+      subject: 'prints its Raft state, but has no Raft kit',
+      expected: 'the Raft kit checks the barksim-raft lines',
+      seen: `Raft's rules are not checked for ${this.#host.name}. ${adviseKit(this.#host)}`,
+      isWarning: true,
+    });
   }
 
   #map(line: string): RaftView | undefined {
@@ -64,4 +79,9 @@ export class RaftLines {
       );
     }
   }
+}
+
+function adviseKit({ name, place: { hosts } }: DeviceHost): string {
+  const group = Object.keys(hosts).find((each) => hosts[each]!.includes(name));
+  return `Import raftKit from 'barksim/raft', and add raftKit({ group: '${group}' }) to the scenario's \`checks\``;
 }

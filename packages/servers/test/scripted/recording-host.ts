@@ -56,6 +56,7 @@ export function recordingHost(place = placeOf()) {
   const host = {
     name: place.name,
     place,
+    hasKit: true,
     probe,
     random: new SeededStreams('1').stream('node'),
     history: Object.fromEntries(['invoke', 'ok', 'fail', 'unknown'].map(record)),

@@ -21,6 +21,8 @@ export interface ServerPlace extends ProcessContext {
 export interface DeviceHost {
   readonly name: string;
   readonly place: ServerPlace;
+  /** Whether a kit, such as `raftKit`, checks the node's group. */
+  readonly hasKit: boolean;
   readonly random: RandomStream;
   readonly probe: RuntimeProbe;
   readonly history: HistoryWriter;
@@ -46,11 +48,12 @@ export function listPlaces(group: string, { names, groups }: ProcessCluster): Se
 }
 
 /** `places` are those of the node's group. */
-export function hostOf(guest: Guest, places: readonly ServerPlace[]): DeviceHost {
+export function hostOf(guest: Guest, places: readonly ServerPlace[], hasKit: boolean): DeviceHost {
   const { clock, random, history } = guest.machine.host;
   return {
     name: guest.hostName,
     place: places.find(({ name }) => name === guest.hostName)!,
+    hasKit,
     random,
     history,
     probe: guest.probe,
