@@ -313,6 +313,12 @@ export class Cluster {
     return (groups.length > 0 ? groups : this.#groups).map(({ ids }) => ids);
   }
 
+  /** Whether all servers are black boxes. See `NodeKind.isBlackBox`. */
+  get hasOnlyBlackBoxes(): boolean {
+    const servers = this.serversByGroup(undefined).flat();
+    return servers.every((id) => this.nodeKinds[id]!.isBlackBox === true);
+  }
+
   prepare(): void {
     for (const { program } of this.#groups) if (isPlaced(program)) program.prepare?.();
   }

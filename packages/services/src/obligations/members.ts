@@ -2,7 +2,6 @@
 import type { Cluster } from '@barksim/authoring/internal';
 import type { Guest } from '@barksim/processes';
 import type { NodeId, Obligation, Obligations, Tested } from '@barksim/sim-core';
-import { areBlackBoxes } from '../profile/election-timeout.ts';
 
 declare global {
   namespace Barksim {
@@ -30,7 +29,7 @@ export function watchJoining(guest: Guest): (sender: NodeId) => void {
 export function findClusterGroups(cluster: Cluster, calledGroup: string | undefined): [string, string[]][] {
   const servers = cluster.serversByGroup(undefined).flat();
   const blackBoxes = servers.filter((id) => cluster.nodeKinds[id]!.isBlackBox).map((id) => cluster.groupOf(id));
-  const groups = [calledGroup ?? [], areBlackBoxes(cluster) ? blackBoxes : []].flat();
+  const groups = [calledGroup ?? [], cluster.hasOnlyBlackBoxes ? blackBoxes : []].flat();
   return groups.map((group) => [group, [...new Set([group, ...blackBoxes])]]);
 }
 

@@ -14,15 +14,10 @@ const SHORTEST_MICROS: Micros = 200 * MILLISECOND;
 /** An election and its heartbeats bring this many messages beyond twice the usual rate. A periodic probe does not. */
 const SURPLUS_MESSAGES = 20;
 
-export function areBlackBoxes(cluster: Cluster): boolean {
-  const servers = cluster.serversByGroup(undefined).flat();
-  return servers.every((id) => cluster.nodeKinds[id]!.isBlackBox === true);
-}
-
 /** Returns the sets of servers that talk to each other, over TCP or UDP. Returns none unless all are black boxes. */
 export function findBlackBoxClusters(contacts: readonly GroupPath[], cluster: Cluster): NodeId[][] {
   const paths = contacts.filter((path) => path.every((group) => cluster.serverGroups?.includes(group)));
-  return areBlackBoxes(cluster) ? findReplicated({ paths }, cluster) : [];
+  return cluster.hasOnlyBlackBoxes ? findReplicated({ paths }, cluster) : [];
 }
 
 /** Call this last in a rehearsal. Returns undefined if the other members show no reaction. */

@@ -48,6 +48,7 @@ function findUnjoined(names: readonly string[], senders: object, calledGroup?: s
   const cluster: any = {
     serversByGroup: () => [[...names.keys()]],
     nodeKinds: names.map(() => ({ isBlackBox: true })),
+    hasOnlyBlackBoxes: true,
     groupOf: (id: number) => names[id]![0],
   };
   const nodes: any = { test: { test: {} } };

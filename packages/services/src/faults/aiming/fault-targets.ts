@@ -1,7 +1,7 @@
 /** Decides which services the drawn faults affect, from the options of a scenario and from its profile. */
 import type { Cluster, FaultPlan, FaultTargets } from '@barksim/authoring/internal';
 import type { FaultKind, NodeId } from '@barksim/sim-core';
-import { areBlackBoxes, findBlackBoxClusters } from '../../profile/election-timeout.ts';
+import { findBlackBoxClusters } from '../../profile/election-timeout.ts';
 import type { ServiceProfile } from '../../profile/learn-profile.ts';
 import { findReplicated, groupsWith, withoutReadyMade, type GroupPath, type Traffic } from '../../profile/traffic.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
@@ -49,7 +49,7 @@ export function findFailoverTargets(
   cluster: Cluster,
 ): NodeId[][] {
   const servers = cluster.serversByGroup(on).flat();
-  const sets = areBlackBoxes(cluster) ? findBlackBoxClusters(contacts, cluster) : findReplicated(traffic, cluster);
+  const sets = cluster.hasOnlyBlackBoxes ? findBlackBoxClusters(contacts, cluster) : findReplicated(traffic, cluster);
   return sets.filter((members) => members.some((node) => servers.includes(node)));
 }
 

@@ -17,7 +17,6 @@ import {
   type RandomStreams,
   type Trigger,
 } from '@barksim/sim-core';
-import { areBlackBoxes } from '../../profile/election-timeout.ts';
 import { profileOf } from '../../profile/learn-profile.ts';
 import type { FaultNeeds } from '../../workload/draw-workload.ts';
 import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
@@ -70,7 +69,7 @@ export class ServiceFaults implements FaultSteering {
     const replicated = findFailoverTargets(this.#faults, profile, cluster);
     const memberGroups = findMemberGroups(replicated, traffic, cluster);
     const peers = findPeers(this.#faults, contacts, cluster);
-    const targets = { replicated, memberGroups, areBlackBoxes: areBlackBoxes(cluster), peers };
+    const targets = { replicated, memberGroups, areBlackBoxes: cluster.hasOnlyBlackBoxes, peers };
     if (!needsProfile(this.#faults, cluster)) return targets;
     const hasStartDate = this.#scenario.startDateMillis !== undefined;
     this.#targetFinder ??= new TargetFinder(this.#faults, traffic, hasStartDate);
