@@ -79,8 +79,6 @@ export interface Driver extends DriverNode {
   readonly startMicros: Micros;
   /** Draws its work, and sets the end of the faults. */
   addWork(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan;
-  /** Adds the work that depends on the drawn faults. */
-  fitWorkToFaults(plan: Plan, streams: RandomStreams): Plan;
   /** Draws work that needs no profile. */
   addRehearsedWork(plan: Plan, streams: RandomStreams): Plan;
   plannedEndOf(plan: Plan): Micros;

@@ -40,9 +40,8 @@ export function drawPlan(definition: Definition, streams: RandomStreams, purpose
   const run = withWork(definition, { ...drawn, faults }, streams, true);
   const { faults: ofKinds, triggers, rounds } = drawKinds(definition, run, streams, purpose);
   const hasTriggers = triggers.length + (run.triggers?.length ?? 0) > 0;
-  const faulty = withDrawn(definition, run, ofKinds);
   const plan = {
-    ...(definition.driver?.fitWorkToFaults(faulty, streams) ?? faulty),
+    ...withDrawn(definition, run, ofKinds),
     ...(hasTriggers && { triggers: [...(run.triggers ?? []), ...triggers] }),
     ...(rounds && { rounds }),
     ...(definition.clusterFor(run).readyMadeClients.length > 0 &&

@@ -37,7 +37,6 @@ const NEWEST_PPM = 600_000;
 
 /** The functions carry their store, so that no other option of the scenario can replace its check. */
 const storesOfFunctions = new WeakMap<object, Store>();
-const insertSteps = new WeakSet<object>();
 
 /**
  * Returns the options of a scenario that writes and reads many keys at all members of a cluster, with a burst around each
@@ -81,18 +80,12 @@ export function httpKeyValue(options: HttpKeyValueOptions): Required<TestFunctio
     finalCheck: (context) => store.clientOf(context).readEverything(),
   };
   for (const each of listFunctions(functions)) storesOfFunctions.set(each, store);
-  insertSteps.add(functions.workload['insert']!);
   return { ...functions, test: LOAD };
 }
 
 /** Returns undefined if none of the functions comes from `httpKeyValue`. */
 export function findStore(functions: TestFunctions): Store | undefined {
   return listFunctions(functions).flatMap((each) => storesOfFunctions.get(each) ?? [])[0];
-}
-
-/** Returns the name of the step that also runs just before faults, if the workload has it. */
-export function findStepBeforeFaults({ workload = {} }: TestFunctions): string | undefined {
-  return Object.entries(workload).find(([, step]) => insertSteps.has(step))?.[0];
 }
 
 /** Returns the checks that these functions bring along. */

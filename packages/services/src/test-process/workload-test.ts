@@ -26,7 +26,6 @@ import {
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
-import { findStepBeforeFaults } from '../cluster-clients/http-key-value.ts';
 import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
 import { profileOf } from '../profile/learn-profile.ts';
 import { afterRecordings, namesToDraw } from '../recorded-requests/plan-steps.ts';
@@ -39,7 +38,7 @@ import { stubsOf } from '../serial-runs/agenda.ts';
 import { RULE_OF_MODE } from '../serial-runs/judge.ts';
 import type { ScriptedTesterOptions, ScriptOptions } from '../serial-runs/script-player.ts';
 import type { Script } from '../serial-runs/script.ts';
-import { addStepsBefore, drawSteps, type FaultNeeds, type WorkloadShape } from '../workload/draw-workload.ts';
+import { drawSteps, type FaultNeeds, type WorkloadShape } from '../workload/draw-workload.ts';
 import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
 import { progressOf, type TesterOptions, type TestProgress } from '../workload/test-contract.ts';
 import { readyOf, type Ready, type ServiceScenario } from '../workload/test-options.ts';
@@ -108,15 +107,6 @@ export class WorkloadTest implements Driver {
 
   addWork(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan {
     return this.#withSteps(plan, this.#timing, streams, hasFaults ? this.#needsOf(plan, streams) : undefined);
-  }
-
-  fitWorkToFaults(plan: Plan, streams: RandomStreams): Plan {
-    const name = findStepBeforeFaults(this.#scenario.test!.functions);
-    if (name === undefined) return plan;
-    const shape = { ...this.#shape, ...this.#timing, names: [name] };
-    const times = plan.faults.map(({ at }) => at);
-    const steps = addStepsBefore(times, plan.workload!.steps, streams.stream('plan/before-faults'), shape);
-    return { ...plan, workload: { ...plan.workload!, steps } };
   }
 
   addRehearsedWork(idle: Plan, streams: RandomStreams): Plan {

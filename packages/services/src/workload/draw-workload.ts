@@ -41,8 +41,6 @@ const OVERLAP_PPM = 400_000;
 const SAME_STEP_PPM = 500_000;
 /** Each run prefers some steps. */
 const WEIGHTS = [1, 1, 2, 4];
-/** Times that are closer than this share the step before them. */
-const MIN_GAP_MICROS: Micros = 300 * MILLISECOND;
 
 /**
  * `needs` is undefined for the run without faults. That run starts and ends with each step once, in their order.
@@ -78,27 +76,6 @@ export function drawSteps(random: RandomStream, shape: WorkloadShape, needs?: Fa
   }
   required.forEach(addAlone);
   return steps;
-}
-
-/** Adds a step that is in progress at each time, or has just ended. It gets a new client, because the others may be busy. */
-export function addStepsBefore(
-  times: readonly Micros[],
-  planned: readonly PlannedStep[],
-  random: RandomStream,
-  { names, maxClients, startMicros, stepMicros }: WorkloadShape,
-): PlannedStep[] {
-  const steps = [...planned];
-  let client = maxClients;
-  let earliestMicros = startMicros;
-  for (const micros of times.toSorted((a, b) => a - b)) {
-    const name = random.pick(names);
-    const atMicros = micros - random.int(0, 2 * (stepMicros[name] ?? 0));
-    if (atMicros < earliestMicros) continue;
-    earliestMicros = atMicros + MIN_GAP_MICROS;
-    client += 1;
-    steps.push({ name, number: steps.length + 1, client, atMicros, seed: random.int(0, 999_999) });
-  }
-  return steps.sort((a, b) => a.atMicros - b.atMicros);
 }
 
 /** The faults of a run end with its workload. A fault can outlast a long timeout only if the workload does. */

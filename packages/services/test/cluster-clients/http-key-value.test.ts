@@ -3,7 +3,7 @@ import { SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { Bursts } from '../../src/cluster-clients/bursts.ts';
 import { CLIENT_HOST, ClusterClient } from '../../src/cluster-clients/cluster-client.ts';
-import { findStepBeforeFaults, findStore, httpKeyValue } from '../../src/cluster-clients/http-key-value.ts';
+import { findStore, httpKeyValue } from '../../src/cluster-clients/http-key-value.ts';
 import { RequestTemplate } from '../../src/cluster-clients/request-template.ts';
 import { HIGHEST } from '../support/extreme-random.ts';
 
@@ -159,10 +159,6 @@ describe('the client', () => {
     await workload['read']!(step);
     await expect(finalCheck(context)).resolves.toBeUndefined();
     expect(history[0]).toBe('read key2 -> ok: null');
-  });
-
-  it('finds its insert under any name', () => {
-    expect(findStepBeforeFaults({ workload: { insert: workload['read']!, add: workload['insert']! } })).toBe('add');
   });
 
   it.each<[string, Member]>([
