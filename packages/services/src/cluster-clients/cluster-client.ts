@@ -2,6 +2,7 @@
 import { MILLISECOND, SECOND, type HistoryWriter, type Micros } from '@barksim/sim-core';
 import { isSuccess } from '@barksim/wire';
 import type { StepContext, TestContext } from '../workload/test-options.ts';
+import type { HttpError, HttpRequest, HttpResult } from './http-pool.ts';
 import type { RequestTemplate } from './request-template.ts';
 
 export const CLIENT_HOST = Symbol('client host');
@@ -17,7 +18,7 @@ export interface ClientHost {
   findStore(): object | undefined;
   nowMicros(): Micros;
   countFaultChanges(): number;
-  fetch(url: string, init: RequestInit, timeoutMicros: Micros): Promise<Response>;
+  send(request: HttpRequest, timeoutMicros: Micros): Promise<HttpResult>;
   sleep(micros: Micros): Promise<void>;
   membersOf(group: string): readonly string[];
   /** Says where a node listens, and what it has printed last. */
@@ -40,6 +41,8 @@ export interface ClientSettings {
 export interface Reply {
   /** `missing` says that there is no value, and `silent` is no reply at all. Only `ok` shows that a write has happened. */
   readonly outcome: 'ok' | 'missing' | 'refused' | 'silent';
+  /** Why the member is silent. */
+  readonly error?: HttpError;
   /** The distinct values in its body. */
   readonly values: readonly string[];
   /** Such as `kv2 answers 503 "not the leader"`. */
@@ -73,24 +76,22 @@ export class ClusterClient {
 
   /** Never rejects. It follows no redirect, because that may turn a write into a read which succeeds. */
   async send(template: RequestTemplate, member: string, key: string, value = ''): Promise<Reply> {
-    const [url, init] = template.fill(member, key, value);
     const { missing, refusal, timeoutMicros } = this.#settings;
-    try {
-      const response = await this.host.fetch(url, { ...init, redirect: 'manual' }, timeoutMicros);
-      const [{ status }, body] = [response, await response.text()];
-      const matches = (pattern: RegExp | undefined): boolean => pattern !== undefined && body.search(pattern) >= 0;
-      const values = [...new Set(body.match(VALUES))];
-      const isMissing = status === 404 || (!template.hasValue && values.length === 0 && matches(missing));
-      const result = isMissing ? 'missing' : isSuccess({ status, body }) ? 'ok' : 'refused';
-      return {
-        outcome: matches(refusal) ? 'refused' : result,
-        values,
-        text: `${member} answers ${status} ${JSON.stringify(body.trim().slice(0, SHOWN_BODY_LENGTH))}`,
-      };
-    } catch (error) {
-      const { message } = ((error as Error).cause ?? error) as Error;
-      return { outcome: 'silent', values: [], text: `${member} does not answer (${message})` };
+    const response = await this.host.send(template.fill(member, key, value), timeoutMicros);
+    if ('error' in response) {
+      const { error } = response;
+      return { outcome: 'silent', error, values: [], text: `${member} does not answer (${error})` };
     }
+    const { status, body } = response;
+    const matches = (pattern: RegExp | undefined): boolean => pattern !== undefined && body.search(pattern) >= 0;
+    const values = [...new Set(body.match(VALUES))];
+    const isMissing = status === 404 || (!template.hasValue && values.length === 0 && matches(missing));
+    const result = isMissing ? 'missing' : isSuccess(response) ? 'ok' : 'refused';
+    return {
+      outcome: matches(refusal) ? 'refused' : result,
+      values,
+      text: `${member} answers ${status} ${JSON.stringify(body.trim().slice(0, SHOWN_BODY_LENGTH))}`,
+    };
   }
 
   /** Tries the members in turn, until one succeeds. A step starts at any of them, so that it also meets a former leader. */

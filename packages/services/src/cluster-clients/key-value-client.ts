@@ -43,7 +43,7 @@ export class KeyValueClient {
     } else {
       // No error proves that a write has had no effect: a leader may step down after it has passed the write on.
       history.unknown(id, reply.text);
-      if (reply.outcome === 'silent' && !reply.text.includes('ECONNREFUSED')) this.#unanswered.add(key);
+      if (reply.outcome === 'silent' && reply.error !== 'ECONNREFUSED') this.#unanswered.add(key);
     }
     return reply;
   }

@@ -1,5 +1,6 @@
 /** A request to any member of a cluster, written as `PUT kv:8000/keys/{key} {value}`. */
 import { ContractError } from '@barksim/sim-core';
+import type { HttpRequest } from './http-pool.ts';
 
 const KEY = '{key}';
 const VALUE = '{value}';
@@ -9,8 +10,8 @@ export class RequestTemplate {
   readonly group: string;
   readonly hasValue: boolean;
   readonly #method: string;
-  /** The port and the path. */
-  readonly #target: string;
+  readonly #port: number;
+  readonly #path: string;
   readonly #body: string | undefined;
 
   /** Throws ContractError if the text is invalid. `option` is its name. */
@@ -21,24 +22,24 @@ export class RequestTemplate {
     };
     if (method === undefined)
       refuse(`a method, GROUP:PORT/PATH and any body, such as 'PUT kv:8000/keys/${KEY} ${VALUE}'`);
-    if (body !== undefined && ['GET', 'HEAD'].includes(method!)) refuse(`no body after ${method}`);
+    if (method === 'HEAD') refuse('a method whose response has a body');
+    if (method === 'GET' && body !== undefined) refuse('no body after GET');
     if (/\{\w+\}/.test(fillIn(String(text), '', ''))) refuse(`no other placeholders than ${KEY} and ${VALUE}`);
     if (!String(text).includes(KEY)) refuse(`${KEY} in its path or its body, because the client uses many keys`);
     this.group = group!;
     this.hasValue = String(text).includes(VALUE);
     this.#method = method!;
-    this.#target = port + path!;
+    this.#port = Number(port);
+    this.#path = path!;
     this.#body = body;
   }
 
-  /** Returns the arguments of `fetch`. Keys and values need no escapes. */
-  fill(member: string, key: string, value: string): [url: string, init: RequestInit] {
-    const url = `http://${member}:${fillIn(this.#target, key, value)}`;
-    const body = this.#body && fillIn(this.#body, key, value);
-    return [
-      url,
-      { method: this.#method, ...(body !== undefined && { body, headers: { 'content-type': typeOf(body) } }) },
-    ];
+  /** Keys and values need no escapes. */
+  fill(member: string, key: string, value: string): HttpRequest {
+    const { pathname, search } = new URL(`http://host${fillIn(this.#path, key, value)}`);
+    const request = { method: this.#method, member, port: this.#port, path: pathname + search };
+    const text = this.#body && fillIn(this.#body, key, value);
+    return text === undefined ? request : { ...request, body: { type: typeOf(text), text } };
   }
 }
 

@@ -35,6 +35,14 @@ export class PendingFetches {
     );
   }
 
+  /** The same for a request that doesn't use `fetch`. Its caller gets the returned promise. */
+  track<Result>(result: Promise<Result>, call: string): Promise<Result> {
+    const pending = this.#ofCaller.getStore();
+    const request = { call };
+    pending?.add(request);
+    return result.finally(() => pending?.delete(request));
+  }
+
   /** Before Node.js 24, a storage that is not disabled slows down every later promise. */
   dispose(): void {
     this.#ofCaller.disable();

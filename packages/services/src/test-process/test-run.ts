@@ -27,6 +27,7 @@ import { Bursts } from '../cluster-clients/bursts.ts';
 import { CLIENT_HOST, type ClientContext } from '../cluster-clients/cluster-client.ts';
 import { describeMember } from '../cluster-clients/describe-member.ts';
 import { findStore } from '../cluster-clients/http-key-value.ts';
+import { HttpPool } from '../cluster-clients/http-pool.ts';
 import { REPLAY, type ReplayContext } from '../recorded-requests/recorded-requests.ts';
 import { titleOfError } from '../rules/error-title.ts';
 import { ScriptPlayer, type ScriptedTesterOptions } from '../serial-runs/script-player.ts';
@@ -114,6 +115,7 @@ export class TestRun {
     });
     const { attempt, history } = createInside(guest);
     const { groups = {}, hostNames } = guest.options;
+    const pool = new HttpPool(guest.machine.main);
     this.#context = {
       settings: copyData(options.settings, 'settings'),
       attempt,
@@ -125,7 +127,8 @@ export class TestRun {
         findStore: () => findStore(this.#functions),
         nowMicros: () => this.#nowMicros,
         countFaultChanges: () => guest.probe.countFaultChanges(),
-        fetch: (url, init, timeoutMicros) => this.#fetch(url, init, timeoutMicros),
+        send: (request, timeoutMicros) =>
+          this.pendingFetches.track(pool.send(request, timeoutMicros), 'a request of httpKeyValue()'),
         sleep: (micros) => this.#sleep(micros),
         membersOf: (group) => groups[group]!.map((node) => hostNames[node]!),
         describe: (member) => describeMember(guest, member),
@@ -482,11 +485,6 @@ export class TestRun {
 
   get #nowMicros(): Micros {
     return this.#guest.clock.eventMicros;
-  }
-
-  #fetch(url: string, init: RequestInit, timeoutMicros: Micros): Promise<Response> {
-    const signal = AbortSignal.timeout(Math.ceil(timeoutMicros / MILLISECOND));
-    return this.#guest.globals!.fetch(url, { ...init, signal });
   }
 
   async #sleep(micros: Micros): Promise<void> {

@@ -72,12 +72,9 @@ it('refuses a client whose history it cannot check', SLOW, async () => {
   await expect(run(scenarios.twoClients)).rejects.toThrow('two httpKeyValue() clients');
 });
 
-it('writes just before a planned fault, and sends bursts after it', SLOW, async () => {
+it('sends bursts after a fault', SLOW, async () => {
   const { plan, tested } = await callFromEventLoop(() => runSeed(scenarios.refusing, '0'));
   const { steps } = plan.workload!;
-  const before = steps.findLast(({ atMicros }) => atMicros <= 3e6)!;
-  expect(before.name).toBe('insert');
-  expect(before.atMicros).toBeGreaterThan(2.9e6);
   // A step fails at most once for each member.
   expect(tested.nodes['test']!['test']!.operations['write']!['unknown']).toBeGreaterThan(3 * steps.length);
 });

@@ -4,22 +4,21 @@ import { describe, expect, it } from 'vitest';
 import { Bursts } from '../../src/cluster-clients/bursts.ts';
 import { CLIENT_HOST, ClusterClient } from '../../src/cluster-clients/cluster-client.ts';
 import { findStore, httpKeyValue } from '../../src/cluster-clients/http-key-value.ts';
+import type { HttpError, HttpRequest } from '../../src/cluster-clients/http-pool.ts';
 import { RequestTemplate } from '../../src/cluster-clients/request-template.ts';
 import { HIGHEST } from '../support/extreme-random.ts';
 
-type Member = (path: string, init: RequestInit) => [status: number, body?: string];
+type Member = (path: string, request: HttpRequest) => [status: number, body?: string] | HttpError;
 
 const KEYS = { write: 'PUT kv:80/{key} {value}', read: 'GET kv:80/{key}' };
 const functions = httpKeyValue(KEYS);
 
 const refusing: Member = () => [503, 'no leader'];
-const down: Member = () => {
-  throw new TypeError('fetch failed', { cause: new Error('ECONNREFUSED') });
-};
+const down: Member = () => 'ECONNREFUSED';
 
 function storing(values = new Map<string, string>()): Member {
   return (path, { method, body }) => {
-    if (method === 'PUT') values.set(path, body as string);
+    if (method === 'PUT') values.set(path, body!.text);
     return values.has(path) ? [200, values.get(path)!] : [404];
   };
 }
@@ -48,10 +47,9 @@ function clusterOf(members: Record<string, Member>) {
     refuse(problem: string) {
       throw new Error(`at ${nowMicros / SECOND} s: ${problem}`);
     },
-    async fetch(url: string, init: RequestInit) {
-      const { hostname, pathname } = new URL(url);
-      const [status, body = ''] = members[hostname]!(pathname, init);
-      return { status, text: async () => body };
+    async send(request: HttpRequest) {
+      const reply = members[request.member]!(request.path, request);
+      return typeof reply === 'string' ? { error: reply } : { status: reply[0], body: reply[1] ?? '' };
     },
   };
   const context: any = { [CLIENT_HOST]: host, attempt: (call: () => unknown) => call() };
@@ -63,10 +61,8 @@ it.each([
   ['v={value}', 'v=id1x2', 'application/x-www-form-urlencoded'],
   ['{value}', 'id1x2', 'text/plain'],
 ])('a template sends %s as %s of type %s', (text, body, type) => {
-  expect(new RequestTemplate('write', `PUT kv:81/{key} ${text}`).fill('kv2', 'key1x2', 'id1x2')).toEqual([
-    'http://kv2:81/key1x2',
-    { method: 'PUT', body, headers: { 'content-type': type } },
-  ]);
+  const request = new RequestTemplate('write', `PUT kv:81/{key} ${text}`).fill('kv2', 'key1x2', 'id1x2');
+  expect(request).toEqual({ method: 'PUT', member: 'kv2', port: 81, path: '/key1x2', body: { type, text: body } });
 });
 
 it.each([
@@ -143,15 +139,24 @@ describe('the client', () => {
     [false, 2],
   ])('reads a timed-out insert that only one member has (fresh reads: %s) %i times', async (isFresh, count) => {
     const kv1 = storing();
-    const kv2: Member = (path, init) => {
-      if (init.method === 'PUT') throw new Error('timeout');
-      return path === '/key7x1' ? [200, 'id7x1'] : kv1(path, init);
+    const kv2: Member = (path, request) => {
+      if (request.method === 'PUT') return 'ETIMEDOUT';
+      return path === '/key7x1' ? [200, 'id7x1'] : kv1(path, request);
     };
     const { context, step, history } = clusterOf({ kv1, kv2 });
     context[CLIENT_HOST].expectsFreshReads = isFresh;
     await workload['insert']!(step);
     await expect(finalCheck(context)).resolves.toBeUndefined();
     expect(history.filter((line) => line.startsWith('read key7x1'))).toHaveLength(count);
+  });
+
+  it('does not read the key of a write whose connection was refused', async () => {
+    const members = { kv1: storing(), kv2: down };
+    const { context, step, history } = clusterOf(members);
+    await workload['insert']!(step);
+    members.kv2 = refusing;
+    await expect(finalCheck(context)).resolves.toBeUndefined();
+    expect(history.filter((line) => line.startsWith('read key7x1'))).toEqual([]);
   });
 
   it('works without its setup', async () => {
