@@ -11,7 +11,7 @@ import { profileOf, type ServiceSetup } from './profile/learn-profile.ts';
 import { isUsualLine } from './profile/line-kinds.ts';
 import { findProfile, relearnProfile } from './profile/profile-cache.ts';
 import { USUAL_FIELDS } from './profile/usual-behavior.ts';
-import { bindGroup, findStore } from './cluster-clients/http-key-value.ts';
+import { bindGroup, findStore, noticesLoss } from './cluster-clients/http-key-value.ts';
 import { bindHosts } from './recorded-requests/bind-hosts.ts';
 import { SERVICE_RULES, SEVERITY_OF_RULE } from './rules/rule-names.ts';
 import { readSubject } from './rules/subjects.ts';
@@ -47,7 +47,7 @@ export function extendScenario(
     rules: SERVICE_RULES,
     readSubject: (rule, subject, findGroups) => readSubject(rule, subject, { steps, findGroups }),
     severities: SEVERITY_OF_RULE,
-    findBlindChecks,
+    findBlindChecks: noticesLoss(scenario.options) ? () => [] : findBlindChecks,
     isUsualLine,
     obligations: scenario.test?.serialRuns ? withTrials(obligations) : obligations,
     faultKinds: SERVICE_FAULTS,

@@ -88,6 +88,11 @@ export function findStore(functions: TestFunctions): Store | undefined {
   return listFunctions(functions).flatMap((each) => storesOfFunctions.get(each) ?? [])[0];
 }
 
+/** Whether the final check is known to notice a loss of all data: it reads the key that the setup has written. */
+export function noticesLoss({ setup, finalCheck }: TestFunctions): boolean {
+  return [setup, finalCheck].every((each) => each !== undefined && storesOfFunctions.has(each));
+}
+
 /** Returns the checks that these functions bring along. */
 export function checksOf(functions: TestFunctions): Check[] {
   return findStore(functions) === undefined ? [] : [linearizable(register())];
