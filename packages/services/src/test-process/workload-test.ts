@@ -43,12 +43,21 @@ import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
 import { progressOf, type TesterOptions, type TestProgress } from '../workload/test-contract.ts';
 import { readyOf, type Ready, type ServiceScenario } from '../workload/test-options.ts';
 
-/** Faults go on for this long after the last step, while the system still works on it. */
-const TAIL_MICROS: Micros = 2 * SECOND;
+/** The times in which a run sends no steps. */
+interface Waits {
+  /** Faults go on for this long after the last step, while the system still works on it. */
+  readonly tailMicros: Micros;
+  /** The run goes on for at least this long after the faults, and then for as long as a check waits. */
+  readonly quietMicros: Micros;
+  /** The longest pause between two steps of a run that draws no faults. Default: as in other runs. */
+  readonly calmPauseMicros?: Micros;
+}
+
+const USUAL_WAITS: Waits = { tailMicros: 2 * SECOND, quietMicros: 4 * SECOND };
+/** Because of its heartbeats, an idle cluster of black boxes costs almost as much as a busy one. */
+const CLUSTER_WAITS: Waits = { tailMicros: 200 * MILLISECOND, quietMicros: SECOND, calmPauseMicros: 100 * MILLISECOND };
 /** The length of the faults if there are no steps. The nodes then have work of their own. */
 const WITHOUT_STEPS_MICROS: Micros = 6 * SECOND;
-/** The checks at the end of a run get this much time after the faults. */
-const QUIET_MICROS: Micros = 4 * SECOND;
 /** The run looks at the final check this soon, so that further tries do not fill the story of a failure. */
 const FIRST_TRY_MICROS: Micros = 200 * MILLISECOND;
 const MIN_STEP_LIMIT_MICROS: Micros = 10 * SECOND;
@@ -116,14 +125,16 @@ export class WorkloadTest implements Driver {
 
   #withSteps(plan: Plan, timing: Timing, streams: RandomStreams, needs?: FaultNeeds): Plan {
     const { ports, stepLimitMicros, startMicros, stepMicros } = timing;
-    const work = this.#drawWork(timing, streams, needs);
+    const { tailMicros, calmPauseMicros } = this.#waitsOf(plan);
+    const maxPauseMicros = this.#shape.maxPauseMicros ?? (needs === undefined ? calmPauseMicros : undefined);
+    const work = this.#drawWork({ ...this.#shape, ...timing, maxPauseMicros }, streams, needs);
     const { unreachedTimers = [] } = needs ?? {};
     const faults = startingFrom(startMicros, plan.faults);
     const last = work.steps.at(-1);
     const endMicros =
       last === undefined
         ? startMicros + WITHOUT_STEPS_MICROS
-        : last.atMicros + (stepMicros[last.name] ?? 0) + TAIL_MICROS;
+        : last.atMicros + (stepMicros[last.name] ?? 0) + tailMicros;
     return {
       ...plan,
       faults,
@@ -132,18 +143,31 @@ export class WorkloadTest implements Driver {
     };
   }
 
-  #drawWork(timing: Timing, streams: RandomStreams, needs?: FaultNeeds): Omit<Workload, 'ports' | 'stepLimitMicros'> {
+  #drawWork(
+    shape: WorkloadShape & Timing,
+    streams: RandomStreams,
+    needs?: FaultNeeds,
+  ): Omit<Workload, 'ports' | 'stepLimitMicros'> {
     const recorded = recordedStepsIn(this.#scenario.test!.functions.workload);
-    const { unreplayed = {}, startMicros } = timing;
-    const names = namesToDraw(this.#shape.names, recorded, unreplayed);
-    const steps = drawSteps(streams.stream('plan/workload'), { ...this.#shape, ...timing, names }, needs);
+    const { unreplayed = {}, startMicros } = shape;
+    const names = namesToDraw(shape.names, recorded, unreplayed);
+    const steps = drawSteps(streams.stream('plan/workload'), { ...shape, names }, needs);
     if (recorded.size === 0) return { steps };
     if (needs === undefined) return { steps: afterRecordings(recorded, steps, startMicros) };
-    return { steps, unreplayed, ...(this.#shape.maxClients > 1 && { overlapsRequests: true }) };
+    return { steps, unreplayed, ...(shape.maxClients > 1 && { overlapsRequests: true }) };
   }
 
-  plannedEndOf({ faultsEndMicros = 0, workload = NO_WORKLOAD }: Plan): Micros {
-    return Math.max(faultsEndMicros, workload.steps.at(-1)?.atMicros ?? 0) + QUIET_MICROS;
+  plannedEndOf(plan: Plan): Micros {
+    // A check such as `progress()` is due at a fixed time after the faults.
+    const { quietMicros } = this.#scenario.options.checks === undefined ? this.#waitsOf(plan) : USUAL_WAITS;
+    return workEndOf(plan) + quietMicros;
+  }
+
+  /** Short waits need a final check, which keeps the run going until the cluster has recovered. */
+  #waitsOf(plan: Plan): Waits {
+    const cluster = this.#scenario.clusterFor(plan);
+    const isCluster = cluster.hasOnlyBlackBoxes && cluster.serversByGroup(undefined).flat().length > 1;
+    return isCluster && this.#hasFinalCheck && this.#scenario.faults.isDrawn ? CLUSTER_WAITS : USUAL_WAITS;
   }
 
   isExempt(rule: Rule, group: string | undefined): boolean {
@@ -218,7 +242,7 @@ export class WorkloadTest implements Driver {
   }
 
   #deadlinesOf(plan: Plan, { servers }: TesterOptions, patience: Patience): Deadline[] {
-    const timing = { atMicros: this.plannedEndOf(plan) - QUIET_MICROS + FIRST_TRY_MICROS, patience };
+    const timing = { atMicros: workEndOf(plan) + FIRST_TRY_MICROS, patience };
     // A test that hangs without faults would check nothing, so no scenario can accept that.
     const hangs = (findSubject: (progress: TestProgress) => string | undefined): Required<Deadline>['asFinding'] => ({
       rule: STEPS_END,
@@ -270,6 +294,11 @@ export class WorkloadTest implements Driver {
     };
     return this.#hasFinalCheck && plan.script === undefined ? [finalCheckPasses, workloadEnds] : [workloadEnds];
   }
+}
+
+/** Returns when the faults have ended, and the last step is due. */
+function workEndOf({ faultsEndMicros = 0, workload = NO_WORKLOAD }: Plan): Micros {
+  return Math.max(faultsEndMicros, workload.steps.at(-1)?.atMicros ?? 0);
 }
 
 /** Delays all faults by the same time, if one would start too early. They keep their order and their lengths. */
