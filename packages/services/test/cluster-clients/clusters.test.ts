@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { firstSeeds, runCampaign } from '@barksim/fuzzer';
 import { httpKeyValue } from '@barksim/services';
-import { callFromEventLoop, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, NO_FAULTS, runSeed, SECOND, type Scenario } from '@barksim/sim-core';
 import { SLOW } from '../../../../test-kit.ts';
 import { findClusterGroups, withMembers } from '../../src/obligations/members.ts';
 import * as scenarios from '../fixtures/clusters/store.sim.ts';
@@ -13,6 +13,7 @@ it.each([
   ['a store whose followers refuse', scenarios.refusing],
   ['a store whose followers redirect a write to a read', scenarios.redirecting],
   ['a store whose followers send a declared refusal with status 200', scenarios.apologizing],
+  ['a store that closes the connection to end a body', scenarios.closing],
   ['followers that lag, if reads may be stale', scenarios.lagging],
   ['a member that is declared to be independent', scenarios.independent],
 ])('passes %s, without a warning', SLOW, async (_what, scenario) => {
@@ -27,7 +28,8 @@ it.each([
   ['lost keys, although the reply names them', scenarios.lostKeys, /^linearizable/],
   ['a follower that serves only some keys', scenarios.failingKeys, /store2 lacks the acknowledged value/],
   ['an error that is declared as a missing value', scenarios.missingByBody, /^linearizable/],
-  ['a follower that does not return', scenarios.deadFollower, /store2 does not answer/],
+  ['a follower that does not return', scenarios.deadFollower, /store2 does not answer \(ECONNREFUSED\)/],
+  ['a follower that hangs', scenarios.hanging, /store2 does not answer \(ETIMEDOUT\)/],
 ])('finds %s', SLOW, async (_what, scenario, pattern) => {
   const [violation] = (await run(scenario)).violations;
   expect(`${violation?.property}: ${violation?.seen}`).toMatch(pattern);
@@ -72,11 +74,24 @@ it('refuses a client whose history it cannot check', SLOW, async () => {
   await expect(run(scenarios.twoClients)).rejects.toThrow('two httpKeyValue() clients');
 });
 
+it('refuses a final check that does not await the client', SLOW, async () => {
+  await expect(run(scenarios.unawaited)).rejects.toThrow('a request of httpKeyValue() is in progress');
+});
+
 it('sends bursts after a fault', SLOW, async () => {
   const { plan, tested } = await callFromEventLoop(() => runSeed(scenarios.refusing, '0'));
   const { steps } = plan.workload!;
   // A step fails at most once for each member.
   expect(tested.nodes['test']!['test']!.operations['write']!['unknown']).toBeGreaterThan(3 * steps.length);
+});
+
+it.each([
+  ['black boxes', 1, scenarios.blackBoxes],
+  ['black boxes with their own checks', 4, scenarios.checkedBlackBoxes],
+])('ends a run of %s %i s after its faults', SLOW, async (_what, seconds, scenario) => {
+  const { verdict, plan, simulatedMicros } = await run(scenario);
+  expect(verdict).toBe('pass');
+  expect(simulatedMicros - plan.faultsEndMicros!).toBe(seconds * SECOND);
 });
 
 it('takes requests that do not fit the program for a usage error', SLOW, async () => {
