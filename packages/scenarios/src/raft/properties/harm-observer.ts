@@ -39,16 +39,6 @@ export function observeHarm(view: WorldView, report: Reporter, options: Extensio
     if (!Object.hasOwn(RAFT_HARMS, property)) report.violation(property, ...details);
   };
   const rules: Observer = new ExtensionObserver(view, { ...report, violation }, options);
-  let haveRulesFailed = false;
-
-  /** The rules assume that all others hold, so they may throw. The run goes on without them. */
-  function checkRules(check: () => void): void {
-    try {
-      if (!haveRulesFailed) check();
-    } catch {
-      haveRulesFailed = true;
-    }
-  }
 
   function compareStore(node: NodeId): void {
     const { lastApplied, machine }: RaftState<KeyValueState> = view.stateOf(node);
@@ -84,17 +74,17 @@ export function observeHarm(view: WorldView, report: Reporter, options: Extensio
     afterEvent(node) {
       // The rules about clients would shorten the history, which `checkHistory` needs.
       if (node < 0 || node >= options.clusterSize) return;
-      checkRules(() => rules.afterEvent(node));
+      rules.afterEvent(node);
       if (view.isUp(node)) compareStore(node);
     },
-    afterAbort: (node) => checkRules(() => rules.afterAbort?.(node)),
-    onBoot: (node) => checkRules(() => rules.onBoot?.(node)),
-    onSend: (from, to, message) => checkRules(() => rules.onSend?.(from, to, message)),
+    afterAbort: (node) => rules.afterAbort?.(node),
+    onBoot: (node) => rules.onBoot?.(node),
+    onSend: (from, to, message) => rules.onSend?.(from, to, message),
     atTheEnd: checkHistory,
     countChecks: () => ({ [VALUES_AGREE]: stores.size, [LINEARIZABLE]: view.history.endedCount }),
-    save: () => ({ stores, haveRulesFailed, rules: rules.save() }),
-    load(saved: { stores: typeof stores; haveRulesFailed: boolean; rules: unknown }) {
-      ({ stores, haveRulesFailed } = saved);
+    save: () => ({ stores, rules: rules.save() }),
+    load(saved: { stores: typeof stores; rules: unknown }) {
+      stores = saved.stores;
       rules.load(saved.rules);
     },
   };
