@@ -210,7 +210,7 @@ export function jobsOf(seed) {
     {
       name: 'harm-zoo',
       async steps() {
-        const file = new URL('../../packages/scenarios/test/golden/known-harm.json', import.meta.url);
+        const file = new URL('../../packages/scenarios/test/golden/known-bugs.json', import.meta.url);
         const ids = Object.keys(JSON.parse(fs.readFileSync(file, 'utf8')));
         return forEach(ids, (id) => ({ name: id, line: `npm run -s zoo:harm -- ${id} --name ${seed}` }));
       },

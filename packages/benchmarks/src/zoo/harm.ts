@@ -8,7 +8,8 @@ import { parseCount, readArguments, refuse } from '../script.ts';
 const USAGE = `usage: npm run zoo:harm -- [BUG ...] [options]
   --events N   the budget of each search (default: 3000000)
   --name TEXT  seeds the search, so that each name gives different runs
-  --save       save the runs in packages/scenarios/test/golden/known-harm.json`;
+  --save       save the runs in packages/scenarios/test/golden/known-harm.json
+The default is all bugs that may do harm. The command fails if a bug that is listed as harmless does harm.`;
 
 const OPTIONS = {
   events: { type: 'string', default: '3000000' },
@@ -35,10 +36,16 @@ for (const bug of bugs) if (!Object.hasOwn(seeds, bug)) refuse(`unknown bug "${b
 
 let foundCount = 0;
 for (const bug of bugs) {
+  // A test checks that known-harm.json lists exactly the bugs that harmless-bugs.ts doesn't.
+  const isHarmless = !Object.hasOwn(readHarms(), bug);
   const found = search(bug);
   console.log(`${bug}: ${found === undefined ? 'no harm' : `${found.harm} after ${found.events} events`}`);
   if (found !== undefined) foundCount += 1;
-  if (options.save) save(bug, found);
+  if (found !== undefined && isHarmless) {
+    console.error(`${bug} does harm: remove it from harmless-bugs.ts, and repeat this search with --save`);
+    process.exitCode = 1;
+  }
+  if (options.save && (found !== undefined || !isHarmless)) save(bug, found);
 }
 console.log(`${foundCount} of ${bugs.length} bugs reach harm`);
 
