@@ -3,9 +3,10 @@ import {
   failureFileName,
   failureOf,
   NO_EXCEPTION,
-  Timeline,
   NO_RUNAWAY,
   runSeed,
+  SeededStreams,
+  Timeline,
   type Scenario,
 } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
@@ -161,6 +162,38 @@ it('a run can be stepped through although a check crashes in the event that brea
   });
   const plan = { settings: null, faults: [{ kind: 'crash', nodes: [1], at: 0 }] } as const;
   expect(new Timeline(scenario, '0', { plan }).worldAt(1).firstViolation?.property).toBe('rule');
+});
+
+/** Only the dice of seed 0, or nearly the same ones, break the rule. Harm also needs a different last die. */
+const dice: Scenario = defineScenario({
+  name: 'dice',
+  duration: '200ms',
+  nodes: { n: [3, replica] },
+  faults: {
+    atMost: { impaired: 3 },
+    draw: (streams) => ({
+      settings: { rolls: Array.from({ length: 12 }, () => streams.stream('dice').int(1, 6)) },
+      faults: [{ kind: 'crash', nodes: [0], at: 100_000, until: 110_000 }],
+    }),
+  },
+  checks: ({ rolls }: { rolls: number[] }) => {
+    const first = new SeededStreams('0').stream('dice');
+    const matches = rolls.map((roll) => roll === first.int(1, 6));
+    const keepsRule = matches.slice(0, -1).includes(false);
+    return [always('rule', () => keepsRule), always({ name: 'kept', harm: 'loss' }, () => keepsRule || matches[11]!)];
+  },
+});
+
+it('mutants reach harm that needs slightly different settings, and get no other kinds of faults', async () => {
+  const kinds = new Set<string>();
+  const build: Scenario['build'] = (plan, bug) => {
+    for (const { kind } of plan.faults) kinds.add(kind);
+    return dice.build(plan, bug);
+  };
+  const search = await searchHarm({ ...dice, build }, failureOf(dice, runSeed(dice, '0'))!);
+  expect(search.failure?.violation.harm).toBe('loss');
+  expect(replayFailure(dice, search.failure!).outcome).toBe('reproduced');
+  expect([...kinds]).toEqual(['crash']);
 });
 
 it('an interrupted search says so', async () => {

@@ -7,7 +7,6 @@
  */
 import {
   findFaultDefinition,
-  learnAndDraw,
   nodeNamesOf,
   SeededStreams,
   targetsOf,
@@ -21,30 +20,29 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
-import { withGuards } from '@barksim/sim-core/internal';
 import { SEEDS } from '../seed-options.ts';
 import { applyChange, groupOf } from '../simpler-plan.ts';
 import { LeadArchive, type Lead } from './lead-archive.ts';
+import { drawFromRecipe, type PlanRecipe } from './plan-recipe.ts';
+import { difficultyOf, NARROW, WIDE, type Sort, type Stage } from './stages.ts';
 
 /** Runs a plan for the search, and adds options such as the bug. */
 export type RunForHarm = (seed: string, options: Pick<RunOptions, 'plan' | 'untilMicros' | 'maxEvents'>) => RunReport;
 
-/** How the events are shared among branches, new runs with the settings of a lead, and newly drawn plans. */
-const SHARES = { branch: 0.35, restart: 0.25, draw: 0.4 };
-type Sort = keyof typeof SHARES;
-
-/** After its faults, a branch goes on for this many timeouts, so that the cluster recovers and clients read. */
-const QUIET_TIMEOUTS = 4;
-/** Most branches end sooner, after one of these numbers of events. Harm to the servers' data shows early. */
-const BRANCH_EVENTS = [500, 500, 800, 800, 1_500, 1_500, 6_000];
+/** A mutant replaces one of these shares of its parent's random choices. */
+const MUTATION_PPMS = [20_000, 50_000, 50_000, 150_000];
+/** The search draws one of these numbers of mutants, and runs the one with the easiest cluster. */
+const MUTANT_COUNTS = [1, 3, 8];
 /** A busy run has no more faults than a quiet one, so most newly drawn plans are cut short too. */
 const DRAWN_EVENTS = 2_500;
+/** A mutant ends this many events after the point at which its parent has broken the rule. */
+const MUTANT_EVENTS = 1_000;
 /** Earlier faults outlast the start of a branch by this time, in which a round starts its own. */
 const HANDOVER_MICROS = 21;
 
 /**
- * This many runs keep the first one's seed, if the search has any leads. Later ones try others too, because a seed also
- * fixes the clients' operations, which may never show the harm.
+ * The length of the narrow stage. Its runs keep the first one's seed, if the search has any leads. Later ones try others
+ * too, because a seed also fixes the clients' operations, which may never show the harm.
  */
 export const RUNS_WITH_SAME_SEED = 100;
 
@@ -70,6 +68,8 @@ export class BranchingSearch {
   readonly #maxEvents: number;
   /** Whether some harm is a missed deadline, which a run that is cut short would never reach. */
   readonly #hasDeadlines: boolean;
+  /** The kinds of faults that the scenario has drawn so far. */
+  readonly #drawnKinds = new Set<string>();
   #lastDrawn: number;
 
   /** `first` is a run with `onlyHarm`. Another `name` gives another search from the same run. */
@@ -78,12 +78,12 @@ export class BranchingSearch {
     this.#seed = first.seed;
     this.#run = run;
     this.#random = new SeededStreams(first.seed).stream(`harm/${name}`);
-    this.#archive = new LeadArchive(this.#random);
-    this.#spent = { branch: 0, restart: 0, draw: first.events };
+    this.#archive = new LeadArchive(this.#random, () => this.#stage);
+    this.#spent = { branch: 0, restart: 0, draw: first.events, mutant: 0 };
     this.#hasDeadlines = (scenario.build(first.plan).deadlines ?? []).length > 0;
     this.#maxEvents = Math.max(100_000, 2 * first.events);
     this.#lastDrawn = this.#random.int(0, SEEDS - 1);
-    this.#addDrawn(first);
+    this.#addDrawn(first, { seed: first.seed, onlyHarm: false, mutations: [] });
   }
 
   /** False if the first run has broken no rule, or if the scenario allows no rounds. Only new seeds are left then. */
@@ -91,16 +91,18 @@ export class BranchingSearch {
     return !this.#archive.isEmpty;
   }
 
+  get #stage(): Stage {
+    return this.runs < RUNS_WITH_SAME_SEED ? NARROW : WIDE;
+  }
+
   get #keepsSeed(): boolean {
-    return this.hasLeads && this.runs < RUNS_WITH_SAME_SEED;
+    return this.hasLeads && this.#stage === NARROW;
   }
 
   /** Tries one more plan. Returns the replay of its run if that does harm. Throws what `run` throws. */
   step(): RunReport | undefined {
-    const sorts = this.hasLeads ? (Object.keys(SHARES) as Sort[]) : (['draw'] as const);
-    const usedShare = (sort: Sort): number => this.#spent[sort] / SHARES[sort];
-    const sort = sorts.toSorted((left, right) => usedShare(left) - usedShare(right))[0]!;
-    const report = sort === 'draw' ? this.#draw() : this.#follow(this.#archive.choose(), sort);
+    const sort = this.#chooseSort();
+    const report = this.#runSort(sort);
     this.runs += 1;
     this.events += report.events;
     this.#spent[sort] += report.events;
@@ -115,26 +117,63 @@ export class BranchingSearch {
     return undefined;
   }
 
+  /** Returns the sort that is furthest behind its share. */
+  #chooseSort(): Sort {
+    if (!this.hasLeads) return 'draw';
+    const { shares } = this.#stage;
+    const usedShare = (sort: Sort): number => this.#spent[sort] / shares[sort]!;
+    return (Object.keys(shares) as Sort[]).sort((left, right) => usedShare(left) - usedShare(right))[0]!;
+  }
+
+  #runSort(sort: Sort): RunReport {
+    if (sort === 'draw') return this.#draw();
+    const lead = this.#archive.choose();
+    return sort === 'mutant' ? this.#mutate(lead) : this.#follow(lead, sort);
+  }
+
   /** Triggers find some harm that rounds miss, and some harm needs other settings. */
   #draw(): RunReport {
     this.#lastDrawn = (this.#lastDrawn + 1) % SEEDS;
     const seed = String(this.#lastDrawn);
-    const plan = withGuards(() => learnAndDraw(this.#scenario, seed, { onlyHarm: true }));
+    const recipe = { seed, onlyHarm: true, mutations: [] };
+    const plan = drawFromRecipe(this.#scenario, recipe);
     const maxEvents = this.#hasDeadlines || this.#random.chance(200_000) ? this.#maxEvents : DRAWN_EVENTS;
-    const report = this.#run(this.#keepsSeed ? this.#seed : seed, { plan: { ...plan, onlyHarm: true }, maxEvents });
-    if (this.hasLeads) this.#addDrawn(report);
+    const report = this.#run(this.#keepsSeed ? this.#seed : seed, { plan, maxEvents });
+    if (this.hasLeads) this.#addDrawn(report, recipe);
     return report;
   }
 
-  #addDrawn(report: RunReport): void {
+  #mutate(lead: Lead): RunReport {
+    const random = this.#random;
+    const parent = lead.family.recipe;
+    const ppm = random.pick(MUTATION_PPMS);
+    const mutants = Array.from({ length: random.pick(MUTANT_COUNTS) }, () => {
+      const recipe = { ...parent, mutations: [...parent.mutations, { seed: this.#drawSeed(), ppm }] };
+      const plan = drawFromRecipe(this.#scenario, recipe);
+      return { recipe, plan, difficulty: difficultyOf(this.#sizeOf(plan).servers) };
+    });
+    const { recipe, plan } = mutants.sort((left, right) => left.difficulty - right.difficulty)[0]!;
+    const seed = random.chance(500_000) ? lead.seed : this.#drawSeed();
+    const maxEvents = this.#hasDeadlines ? this.#maxEvents : lead.eventIndex + MUTANT_EVENTS;
+    const report = this.#run(seed, { plan, maxEvents });
+    this.#addDrawn(report, recipe);
+    return report;
+  }
+
+  #drawSeed(): string {
+    return String(this.#random.int(0, SEEDS - 1));
+  }
+
+  #addDrawn(report: RunReport, recipe: PlanRecipe): void {
     const { plan, faultsFired } = report;
     const scope = this.#scenario.roundScopeOf?.(plan);
     if (scope === undefined) return;
     const drawn = plan.faults.slice(this.#writtenCount, plan.drawn?.faults.length);
+    for (const { kind } of drawn) this.#drawnKinds.add(kind);
     const ownFaults = drawn.filter((fault) => faultsFired.includes(fault) && isRepeatable(fault, scope));
     this.#archive.add(
       report,
-      { rounds: plan.drawn?.rounds, ownFaults, serverCount: scope.nodes.length, family: { tries: 0 } },
+      { rounds: plan.drawn?.rounds, ownFaults, serverCount: scope.nodes.length, family: { recipe, tries: 0 } },
       -1,
     );
   }
@@ -159,13 +198,14 @@ export class BranchingSearch {
     };
     const written = lead.plan.faults.slice(0, this.#writtenCount);
     const faults = [...written, ...cutFaults(lead.plan.faults.slice(written.length), rounds, random.chance(200_000))];
+    if (this.#stage === WIDE) faults.push(...this.#drawStaleMessages(rounds));
     const outlasts = (fault: Fault): boolean => (endOf(fault) ?? fault.at) > rounds.untilMicros;
     // Clients read their writes back when the faults end, so the sooner the better.
     const endsEarly = !hasWorkload && !faults.some(outlasts);
     const plan = { ...lead.plan, faults, rounds, ...(endsEarly && { faultsEndMicros: rounds.untilMicros }) };
-    const untilMicros = rounds.untilMicros + QUIET_TIMEOUTS * scope.timeoutMicros;
-    const maxEvents = (sort === 'branch' ? lead.eventIndex : 0) + random.pick(BRANCH_EVENTS);
-    const seed = sort === 'branch' || this.#keepsSeed ? lead.seed : String(random.int(0, SEEDS - 1));
+    const untilMicros = rounds.untilMicros + this.#stage.quietTimeouts * scope.timeoutMicros;
+    const maxEvents = (sort === 'branch' ? lead.eventIndex : 0) + random.pick(this.#stage.branchEvents);
+    const seed = sort === 'branch' || this.#keepsSeed ? lead.seed : this.#drawSeed();
     const report = this.#run(seed, {
       plan,
       maxEvents: this.#maxEvents,
@@ -180,13 +220,17 @@ export class BranchingSearch {
   #drawBranch({ atMicros, node }: Lead, scope: RoundScope): Partial<Rounds> {
     const random = this.#random;
     const { nodes, timeoutMicros } = scope;
-    const backMicros = random.int(0, Math.floor(random.pick([0, 0, 0, 0.1, 1, 4]) * timeoutMicros));
+    const { backTimeouts, timeoutsPerRound } = this.#stage;
+    const backMicros = random.int(0, Math.floor(random.pick(backTimeouts) * timeoutMicros));
     const latestMicros = Math.min(atMicros, scope.untilMicros - timeoutMicros);
     const fromMicros = Math.max(scope.fromMicros, latestMicros - backMicros);
     const count = random.pick(backMicros === 0 ? [1, 2, 3, 6] : [3, 6, 12]);
     return {
       fromMicros,
-      untilMicros: Math.min(scope.untilMicros, fromMicros + (2 + 2 * Math.min(count, 5)) * timeoutMicros),
+      untilMicros: Math.min(
+        scope.untilMicros,
+        fromMicros + (1 + Math.min(count, 5)) * timeoutsPerRound * timeoutMicros,
+      ),
       count,
       firstNode: nodes.includes(node) && backMicros === 0 ? node : random.pick(nodes),
     };
@@ -194,6 +238,19 @@ export class BranchingSearch {
 
   #drawRestart({ fromMicros, untilMicros, timeoutMicros }: RoundScope): Partial<Rounds> {
     return { untilMicros: Math.min(untilMicros, fromMicros + this.#random.pick([8, 16]) * timeoutMicros) };
+  }
+
+  /** Returns at most one fault that lasts through all rounds, so that messages from one round arrive in a later one. */
+  #drawStaleMessages({ nodes, fromMicros, untilMicros, timeoutMicros }: Rounds): Fault[] {
+    const random = this.#random;
+    const times = { at: fromMicros + 1, until: untilMicros };
+    const spreadMicros = Math.ceil(random.pick([0.3, 2]) * timeoutMicros);
+    const faults = random.pick<Fault[]>([
+      [],
+      [{ kind: 'replay', from: nodes, to: nodes, ppm: 300_000, afterMicros: 1, spreadMicros, ...times }],
+      [{ kind: 'late-delivery', nodes, ppm: 100_000, changes: random.int(1, 2), ...times }],
+    ]);
+    return faults.filter(({ kind }) => this.#drawnKinds.has(kind));
   }
 
   /** Returns up to two of the scenario's faults. The first one is likely to have helped break the rule. */

@@ -9,6 +9,7 @@ import {
   type Rounds,
   type RunReport,
 } from '@barksim/sim-core';
+import type { PlanRecipe } from './plan-recipe.ts';
 
 /** Where a run comes from. */
 export interface Origin {
@@ -18,7 +19,7 @@ export interface Origin {
   readonly ownFaults: readonly Fault[];
   readonly serverCount: number;
   /** Shared by all runs that descend from one drawn plan. Its settings may rule out harm, so the search moves on. */
-  readonly family: { tries: number };
+  readonly family: { readonly recipe: PlanRecipe; tries: number };
 }
 
 /** A broken rule, and the run that has led to it. */
@@ -36,17 +37,24 @@ interface RuleLeads {
   readonly leads: Lead[];
 }
 
-const LEADS_PER_RULE = 16;
+export interface ArchivePolicy {
+  readonly leadsPerRule: number;
+  /** The number of a rule's leads that may belong to one family. */
+  readonly leadsPerFamily: number;
+  /** The archive prefers cheap leads. Each branch repeats the events before its lead. */
+  readonly costOf: (lead: Lead) => number;
+}
+
 const RECENT_EVENTS = 300;
-/** Building a world takes about as long as this many events. */
-const SETUP_EVENTS = 600;
 
 export class LeadArchive {
   readonly #random: RandomStream;
+  readonly #currentPolicy: () => ArchivePolicy;
   readonly #rules = new Map<string, RuleLeads>();
 
-  constructor(random: RandomStream) {
+  constructor(random: RandomStream, currentPolicy: () => ArchivePolicy) {
     this.#random = random;
+    this.#currentPolicy = currentPolicy;
   }
 
   get isEmpty(): boolean {
@@ -67,7 +75,11 @@ export class LeadArchive {
   }
 
   #keep(leads: Lead[], lead: Lead): void {
-    const position = leads.length < LEADS_PER_RULE ? leads.length : this.#random.int(0, LEADS_PER_RULE - 1);
+    const { leadsPerRule, leadsPerFamily, costOf } = this.#currentPolicy();
+    const relatives = leads.filter(({ family }) => family === lead.family);
+    let position = leads.length;
+    if (relatives.length >= leadsPerFamily) position = leads.indexOf(this.#random.pick(relatives));
+    else if (leads.length >= leadsPerRule) position = this.#random.int(0, leads.length - 1);
     const rival = leads[position];
     if (rival === undefined || costOf(lead) < costOf(rival)) leads[position] = lead;
   }
@@ -75,7 +87,7 @@ export class LeadArchive {
   /** Prefers a rule that few runs have broken, because it is likely to be closer to harm, and then a cheap lead. */
   choose(): Lead {
     const rule = this.#pickCheap([...this.#rules.values()], ({ uses }) => uses);
-    const lead = this.#pickCheap(rule.leads, costOf);
+    const lead = this.#pickCheap(rule.leads, this.#currentPolicy().costOf);
     rule.uses += 1;
     lead.tries += 1;
     lead.family.tries += 1;
@@ -104,11 +116,4 @@ function groupBreaks(breaks: readonly BrokenRule[], afterMicros: Micros): Map<st
     groups.get(name)!.push(each);
   }
   return groups;
-}
-
-/** Each branch repeats the events before its lead. Of all clusters, one of three needs the fewest faults for harm. */
-function costOf({ eventIndex, eventsPerSecond, serverCount, tries, family }: Lead): number {
-  const events = SETUP_EVENTS + eventIndex + eventsPerSecond;
-  const difficulty = 1 + Math.abs(serverCount - 3);
-  return events * difficulty * (3 + tries) * (20 + family.tries);
 }

@@ -1,0 +1,54 @@
+/**
+ * Draws plans that resemble an earlier one. As in Zest (Padhye et al., ISSTA 2019), a mutation changes the random choices
+ * behind a plan, and not the plan itself. So each mutant is a plan that the scenario could have drawn.
+ */
+import {
+  SeededStreams,
+  type DrawPurpose,
+  type Plan,
+  type RandomStream,
+  type RandomStreams,
+  type Scenario,
+} from '@barksim/sim-core';
+import { withGuards } from '@barksim/sim-core/internal';
+
+/** Replaces each random choice with a probability of `ppm`. */
+interface Mutation {
+  readonly seed: string;
+  readonly ppm: number;
+}
+
+/** Everything that determines a drawn plan. */
+export interface PlanRecipe extends DrawPurpose {
+  readonly seed: string;
+  readonly mutations: readonly Mutation[];
+}
+
+/** The plan checks only harm, whatever it was drawn for. */
+export function drawFromRecipe(scenario: Scenario, { seed, mutations, onlyHarm }: PlanRecipe): Plan {
+  return withGuards(() => {
+    scenario.learning?.learn(true);
+    const streams = mutations.reduce<RandomStreams>(mutateStreams, new SeededStreams(seed));
+    return { ...scenario.draw(streams, { onlyHarm }), onlyHarm: true };
+  });
+}
+
+function mutateStreams(original: RandomStreams, { seed, ppm }: Mutation): RandomStreams {
+  const others = new SeededStreams(seed);
+  return { seed: original.seed, stream: (name) => mix(original.stream(name), others.stream(name), ppm) };
+}
+
+function mix(original: RandomStream, other: RandomStream, ppm: number): RandomStream {
+  function choose<Value>(draw: (random: RandomStream) => Value): Value {
+    // Both streams always advance, so that later choices stay the same.
+    const kept = draw(original);
+    const replacement = draw(other);
+    return other.chance(ppm) ? replacement : kept;
+  }
+  return {
+    next: () => choose((random) => random.next()),
+    int: (low, high) => choose((random) => random.int(low, high)),
+    chance: (truePpm) => choose((random) => random.chance(truePpm)),
+    pick: (items) => choose((random) => random.pick(items)),
+  };
+}
