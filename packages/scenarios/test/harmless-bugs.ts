@@ -74,6 +74,12 @@ export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonl
       ' term.',
   },
   {
+    bugs: ['Q11'],
+    reason:
+      'A node in a later term replies with round 0, which confirms no read and no lease. The reply only keeps the old ' +
+      'leader from stepping down.',
+  },
+  {
     bugs: ['N16'],
     reason:
       'The extra entry is already applied, and its record stays on disk. A leader may throw, or fail to bring a ' +
