@@ -7,7 +7,7 @@ export type Sort = 'branch' | 'restart' | 'draw' | 'mutant';
 export interface Stage extends ArchivePolicy {
   /** How the events are shared. */
   readonly shares: Partial<Record<Sort, number>>;
-  /** A branch starts up to one of these numbers of timeouts before its lead. */
+  /** Possible limits, in timeouts, on how long before its lead a branch starts. */
   readonly backTimeouts: readonly number[];
   readonly timeoutsPerRound: number;
   /** After its faults, a branch goes on for this many timeouts, so that the cluster recovers and clients read. */

@@ -16,7 +16,7 @@ export function describeHarm(terminal: Terminal, report: CampaignReport): string
     return `${style.strong(stopped)}\n${wrapped(printable(problem.split('\n', 1)[0]!), width)}`;
   }
   if (found === undefined) {
-    const advice = `That doesn't make '${printable(rule)}' safe to break. To search longer, add --only-harm.`;
+    const advice = `That doesn't make '${printable(rule)}' safe to break. To search from more seeds, add --only-harm.`;
     const verdict = style.strong(`No harm found in ${counted(runs, 'run')}, and the rule is still broken.`);
     return `${verdict}\n${wrapped(advice, width)}`;
   }
