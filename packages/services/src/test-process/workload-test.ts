@@ -47,17 +47,17 @@ import { readyOf, type Ready, type ServiceScenario } from '../workload/test-opti
 interface Waits {
   /** Faults go on for this long after the last step, while the system still works on it. */
   readonly tailMicros: Micros;
-  /** The run goes on for at least this long after the faults, and then for as long as a check waits. */
-  readonly quietMicros: Micros;
   /** The longest pause between two steps of a run that draws no faults. Default: as in other runs. */
   readonly calmPauseMicros?: Micros;
 }
 
-const USUAL_WAITS: Waits = { tailMicros: 2 * SECOND, quietMicros: 4 * SECOND };
+const USUAL_WAITS: Waits = { tailMicros: 2 * SECOND };
 /** Because of its heartbeats, an idle cluster of black boxes costs almost as much as a busy one. */
-const CLUSTER_WAITS: Waits = { tailMicros: 200 * MILLISECOND, quietMicros: SECOND, calmPauseMicros: 100 * MILLISECOND };
+const CLUSTER_WAITS: Waits = { tailMicros: 200 * MILLISECOND, calmPauseMicros: 100 * MILLISECOND };
 /** The length of the faults if there are no steps. The nodes then have work of their own. */
 const WITHOUT_STEPS_MICROS: Micros = 6 * SECOND;
+/** The run goes on for at least this long after the faults, because a node may still fail while it catches up. */
+const QUIET_MICROS: Micros = 4 * SECOND;
 /** The run looks at the final check this soon, so that further tries do not fill the story of a failure. */
 const FIRST_TRY_MICROS: Micros = 200 * MILLISECOND;
 const MIN_STEP_LIMIT_MICROS: Micros = 10 * SECOND;
@@ -158,9 +158,7 @@ export class WorkloadTest implements Driver {
   }
 
   plannedEndOf(plan: Plan): Micros {
-    // A check such as `progress()` is due at a fixed time after the faults.
-    const { quietMicros } = this.#scenario.options.checks === undefined ? this.#waitsOf(plan) : USUAL_WAITS;
-    return workEndOf(plan) + quietMicros;
+    return workEndOf(plan) + QUIET_MICROS;
   }
 
   /** Short waits need a final check, which keeps the run going until the cluster has recovered. */

@@ -85,13 +85,10 @@ it('sends bursts after a fault', SLOW, async () => {
   expect(tested.nodes['test']!['test']!.operations['write']!['unknown']).toBeGreaterThan(3 * steps.length);
 });
 
-it.each([
-  ['black boxes', 1, scenarios.blackBoxes],
-  ['black boxes with their own checks', 4, scenarios.checkedBlackBoxes],
-])('ends a run of %s %i s after its faults', SLOW, async (_what, seconds, scenario) => {
-  const { verdict, plan, simulatedMicros } = await run(scenario);
+it('watches black boxes for 4 s after their faults', SLOW, async () => {
+  const { verdict, plan, simulatedMicros } = await run(scenarios.blackBoxes);
   expect(verdict).toBe('pass');
-  expect(simulatedMicros - plan.faultsEndMicros!).toBe(seconds * SECOND);
+  expect(simulatedMicros - plan.faultsEndMicros!).toBe(4 * SECOND);
 });
 
 it('takes requests that do not fit the program for a usage error', SLOW, async () => {
