@@ -77,6 +77,8 @@ export interface NamedSubject {
 export interface Driver extends DriverNode {
   /** The time at which its work starts. Drawn faults start then too. */
   readonly startMicros: Micros;
+  /** Whether its plans need `faultStartsMicros`. */
+  readonly needsFaultStarts: boolean;
   /** Draws its work, and sets the end of the faults. */
   addWork(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan;
   /** Draws work that needs no profile. */

@@ -42,6 +42,7 @@ export function drawPlan(definition: Definition, streams: RandomStreams, purpose
   const hasTriggers = triggers.length + (run.triggers?.length ?? 0) > 0;
   const plan = {
     ...withDrawn(definition, run, ofKinds),
+    ...(definition.driver?.needsFaultStarts && { faultStartsMicros: [...run.faults, ...ofKinds].map(({ at }) => at) }),
     ...(hasTriggers && { triggers: [...(run.triggers ?? []), ...triggers] }),
     ...(rounds && { rounds }),
     ...(definition.clusterFor(run).readyMadeClients.length > 0 &&

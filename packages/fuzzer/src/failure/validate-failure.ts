@@ -65,6 +65,7 @@ const planFields = {
   onlyHarm: trueOrFalse,
   nodeCounts: anything,
   faultsEndMicros: count,
+  faultStartsMicros: listOf(count),
   focus: text,
   sharedSeed: text,
   drawsNoFaults: trueOrFalse,

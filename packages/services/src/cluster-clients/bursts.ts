@@ -1,9 +1,10 @@
 /**
  * Sends requests to all members whenever a fault starts or ends, and again until one of them takes a write. So a cut-off
- * leader gets a write, and later a read of what its successor has stored.
+ * leader gets a write, and later a read of what its successor has stored. A planned fault also gets a burst just before
+ * it starts.
  *
- * Bursts use no random numbers, and depend only on faults that have happened. A run therefore stays the same when the
- * shrinker writes the faults of triggers and rounds into its plan, and a removed fault takes its bursts with it.
+ * Bursts use no random numbers, and never read `plan.faults`. A run therefore stays the same when the faults of triggers
+ * and rounds are written into its plan.
  */
 import { MILLISECOND, type Micros } from '@barksim/sim-core';
 import type { KeyValueClient } from './key-value-client.ts';
@@ -14,6 +15,10 @@ const POLL_MICROS: Micros = 50 * MILLISECOND;
 const RETRY = { firstMicros: 200 * MILLISECOND, maxMicros: 800 * MILLISECOND };
 /** Each burst adds this to the minimum pause between bursts, which limits the cost of a run with many faults. */
 const SLOWDOWN_MICROS: Micros = 15 * MILLISECOND;
+/** A burst precedes a planned fault by this much, so that its write is in progress or has just been acknowledged. */
+const LEAD_MICROS: Micros = 20 * MILLISECOND;
+/** Planned faults that are closer than this share the burst before them. */
+const MIN_GAP_MICROS: Micros = 300 * MILLISECOND;
 
 export class Bursts {
   readonly #client: KeyValueClient;
@@ -26,20 +31,38 @@ export class Bursts {
     this.#client = client;
   }
 
-  async sendUntil(endMicros: Micros): Promise<void> {
+  /** `startsMicros` has the times of the planned faults. All faults have ended by `endMicros`. */
+  async sendAround(startsMicros: readonly Micros[], endMicros: Micros): Promise<void> {
+    await Promise.all([this.#sendBefore(startsMicros.filter((at) => at <= endMicros)), this.#sendAfter(endMicros)]);
+    await Promise.all(this.#writes.values());
+  }
+
+  async #sendBefore(startsMicros: readonly Micros[]): Promise<void> {
+    const { host } = this.#client.cluster;
+    let earliestMicros = host.nowMicros();
+    for (const atMicros of startsMicros.toSorted((a, b) => a - b)) {
+      if (atMicros < earliestMicros) continue;
+      earliestMicros = atMicros + MIN_GAP_MICROS;
+      await host.sleep(atMicros - LEAD_MICROS - host.nowMicros());
+      this.#send(host.countFaultChanges(), false);
+    }
+  }
+
+  async #sendAfter(endMicros: Micros): Promise<void> {
     const { host } = this.#client.cluster;
     let last = { changes: 0, atMicros: 0, retryMicros: 0, count: 0 };
-    while (host.nowMicros() + POLL_MICROS < endMicros) {
+    while (host.nowMicros() <= endMicros) {
       await host.sleep(POLL_MICROS);
       const changes = host.countFaultChanges();
       const isRetry = changes === last.changes;
       const pauseMicros = Math.max(isRetry ? last.retryMicros : 0, last.count * SLOWDOWN_MICROS);
-      if (changes === this.#servedChanges || host.nowMicros() < last.atMicros + pauseMicros) continue;
+      // The last poll comes after all faults have ended, and can't put off its burst.
+      const isDue = host.nowMicros() >= last.atMicros + pauseMicros || host.nowMicros() > endMicros;
+      if (changes === this.#servedChanges || !isDue) continue;
       const retryMicros = isRetry ? Math.min(2 * last.retryMicros, RETRY.maxMicros) : RETRY.firstMicros;
       last = { changes, atMicros: host.nowMicros(), retryMicros, count: last.count + 1 };
       this.#send(changes, isRetry);
     }
-    await Promise.all(this.#writes.values());
   }
 
   #send(changes: number, isRetry: boolean): void {

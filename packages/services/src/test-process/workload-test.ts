@@ -26,6 +26,7 @@ import {
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
+import { findStore } from '../cluster-clients/http-key-value.ts';
 import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
 import { profileOf } from '../profile/learn-profile.ts';
 import { afterRecordings, namesToDraw } from '../recorded-requests/plan-steps.ts';
@@ -84,6 +85,7 @@ const RULES_OF_TESTER: readonly Rule[] = ['process/no-crash', 'process/no-busy-l
 export class WorkloadTest implements Driver {
   readonly group = TEST_NODE;
   readonly program: PlacedProgram;
+  readonly needsFaultStarts: boolean;
   readonly #scenario: ServiceScenario;
   readonly #hasFinalCheck: boolean;
   readonly #shape: Omit<WorkloadShape, keyof Timing>;
@@ -93,6 +95,7 @@ export class WorkloadTest implements Driver {
   constructor(scenario: ServiceScenario, program: PlacedProgram, needsOf: FindNeeds) {
     const { functions, maxClients, maxSteps, maxPauseMicros } = scenario.test!;
     this.program = program;
+    this.needsFaultStarts = findStore(functions) !== undefined;
     this.#scenario = scenario;
     this.#hasFinalCheck = functions.finalCheck !== undefined;
     this.#shape = { names: Object.keys(functions.workload ?? {}), maxClients, maxSteps, maxPauseMicros };
@@ -175,7 +178,7 @@ export class WorkloadTest implements Driver {
   addTo(spec: WorldSpec, cluster: Cluster, run: RuleFacts): WorldSpec {
     const { plan } = run;
     const patience = run.patience!;
-    const { settings, faultsEndMicros = 0 } = plan;
+    const { settings, faultStartsMicros, faultsEndMicros = 0 } = plan;
     const { ports, ...workload } = plan.workload ?? NO_WORKLOAD;
     this.#bindSteps(plan);
     const { names, groups } = cluster.roster;
@@ -197,6 +200,7 @@ export class WorkloadTest implements Driver {
       expectsFreshReads: run.isOn('reads/fresh'),
       watchesSteps: plan.drawsNoFaults === true && !workload.isSelfPaced && plan.script === undefined,
       watchesAwaits: plan.drawsNoFaults === true,
+      ...(faultStartsMicros && { faultStartsMicros }),
       faultsEndMicros,
       canRecover: canRecover(run),
       patienceMicros: patience.limitMicros,

@@ -85,6 +85,15 @@ it('sends bursts after a fault', SLOW, async () => {
   expect(tested.nodes['test']!['test']!.operations['write']!['unknown']).toBeGreaterThan(3 * steps.length);
 });
 
+it('sends a burst before a planned fault, even if the shrinker removes that fault', SLOW, async () => {
+  const { plan } = await callFromEventLoop(() => runSeed(scenarios.refusing, '0'));
+  expect(plan.faultStartsMicros).toEqual([3 * SECOND]);
+  const idle = { ...plan, faults: [], workload: { ...plan.workload!, steps: [] } };
+  const { tested } = await callFromEventLoop(() => runSeed(scenarios.refusing, '0', { plan: idle }));
+  // The other two are from the setup and the final check.
+  expect(tested.nodes['test']!['test']!.operations['write']!['ok']).toBe(3);
+});
+
 it('watches black boxes for 4 s after their faults', SLOW, async () => {
   const { verdict, plan, simulatedMicros } = await run(scenarios.blackBoxes);
   expect(verdict).toBe('pass');

@@ -190,7 +190,7 @@ describe('bursts', () => {
   async function historyOf(members: Record<string, Member>, countFaultChanges: () => number): Promise<string[]> {
     const { context, history } = clusterOf(members);
     Object.assign(context[CLIENT_HOST], { countFaultChanges });
-    await new Bursts(findStore(functions)!.clientOf(context)).sendUntil(5 * SECOND);
+    await new Bursts(findStore(functions)!.clientOf(context)).sendAround([], 5 * SECOND);
     return history;
   }
 
@@ -208,6 +208,14 @@ describe('bursts', () => {
       'write key0x4 id0x4 -> ok: null',
       'read key0x4 -> ok: null',
     ]);
+  });
+
+  it('follow a fault that ends at the last moment', async () => {
+    const { context, history } = clusterOf({ kv1: storing() });
+    const host = context[CLIENT_HOST];
+    host.countFaultChanges = () => (host.nowMicros() < SECOND ? 1 : 2);
+    await new Bursts(findStore(functions)!.clientOf(context)).sendAround([], SECOND);
+    expect(history).toHaveLength(2);
   });
 
   it('become rarer if faults never stop', async () => {

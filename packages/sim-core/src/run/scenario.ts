@@ -51,6 +51,8 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly nodeCounts?: Readonly<Record<string, number>>;
   /** The time by which all faults have ended, if it is not that of the scenario. The shrinker sets it too. */
   readonly faultsEndMicros?: Micros;
+  /** When the planned faults start, for a client that writes just before them. Changes to `faults` don't affect it. */
+  readonly faultStartsMicros?: readonly Micros[];
   /** The title of the violation that the run reports first, if it has several. It does not change the run. */
   readonly focus?: string;
   /**
