@@ -103,7 +103,7 @@ CASE(refusals) {
   SHOW(send(socket(AF_UNIX, SOCK_DGRAM, 0), "a", 1, 0));
   SHOW(socket(AF_PACKET, SOCK_RAW, 0));
   int fd = socket(AF_INET, SOCK_STREAM, 0);
-  SHOW(setsockopt(fd, SOL_SOCKET, SO_RCVLOWAT, &(int){2}, sizeof(int)));
+  SHOW(setsockopt(fd, SOL_SOCKET, SO_TXTIME, &(int){2}, sizeof(int)));
   SHOW(setsockopt(fd, IPPROTO_TCP, 999, &(int){2}, sizeof(int)));
   SHOW(ioctl(fd, SIOCATMARK, text));
   SHOW(prctl(PR_SET_CHILD_SUBREAPER, 1));

@@ -86,7 +86,7 @@ it('refuses unsupported calls, and names each once', () => {
     'sendto for broadcast or multicast',
     'sendto for Unix datagrams',
     'socket of the family 17',
-    'setsockopt with SO_RCVLOWAT at level SOL_SOCKET',
+    'setsockopt with SO_TXTIME at level SOL_SOCKET',
     'setsockopt with option 999 at level IPPROTO_TCP',
     'ioctl with the command 0x8905',
     'prctl with the option 36',
