@@ -37,7 +37,7 @@ export class RequestTemplate {
   /** Keys and values need no escapes. */
   fill(member: string, key: string, value: string): HttpRequest {
     const { pathname, search } = new URL(`http://host${fillIn(this.#path, key, value)}`);
-    const request = { method: this.#method, member, port: this.#port, path: pathname + search };
+    const request = { method: this.#method, member, port: this.#port, path: pathname + search, isRead: !this.hasValue };
     const text = this.#body && fillIn(this.#body, key, value);
     return text === undefined ? request : { ...request, body: { type: typeOf(text), text } };
   }

@@ -115,7 +115,7 @@ export class TestRun {
     });
     const { attempt, history } = createInside(guest);
     const { groups = {}, hostNames } = guest.options;
-    const pool = new HttpPool(guest.machine.main);
+    const pool = new HttpPool(guest);
     this.#context = {
       settings: copyData(options.settings, 'settings'),
       attempt,

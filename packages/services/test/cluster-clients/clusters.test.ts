@@ -35,6 +35,23 @@ it.each([
   expect(`${violation?.property}: ${violation?.seen}`).toMatch(pattern);
 });
 
+it.each([
+  ['closes connections without saying so', scenarios.closingSilently],
+  ['sends stray bytes after a response', scenarios.strayBytes],
+  ['compresses unless it is asked not to', scenarios.defaultGzip],
+  ['is killed between a head and a body without a length', scenarios.lateBody],
+])('finds no violation in a store that %s', SLOW, async (_what, scenario) => {
+  expect(await run(scenario)).toMatchObject({ violations: [], verdict: 'pass' });
+});
+
+it.each([
+  ['HPE_INVALID_CHUNK_SIZE', scenarios.badChunk],
+  ['HPE_INVALID_CONSTANT', scenarios.noHttp],
+  ['unrequested content-encoding gzip', scenarios.alwaysGzip],
+])('says why it cannot read a response: %s', SLOW, async (reason, scenario) => {
+  await expect(run(scenario)).rejects.toThrow(reason);
+});
+
 it('reports a loss as harm, although the scenario has its own checks', SLOW, async () => {
   const { violations } = await run(scenarios.ownChecks);
   expect(violations).toMatchObject([{ property: 'linearizable', harm: 'impossible-result' }]);

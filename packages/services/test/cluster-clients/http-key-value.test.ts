@@ -62,7 +62,13 @@ it.each([
   ['{value}', 'id1x2', 'text/plain'],
 ])('a template sends %s as %s of type %s', (text, body, type) => {
   const request = new RequestTemplate('write', `PUT kv:81/{key} ${text}`).fill('kv2', 'key1x2', 'id1x2');
-  expect(request).toEqual({ method: 'PUT', member: 'kv2', port: 81, path: '/key1x2', body: { type, text: body } });
+  expect(request).toMatchObject({
+    method: 'PUT',
+    member: 'kv2',
+    port: 81,
+    path: '/key1x2',
+    body: { type, text: body },
+  });
 });
 
 it.each([
