@@ -3,7 +3,6 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { threadId } from 'node:worker_threads';
 import { ScenarioError } from '@barksim/sim-core';
-import { withoutGuards } from '@barksim/sim-core/internal';
 import type { ServerRequest } from './supervisor-messages.ts';
 
 /** In the directory of the server, because its user may be unable to write to the folder. */
@@ -37,10 +36,8 @@ export class CallTrace {
   /** Moves the new lines from the directory of the server to the file. */
   collect(directory: string): void {
     const source = path.join(directory, SOURCE);
-    withoutGuards(() => {
-      this.#append(fs.readFileSync(source));
-      fs.truncateSync(source);
-    });
+    this.#append(fs.readFileSync(source));
+    fs.truncateSync(source);
   }
 
   #append(lines: Buffer): void {
