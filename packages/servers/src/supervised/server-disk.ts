@@ -23,7 +23,8 @@ export class ServerDisk {
     const [extraMicros, heldMicros] =
       request.syncMicros === 0 ? [0, 0] : [this.#syncs.extraSyncMicros, this.#syncs.heldSyncMicros];
     const syncMicros = request.syncMicros + extraMicros + heldMicros;
-    const reply = this.#exchange({ ...request, syncMicros, ...(syncLies && { syncLies }) });
+    const isAffected = syncLies || syncMicros !== request.syncMicros;
+    const reply = this.#exchange(isAffected ? { ...request, syncMicros, ...(syncLies && { syncLies }) } : request);
     if (reply.hasSynced && syncLies) this.#probe.sometimes('effect/sync-lies');
     if (reply.hasSynced && extraMicros > 0) this.#probe.sometimes('effect/slow-disk');
     return reply;

@@ -15,7 +15,7 @@ import {
 } from './supervisor-messages.ts';
 
 export type Exchange = (request: ServerRequest) => ServerReply;
-type Order = Omit<ServerRequest, keyof ServerClock>;
+type Order = Pick<ServerRequest, 'operation' | 'connection' | 'argument' | 'bytes'>;
 
 /** If its methods use the link, the server gets those requests after the current one. */
 export interface Receiver {
@@ -155,10 +155,16 @@ export class ServerLink {
     if (this.#orders.push(order) > 1) return;
     try {
       for (const next of this.#orders)
-        if (this.exit === undefined) this.#apply(this.#options.exchange({ ...next, ...this.#readClock() }));
+        if (this.exit === undefined) this.#apply(this.#options.exchange(this.#addClock(next)));
     } finally {
       this.#orders.length = 0;
     }
+  }
+
+  /** All requests get the same shape, which keeps the code that reads them fast. */
+  #addClock({ operation, connection, argument, bytes }: Order): ServerRequest {
+    const { monotonicMicros, wallMicros, syncMicros } = this.#readClock();
+    return { operation, connection, argument, bytes, monotonicMicros, wallMicros, syncMicros };
   }
 
   #readClock(): ServerClock {

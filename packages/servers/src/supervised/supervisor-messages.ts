@@ -65,9 +65,9 @@ export interface ServerRequest extends ServerClock {
   /** Numbered from 0 in each boot. Without it, a signal is for the main process. */
   readonly connection?: number | undefined;
   /** The seed of `boot` or `lose-power`, the number of a signal, or the port of a `datagram`. */
-  readonly argument?: number;
+  readonly argument?: number | undefined;
   /** One character for each byte. */
-  readonly bytes?: string;
+  readonly bytes?: string | undefined;
   /** Set if a sync that starts now makes nothing durable. */
   readonly syncLies?: true;
   /** Set if no thread runs yet. The server then finds this input together with that of the next request. */
