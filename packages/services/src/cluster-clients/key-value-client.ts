@@ -19,6 +19,8 @@ export class KeyValueClient {
   readonly #acknowledged = new Map<string, string>();
   /** The keys of writes that may have arrived, but got no reply. */
   readonly #unanswered = new Set<string>();
+  /** Members whose final reads have timed out. They get one at a time, because they may serve only one connection. */
+  readonly #slowMembers = new Set<string>();
 
   constructor(cluster: ClusterClient, templates: Templates) {
     this.cluster = cluster;
@@ -92,11 +94,15 @@ export class KeyValueClient {
   /** Stops after the first batch that shows a follower, or a member that has not recovered. */
   async #readAllAt(member: string, keys: readonly string[]): Promise<Replies> {
     const replies = new Map<string, Reply>();
-    for (let at = 0; at < keys.length; at += BATCH_SIZE) {
-      const reads = keys.slice(at, at + BATCH_SIZE).map(async (key) => [key, await this.read(member, key)] as const);
+    const batchSize = this.#slowMembers.has(member) ? 1 : BATCH_SIZE;
+    for (let at = 0; at < keys.length; at += batchSize) {
+      const reads = keys.slice(at, at + batchSize).map(async (key) => [key, await this.read(member, key)] as const);
       const batch = await Promise.all(reads);
       for (const [key, reply] of batch) replies.set(key, reply);
-      if (batch.some(([key, reply]) => reply.outcome === 'silent' || this.#lacks(key, reply))) break;
+      if (batch.some(([, { error }]) => error === 'ETIMEDOUT')) this.#slowMembers.add(member);
+      const hasGap = [...replies].some(([key, reply]) => reply.outcome === 'silent' || this.#lacks(key, reply));
+      // One refusal isn't enough to show a follower.
+      if (hasGap && replies.size >= BATCH_SIZE) break;
     }
     return replies;
   }

@@ -230,3 +230,20 @@ describe('bursts', () => {
     expect(history.length).toBeLessThan(changes / 3);
   });
 });
+
+it('reads one key at a time from a member that cannot serve two requests at once', async () => {
+  const store = storing();
+  let isBusy = false;
+  const { context, step } = clusterOf({
+    kv1(path, request) {
+      if (isBusy) return 'ETIMEDOUT';
+      isBusy = true;
+      queueMicrotask(() => (isBusy = false));
+      return store(path, request);
+    },
+  });
+  await functions.setup(context);
+  await functions.workload['insert']!(step);
+  await expect(functions.finalCheck(context)).rejects.toThrow('ETIMEDOUT');
+  await expect(functions.finalCheck(context)).resolves.toBeUndefined();
+});
