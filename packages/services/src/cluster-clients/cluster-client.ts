@@ -78,11 +78,10 @@ export class ClusterClient {
   async send(template: RequestTemplate, member: string, key: string, value = ''): Promise<Reply> {
     const { missing, refusal, timeoutMicros } = this.#settings;
     const response = await this.host.send(template.fill(member, key, value), timeoutMicros);
-    if ('error' in response) {
-      const { error } = response;
-      return { outcome: 'silent', error, values: [], text: `${member} does not answer (${error})` };
-    }
-    const { status, body } = response;
+    if ('error' in response) return silentReply(member, response.error);
+    const { status, body, mayBeCutOff } = response;
+    const needsBody = !template.hasValue || refusal !== undefined;
+    if (mayBeCutOff && needsBody) return silentReply(member, 'its body may be cut off');
     const matches = (pattern: RegExp | undefined): boolean => pattern !== undefined && body.search(pattern) >= 0;
     const values = [...new Set(body.match(VALUES))];
     const isMissing = status === 404 || (!template.hasValue && values.length === 0 && matches(missing));
@@ -160,6 +159,10 @@ export class ClusterClient {
     this.#ownCount += 1;
     return `${OWN_ID}x${this.#ownCount}`;
   }
+}
+
+function silentReply(member: string, error: HttpError): Reply {
+  return { outcome: 'silent', error, values: [], text: `${member} does not answer (${error})` };
 }
 
 function hasSuccess(replies: readonly Reply[]): boolean {

@@ -1,6 +1,6 @@
 /** Sends the ready-made client's requests with the test process's `node:http`, which is cheaper than its `fetch`. */
 import type http from 'node:http';
-import type { Guest } from '@barksim/processes';
+import { findMachine, type Guest, type ProcessState } from '@barksim/processes';
 import { MILLISECOND, type Micros } from '@barksim/sim-core';
 
 export interface HttpRequest {
@@ -16,10 +16,18 @@ export interface HttpRequest {
 /** A Node.js error code such as `ECONNREFUSED`, or the reason why a response is unusable. */
 export type HttpError = string;
 
-export type HttpResult = { readonly status: number; readonly body: string } | { readonly error: HttpError };
+interface HttpResponse {
+  readonly status: number;
+  readonly body: string;
+  /** Set if the body has no declared end, and the server died during the request. */
+  readonly mayBeCutOff?: boolean;
+}
+
+export type HttpResult = HttpResponse | { readonly error: HttpError };
 
 /** As in `fetch`. A Node.js server closes an idle connection a second later. */
 const IDLE_MILLIS = 4_000;
+const COMPRESSIONS = /\b(gzip|deflate|br|zstd|compress)\b/i;
 
 export class HttpPool {
   readonly #guest: Guest;
@@ -31,7 +39,6 @@ export class HttpPool {
 
   /** Never rejects, and follows no redirect. */
   send(request: HttpRequest, timeoutMicros: Micros): Promise<HttpResult> {
-    const { probe } = this.#guest;
     const process = this.#guest.process as unknown as NodeJS.Process;
     const client = process.getBuiltinModule('node:http');
     const timers = process.getBuiltinModule('node:timers');
@@ -42,7 +49,7 @@ export class HttpPool {
       'accept-encoding': 'identity',
       ...(body && { 'content-type': body.type, 'content-length': Buffer.byteLength(body.text) }),
     };
-    const faultChanges = probe.countFaultChanges();
+    const hasDied = this.#watchProcesses(member);
     const sent = client.request({ method, host: member, port, path, headers, agent: this.#agent }).end(body?.text);
     let timer: NodeJS.Timeout;
     return new Promise<HttpResult>((resolve) => {
@@ -61,7 +68,7 @@ export class HttpPool {
         let text = '';
         received.setEncoding('utf8').on('error', onError);
         received.on('data', (chunk) => (text += chunk));
-        received.on('end', () => resolve(resultOf(received, text, probe.countFaultChanges() > faultChanges)));
+        received.on('end', () => resolve(resultOf(received, text, hasDied())));
       });
     }).then((result) => {
       timers.clearTimeout(timer);
@@ -71,13 +78,22 @@ export class HttpPool {
       return isRead && mayBeStale ? this.send(request, timeoutMicros) : result;
     });
   }
+
+  /** Returns a function that says whether one of the member's current processes has ended since. */
+  #watchProcesses(member: string): () => boolean {
+    const { probe, options } = this.#guest;
+    const id = options.hostNames.indexOf(member);
+    const state = probe.stateOf(id) as ProcessState | undefined;
+    if (state === undefined) return () => true;
+    const running = findMachine(state)!.lives.filter(({ guest }) => guest.exitCode === undefined);
+    return () => probe.stateOf(id) !== state || running.some(({ guest }) => guest.exitCode !== undefined);
+  }
 }
 
-function resultOf({ statusCode, headers }: http.IncomingMessage, body: string, overlapsFault: boolean): HttpResult {
+function resultOf({ statusCode, headers }: http.IncomingMessage, body: string, hasDied: boolean): HttpResult {
   const { 'content-encoding': encoding = 'identity' } = headers;
-  if (body !== '' && encoding !== 'identity') return { error: `unrequested content-encoding ${encoding}` };
+  if (body !== '' && COMPRESSIONS.test(encoding)) return { error: `unrequested content-encoding ${encoding}` };
   // Any other body ends with its connection, and a kill closes that too.
   const hasKnownEnd = statusCode === 204 || 'content-length' in headers || 'transfer-encoding' in headers;
-  if (overlapsFault && !hasKnownEnd) return { error: 'a fault may have cut off the body' };
-  return { status: statusCode!, body };
+  return { status: statusCode!, body, mayBeCutOff: hasDied && !hasKnownEnd };
 }

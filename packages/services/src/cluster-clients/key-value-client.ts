@@ -9,6 +9,8 @@ type Replies = ReadonlyMap<string, Reply>;
 
 /** The final reads in progress at each member. More could time out in the queue of a slow leader. */
 const BATCH_SIZE = 2;
+/** A member counts as a follower only if it refuses both the newest and the oldest key. */
+const FOLLOWER_REFUSALS = 2;
 
 export class KeyValueClient {
   readonly cluster: ClusterClient;
@@ -100,9 +102,9 @@ export class KeyValueClient {
       const batch = await Promise.all(reads);
       for (const [key, reply] of batch) replies.set(key, reply);
       if (batch.some(([, { error }]) => error === 'ETIMEDOUT')) this.#slowMembers.add(member);
-      const hasGap = [...replies].some(([key, reply]) => reply.outcome === 'silent' || this.#lacks(key, reply));
-      // One refusal isn't enough to show a follower.
-      if (hasGap && replies.size >= BATCH_SIZE) break;
+      if (batch.some(([, { outcome }]) => outcome === 'silent')) break;
+      const hasGap = [...replies].some(([key, reply]) => this.#lacks(key, reply));
+      if (hasGap && replies.size >= FOLLOWER_REFUSALS) break;
     }
     return replies;
   }

@@ -89,6 +89,17 @@ it.each([
   expect((await client.send(new RequestTemplate(option, KEYS[option]), 'kv1', 'key1')).outcome).toBe(outcome);
 });
 
+it.each([
+  ['read', undefined, 'silent'],
+  ['write', undefined, 'ok'],
+  ['write', /follower/, 'silent'],
+] as const)('a %s whose body may be cut off, with the refusal %s, is %s', async (option, refusal, outcome) => {
+  const host = clusterOf({}).context[CLIENT_HOST];
+  host.send = async () => ({ status: 200, body: '', mayBeCutOff: true });
+  const client = new ClusterClient(host, 'kv', { missing: undefined, refusal, timeoutMicros: SECOND });
+  expect((await client.send(new RequestTemplate(option, KEYS[option]), 'kv1', 'key1')).outcome).toBe(outcome);
+});
+
 describe('the client', () => {
   const { setup, workload, finalCheck } = functions;
 
