@@ -77,10 +77,10 @@ export interface NamedSubject {
 export interface Driver extends DriverNode {
   /** The time at which its work starts. Drawn faults start then too. */
   readonly startMicros: Micros;
-  /** Whether its plans need `faultStartsMicros`. */
-  readonly needsFaultStarts: boolean;
   /** Draws its work, and sets the end of the faults. */
   addWork(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan;
+  /** Adds the work whose times follow from the drawn faults. */
+  addWorkForFaults(plan: Plan): Plan;
   /** Draws work that needs no profile. */
   addRehearsedWork(plan: Plan, streams: RandomStreams): Plan;
   plannedEndOf(plan: Plan): Micros;

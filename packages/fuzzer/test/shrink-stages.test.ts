@@ -80,7 +80,6 @@ const work: PlannedWork = {
   node: 'test',
   itemsOf: ({ settings }) => settings.map((atMicros: number) => ({ atMicros })),
   replaceItems: (_plan, items) => ({ settings: items.map(({ atMicros }) => atMicros) }),
-  idOf: ({ atMicros }) => String(atMicros),
   sizesOf: (items) => [items.length],
   overlap: (items) => [items.map(() => items[0]!)],
   *removeSorts(items) {

@@ -40,9 +40,9 @@ export function drawPlan(definition: Definition, streams: RandomStreams, purpose
   const run = withWork(definition, { ...drawn, faults }, streams, true);
   const { faults: ofKinds, triggers, rounds } = drawKinds(definition, run, streams, purpose);
   const hasTriggers = triggers.length + (run.triggers?.length ?? 0) > 0;
+  const withFaults = withDrawn(definition, run, ofKinds);
   const plan = {
-    ...withDrawn(definition, run, ofKinds),
-    ...(definition.driver?.needsFaultStarts && { faultStartsMicros: [...run.faults, ...ofKinds].map(({ at }) => at) }),
+    ...(definition.driver?.addWorkForFaults(withFaults) ?? withFaults),
     ...(hasTriggers && { triggers: [...(run.triggers ?? []), ...triggers] }),
     ...(rounds && { rounds }),
     ...(definition.clusterFor(run).readyMadeClients.length > 0 &&

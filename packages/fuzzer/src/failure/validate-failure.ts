@@ -65,7 +65,6 @@ const planFields = {
   onlyHarm: trueOrFalse,
   nodeCounts: anything,
   faultsEndMicros: count,
-  faultStartsMicros: listOf(count),
   focus: text,
   sharedSeed: text,
   drawsNoFaults: trueOrFalse,

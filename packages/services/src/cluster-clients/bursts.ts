@@ -3,22 +3,33 @@
  * leader gets a write, and later a read of what its successor has stored. A planned fault also gets a burst just before
  * it starts.
  *
- * Bursts use no random numbers, and never read `plan.faults`. A run therefore stays the same when the faults of triggers
- * and rounds are written into its plan.
+ * Bursts use no random numbers, and don't read `plan.faults` during a run. So a run stays the same when the faults of
+ * triggers and rounds are written into its plan.
  */
-import { MILLISECOND, type Micros } from '@barksim/sim-core';
+import { MILLISECOND, type Fault, type Micros, type WorkItem } from '@barksim/sim-core';
 import type { KeyValueClient } from './key-value-client.ts';
 
 /** Well below the usual election timeouts. */
 const POLL_MICROS: Micros = 50 * MILLISECOND;
 /** The pause before a burst is repeated. It doubles each time. */
 const RETRY = { firstMicros: 200 * MILLISECOND, maxMicros: 800 * MILLISECOND };
-/** Each burst adds this to the minimum pause between bursts, which limits the cost of a run with many faults. */
+/** Each burst after a fault adds this to the minimum pause before the next, which limits the cost of many faults. */
 const SLOWDOWN_MICROS: Micros = 15 * MILLISECOND;
 /** A burst precedes a planned fault by this much, so that its write is in progress or has just been acknowledged. */
 const LEAD_MICROS: Micros = 20 * MILLISECOND;
 /** Planned faults that are closer than this share the burst before them. */
 const MIN_GAP_MICROS: Micros = 300 * MILLISECOND;
+
+/** Returns the bursts before the faults that interrupt the work. A call fault has no time: it waits for its call. */
+export function planBursts(faults: readonly Fault[], startMicros: Micros, endMicros: Micros): WorkItem[] {
+  const timed = faults.filter(({ kind, at }) => kind !== 'call-fault' && at > startMicros && at <= endMicros);
+  const bursts: WorkItem[] = [];
+  for (const { at } of timed.toSorted((a, b) => a.at - b.at)) {
+    const atMicros = at - LEAD_MICROS;
+    if (bursts.length === 0 || atMicros >= bursts.at(-1)!.atMicros + MIN_GAP_MICROS) bursts.push({ atMicros });
+  }
+  return bursts;
+}
 
 export class Bursts {
   readonly #client: KeyValueClient;
@@ -31,19 +42,18 @@ export class Bursts {
     this.#client = client;
   }
 
-  /** `startsMicros` has the times of the planned faults. All faults have ended by `endMicros`. */
-  async sendAround(startsMicros: readonly Micros[], endMicros: Micros): Promise<void> {
-    await Promise.all([this.#sendBefore(startsMicros.filter((at) => at <= endMicros)), this.#sendAfter(endMicros)]);
+  /** `planned` comes from `planBursts`. All faults have ended by `endMicros`. */
+  async sendAround(planned: readonly WorkItem[], endMicros: Micros): Promise<void> {
+    await Promise.all([this.#sendBefore(planned), this.#sendAfter(endMicros)]);
     await Promise.all(this.#writes.values());
   }
 
-  async #sendBefore(startsMicros: readonly Micros[]): Promise<void> {
+  async #sendBefore(planned: readonly WorkItem[]): Promise<void> {
     const { host } = this.#client.cluster;
-    let earliestMicros = host.nowMicros();
-    for (const atMicros of startsMicros.toSorted((a, b) => a - b)) {
-      if (atMicros < earliestMicros) continue;
-      earliestMicros = atMicros + MIN_GAP_MICROS;
-      await host.sleep(atMicros - LEAD_MICROS - host.nowMicros());
+    for (const { atMicros } of planned) {
+      // The setup may have taken longer.
+      if (atMicros < host.nowMicros()) continue;
+      await host.sleep(atMicros - host.nowMicros());
       this.#send(host.countFaultChanges(), false);
     }
   }

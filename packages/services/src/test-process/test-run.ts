@@ -237,10 +237,10 @@ export class TestRun {
 
   /** Runs that watch or time their steps have no bursts, because each request there must belong to a step. */
   #startBursts(): Promise<void>[] {
-    const { watchesSteps, isSelfPaced, faultStartsMicros = [], faultsEndMicros } = this.#options;
+    const { watchesSteps, isSelfPaced, bursts = [], faultsEndMicros } = this.#options;
     const store = findStore(this.#functions);
     if (store === undefined || watchesSteps || isSelfPaced) return [];
-    return [new Bursts(store.clientOf(this.#context)).sendAround(faultStartsMicros, faultsEndMicros)];
+    return [new Bursts(store.clientOf(this.#context)).sendAround(bursts, faultsEndMicros)];
   }
 
   /** A rate limit may end, and a refusal may be due to chance. So these steps run again, until the patience is over. */

@@ -26,6 +26,7 @@ import {
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
+import { planBursts } from '../cluster-clients/bursts.ts';
 import { findStore } from '../cluster-clients/http-key-value.ts';
 import { SERVICE_FAULTS } from '../faults/kinds/all.ts';
 import { profileOf } from '../profile/learn-profile.ts';
@@ -85,7 +86,6 @@ const RULES_OF_TESTER: readonly Rule[] = ['process/no-crash', 'process/no-busy-l
 export class WorkloadTest implements Driver {
   readonly group = TEST_NODE;
   readonly program: PlacedProgram;
-  readonly needsFaultStarts: boolean;
   readonly #scenario: ServiceScenario;
   readonly #hasFinalCheck: boolean;
   readonly #shape: Omit<WorkloadShape, keyof Timing>;
@@ -95,7 +95,6 @@ export class WorkloadTest implements Driver {
   constructor(scenario: ServiceScenario, program: PlacedProgram, needsOf: FindNeeds) {
     const { functions, maxClients, maxSteps, maxPauseMicros } = scenario.test!;
     this.program = program;
-    this.needsFaultStarts = findStore(functions) !== undefined;
     this.#scenario = scenario;
     this.#hasFinalCheck = functions.finalCheck !== undefined;
     this.#shape = { names: Object.keys(functions.workload ?? {}), maxClients, maxSteps, maxPauseMicros };
@@ -119,6 +118,12 @@ export class WorkloadTest implements Driver {
 
   addWork(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan {
     return this.#withSteps(plan, this.#timing, streams, hasFaults ? this.#needsOf(plan, streams) : undefined);
+  }
+
+  addWorkForFaults(plan: Plan): Plan {
+    if (findStore(this.#scenario.test!.functions) === undefined) return plan;
+    const bursts = planBursts(plan.faults, this.startMicros, plan.faultsEndMicros!);
+    return { ...plan, workload: { ...plan.workload!, bursts } };
   }
 
   addRehearsedWork(idle: Plan, streams: RandomStreams): Plan {
@@ -178,7 +183,7 @@ export class WorkloadTest implements Driver {
   addTo(spec: WorldSpec, cluster: Cluster, run: RuleFacts): WorldSpec {
     const { plan } = run;
     const patience = run.patience!;
-    const { settings, faultStartsMicros, faultsEndMicros = 0 } = plan;
+    const { settings, faultsEndMicros = 0 } = plan;
     const { ports, ...workload } = plan.workload ?? NO_WORKLOAD;
     this.#bindSteps(plan);
     const { names, groups } = cluster.roster;
@@ -200,7 +205,6 @@ export class WorkloadTest implements Driver {
       expectsFreshReads: run.isOn('reads/fresh'),
       watchesSteps: plan.drawsNoFaults === true && !workload.isSelfPaced && plan.script === undefined,
       watchesAwaits: plan.drawsNoFaults === true,
-      ...(faultStartsMicros && { faultStartsMicros }),
       faultsEndMicros,
       canRecover: canRecover(run),
       patienceMicros: patience.limitMicros,

@@ -1,37 +1,45 @@
-/** Tells the shrinker how the steps of a workload become simpler. */
-import type { PlannedWork } from '@barksim/sim-core';
-import { idOfStep, TEST_NODE, type PlannedStep } from './planned-steps.ts';
+/** Tells the shrinker how a workload's steps and bursts become simpler. */
+import type { PlannedWork, WorkItem } from '@barksim/sim-core';
+import { TEST_NODE, type PlannedStep } from './planned-steps.ts';
 
-export const STEPS: PlannedWork<PlannedStep> = {
+export const STEPS: PlannedWork = {
   node: TEST_NODE,
-  itemsOf: ({ workload }) => workload?.steps ?? [],
-  replaceItems: ({ workload }, steps) => ({ ...(workload && { workload: { ...workload, steps } }) }),
-  idOf: idOfStep,
-  sizesOf: (steps) => [steps.length, clientsOf(steps).length],
+  itemsOf: ({ workload }) =>
+    [...(workload?.steps ?? []), ...(workload?.bursts ?? [])].toSorted((a, b) => a.atMicros - b.atMicros),
+
+  replaceItems({ workload }, items) {
+    if (workload === undefined) return {};
+    const bursts = items.filter((item) => !isStep(item));
+    return { workload: { ...workload, steps: items.filter(isStep), ...(workload.bursts && { bursts }) } };
+  },
+
+  sizesOf: (items) => [items.length, clientsOf(items).length],
 
   /**
    * Removes all steps of one name at once, such as the reads. They may see the bug first, and violate another property. The
    * faults that only keep them from it could otherwise not be removed.
    */
   *removeSorts(all) {
-    let steps = all;
-    for (const name of new Set(all.map((step) => step.name))) {
-      const fewer = steps.filter((step) => step.name !== name);
-      if (yield fewer) steps = fewer;
+    let items = all;
+    for (const name of new Set(all.map(nameOf))) {
+      const fewer = items.filter((item) => nameOf(item) !== name);
+      if (yield fewer) items = fewer;
     }
   },
 
   /** Gives all steps to one client, or else to two. */
-  *simplify(steps) {
-    const clients = clientsOf(steps);
+  *simplify(items) {
+    const clients = clientsOf(items);
     for (const count of [1, 2]) {
       if (clients.length <= count) return;
-      if (yield steps.map((step) => ({ ...step, client: (clients.indexOf(step.client) % count) + 1 }))) return;
+      const reassign = (step: PlannedStep) => ({ ...step, client: (clients.indexOf(step.client) % count) + 1 });
+      if (yield items.map((item) => (isStep(item) ? reassign(item) : item))) return;
     }
   },
 
   /** Starts the steps together: all of them, the last half, the last quarter, and so on. */
-  overlap(all) {
+  overlap(items) {
+    const all = items.filter(isStep);
     const clients = clientsOf(all);
     const together = (step: PlannedStep, position: number): PlannedStep => ({
       ...step,
@@ -44,6 +52,14 @@ export const STEPS: PlannedWork<PlannedStep> = {
   },
 };
 
-function clientsOf(steps: readonly PlannedStep[]): number[] {
-  return [...new Set(steps.map(({ client }) => client))];
+function isStep(item: WorkItem): item is PlannedStep {
+  return 'client' in item;
+}
+
+function nameOf(item: WorkItem): string | undefined {
+  return isStep(item) ? item.name : undefined;
+}
+
+function clientsOf(items: readonly WorkItem[]): number[] {
+  return [...new Set(items.filter(isStep).map(({ client }) => client))];
 }

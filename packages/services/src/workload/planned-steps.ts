@@ -1,5 +1,5 @@
 /** The part of a plan that the test process carries out. */
-import type { Counts, Micros } from '@barksim/sim-core';
+import type { Counts, Micros, WorkItem } from '@barksim/sim-core';
 import { json } from '@barksim/sim-core/internal';
 
 /** The node that runs the setup, the workload and the final check of a scenario. */
@@ -13,6 +13,8 @@ export interface Workload {
   readonly stepLimitMicros: Micros;
   /** In the order of their times. */
   readonly steps: readonly PlannedStep[];
+  /** When `httpKeyValue` writes to all members, just before a planned fault. In the order of their times. */
+  readonly bursts?: readonly WorkItem[];
   /** Only with a lasting outage: the places of the long timers that fire too late for it. The run counts them. */
   readonly unreachedTimers?: readonly string[];
   /** By step: the numbers of the recorded requests that fail even without faults. The step does not pick them. */
@@ -97,7 +99,12 @@ export const checkPlannedStep = fields(
 /** Checks a `Workload` that comes from a file. */
 export const checkPlannedWorkload = fields(
   { ports: anything, stepLimitMicros: count, steps: listOf(checkPlannedStep) },
-  { unreachedTimers: listOf(text), unreplayed: recordOf(listOf(count)), overlapsRequests: trueOrFalse },
+  {
+    bursts: listOf(fields({ atMicros: count })),
+    unreachedTimers: listOf(text),
+    unreplayed: recordOf(listOf(count)),
+    overlapsRequests: trueOrFalse,
+  },
 );
 
 /** Stands in `StepActivity.responses` for a request without a status. */

@@ -3,7 +3,7 @@ import type { Micros, Plan, WorldView } from '@barksim/sim-core';
 import type { Workload } from './planned-steps.ts';
 
 /** The options that the test process gets at its start. Plain data. */
-export interface TesterOptions extends Pick<Plan, 'settings' | 'faultStartsMicros'>, Omit<Workload, 'ports'> {
+export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'ports'> {
   /** Such as `queue:3000`. */
   readonly servers: readonly string[];
   /** The addresses that must answer with a success or a redirect before the setup. */

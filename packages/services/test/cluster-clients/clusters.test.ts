@@ -104,7 +104,8 @@ it('sends bursts after a fault', SLOW, async () => {
 
 it('sends a burst before a planned fault, even if the shrinker removes that fault', SLOW, async () => {
   const { plan } = await callFromEventLoop(() => runSeed(scenarios.refusing, '0'));
-  expect(plan.faultStartsMicros).toEqual([3 * SECOND]);
+  expect(plan.workload!.bursts).toEqual([{ atMicros: 2_980_000 }]);
+  expect(scenarios.refusing.extension!.work!.replaceItems(plan, []).workload!.bursts).toEqual([]);
   const idle = { ...plan, faults: [], workload: { ...plan.workload!, steps: [] } };
   const { tested } = await callFromEventLoop(() => runSeed(scenarios.refusing, '0', { plan: idle }));
   // The other two are from the setup and the final check.

@@ -51,8 +51,6 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly nodeCounts?: Readonly<Record<string, number>>;
   /** The time by which all faults have ended, if it is not that of the scenario. The shrinker sets it too. */
   readonly faultsEndMicros?: Micros;
-  /** When the planned faults start, for a client that writes just before them. Changes to `faults` don't affect it. */
-  readonly faultStartsMicros?: readonly Micros[];
   /** The title of the violation that the run reports first, if it has several. It does not change the run. */
   readonly focus?: string;
   /**
@@ -337,8 +335,6 @@ export interface PlannedWork<Item extends WorkItem = WorkItem> {
   itemsOf(plan: Plan): readonly Item[];
   /** Returns the change of a plan that replaces its items. */
   replaceItems(plan: Plan, items: readonly Item[]): Partial<Plan>;
-  /** Returns the name by which programs and violations mention an item. */
-  idOf(item: Item): string;
   /** Returns what a reader counts, the most important first. Smaller is simpler. */
   sizesOf(items: readonly Item[]): readonly number[];
   /** Removes whole sorts of items. The shrinker tries this before it removes faults. */
