@@ -27,7 +27,7 @@ static void update_block(const struct mapped_file *file, off_t offset, size_t li
   static char now[BLOCK_BYTES], known[BLOCK_BYTES];
   ssize_t length = pread(file->fd, now, limit, offset), known_length = pread(file->copy_fd, known, limit, offset);
   require(length >= 0 && known_length >= 0, "read a mapped file");
-  memset(known + known_length, 0, limit - known_length);
+  memset(known + known_length, 0, MAX(0, length - known_length));
   for (ssize_t at = 0; at < length; at += PAGE_BYTES) {
     ssize_t count = MIN(PAGE_BYTES, length - at);
     if (memcmp(now + at, known + at, count) == 0) continue;
@@ -36,10 +36,10 @@ static void update_block(const struct mapped_file *file, off_t offset, size_t li
   }
 }
 
-/* Updates whole pages. It skips holes, because databases map large files that are mostly empty. */
+/* Updates whole pages. Beyond one page it skips holes, because databases map large files that are mostly empty. */
 static void update_copy(const struct mapped_file *file, off_t start, off_t end, page_visitor_t *on_change) {
   for (off_t offset = start - start % PAGE_BYTES; offset < end; offset += BLOCK_BYTES) {
-    off_t data = lseek(file->fd, offset, SEEK_DATA);
+    off_t data = end - offset <= PAGE_BYTES ? offset : lseek(file->fd, offset, SEEK_DATA);
     if (data < 0 || data >= end) return;
     offset = data - data % PAGE_BYTES;
     update_block(file, offset, roundup(MIN(BLOCK_BYTES, end - offset), PAGE_BYTES), on_change);
