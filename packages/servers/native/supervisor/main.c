@@ -136,7 +136,8 @@ int main(int count, char **words) {
   }
   sigprocmask(SIG_SETMASK, &(sigset_t){0}, NULL);
   signal(SIGPIPE, SIG_IGN);
-  signal(SIGCHLD, SIG_DFL);
+  /* waitpid reports each stop anyway, and the signal would only cost time. */
+  sigaction(SIGCHLD, &(struct sigaction){.sa_handler = SIG_DFL, .sa_flags = SA_NOCLDSTOP}, NULL);
   umask(0);
   /* The children of an ended process become children of the supervisor, which can then wait for them. */
   prctl(PR_SET_CHILD_SUBREAPER, 1);

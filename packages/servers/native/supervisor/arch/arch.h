@@ -24,6 +24,9 @@ void arch_load_call(registers_t *registers, long number, const long args[6]);
 /* Changes the call that the kernel takes a stopped thread to be in. -1 is none. The caller stores the registers. */
 void arch_replace_call(pid_t tid, registers_t *registers, long number);
 
+/* Makes the call at whose entry a thread has stopped return `result`. This is faster than writing all registers. */
+void arch_skip_call(pid_t tid, long result);
+
 /* Runs once in the supervisor. Servers inherit its settings and its environment. */
 void arch_prepare_supervisor(void);
 

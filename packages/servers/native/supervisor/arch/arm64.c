@@ -29,6 +29,12 @@ void arch_replace_call(pid_t tid, registers_t *registers, long number) {
   ptrace(PTRACE_SETREGSET, tid, NT_ARM_SYSTEM_CALL, &(struct iovec){&(int){number}, sizeof(int)});
 }
 
+/* The result is the first register of the set, and a short write keeps the others. */
+void arch_skip_call(pid_t tid, long result) {
+  arch_replace_call(tid, NULL, -1);
+  ptrace(PTRACE_SETREGSET, tid, NT_PRSTATUS, &(struct iovec){&result, sizeof result});
+}
+
 /* ---- The counter. Linux before 6.12 cannot trap it, so its readings become illegal instructions ---- */
 
 /* The low five bits of each instruction name the register for the result. */

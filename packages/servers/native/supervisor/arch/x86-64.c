@@ -39,6 +39,11 @@ void arch_load_call(registers_t *registers, long number, const long args[6]) {
 
 void arch_replace_call(pid_t tid, registers_t *registers, long number) { registers->orig_rax = number; }
 
+void arch_skip_call(pid_t tid, long result) {
+  ptrace(PTRACE_POKEUSER, tid, offsetof(registers_t, orig_rax), -1L);
+  ptrace(PTRACE_POKEUSER, tid, offsetof(registers_t, rax), result);
+}
+
 static bool allow_cpuid(bool is_allowed) { return syscall(SYS_arch_prctl, ARCH_SET_CPUID, (long)is_allowed) == 0; }
 
 /*

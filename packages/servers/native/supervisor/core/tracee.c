@@ -8,7 +8,19 @@
 #include "tasks/watchdog.h"
 #include "time/clock.h"
 
+/* Older headers lack it. */
+#ifndef PTRACE_GET_SYSCALL_INFO
+#define PTRACE_GET_SYSCALL_INFO 0x420e
+#endif
+
 enum { SHORT_PATH_BYTES = 256 };
+
+/* The start of the kernel's `struct ptrace_syscall_info`. */
+struct call_info {
+  char header[24];
+  long number;
+  long args[6];
+};
 
 /* The first stop of a new thread may come before the stop at which its parent names it. */
 static pid_t started_tid;
@@ -70,6 +82,17 @@ registers_t read_registers(void) {
 
 void write_registers(registers_t registers) {
   ptrace(PTRACE_SETREGSET, current->tid, NT_PRSTATUS, &(struct iovec){&registers, sizeof registers});
+}
+
+long read_call(long args[6]) {
+  struct call_info info = {0};
+  if (ptrace(PTRACE_GET_SYSCALL_INFO, current->tid, sizeof info, &info) < (long)sizeof info) {
+    /* Linux before 5.3 has only this slower way. */
+    registers_t registers = read_registers();
+    return arch_read_call(&registers, args);
+  }
+  memcpy(args, info.args, sizeof info.args);
+  return info.number;
 }
 
 signals_t blocked_signals(const struct thread *thread) {
@@ -149,6 +172,7 @@ static void enter_call_again(long number, const long args[6]) {
 
 void begin_real_call(long number, const long args[6]) {
   if (!current->is_at_entry) return enter_call_again(number, args);
+  current->registers = read_registers();
   if (number == current->call.number && args == current->call.args) return;
   registers_t registers = current->registers;
   arch_load_call(&registers, number, args);
@@ -169,6 +193,8 @@ long inject(long number, const long args[6]) {
 long run_call(void) { return inject(current->call.number, current->call.args); }
 
 void set_result(long result) {
+  if (current->is_at_entry && result != RESTART) return arch_skip_call(current->tid, result);
+  if (current->is_at_entry) current->registers = read_registers();
   if (result == RESTART) return rewind_to_call(current->call.number, current->call.args);
   registers_t registers = current->registers;
   ARCH_RESULT(registers) = result;

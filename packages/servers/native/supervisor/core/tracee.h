@@ -38,6 +38,9 @@ registers_t read_registers(void);
 void write_registers(registers_t registers);
 signals_t blocked_signals(const struct thread *thread);
 
+/* Returns the number of the call at whose entry the thread has stopped, and stores its arguments. */
+long read_call(long args[6]);
+
 /* Resumes the thread with a request of ptrace, and returns the reason of its next stop. */
 int resume(int request, int signal);
 

@@ -29,8 +29,7 @@ static int calls_left;
 
 void enter_call(void) {
   leave_call(current);
-  current->registers = read_registers();
-  current->call.number = arch_read_call(&current->registers, current->call.args);
+  current->call.number = read_call(current->call.args);
   current->is_in_call = current->is_at_entry = true;
 }
 

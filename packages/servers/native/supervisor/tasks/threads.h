@@ -111,7 +111,7 @@ struct thread {
   /* It is a first thread that has called exit. The kernel would report its end only with that of the process. */
   bool has_left;
   bool has_ended;
-  /* As at the entry of the call. */
+  /* As at the entry of the call. They are saved only for a real call or a restart. */
   registers_t registers;
   struct call call;
   signals_t sent_signals;
