@@ -84,7 +84,7 @@ export function isWorthTelling(path: string): boolean {
   return !/timer$/i.test(path);
 }
 
-function entriesOf(value: unknown): ReadonlyMap<unknown, unknown> | undefined {
+export function entriesOf(value: unknown): ReadonlyMap<unknown, unknown> | undefined {
   if (value instanceof Map) return value;
   if (typeof value !== 'object' || value === null || value instanceof Set) return undefined;
   return new Map(Object.entries(value).map(([key, item]) => [INDEX.test(key) ? Number(key) : key, item]));
