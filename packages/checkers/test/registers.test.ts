@@ -36,10 +36,10 @@ describe('unique values', () => {
     const history = [put(1, 1, 2), put(2, 3, 4, { client: 2 }), get(1, 5, 6, { client: 3 })];
     const { witness, explanation } = violationOf(checkKeyValueHistory(history));
     expect(witness).toEqual(history);
-    expect(explanation.replace(/#\d+/g, '#')).toBe(
-      'Key "a": # client 3: get -> 1 (called at 5, returned at 6) is a stale read. ' +
-        'Its value was written only by # client 1: put 1 (called at 1, returned at 2), ' +
-        'and then overwritten by # client 2: put 2 (called at 3, returned at 4).',
+    expect(explanation.replace(/op\d+/g, 'op')).toBe(
+      'Key "a": op client 3: get -> 1 (called at 5, returned at 6) is a stale read. ' +
+        'Its value was written only by op client 1: put 1 (called at 1, returned at 2), ' +
+        'and then overwritten by op client 2: put 2 (called at 3, returned at 4).',
     );
   });
 
@@ -97,7 +97,7 @@ describe('repeated values, compare-and-set and append', () => {
     const { witness, statesBefore, explanation } = violationOf(checkKeyValueHistory(history));
     expect(statesBefore).toEqual([null]);
     expect(witness).toEqual([history[3], history[5]]);
-    expect(explanation).toMatch(/Initial state: absent\. Other operations: #\d+ client 1: put 2 /);
+    expect(explanation).toMatch(/Initial state: absent\. Other operations: op\d+ client 1: put 2 /);
   });
 
   it('does not blame an operation that was still running', () => {

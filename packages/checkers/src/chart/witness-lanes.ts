@@ -41,7 +41,7 @@ export function operationLanes(operations: readonly ParsedOperation[], witness: 
       return {
         id,
         label: `${f} ${value}`,
-        text: `#${id} ${f} ${value} (${outcome})`,
+        text: `op${id} ${f} ${value} (${outcome})`,
         from: invokedOrder,
         to: returnedOrder,
         role: 'open',

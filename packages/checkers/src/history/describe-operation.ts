@@ -47,12 +47,12 @@ export function describeCall(operation: Operation): string {
   return words.join(' ');
 }
 
-/** `#12 client 3: read -> 7 (called at 40, returned at 44)`. */
+/** `op12 client 3: read -> 7 (called at 40, returned at 44)`. In a report, `#12` would be an event. */
 export function describeOperation(operation: Operation): string {
   const { id, client, invokedOrder, returnedOrder, times = [invokedOrder, returnedOrder] } = operation;
   const end = isPending(operation) ? 'outcome unknown' : `returned at ${times[1]}`;
   const name = typeof client === 'number' ? `client ${client}` : client;
-  return `#${id} ${name}: ${describeCall(operation)} (called at ${times[0]}, ${end})`;
+  return `op${id} ${name}: ${describeCall(operation)} (called at ${times[0]}, ${end})`;
 }
 
 /** Leaves out the key, for explanations about the operations on one key. */

@@ -177,7 +177,7 @@ function explain(witness: readonly Operation[], { cycle, history }: ModelFinding
   if (cycle === undefined)
     return `No order that respects the order of each client explains the results of all reads. ${described}`;
   const label = (node: number): string =>
-    node === INITIAL ? 'the initial value' : `#${history!.nodes[node]!.operation!.id}`;
+    node === INITIAL ? 'the initial value' : `op${history!.nodes[node]!.operation!.id}`;
   const reasonOf = ({ from, to, kind, reader }: OrderEdge): string => {
     switch (kind) {
       case 'reads':
