@@ -18,9 +18,9 @@ it.each<[object, string]>([
   expect(describeLostWrites([{ name: 'a', ...write } as LostWrite])).toBe(`loses writes that were not synced: ${text}`);
 });
 
-it('lost writes beyond the third are only counted', () => {
-  expect(describeLostWrites(Array(5).fill({ type: 'write', name: 'a', bytes: 4 }))).toMatch(
-    /: (4 bytes of a; ){3}and 2 more$/,
+it('every file with lost writes is named once', () => {
+  expect(describeLostWrites('abacad'.split('').map((name) => ({ type: 'write', name, bytes: 4 })))).toContain(
+    ': 12 bytes of a in 3 writes; 4 bytes of b; 4 bytes of c; 4 bytes of d',
   );
 });
 

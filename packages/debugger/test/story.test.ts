@@ -81,13 +81,13 @@ function relayWith(narrator: Narrator): Scenario {
 describe('the story of a failure', () => {
   it('tells operations, faults and lost values of a system that it does not know', () => {
     expect(storyOf(forgetful)).toEqual([
-      '#2 server handles write { value: 7 } from client: value changes from 0 to 7; sends answer { value: 7 } to client',
+      '#2 server handles write {value: 7} from client: value 0 → 7; sends answer {value: 7} to client',
       '#3 client: write 7 -> 7',
-      '#5 server handles read from client, and sends answer { value: 7 } to client',
+      '#5 server handles read from client: sends answer {value: 7} to client',
       '#6 client: read -> 7',
       '#7 Fault crash: nodes server, until 0.160000s',
-      '#8 server restarts: value changes from 7 to 0',
-      '#10 server handles read from client, and sends answer { value: 0 } to client',
+      '#8 server restarts: value 7 → 0',
+      '#10 server handles read from client: sends answer {value: 0} to client',
       '#11 client: read -> 0',
       'server: value is 0',
     ]);
@@ -105,7 +105,7 @@ describe('the story of a failure', () => {
         lines.some(({ kind }) => kind === 'drop') ? [{ text: `${node} tries in vain`, importance: 3 }] : [],
     };
     expect(storyOf(relayWith(narrator))).toContainEqual(
-      expect.stringContaining("n3 tries in vain [lost: rumor { text: 'n3-10' } to n1]"),
+      expect.stringContaining('n3 tries in vain [lost: rumor {text: "n3-10"} to n1]'),
     );
   });
 
@@ -224,7 +224,7 @@ describe('the chain of a story', () => {
       },
     });
     expect(story).toContainEqual(
-      expect.stringContaining('#2 server handles write { value: 7 } from client: values.x is 8'),
+      expect.stringContaining('#2 server handles write {value: 7} from client: values.x is 8'),
     );
   });
 
@@ -237,7 +237,7 @@ describe('the chain of a story', () => {
         else host.send(from, { type: 'answer', value: value ?? host.disk.cell('x').read() });
       },
     });
-    expect(story).toContainEqual(expect.stringContaining('#2 server handles write { value: 7 }'));
+    expect(story).toContainEqual(expect.stringContaining('#2 server handles write {value: 7}'));
   });
 
   it('says so if copies of a state behave differently from the state itself', () => {
@@ -264,7 +264,7 @@ describe('the chain of a story', () => {
       },
     });
     expect(story).toContainEqual(
-      expect.stringContaining('from client: log[2] is gone (it was { entry: { request: { id: 7 } } }); sends'),
+      expect.stringContaining('from client: log loses {entry: {request: {id: 7}}} at index 2; sends'),
     );
   });
 });

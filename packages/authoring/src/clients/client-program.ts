@@ -75,7 +75,7 @@ export interface ClientState {
   /** Its id in the history. */
   recordId: number;
   attempt: number;
-  retry: TimerId;
+  retryTimer: TimerId;
   lastId: number;
   last: LastOperation | null;
   /** Null in an exhaustive search. */
@@ -138,7 +138,7 @@ export function createClient<Request extends ClientRequest, Message extends Type
 
   function ask(state: ClientState, node: Node<Message>): void {
     node.send(...request(state.current as Request, node, state.attempt));
-    state.retry = node.after(timeoutMicros, 'retry');
+    state.retryTimer = node.after(timeoutMicros, 'retry');
   }
 
   function askAgain(state: ClientState, node: Node<Message>): void {
@@ -165,11 +165,11 @@ export function createClient<Request extends ClientRequest, Message extends Type
 
   function receive(state: ClientState, { id, result = null, outcome = 'ok' }: Answer, node: Node<Message>): void {
     if (state.current?.id !== id) return;
-    node.cancelTimer(state.retry);
+    node.cancelTimer(state.retryTimer);
     if (outcome !== 'retry' && state.reading !== null) delete state.unread![state.reading];
     if (outcome === 'retry') {
       // Not at once: each copy of the answer would cause another request.
-      state.retry = node.after(MILLISECOND, 'retry');
+      state.retryTimer = node.after(MILLISECOND, 'retry');
     } else if (outcome === 'refused') {
       end(state, node, () => node.history.fail(state.recordId, 'refused'));
     } else {
@@ -183,7 +183,7 @@ export function createClient<Request extends ClientRequest, Message extends Type
     // Ids grow across restarts, because a client completes at most one operation per millisecond.
     const lastId = Math.floor(node.clock.monotonic() / MILLISECOND);
     const unread = (run?.faultsEndMicros ?? null) === null ? null : {};
-    return { current: null, recordId: 0, attempt: 0, retry: 0, lastId, last: null, run, unread, reading: null };
+    return { current: null, recordId: 0, attempt: 0, retryTimer: 0, lastId, last: null, run, unread, reading: null };
   }
 
   readyMadeStarts.add(start);

@@ -66,7 +66,7 @@ Violation dice/fair
   size      1 event, 0 faults; 1 event before shrinking, which used up its budget
 
 What happened
-> #1  0.001000s  player handles its timer roll: rolls changes from 0 to 1
+> #1  0.001000s  player handles its timer roll: rolls 0 → 1
 
 The nodes then
   player  rolls is 1

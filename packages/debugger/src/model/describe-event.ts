@@ -9,10 +9,10 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import { describeFault } from '../rendering/fault-text.ts';
+import { describeValue } from '../rendering/short-values.ts';
 import type { MessageFates } from './message-fates.ts';
 import type { EventSentence, RunEvent, RunMessage } from './run-event.ts';
 import type { RunNodes } from './run-nodes.ts';
-import { describeValue } from './short-texts.ts';
 import { factOf } from './trace-facts.ts';
 
 /** Event 0, without the lines of the boot. */
@@ -96,7 +96,7 @@ export function faultInWords(
   const namesOf = (targets: readonly Target[]): string =>
     targets.map((target) => (typeof target === 'number' ? nodeNames[target] : target)).join(', ');
   const words = definition?.inWords?.(fault, namesOf);
-  return `Fault ${fault.kind}: ${words ?? describeFault(fault, nodeNames, describeValue)}`;
+  return `Fault ${fault.kind}: ${words ?? describeFault(fault, nodeNames, (value) => describeValue(value))}`;
 }
 
 /** Such as `Fault: shop is killed right after write orders.json`. */

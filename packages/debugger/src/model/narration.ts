@@ -1,13 +1,16 @@
 /** Tells a part of a run with the narrators of its scenario. Records the states of all its events, which takes time. */
+import type { TraceLine } from '@barksim/sim-core';
 import { describeCall, type CallSentence } from './call-sentences.ts';
 import { toRunEvent, withLosses } from './describe-event.ts';
 import { gistOfSent, gistOfText, predicateOf } from './gist.ts';
 import { MessageFates } from './message-fates.ts';
 import { PlainNarrator, type PlainSentence } from './plain-narrator.ts';
-import type { Ending, ReplayedEvent, ReplayedRun } from './replayed-events.ts';
+import type { Ending, NodeChange, ReplayedEvent, ReplayedRun } from './replayed-events.ts';
 import { groupByEvent, type NodeSentence, type PlacedSentence, type TracedEvent } from './run-event.ts';
 import type { RunModel } from './run-model.ts';
 import type { RunNodes } from './run-nodes.ts';
+import { differencesOf, ownState, StateFields } from './state-fields.ts';
+import { StateTexts, type Handling } from './state-texts.ts';
 import { factOf } from './trace-facts.ts';
 
 export class Narration {
@@ -21,12 +24,18 @@ export class Narration {
   readonly #byEvent: ReadonlyMap<number, readonly NodeSentence[]>;
   readonly #byNode = new Map<string | undefined, readonly NodeSentence[]>();
   readonly #nodes: RunNodes;
-  /** Tell notes and operations, and changes of the state if the scenario has no narrator. */
+  /** Tell notes and operations. */
   readonly #plain: ReadonlyMap<string, PlainNarrator>;
   readonly #calls: ReadonlyMap<number, readonly CallSentence[]>;
   /** The latest state of each node. */
   readonly #states: Map<string, unknown>;
   readonly #memory = new Map<unknown, unknown>();
+  readonly #firstStates: ReplayedRun['firstStates'];
+  /** The nodes whose handlers and states are told in plain words, because the scenario has no narrator. */
+  readonly #unnarrated: ReadonlySet<string>;
+  /** The latest exposed values of the processes that no kit narrates. They outlast a restart, to show what it loses. */
+  readonly #exposed = new Map<string, object>();
+  #texts: StateTexts | undefined = undefined;
 
   /** Throws what a narrator throws. */
   constructor(model: RunModel, { events, firstStates, ending }: ReplayedRun) {
@@ -34,12 +43,15 @@ export class Narration {
     const lines = events.flatMap((event) => event.lines);
     this.clients = new Set(lines.filter(({ kind }) => kind === 'invoke').map(({ node }) => node));
     const hasNarrators = nodes.names.some((name) => nodes.narratorOf(name).event !== undefined);
-    this.#plain = new Map(
-      nodes.names.map((name) => [
-        name,
-        new PlainNarrator(!hasNarrators && !this.clients.has(name), nodes.narratorOf(name), nodes.names),
-      ]),
-    );
+    this.#unnarrated = new Set(nodes.names.filter((name) => !hasNarrators && !this.clients.has(name)));
+    this.#firstStates = firstStates;
+    const tester = model.timeline.scenario.extension?.work?.node;
+    for (const [name, state] of firstStates) {
+      const { piece, replica } = nodes.narratorOf(name);
+      const isProcess = piece !== undefined && name !== tester && ownState(state) !== state;
+      if (isProcess && replica === undefined) this.#exposed.set(name, ownState(state) as object);
+    }
+    this.#plain = new Map(nodes.names.map((name) => [name, new PlainNarrator(nodes.narratorOf(name), nodes.names)]));
     this.#nodes = nodes;
     this.#calls = groupByEvent(model.activity.calls.flatMap(describeCall));
     for (const event of events) this.fates.add(event);
@@ -50,6 +62,12 @@ export class Narration {
       event.index === violation?.eventIndex ? orElse([], () => this.#tell(event)) : this.#tell(event),
     );
     this.#byEvent = groupByEvent(this.sentences);
+  }
+
+  /** Studies all events when it's first needed. */
+  get texts(): StateTexts {
+    const run = { events: this.events, firstStates: this.#firstStates };
+    return (this.#texts ??= new StateTexts(this.#nodes, new StateFields(this.#nodes.names, run), this.ending.mask));
   }
 
   /** Returns undefined for an event outside of the narrated part. */
@@ -73,6 +91,8 @@ export class Narration {
     const stateOf = (name: string): unknown => this.#states.get(name);
     const clockMicrosOf = (name: string): number | undefined => event.clocksMicros[nodes.names.indexOf(name)];
     const losses = this.fates.lostIn(eventIndex).filter((line) => !nodes.isRoutine(line));
+    const { mask } = this.ending;
+    const masked = (said: PlainSentence): PlainSentence => ({ ...said, text: mask(said.text), gist: mask(said.gist) });
     return event.changes.flatMap((change) => {
       const { node } = change;
       this.#states.set(node, change.after);
@@ -89,29 +109,82 @@ export class Narration {
         })),
         ...(this.#calls.get(eventIndex) ?? []).filter((sentence) => sentence.node === node),
         ...this.#plain.get(node)!.event({ ...narrated, lines }),
-      ];
+      ].map(masked);
+      sentences.push(...this.#tellExposed(event, change));
+      if (sentences.length === 0 && this.#unnarrated.has(node)) {
+        const sent = lines.filter(({ kind, from, to }) => kind === 'send' && from === node && to !== node);
+        sentences.push(...this.#tellHandling({ change, header: event.header, sent }));
+      }
       const lost = nodes.listSent(node, losses);
       const lostGist = gistOfSent(nodes, node, losses);
       // A message that waits for a sync is sent later than its reason is told.
       const tellsOnlyLoss = lost !== '' && sentences.length === 0;
       if (tellsOnlyLoss)
-        sentences.push({ text: `${node} sends ${lost}`, gist: lostGist, importance: 1, isPlain: true });
+        sentences.push(masked({ text: `${node} sends ${lost}`, gist: lostGist, importance: 1, isPlain: true }));
       // A process reads the segments of a stream in order, however they arrive.
       const arrival = nodes.narratorOf(node).piece === undefined ? this.fates.describeArrival(eventIndex) : '';
       const loss = tellsOnlyLoss ? 'lost' : `lost: ${lost}`;
       const remarks = [...(arrival === '' ? [] : [arrival]), ...(lost === '' ? [] : [loss])];
-      return sentences.map((sentence, place) => ({
-        ...sentence,
-        text: this.ending.mask(sentence.text),
-        gist: this.ending.mask(sentence.gist),
-        eventIndex,
-        atMicros,
-        node,
-        ...(remarks.length > 0 && place === 0 && { remarks }),
-        ...(lost !== '' && place === 0 && { loss, lost: lostGist }),
-        ...(arrival !== '' && place === 0 && { arrival }),
-      }));
+      return sentences.map((sentence, place) =>
+        Object.assign(sentence, {
+          eventIndex,
+          atMicros,
+          node,
+          ...(remarks.length > 0 && place === 0 && { remarks }),
+          ...(lost !== '' && place === 0 && { loss, lost: lostGist }),
+          ...(arrival !== '' && place === 0 && { arrival }),
+        }),
+      );
     });
+  }
+
+  #tellHandling(handling: Handling): PlainSentence[] {
+    const { change, header, sent = [] } = handling;
+    const { node, hasBooted } = change;
+    const hasChanged = this.texts.toldDifferences(change).length > 0;
+    if (!hasBooted && !hasChanged && sent.length === 0) return [];
+    let text: string | undefined;
+    const describe = (): string => (text ??= this.ending.mask(this.texts.describeHandling(handling)));
+    const kind = hasBooted ? 'restart' : `handle ${header?.type ?? header?.kind}`;
+    const importance = hasBooted ? 3 : hasChanged ? 2 : 0;
+    // The words are found on demand, because a story shows only a few of thousands.
+    const sentence = {
+      importance,
+      isPlain: true,
+      get text() {
+        return describe();
+      },
+      gist: {
+        kind,
+        get texts() {
+          return [predicateOf({ node, text: describe() })];
+        },
+      },
+    } as const;
+    return [sentence];
+  }
+
+  #tellExposed(event: ReplayedEvent, change: NodeChange): PlainSentence[] {
+    const { node } = change;
+    const before = this.#exposed.get(node);
+    if (before === undefined || differencesOf(change).length === 0) return [];
+    const after = { ...before, ...(ownState(change.after) as object) };
+    this.#exposed.set(node, after);
+    return this.#tellHandling({
+      change: { node, hasBooted: false, before, after },
+      header: this.#findTrigger(event, node),
+    });
+  }
+
+  /** Returns the message or timer that a process is working on, also after it has waited for its disk. */
+  #findTrigger(last: ReplayedEvent, node: string): TraceLine | undefined {
+    let event: ReplayedEvent | undefined = last;
+    while (event?.header.node === node) {
+      const { header } = event;
+      if (['message', 'timer'].includes(header.kind) && !this.#nodes.isRoutineEvent(header)) return header;
+      event = event.cause && this.eventAt(event.cause.index);
+    }
+    return undefined;
   }
 
   /** Returns all events, each with its part of `sentences`. */
@@ -128,7 +201,8 @@ export class Narration {
   describeNode(name: string): string {
     const state = this.ending.states.get(name);
     const describe = (): string =>
-      this.#nodes.narratorOf(name).node?.(state, this.#nodes.names) ?? this.#plain.get(name)!.node(state);
+      this.#nodes.narratorOf(name).node?.(state, this.#nodes.names) ??
+      (this.#unnarrated.has(name) ? this.texts.describeState(name, state) : this.#plain.get(name)!.node());
     return this.ending.mask(orElse('', describe));
   }
 }

@@ -1,14 +1,6 @@
 /** Values, operations and changes of a state as short text. Operations look like those in explanations of checkers. */
-import { inspect } from 'node:util';
 import type { StatePath } from '@barksim/sim-core/internal';
-import { shortened } from '../rendering/values.ts';
-
-const MAX_LENGTH = 60;
-
-export function describeValue(value: unknown, maxLength = MAX_LENGTH): string {
-  if (typeof value === 'string') return shortened(JSON.stringify(value), maxLength);
-  return shortened(inspect(value, { depth: 4, breakLength: Infinity, compact: true, maxArrayLength: 8 }), maxLength);
-}
+import { describeValue, isObject, toKey } from '../rendering/short-values.ts';
 
 /** Checkers do not tell null from undefined, and call both `nil`. */
 export function describeOperand(value: unknown): string {
@@ -33,9 +25,6 @@ export interface ValueDifference {
   readonly after: unknown;
 }
 
-/** A key that a program writes as a number. */
-const INDEX = /^(0|[1-9]\d{0,14})$/;
-
 /** The result for each pair of objects that a comparison has met. */
 type Compared<Result> = Map<unknown, Map<unknown, Result>>;
 
@@ -56,12 +45,30 @@ export function changesBetween(
   compared: Compared<ValueDifference[]> = new Map(),
 ): ValueDifference[] {
   if (Object.is(before, after)) return [];
-  const [left, right] = [entriesOf(before), entriesOf(after)];
-  if (left === undefined || right === undefined) return isSameValue(before, after) ? [] : [{ path: [], before, after }];
-  const keys = [...new Set([...left.keys(), ...right.keys()])] as StatePath;
+  const keys = differingKeys(before, after);
+  if (keys === undefined) return isSameValue(before, after) ? [] : [{ path: [], before, after }];
   const changesAt = (key: StatePath[number]): ValueDifference[] =>
-    changesBetween(left.get(key), right.get(key), compared).map((each) => ({ ...each, path: [key, ...each.path] }));
+    changesBetween(partAt(before, key), partAt(after, key), compared).map((each) => ({
+      ...each,
+      path: [key, ...each.path],
+    }));
   return compareOnce(compared, [before, after], [], () => keys.flatMap(changesAt));
+}
+
+/** Returns the keys whose values aren't identical, or undefined unless both values have keys. */
+function differingKeys(one: unknown, other: unknown): StatePath | undefined {
+  if (!isObject(one) || !isObject(other) || one instanceof Set || other instanceof Set) return undefined;
+  const keysOf = (value: object): StatePath => {
+    const differs = (key: StatePath[number]): boolean => partAt(one, key) !== partAt(other, key);
+    if (value instanceof Map || Array.isArray(value)) return [...value.keys()].filter(differs);
+    return Object.keys(value).filter(differs).map(toKey);
+  };
+  return [...new Set([...keysOf(one), ...keysOf(other)])];
+}
+
+function partAt(value: unknown, key: StatePath[number]): unknown {
+  if (value instanceof Map) return value.get(key);
+  return Object.hasOwn(value as object, key) ? (value as Record<string, unknown>)[key] : undefined;
 }
 
 /** Compares plain data by its content. Fast for states that share their unchanged parts. */
@@ -84,8 +91,8 @@ export function isWorthTelling(path: string): boolean {
   return !/timer$/i.test(path);
 }
 
-export function entriesOf(value: unknown): ReadonlyMap<unknown, unknown> | undefined {
+function entriesOf(value: unknown): ReadonlyMap<unknown, unknown> | undefined {
   if (value instanceof Map) return value;
   if (typeof value !== 'object' || value === null || value instanceof Set) return undefined;
-  return new Map(Object.entries(value).map(([key, item]) => [INDEX.test(key) ? Number(key) : key, item]));
+  return new Map(Object.entries(value).map(([key, item]) => [toKey(key), item]));
 }

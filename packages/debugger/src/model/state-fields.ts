@@ -4,7 +4,7 @@
  */
 import type { StatePath } from '@barksim/sim-core/internal';
 import { NodeIds } from './node-ids.ts';
-import type { ReplayedEvent, ReplayedRun } from './replayed-events.ts';
+import type { NodeChange, ReplayedEvent, ReplayedRun } from './replayed-events.ts';
 import { changesBetween, isWorthTelling, type ValueDifference } from './short-texts.ts';
 
 export interface StateField {
@@ -40,6 +40,15 @@ export function ownState(state: unknown): unknown {
   return (state as { readonly exposed?: unknown } | undefined)?.exposed ?? state;
 }
 
+const DIFFERENCES = new WeakMap<NodeChange, readonly ValueDifference[]>();
+
+/** Their paths start at `ownState`. */
+export function differencesOf(change: NodeChange): readonly ValueDifference[] {
+  if (!DIFFERENCES.has(change))
+    DIFFERENCES.set(change, changesBetween(ownState(change.before), ownState(change.after)));
+  return DIFFERENCES.get(change)!;
+}
+
 /** Such as `broker` for `broker2`. */
 export function groupOf(node: string): string {
   return node.replace(/\d+$/, '');
@@ -48,6 +57,8 @@ export function groupOf(node: string): string {
 export class StateFields {
   readonly ids: NodeIds;
   readonly #groups = new Map<string, Group>();
+  /** A value that nodes tell each other does more than measure time. */
+  readonly #messageFields = new Set<unknown>();
 
   constructor(names: readonly string[], { events, firstStates }: Omit<ReplayedRun, 'ending'>) {
     for (const name of names) this.#groups.set(groupOf(name), { states: new Set(), steps: [] });
@@ -60,12 +71,15 @@ export class StateFields {
   }
 
   #add(event: ReplayedEvent): void {
-    for (const { node, hasBooted, before, after } of event.changes) {
+    const { kind, data } = event.header;
+    if (kind === 'message') for (const name of Object.keys(data as object)) this.#messageFields.add(name);
+    for (const change of event.changes) {
+      const { node, hasBooted, after } = change;
       const { states, steps } = this.#groups.get(groupOf(node))!;
       states.add(ownState(after));
       if (hasBooted) continue;
-      const differences = changesBetween(ownState(before), ownState(after));
-      steps.push({ isTimer: event.header.kind === 'timer', differences });
+      const differences = differencesOf(change);
+      steps.push({ isTimer: kind === 'timer', differences });
       this.ids.addEvent(event, differences);
     }
   }
@@ -88,7 +102,9 @@ export class StateFields {
       .filter(({ differences }) => differences.some(isInside))
       .map(({ isTimer, differences }) => ({ isTimer, differences: differences.filter(isInside) }));
     const field = { path, changeCount: steps.length };
-    if (!isWorthTelling(String(path.at(-1))) || measuresTime(steps, all)) return { ...field, kind: 'tick' };
+    const name = String(path.at(-1));
+    if (!isWorthTelling(name) || (!this.#messageFields.has(name) && measuresTime(steps, all)))
+      return { ...field, kind: 'tick' };
     if (steps.length === 0) return { ...field, kind: 'constant' };
     if (growsAtEnd(path, steps) && !this.ids.areIn(path)) return { ...field, kind: 'log' };
     return { ...field, kind: steps.length <= Math.max(RARE.count, RARE.share * all.length) ? 'rare' : 'frequent' };
@@ -110,7 +126,7 @@ function findPaths(values: readonly unknown[], path: StatePath): StatePath[] {
   return keys.flatMap((key) => findPaths([...new Set(records.map((record) => record?.[key]))], [...path, key]));
 }
 
-/** Whether timers keep counting or toggling a field. Unlike a term, it's reset, or counts every timer and no message. */
+/** Whether timers keep counting or toggling a field. Unlike a term, it's reset, or counts all timers. */
 function measuresTime(steps: readonly Step[], all: readonly Step[]): boolean {
   const ticks = steps.filter(({ isTimer }) => isTimer).length;
   const timers = all.filter(({ isTimer }) => isTimer).length;

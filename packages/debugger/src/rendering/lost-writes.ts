@@ -1,15 +1,25 @@
 /** Describes the writes of a state machine or a real server that a power loss has undone. */
 import type { LostWrite } from '@barksim/sim-core';
 import { describeEntryChange } from './file-text.ts';
-import { inOneLine } from './values.ts';
+import { describeValue } from './short-values.ts';
 
-const MAX_WRITES = 3;
-const VALUE_WIDTH = 70;
-
-/** Continues a sentence that starts with the name of the node. */
+/** Continues a sentence that starts with the name of the node. Names every file, and folds the writes to each. */
 export function describeLostWrites(writes: readonly LostWrite[]): string {
-  const more = writes.length > MAX_WRITES ? [`and ${writes.length - MAX_WRITES} more`] : [];
-  return `loses writes that were not synced: ${[...writes.slice(0, MAX_WRITES).map(describeWrite), ...more].join('; ')}`;
+  const folded = new Map<string, LostWrite[]>();
+  for (const write of writes) {
+    const key = 'bytes' in write ? `${write.type} ${write.name}` : describeWrite(write);
+    if (!folded.has(key)) folded.set(key, []);
+    folded.get(key)!.push(write);
+  }
+  return `loses writes that were not synced: ${Array.from(folded.values(), describeAlike).join('; ')}`;
+}
+
+function describeAlike(writes: readonly LostWrite[]): string {
+  const ofData = writes.filter((write) => write.type === 'write');
+  if (ofData.length < 2) return describeWrite(writes.at(-1)!);
+  const bytes = ofData.reduce((sum, write) => sum + write.bytes, 0);
+  const isTorn = ofData.some((write) => write.isTorn);
+  return `${describeWrite({ ...ofData[0]!, bytes, isTorn })} in ${ofData.length} writes`;
 }
 
 function describeWrite(write: LostWrite): string {
@@ -24,7 +34,7 @@ function describeWrite(write: LostWrite): string {
   const { type, name } = write;
   const [before, after] = [write.before, write.after].map((content) => {
     if (type === 'file') return content === null ? undefined : `${content as number} bytes`;
-    return content === undefined ? undefined : inOneLine(content, VALUE_WIDTH);
+    return content === undefined ? undefined : describeValue(content);
   });
   if (before === undefined) return `${type} ${name} is back, with ${after}`;
   if (after === undefined) return `${type} ${name} had ${before}, and is gone`;

@@ -2,19 +2,22 @@
 
 export type PathStep = string | number;
 
-/** Writes keys that are not identifiers in brackets: `replies["c1/7"]`. */
-export function formatPath(path: readonly unknown[]): string {
+/** Writes keys that are not identifiers in brackets: `replies["c1/7"]`. `nameAt` may name such a step. */
+export function formatPath(path: readonly unknown[], nameAt?: (at: number) => string | undefined): string {
   let text = '';
-  for (const step of path) {
+  for (const [at, step] of path.entries()) {
     if (typeof step === 'string' && /^[A-Za-z_$][\w$]*$/.test(step)) text += text === '' ? step : `.${step}`;
-    else text += `[${JSON.stringify(step) ?? String(step)}]`;
+    else text += `[${nameAt?.(at) ?? JSON.stringify(step) ?? String(step)}]`;
   }
   return text === '' ? '(state)' : text;
 }
 
 /** Such as `term, log[3] and 2 more`. */
 export function listPaths(paths: readonly (readonly unknown[])[], max = Infinity): string {
-  const shown = paths.slice(0, max).map(formatPath).join(', ');
+  const shown = paths
+    .slice(0, max)
+    .map((path) => formatPath(path))
+    .join(', ');
   return paths.length > max ? `${shown} and ${paths.length - max} more` : shown;
 }
 

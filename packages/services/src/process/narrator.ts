@@ -28,11 +28,12 @@ export const processNarrator: Narrator<ProcessState, Segment | Datagram> = {
       .join(', '),
 };
 
-/** Shows a datagram that is text, without the middle of a long one. */
+/** Shows a datagram that is text, without the middle of a long one. Cuts at commas, if it has any. */
 function describeDatagram({ type, bytes }: Datagram): string {
   if (!/^[ -~]+$/.test(bytes)) return type;
   const half = MAX_SHOWN_BYTES / 2;
-  return bytes.length <= MAX_SHOWN_BYTES ? bytes : `${bytes.slice(0, half)}…${bytes.slice(-half)}`;
+  if (bytes.length <= MAX_SHOWN_BYTES) return bytes;
+  return `${bytes.slice(0, half).replace(/,[^,]*$/, ',')}…${bytes.slice(-half).replace(/^[^,]*,/, ',')}`;
 }
 
 /** Names the request or response that starts in the segment. */

@@ -1,13 +1,12 @@
 /** Tells one event of a chain: what its node did, what it sent, and what became of that. */
 import type { TraceLine } from '@barksim/sim-core';
-import type { StatePath } from '@barksim/sim-core/internal';
 import type { SentMessage } from '../../model/message-fates.ts';
 import type { Narration } from '../../model/narration.ts';
-import { describeHandling, describeMessage, toldChanges, type PlainSentence } from '../../model/plain-narrator.ts';
+import type { PlainSentence } from '../../model/plain-narrator.ts';
 import type { PlacedSentence } from '../../model/run-event.ts';
 import { listMessages, type RunNodes } from '../../model/run-nodes.ts';
+import { ownState } from '../../model/state-fields.ts';
 import { followedValues, type ChainEvent } from './chain.ts';
-import { overlaps } from '../../model/value-history.ts';
 
 /** Operations that take up to this many lines need no line for their start. */
 const SHORT_OPERATION = 3;
@@ -37,9 +36,10 @@ export function lossesOf({ event, links }: ChainEvent, { fates }: Narration, nod
 export function describeStep(step: ChainEvent, narration: Narration, nodes: RunNodes): StepSentence[] {
   const { index: eventIndex, atMicros, header, accesses, changes } = step.event;
   const all = narration.sentencesIn(eventIndex);
-  // The messages of a process are pieces of streams, and its state is not its own.
+  // The messages of a process are pieces of streams, and its sentences have the changes of its exposed values.
   if (accesses === undefined && all.length > 0) return [...all];
-  const name = (line: TraceLine): string => nodes.nameMessage(line, accesses && describeMessage);
+  const name = (line: TraceLine): string =>
+    nodes.nameMessage(line, accesses && (() => narration.texts.nameMessage(line)));
   const list = (messages: readonly SentMessage[]): string =>
     listMessages(
       messages.map(({ line }) => line),
@@ -63,13 +63,19 @@ export function describeStep(step: ChainEvent, narration: Narration, nodes: RunN
     return [{ ...first, remarks: mask([...sends, ...remarks]) }, ...rest, ...faults];
   }
   const followed = followedValues(step).map(({ path }) => path);
-  const isFollowed = (path: StatePath): number => Number(followed.some((other) => overlaps(path, other)));
   const handlers = header.kind === 'restart' ? changes.filter(({ hasBooted }) => hasBooted) : changes;
-  const plain = handlers.map(({ node, hasBooted, before, after }) => {
-    const differences = accesses === undefined ? [] : toldChanges(before, after);
-    differences.sort((a, b) => isFollowed(b.path) - isFollowed(a.path));
-    const own = delivered.map(({ line }) => line).filter(({ from }) => from === node);
-    const text = describeHandling({ header, node, hasBooted }, differences, own, name);
+  const plain = handlers.map((change) => {
+    const { node, after } = change;
+    const hasOwnState = accesses !== undefined || ownState(after) !== after;
+    // A narrator tells what matters about a client. The rest is its bookkeeping.
+    const isNarratedClient = narration.clients.has(node) && nodes.narratorOf(node).operation !== undefined;
+    const text = narration.texts.describeHandling({
+      change: hasOwnState && !isNarratedClient ? change : { ...change, before: after },
+      header,
+      sent: delivered.map(({ line }) => line).filter(({ from }) => from === node),
+      diskWrites: accesses?.diskWrites,
+      followed,
+    });
     return { eventIndex, atMicros, node, text: mask(text), remarks: mask(remarks) };
   });
   return [...plain, ...faults];

@@ -1,5 +1,6 @@
 /** Shortens bodies and the contents of files to the parts that matter. */
 import type { CrashedFile, RunCall } from '../../model/run-activity.ts';
+import { cutAtBorders } from '../../rendering/short-values.ts';
 import type { CrashEffect } from './facts.ts';
 
 const MAX_FILES = 3;
@@ -70,10 +71,7 @@ function indexOfWord(text: string, word: string): number {
 
 function cutAround(text: string, index: number, width: number): string {
   const start = Math.max(0, Math.min(index - LEAD, text.length - width));
-  // In a stack trace, a part of a line number would name another line.
-  const isInPlace = /\.\w+:\d+$/.test(text.slice(start, start + width));
-  const end = start + width + (isInPlace ? text.slice(start + width).search(/\D|$/) : 0);
-  return `${start > 0 ? '…' : ''}${text.slice(start, end)}${end < text.length ? '…' : ''}`;
+  return cutAtBorders(text, start, start + width);
 }
 
 /** Returns the content of a file before and after a crash, from where they differ. Null stands for a missing file. */

@@ -1,0 +1,212 @@
+/** Words for what a handler has done, and for the state of a node, if no narrator has any. */
+import type { TraceLine } from '@barksim/sim-core';
+import { lookUp, type StatePath } from '@barksim/sim-core/internal';
+import { formatPath } from '../rendering/paths.ts';
+import { describeValue, isObject, isSmall, partsOf, type ValueOptions } from '../rendering/short-values.ts';
+import type { NodeChange } from './replayed-events.ts';
+import { listMessages, type RunNodes } from './run-nodes.ts';
+import { isSameValue, isWorthTelling, type ValueDifference } from './short-texts.ts';
+import { differencesOf, ownState, startsWith, type StateFields } from './state-fields.ts';
+import { overlaps } from './value-history.ts';
+
+const MAX_CHANGES = 4;
+const CHANGES_WIDTH = 120;
+/** Larger numbers are times or ids, whose digits say little. */
+const MAX_READABLE = 1e6;
+const STATE_WIDTH = 180;
+
+export interface Handling {
+  readonly change: NodeChange;
+  /** The event that has led to the change, if it's known. */
+  readonly header: TraceLine | undefined;
+  readonly sent?: readonly TraceLine[];
+  /** As in `Accesses`. */
+  readonly diskWrites?: ReadonlySet<string> | undefined;
+  /** The values that the story is about. Their changes are preferred, even if they happen on every tick. */
+  readonly followed?: readonly StatePath[];
+}
+
+export class StateTexts {
+  readonly #nodes: RunNodes;
+  readonly #fields: StateFields;
+  readonly #mask: ValueOptions['mask'];
+
+  constructor(nodes: RunNodes, fields: StateFields, mask?: ValueOptions['mask']) {
+    this.#nodes = nodes;
+    this.#fields = fields;
+    this.#mask = mask;
+  }
+
+  /** Such as `n1 handles ping from n2: count 0 → 1; writes count to disk; after a sync, sends pong to n2`. */
+  describeHandling({ change, header, sent = [], diskWrites, followed = [] }: Handling): string {
+    const { node, hasBooted } = change;
+    const start = `${node}${hasBooted ? ' restarts' : this.#describeTrigger(header)}`;
+    const changes = this.#listChanges(change, followed, start);
+    const written = [...(diskWrites ?? [])].filter((name) => name.startsWith(`${node} `));
+    const list = (hasWaited: boolean): string =>
+      listMessages(
+        sent.filter(({ i }) => hasWaited === (i !== header?.i)),
+        (line) => this.nameMessage(line, start + changes),
+      );
+    const atOnce = list(false);
+    const later = list(true);
+    const parts = [
+      changes,
+      written.length > 0 && `writes ${written.map((name) => name.split(' ').slice(2).join(' ')).join(', ')} to disk`,
+      atOnce && `${written.length > 0 && later === '' ? 'before a sync, ' : ''}sends ${atOnce}`,
+      later && `after a sync, sends ${later}`,
+    ].filter(Boolean);
+    return parts.length === 0 ? start : `${start}: ${parts.join('; ')}`;
+  }
+
+  nameMessage(line: TraceLine, said = ''): string {
+    // The messages of a node with its own transport are packets, whose fields say nothing.
+    if (this.#nodes.inspectorOf(line.from).isRoutine !== undefined) return this.#nodes.nameMessage(line);
+    return this.#nodes.nameMessage(line, ({ data }) => this.#describe([], data, said));
+  }
+
+  /** Lists the fields that fit: plain values, then logs, then other collections, and last those that never change. */
+  describeState(node: string, state: unknown): string {
+    const texts = partsOf(ownState(state))
+      .flatMap(([name, value]) => {
+        const path = [name as string];
+        const kind = this.#fields.at(node, path)?.kind;
+        if (value === undefined || kind === 'tick') return [];
+        const rank = kind === 'constant' ? 3 : kind === 'log' ? 1 : kind !== undefined && isObject(value) ? 2 : 0;
+        return { rank, text: `${formatPath(path)} is ${this.#describe(path, value)}` };
+      })
+      .sort((a, b) => a.rank - b.rank)
+      .map(({ text }) => text);
+    const shown = texts.filter((_, at) => texts.slice(0, at).join(', ').length < STATE_WIDTH);
+    return [...shown, ...(shown.length < texts.length ? ['…'] : [])].join(', ');
+  }
+
+  /** Leaves out the ids of timers, and the tick fields that aren't followed. */
+  toldDifferences(change: NodeChange, followed: readonly StatePath[] = []): ValueDifference[] {
+    return differencesOf(change)
+      .filter(({ path }) => isWorthTelling(String(path.at(-1))))
+      .filter(({ path }) => this.#fields.at(change.node, path)?.kind !== 'tick' || isAmong(path, followed));
+  }
+
+  /** Returns the changes of a handler, the rarest first. */
+  #changesOf(change: NodeChange, followed: readonly StatePath[]): ValueDifference[] {
+    const told = this.toldDifferences(change, followed);
+    const wholes = new Map<string, ValueDifference>();
+    for (const difference of told) {
+      if (wholes.has(String(difference.path.slice(0, -1)))) continue;
+      const whole = this.#widen(change, difference, told);
+      wholes.set(String(whole.path), whole);
+    }
+    const rankOf = (difference: ValueDifference): number => {
+      const { path, after } = difference;
+      const field = this.#fields.at(change.node, path);
+      const isCleared = after === undefined || (isObject(after) && partsOf(after).length === 0);
+      const isTidying = isCleared && !change.hasBooted && field?.kind !== 'log';
+      if (isTidying || isUnreadable(difference)) return Number.MAX_SAFE_INTEGER;
+      // A word, such as a role or a phase, says more than a number.
+      const isWord = typeof after === 'string' && field?.path.length === path.length;
+      return isWord ? 0 : (field?.changeCount ?? 0);
+    };
+    return [...wholes.values()].sort((a, b) => rankOf(a) - rankOf(b));
+  }
+
+  /** Returns the change of the list or small record that a difference belongs to, if that reads better. */
+  #widen(change: NodeChange, difference: ValueDifference, all: readonly ValueDifference[]): ValueDifference {
+    const field = this.#fields.at(change.node, difference.path);
+    const changeAt = (path: StatePath): ValueDifference => ({
+      path,
+      before: valueAt(change.before, path),
+      after: valueAt(change.after, path),
+    });
+    const hasSeveral = (path: StatePath): boolean =>
+      all.some((other) => other !== difference && startsWith(other.path, path));
+    if (field?.kind === 'log' && hasSeveral(field.path)) return changeAt(field.path);
+    const parent = changeAt(difference.path.slice(0, -1));
+    const { path, before, after } = parent;
+    if (path.length === 0) return difference;
+    const isResized = Array.isArray(before) && Array.isArray(after) && before.length !== after.length;
+    const isRenewed = areSmall(before, after) && hasSeveral(path);
+    const isEmptied = partsOf(after).length === 0 && hasSeveral(path);
+    return isResized || isRenewed || isEmptied ? parent : difference;
+  }
+
+  #listChanges(change: NodeChange, followed: readonly StatePath[], said: string): string {
+    const all = this.#changesOf(change, followed);
+    const readable = all.filter((each) => !isUnreadable(each));
+    const needed = [...all.slice(0, 1), ...readable.filter(({ path }) => isAmong(path, followed))];
+    const texts = new Map<ValueDifference, string>();
+    for (const each of [...new Set([...needed, ...readable])].slice(0, MAX_CHANGES)) {
+      const earlier = [...texts.values()].join(', ');
+      const text = this.#describeChange(each, said + earlier);
+      if (needed.includes(each) || earlier.length + text.length <= CHANGES_WIDTH) texts.set(each, text);
+    }
+    const leftOut = all.length - texts.size;
+    const more = leftOut === 0 ? [] : [`${leftOut} more ${leftOut === 1 ? 'change' : 'changes'}`];
+    return [...all.flatMap((each) => texts.get(each) ?? []), ...more].join(', ');
+  }
+
+  #describeChange(difference: ValueDifference, said: string): string {
+    const { path, before, after } = difference;
+    const name = formatPath(path, (at) => this.#fields.ids.nameOfKey(path.slice(0, at), path[at]));
+    if (before === undefined) return `${name} is ${this.#describe(path, after, said)}`;
+    if (after === undefined) return `${name} is gone (it was ${this.#describe(path, before)})`;
+    if (isUnreadable(difference)) {
+      const growth = Number(after) - Number(before);
+      return `${name} ${growth > 0 ? 'rises' : 'falls'} by ${Math.abs(growth)}`;
+    }
+    if (isObject(before) && isObject(after) && !areSmall(before, after))
+      return `${name} ${this.#describeItems(difference, said)}`;
+    const old = this.#describe(path, before);
+    const now = this.#describe(path, after);
+    // Long strings may differ only in what is left out.
+    return old === now ? `${name} changes` : `${name} ${old} → ${now}`;
+  }
+
+  /** Such as `loses [8 more, "e"] from index 3 and gains "x" at index 3`. */
+  #describeItems({ path, before, after }: ValueDifference, said: string): string {
+    const describe = (verb: string, one: unknown, other: unknown): string[] => {
+      const others = new Map(partsOf(other));
+      const kept = new Set(others.values());
+      // An object that has only moved, as in a queue, is no change.
+      const isKept = (item: unknown): boolean => (other instanceof Set || isObject(item)) && kept.has(item);
+      const own = partsOf(one).filter(([key, item]) => !isKept(item) && !isSameValue(item, others.get(key)));
+      if (own.length === 0) return [];
+      const items = own.map(([, item]) => item);
+      if (!Array.isArray(one))
+        return [`${verb} ${this.#describe(path, one instanceof Set ? items : new Map(own), said)}`];
+      const first = own[0]![0] as number;
+      if (own.length === 1) return [`${verb} ${this.#describe([...path, first], items[0], said)} at index ${first}`];
+      return [`${verb} ${this.#describe(path, items, said)} from index ${first}`];
+    };
+    return [...describe('loses', before, after), ...describe('gains', after, before)].join(' and ') || 'changes';
+  }
+
+  #describe(path: StatePath, value: unknown, said = ''): string {
+    return describeValue(value, { path, ids: this.#fields.ids, said, mask: this.#mask });
+  }
+
+  #describeTrigger(header: TraceLine | undefined): string {
+    if (header === undefined) return '';
+    const { kind, type, from } = header;
+    if (kind === 'message') return ` handles ${this.nameMessage(header)} from ${from}`;
+    if (kind === 'timer') return ` handles its timer ${type}`;
+    return kind === 'restart' ? ' tries to restart' : ' ends a sync';
+  }
+}
+
+/** The paths of `followed` start at the whole state, also for a process. */
+function isAmong(path: StatePath, followed: readonly StatePath[]): boolean {
+  return followed.some((other) => overlaps(path, other) || overlaps(['exposed', ...path], other));
+}
+
+function areSmall(...values: readonly unknown[]): boolean {
+  return values.every((value) => isSmall(partsOf(value)));
+}
+
+function isUnreadable({ before, after }: ValueDifference): boolean {
+  return [before, after].every((value) => typeof value === 'number' && value > MAX_READABLE);
+}
+
+function valueAt(state: unknown, path: StatePath): unknown {
+  return (lookUp(ownState(state), path) as { readonly value?: unknown }).value;
+}

@@ -1,0 +1,109 @@
+/** Shortens values for sentences. Leaves out whole fields, items and words, and closes every bracket. */
+import type { StatePath } from '@barksim/sim-core/internal';
+
+export interface ValueOptions {
+  /** The text may be longer, because it keeps small records whole, and a `key` and a `value`. */
+  readonly width?: number;
+  /** Where the value is in its state or message. */
+  readonly path?: StatePath;
+  readonly ids?: Record<'nameOfValue' | 'nameOfKey', (path: StatePath, id: unknown) => string | undefined>;
+  /** The sentence so far. Long objects in it aren't repeated, except for whole messages. */
+  readonly said?: string;
+  /** Hides credentials, which couldn't be recognized after a cut. */
+  readonly mask?: ((text: string) => string) | undefined;
+}
+
+type Part = readonly [key: unknown, value: unknown];
+
+const WIDTH = 80;
+const MAX_DEPTH = 5;
+const SMALL_SIZE = 5;
+const MAX_REPEATED_LENGTH = 24;
+/** The fields that say what an operation is about. */
+const TELLING_KEYS: readonly unknown[] = ['key', 'value'];
+/** A short string in quotes, or a word, number or place in a file. */
+const TOKEN = /(?<!\w)"[^"]{0,40}"(?!\w)|[\w…-]+(?:[.:][\w-]+)*/g;
+const MAX_TOKEN_LENGTH = 42;
+
+/** Such as `{term: 2, entries: [3 more, put {key: "x", value: 7}]}`. The `type` of an object goes before its fields. */
+export function describeValue(value: unknown, options: ValueOptions = {}, depth = 0): string {
+  const { path = [], ids, said = '', mask } = options;
+  if (typeof value === 'string') return JSON.stringify(cutAtBorders(mask?.(value) ?? value, 0, WIDTH));
+  if (!isObject(value)) return ids?.nameOfValue(path, value) ?? String(value);
+  if (ArrayBuffer.isView(value)) return `${value.byteLength} bytes`;
+  const { type } = value as { readonly type?: unknown };
+  const isTyped = typeof type === 'string';
+  const parts = partsOf(value).filter(([key]) => !isTyped || key !== 'type');
+  const isList = Array.isArray(value) || value instanceof Set;
+  const listed = depth === MAX_DEPTH ? '…' : listParts(parts, isList, options, depth);
+  const isRepeated = path.length > 0 && listed.length > MAX_REPEATED_LENGTH && said.includes(listed);
+  const content = isRepeated ? '…' : listed;
+  if (isTyped) return parts.length === 0 ? type : `${type} {${content}}`;
+  return isList ? `[${content}]` : `{${content}}`;
+}
+
+/** Prefers the last of numbered items, and the plain fields of a record. */
+function listParts(parts: readonly Part[], isList: boolean, options: ValueOptions, depth: number): string {
+  const { width = WIDTH, path = [], ids } = options;
+  const isNumbered = typeof parts[0]?.[0] === 'number';
+  const rankOf = ([key, value]: Part): number => (isObject(value) ? 2 : TELLING_KEYS.includes(key) ? 0 : 1);
+  const preferred = isNumbered ? parts.toReversed() : parts.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const main = preferred.find((part) => isNumbered || isTelling(part, depth)) ?? preferred[0];
+  const isFlat = isSmall(parts);
+  const texts = new Map<Part, string>();
+  let room = width;
+  for (const part of preferred) {
+    const [key, value] = part;
+    const isKept = isFlat || part === main || TELLING_KEYS.includes(key);
+    if (room <= 0 && !isKept) continue;
+    const label = isList ? '' : `${ids?.nameOfKey(path, key) ?? String(key)}: `;
+    // Only the main part is shortened to fit. The others fit, or are left out.
+    const inner = { ...options, width: isKept ? room : width, path: [...path, key as string] };
+    const text = label + describeValue(value, inner, depth + 1);
+    if (isKept || text.length <= room) texts.set(part, text);
+    room -= text.length + 2;
+  }
+  const shown = parts.flatMap((part) => texts.get(part) ?? []);
+  if (shown.length === parts.length) return shown.join(', ');
+  return (isNumbered ? [`${parts.length - shown.length} more`, ...shown] : [...shown, '…']).join(', ');
+}
+
+/** Such a list or record is shown whole. */
+export function isSmall(parts: readonly Part[]): boolean {
+  return parts.length <= SMALL_SIZE && !parts.some(([, value]) => isObject(value));
+}
+
+function isTelling([key, value]: Part, depth: number): boolean {
+  if (TELLING_KEYS.includes(key)) return true;
+  return depth < MAX_DEPTH && partsOf(value).some((part) => isTelling(part, depth + 1));
+}
+
+export function isObject(value: unknown): value is object {
+  return typeof value === 'object' && value !== null;
+}
+
+/** A key that a program writes as a number. */
+const INDEX = /^(0|[1-9]\d{0,14})$/;
+
+export function toKey(name: string): string | number {
+  return INDEX.test(name) ? Number(name) : name;
+}
+
+/** Returns the fields or items of a value. Those of a Set are numbered. */
+export function partsOf(value: unknown): Part[] {
+  if (!isObject(value) || ArrayBuffer.isView(value)) return [];
+  if (value instanceof Map) return [...value];
+  if (Array.isArray(value) || value instanceof Set) return Array.from(value, (item, at) => [at, item]);
+  return Object.entries(value).map(([name, item]) => [toKey(name), item]);
+}
+
+/** Returns a part of a text, widened so that it splits no word, number or short string. `…` marks each cut. */
+export function cutAtBorders(text: string, start: number, end: number): string {
+  if (start === 0 && text.length <= end) return text;
+  const tokens = [...text.slice(0, end + MAX_TOKEN_LENGTH).matchAll(TOKEN)]
+    .filter(([token]) => token.length <= MAX_TOKEN_LENGTH)
+    .map(({ index, 0: token }) => ({ from: index, to: index + token.length }));
+  const first = tokens.find(({ from, to }) => from < start && start < to)?.from ?? start;
+  const last = tokens.find(({ from, to }) => from < end && end < to)?.to ?? end;
+  return `${first > 0 ? '…' : ''}${text.slice(first, last)}${last < text.length ? '…' : ''}`;
+}

@@ -1,0 +1,81 @@
+import { expect, it } from 'vitest';
+import type { ReplayedEvent } from '../src/model/replayed-events.ts';
+import type { RunNodes } from '../src/model/run-nodes.ts';
+import { StateFields } from '../src/model/state-fields.ts';
+import { StateTexts, type Handling } from '../src/model/state-texts.ts';
+import { cutAtBorders, describeValue } from '../src/rendering/short-values.ts';
+
+const NAMES = ['boss', 'n1', 'n2', 'n3'];
+const NODES = {
+  nameMessage: (line: unknown, otherwise: (line: unknown) => string) => otherwise(line),
+  inspectorOf: () => ({}),
+} as unknown as RunNodes;
+
+/** A step without a sender is a timer. */
+type Step = readonly [fields: object, from?: string];
+
+/** Returns what `boss` does in the last step. */
+function tell(first: object, steps: readonly Step[], more: Partial<Handling> = {}): string {
+  let state = first;
+  const events = steps.map(([fields, from], i): ReplayedEvent => {
+    const before = state;
+    state = { ...state, ...fields };
+    const kind = from === undefined ? 'timer' : 'message';
+    const header = { i, atMicros: 0, kind, node: 'boss', type: 'go', data: { type: 'go' }, ...(from && { from }) };
+    const changes = [{ node: 'boss', hasBooted: false, before, after: state }];
+    return { index: i, atMicros: 0, header, lines: [], change: undefined, changes, clocksMicros: [] };
+  });
+  const texts = new StateTexts(NODES, new StateFields(NAMES, { events, firstStates: new Map([['boss', first]]) }));
+  const { header, changes } = events.at(-1)!;
+  return texts.describeHandling({ header, change: changes[0]!, ...more }).replace(/^.*?: /, '');
+}
+
+it('rare changes come first, and a tick field is hidden unless the story follows it', () => {
+  const first = { silence: 0, term: 0, role: 'a' };
+  const steps = [1, 2, 3, 4, 5].map((count): Step => [{ silence: count, term: count }]);
+  steps.push([{ silence: 0, term: 6, role: 'b' }]);
+  expect(tell(first, steps)).toBe('role "a" → "b", term 5 → 6');
+  expect(tell(first, steps, { followed: [['silence']] })).toContain('silence 5 → 0');
+});
+
+it('keys that are always the sender, and lists of members, get names', () => {
+  expect(tell({ offsets: {} }, [[{ offsets: { 2: 1 } }, 'n2']])).toBe('offsets[n2] is 1');
+  expect(tell({ isr: [1, 2, 3] }, [[{ isr: [2, 3] }]])).toBe('isr [n1, n2, n3] → [n2, n3]');
+});
+
+it('a term that equals the sender by chance stays a number, and so does an id of another numbering', () => {
+  const steps = [1, 2, 3].map((term): Step => [{ term }, `n${term}`]);
+  expect(tell({ term: 0 }, steps)).toBe('term 2 → 3');
+  expect(tell({ leader: null }, [[{ leader: 1 }, 'n2']])).toBe('leader null → 1');
+});
+
+it('a truncation and an append are one change, also among exposed values', () => {
+  expect(tell({ exposed: { log: 'abcdefg'.split('') } }, [[{ exposed: { log: 'abcdex'.split('') } }]])).toBe(
+    'log loses ["f", "g"] from index 5 and gains "x" at index 5',
+  );
+});
+
+it.each([
+  [0, 'before'],
+  [1, 'after'],
+])('a message that leaves %i events after a write is sent %s a sync', (i, word) => {
+  const sent = [{ i, atMicros: 0, kind: 'send', to: 'n1', data: { type: 'ack' } }];
+  expect(tell({}, [[{}]], { sent, diskWrites: new Set(['boss cell vote']) })).toBe(
+    `writes vote to disk; ${word} a sync, sends ack to n1`,
+  );
+});
+
+it('a long value loses whole items and fields, but not its key and value', () => {
+  const entry = { epoch: 1, request: { type: 'put', key: 'x', value: 7 } };
+  expect(describeValue([entry, entry, entry], { width: 5 })).toBe('[2 more, {request: put {key: "x", value: 7}, …}]');
+});
+
+it('a cyclic value has an end', () => {
+  const list: unknown[] = [];
+  list.push(list);
+  expect(describeValue(list)).toBe('[[[[[[…]]]]]]');
+});
+
+it('a cut splits no number and no short string', () => {
+  expect(cutAtBorders('{"total":12345,"name":"a b c","more":1}', 11, 25)).toBe('…12345,"name":"a b c"…');
+});
