@@ -3,44 +3,48 @@
  * name for a term or an index is worse than a bare number, so a field in doubt keeps its numbers.
  */
 import type { StatePath } from '@barksim/sim-core/internal';
-import { isObject, partsOf } from '../rendering/short-values.ts';
+import { isList, isObject, partsOf } from '../rendering/short-values.ts';
 import type { ReplayedEvent } from './replayed-events.ts';
-import type { ValueDifference } from './short-texts.ts';
+import { isSameValue, type ValueDifference } from './short-texts.ts';
 
 /** About the values of a field, its items, or its keys. */
 interface Evidence {
   /** In the order of their first appearance. */
   readonly numbers: Set<number>;
-  /** The numbers that equaled the node in a role, such as the sender of a `vote`. Null once a number didn't. */
-  readonly matches: Map<string, Set<number> | null>;
-  /** Its lists of several numbers, such as `1,3`. */
-  readonly lists: Set<string>;
+  /** Whether they always equaled the node in a role, such as the sender of a `vote`. */
+  readonly matches: Map<string, boolean>;
 }
 
-/** The names of the nodes that take part in an event, by their role. */
-type Roles = readonly (readonly [role: string, nodes: readonly (string | undefined)[]])[];
+/** What an event says about the numbers that it writes. */
+interface Context {
+  /** The names of the nodes that take part, by their role. */
+  readonly roles: Readonly<Record<string, readonly (string | undefined)[]>>;
+  readonly type: string | undefined;
+  /** The message's values, except for those whose field is named like a node. */
+  readonly carried: readonly unknown[];
+}
 
 const MAX_DEPTH = 6;
-const MIN_GROUP_SIZE = 2;
 const NO_NODE = -1;
-/** Such a name lowers the evidence that is needed, but is never enough. */
-const NODE_WORD = /(leader|primary|candidate|client|owner|holder|peer|node|sender|source|target|votedFor)(Id)?$/i;
+/** A single number needs such a name, because a term often equals its leader's id throughout a short run. */
+const NODE_WORD =
+  /(leader|primary|backup|candidate|client|owner|holder|author|writer|peer|node|sender|source|target|votedFor)(Id)?$/i;
+/** Collections that usually have an entry for each node. */
+const NODES_WORD = /^(acks|votes|promises|replies|clients|peers|members|followers|replicas)\W/;
 
 export class NodeIds {
   readonly #names: readonly string[];
-  /** The ids of each group, such as `1,2,3`. */
-  readonly #groups: ReadonlySet<string>;
+  /** The ids of each group. */
+  readonly #groups: readonly number[][];
   readonly #evidence = new Map<string, Evidence>();
-  /** Those that have had a number that is no id. */
   readonly #refuted = new Set<string>();
   /** The lists that have all nodes of a group at the start. */
-  readonly #memberships = new Set<Evidence>();
+  readonly #memberships = new Set<string>();
 
   /** Both lists are indexed by node id. */
   constructor(names: readonly string[], groups: readonly string[]) {
     this.#names = names;
-    const members = [...new Set(groups)].map((group) => [...groups.keys()].filter((id) => groups[id] === group));
-    this.#groups = new Set(members.filter(({ length }) => length >= MIN_GROUP_SIZE).map(String));
+    this.#groups = [...new Set(groups)].map((group) => [...groups.keys()].filter((id) => groups[id] === group));
   }
 
   /** Returns the node that the value at `path` of a state or message stands for. Items of Sets have an index too. */
@@ -67,79 +71,68 @@ export class NodeIds {
     const receivers = [...lines, ...(accesses?.awaitingSync ?? [])]
       .filter(({ kind }) => kind === 'send')
       .map(({ to }) => to);
-    const roles: Roles = [
-      [`sender of ${type}`, [from]],
-      [`handler of ${type}`, [node]],
-      [`receiver after ${type}`, receivers],
-    ];
+    const carried = partsOf(data).flatMap(([name, value]) => (NODE_WORD.test(String(name)) ? [] : value));
+    const context = { type, carried, roles: { sender: [from], handler: [node], receiver: receivers } };
     for (const { path, after } of differences.filter((difference) => difference.after !== undefined)) {
-      for (const [at, key] of path.entries()) this.#addNumber(`${slotOf(path.slice(0, at))}{}`, key, roles);
-      this.#addValue(path, after, roles);
+      for (const [at, key] of path.entries()) this.#addNumber(`${slotOf(path.slice(0, at))}{}`, key, context);
+      this.#addValue(path, after, context);
     }
-    if (header.kind === 'message') this.#addValue([], data, roles);
+    if (header.kind === 'message') this.#addValue([], data, context);
   }
 
-  /** The first states have no roles. */
-  #addValue(path: StatePath, value: unknown, roles: Roles | undefined): void {
-    if (!isObject(value)) return this.#addNumber(slotOf(path), value, roles);
+  /** The first states have no context. */
+  #addValue(path: StatePath, value: unknown, context: Context | undefined): void {
+    const slot = slotOf(path);
+    if (!isObject(value)) return this.#addNumber(slot, value, context);
     if (path.length === MAX_DEPTH) return;
     const parts = partsOf(value);
-    if ((Array.isArray(value) || value instanceof Set) && parts.length > 1 && parts.every(([, id]) => this.#isId(id))) {
-      const evidence = this.#evidenceOf(`${slotOf(path)}[]`);
-      const list = String([...value]);
-      evidence.lists.add(list);
-      if (roles === undefined && this.#groups.has(list)) this.#memberships.add(evidence);
-    }
+    const isGroup = (ids: readonly number[]): boolean => isSameValue([...ids.entries()], parts);
+    // A record's values, and items that repeat, are usually counts.
+    if (!isList(value) || new Set(value).size < parts.length) this.#refuted.add(`${slot}[]`);
+    else if (context === undefined && parts.length > 1 && this.#groups.some(isGroup)) this.#memberships.add(slot);
+    // The indexes of a list that grows are only positions.
+    if (isList(value) && parts.length === 0) this.#refuted.add(`${slot}{}`);
     // Such as a leader beside its replicas.
-    const members = parts.find(
-      ([key, part]) => Array.isArray(part) && this.#memberships.has(this.#evidenceOf(`${String(key)}[]`)),
-    );
-    const inner: Roles | undefined =
-      roles && members ? [...roles, ['member', (members[1] as number[]).map((id) => this.#names[id])]] : roles;
+    const [, members] = parts.find(([key]) => this.#memberships.has(key as string)) ?? [];
+    const member = partsOf(members).map(([, id]) => this.#names[id as number]);
+    const inner = context && members ? { ...context, roles: { ...context.roles, member } } : context;
     for (const [key, part] of parts) {
-      this.#addNumber(`${slotOf(path)}{}`, key, roles);
+      this.#addNumber(`${slot}{}`, key, isList(value) ? undefined : context);
       this.#addValue([...path, key as string], part, inner);
     }
   }
 
-  #addNumber(slot: string, value: unknown, roles: Roles = []): void {
+  #addNumber(slot: string, value: unknown, context: Context | undefined): void {
     if (typeof value !== 'number' || value === NO_NODE || this.#refuted.has(slot)) return;
-    const { numbers, matches } = this.#evidenceOf(slot);
+    if (!this.#evidence.has(slot)) this.#evidence.set(slot, { numbers: new Set(), matches: new Map() });
+    const { numbers, matches } = this.#evidence.get(slot)!;
     const name = this.#names[value];
     numbers.add(value);
     if (name === undefined) this.#refuted.add(slot);
-    for (const [role, nodes] of roles) {
-      const known = matches.get(role);
-      if (known === null) continue;
-      // It's easy to be one of several by chance.
-      const isMatch = nodes.includes(name) && (nodes.length === 1 || NODE_WORD.test(slot));
-      matches.set(role, isMatch ? (known ?? new Set<number>()).add(value) : null);
+    if (context === undefined) return;
+    for (const [role, nodes] of Object.entries(context.roles)) {
+      const key = `${role} ${context.type}`;
+      // A number that may be copied from the message equals the sender only by chance.
+      const isEvidence = NODE_WORD.test(slot) || (role === 'sender' && !context.carried.includes(value));
+      if (!nodes.includes(name)) matches.set(key, false);
+      else if (isEvidence && !matches.has(key)) matches.set(key, true);
     }
   }
 
-  #evidenceOf(slot: string): Evidence {
-    if (!this.#evidence.has(slot))
-      this.#evidence.set(slot, { numbers: new Set(), matches: new Map(), lists: new Set() });
-    return this.#evidence.get(slot)!;
-  }
-
-  #isId(value: unknown): boolean {
-    return typeof value === 'number' && this.#names[value] !== undefined;
-  }
-
   #holdsIds(slot: string): boolean {
-    if (this.#refuted.has(slot)) return false;
-    const { numbers, matches, lists } = this.#evidenceOf(slot);
-    const isLike = (membership: Evidence): boolean => [...lists].every((list) => membership.lists.has(list));
-    if (lists.size > 0 && [...this.#memberships].some(isLike)) return true;
-    const matchCount = Math.max(0, ...Array.from(matches.values(), (ids) => ids?.size ?? 0));
-    if (NODE_WORD.test(slot)) return matchCount > 0;
-    // Terms and indexes start low and rise. In a short run, they may equal the ids by chance.
-    const countsUp = [...numbers].every((id, at, all) => (at === 0 ? id <= 1 : id > all[at - 1]!));
-    if (countsUp) return false;
-    if (!slot.endsWith('{}')) return matchCount > 1;
-    const ids = [...numbers].sort((a, b) => a - b);
-    return matchCount >= Math.min(2, ids.length) || (ids[0]! > 1 && this.#groups.has(String(ids)));
+    const evidence = this.#evidence.get(slot);
+    if (evidence === undefined || this.#refuted.has(slot)) return false;
+    const hasRole = [...evidence.matches.values()].includes(true);
+    const areKeys = slot.endsWith('{}');
+    if (!areKeys && !slot.endsWith('[]')) return hasRole && NODE_WORD.test(slot);
+    // Such as `proposedMembers` beside `members`.
+    if ([...this.#memberships].some((name) => slot.toLowerCase().endsWith(`${name.toLowerCase()}[]`))) return true;
+    const numbers = [...evidence.numbers];
+    // Indexes and terms start at 0 or 1, and rise.
+    const countsUp = numbers.every((id, at) => (at === 0 ? id <= 1 : id > numbers[at - 1]!));
+    if (hasRole) return !countsUp || NODES_WORD.test(slot);
+    // Such as a table of clients, whose ids follow those of the servers.
+    return areKeys && this.#groups.some((ids) => ids[0]! > 2 && numbers.every((id) => ids.includes(id)));
   }
 }
 

@@ -24,6 +24,7 @@ const TELLING_KEYS: readonly unknown[] = ['key', 'value'];
 /** A short string in quotes, or a word, number or place in a file. */
 const TOKEN = /(?<!\w)"[^"]{0,40}"(?!\w)|[\w…-]+(?:[.:][\w-]+)*/g;
 const MAX_TOKEN_LENGTH = 42;
+const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
 
 /** Such as `{term: 2, entries: [3 more, put {key: "x", value: 7}]}`. The `type` of an object goes before its fields. */
 export function describeValue(value: unknown, options: ValueOptions = {}, depth = 0): string {
@@ -34,21 +35,30 @@ export function describeValue(value: unknown, options: ValueOptions = {}, depth 
   const { type } = value as { readonly type?: unknown };
   const isTyped = typeof type === 'string';
   const parts = partsOf(value).filter(([key]) => !isTyped || key !== 'type');
-  const isList = Array.isArray(value) || value instanceof Set;
-  const listed = depth === MAX_DEPTH ? '…' : listParts(parts, isList, options, depth);
+  const listed = depth === MAX_DEPTH ? '…' : listParts(parts, isList(value), options, depth);
   const isRepeated = path.length > 0 && listed.length > MAX_REPEATED_LENGTH && said.includes(listed);
   const content = isRepeated ? '…' : listed;
   if (isTyped) return parts.length === 0 ? type : `${type} {${content}}`;
-  return isList ? `[${content}]` : `{${content}}`;
+  return isList(value) ? `[${content}]` : `{${content}}`;
+}
+
+/** Describes JSON as the value that it stands for, and any other text as a string. */
+export function describeText(text: string): string {
+  const short = shortenUuids(text);
+  try {
+    return describeValue(JSON.parse(short));
+  } catch {
+    return describeValue(short);
+  }
 }
 
 /** Prefers the last of numbered items, and the plain fields of a record. */
-function listParts(parts: readonly Part[], isList: boolean, options: ValueOptions, depth: number): string {
+function listParts(parts: readonly Part[], hidesKeys: boolean, options: ValueOptions, depth: number): string {
   const { width = WIDTH, path = [], ids } = options;
   const isNumbered = typeof parts[0]?.[0] === 'number';
   const rankOf = ([key, value]: Part): number => (isObject(value) ? 2 : TELLING_KEYS.includes(key) ? 0 : 1);
   const preferred = isNumbered ? parts.toReversed() : parts.toSorted((a, b) => rankOf(a) - rankOf(b));
-  const main = preferred.find((part) => isNumbered || isTelling(part, depth)) ?? preferred[0];
+  const main = preferred.find((part) => isNumbered || (isObject(part[1]) && isTelling(part, depth))) ?? preferred[0];
   const isFlat = isSmall(parts);
   const texts = new Map<Part, string>();
   let room = width;
@@ -56,7 +66,7 @@ function listParts(parts: readonly Part[], isList: boolean, options: ValueOption
     const [key, value] = part;
     const isKept = isFlat || part === main || TELLING_KEYS.includes(key);
     if (room <= 0 && !isKept) continue;
-    const label = isList ? '' : `${ids?.nameOfKey(path, key) ?? String(key)}: `;
+    const label = hidesKeys ? '' : `${ids?.nameOfKey(path, key) ?? String(key)}: `;
     // Only the main part is shortened to fit. The others fit, or are left out.
     const inner = { ...options, width: isKept ? room : width, path: [...path, key as string] };
     const text = label + describeValue(value, inner, depth + 1);
@@ -82,6 +92,10 @@ export function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
 }
 
+export function isList(value: unknown): value is unknown[] | Set<unknown> {
+  return Array.isArray(value) || value instanceof Set;
+}
+
 /** A key that a program writes as a number. */
 const INDEX = /^(0|[1-9]\d{0,14})$/;
 
@@ -93,8 +107,13 @@ export function toKey(name: string): string | number {
 export function partsOf(value: unknown): Part[] {
   if (!isObject(value) || ArrayBuffer.isView(value)) return [];
   if (value instanceof Map) return [...value];
-  if (Array.isArray(value) || value instanceof Set) return Array.from(value, (item, at) => [at, item]);
+  if (isList(value)) return Array.from(value, (item, at) => [at, item]);
   return Object.entries(value).map(([name, item]) => [toKey(name), item]);
+}
+
+/** Keeps both ends, because UUIDs of version 7 start with the time. */
+export function shortenUuids(text: string): string {
+  return text.replaceAll(UUID, (id) => `${id.slice(0, 8)}…${id.slice(-4)}`);
 }
 
 /** Returns a part of a text, widened so that it splits no word, number or short string. `…` marks each cut. */
