@@ -9,8 +9,9 @@ export interface CallSentence extends SentenceWithGist {
   readonly call: string;
 }
 
-export function describeCall({ id: call, replies, node, target, title, arrival, end }: RunCall): CallSentence[] {
-  if (replies !== 'status') return [];
+export function describeCall(request: RunCall): CallSentence[] {
+  const { id: call, replies, node, target, title, arrival, end, isPushed } = request;
+  if (replies !== 'status' || isPushed === true) return [];
   const sentences: CallSentence[] = [];
   if (arrival !== undefined) {
     const text = `${target} receives ${title} from ${node}`;

@@ -10,6 +10,7 @@ import { showProtobuf } from './protobuf.ts';
 
 /** The name of an operation must be within this part of the body. */
 const MAX_OPERATION_BYTES = 2_000;
+const EMPTY_LINE = /(?:\r\n|\r(?!\n)|\n){2}/;
 
 /** A request or a response, as far as it has been seen. */
 class Message {
@@ -39,6 +40,11 @@ class Message {
   }
 }
 
+function isPlainEventStream(head: string): boolean {
+  const isCompressed = readHeader(head, 'content-encoding') !== undefined;
+  return !isCompressed && /^text\/event-stream/i.test(readHeader(head, 'content-type') ?? '');
+}
+
 /** Emits the events of its call. */
 export class Exchange implements Call, HttpState {
   /** Such as `POST /orders`. */
@@ -54,6 +60,8 @@ export class Exchange implements Call, HttpState {
   #pieces = 0;
   #lastRead = -1;
   #hasEnded = false;
+  /** The incomplete event of a `text/event-stream`. Undefined if the response isn't read as one. */
+  #partialEvent: string | undefined = undefined;
   #kind: string | undefined = undefined;
   /** Such as `mutation addPayment`. */
   #operation: string | undefined = undefined;
@@ -119,6 +127,7 @@ export class Exchange implements Call, HttpState {
     this.status = Number.parseInt(statusText, 10);
     this.#statusText = statusText;
     this.#response = new Message(head, this.#connection.options);
+    if (this.#connection.options.keepsBodies === true && isPlainEventStream(head)) this.#partialEvent = '';
     this.#connection.emit({ type: 'reply-head', call: this });
   }
 
@@ -128,6 +137,12 @@ export class Exchange implements Call, HttpState {
     this.#lastRead = read;
     this.#response!.add(bytes);
     this.#connection.emit({ type: 'reply-body', call: this, bytes });
+    if (this.#partialEvent === undefined) return;
+    const events = (this.#partialEvent + bytes).split(EMPTY_LINE);
+    this.#partialEvent = events.pop();
+    // Clients ignore a block without data, such as a heartbeat comment.
+    for (const event of events.filter((block) => /^data\b/m.test(block)))
+      this.#connection.emit({ type: 'push', describe: () => shownBytes(event).trim() });
   }
 
   /** Adds header lines after the body, such as the status of gRPC. */

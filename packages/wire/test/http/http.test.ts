@@ -25,6 +25,13 @@ it.each([1, 3, 1_000])('finds the ends of responses that arrive in pieces of %i 
   expect(seen.at(-1)).toBe('end');
 });
 
+it.each([1, 1_000])('each complete event of a stream is a push, in pieces of %i bytes', (pieceBytes) => {
+  const head = 'HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\n\r\n';
+  const body = 'id: 1\r\ndata: a\r\n\r\n: ping\n\ndata: b\n\ndata: c\n';
+  const lines = linesOf([GET, ['server', head + body]], { pieceBytes });
+  expect(lines.slice(1)).toEqual(['push id: 1\r\ndata: a', 'push data: b']);
+});
+
 it('has one call with the request and the response', () => {
   const events = eventsOf([
     ['client', 'POST /orders HTTP/1.1\r\n'],
