@@ -12,6 +12,7 @@ it.each<[object, string]>([
   [{ type: 'removal', first: 2, last: 3 }, 'the removal of records 2 to 3 of log a'],
   [{ type: 'cell', before: 2, after: 1 }, 'cell a had 2, and now has 1'],
   [{ type: 'cell', before: 2 }, 'cell a had 2, and is gone'],
+  [{ type: 'cell', before: { b: 1, c: [2] }, after: { b: 1, c: [3] } }, 'cell a.c[0] had 2, and now has 3'],
   [{ type: 'file', before: null, after: 4 }, 'file a is back, with 4 bytes'],
   [{ type: 'file', before: 4, after: 4 }, 'a change of file a'],
 ])('the lost write %j is "%s"', (write, text) => {

@@ -3,7 +3,7 @@ import type { ReplayedEvent } from '../src/model/replayed-events.ts';
 import type { RunNodes } from '../src/model/run-nodes.ts';
 import { StateFields } from '../src/model/state-fields.ts';
 import { StateTexts, type Handling } from '../src/model/state-texts.ts';
-import { cutAtBorders, describeValue } from '../src/rendering/short-values.ts';
+import { cutAtBorders, describeText, describeValue } from '../src/rendering/short-values.ts';
 
 const NAMES = ['boss', 'n1', 'n2', 'n3'];
 const NODES = {
@@ -46,7 +46,25 @@ it('keys that are always the sender, and lists of members, get names', () => {
 it('a term that equals the sender by chance stays a number, and so does an id of another numbering', () => {
   const steps = [1, 2, 3].map((term): Step => [{ term }, `n${term}`]);
   expect(tell({ term: 0 }, steps)).toBe('term 2 → 3');
+  expect(tell({}, steps.toReversed())).toBe('term 2 → 1');
   expect(tell({ leader: null }, [[{ leader: 1 }, 'n2']])).toBe('leader null → 1');
+});
+
+it('a change inside an item shows the part that differs', () => {
+  const open = { phase: 'commit', waits: [] };
+  const closed = { phase: 'abort', waits: [], isDone: true };
+  expect(tell({ jobs: {} }, [[{ jobs: { 1: open } }], [{ jobs: { 1: closed } }]])).toContain(
+    'jobs[1].phase "commit" → "abort"',
+  );
+});
+
+it('strings that only move up in a list are no change', () => {
+  expect(tell({ members: ['a', 'b', 'c'] }, [[{ members: ['a', 'c'] }]])).toBe('members loses "b"');
+});
+
+it('a JSON datagram reads like a message, with short UUIDs', () => {
+  const data = '{"type":"store","id":"12345678-0000-4000-8000-00000000abcd"}';
+  expect(describeText(data)).toBe('store {id: "12345678…abcd"}');
 });
 
 it('a truncation and an append are one change, also among exposed values', () => {

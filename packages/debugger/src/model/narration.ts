@@ -166,14 +166,14 @@ export class Narration {
 
   #tellExposed(event: ReplayedEvent, change: NodeChange): PlainSentence[] {
     const { node } = change;
-    const before = this.#exposed.get(node);
-    if (before === undefined || differencesOf(change).length === 0) return [];
-    const after = { ...before, ...(ownState(change.after) as object) };
+    const known = this.#exposed.get(node);
+    if (known === undefined || differencesOf(change).length === 0) return [];
+    const after = { ...known, ...(ownState(change.after) as object) };
+    const header = this.#findTrigger(event, node);
+    // A value that is first exposed at boot hasn't changed.
+    const before = header === undefined ? { ...after, ...known } : known;
     this.#exposed.set(node, after);
-    return this.#tellHandling({
-      change: { node, hasBooted: false, before, after },
-      header: this.#findTrigger(event, node),
-    });
+    return this.#tellHandling({ change: { node, hasBooted: false, before, after }, header });
   }
 
   /** Returns the message or timer that a process is working on, also after it has waited for its disk. */

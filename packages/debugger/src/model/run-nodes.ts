@@ -14,6 +14,7 @@ import {
   type TraceLine,
   type Typed,
 } from '@barksim/sim-core';
+import { describeText } from '../rendering/short-values.ts';
 
 export class RunNodes {
   /** Indexed by node. */
@@ -57,7 +58,10 @@ export class RunNodes {
   /** Names the message of a `send` or `message` line, such as `vote request of term 2`. Prefers the sender's words. */
   nameMessage(line: TraceLine, otherwise = ({ type }: TraceLine): string => type!): string {
     const { from, node, data } = line;
-    return this.narratorOf(from).message?.(data) ?? this.narratorOf(node).message?.(data) ?? otherwise(line);
+    const name = this.narratorOf(from).message?.(data) ?? this.narratorOf(node).message?.(data) ?? otherwise(line);
+    // Unlike a segment of a stream, a datagram is a whole message.
+    const text = line.type === 'udp' && name === line.type && this.inspectorOf(from).contentOf?.(data as Typed);
+    return typeof text === 'string' && /^[\s -~]+$/.test(text) ? describeText(text) : name;
   }
 
   /** Lists the messages that a node sent among the lines, such as `vote to n1, n2; entry 3 to n1`. May be empty. */

@@ -2,7 +2,7 @@
 import type { TraceLine } from '@barksim/sim-core';
 import { lookUp, type StatePath } from '@barksim/sim-core/internal';
 import { formatPath } from '../rendering/paths.ts';
-import { describeValue, isObject, isSmall, partsOf, type ValueOptions } from '../rendering/short-values.ts';
+import { describeValue, isList, isObject, isSmall, partsOf, shortenUuids } from '../rendering/short-values.ts';
 import type { NodeChange } from './replayed-events.ts';
 import { listMessages, type RunNodes } from './run-nodes.ts';
 import { isSameValue, isWorthTelling, type ValueDifference } from './short-texts.ts';
@@ -29,9 +29,9 @@ export interface Handling {
 export class StateTexts {
   readonly #nodes: RunNodes;
   readonly #fields: StateFields;
-  readonly #mask: ValueOptions['mask'];
+  readonly #mask: (text: string) => string;
 
-  constructor(nodes: RunNodes, fields: StateFields, mask?: ValueOptions['mask']) {
+  constructor(nodes: RunNodes, fields: StateFields, mask = (text: string) => text) {
     this.#nodes = nodes;
     this.#fields = fields;
     this.#mask = mask;
@@ -120,14 +120,20 @@ export class StateTexts {
     });
     const hasSeveral = (path: StatePath): boolean =>
       all.some((other) => other !== difference && startsWith(other.path, path));
-    if (field?.kind === 'log' && hasSeveral(field.path)) return changeAt(field.path);
+    if (field?.kind === 'log') {
+      const log = changeAt(field.path);
+      const inner = all.flatMap(({ path }) => (startsWith(path, log.path) ? [path.slice(log.path.length)] : []));
+      // A change inside a single item, or inside a record's items, would get lost among their other fields.
+      const isEdited = !Array.isArray(log.after) && inner.some(({ length }) => length > 1);
+      if (!isEdited && new Set(inner.map(([key]) => key)).size > 1) return log;
+    }
     const parent = changeAt(difference.path.slice(0, -1));
     const { path, before, after } = parent;
     if (path.length === 0) return difference;
     const isResized = Array.isArray(before) && Array.isArray(after) && before.length !== after.length;
     const isRenewed = areSmall(before, after) && hasSeveral(path);
     const isEmptied = partsOf(after).length === 0 && hasSeveral(path);
-    return isResized || isRenewed || isEmptied ? parent : difference;
+    return isResized || isRenewed || isEmptied || isShifted(parent) ? parent : difference;
   }
 
   #listChanges(change: NodeChange, followed: readonly StatePath[], said: string): string {
@@ -154,6 +160,10 @@ export class StateTexts {
       const growth = Number(after) - Number(before);
       return `${name} ${growth > 0 ? 'rises' : 'falls'} by ${Math.abs(growth)}`;
     }
+    if (isShifted(difference)) {
+      const asSets = { path, before: new Set(before as string[]), after: new Set(after as string[]) };
+      return `${name} ${this.#describeItems(asSets, said)}`;
+    }
     if (isObject(before) && isObject(after) && !areSmall(before, after))
       return `${name} ${this.#describeItems(difference, said)}`;
     const old = this.#describe(path, before);
@@ -172,17 +182,18 @@ export class StateTexts {
       const own = partsOf(one).filter(([key, item]) => !isKept(item) && !isSameValue(item, others.get(key)));
       if (own.length === 0) return [];
       const items = own.map(([, item]) => item);
-      if (!Array.isArray(one))
-        return [`${verb} ${this.#describe(path, one instanceof Set ? items : new Map(own), said)}`];
+      if (!isList(one)) return [`${verb} ${this.#describe(path, new Map(own), said)}`];
       const first = own[0]![0] as number;
-      if (own.length === 1) return [`${verb} ${this.#describe([...path, first], items[0], said)} at index ${first}`];
-      return [`${verb} ${this.#describe(path, items, said)} from index ${first}`];
+      const isSingle = own.length === 1;
+      const text = isSingle ? this.#describe([...path, first], items[0], said) : this.#describe(path, items, said);
+      return [`${verb} ${text}${one instanceof Set ? '' : ` ${isSingle ? 'at' : 'from'} index ${first}`}`];
     };
     return [...describe('loses', before, after), ...describe('gains', after, before)].join(' and ') || 'changes';
   }
 
   #describe(path: StatePath, value: unknown, said = ''): string {
-    return describeValue(value, { path, ids: this.#fields.ids, said, mask: this.#mask });
+    const mask = (text: string): string => shortenUuids(this.#mask(text));
+    return describeValue(value, { path, ids: this.#fields.ids, said, mask });
   }
 
   #describeTrigger(header: TraceLine | undefined): string {
@@ -197,6 +208,17 @@ export class StateTexts {
 /** The paths of `followed` start at the whole state, also for a process. */
 function isAmong(path: StatePath, followed: readonly StatePath[]): boolean {
   return followed.some((other) => overlaps(path, other) || overlaps(['exposed', ...path], other));
+}
+
+/** Whether a list of distinct strings has gained or lost some, so that others have moved. */
+function isShifted({ before, after }: ValueDifference): boolean {
+  if (!areDistinctStrings(before) || !areDistinctStrings(after)) return false;
+  const hasSameItems = isSameValue(before.toSorted(), after.toSorted());
+  return !hasSameItems && after.some((item, at) => item !== before[at] && before.includes(item));
+}
+
+function areDistinctStrings(list: unknown): list is string[] {
+  return Array.isArray(list) && list.every((item) => typeof item === 'string') && new Set(list).size === list.length;
 }
 
 function areSmall(...values: readonly unknown[]): boolean {

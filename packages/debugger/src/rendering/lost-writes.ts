@@ -1,7 +1,11 @@
 /** Describes the writes of a state machine or a real server that a power loss has undone. */
 import type { LostWrite } from '@barksim/sim-core';
+import { changesBetween } from '../model/short-texts.ts';
 import { describeEntryChange } from './file-text.ts';
+import { formatPath } from './paths.ts';
 import { describeValue } from './short-values.ts';
+
+const MAX_PARTS = 3;
 
 /** Continues a sentence that starts with the name of the node. Names every file, and folds the writes to each. */
 export function describeLostWrites(writes: readonly LostWrite[]): string {
@@ -32,11 +36,21 @@ function describeWrite(write: LostWrite): string {
     return `${type === 'removal' ? 'the removal of ' : ''}${records} of log ${name}`;
   }
   const { type, name } = write;
-  const [before, after] = [write.before, write.after].map((content) => {
+  const describe = (content: unknown): string | undefined => {
     if (type === 'file') return content === null ? undefined : `${content as number} bytes`;
     return content === undefined ? undefined : describeValue(content);
+  };
+  const parts = changesBetween(write.before, write.after);
+  if (parts.length === 0) return `a change of ${type} ${name}`;
+  const texts = parts.slice(0, MAX_PARTS).map(({ path, before, after }) => {
+    const subject = path.length === 0 ? name : formatPath([name, ...path]);
+    return `${type} ${describeUndoing(subject, describe(before), describe(after))}`;
   });
-  if (before === undefined) return `${type} ${name} is back, with ${after}`;
-  if (after === undefined) return `${type} ${name} had ${before}, and is gone`;
-  return before === after ? `a change of ${type} ${name}` : `${type} ${name} had ${before}, and now has ${after}`;
+  if (parts.length > MAX_PARTS) texts.push(`${parts.length - MAX_PARTS} more in ${type} ${name}`);
+  return texts.join('; ');
+}
+
+function describeUndoing(subject: string, before: string | undefined, after: string | undefined): string {
+  if (before === undefined) return `${subject} is back, with ${after}`;
+  return `${subject} had ${before}, and ${after === undefined ? 'is gone' : `now has ${after}`}`;
 }

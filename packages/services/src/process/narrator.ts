@@ -4,7 +4,6 @@ import type { Datagram, ProcessState, Segment } from '@barksim/processes';
 import { STREAM_PIECES, type Narrator, type SentenceWithGist } from '@barksim/sim-core';
 import { namePacket } from '@barksim/wire';
 
-const MAX_SHOWN_BYTES = 140;
 /** Bytes without control characters that end with the first bytes of a character. */
 const ENDS_INSIDE_CHARACTER = /^[\t\n\r -~\x80-\xF4]*(?:[\xC2-\xF4]|[\xE0-\xF4][\x80-\xBF]|[\xF0-\xF4][\x80-\xBF]{2})$/;
 
@@ -12,7 +11,7 @@ export const processNarrator: Narrator<ProcessState, Segment | Datagram> = {
   event: ({ node, hasBooted }): SentenceWithGist[] =>
     hasBooted ? [{ text: `${node} restarts`, importance: 3, gist: { kind: 'restart' } }] : [],
   message(sent) {
-    if (sent.type === 'udp') return describeDatagram(sent);
+    if (sent.type === 'udp') return sent.type;
     return nameSegment(sent) ?? (sent.type === 'syn' ? 'connection request' : sent.type);
   },
   isRoutine: (sent) => sent.type === 'udp' || (sent.type !== 'syn' && nameSegment(sent) === undefined),
@@ -27,14 +26,6 @@ export const processNarrator: Narrator<ProcessState, Segment | Datagram> = {
       .map(([name, value]) => `${name} is ${inspect(value, { depth: 5, breakLength: Infinity, compact: true })}`)
       .join(', '),
 };
-
-/** Shows a datagram that is text, without the middle of a long one. Cuts at commas, if it has any. */
-function describeDatagram({ type, bytes }: Datagram): string {
-  if (!/^[ -~]+$/.test(bytes)) return type;
-  const half = MAX_SHOWN_BYTES / 2;
-  if (bytes.length <= MAX_SHOWN_BYTES) return bytes;
-  return `${bytes.slice(0, half).replace(/,[^,]*$/, ',')}…${bytes.slice(-half).replace(/^[^,]*,/, ',')}`;
-}
 
 /** Names the request or response that starts in the segment. */
 function nameSegment(segment: Segment): string | undefined {

@@ -25,6 +25,10 @@ export function withCallNames(run: RunOverview): RunOverview {
       tell(start.eventIndex, node, `${node}: ${title}`);
       continue;
     }
+    if (call.isPushed === true) {
+      tell(start.eventIndex, node, `${node} ${title} from ${target}`);
+      continue;
+    }
     // The title of such a call is raw bytes, and the next bytes need not be its reply.
     const namesArrows = !isProtocol || call.replies !== 'unknown';
     tell(start.eventIndex, node, `${node} sends to ${target}: ${title}`);
@@ -58,10 +62,10 @@ export function withCallNames(run: RunOverview): RunOverview {
 }
 
 /**
- * Keeps the name that a narrator has given to a datagram. Without one, `name` is its text, which may be cut. An object
- * of JSON is then named by its first string that is not the name of a node, such as `request-vote`.
+ * Keeps the name that a narrator has given to a datagram. Without one, `name` shows its content. A JSON object is then
+ * named by its type, or by its first string that is not the name of a node, such as `request-vote`.
  */
 function nameDatagram(name: string, nodeNames: readonly string[]): string {
-  const strings = name.startsWith('{') ? [...name.matchAll(/":\s*"([^"]+)"/g)].map(([, text]) => text!) : [];
-  return strings.find((text) => !nodeNames.includes(text)) ?? name;
+  const strings = name.startsWith('{') ? [...name.matchAll(/:\s*"([^"]+)"/g)].map(([, text]) => text!) : [];
+  return strings.find((text) => !nodeNames.includes(text)) ?? name.replace(/^(\S+) \{.*/, '$1');
 }
