@@ -323,7 +323,7 @@ function lastReturned(history: History, witness: readonly Pick<Operation, 'id' |
 
 /**
  * Returns the event in which a wrong answer arrived, and as its evidence the last answer before the request. A stale
- * read contradicts that answer.
+ * read contradicts that answer. The page marks the operations of the `witness`.
  *
  * @example
  * import { contradictionOf, type Reporter, type WorldView } from 'barksim/protocols';
@@ -349,6 +349,7 @@ export function contradictionOf(
   return {
     at: { eventIndex: record.returnedEventIndex, atMicros: record.returnedAtMicros },
     ...(earlier === undefined ? {} : { evidence: earlier.returnedEventIndex }),
+    about: witness.map(({ id }) => ({ type: 'operation', id })),
   };
 }
 

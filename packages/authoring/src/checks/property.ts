@@ -86,6 +86,8 @@ export interface Finding {
   readonly at?: EventPosition;
   /** Index of the other event of a conflict. */
   readonly evidence?: number;
+  /** The things that the violation is about, such as operations. */
+  readonly about?: Deadline['about'];
   /** The check gave up, for the reason in `seen`. */
   readonly isUndecided?: true;
 }

@@ -73,7 +73,13 @@ export interface EntryFact {
   readonly node?: string;
 }
 
-export type EngineFact = CallFaultFact | LostWritesFact | PlacedNote | ProgramEndFact;
+/** A fact of a violation: this operation of the history is part of the conflict. */
+export interface OperationFact {
+  readonly type: 'operation';
+  readonly id: number | string;
+}
+
+export type EngineFact = CallFaultFact | LostWritesFact | OperationFact | PlacedNote | ProgramEndFact;
 
 /** Returns such as `saved (src/shop.ts:12)`, or only the text if no place is known. */
 export function textAt(text: string, place: SourcePlace | undefined): string {

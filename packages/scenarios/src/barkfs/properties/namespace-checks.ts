@@ -113,6 +113,7 @@ function searchOrder({ view, options, state, report }: ObserverContext, operatio
     'a sequential order of the operations explains all results, and the entries of the master afterwards',
     `no order does, starting from the entries ${before}: ${witness.map((operation) => describeOperation(operation, view)).join('; ')}`,
     [...options.masters, ...clients],
+    { about: witness.flatMap(({ id, client }) => (typeof client === 'number' ? { type: 'operation', id } : [])) },
   );
 }
 
