@@ -14,7 +14,7 @@ code { background: #f0f2f5; border-radius: 3px; padding: 0 4px; }
 svg { display: block; font: 12px ui-monospace, monospace; }
 .lane.even { fill: #fafbfc; } .lane.odd { fill: #f2f4f7; }
 .name { font: 600 13px system-ui, sans-serif; fill: var(--ink); }
-.tick { fill: var(--soft); font-size: 11px; text-anchor: middle; }
+.tick { fill: var(--soft); font-size: 11px; }
 .bar { cursor: default; outline: none; } .bar rect { stroke-width: 1.2; }
 .bar.ordered rect, .key.ordered { fill: var(--ordered); background: var(--ordered); stroke: var(--ordered-line); border-color: var(--ordered-line); }
 .bar.blocked rect, .key.blocked { fill: var(--blocked); background: var(--blocked); stroke: var(--blocked-line); border-color: var(--blocked-line); stroke-width: 2.4; }

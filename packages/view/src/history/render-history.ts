@@ -1,16 +1,18 @@
 /**
- * Renders a checked history as one self-contained HTML page. The chart is an SVG with a lane per client. The distance
- * between two events is constant, whatever their times are. A printed page shows the chart in strips.
+ * Renders a checked history as one self-contained HTML page. The chart is an SVG with a lane per client. A printed
+ * page shows the chart in strips.
  */
 import type { ChartBar, CheckReport, HistoryChart, ModelRow } from '@barksim/checkers/internal';
 import { escapeMarkup, shortened } from '@barksim/debugger';
+import { inRows, layOutAxis } from '../bar-layout.ts';
 import { PAGE_SCRIPT, PAGE_STYLE } from './page-assets.ts';
 
 const LANE_HEIGHT = 46;
 const ROW_HEIGHT = 24;
 const NAME_WIDTH = 110;
 const TOP = 34;
-const STEP_WIDTH = 34;
+const MAX_LABEL_LENGTH = 40;
+const LABEL_PADDING = 34;
 const LETTER_WIDTH = 7.3;
 const STRIP_WIDTH = 1300;
 const MAX_STATES = 12;
@@ -74,41 +76,32 @@ function modelTable(models: readonly ModelRow[]): string {
   return `<section><h2>Models</h2><table><thead><tr><th>model</th><th>holds</th><th>why</th></tr></thead><tbody>${rows.join('')}</tbody></table></section>`;
 }
 
-/** Operations of a client overlap if one of them never returned. They are drawn in separate rows. */
-interface PlacedBar {
-  readonly bar: ChartBar;
-  readonly row: number;
-}
-
 function drawChart(chart: HistoryChart): string {
   const bars = chart.lanes.flatMap((lane) => lane.bars);
-  const moments = [...new Set(bars.flatMap(({ from, to }) => (to === Infinity ? [from] : [from, to])))].sort(
-    (left, right) => left - right,
+  const { positions, ticks, width } = layOutAxis(
+    bars,
+    (bar) => Math.min(labelOf(bar).length, MAX_LABEL_LENGTH) * LETTER_WIDTH + LABEL_PADDING,
   );
-  const column = new Map(moments.map((moment, place) => [moment, place]));
-  const step = stepWidth(bars, column);
-  const xOf = (moment: number): number =>
-    step / 2 + (moment === Infinity ? moments.length : column.get(moment)!) * step;
-  const width = Math.ceil((moments.length + 1) * step);
+  const xOf = (moment: number): number => positions.get(moment)!;
   const names: string[] = [];
   const parts: string[] = [];
   let y = TOP;
   for (const [number, lane] of chart.lanes.entries()) {
-    const { placed, rows } = inRows(lane.bars);
-    const height = LANE_HEIGHT + (rows - 1) * ROW_HEIGHT;
+    const rows = inRows(lane.bars);
+    const height = LANE_HEIGHT + Math.max(0, rows.length - 1) * ROW_HEIGHT;
     const stripe = number % 2 === 0 ? 'even' : 'odd';
     names.push(
       `<rect class="lane ${stripe}" x="0" y="${y}" width="${NAME_WIDTH}" height="${height}"/><text class="name" x="8" y="${y + 27}">${escapeMarkup(lane.name)}</text>`,
     );
     parts.push(`<rect class="lane ${stripe}" x="0" y="${y}" width="${width}" height="${height}"/>`);
-    for (const { bar, row } of placed)
-      parts.push(drawBar(bar, xOf(bar.from), xOf(bar.to), y + 11 + row * ROW_HEIGHT, chart.statesMet));
+    for (const [row, members] of rows.entries())
+      for (const bar of members)
+        parts.push(drawBar(bar, xOf(bar.from), xOf(bar.to), y + 11 + row * ROW_HEIGHT, chart.statesMet));
     y += height;
   }
   for (const bar of bars)
     if (bar.role === 'blocked')
       parts.push(`<line class="end" x1="${xOf(bar.to)}" y1="${TOP - 12}" x2="${xOf(bar.to)}" y2="${y}"/>`);
-  const ticks = moments.filter((_, place) => place % Math.max(1, Math.ceil(60 / step)) === 0);
   const axis = ticks.map((moment) => `<text class="tick" x="${xOf(moment)}" y="20">${moment}</text>`).join('');
   const height = y + 6;
   const nameBoard = `<svg class="names" width="${NAME_WIDTH}" height="${height}"><g id="names">${names.join('')}</g></svg>`;
@@ -127,28 +120,8 @@ function strips(width: number, height: number): string {
   return pieces.join('');
 }
 
-/** The distance between two events. Most labels then fit into their bars. */
-function stepWidth(bars: readonly ChartBar[], column: ReadonlyMap<number, number>): number {
-  const needed = bars
-    .filter(({ to }) => to !== Infinity)
-    .map(
-      ({ label, from, to }) =>
-        (Math.min(label.length, 24) * LETTER_WIDTH + 34) / Math.max(1, column.get(to)! - column.get(from)!),
-    );
-  needed.sort((left, right) => left - right);
-  const wanted = needed[Math.floor(needed.length * 0.6)] ?? STEP_WIDTH;
-  return Math.min(Math.max(STEP_WIDTH, wanted), 120, Math.max(STEP_WIDTH, 24_000 / Math.max(1, column.size)));
-}
-
-function inRows(bars: readonly ChartBar[]): { placed: PlacedBar[]; rows: number } {
-  const ends: number[] = [];
-  const placed = bars.map((bar): PlacedBar => {
-    let row = ends.findIndex((end) => end < bar.from);
-    if (row < 0) row = ends.length;
-    ends[row] = bar.to;
-    return { bar, row };
-  });
-  return { placed, rows: Math.max(1, ends.length) };
+function labelOf({ place, label }: ChartBar): string {
+  return place === undefined ? label : `${place}. ${label}`;
 }
 
 function drawBar(bar: ChartBar, x: number, end: number, y: number, statesMet: readonly string[]): string {
@@ -163,9 +136,8 @@ function drawBar(bar: ChartBar, x: number, end: number, y: number, statesMet: re
       ? ''
       : `: while it ran, the state could only be ${statesMet.slice(0, MAX_STATES).join(' or ')}`;
   const why = bar.role === 'blocked' ? `\nno place in any legal order${met}` : '';
-  const label = `${bar.place === undefined ? '' : `${bar.place}. `}${bar.label}`;
   const room = Math.max(1, Math.floor((width - 8) / LETTER_WIDTH));
-  const text = shortened(label, room);
+  const text = shortened(labelOf(bar), room);
   const classes = ['bar', bar.role, bar.isWitness ? 'witness' : '', isOpen ? 'pending' : '']
     .filter((name) => name !== '')
     .join(' ');
