@@ -312,7 +312,7 @@ const browserModules: Plugin = {
 const styles: Plugin = {
   name: 'styles',
   buildStart() {
-    const sheets = ['page.css', 'service/service.css', 'logs/logs.css', 'holdings/holdings.css'];
+    const sheets = ['page.css', 'service/service.css', 'grids/grids.css'];
     const source = sheets.map((sheet) => fs.readFileSync(fileAt(`../view/src/page/${sheet}`), 'utf8')).join('\n');
     this.emitFile({ type: 'asset', fileName: 'page.css', source });
   },

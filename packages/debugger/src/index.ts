@@ -13,6 +13,8 @@ export { inWords, type EventSentence, type RunMessage } from './model/run-event.
 export type { NetworkSplit } from './model/partitions.ts';
 export { predicateOf } from './model/gist.ts';
 export { LATER_EVENTS, RunModel } from './model/run-model.ts';
+export type { FieldChange, FieldTable, FieldValue, RunFields } from './model/run-fields.ts';
+export type { RunOperation } from './model/run-operations.ts';
 export { buildOverview, type NodePhase, type OverviewEvent, type RunOverview } from './model/run-overview.ts';
 export { tellTurningPoints } from './model/turning-points.ts';
 export { reportedStoryOf, storyOf, toSavedStory, withStory } from './story/tell-story.ts';

@@ -5,7 +5,7 @@ import { buildOverview } from '../src/model/run-overview.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
 const model = new RunModel(new Timeline(relayScenario(19), '0'));
-const { events, phases } = buildOverview(model, () => undefined);
+const { events, phases } = buildOverview(model, () => undefined).run;
 
 describe('the overview of a run', () => {
   it('has the same sentences, causes and losses as the events of the terminal and the exports', () => {

@@ -6,7 +6,7 @@ import { findScenario } from '../src/index.ts';
 
 describe('a failure of Raft', () => {
   const timeline = new Timeline(findScenario('raft/figure-8')!, '0', { bug: 'R1' });
-  const run = buildOverview(new RunModel(timeline), () => undefined);
+  const { run } = buildOverview(new RunModel(timeline), () => undefined);
 
   it('has the log of the leader that overwrites a committed entry, and names that entry', () => {
     const { nodes, about, eventIndex } = run.violation!;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { tableAt } from '../src/page/holdings/table.ts';
+import { tableAt } from '../src/page/grids/holdings.ts';
 
 const chunk = (handle: number, version: number) => ({ item: `chunk ${handle}`, version });
 

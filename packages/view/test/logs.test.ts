@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { RunOverview } from '@barksim/debugger';
 import type { Replica, ReplicaLog } from '@barksim/sim-core';
-import { cellAt, chooseColumns, hasLost, rowsAt } from '../src/page/logs/grid.ts';
+import { cellAt, chooseColumns, hasLost, rowsAt } from '../src/page/grids/logs.ts';
 import { describeCuts } from '../src/page/sides.ts';
 
 /** A snapshot up to entry 4, entries 5 to 900 of term 1, and 901 to 903 of term 3. */
@@ -36,20 +36,13 @@ describe('the grid of logs', () => {
   it('shows the vote that a node had before it restarted without it', () => {
     const voter: Replica = { role: 'follower', term: 2, vote: 'n2' };
     const changes = [voter, null, { ...voter, vote: null }].map((replica, at) => ({ since: 10 * at, replica }));
-    const phases = [
-      [
-        { since: 0, kind: 'up' },
-        { since: 5, kind: 'down' },
-        { since: 10, kind: 'up' },
-      ],
-    ];
-    const run = { replicas: [changes], phases } as unknown as RunOverview;
+    const run = { replicas: [changes] } as unknown as RunOverview;
     const rows = [5, 10, 20, 21].map((index) => rowsAt(run, index)[0]!);
-    expect(rows.map((row) => [row.status, row.replica?.vote, hasLost(row)])).toEqual([
-      ['down', 'n2', false],
-      ['up', undefined, false],
-      ['up', null, true],
-      ['up', null, false],
+    expect(rows.map((row) => [row.replica?.vote, hasLost(row)])).toEqual([
+      ['n2', false],
+      [undefined, false],
+      [null, true],
+      [null, false],
     ]);
   });
 

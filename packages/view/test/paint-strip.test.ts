@@ -34,8 +34,8 @@ it('has a named line for each node, and a time axis', () => {
 
 it.each([
   [2, 47],
-  [8, 87],
-  [20, 163],
+  [8, 83],
+  [5_000, 83],
 ])('with %i nodes is %i pixels high', (count, height) => {
   expect(stripHeight(runWith({}, { nodeNames: Array(count).fill('n') }))).toBe(height);
 });

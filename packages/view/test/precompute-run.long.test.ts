@@ -68,3 +68,18 @@ it('a page masks a value that only a later SQLite statement shows to be a creden
   expect(page).toContain('got **********');
   expect(page).not.toContain('kq83Zr71xw');
 });
+
+it('a page has the changes of exposed values, without their credentials', async () => {
+  const scenario = scenarioOf(`import { expose } from 'barksim/inside';
+    const users = {};
+    expose('users', () => users);
+    setTimeout(() => (users.ann = { role: 'admin', password: ['kq83', 'Zr71xw'].join('') }), 20);
+    ${APP}`);
+  const page = await callFromEventLoop(() =>
+    precomputeRun(scenario, failureOf(scenario, runSeed(scenario, '1'))!, () => {}),
+  );
+  const { tables } = page.precomputed!.fields!;
+  expect(tables).toMatchObject([{ fields: [{ name: 'users' }], rows: [{ changes: [[{ key: 'ann' }]] }] }]);
+  expect(JSON.stringify(tables)).toContain('admin');
+  expect(JSON.stringify(tables)).not.toContain('kq83Zr71xw');
+});

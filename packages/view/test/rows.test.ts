@@ -7,6 +7,7 @@ const RUN: RunOverview = {
   nodeNames: ['n1', 'n2'],
   replicas: [],
   holdings: [],
+  operations: [],
   splits: [],
   lastSent: [],
   events: Array.from({ length: 8 }, (_, index): OverviewEvent => {

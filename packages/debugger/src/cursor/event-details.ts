@@ -1,6 +1,7 @@
 /** An event in detail: what it changed, what it depends on, and the nodes after it. Plain JSON without credentials. */
 import { toPlainJson } from '@barksim/sim-core';
 import { shownState, type World } from '@barksim/sim-core/internal';
+import type { FieldTable } from '../model/run-fields.ts';
 import type { EventReasons, RunModel } from '../model/run-model.ts';
 import { isWorthTelling } from '../model/short-texts.ts';
 import { describeChange, type ChangeLine } from '../rendering/changes.ts';
@@ -18,6 +19,8 @@ export interface EventDetails {
   readonly payload?: unknown;
   /** The state of the node after the event. */
   readonly state?: unknown;
+  /** The fields of the nodes, during a part of the run that includes the event. Only pages have them. */
+  readonly fields?: readonly FieldTable[];
   /** Lines about the disk of the node. */
   readonly disk: readonly string[];
   /** A few words for each node after the event, such as `leader of term 2`. */

@@ -35,6 +35,7 @@ export class Narration {
   readonly #unnarrated: ReadonlySet<string>;
   /** The latest exposed values of the processes that no kit narrates. They outlast a restart, to show what it loses. */
   readonly #exposed = new Map<string, object>();
+  #fields: StateFields | undefined = undefined;
   #texts: StateTexts | undefined = undefined;
 
   /** Throws what a narrator throws. */
@@ -65,9 +66,15 @@ export class Narration {
   }
 
   /** Studies all events when it's first needed. */
+  get fields(): StateFields {
+    return (this.#fields ??= new StateFields(this.#nodes.names, {
+      events: this.events,
+      firstStates: this.#firstStates,
+    }));
+  }
+
   get texts(): StateTexts {
-    const run = { events: this.events, firstStates: this.#firstStates };
-    return (this.#texts ??= new StateTexts(this.#nodes, new StateFields(this.#nodes.names, run), this.ending.mask));
+    return (this.#texts ??= new StateTexts(this.#nodes, this.fields));
   }
 
   /** Returns undefined for an event outside of the narrated part. */

@@ -164,17 +164,17 @@ export class RunModel {
 
   /** The calls, output and crashes of all processes. Executes the run again, unless `narrate` has done that. */
   get activity(): RunActivity {
-    if (this.#activity === undefined) this.#replay(1, 0);
+    if (this.#activity === undefined) this.replay(1, 0);
     return this.#activity!;
   }
 
   /** Tells the events from `first` to `last`. Throws what a narrator throws. */
   narrate(first: number, last: number, options?: Pick<ReplayedEventsOptions, 'withAccesses'>): Narration {
-    return new Narration(this, this.#replay(Math.max(1, first), last, options));
+    return new Narration(this, this.replay(Math.max(1, first), last, options));
   }
 
-  /** The first replay also collects the activity. */
-  #replay(first: number, last: number, options?: ReplayedEventsOptions): ReplayedRun {
+  /** Returns the events from `first` to `last` with their states. The first replay also collects the activity. */
+  replay(first: number, last: number, options?: ReplayedEventsOptions): ReplayedRun {
     const { run, endings } = this.#recording ?? {};
     const ending = endings?.get(last);
     if (run && ending && first >= run.events[0]!.index) return { ...sliceEvents(run, first, last), ending };
@@ -218,7 +218,7 @@ export class RunModel {
     const { hasCheckpoints, totalEvents } = this.timeline;
     if (!hasCheckpoints)
       return Array.from({ length: totalEvents + 1 - first }, (_, at) => this.findReasons(first + at));
-    const { events } = this.#replay(Math.max(1, first - REASON_SEARCH), totalEvents, { withAccesses: true });
+    const { events } = this.replay(Math.max(1, first - REASON_SEARCH), totalEvents, { withAccesses: true });
     const values = new ValueHistory(events);
     const reasons = events
       .filter(({ index }) => index >= first)

@@ -41,6 +41,10 @@ export class RunNodes {
     return this.blackBoxes.includes(node) && this.narratorOf(node).replica !== undefined;
   }
 
+  isStateMachine(node: string): boolean {
+    return nodeKindOf(this.#specs.get(node)!.program).canCheckpoint;
+  }
+
   inspectorOf(node: string | undefined): NodeInspector {
     return nodeKindOf(this.#specs.get(node)?.program ?? {}).inspector;
   }

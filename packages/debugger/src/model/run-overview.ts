@@ -13,7 +13,7 @@ import {
 import { CauseFinder, faultStatuses, type World } from '@barksim/sim-core/internal';
 import { START, toRunEvent, toRunMessage, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
-import { orElse } from './narration.ts';
+import { orElse, type Narration } from './narration.ts';
 import { findSplit, type NetworkSplit } from './partitions.ts';
 import { clockMicrosOf } from './replayed-events.ts';
 import type { RunActivity } from './run-activity.ts';
@@ -25,7 +25,9 @@ import {
   type RunEvent,
   type RunMessage,
 } from './run-event.ts';
+import { RunFields } from './run-fields.ts';
 import type { RunModel } from './run-model.ts';
+import { followOperations, type RunOperation } from './run-operations.ts';
 import { isTurningPoint } from './turning-points.ts';
 
 export interface RunOverview {
@@ -38,6 +40,7 @@ export interface RunOverview {
   readonly replicas: readonly (readonly ReplicaChange[])[];
   /** The changes of each node's versioned items. Indexed by node. Empty unless its narrator has `holdings`. */
   readonly holdings: readonly (readonly HoldingsChange[])[];
+  readonly operations: readonly RunOperation[];
   readonly faults: readonly FaultSpan[];
   /** The changes of the cut links. */
   readonly splits: readonly NetworkSplit[];
@@ -99,12 +102,13 @@ const MIN_TURNING_POINTS = 5;
 /**
  * `tell` returns the story of the violation, and can use the recording of a run without checkpoints. A run without a
  * story tells its turning points, notes and faults. `watch` gets the world after each event of the overview.
+ * `fields` is undefined if the run has no grid of fields.
  */
 export function buildOverview(
   model: RunModel,
   tell: () => readonly PlacedSentence[] | undefined,
   watch?: (world: World) => void,
-): RunOverview {
+): { readonly run: RunOverview; readonly fields: RunFields | undefined } {
   const { timeline, nodes, violation = null } = model;
   const first = Math.max(0, timeline.totalEvents + 1 - MAX_EVENTS);
   const changes = followChanges(model);
@@ -115,13 +119,16 @@ export function buildOverview(
   const recorded = timeline.hasCheckpoints ? undefined : model.record(first, onWorld);
   const story = tell();
   const fates = new MessageFates();
-  const sentences = tellEnd(model, story === undefined ? MAX_TOLD.withoutStory : MAX_TOLD.withStory);
+  const operations = followOperations(model);
+  const narration = tellEnd(model, story === undefined ? MAX_TOLD.withoutStory : MAX_TOLD.withStory);
+  const sentences = narration?.sentences ?? [];
   const told = groupByEvent(sentences);
   const chosen = groupByEvent(story ?? chooseTurningPoints(sentences));
   const described: OverviewEvent[] = [];
   const lastSent: RunMessage[] = [];
   const visit = (traced: TimelineEvent): void => {
     fates.add(traced);
+    operations.add(traced);
     const event = toRunEvent(nodes, traced, told.get(traced.index));
     if (traced.index === violation?.eventIndex && traced.index === timeline.totalEvents) {
       const sent = traced.lines.filter(({ kind, from, to }) => kind === 'send' && from !== to);
@@ -138,15 +145,18 @@ export function buildOverview(
   if (recorded === undefined) traceRun(model, first, visit, onWorld);
   else recorded.forEach(visit);
   const events = described.map((event) => withLosses(nodes, fates, event));
-  return {
+  const run = {
     nodeNames: nodes.names,
     events,
     ...changes.finish(),
+    operations: operations.finish(),
     lastSent,
     activity: model.activity,
     violation,
     endMicros: timeline.endMicros,
   };
+  const hasNarratedGrid = [...run.replicas, ...run.holdings].some(({ length }) => length > 0);
+  return { run, fields: hasNarratedGrid ? undefined : narration && RunFields.of(model, narration, run.operations) };
 }
 
 function chooseTurningPoints(sentences: readonly NodeSentence[]): NodeSentence[] {
@@ -250,12 +260,12 @@ function findFaultSpans(world: World, { calls }: RunActivity): FaultSpan[] {
   });
 }
 
-function tellEnd(model: RunModel, count: number): readonly NodeSentence[] {
+function tellEnd(model: RunModel, count: number): Narration | undefined {
   const { totalEvents } = model.timeline;
   try {
-    return model.narrate(totalEvents - count, totalEvents).sentences;
+    return model.narrate(totalEvents - count, totalEvents);
   } catch {
     // A narrator may fail on a state that its author did not expect. An overview can do without its sentences.
-    return [];
+    return undefined;
   }
 }

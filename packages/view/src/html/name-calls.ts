@@ -6,7 +6,7 @@ import {
   type RunMessage,
   type RunOverview,
 } from '@barksim/debugger';
-import { hasReplicas } from '../page/logs/grid.ts';
+import { hasReplicas } from '../page/grids/logs.ts';
 
 const MAX_TITLE = 100;
 

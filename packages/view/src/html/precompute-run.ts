@@ -52,7 +52,7 @@ export function precomputeRun(
   let exposed: ExposedValue[] = [];
   let mask!: <Value>(value: Value) => Value;
   onStep('listing events');
-  const run = buildOverview(model, tell, (world) => {
+  const { run, fields } = buildOverview(model, tell, (world) => {
     const { eventCount, nodes, queue } = world;
     const node = eventCount === 0 ? undefined : nodes[queue.node]?.name;
     if (eventCount > timeline.totalEvents - MAX_DETAILS) ofNodes.push(describeNodes(model, world, node));
@@ -63,6 +63,9 @@ export function precomputeRun(
   onStep('reading variables');
   const reasons = model.findReasonsFrom(ofNodes[0]!.index);
   const details = ofNodes.map((each, at) => mask(detailsOf(model, each, reasons[at])));
+  // Only a run without checkpoints has been recorded as a whole.
+  const first = (timeline.hasCheckpoints ? ofNodes : run.events)[0]!.index;
+  const tables = fields?.tablesBetween(first, timeline.totalEvents);
   const places = listPlaces(run);
   const files = [...places.map(({ file }) => file), ...filesOfFocus(saved.story ?? story)];
   return {
@@ -70,6 +73,7 @@ export function precomputeRun(
       run: withShortBodies(withCallNames(run)),
       ...placesOf(story),
       details,
+      ...(tables && { fields: { first, tables } }),
       places,
       exposed: mask(exposed),
     },

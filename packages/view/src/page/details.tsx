@@ -2,7 +2,7 @@
 import type { JSX } from 'preact';
 import type { OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
-import { ViolationDetails } from './logs/violation-details.tsx';
+import { ViolationDetails } from './grids/violation-details.tsx';
 import { textOf } from './rows.ts';
 import { CallDetails, CallsInProgress } from './service/calls.tsx';
 import { DamagedFiles } from './service/files.tsx';

@@ -3,10 +3,12 @@ import { effect, signal } from '@preact/signals';
 import { render, type JSX } from 'preact';
 import { useRef } from 'preact/hooks';
 import { Details } from './details.tsx';
+import { FieldGrid } from './grids/field-grid.tsx';
+import { HoldingsGrid } from './grids/holdings-grid.tsx';
+import { LogGrid } from './grids/log-grid.tsx';
 import { Header } from './header.tsx';
 import { Help, keysOf } from './help.tsx';
-import { HoldingsGrid } from './holdings/holdings-grid.tsx';
-import { LogGrid } from './logs/log-grid.tsx';
+import { OperationBars } from './operations/operation-bars.tsx';
 import { APP_ID, CONTENT_ID, SIMULATOR_ID, type PageContent } from './page-content.ts';
 import { readPalette } from './palette.ts';
 import { RunList } from './run-list.tsx';
@@ -44,14 +46,18 @@ function App({ state }: { state: PageState }): JSX.Element {
         <>
           <main>
             <div class="grids">
-              {state.hasHoldings.value && <HoldingsGrid state={state} />}
+              <HoldingsGrid state={state} />
               {state.hasLogs.value && <LogGrid state={state} />}
+              <FieldGrid state={state} />
             </div>
             <RunList state={state} palette={palette} />
             <Panes state={state} />
           </main>
           <Details state={state} />
-          <RunStrip state={state} palette={palette} />
+          <footer>
+            {state.run.value.operations.length > 0 && <OperationBars state={state} />}
+            <RunStrip state={state} palette={palette} />
+          </footer>
         </>
       )}
       <Help state={state} dialog={help} />

@@ -1,5 +1,5 @@
 /** What `barksim view` writes into the page. */
-import type { EventDetails, ExposedValue } from '@barksim/debugger';
+import type { EventDetails, ExposedValue, FieldTable } from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';
 import type { DifferentRun, OpenRun, SavedRun } from '../simulator/simulator.ts';
 
@@ -28,6 +28,8 @@ export interface ShownRun {
 export interface PrecomputedRun extends Omit<OpenRun, 'id'> {
   /** Details of the last events. */
   readonly details: readonly EventDetails[];
+  /** The tables of fields, for the events from `first` on. */
+  readonly fields?: { readonly first: number; readonly tables: readonly FieldTable[] };
   /** Ordered by event. */
   readonly places: readonly EventPlace[];
   /** At the violation, or else at the end. */

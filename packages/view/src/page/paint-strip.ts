@@ -18,8 +18,9 @@ export const STRIP_LEFT = 76;
 export const STRIP_RIGHT = 16;
 const TOP = 5;
 const MAX_LANE = 12;
-const MIN_LANE = 7;
-const MAX_LANES_HEIGHT = 64;
+/** Thinner lanes have no names. */
+const MIN_NAMED_LANE = 6;
+const MAX_LANES_HEIGHT = 60;
 /** Shorter faults are drawn this wide. */
 const MIN_FAULT = 7;
 const SIDE_ALPHA = 0.25;
@@ -29,7 +30,7 @@ const AXIS = 18;
 const TICK_SPACE = 130;
 
 function laneHeight({ nodeNames }: RunOverview): number {
-  return Math.max(MIN_LANE, Math.min(MAX_LANE, MAX_LANES_HEIGHT / nodeNames.length));
+  return Math.min(MAX_LANE, MAX_LANES_HEIGHT / nodeNames.length);
 }
 
 export function stripHeight(run: RunOverview): number {
@@ -73,7 +74,7 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
     const y = yOf(node);
     g.fillStyle = palette.soft;
     g.font = `${Math.min(MAX_NAME, lane + 1)}px ${FONT}`;
-    g.fillText(name, STRIP_LEFT - 10, y, STRIP_LEFT - 14);
+    if (lane >= MIN_NAMED_LANE) g.fillText(name, STRIP_LEFT - 10, y, STRIP_LEFT - 14);
     g.fillStyle = palette.faint;
     g.fillRect(STRIP_LEFT, y - 0.5, right - STRIP_LEFT, 1);
     for (const [at, { since, kind }] of phases[node]!.entries()) {
@@ -87,16 +88,16 @@ export function paintStrip(g: CanvasRenderingContext2D, scene: StripScene): void
   // Darker where more events are.
   const columns = Math.ceil(right - STRIP_LEFT) + 1;
   const ids = new Map(nodeNames.map((name, id) => [name, id]));
-  const counts = new Uint32Array(columns * nodeNames.length);
+  const counts = new Map<number, number>();
   const last = findLastAtMost(events, to, (event) => event.atMicros);
   for (let position = findLastAtMost(events, from, (event) => event.atMicros); position <= last; position += 1) {
     const { node, atMicros } = events[position]!;
-    if (node !== undefined && atMicros >= from)
-      counts[ids.get(node)! * columns + Math.floor((atMicros - from) * scale)]! += 1;
+    if (node === undefined || atMicros < from) continue;
+    const at = ids.get(node)! * columns + Math.floor((atMicros - from) * scale);
+    counts.set(at, (counts.get(at) ?? 0) + 1);
   }
   g.fillStyle = palette.ink;
-  for (const [at, count] of counts.entries()) {
-    if (count === 0) continue;
+  for (const [at, count] of counts) {
     g.globalAlpha = Math.min(0.6, 0.2 + count / 20);
     g.fillRect(STRIP_LEFT + (at % columns), yOf(Math.floor(at / columns)) - lane * 0.32, 1.2, lane * 0.64);
   }

@@ -1,13 +1,14 @@
 /** The whole run from left to right. Drag to go through it, and turn the wheel to zoom. */
 import { useComputed, useSignal, useSignalEffect, type ReadonlySignal } from '@preact/signals';
 import type { JSX } from 'preact';
-import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useRef } from 'preact/hooks';
 import type { RunOverview } from '@barksim/debugger';
 import type { Micros } from '@barksim/sim-core';
 import { paintStrip, STRIP_LEFT, STRIP_RIGHT, stripHeight } from './paint-strip.ts';
 import { prepareCanvas, type PageColors } from './palette.ts';
 import { findLastAtMost } from './rows.ts';
 import type { PageState } from './state.ts';
+import { useWidth } from './use-width.ts';
 
 const MIN_SPAN_MICROS = 200;
 const ZOOM_SPEED = 0.002;
@@ -29,7 +30,8 @@ function runUntil({ events }: RunOverview, endMicros: Micros): TimeSpan {
 export function RunStrip({ state, palette }: { state: PageState; palette: ReadonlySignal<PageColors> }): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const cursor = useRef<HTMLDivElement>(null);
-  const width = useSignal(0);
+  const strip = useRef<HTMLDivElement>(null);
+  const width = useWidth(strip);
   /** The part of the run in view. Null: all of it. */
   const zoom = useSignal<TimeSpan | null>(null);
   // A final check tries again for minutes after its violation.
@@ -40,14 +42,6 @@ export function RunStrip({ state, palette }: { state: PageState; palette: Readon
   });
   const view = useComputed(() => zoom.value ?? runUntil(state.run.value, end.value));
 
-  useLayoutEffect(() => {
-    const element = canvas.current!.parentElement!;
-    const observer = new ResizeObserver(() => {
-      width.value = element.clientWidth;
-    });
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, []);
   useSignalEffect(() => {
     void state.run.value;
     zoom.value = null;
@@ -86,7 +80,7 @@ export function RunStrip({ state, palette }: { state: PageState; palette: Readon
     zoom.value = { from: start, to: start + span };
   };
   return (
-    <footer aria-hidden="true">
+    <div ref={strip} class="strip" aria-hidden="true">
       <canvas
         ref={canvas}
         onPointerDown={(event) => {
@@ -99,6 +93,6 @@ export function RunStrip({ state, palette }: { state: PageState; palette: Readon
         onWheel={onWheel}
       />
       <div ref={cursor} class="cursor" />
-    </footer>
+    </div>
   );
 }

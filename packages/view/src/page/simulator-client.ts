@@ -22,14 +22,12 @@ export function showPrecomputed(runs: readonly ShownRun[]): SimulatorClient {
       const id = runs.findIndex((run) => run.saved === saved);
       return { id, ...precomputedOf(id) };
     },
-    describe: async (id, event) =>
-      precomputedOf(id).details.find(({ index }) => index === event) ?? {
-        index: event,
-        changes: [],
-        reasons: [],
-        disk: [],
-        nodes: [],
-      },
+    async describe(id, event) {
+      const { details, fields } = precomputedOf(id);
+      const empty = { index: event, changes: [], reasons: [], disk: [], nodes: [] };
+      const found = details.find(({ index }) => index === event) ?? empty;
+      return fields !== undefined && event >= fields.first ? { ...found, fields: fields.tables } : found;
+    },
     branch: rejectCall,
     save: rejectCall,
   };

@@ -3,8 +3,8 @@ import { batch, computed, effect, signal } from '@preact/signals';
 import type { BranchChange, EventDetails, OverviewEvent, RunOverview } from '@barksim/debugger';
 import type { Focus } from '@barksim/sim-core';
 import type { DifferentRun, OpenRun } from '../simulator/simulator.ts';
-import { hasHoldings } from './holdings/table.ts';
-import { hasReplicas } from './logs/grid.ts';
+import { findFirstHolding } from './grids/holdings.ts';
+import { hasReplicas } from './grids/logs.ts';
 import type { PageContent, ShownRun } from './page-content.ts';
 import { chooseEvents, wordsOf, type Level } from './rows.ts';
 import { eventsOf } from './service/activity.ts';
@@ -55,7 +55,6 @@ export class PageState {
   });
   /** Whether the run has nodes with terms and logs, as in Raft. They may be processes. */
   readonly hasLogs = computed(() => hasReplicas(this.run.value));
-  readonly hasHoldings = computed(() => hasHoldings(this.run.value));
   /**
    * The focus of the story, and then its rival. The saved story comes first, because a browser finds no lines of code.
    */
@@ -108,7 +107,7 @@ export class PageState {
     if (this.event.peek() === event) this.details.value = details;
   }
 
-  /** Shows a run. Selects the event with this index, or else the focus, the violation or the first row. */
+  /** Shows a run. Selects the event with this index, or else the focus, the violation or the first row with a grid. */
   async openTab(position: number, index?: number): Promise<void> {
     const tab = this.tabs.value[position]!;
     const result = tab.open ?? tab.different ?? (await this.#wait(this.#simulator.open(tab.source.saved)));
@@ -125,7 +124,8 @@ export class PageState {
       this.opened.value = new Set();
       this.details.value = undefined;
       const wanted = index ?? this.marks.value[0]?.eventIndex ?? open.run.violation?.eventIndex;
-      this.select(wanted === undefined ? Math.max(0, this.isShown.value.indexOf(true)) : positionOf(open.run, wanted));
+      const firstRow = this.isShown.value.indexOf(true, positionOf(open.run, findFirstHolding(open.run)));
+      this.select(wanted === undefined ? Math.max(0, firstRow) : positionOf(open.run, wanted));
     });
   }
 
@@ -243,6 +243,7 @@ const EMPTY_RUN: RunOverview = {
   phases: [],
   replicas: [],
   holdings: [],
+  operations: [],
   faults: [],
   splits: [],
   lastSent: [],

@@ -9,6 +9,7 @@ import {
   storyOf,
   type BranchChange,
   type EventDetails,
+  type RunFields,
 } from '@barksim/debugger';
 import {
   failureFileName,
@@ -50,7 +51,11 @@ export function placesOf(story: Story | undefined): Pick<Story, 'focus' | 'rival
 class RunSimulator implements Simulator {
   readonly #scenario: Scenario;
   /** By id. `origin` is the saved run that it repeats, or from which it branched. */
-  readonly #open: { readonly cursor: DebugCursor; readonly origin: SavedRun }[] = [];
+  readonly #open: {
+    readonly cursor: DebugCursor;
+    readonly origin: SavedRun;
+    readonly fields: RunFields | undefined;
+  }[] = [];
 
   constructor(scenario: Scenario) {
     this.#scenario = scenario;
@@ -78,15 +83,16 @@ class RunSimulator implements Simulator {
   #add(timeline: Timeline, origin: SavedRun): OpenRun {
     const cursor = new DebugCursor(timeline);
     const { model } = cursor;
-    this.#open.push({ cursor, origin });
     const story = model.violation && storyOf(model, origin);
-    return { id: this.#open.length - 1, run: buildOverview(model, () => story?.lines), ...placesOf(story) };
+    const { run, fields } = buildOverview(model, () => story?.lines);
+    this.#open.push({ cursor, origin, fields });
+    return { id: this.#open.length - 1, run, ...placesOf(story) };
   }
 
   describe(run: number, event: number): EventDetails {
-    const { cursor } = this.#open[run]!;
+    const { cursor, fields } = this.#open[run]!;
     cursor.moveTo(event);
-    return describeDetails(cursor);
+    return { ...describeDetails(cursor), ...(fields && { fields: fields.tablesAt(cursor.world) }) };
   }
 }
 

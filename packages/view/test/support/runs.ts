@@ -34,6 +34,7 @@ export function runWith(events: Events = {}, changes: RunChanges = {}): RunOverv
     phases: [[], []],
     replicas: [],
     holdings: [],
+    operations: [],
     faults: [],
     splits: [],
     lastSent: [],

@@ -8,7 +8,7 @@ import { build } from 'rolldown';
 import { temporaryFolder, testProject, withSourceMaps } from '../../../../test-kit.ts';
 import { precomputeRun, renderPage } from '../../src/index.ts';
 
-const SHEETS = ['page', 'service/service', 'logs/logs', 'holdings/holdings'];
+const SHEETS = ['page', 'service/service', 'grids/grids'];
 
 /** Loads the file's scenario again, as a new command would. */
 function withScenario<Result>(file: string, work: (scenario: Scenario) => Result, env = {}): Promise<Result> {

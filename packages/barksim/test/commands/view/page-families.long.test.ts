@@ -89,7 +89,7 @@ it('has a case for each built-in family', () => {
 });
 
 it.for(Object.entries(FAMILIES))(
-  '%s: the page has the headline and the place of the report',
+  '%s: the page has the headline and the place of the report, and is mostly diagram',
   async ([, args], context) => {
     for (const [name, text] of Object.entries(FILES)) fs.writeFileSync(path.join(workingDirectory(), name), text);
     const report = await barksim(['run', ...args.split(' '), '--out', 'out']);
@@ -110,6 +110,7 @@ it.for(Object.entries(FAMILIES))(
     const [row, list] = [(await selected.boundingBox())!, (await events.boundingBox())!];
     expect(row.y).toBeGreaterThanOrEqual(list.y);
     expect(row.y + row.height).toBeLessThanOrEqual(list.y + list.height + 1);
+    expect(list.height).toBeGreaterThan(LAPTOP.viewport.height / 2);
 
     const { violation } = readFailureFile(file);
     await page.getByRole('button', { name: `Violation #${violation.eventIndex}` }).click();
@@ -126,6 +127,8 @@ it('a run that passes has a page, with its faults, its turning points and the ch
     viewport: { width: 1_366, height: 1_400 },
   });
   const events = page.getByRole('listbox', { name: 'Events' });
+  await events.waitFor();
+  expect(await page.getByRole('columnheader', { name: 'chunk 1' }).count()).toBe(1);
   await events.getByText('two primaries').click();
   expect(await page.getByRole('heading', { level: 1 }).innerText()).toBe('No violation barkfs/tour');
   expect(await events.innerText()).toMatch(/Fault partition.*declares cs\d dead.*two primaries.*Fault crash.*corrupt/s);

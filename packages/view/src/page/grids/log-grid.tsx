@@ -1,41 +1,42 @@
 /** The logs at the selected event: a row for each node, with its role, term and vote, and a column for each index. */
-import { useComputed, useSignal } from '@preact/signals';
-import { Fragment, type JSX } from 'preact';
+import { useComputed } from '@preact/signals';
+import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { EntryFact, Replica } from '@barksim/sim-core';
 import { SideBadge } from '../side-badge.tsx';
-import { describeCuts, sideOf, splitAt } from '../sides.ts';
+import { describeCuts, splitAt } from '../sides.ts';
 import type { PageState } from '../state.ts';
+import { useWidth } from '../use-width.ts';
 import {
   cellAt,
   chooseColumns,
+  colorAt,
   hasLost,
   listTerms,
   rowsAt,
   type GridCell,
   type GridColumn,
   type GridRow,
-} from './grid.ts';
+} from './logs.ts';
+import { classesOf, nameColumn, NodeTable, type NodeRow } from './node-table.tsx';
 
 /** Sizes in rem, as in the style sheet. */
 const CELL = 1.75;
 const HEADS = { usual: 24, onPhones: 12 };
 const NARROW = 40;
-const TERM_COLORS = 8;
 
 export function LogGrid({ state }: { state: PageState }): JSX.Element {
   const scroller = useRef<HTMLDivElement>(null);
-  const widthRems = useSignal(0);
+  const widthRems = useWidth(scroller).value / parseFloat(getComputedStyle(document.documentElement).fontSize);
   const terms = useComputed(() => listTerms(state.run.value));
   const run = state.run.value;
   const index = state.event.value?.index ?? 0;
   const violation = run.violation?.eventIndex === index ? run.violation : undefined;
   const marks = (violation?.about ?? []).filter((fact): fact is EntryFact => fact.type === 'entry');
-  const involved = violation === undefined ? [] : [...violation.nodes, state.event.value!.node];
   const rows = rowsAt(run, index);
   const shown = rows.flatMap((row) => [row.replica ?? [], hasLost(row) ? row.before! : []].flat());
   const logs = shown.flatMap(({ log }) => log ?? []);
-  const room = Math.floor((widthRems.value - (widthRems.value < NARROW ? HEADS.onPhones : HEADS.usual)) / CELL);
+  const room = Math.floor((widthRems - (widthRems < NARROW ? HEADS.onPhones : HEADS.usual)) / CELL);
   const columns = chooseColumns(
     logs,
     marks.map((mark) => mark.index),
@@ -49,16 +50,6 @@ export function LogGrid({ state }: { state: PageState }): JSX.Element {
     hasLogs: logs.length > 0,
   };
 
-  useLayoutEffect(() => {
-    const element = scroller.current!;
-    const update = (): void => {
-      widthRems.value = element.clientWidth / parseFloat(getComputedStyle(document.documentElement).fontSize);
-    };
-    const observer = new ResizeObserver(update);
-    observer.observe(element);
-    update();
-    return () => observer.disconnect();
-  }, []);
   // Shows the first marked entry, or else the ends of the logs.
   useLayoutEffect(() => {
     const element = scroller.current!;
@@ -68,48 +59,41 @@ export function LogGrid({ state }: { state: PageState }): JSX.Element {
     if (mark !== undefined && mark.left < heads.right) element.scrollLeft -= heads.right - mark.left + mark.width;
   }, [run, index, room]);
 
+  const head = {
+    pinned: (
+      <>
+        <span class="term">term</span>
+        {grid.hasVotes && <span class="vote">vote</span>}
+        {grid.hasLogs && <span class="commit">commit</span>}
+      </>
+    ),
+    cells: columns.map((column) => (
+      <th
+        key={column.first}
+        scope="col"
+        class={classesOf({ marked: marks.some((mark) => mark.index === column.first) })}
+      >
+        {nameColumn(column)}
+      </th>
+    )),
+  };
+  const drawRow = ({ node, replica, before }: GridRow): NodeRow => {
+    const marked = marks.filter((mark) => mark.node === undefined || mark.node === run.nodeNames[node]);
+    return {
+      node,
+      role: replica?.role ?? 'starting',
+      pinned: <Head grid={grid} replica={replica} before={before} />,
+      cells: <Cells grid={grid} replica={replica} marked={marked.map((mark) => mark.index)} />,
+    };
+  };
+  const drawn = rows.flatMap((row) =>
+    hasLost(row) ? [{ ...drawRow({ ...row, replica: row.before! }), isEarlier: true }, drawRow(row)] : drawRow(row),
+  );
+
   return (
     <section class="logs" aria-label="Logs">
       <div ref={scroller} class="scroller" tabIndex={0}>
-        <table>
-          <thead>
-            <tr>
-              <th scope="col">
-                <div class="replica">
-                  <span class="when">{`After #${index}`}</span>
-                  <span class="term">term</span>
-                  {grid.hasVotes && <span class="vote">vote</span>}
-                  {grid.hasLogs && <span class="commit">commit</span>}
-                </div>
-              </th>
-              {columns.map(({ first, last }) => (
-                <th key={first} scope="col" class={marks.some((mark) => mark.index === first) ? 'marked' : undefined}>
-                  {first === last ? first : `${first}–${last}`}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map((row) => {
-              const name = run.nodeNames[row.node]!;
-              const marked = marks.filter(({ node = name }) => node === name).map((mark) => mark.index);
-              return (
-                <Fragment key={name}>
-                  {hasLost(row) && (
-                    <tr class="earlier">
-                      <Head grid={grid} name={name} role="before" replica={row.before!} />
-                      <Cells grid={grid} replica={row.before!} marked={marked} />
-                    </tr>
-                  )}
-                  <tr class={involved.includes(name) ? `${row.status} involved` : row.status}>
-                    <Head grid={grid} name={name} role={roleOf(row)} {...row} side={sideOf(split, row.node)} />
-                    <Cells grid={grid} replica={row.replica} marked={marked} />
-                  </tr>
-                </Fragment>
-              );
-            })}
-          </tbody>
-        </table>
+        <NodeTable state={state} head={head} rows={drawn} />
       </div>
       <div class="captions">
         {split.sides.length > 0 && (
@@ -137,25 +121,18 @@ interface Grid {
   readonly hasLogs: boolean;
 }
 
-function roleOf({ status, replica }: GridRow): string {
-  return status === 'up' ? (replica?.role ?? 'starting') : status;
-}
-
 function colorOf({ terms }: Grid, term: number): string {
-  return terms.includes(term) ? `term${terms.indexOf(term) % TERM_COLORS}` : '';
+  return terms.includes(term) ? colorAt(terms.indexOf(term)) : '';
 }
 
 interface HeadProps {
   readonly grid: Grid;
-  readonly name: string;
-  readonly role: string;
   readonly replica: Replica | null;
   readonly before?: Replica | undefined;
-  readonly side?: number;
 }
 
 /** Underlines what the event has changed, and adds what the disk has instead. */
-function Head({ grid, name, role, replica, before, side = -1 }: HeadProps): JSX.Element {
+function Head({ grid, replica, before }: HeadProps): JSX.Element {
   const { term, vote, stored, log } = replica ?? {};
   const value = (read: (each: Replica) => unknown, text: string | number | undefined): JSX.Element => {
     const Tag = replica !== null && before !== undefined && read(before) !== read(replica) ? 'ins' : 'span';
@@ -164,30 +141,19 @@ function Head({ grid, name, role, replica, before, side = -1 }: HeadProps): JSX.
   const isTermStored = stored === undefined || stored.term === term;
   const isVoteStored = stored === undefined || vote === undefined || stored.vote === vote;
   return (
-    <th scope="row">
-      <div class="replica">
-        <span class="name">
-          <b>{name}</b> <SideBadge side={side} />
+    <>
+      <span class="term">
+        <span class={term === undefined ? '' : `chip ${colorOf(grid, term)}`}>{value((each) => each.term, term)}</span>
+        {!isTermStored && <small class="unstored">{`disk: ${stored.term}`}</small>}
+      </span>
+      {grid.hasVotes && (
+        <span class="vote">
+          {value((each) => each.vote, vote === null ? 'none' : vote)}
+          {!isVoteStored && <small class="unstored">{`disk: ${stored.vote ?? 'none'}`}</small>}
         </span>
-        <span class="role">
-          <span data-role={role}>{role}</span>
-          {(role === 'down' || role === 'paused') && replica !== null && <small>{replica.role}</small>}
-        </span>
-        <span class="term">
-          <span class={term === undefined ? '' : `chip ${colorOf(grid, term)}`}>
-            {value((each) => each.term, term)}
-          </span>
-          {!isTermStored && <small class="unstored">{`disk: ${stored.term}`}</small>}
-        </span>
-        {grid.hasVotes && (
-          <span class="vote">
-            {value((each) => each.vote, vote === null ? 'none' : vote)}
-            {!isVoteStored && <small class="unstored">{`disk: ${stored.vote ?? 'none'}`}</small>}
-          </span>
-        )}
-        {grid.hasLogs && <span class="commit">{value((each) => each.log?.commitIndex, log?.commitIndex)}</span>}
-      </div>
-    </th>
+      )}
+      {grid.hasLogs && <span class="commit">{value((each) => each.log?.commitIndex, log?.commitIndex)}</span>}
+    </>
   );
 }
 
@@ -208,9 +174,13 @@ function Cells({ grid, replica, marked }: CellsProps): JSX.Element {
   return (
     <>
       {grid.columns.map(({ first, last }) => {
-        const classes = [last === log?.commitIndex && 'commit-index', marked.includes(first) && 'marked'];
+        const classes = {
+          'commit-index': last === log?.commitIndex,
+          marked: marked.includes(first),
+          folded: first < last,
+        };
         return (
-          <td key={first} class={[...classes, first < last && 'folded'].filter(Boolean).join(' ')}>
+          <td key={first} class={classesOf(classes)}>
             <Cell grid={grid} cell={cellAt(log, first)} />
           </td>
         );

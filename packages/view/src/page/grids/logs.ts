@@ -9,7 +9,6 @@ export interface GridRow {
   readonly replica: Replica | null;
   /** Set if the event has changed the node: its last known state. */
   readonly before: Replica | undefined;
-  readonly status: 'up' | 'down' | 'paused';
 }
 
 /** One index, or several in which no log changes. */
@@ -25,22 +24,26 @@ export type GridCell =
 
 /** The width of a column for several indexes, in columns for one. */
 const FOLDED_WIDTH = 2;
+const COLORS = 8;
+
+/** Returns the class that colors a cell. */
+export function colorAt(position: number): string {
+  return `hue${position % COLORS}`;
+}
 
 export function hasReplicas({ replicas }: RunOverview): boolean {
   return replicas.some((changes) => changes.some(({ replica }) => replica !== null));
 }
 
 /** Returns the nodes after an event. */
-export function rowsAt({ replicas, phases }: RunOverview, index: number): GridRow[] {
+export function rowsAt({ replicas }: RunOverview, index: number): GridRow[] {
   return replicas.flatMap((changes, node) => {
     if (changes.length === 0) return [];
     const at = findLastAtMost(changes, index, ({ since }) => since);
     const { since, replica } = changes[at]!;
     const earlier =
       since === index ? changes.findLast((each, place) => place < at && each.replica !== null) : undefined;
-    const { kind } = phases[node]![findLastAtMost(phases[node]!, index, (phase) => phase.since)]!;
-    const status = kind === 'down' || kind === 'paused' ? kind : 'up';
-    return { node, replica: since > index ? null : replica, before: earlier?.replica ?? undefined, status };
+    return { node, replica: since > index ? null : replica, before: earlier?.replica ?? undefined };
   });
 }
 

@@ -20,8 +20,14 @@ export interface HoldingCell extends HeldItem {
   readonly isChanged: boolean;
 }
 
-export function hasHoldings({ holdings }: Pick<RunOverview, 'holdings'>): boolean {
-  return holdings.some((changes) => changes.some((change) => change.holdings !== null));
+/** Returns the index of the first event after which a node holds an item, or 0 if there is none. */
+export function findFirstHolding({ holdings }: Pick<RunOverview, 'holdings'>): number {
+  const firsts = holdings.flatMap((changes) => changes.find(hasItems)?.since ?? []);
+  return firsts.length === 0 ? 0 : Math.min(...firsts);
+}
+
+function hasItems({ holdings }: RunOverview['holdings'][number][number]): boolean {
+  return holdings !== null && holdings.length > 0;
 }
 
 /** Returns the table after an event. */

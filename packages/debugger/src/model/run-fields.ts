@@ -1,0 +1,215 @@
+/** The fields of nodes as tables, for protocols whose narrators draw no grid. The results are plain JSON. */
+import type { StatePath, World } from '@barksim/sim-core/internal';
+import { formatPath } from '../rendering/paths.ts';
+import { cutAtBorders, describeValue, isObject, partsOf } from '../rendering/short-values.ts';
+import type { Narration } from './narration.ts';
+import type { NodeIds } from './node-ids.ts';
+import type { ReplayedEvent, ReplayedRun } from './replayed-events.ts';
+import type { RunModel } from './run-model.ts';
+import type { RunOperation } from './run-operations.ts';
+import { isSameValue } from './short-texts.ts';
+import { groupOf, ownState, type StateField } from './state-fields.ts';
+
+/** Nodes with the same fields, during a part of a run. */
+export interface FieldTable {
+  /** The most telling ones come first. A field has entries if it is a log, or a collection with strings as keys. */
+  readonly fields: readonly { readonly name: string; readonly hasEntries: boolean }[];
+  readonly rows: readonly FieldRow[];
+}
+
+interface FieldRow {
+  readonly node: number;
+  /** The changes of each field, or null if the node lacks it. The first ones set its value before this part. */
+  readonly changes: readonly (readonly FieldChange[] | null)[];
+}
+
+export interface FieldChange {
+  /** Index of the event. */
+  readonly since: number;
+  /** The index or key of an entry, or 0 for a field without entries. */
+  readonly key: number | string;
+  /** Missing if it is gone. */
+  readonly value?: FieldValue;
+}
+
+export interface FieldValue {
+  readonly text: string;
+  /** The simple values inside an entry, from which its cell gets a label. */
+  readonly parts?: readonly EntryPart[];
+}
+
+interface EntryPart {
+  readonly name: string;
+  readonly text: string;
+  readonly isString: boolean;
+}
+
+interface ShownField {
+  readonly path: StatePath;
+  readonly hasEntries: boolean;
+}
+
+/** The fields that each group shows, by name. */
+type Groups = ReadonlyMap<string, ReadonlyMap<string, ShownField>>;
+
+interface RunPart extends Pick<ReplayedRun, 'firstStates'> {
+  readonly events: readonly Pick<ReplayedEvent, 'index' | 'header' | 'changes'>[];
+}
+
+/** Columns come in this order. */
+const RANKS = { simple: 0, log: 1, keyed: 2, nested: 3, constant: 4 };
+const MAX_ROWS = 12;
+const MAX_FIELDS = 24;
+const MAX_ITEMS = 8;
+const MAX_DEPTH = 3;
+/** In characters. Entries are compared by their texts, so those are nearly whole. */
+const WIDTHS = { value: 120, entry: 1_000 };
+
+export class RunFields {
+  readonly #model: RunModel;
+  readonly #ids: NodeIds;
+  readonly #mask: Narration['ending']['mask'];
+  readonly #groups: Groups;
+
+  /** Chooses the fields by how they change in the narration. Returns undefined if there are none. */
+  static of(model: RunModel, narration: Narration, operations: readonly RunOperation[]): RunFields | undefined {
+    const { timeline, nodes } = model;
+    const members = new Map(nodes.names.map((node) => [groupOf(node), node]));
+    const clients = new Set(operations.map(({ client }) => groupOf(client)));
+    const groups = new Map<string, Map<string, ShownField>>();
+    for (const [group, node] of members) {
+      const state = narration.ending.states.get(node);
+      // The operations of a client say more than its state.
+      const isServer = !clients.has(group) || clients.size === members.size;
+      const canExpose = ownState(state) !== state && node !== timeline.scenario.extension?.work?.node;
+      if (!(nodes.isStateMachine(node) ? isServer : canExpose)) continue;
+      const fields = chooseFields(node, narration);
+      if (fields.length > 0) groups.set(group, new Map(fields.map((field) => [formatPath(field.path), field])));
+    }
+    return groups.size === 0 ? undefined : new RunFields(model, narration, groups);
+  }
+
+  private constructor(model: RunModel, { fields, ending }: Narration, groups: Groups) {
+    this.#model = model;
+    this.#ids = fields.ids;
+    this.#mask = ending.mask;
+    this.#groups = groups;
+  }
+
+  tablesBetween(first: number, last: number): FieldTable[] {
+    return this.#tablesOf(this.#model.replay(Math.max(1, first), last));
+  }
+
+  /** Returns the tables for the world's last event. Only a boot needs a replay, which is slow in a large cluster. */
+  tablesAt({ eventCount, nodes }: World): FieldTable[] {
+    const { index, header, lines, change } = this.#model.timeline.eventAt(eventCount);
+    if (lines.some(({ kind }) => kind === 'boot')) return this.tablesBetween(index, index);
+    const firstStates = new Map(nodes.map(({ name, state }) => [name, state]));
+    const changes = change === undefined ? [] : [{ ...change, node: header.node!, hasBooted: false }];
+    for (const { node, before } of changes) firstStates.set(node, before);
+    return this.#tablesOf({ firstStates, events: [{ index, header, changes }] });
+  }
+
+  /** A group joins a table that has all of its fields. */
+  #tablesOf(run: RunPart): FieldTable[] {
+    const groups = [...this.#groups.values()].sort((one, other) => other.size - one.size);
+    const rows = this.#chooseNodes(run).map((node) => {
+      const names = [...this.#groups.get(groupOf(node))!.keys()];
+      return { node, table: groups.find((fields) => names.every((name) => fields.has(name)))! };
+    });
+    return [...new Set(rows.map(({ table }) => table))].map((fields) => ({
+      fields: Array.from(fields, ([name, { hasEntries }]) => ({ name, hasEntries })),
+      rows: rows.filter(({ table }) => table === fields).map(({ node }) => this.#rowOf(node, fields, run)),
+    }));
+  }
+
+  /** In a large cluster, prefers the nodes of the last event and of the violation. */
+  #chooseNodes({ events }: RunPart): string[] {
+    const { nodes, violation } = this.#model;
+    const { node, from } = events.at(-1)?.header ?? {};
+    const chosen = [...new Set([node, from, ...(violation?.nodes ?? []), ...nodes.names])]
+      .filter((name) => name !== undefined && this.#groups.has(groupOf(name)))
+      .slice(0, MAX_ROWS);
+    return nodes.names.filter((name) => chosen.includes(name));
+  }
+
+  #rowOf(node: string, fields: ReadonlyMap<string, ShownField>, { events, firstStates }: RunPart): FieldRow {
+    const states: { readonly since: number; readonly state: object }[] = [];
+    const add = (since: number, state: unknown): void => {
+      // A process that restarts keeps its values until it exposes new ones, which shows what it has lost.
+      const kept = this.#model.nodes.isStateMachine(node) ? undefined : states.at(-1)?.state;
+      states.push({ since, state: { ...kept, ...this.#mask(ownState(state) as object) } });
+    };
+    add((events[0]?.index ?? 1) - 1, firstStates.get(node));
+    for (const { index, changes } of events)
+      for (const change of changes)
+        if (change.node === node && change.before !== change.after) add(index, change.after);
+    const follow = (field: ShownField): FieldChange[] => {
+      const values = states.map(({ state }) => valueAt(state, field.path));
+      return states.flatMap(({ since }, at) => this.#compare(field, since, values[at - 1], values[at]));
+    };
+    const own = this.#groups.get(groupOf(node))!;
+    const changes = Array.from(fields, ([name, field]) => (own.has(name) ? follow(field) : null));
+    return { node: this.#model.nodes.names.indexOf(node), changes };
+  }
+
+  #compare({ hasEntries, path }: ShownField, since: number, before: unknown, after: unknown): FieldChange[] {
+    if (isSameValue(before, after)) return [];
+    if (!hasEntries)
+      return [{ since, key: 0, ...(after !== undefined && { value: { text: this.#textOf(path, after) } }) }];
+    const old = new Map(keyedPartsOf(before));
+    const now = new Map(keyedPartsOf(after));
+    return [...new Set([...old.keys(), ...now.keys()])].flatMap((key) => {
+      const entry = now.get(key);
+      if (isSameValue(old.get(key), entry)) return [];
+      // The mask of a state leaves its keys, which may be credentials too.
+      const change = { since, key: this.#mask(key) };
+      if (entry === undefined) return change;
+      const place = [...path, change.key];
+      const text = this.#textOf(place, entry, WIDTHS.entry);
+      return { ...change, value: { text, parts: this.#partsOf(place, entry) } };
+    });
+  }
+
+  #partsOf(path: StatePath, value: unknown, depth = 0): EntryPart[] {
+    const parts = keyedPartsOf(value).slice(0, MAX_ITEMS);
+    if (parts.length === 0 || depth === MAX_DEPTH)
+      return [{ name: String(path.at(-1)), text: this.#textOf(path, value), isString: typeof value === 'string' }];
+    return parts.flatMap(([key, item]) => this.#partsOf([...path, this.#mask(key)], item, depth + 1));
+  }
+
+  /** Cells are small, so a string by itself has no quotes. */
+  #textOf(path: StatePath, value: unknown, width = WIDTHS.value): string {
+    if (typeof value === 'string') return cutAtBorders(value, 0, width);
+    return this.#mask(describeValue(value, { path, width, ids: this.#ids }));
+  }
+}
+
+/** Returns none for a group that never changes. Only the whole run proves that a field is constant. */
+function chooseFields(node: string, { ending, events, fields }: Narration): ShownField[] {
+  const isWholeRun = events[0]?.index === 1;
+  const states = [...ending.states].filter(([name]) => groupOf(name) === groupOf(node)).slice(0, MAX_ROWS);
+  const rankOf = ({ kind, path }: StateField): number => {
+    if (kind === 'log' || (kind === 'constant' && isWholeRun)) return RANKS[kind];
+    const values = states.map(([, state]) => valueAt(ownState(state), path)).filter((value) => value !== undefined);
+    if (values.some((value) => !isObject(value) || Array.isArray(value))) return RANKS.simple;
+    return values.some((value) => typeof partsOf(value)[0]?.[0] === 'string') ? RANKS.keyed : RANKS.nested;
+  };
+  const ranked = fields
+    .of(node)
+    .filter(({ kind }) => kind !== 'tick')
+    .map((field) => ({ path: field.path, rank: rankOf(field) }))
+    .sort((one, other) => one.rank - other.rank);
+  if (ranked[0]?.rank === RANKS.constant) return [];
+  return ranked
+    .slice(0, MAX_FIELDS)
+    .map(({ path, rank }) => ({ path, hasEntries: rank === RANKS.log || rank === RANKS.keyed }));
+}
+
+function keyedPartsOf(value: unknown): [key: FieldChange['key'], value: unknown][] {
+  return partsOf(value).map(([key, part]) => [typeof key === 'number' ? key : String(key), part]);
+}
+
+function valueAt(state: unknown, path: StatePath): unknown {
+  return path.reduce<any>((value, step) => value?.[step], state);
+}

@@ -1,0 +1,68 @@
+/** The operations that the clients of a run have recorded. Plain JSON. */
+import type { OperationId, OperationRecord, TimelineEvent } from '@barksim/sim-core';
+import { orElse } from './narration.ts';
+import type { RunModel } from './run-model.ts';
+import { describeOperand, describeOperation } from './short-texts.ts';
+import { factOf } from './trace-facts.ts';
+
+type Outcome = OperationRecord['outcome'];
+
+export interface RunOperation {
+  readonly client: string;
+  /** Such as `get key "x"`. */
+  readonly call: string;
+  /** Index of the event. */
+  readonly start: number;
+  /** Index of the event. Missing if the client has never ended the operation. */
+  readonly end?: number;
+  readonly outcome: Outcome;
+  /** The returned value, or the reason for another outcome than `ok`. Missing if a write returns nothing. */
+  readonly result?: string;
+  /** Whether the violation names the operation, or the event in which it ends. */
+  readonly isConflicting: boolean;
+}
+
+/** Data of `invoke` and `return` lines. */
+interface OperationStep {
+  readonly id: OperationId;
+  readonly operation?: { readonly value?: unknown };
+  readonly result?: unknown;
+}
+
+/** Call `add` with each event. `finish` returns the operations in the order of their start. */
+export function followOperations({ nodes, violation }: RunModel) {
+  const named = new Set(violation?.about?.map((fact) => factOf({ fact }, 'operation')?.id));
+  const operations = new Map<OperationId, RunOperation>();
+  const writes = new Set<OperationId>();
+
+  function begin(start: number, client: string, { id, operation }: OperationStep): void {
+    const narrated = orElse(undefined, () => nodes.narratorOf(client).operation?.(operation, nodes.names));
+    const call = narrated ?? describeOperation(operation);
+    operations.set(id, { client, call, start, outcome: 'open', isConflicting: named.has(id) });
+    if (operation?.value !== undefined) writes.add(id);
+  }
+
+  function complete(end: number, outcome: Outcome, { id, result = null }: OperationStep): void {
+    const started = operations.get(id);
+    if (started === undefined) return;
+    const describe = outcome === 'ok' ? (nodes.narratorOf(started.client).result ?? describeOperand) : String;
+    const hasResult = result !== null || !writes.has(id);
+    operations.set(id, {
+      ...started,
+      end,
+      outcome,
+      ...(hasResult && { result: orElse('', () => describe(result)) }),
+      isConflicting: named.has(id) || end === violation?.eventIndex || end === violation?.evidence,
+    });
+  }
+
+  return {
+    add({ index, lines }: TimelineEvent): void {
+      for (const { kind, node, type, data } of lines) {
+        if (kind === 'invoke') begin(index, node!, data as OperationStep);
+        if (kind === 'return') complete(index, type as Outcome, data as OperationStep);
+      }
+    },
+    finish: (): RunOperation[] => [...operations.values()],
+  };
+}

@@ -1,0 +1,82 @@
+/** Arranges a field of several nodes at an event. Each entry has a column, unless it's folded with its neighbors. */
+import type { FieldChange, FieldValue } from '@barksim/debugger';
+import type { ReplicaLog } from '@barksim/sim-core';
+import { chooseColumns } from './logs.ts';
+
+export type Key = FieldChange['key'];
+
+/** One field of a node. */
+export interface FieldContent {
+  readonly values: ReadonlyMap<Key, FieldValue>;
+  /** The earlier values of what the event has changed. */
+  readonly replaced: ReadonlyMap<Key, FieldValue | undefined>;
+}
+
+export interface EntryColumn {
+  readonly first: Key;
+  readonly last: Key;
+  /** A cell for each node. Equal entries have the same `variant`, which counts from 0. */
+  readonly cells: readonly ({ readonly variant: number; readonly label: string } | undefined)[];
+}
+
+const MAX_LABEL_PARTS = 3;
+const MAX_PART_LENGTH = 24;
+/** The number of columns from which entries are folded. */
+const ROOM = 4;
+const ORDER = new Intl.Collator('en', { numeric: true });
+
+export function contentAt(changes: readonly FieldChange[], index: number): FieldContent {
+  const values = new Map<Key, FieldValue>();
+  const replaced = new Map<Key, FieldValue | undefined>();
+  for (const { since, key, value } of changes) {
+    if (since > index) break;
+    if (since === index && index > 0) replaced.set(key, values.get(key));
+    if (value === undefined) values.delete(key);
+    else values.set(key, value);
+  }
+  return { values, replaced };
+}
+
+/** Never folds the first entry in which the nodes disagree, or the first one that the event has changed. */
+export function arrangeEntries(contents: readonly FieldContent[]): EntryColumn[] {
+  const keys = [...new Set(contents.flatMap(({ values, replaced }) => [...values.keys(), ...replaced.keys()]))];
+  keys.sort((one, other) => ORDER.compare(String(one), String(other)));
+  const variants = keys.map((key) => {
+    const texts = contents.map(({ values }) => values.get(key)?.text);
+    const distinct = [...new Set(texts.filter((text) => text !== undefined))];
+    return texts.map((text) => (text === undefined ? null : distinct.indexOf(text)));
+  });
+  // Entries fold like Raft's logs, with positions in `keys` as indexes, and variants as terms.
+  const outlines = contents.map((_, node): ReplicaLog => {
+    const spans = variants.map((column, at) => [column[node] ?? null, at + 1] as const);
+    return { firstIndex: 1, commitIndex: 0, spans: spans.filter(([variant], at) => variant !== spans[at + 1]?.[0]) };
+  });
+  const differing = variants.findIndex((column) => column.includes(1));
+  const changed = keys.findIndex((key) => contents.some(({ replaced }) => replaced.has(key)));
+  return chooseColumns(outlines, [differing + 1, changed + 1], ROOM).map(({ first, last }) => {
+    const entries = contents.map(({ values }) => values.get(keys[first - 1]!));
+    const cells = entries.map(
+      (entry, node) =>
+        entry && { variant: variants[first - 1]![node]!, label: first < last ? '' : labelOf(entry, entries) },
+    );
+    return { first: keys[first - 1]!, last: keys[last - 1]!, cells };
+  });
+}
+
+/** Adds the part that tells the entry from a different one with the same words. */
+function labelOf(entry: FieldValue, column: readonly (FieldValue | undefined)[]): string {
+  const words = wordsOf(entry);
+  const twin = column.find((other) => other !== undefined && other.text !== entry.text && wordsOf(other) === words);
+  const part = twin && entry.parts?.find(({ text }, at) => text !== twin.parts?.[at]?.text);
+  return part === undefined ? words : `${part.name} ${part.text}: ${words}`;
+}
+
+/** Of many parts, the strings say the most without their names: `put x a`. Prefers short ones. */
+function wordsOf({ parts = [] }: FieldValue): string {
+  const short = parts.filter(({ text }) => text.length <= MAX_PART_LENGTH);
+  const telling = short.filter(({ isString }) => isString || short.length <= MAX_LABEL_PARTS);
+  return (telling.length > 0 ? telling : parts)
+    .slice(0, MAX_LABEL_PARTS)
+    .map(({ text }) => text)
+    .join(' ');
+}

@@ -1,0 +1,56 @@
+/** Chooses the operations that fit below the events: the conflicting ones, and those around the selected event. */
+import { groupBy } from '@barksim/checkers/internal';
+import type { RunOperation, RunOverview } from '@barksim/debugger';
+import { inRows, layOutAxis, type Span, type TimeAxis } from '../../bar-layout.ts';
+
+/** Its moments are indexes of events, plus a fraction that orders them within an event. */
+export interface OperationBar extends RunOperation, Span {
+  readonly label: string;
+}
+
+export interface OperationChart extends TimeAxis {
+  /** All bars of a row have the same client. */
+  readonly rows: readonly (readonly OperationBar[])[];
+}
+
+const MAX_ROWS = 4;
+const MAX_BARS = 40;
+
+export function listBars({ operations, phases, nodeNames }: RunOverview): OperationBar[] {
+  return operations.map((operation) => {
+    const { client, call, start, outcome, result } = operation;
+    const end =
+      operation.end ??
+      phases[nodeNames.indexOf(client)]!.find(({ kind, since }) => kind === 'down' && since >= start)?.since ??
+      Infinity;
+    const label = outcome === 'open' ? call : `${call} → ${outcome === 'ok' ? (result ?? outcome) : outcome}`;
+    // A client may start an operation in the event that ends its previous one, or end it at once.
+    return { ...operation, label, from: start + 0.25, to: Math.max(start + 0.5, end) };
+  });
+}
+
+/** Conflicting operations may exceed the `room`, which is in pixels. */
+export function chartAt(
+  bars: readonly OperationBar[],
+  index: number,
+  room: number,
+  widthOf: (bar: OperationBar) => number,
+): OperationChart {
+  const distanceOf = ({ isConflicting, start, to }: OperationBar): number =>
+    isConflicting ? -1 : Math.max(0, start - index, index - to);
+  const nearest = bars.toSorted((one, other) => distanceOf(one) - distanceOf(other)).slice(0, MAX_BARS);
+  let chart = layOut([], widthOf);
+  for (const bar of nearest) {
+    const larger = layOut([...chart.rows.flat(), bar], widthOf);
+    const isRequired = bar.isConflicting || bar === nearest[0];
+    if (!isRequired && larger.width > room) break;
+    if (isRequired || larger.rows.length <= MAX_ROWS) chart = larger;
+  }
+  return chart;
+}
+
+function layOut(bars: readonly OperationBar[], widthOf: (bar: OperationBar) => number): OperationChart {
+  const sorted = bars.toSorted((one, other) => one.client.localeCompare(other.client) || one.from - other.from);
+  const lanes = groupBy(sorted, ({ client }) => client);
+  return { ...layOutAxis(bars, widthOf), rows: [...lanes.values()].flatMap(inRows) };
+}

@@ -1,0 +1,144 @@
+/** The grid and the bars of a protocol without a narrator. */
+import { defineScenario, linearizable, program, storeClients } from '@barksim/authoring';
+import { buildOverview, RunModel, type RunOperation } from '@barksim/debugger';
+import { failureOf, runSeed, Timeline } from '@barksim/sim-core';
+import { describe, expect, it } from 'vitest';
+import { precomputeRun } from '../src/html/precompute-run.ts';
+import { FieldGrid } from '../src/page/grids/field-grid.tsx';
+import { arrangeEntries, contentAt } from '../src/page/grids/fields.ts';
+import { chartAt, listBars } from '../src/page/operations/chart.ts';
+import { OperationBars } from '../src/page/operations/operation-bars.tsx';
+import { mount, update } from './support/document.ts';
+import { openState, runWith } from './support/runs.ts';
+
+/** Keeps its writes to itself, although the client reads from another server. */
+const server = program<{ log: any[]; role: string; silence: number }, any>({
+  start(node) {
+    node.after('2ms', 'tick');
+    return { log: [], role: 'idle', silence: 0 };
+  },
+  timers: {
+    tick(state, node) {
+      state.silence += 1;
+      node.after('2ms', 'tick');
+    },
+  },
+  on: {
+    put(state, { id, key, value }, from, node) {
+      Object.assign(state, { role: 'writer', silence: 0 });
+      state.log.push({ key, value });
+      node.send(from, { type: 'answer', id });
+    },
+    get(state, { id, key }, from, node) {
+      node.send(from, { type: 'answer', id, result: state.log.findLast((entry) => entry.key === key)?.value });
+    },
+  },
+});
+const client = storeClients<any>({
+  request: (request, node) => [node.group('server')[request.type === 'put' ? 0 : 1]!, request],
+  answers: { answer: (message) => message },
+});
+const storeOf = (servers: number) =>
+  defineScenario({
+    name: 'store',
+    duration: '300ms',
+    nodes: { server: [servers, server], client },
+    faults: [],
+    checks: [linearizable()],
+  });
+
+const SEED = 'no-faults';
+const scenario = storeOf(2);
+const failure = failureOf(scenario, runSeed(scenario, SEED))!;
+const precomputed = precomputeRun(scenario, failure, () => {}).precomputed!;
+
+describe('the grid', () => {
+  it('has the fields and logs of the servers, without the field that counts ticks', async () => {
+    const state = await openState(precomputed.run, precomputed);
+    const page = await mount(FieldGrid, { state });
+    await update(() => state.goToViolation());
+    expect(page.lines).toMatchInlineSnapshot(`
+      [
+        "After #204 | role | log [0–3] | [4] | [5]",
+        "server1 | writer | | x client-13 | y client-15",
+        "server2 | idle | | |",
+      ]
+    `);
+    await update(() => state.goTo(0));
+    expect(page.lines).toEqual(['After #0 | role | log', 'server1 | idle |', 'server2 | idle |']);
+  });
+
+  it('is the same for a single event as in a precomputed page', () => {
+    const timeline = new Timeline(scenario, SEED);
+    const { run, fields } = buildOverview(new RunModel(timeline), () => undefined);
+    const write = run.events.find(({ type }) => type === 'put')!;
+    for (const index of [0, write.index, write.index + 1]) {
+      const [single, whole] = [fields!.tablesAt(timeline.worldAt(index)), precomputed.fields!.tables].map(([table]) =>
+        table!.rows.map(({ changes }) => changes.map((ofField) => contentAt(ofField!, index))),
+      );
+      expect(single).toEqual(whole);
+    }
+  });
+
+  it('folds long logs, and labels their first conflict with the part that differs', () => {
+    const logOf = (lastBallot: string) =>
+      Array.from({ length: 500 }, (_, key) => {
+        const text = key < 300 ? '1' : lastBallot;
+        const words = ['put', 'x', 'a'].map((word) => ({ name: word, text: word, isString: true }));
+        return { since: 0, key, value: { text, parts: [{ name: 'ballot', text, isString: false }, ...words] } };
+      });
+    expect(arrangeEntries(['1', '2'].map((ballot) => contentAt(logOf(ballot), 1)))).toMatchObject([
+      { first: 0, last: 299, cells: [{ variant: 0 }, { variant: 0 }] },
+      { first: 300, last: 300, cells: [{ label: 'ballot 1: put x a' }, { label: 'ballot 2: put x a' }] },
+      { first: 301, last: 499, cells: [{ variant: 0 }, { variant: 1 }] },
+    ]);
+  });
+});
+
+it('a large cluster has 12 rows that include the node of the event', () => {
+  const model = new RunModel(new Timeline(storeOf(20), SEED, { untilMicros: 60_000 }));
+  const { run, fields } = buildOverview(model, () => undefined);
+  const { index } = run.events.find(({ node }) => node === 'server20')!;
+  const { rows } = fields!.tablesBetween(index, index)[0]!;
+  expect([rows.length, rows.at(-1)!.node]).toEqual([12, 19]);
+});
+
+describe('the bars', () => {
+  it('mark the operations of the violation, and lead to their end and their start', async () => {
+    const state = await openState(precomputed.run, precomputed);
+    const page = await mount(OperationBars, { state });
+    expect(page.texts('.conflicting')).toMatchInlineSnapshot(`
+      [
+        "put key "y" "client-15" → ok",
+        "get key "y" → nil",
+      ]
+    `);
+    expect(failure.violation.about).toHaveLength(page.all('.conflicting').length);
+    const { call, start, end } = precomputed.run.operations.find(({ isConflicting }) => isConflicting)!;
+    await page.click(call, '.conflicting');
+    expect(state.event.value!.index).toBe(end);
+    await page.click(call, '.conflicting');
+    expect(state.event.value!.index).toBe(start);
+  });
+
+  const read: RunOperation = { client: 'a', call: 'read', start: 11, outcome: 'open', isConflicting: false };
+
+  it('of a long run are the conflicting ones, and those around the selected event', () => {
+    const operations = Array.from({ length: 1_000 }, (_, at) => ({
+      ...read,
+      start: 10 * at,
+      end: 10 * at + 10,
+      isConflicting: at === 1,
+    }));
+    const { rows } = chartAt(listBars(runWith({}, { operations })), 5_005, 500, () => 100);
+    expect(rows.map((row) => row.map(({ start }) => start))).toEqual([[10, 4_990, 5_000, 5_010]]);
+  });
+
+  it('end when their client crashes', () => {
+    const run = runWith(
+      {},
+      { operations: [read, { ...read, client: 'b' }], phases: [[{ since: 14, kind: 'down' }], []] },
+    );
+    expect(listBars(run).map(({ to }) => to)).toEqual([14, Infinity]);
+  });
+});
