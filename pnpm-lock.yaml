@@ -251,6 +251,9 @@ importers:
       '@barksim/fuzzer':
         specifier: workspace:*
         version: link:../fuzzer
+      '@barksim/project':
+        specifier: workspace:*
+        version: link:../project
       '@barksim/scenarios':
         specifier: workspace:*
         version: link:../scenarios

@@ -261,7 +261,10 @@ export function jobsOf(seed) {
     {
       name: 'stories',
       steps: () =>
-        forEach(['raft', 'barkfs', 'course'], (name) => ({ name, line: `npm run -s zoo:stories -- ${name}` })),
+        forEach(['raft', 'barkfs', 'course', 'tuning', 'tuning-shrunk', 'held-out', 'held-out-shrunk'], (name) => ({
+          name,
+          line: `npm run -s zoo:stories -- ${name}`,
+        })),
     },
     {
       name: 'tools',

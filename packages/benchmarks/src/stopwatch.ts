@@ -1,5 +1,5 @@
 /** Returns the processor time of this process so far. Other programs disturb it less than wall-clock time. */
-function processorSeconds(): number {
+export function processorSeconds(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;
 }

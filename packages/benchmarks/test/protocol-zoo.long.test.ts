@@ -29,6 +29,11 @@ describe('the protocol zoo', () => {
     for (const bug of bugs) expect(sourceOf(bug)).not.toBe(sourceOf({ protocol: bug.protocol }));
   });
 
+  it('has exactly one place for each witness', () => {
+    for (const { protocol, edits, witness } of bugs.filter((bug) => ['raft', 'abd'].includes(bug.protocol.name)))
+      expect(sourceOf({ protocol, edits: [...edits, witness!] })).toContain('wrongIf(');
+  });
+
   it.for(PROTOCOLS.filter((each) => !isInGo(each)))('holds out a third of the bugs of $name', (protocol) => {
     const own = bugs.filter((bug) => bug.protocol === protocol);
     expect(own.filter(({ set }) => set === 'held-out')).toHaveLength(own.length / 3);

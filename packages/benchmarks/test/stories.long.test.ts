@@ -3,22 +3,23 @@ import { spawnSync } from 'node:child_process';
 import { Timeline } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../../../test-kit.ts';
-import { MISTAKES } from '../src/stories/planted-runs.ts';
+import { MISTAKES, type StateMachineRun } from '../src/stories/planted-runs.ts';
 import { explainRun, isWrong } from '../src/stories/wrong-events.ts';
 
 /** Known bugs of different kinds, whose runs are short. */
 const BUGS = ['E1', 'R7', 'M1', 'M14', 'F3', 'X6', 'B19', 'S5', 'L1', 'C4'];
 
-describe.each(Object.entries(MISTAKES))('%s', (group, mistakes) => {
+describe.each(['Raft', 'BarkFS', 'course'])('%s', (group) => {
+  const mistakes = MISTAKES[group]!;
   const sample = mistakes.filter(({ name }, index) => (group === 'course' ? index % 10 === 0 : BUGS.includes(name)));
 
   it.each(sample)('$name has a story, and a place to look at in it', ({ load }) => {
-    const { lines, focus } = explainRun(load(temporaryFolder('story-'))).story!;
+    const { lines, focus } = explainRun(load(temporaryFolder('story-')) as StateMachineRun).story!;
     expect(lines.map(({ eventIndex }) => eventIndex)).toContain(focus?.eventIndex);
   });
 
   it('no event of the correct programs counts as wrong', () => {
-    const { correct, seed } = mistakes[0]!.load(temporaryFolder('story-'));
+    const { correct, seed } = mistakes[0]!.load(temporaryFolder('story-')) as StateMachineRun;
     const timeline = new Timeline(correct, seed);
     expect([1, 2, 3, 5, 8].filter((index) => isWrong({ scenario: correct, correct, seed }, timeline, index))).toEqual(
       [],
@@ -31,5 +32,13 @@ it('npm run zoo:stories says whether a story has the mistake', () => {
   expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
     status: 0,
     stdout: expect.stringMatching(/^E3: \d+ lines, (shows|points at) the mistake\nworker-pool.* misses the mistake\n$/),
+  });
+});
+
+it("npm run zoo:stories finds the wrong events of the protocol zoo's state machines and processes", () => {
+  const args = ['dist/stories/main.js', 'raft/commits-old-terms', 'bank/restart-commits-open-transfers/shrunk'];
+  expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^(\S+: \d+ lines, (shows|points at) the mistake\n){2}$/),
   });
 });

@@ -46,6 +46,8 @@ export interface ProtocolBug extends Required<Variant> {
   readonly set: (typeof SETS)[number];
   readonly mistake: string;
   readonly isMissingCode: boolean;
+  /** For Node.js processes: a further edit, which calls `wrongIf(condition)` where the planted code decides. */
+  readonly witness?: readonly [planted: string, witnessed: string];
 }
 
 export function readBugs(): ProtocolBug[] {

@@ -2,12 +2,14 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
+import { callFromEventLoop } from '@barksim/sim-core';
 import { refuse } from '../script.ts';
-import { MISTAKES, type Mistake } from './planted-runs.ts';
+import { MISTAKES, type PlantedRun } from './planted-runs.ts';
 import { scoreOf, type Score } from './score.ts';
 import { explainRun, judge, showsFocus, type Verdict } from './wrong-events.ts';
 
-const USAGE = `usage: npm run zoo:stories -- [raft | barkfs | course | BUG | EXERCISE/MISTAKE ...] [--write]
+const USAGE = `usage: npm run zoo:stories -- [GROUP | BUG | EXERCISE/MISTAKE | PROTOCOL/BUG[/shrunk] ...] [--write]
+The groups are ${Object.keys(MISTAKES).join(', ').toLowerCase()}.
 Only a whole group is compared with docs/internals/stories.md, or written to it.`;
 const PAGE = new URL('../../../../docs/internals/stories.md', import.meta.url);
 const MAX_MEDIAN_LINES = 25;
@@ -15,7 +17,10 @@ const MAX_MEDIAN_LINES = 25;
 const isWriting = process.argv.includes('--write');
 const wanted = process.argv.slice(2).filter((word) => word !== '--write');
 const groups = Object.entries(MISTAKES);
-const known = groups.flatMap(([group, mistakes]) => [group.toLowerCase(), ...mistakes.map(({ name }) => name)]);
+/** Only the totals of these groups are shown, so that nothing gets tuned on their bugs. */
+const isHeldOut = (group: string): boolean => group.startsWith('held-out');
+const shownMistakes = groups.flatMap(([group, mistakes]) => (isHeldOut(group) ? [] : mistakes));
+const known = [...groups.map(([group]) => group.toLowerCase()), ...shownMistakes.map(({ name }) => name)];
 for (const word of wanted) if (!known.includes(word)) refuse(`unknown argument "${word}"\n${USAGE}`);
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-stories-'));
@@ -26,14 +31,15 @@ function fail(message: string): void {
   process.exitCode = 1;
 }
 
-function measure({ name, load }: Mistake): Verdict & { readonly name: string } {
-  const run = load(folder);
+function measure(name: string, run: PlantedRun): Verdict {
   const failure = explainRun(run);
   if (!showsFocus(failure.story!)) fail(`${name}: the story has no place to look at`);
-  const verdict = judge(run, failure);
-  const shown = verdict.isTold ? 'shows the mistake' : 'misses the mistake';
-  console.log(`${name}: ${verdict.lines} lines, ${verdict.isInFocus ? 'points at the mistake' : shown}`);
-  return { name, ...verdict };
+  return judge(run, failure);
+}
+
+function describeVerdict({ lines, isTold, isInFocus }: Verdict): string {
+  const shown = isTold ? 'shows the mistake' : 'misses the mistake';
+  return `${lines} lines, ${isInFocus ? 'points at the mistake' : shown}`;
 }
 
 /** Compares a file with its new text, or writes it. */
@@ -51,11 +57,18 @@ function report(group: string, { row, misses, medianLines }: Score): void {
   const oldRow = page.split('\n').find((line) => line.startsWith(`| ${group} |`));
   if (oldRow === undefined) fail(`stories.md has no row for ${group}: add the one above`);
   else settle(PAGE, page.replace(oldRow, row));
+  if (isHeldOut(group)) return;
   settle(new URL(`../../stories-without-cause/${group.toLowerCase()}.txt`, import.meta.url), misses);
 }
 
 for (const [group, mistakes] of groups) {
   const isWhole = wanted.length === 0 || wanted.includes(group.toLowerCase());
-  const verdicts = mistakes.filter(({ name }) => isWhole || wanted.includes(name)).map(measure);
+  const verdicts = [];
+  for (const { name, load } of mistakes.filter((mistake) => isWhole || wanted.includes(mistake.name))) {
+    const run = await load(folder);
+    const verdict = run && (await callFromEventLoop(() => measure(name, run)));
+    if (!isHeldOut(group)) console.log(`${name}: ${verdict ? describeVerdict(verdict) : 'no failing seed is known'}`);
+    if (verdict) verdicts.push({ name, ...verdict });
+  }
   if (isWhole) report(group, scoreOf(group, verdicts));
 }

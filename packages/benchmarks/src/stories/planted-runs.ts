@@ -1,23 +1,34 @@
-/** One failing run of each known bug and of each wrong solution in the course, from the seeds that their tests store. */
+/** Stored failing runs of the known bugs, the course's wrong solutions, and the protocol zoo's bugs. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { LADDER, readExerciseFile, solutionOf } from '@barksim/course';
 import { loadAttempt, wrongSolutionsOf } from '@barksim/course/attempts';
 import { findScenario } from '@barksim/scenarios';
-import type { Scenario } from '@barksim/sim-core';
+import type { Failure, RunOptions, Scenario } from '@barksim/sim-core';
+import { protocolBugs } from './protocol-runs.ts';
 
-export interface PlantedRun {
+export interface StoredRun extends Pick<Failure, 'seed' | 'foundIn'> {
+  readonly options?: RunOptions;
+}
+
+export interface StateMachineRun extends StoredRun {
   readonly scenario: Scenario;
-  readonly bug?: string;
-  readonly seed: string;
   /** The same scenario with correct programs. */
   readonly correct: Scenario;
 }
 
+export interface ProcessRun extends StoredRun {
+  readonly scenario: Scenario;
+  /** The same scenario with programs that print a line at each wrong decision. */
+  readonly witnessed: Scenario;
+}
+
+export type PlantedRun = StateMachineRun | ProcessRun;
+
 export interface Mistake {
   readonly name: string;
-  /** Exercises are compiled into `folder`. */
-  load(folder: string): PlantedRun;
+  /** Writes the programs into `folder`. Returns undefined if no failing run is known. */
+  load(folder: string): PlantedRun | Promise<PlantedRun | undefined>;
 }
 
 /** The mistakes by their row in docs/internals/stories.md. */
@@ -25,6 +36,10 @@ export const MISTAKES: Readonly<Record<string, readonly Mistake[]>> = {
   Raft: knownBugs('raft'),
   BarkFS: knownBugs('barkfs'),
   course: wrongSolutions(),
+  tuning: protocolBugs('tuning', 'found'),
+  'tuning-shrunk': protocolBugs('tuning', 'shrunk'),
+  'held-out': protocolBugs('held-out', 'found'),
+  'held-out-shrunk': protocolBugs('held-out', 'shrunk'),
 };
 
 function readSeeds(file: string): Record<string, { scenario: string; seed: number }> {
@@ -36,7 +51,7 @@ function knownBugs(family: string): Mistake[] {
     .filter(([, { scenario }]) => scenario.startsWith(`${family}/`))
     .map(([bug, stored]) => {
       const scenario = findScenario(stored.scenario)!;
-      return { name: bug, load: () => ({ scenario, bug, seed: String(stored.seed), correct: scenario }) };
+      return { name: bug, load: () => ({ scenario, seed: String(stored.seed), options: { bug }, correct: scenario }) };
     });
 }
 

@@ -4,6 +4,7 @@ import { withStory } from '@barksim/debugger';
 import {
   DivergenceError,
   failureOf,
+  replayOptions,
   runSeed,
   Timeline,
   type Failure,
@@ -11,7 +12,11 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import { loadWorld, saveWorld, WorldSource } from '@barksim/sim-core/internal';
-import type { PlantedRun } from './planted-runs.ts';
+import type { PlantedRun, ProcessRun, StateMachineRun } from './planted-runs.ts';
+
+const WITNESS_LINE = 'the planted code decides wrongly';
+/** The source of the function that a bug's witness calls. */
+export const WRONG_IF = `((isWrong) => isWrong && console.log('${WITNESS_LINE}'))`;
 
 export interface Verdict {
   readonly lines: number;
@@ -22,12 +27,11 @@ export interface Verdict {
 }
 
 /** Returns the failure of a run, with its story. Throws if the run passes. */
-export function explainRun({ scenario, seed, bug }: PlantedRun): Failure {
-  const options = bug === undefined ? {} : { bug };
+export function explainRun({ scenario, seed, options = {}, foundIn }: PlantedRun): Failure {
   const failure = failureOf(scenario, runSeed(scenario, seed, options), options);
   if (failure === undefined)
     throw new Error(`the stored seed ${seed} of ${scenario.name} passes: search for a new one`);
-  return withStory(scenario, failure);
+  return withStory(scenario, { ...failure, ...(foundIn && { foundIn }) });
 }
 
 /** Whether the story has a place to look at, and shows its event. */
@@ -35,24 +39,36 @@ export function showsFocus({ lines, focus }: Story): boolean {
   return lines.some(({ eventIndex }) => eventIndex === focus?.eventIndex);
 }
 
-export function judge(run: PlantedRun, { plan, violation, story }: Failure): Verdict {
-  const { lines, focus } = story!;
-  const { scenario, seed, bug } = run;
-  const timeline = new Timeline(scenario, seed, {
-    ...(bug !== undefined && { bug }),
-    plan,
-    untilMicros: violation.atMicros,
-  });
-  const isInFocus = focus !== undefined && isWrong(run, timeline, focus.eventIndex);
-  const isTold = isInFocus || lines.toReversed().some(({ eventIndex }) => isWrong(run, timeline, eventIndex));
+export function judge(run: PlantedRun, failure: Failure): Verdict {
+  const { lines, focus } = failure.story!;
+  const isWrongAt = 'witnessed' in run ? askWitness(run, failure) : compareWithCorrect(run, failure);
+  const isInFocus = focus !== undefined && isWrongAt(focus.eventIndex);
+  const isTold = isInFocus || lines.toReversed().some(({ eventIndex }) => isWrongAt(eventIndex));
   return { lines: lines.length, isTold, isInFocus };
+}
+
+/** A process's state can't be loaded into another program, so the planted code itself reports its wrong events. */
+function askWitness({ witnessed, seed }: ProcessRun, failure: Failure): (index: number) => boolean {
+  const wrongEvents = new Set<number>();
+  function trace({ i, data }: TraceLine): void {
+    if (typeof data === 'string' && data.startsWith(WITNESS_LINE)) wrongEvents.add(i);
+  }
+  const { fingerprint } = runSeed(witnessed, seed, { ...replayOptions(failure), trace });
+  if (fingerprint !== failure.fingerprint || wrongEvents.size === 0)
+    throw new Error(`the witness changes seed ${seed} of ${witnessed.name}, or sees no wrong event: fix bugs.json`);
+  return (index) => wrongEvents.has(index);
+}
+
+function compareWithCorrect(run: StateMachineRun, { plan, violation }: Failure): (index: number) => boolean {
+  const timeline = new Timeline(run.scenario, run.seed, { ...run.options, plan, untilMicros: violation.atMicros });
+  return (index) => isWrong(run, timeline, index);
 }
 
 /**
  * Executes an event twice from the same world, with the planted and with the correct programs, and compares the
  * effects.
  */
-export function isWrong({ scenario, correct, seed, bug }: PlantedRun, timeline: Timeline, index: number): boolean {
+export function isWrong({ scenario, correct, seed }: StateMachineRun, timeline: Timeline, index: number): boolean {
   if (index === 0) return false;
   const before = saveWorld(timeline.worldAt(index - 1));
   const effectsOf = (source: WorldSource): unknown => {
@@ -66,7 +82,7 @@ export function isWrong({ scenario, correct, seed, bug }: PlantedRun, timeline: 
     }
     return [lines, world.nodes.map((node) => node.save()), world.queue.save()];
   };
-  const { plan } = timeline;
+  const { plan, bug } = timeline;
   const planted = new WorldSource(scenario, seed, { plan, ...(bug !== undefined && { bug }) });
   return !isDeepStrictEqual(effectsOf(planted), effectsOf(new WorldSource(correct, seed, { plan })));
 }
