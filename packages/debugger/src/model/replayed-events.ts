@@ -67,11 +67,7 @@ export function replayEvents(
   };
   // A run that fails at boot has only event 0.
   const events = timeline
-    .eventsBetween(Math.min(first, last), last, true, {
-      onWorld,
-      listener: activity,
-      ...(withAccesses && { accesses: {} }),
-    })
+    .eventsBetween(Math.min(first, last), last, true, { onWorld, listener: activity, withAccesses })
     .filter(({ index }) => index >= first);
   const bootStates = findBootStates(events, ending!.states);
   const states = new Map(firstStates);

@@ -4,9 +4,11 @@ import type { Style } from '../rendering/palette.ts';
 import { printable } from '../rendering/printable.ts';
 import { wrapped } from '../rendering/wrapped.ts';
 
-/** Such as `event 22 on server, at sim/server.ts:41`. */
-export function nameFocus({ eventIndex, node, place }: Focus): string {
-  return printable(`event ${eventIndex} on ${node}${place === undefined ? '' : `, at ${place.file}:${place.line}`}`);
+/** Such as `event 22 on shop, in its handler for POST /pay, at src/shop.ts:41`. */
+export function nameFocus({ eventIndex, node, handler, place }: Focus): string {
+  const inHandler = handler === undefined ? '' : `, in its handler for ${handler}`;
+  const atLine = place === undefined ? '' : `, at ${place.file}:${place.line}`;
+  return printable(`event ${eventIndex} on ${node}${inHandler}${atLine}`);
 }
 
 /** Names the place to look at, and the other read of a race. The story must have a focus. */

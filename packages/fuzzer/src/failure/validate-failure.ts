@@ -26,7 +26,7 @@ const traceLine = fields(
   { node: text, from: text, to: text, type: text, data: anything, fact },
 );
 
-const focus = fields({ eventIndex: count, node: text }, { place: fields({ file: text, line: count }) });
+const focus = fields({ eventIndex: count, node: text }, { handler: text, place: fields({ file: text, line: count }) });
 const story = fields(
   {
     lines: listOf(fields({ eventIndex: count, atMicros: count, text }, { isMarked: anything })),

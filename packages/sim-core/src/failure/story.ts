@@ -18,7 +18,9 @@ export interface Story {
 export interface Focus {
   readonly eventIndex: number;
   readonly node: string;
-  /** Missing if no line of the node's code is known. */
+  /** What the node handles, such as `fetch`, `the timer tick` or `POST /pay`. Missing if that is not known. */
+  readonly handler?: string;
+  /** The line of a call or an exception. Other events have none, because any line of the handler may be wrong. */
   readonly place?: SourcePlace;
 }
 

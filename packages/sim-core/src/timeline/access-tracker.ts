@@ -10,7 +10,7 @@ import type { World } from '../engine/world.ts';
 import type { Typed } from '../values/ids.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import type { StatePath } from './state-path.ts';
-import { StateWatcher, type WatchOptions } from './state-watcher.ts';
+import { StateWatcher } from './state-watcher.ts';
 
 export interface Accesses {
   /** The values of the state that the handler has read. */
@@ -24,14 +24,6 @@ export interface Accesses {
   readonly notified: readonly number[];
 }
 
-/** Called while the code that makes the access is on the stack. */
-export interface AccessListener {
-  readonly onState?: WatchOptions['onAccess'];
-  /** For a message that awaits a sync, this is earlier than its line in the trace. */
-  readonly onAwaitingSync?: (message: Typed) => void;
-  readonly onDiskWrite?: () => void;
-}
-
 const DISK_METHODS = {
   log: { reads: ['get'], writes: ['append', 'rewrite', 'truncateFrom', 'compactTo'] },
   cell: { reads: ['read'], writes: ['write', 'remove'] },
@@ -40,15 +32,13 @@ const DISK_METHODS = {
 
 export class AccessTracker extends ImmerRunner {
   readonly #world: World;
-  readonly #listener: AccessListener;
   #accesses = noAccesses();
   /** The event that has asked for each notification. */
   readonly #askers = new WeakMap<Typed, number>();
 
-  constructor(world: World, listener: AccessListener = {}) {
+  constructor(world: World) {
     super(true);
     this.#world = world;
-    this.#listener = listener;
     for (const node of world.nodes) {
       if (!node.nodeKind.canCheckpoint) continue;
       this.#listenToDisk(node);
@@ -65,7 +55,7 @@ export class AccessTracker extends ImmerRunner {
 
   override run(state: unknown, recipe: (draft: any) => void): unknown {
     return super.run(state, (draft) => {
-      const watcher = new StateWatcher(draft, { isPartOfState: isDraft, onAccess: this.#listener.onState });
+      const watcher = new StateWatcher(draft, { isPartOfState: isDraft });
       try {
         recipe(watcher.state);
       } finally {
@@ -82,12 +72,7 @@ export class AccessTracker extends ImmerRunner {
         known.add(stored);
         const name = `${node} ${kind} ${stored.name}`;
         for (const method of reads) afterCall(stored, method, () => this.#accesses.diskReads.add(name));
-        for (const method of writes) {
-          afterCall(stored, method, () => {
-            this.#accesses.diskWrites.add(name);
-            this.#listener.onDiskWrite?.();
-          });
-        }
+        for (const method of writes) afterCall(stored, method, () => this.#accesses.diskWrites.add(name));
       });
     }
   }
@@ -98,7 +83,6 @@ export class AccessTracker extends ImmerRunner {
       const { eventCount: i, nowMicros: atMicros, nodes } = world;
       if (to === NOTIFICATION) return void this.#askers.set(data, i);
       this.#accesses.awaitingSync.push({ i, atMicros, kind: 'send', from, to: nodes[to]!.name, type: data.type, data });
-      this.#listener.onAwaitingSync?.(data);
     });
     afterCall(awaitingSync, 'take', (item: ReturnType<typeof awaitingSync.take>) => {
       const asker = item?.to === NOTIFICATION ? this.#askers.get(item.payload) : undefined;

@@ -38,11 +38,9 @@ class Reached {
   }
 }
 
-export interface WatchOptions {
+interface WatchOptions {
   /** Whether an object belongs to the state. Others are returned as they are. Default: all do. */
   readonly isPartOfState?: (value: object) => boolean;
-  /** Called at each access, while the code that makes it is on the stack. */
-  readonly onAccess?: ((path: StatePath, isWrite: boolean) => void) | undefined;
 }
 
 export class StateWatcher {
@@ -83,14 +81,7 @@ export class StateWatcher {
   }
 
   #read(owner: Reached, step: Step, value: unknown): unknown {
-    const part = owner.part(step);
-    this.#options.onAccess?.(part.path, false);
-    return this.#watch(value, part);
-  }
-
-  #write(owner: Reached, step: Step): void {
-    owner.written.add(step);
-    this.#options.onAccess?.([...owner.path, step], true);
+    return this.#watch(value, owner.part(step));
   }
 
   #objectTraps(reached: Reached): ProxyHandler<object> {
@@ -113,11 +104,11 @@ export class StateWatcher {
         return Reflect.ownKeys(target);
       },
       set: (target, key, value) => {
-        if (this.#isWatching && typeof key === 'string') this.#write(reached, stepOf(target, key));
+        if (this.#isWatching && typeof key === 'string') reached.written.add(stepOf(target, key));
         return Reflect.set(target, key, this.#originalOf(value));
       },
       deleteProperty: (target, key) => {
-        if (this.#isWatching && typeof key === 'string') this.#write(reached, stepOf(target, key));
+        if (this.#isWatching && typeof key === 'string') reached.written.add(stepOf(target, key));
         return Reflect.deleteProperty(target, key);
       },
     };
@@ -145,7 +136,7 @@ export class StateWatcher {
       isStep(key) ? this.#read(reached, key, value) : this.#watch(value, new Reached(reached.path));
     const [key] = args;
     if (CHANGING_METHODS.has(name)) {
-      this.#write(reached, isStep(key) ? key : 'size');
+      reached.written.add(isStep(key) ? key : 'size');
       return call();
     }
     if (name === 'get' || name === 'has') {

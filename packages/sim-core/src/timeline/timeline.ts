@@ -22,7 +22,7 @@ import type { Plan, Scenario } from '../run/scenario.ts';
 import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import { ACTIVITY_KINDS, EVENT_KINDS, groupByEvent } from '../trace/tracer.ts';
-import { AccessTracker, type Accesses, type AccessListener } from './access-tracker.ts';
+import { AccessTracker, type Accesses } from './access-tracker.ts';
 import { CauseFinder, type Cause } from './causes.ts';
 import { CheckpointStore } from './checkpoint-store.ts';
 import { loadWorld } from './checkpoint.ts';
@@ -50,8 +50,8 @@ export interface ExecutionWatcher {
   readonly onWorld?: (world: World) => void;
   /** Gets the trace of the whole run. */
   readonly listener?: ActivityListener | undefined;
-  /** If it is set, the events come with their accesses. That takes about twice as long. */
-  readonly accesses?: AccessListener | undefined;
+  /** Whether the events come with their accesses. That takes about twice as long. */
+  readonly withAccesses?: boolean;
 }
 
 export interface TimelineEvent {
@@ -97,6 +97,8 @@ export class Timeline {
   readonly totalEvents: number;
   readonly endMicros: Micros;
   readonly violation: ReportedViolation | undefined;
+  /** The value that a handler has thrown, which has ended the run. Its credentials are not masked. */
+  readonly exception: unknown;
   /** In a run that checks only harm: each break of the rule that broke first. */
   readonly firstRuleBreaks: readonly BrokenRule[];
   readonly fingerprint: string;
@@ -124,7 +126,7 @@ export class Timeline {
     if (world.canCheckpoint) this.#checkpoints = new CheckpointStore(options.checkpointEvery ?? 2_000);
     this.#windowSize = options.windowSize ?? (world.canCheckpoint ? 64 : 50_000);
     try {
-      execute(world, () => {
+      this.exception = execute(world, () => {
         if (origin === undefined || !this.#continueFrom(origin, world)) {
           world.bootAll();
           this.#hashes.push(0);
@@ -306,7 +308,7 @@ export class Timeline {
     first: number,
     last: number,
     findsCauses = !this.hasCheckpoints,
-    { onWorld, listener, accesses }: ExecutionWatcher = {},
+    { onWorld, listener, withAccesses = false }: ExecutionWatcher = {},
   ): TimelineEvent[] {
     this.#check(first);
     const events: TimelineEvent[] = [];
@@ -332,7 +334,7 @@ export class Timeline {
       let eventLines: TraceLine[] = first === 0 ? lines : [];
       if (first === 0) events.push(startEvent(eventLines));
       const end = Math.min(last, this.totalEvents);
-      const tracker = accesses && new AccessTracker(world, accesses);
+      const tracker = withAccesses ? new AccessTracker(world) : undefined;
       const runner = tracker ?? new ImmerRunner(true);
       world.runThroughImmer(runner);
       execute(world, () => {

@@ -1,0 +1,67 @@
+/** Names the code that a node runs in an event: its handler, and the line of an exception. */
+import { NO_EXCEPTION, type Focus, type SourcePlace } from '@barksim/sim-core';
+import { findBuiltInSource } from '@barksim/sim-core/built-in-sources';
+import { framesOf } from '@barksim/sim-core/internal';
+import { findSteps } from './find-calls.ts';
+import type { Narration } from './narration.ts';
+import type { ReplayedEvent } from './replayed-events.ts';
+import type { RunModel } from './run-model.ts';
+
+/** The file or URL of a stack frame, without a query, and its line. */
+const POSITION = /(?:\(|at (?:async )?)((?:file:\/\/|\/|[A-Z]:\\).*?)(?:\?[^:]*)?:(\d+):\d+\)?$/;
+/** The frames below these have started the run. */
+const ENGINE_ENTRY = /^\s+at World\.(?:step|bootAll) /;
+/** The path of one of barksim's own files, relative to the folder with its packages. */
+const PACKAGE_CODE = /^[\w-]+[\\/](?:src|dist|bundle)[\\/]/;
+
+export function focusOn(model: RunModel, narration: Narration, eventIndex: number, node: string): Focus {
+  const { violation, exception } = model.timeline;
+  const event = narration.eventAt(eventIndex);
+  const handler = event && narration.ending.mask(nameHandler(model, event, node));
+  const hasThrown = violation?.property === NO_EXCEPTION && violation.eventIndex === eventIndex;
+  const place = hasThrown ? placeOfException(exception) : undefined;
+  return { eventIndex, node, ...(handler && { handler }), ...(place && { place }) };
+}
+
+function nameHandler(model: RunModel, event: ReplayedEvent, node: string): string | undefined {
+  const { nodes } = model;
+  const { header, changes } = event;
+  if (changes.some((change) => change.node === node && change.hasBooted)) return 'a restart';
+  if (header.node !== node) return undefined;
+  if (nodes.isStateMachine(node)) {
+    if (header.kind === 'sync') return 'a finished sync';
+    return header.kind === 'timer' ? `the timer ${header.type}` : header.type;
+  }
+  const call = nameHandledCall(model, event.index, node);
+  if (call !== undefined || nodes.isRoutineEvent(header)) return call;
+  if (header.kind === 'message') return nodes.nameMessage(header);
+  return header.kind === 'timer' && !nodes.blackBoxes.includes(node) ? 'a timer' : undefined;
+}
+
+/** Names the request that a process works on, or else the reply that it gets. */
+function nameHandledCall({ activity }: RunModel, eventIndex: number, node: string): string | undefined {
+  const steps = findSteps(activity, eventIndex);
+  const own = steps.filter(({ call }) => call.node === node);
+  const request =
+    activity.calls.find(({ id }) => own.some(({ call }) => call.parent === id)) ??
+    steps.find(({ call, phase }) => phase === 'arrival' && call.target === node)?.call;
+  const ended = own.find(({ phase }) => phase === 'end')?.call;
+  return request?.title ?? (ended && `the result of ${ended.title}`);
+}
+
+/** Returns the innermost line of the stack that belongs to the user or to a built-in node. A browser finds none. */
+function placeOfException(exception: unknown): SourcePlace | undefined {
+  if (import.meta.dirname === undefined || !(exception instanceof Error)) return undefined;
+  const path = process.getBuiltinModule('node:path');
+  const packages = import.meta.dirname.replace(/[^\\/]+[\\/](?:bundle|\w+[\\/]model)$/, '');
+  for (const frame of framesOf(exception.stack)) {
+    const [, location, line] = POSITION.exec(frame) ?? [];
+    if (location === undefined) continue;
+    const file = location.startsWith('file:') ? process.getBuiltinModule('node:url').fileURLToPath(location) : location;
+    const isBarksim = file.startsWith(packages) && PACKAGE_CODE.test(file.slice(packages.length));
+    if (isBarksim && ENGINE_ENTRY.test(frame)) break;
+    const own = isBarksim || file.includes('node_modules') ? findBuiltInSource(file) : file;
+    if (own !== undefined) return { file: path.relative('', own).replaceAll(path.sep, '/'), line: Number(line) };
+  }
+  return undefined;
+}
