@@ -48,7 +48,7 @@ describe('the screen', () => {
       const lines = await terminal.lines();
       expect(lines).toHaveLength(rows);
       expect(lines[0]).toMatch(/^relay, smallest/);
-      expect(lines.at(-1)).toMatch(/^\[ \] line/);
+      expect(lines.at(-1)).toMatch(/^↑↓ event/);
     }
   });
 

@@ -93,10 +93,21 @@ describe('the story of a failure', () => {
     ]);
   });
 
-  it('points at the line that wrote what a restart has lost, and not at the innocent read', () => {
+  it('points at the handler that wrote what a restart has lost, and not at the innocent read', () => {
     const { focus } = withStory(forgetful, failureOf(forgetful, runSeed(forgetful, '0'))!).story!;
-    expect(focus).toMatchObject({ eventIndex: 2, node: 'server' });
-    expect(lineAt(focus!.place!)).toContain('state.value = message.value');
+    expect(focus).toEqual({ eventIndex: 2, node: 'server', handler: 'write' });
+  });
+
+  it('names the line at which a handler throws', () => {
+    const program: AnyProgram = { ...client, onTimer: (state) => void state.missing.field };
+    const build: Scenario['build'] = (plan) => ({
+      ...forgetful.build(plan),
+      nodes: [{ name: 'a', program, options: {} }],
+    });
+    const throwing = { ...forgetful, build };
+    const { focus } = withStory(throwing, failureOf(throwing, runSeed(throwing, '0'))!).story!;
+    expect(focus!.handler).toBe('the timer write');
+    expect(lineAt(focus!.place!)).toContain('state.missing.field');
   });
 
   it('tells which messages were lost', () => {

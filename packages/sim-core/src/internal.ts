@@ -31,6 +31,7 @@ export type { ExternalFiles, ExternalSyncs } from './disk/external-files.ts';
 export { lookUp, type StatePath } from './timeline/state-path.ts';
 export { OutsideError } from './validation/contract-error.ts';
 export { StaleTapeError, type Tape } from './contract/tapes.ts';
+export { execute } from './run/run-seed.ts';
 export { OpenRun } from './run/open-run.ts';
 export { Secrets } from './trace/secrets.ts';
 export * as json from './validation/json-checks.ts';

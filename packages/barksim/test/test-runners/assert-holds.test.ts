@@ -1,7 +1,6 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { ScenarioError, type Host, type Scenario } from '@barksim/sim-core';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { SLOW } from '../../../../test-kit.ts';
@@ -60,7 +59,7 @@ Violation dice/fair
   expected  a roll from 1 to 6
   seen      a roll of 7
   at        event 1, at 0.001000s of virtual time
-  look at   event 1 on player, at ${path.relative('', fileURLToPath(new URL('../support/dice.ts', import.meta.url)))}:27
+  look at   event 1 on player, in its handler for the timer roll
   nodes     player
   run       dice, seed 0, bug loaded planted, fingerprint F
   size      1 event, 0 faults; 1 event before shrinking, which used up its budget

@@ -1,4 +1,5 @@
 /** Answers the requests of `LineDebugger`. An answer yields each stop at which it needs the run to be paused. */
+import type { Focus } from '@barksim/sim-core';
 import type { Arrival, LineRequests, Position } from './line-protocol.ts';
 import { INTERPOLATION, LineBreakpoints } from './line-breakpoints.ts';
 import {
@@ -184,8 +185,9 @@ export class LineAnswers implements Answers {
     return yield* this.goToStop(end === 'first' ? first : next - 1);
   }
 
-  *goToLine(event: number, node: string, file: string, line: number): Answer<Arrival> {
-    const stop = this.#stopLog.findLine(event, { node, file, line: this.#breakpoints.bind(file, line) });
+  *goToFocus({ eventIndex, node, place }: Focus): Answer<Arrival> {
+    const bound = place && { node, file: place.file, line: this.#breakpoints.bind(place.file, place.line) };
+    const stop = bound ? this.#stopLog.findLine(eventIndex, bound) : this.#stopLog.findFirstOf(eventIndex, node);
     return stop < 0 ? { ...NOTHING, reason: 'limit' } : yield* this.goToStop(stop);
   }
 

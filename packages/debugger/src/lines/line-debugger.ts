@@ -10,7 +10,7 @@
  */
 import fs from 'node:fs';
 import { basename } from 'node:path';
-import { MessageChannel, Worker, type MessagePort } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threads';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { DebugTarget } from '../target.ts';
 import {
@@ -20,7 +20,6 @@ import {
   type LineRequest,
   type LineRequests,
   type Position,
-  type ThreadData,
 } from './line-protocol.ts';
 import {
   CanceledError,
@@ -37,6 +36,7 @@ import {
   type MoveResult,
   type StepKind,
 } from './line-types.ts';
+import { startThread } from './start-thread.ts';
 
 interface Thread {
   readonly worker: Worker;
@@ -51,8 +51,6 @@ interface Pending {
 
 /** Time for the thread to end by itself, which also ends the real servers that it has started. */
 const CLOSE_MILLIS = 2_000;
-/** The stack of the main thread has about 1 MB. The stops need a little more than the plain code. */
-const STACK_MEGABYTES = 4;
 
 /** Returns a line for a terminal. */
 export function describeProgress({ phase, event, lastEvent }: LineProgress): string {
@@ -88,6 +86,13 @@ export class LineDebugger {
   /** False if no thread can load the scenario. All requests then reject. */
   get isAvailable(): boolean {
     return this.#target.lineSource !== undefined;
+  }
+
+  /** Whether the cursor is at a focus whose line only the thread can find. */
+  get needsFocusLine(): boolean {
+    const { focus, model } = this.#cursor;
+    if (focus === undefined || focus.place !== undefined) return false;
+    return this.isAvailable && !model.nodes.blackBoxes.includes(focus.node);
   }
 
   /** The breakpoints of all files. */
@@ -149,7 +154,7 @@ export class LineDebugger {
     return this.#move(() => this.#request('goToStop', index));
   }
 
-  /** Goes to the line of `cursor.focus`, if it has one that the run reaches. */
+  /** Goes to the line of `cursor.focus`. If it names none, goes to the first line of its handler. */
   goToFocus(): Promise<MoveResult> {
     return this.#move(async () => {
       await this.#enterFocus();
@@ -214,10 +219,12 @@ export class LineDebugger {
 
   async #enterFocus(): Promise<void> {
     const { focus } = this.#cursor;
-    if (focus?.place === undefined) return;
-    const { eventIndex, node, place } = focus;
-    const { stop } = await this.#request('goToLine', eventIndex, node, realPathOf(place.file), place.line);
-    if (stop === undefined) this.#cursor.moveTo(eventIndex);
+    if (focus === undefined) return;
+    const place = focus.place && { ...focus.place, file: realPathOf(focus.place.file) };
+    const { stop } = await this.#request('goToFocus', { ...focus, ...(place && { place }) });
+    // The user may have gone to another event meanwhile.
+    if (this.#cursor.focus !== focus) return;
+    if (stop === undefined) this.#cursor.moveTo(focus.eventIndex);
     else this.#cursor.moveToStop(stop);
   }
 
@@ -264,30 +271,9 @@ export class LineDebugger {
   }
 
   #start(): Thread {
-    const { lineSource, scenario, seed, plan, bug, untilMicros } = this.#target;
-    if (lineSource === undefined) throw new LineError('this run has no lines: its scenario does not come from a file');
     const { port1: port, port2 } = new MessageChannel();
-    const workerData: ThreadData = {
-      catalogUrl: lineSource.catalogUrl,
-      scenario: scenario.name,
-      seed,
-      options: {
-        ...(plan && { plan }),
-        ...(bug !== undefined && { bug }),
-        ...(untilMicros !== undefined && { untilMicros }),
-      },
-      fingerprint: this.#cursor.timeline.fingerprint,
-      port: port2,
-      signals: this.#signals,
-    };
-    // The output of the scenario was shown when this thread ran it.
-    const worker = new Worker(new URL(lineSource.threadUrl), {
-      workerData,
-      transferList: [port2],
-      stdout: true,
-      stderr: true,
-      resourceLimits: { stackSizeMb: STACK_MEGABYTES },
-    });
+    const { fingerprint } = this.#cursor.timeline;
+    const worker = startThread(this.#target, { fingerprint, port: port2, signals: this.#signals }, [port2]);
     const fail = (why: string): void =>
       this.#rejectAll((this.#failure ??= new LineError(`cannot step by line: ${why}`)));
     worker.on('error', (error: Error) => fail(error.message));

@@ -1,6 +1,6 @@
 /** The messages between `LineDebugger` and its thread. */
 import type { MessagePort } from 'node:worker_threads';
-import type { TimelineOptions } from '@barksim/sim-core';
+import type { Focus, ReportedViolation, TimelineOptions } from '@barksim/sim-core';
 import type { LineStop } from '../cursor/debug-cursor.ts';
 import type {
   BreakpointRequest,
@@ -34,8 +34,8 @@ export interface LineRequests {
   step(from: Position, kind: StepKind, direction: Direction): Arrival;
   resume(from: Position, direction: Direction, limitEvent: number): Arrival;
   goToEvent(event: number, end: 'first' | 'last'): Arrival;
-  /** `file` is an absolute path. */
-  goToLine(event: number, node: string, file: string, line: number): Arrival;
+  /** The file of its place is an absolute path. */
+  goToFocus(focus: Focus): Arrival;
   goToStop(stop: number): Arrival;
   stack(stop: number): LineFrame[];
   scopes(frame: FrameId): LineScope[];
@@ -63,11 +63,22 @@ export const SIGNAL = {
   canceled: 1,
 } as const;
 
-export interface ThreadData {
+/** The run that a thread executes. */
+export interface ThreadRun {
   readonly catalogUrl: string;
   readonly scenario: string;
   readonly seed: string;
   readonly options: TimelineOptions;
+}
+
+export interface TracingData extends ThreadRun {
+  readonly violation: ReportedViolation;
+  /** As in `shortOvertime`. */
+  readonly laterEvents: number;
+  readonly tracedEvents: ReadonlySet<number>;
+}
+
+export interface ThreadData extends ThreadRun {
   /** Of the run as the cursor knows it. */
   readonly fingerprint: string;
   readonly port: MessagePort;

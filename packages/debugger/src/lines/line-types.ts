@@ -1,5 +1,6 @@
 /** The arguments and results of the line debugger. They are plain data, because they pass between threads. */
 import type { LineStop } from '../cursor/debug-cursor.ts';
+import type { ReadSite } from './stop-tracker.ts';
 
 export type Direction = 'forward' | 'back';
 
@@ -107,6 +108,31 @@ export interface Evaluation extends LineValue {
   readonly details: string;
   /** Says that the side effects of the expression were undone. */
   readonly note?: string;
+}
+
+/** The code that has run in an event. */
+export interface HandlerTrace {
+  readonly eventIndex: number;
+  /** In the order of their first call. A function includes those that it defines. */
+  readonly functions: readonly TracedFunction[];
+}
+
+export interface TracedFunction {
+  /** Relative to the working directory. */
+  readonly file: string;
+  readonly name: string;
+  readonly firstLine: number;
+  readonly lastLine: number;
+  /** The lines that have run. */
+  readonly lines: readonly number[];
+  readonly reads: readonly TracedRead[];
+}
+
+export interface TracedRead extends ReadSite {
+  /** How often the event has evaluated the expression. */
+  readonly count: number;
+  /** The first values, and the last one. Credentials are masked. */
+  readonly values: readonly string[];
 }
 
 /** The state of a request that takes long. */

@@ -1,8 +1,16 @@
 /** The loop of the line debugger's thread. It blocks while it waits for a request, also in the middle of an event. */
-import { receiveMessageOnPort, workerData } from 'node:worker_threads';
+import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { callFromEventLoop, Timeline, type Scenario } from '@barksim/sim-core';
+import { recordHandlers } from './handler-recorder.ts';
 import { LineAnswers, type Answer } from './line-answers.ts';
-import { SIGNAL, type LineReply, type LineRequest, type ThreadData } from './line-protocol.ts';
+import {
+  SIGNAL,
+  type LineReply,
+  type LineRequest,
+  type ThreadData,
+  type ThreadRun,
+  type TracingData,
+} from './line-protocol.ts';
 import { CanceledError, LineError, type LineProgress } from './line-types.ts';
 import type { Pause } from './pause.ts';
 import { logStops } from './stop-logger.ts';
@@ -17,17 +25,25 @@ const exit = process.exit.bind(process);
 
 const PROGRESS_MILLIS = 200;
 
-/** Answers the requests of the `LineDebugger` that has started this thread, and then ends the thread. */
+/** Whether `traceHandlers` has started this thread, whose code must then track its reads. */
+export function isTracingThread(): boolean {
+  return 'tracedEvents' in workerData;
+}
+
+/** Answers the `LineDebugger` or the `traceHandlers` that has started this thread, and then ends the thread. */
 export async function serveLines(
   tracker: StopTracker,
   findScenario: (catalogUrl: string, name: string) => Promise<Scenario | undefined>,
 ): Promise<void> {
-  const data = workerData as ThreadData;
-  const server = new LineServer(data);
-  server.report({ phase: 'loading', event: 0, lastEvent: 0 });
+  const data = workerData as ThreadRun;
+  const server = isTracingThread() ? undefined : new LineServer(data as ThreadData);
+  server?.report({ phase: 'loading', event: 0, lastEvent: 0 });
   const scenario = await findScenario(data.catalogUrl, data.scenario);
   if (scenario === undefined) throw new Error(`the scenario ${data.scenario} does not exist any more`);
-  await callFromEventLoop(() => server.serve(scenario, tracker));
+  await callFromEventLoop(() => {
+    if (server !== undefined) server.serve(scenario, tracker);
+    else parentPort!.postMessage(recordHandlers(scenario, tracker, data as TracingData), []);
+  });
   exit(0);
 }
 

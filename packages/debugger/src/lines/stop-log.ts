@@ -108,6 +108,13 @@ export class StopLog {
     return stop;
   }
 
+  /** Returns a node's first stop in an event, or -1. Several nodes may boot in one event. */
+  findFirstOf(event: number, node: string): number {
+    for (let stop = this.startOf(event); stop < this.startOf(event + 1); stop += 1)
+      if (this.functionOf(stop).node === node) return stop;
+    return -1;
+  }
+
   /** Returns the stop at which a step ends, or -1. */
   step(stop: number, kind: StepKind, direction: Direction): number {
     if (direction === 'forward') {

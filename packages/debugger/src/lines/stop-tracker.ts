@@ -4,6 +4,9 @@
 export interface TrackedCall {
   readonly file: string;
   readonly functionName: string;
+  /** The lines of the function. */
+  readonly firstLine: number;
+  readonly lastLine: number;
   /** The next call on the stack. */
   below: TrackedCall | undefined;
   /** Whether it is not on the stack. */
@@ -22,6 +25,16 @@ export interface StoppingModule {
 /** The expressions that a compiler or a bundler has written for the names of a module. */
 export type CompiledNames = Readonly<Record<string, string>>;
 
+/** An expression whose value a line uses. */
+export interface ReadSite {
+  /** Unique in its module. */
+  readonly id: number;
+  readonly line: number;
+  /** The code of a read, or the keyword of a condition or a result. */
+  readonly label: string;
+  readonly isCondition: boolean;
+}
+
 /** Gets the stops of one execution. */
 export interface StopListener {
   /**
@@ -29,6 +42,7 @@ export interface StopListener {
    */
   readonly world: { readonly isInHandler: boolean };
   onStop(call: TrackedCall, line: number): void;
+  onRead?(call: TrackedCall, site: ReadSite, value: unknown): void;
 }
 
 export class StopTracker {
@@ -57,12 +71,14 @@ export class StopTracker {
     }
   }
 
-  enter(file: string, functionName: string): TrackedCall | undefined {
+  enter(file: string, functionName: string, firstLine: number, lastLine: number): TrackedCall | undefined {
     if (this.isFrozen || this.#isHidden()) return undefined;
     const below = this.current;
     return (this.current = {
       file,
       functionName,
+      firstLine,
+      lastLine,
       below,
       isWaiting: false,
       stretch: -1,
@@ -75,6 +91,11 @@ export class StopTracker {
     if (call === undefined || this.isFrozen) return;
     this.resume(call, undefined);
     if (this.listener?.world.isInHandler === true) this.listener.onStop(call, line);
+  }
+
+  read<Value>(call: TrackedCall | undefined, site: ReadSite, value: Value): Value {
+    if (call !== undefined && this.listener?.world.isInHandler === true) this.listener.onRead?.(call, site, value);
+    return value;
   }
 
   leave<Value>(call: TrackedCall | undefined, value?: Value): Value | undefined {

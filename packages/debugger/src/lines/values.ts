@@ -22,6 +22,37 @@ export function detailsOf(value: unknown): string {
   return isBuffer(value) ? textOf(value) : show(value, { depth: 3, breakLength: 96 });
 }
 
+/**
+ * Writes plain data in about `room` characters. Larger parts are replaced by their size, and never cut, because a mask
+ * would not recognize half a credential. Returns undefined for functions, instances of classes and large objects.
+ */
+export function briefOf(value: unknown, room: number): string | undefined {
+  if (typeof value === 'string') return value.length <= room ? JSON.stringify(value) : `(${value.length} characters)`;
+  if (typeof value === 'function' || types.isProxy(value)) return undefined;
+  if (!hasParts(value)) return String(value);
+  if (types.isTypedArray(value)) return `(${value.byteLength} bytes)`;
+  const items = types.isMap(value) || types.isSet(value) ? [...value] : value;
+  if (Array.isArray(items)) {
+    const text = items.length < room ? briefOfFields(items, room) : undefined;
+    return text === undefined ? `(length ${items.length})` : `[${text}]`;
+  }
+  const isPlain = typeOf(value) === 'Object' && !(Symbol.toStringTag in value);
+  const text = isPlain ? briefOfFields(value, room) : undefined;
+  return text === undefined ? undefined : `{${text}}`;
+}
+
+function briefOfFields(owner: object, room: number): string | undefined {
+  let text = '';
+  for (const key of Object.keys(owner)) {
+    text += `${text === '' ? '' : ', '}${Array.isArray(owner) ? '' : `${key}: `}`;
+    const field = Object.getOwnPropertyDescriptor(owner, key)!;
+    const part = 'value' in field && text.length < room ? briefOf(field.value, room - text.length - 2) : undefined;
+    if (part === undefined) return undefined;
+    text += part;
+  }
+  return text;
+}
+
 function isBuffer(value: unknown): value is Buffer {
   return types.isUint8Array(value) && Buffer.isBuffer(value);
 }

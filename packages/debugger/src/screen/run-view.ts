@@ -109,6 +109,7 @@ export class RunView {
     this.#session = session;
     this.#lines = lines;
     lines.onProgress = (progress) => {
+      if (this.#progress === undefined) return;
       this.#progress = describeProgress(progress);
       this.onChange?.();
     };
@@ -134,6 +135,8 @@ export class RunView {
     this.#explanation = openAtFocus(cursor, target, { toViolation: 'press v', told });
     this.#rows = this.#story ?? this.#all;
     this.#reveal(cursor.position);
+    // The keys work meanwhile.
+    this.#redrawAfter(session.enterHandler());
   }
 
   press(key: Key): ViewRequest | undefined {
@@ -241,19 +244,24 @@ export class RunView {
   }
 
   #execute(command: string): ViewRequest | undefined {
-    const { position, focus } = this.#cursor;
+    const { position, focus, stop } = this.#cursor;
     const answer = this.#session.execute(command);
     if (answer.later !== undefined) {
       this.#progress = `${command} ...`;
-      this.#showLater(answer.later).then(
-        () => this.onChange?.(),
-        (error) => this.onChange?.(error),
-      );
+      this.#redrawAfter(this.#showLater(answer.later));
       return undefined;
     }
-    if (this.#cursor.position === position && this.#cursor.focus === focus) this.#show(answer.lines);
+    const isAtSameLine = this.#cursor.focus === focus && this.#cursor.stop === stop;
+    if (this.#cursor.position === position && isAtSameLine) this.#show(answer.lines);
     else this.#goTo(this.#cursor.position);
     return answer.isEnd ? 'quit' : undefined;
+  }
+
+  #redrawAfter(work: Promise<unknown> | undefined): void {
+    work?.then(
+      () => this.onChange?.(),
+      (error) => this.onChange?.(error),
+    );
   }
 
   /** Shows the answer to a command about lines. Below a new line, it shows the variables. */

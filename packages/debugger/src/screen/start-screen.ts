@@ -26,8 +26,10 @@ const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 export async function startScreen(options: ScreenOptions): Promise<void> {
   const { runs, input, output, hasColor } = options;
   const views = new Map<ScreenRun, RunView>();
+  let onChange: RunView['onChange'];
   const open = (run: ScreenRun): RunView => {
     const view = views.get(run) ?? new RunView(run.target, run.description, hasColor);
+    view.onChange = (error) => onChange?.(error);
     views.set(run, view);
     return view;
   };
@@ -59,8 +61,8 @@ export async function startScreen(options: ScreenOptions): Promise<void> {
         clearImmediate(nextDraw);
         nextDraw = setImmediate(() => attempt(draw));
       };
+      onChange = (error) => (error === undefined ? drawSoon() : reject(error));
       const press = (key: Key): void => {
-        open(shown).onChange = (error) => (error === undefined ? drawSoon() : reject(error));
         const request = open(shown).press(key);
         if (request === 'quit') resolve();
         if (request === 'other-run') switchRun();
@@ -84,7 +86,7 @@ export async function startScreen(options: ScreenOptions): Promise<void> {
     output.removeAllListeners('resize');
     input.removeAllListeners('keypress').pause();
     restore();
-    for (const view of views.values()) view.onChange = undefined;
+    onChange = undefined;
     await Promise.all([...views.values()].map((view) => view.close()));
   }
 }

@@ -12,7 +12,7 @@ import type { StoryOptions } from '../story/tell-story.ts';
 import { nameTarget, type DebugTarget } from '../target.ts';
 import { CommandError, type CommandContext } from './command.ts';
 import { COMMANDS, findCommand, quit } from './commands/command-table.ts';
-import { describeViolation, showPosition } from './commands/show-position.ts';
+import { describeViolation, showFocusedLine, showPosition } from './commands/show-position.ts';
 import { openAtFocus } from './open-at-focus.ts';
 
 export interface CommandAnswer {
@@ -50,6 +50,16 @@ export class DebugSession {
       ...explanation,
       ...showPosition(this.#context),
     ];
+  }
+
+  /** Goes to the first line of the marked handler, and shows it. Returns undefined if `open` has left nothing to find. */
+  enterHandler(): Promise<CommandAnswer> | undefined {
+    const { cursor, lines, style } = this.#context;
+    if (!lines.needsFocusLine) return undefined;
+    return lines.goToFocus().then(
+      () => ({ lines: showFocusedLine(cursor, style), isInvalid: false, isEnd: false }),
+      (error) => this.#refuse(error),
+    );
   }
 
   /** Returns sentences about what has changed since the failure was saved. */

@@ -23,7 +23,8 @@ export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolat
   const { violation } = timeline;
   if (violation === undefined) return [];
   const { focus, rival } = findSavedStory(target, violation) ?? told ?? storyOf(storyModelOf(model, target), target);
-  if (focus === undefined || (focus.eventIndex === violation.eventIndex && focus.place === undefined))
+  const namesCode = (focus?.handler ?? focus?.place) !== undefined;
+  if (focus === undefined || (focus.eventIndex === violation.eventIndex && !namesCode))
     cursor.moveTo(violation.eventIndex);
   else cursor.moveToFocus(focus);
   const way = `To go to the violation at ${focus?.eventIndex === violation.eventIndex ? 'the end of this event' : `event ${violation.eventIndex}`}`;

@@ -86,14 +86,17 @@ async function runInteractively(
       show(answer);
       for (const line of typed) execute(line);
     };
+    const waitFor = (later: Promise<CommandAnswer>): void => {
+      waiting = [];
+      later.then((answer) => callFromEventLoop(() => showLater(answer))).catch(fail);
+    };
     const execute = (line: string): void => {
       if (isClosed) return;
       if (waiting !== undefined) return void waiting.push(line);
       try {
         const answer = line.trim() === '' ? session.repeat() : session.execute(line);
         if (answer.later === undefined) return show(answer);
-        waiting = [];
-        answer.later.then((later) => callFromEventLoop(() => showLater(later))).catch(fail);
+        waitFor(answer.later);
       } catch (error) {
         fail(error);
       }
@@ -104,12 +107,15 @@ async function runInteractively(
     });
     // Without `for await`, which would execute the commands in promise reactions (`callFromEventLoop`).
     lines.on('line', execute);
+    const entering = session.enterHandler();
+    if (entering !== undefined) waitFor(entering);
   });
   return 0;
 }
 
 async function runScript(session: DebugSession, input: Readable, output: Writable): Promise<number> {
   let status = 0;
+  print(output, (await session.enterHandler())?.lines ?? []);
   const lines = createInterface({ input, terminal: false, crlfDelay: Infinity });
   // The reader has closed the output.
   output.once('error', () => lines.close());

@@ -28,15 +28,21 @@ const program = {
   },
 };
 
-export const doubler = (link) => ({
-  name: 'doubler',
+export const doubler = (link, name = 'doubler') => ({
+  name,
   durationMicros: 100_000,
   bugs: [],
   expectedCoverage: [],
   draw: () => ({ settings: {}, faults: [] }),
   build: () => ({
-    nodes: ['client', 'server'].map((name) => ({ name, program, options: {} })),
+    nodes: ['client', 'server'].map((node) => ({ name: node, program, options: {} })),
     network: { defaults: link },
     disk: { syncMinMicros: 500, syncMaxMicros: 500 },
+    observer: (_view, report) => ({
+      afterEvent() {},
+      atTheEnd: () => name === 'failing' && report.violation('luck', 'it passes', 'it fails', [1]),
+      save: () => null,
+      load() {},
+    }),
   }),
 });

@@ -1,12 +1,13 @@
 /** Steps by line through `doubler.mjs`. Odd events are the client's timers, and even ones are its messages. */
 import { fileURLToPath } from 'node:url';
-import { QUIET_LINK } from '@barksim/sim-core';
+import { failureOf, QUIET_LINK, runSeed } from '@barksim/sim-core';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { DebugTarget } from '../../src/index.ts';
+import { targetOfFailure, traceHandlers, type DebugTarget } from '../../src/index.ts';
 import type { Direction, StepKind } from '../../src/lines/line-types.ts';
 import { openSession } from '../../src/session/open-session.ts';
 import { runScript } from '../support/debug-script.ts';
 import { Editor } from '../support/editor.ts';
+import { EmulatedTerminal } from '../support/emulated-terminal.ts';
 
 const catalogUrl = new URL('doubler.mjs', import.meta.url).href;
 const FILE = fileURLToPath(catalogUrl);
@@ -15,6 +16,52 @@ const target: DebugTarget = {
   seed: '1',
   lineSource: { catalogUrl, threadUrl: new URL('thread.mjs', import.meta.url).href },
 };
+
+describe('the handler of the marked event', async () => {
+  const scenario = (await import(catalogUrl)).doubler(QUIET_LINK, 'failing');
+  const story = { lines: [], nodes: [], focus: { eventIndex: 4, node: 'server', handler: 'ask' } };
+  const failure = { ...failureOf(scenario, runSeed(scenario, '1'))!, story };
+  const failed = { ...target, ...targetOfFailure(scenario, failure) };
+
+  it('is traced with the functions that it calls, its conditions and its values', async () => {
+    const { functions } = (await traceHandlers(failed)).find(({ eventIndex }) => eventIndex === 4)!;
+    expect(functions).toMatchObject([
+      { name: 'onMessage', firstLine: 22, lastLine: 28, lines: [23, 24, 25, 28] },
+      { name: 'double', lines: [5, 6] },
+    ]);
+    expect(functions[0]!.reads.map(({ line, label, values }) => `${line}: ${label} ${values.join()}`)).toEqual([
+      '23: value 2',
+      '23: double(value) 4',
+      '24: state.results [[1, 2]]',
+      '24: value 2',
+      '24: doubled 4',
+      '25: value 2',
+      '25: if false',
+    ]);
+  });
+
+  it('is not traced in a run with another violation', async () => {
+    expect(await traceHandlers({ ...failed, savedViolation: { ...failure.violation, eventIndex: 5 } })).toEqual([]);
+  });
+
+  it('opens at its first line at the prompt', async () => {
+    expect((await runScript(failed, ['over'])).transcript).toMatch(/^> +23 .*^\(4\) over.*^> +24 /ms);
+  });
+
+  it('opens at its first line on the screen', async () => {
+    const terminal = new EmulatedTerminal([{ target: failed, description: 'doubler' }], 100, 30);
+    await expect.poll(async () => (await terminal.lines()).join('\n'), { timeout: 240_000 }).toMatch(/^> +23 /m);
+    await terminal.press('q');
+  });
+
+  it('opens at its first line in an editor', async () => {
+    const editor = new Editor(failed);
+    await editor.request('launch');
+    await editor.request('configurationDone');
+    expect((await editor.request('stackTrace', await editor.event('stopped'))).stackFrames[0].line).toBe(23);
+    await editor.request('disconnect');
+  });
+});
 
 describe('a step', () => {
   const { cursor, lines } = openSession(target, false, () => 100);

@@ -9,6 +9,7 @@ import { fullAncestor } from 'acorn-walk';
 import { applyWraps, type Wrap } from '../instrumentation/wraps.ts';
 import { mark } from './add-counters.ts';
 import type { Locate, Place } from './own-sources.ts';
+import { findReadSites } from './read-sites.ts';
 import { entryOf, findStatements, withoutLinking, type Site } from './sites.ts';
 
 export { followMaps, readSourceMap, type Locate } from './own-sources.ts';
@@ -20,9 +21,11 @@ const CALL = '__barksim_call__';
 
 export interface StopTracker<Call = any> {
   addModule(module: StoppingModule): void;
-  enter(file: string, functionName: string): Call;
+  enter(file: string, functionName: string, firstLine: number, lastLine: number): Call;
   /** Runs before a line. */
   reach(call: Call, line: number): void;
+  /** Only with `tracksReads`. Returns `value`. */
+  read<Value>(call: Call, site: { id: number; line: number; label: string; isCondition: boolean }, value: Value): Value;
   /** The call ends, or waits. Returns `value`. */
   leave<Value>(call: Call, value?: Value): Value | undefined;
   /** The call goes on. Returns `value`. */
@@ -45,6 +48,11 @@ export interface StopOptions {
   readonly locate: Locate;
   /** Whether the top level runs during a run. */
   readonly stopsAtTopLevel: boolean;
+  /**
+   * Reports conditions and reads to the tracker, instead of keeping variables for the inspector. This changes the code
+   * that V8 quotes in errors, as in `list.add is not a function`.
+   */
+  readonly tracksReads?: boolean;
   readonly compiledNamesOf?: (file: string) => CompiledNames;
 }
 
@@ -53,6 +61,7 @@ type Body = FunctionNode | Program;
 /** Statements without statements of their own, except in functions. */
 const SIMPLE = /^(?:(?:Expression|Return|Throw)Statement|VariableDeclaration)$/;
 const LOOP = /^(?:For(?:In|Of)?|While|DoWhile)Statement$/;
+const WAITING = /^(?:(?:Await|Yield)Expression|ForOfStatement)$/;
 
 const isBody = ({ type }: AnyNode): boolean => type === 'Program' || type.includes('Function');
 
@@ -98,18 +107,30 @@ class StopWriter {
     if (!this.#options.stopsAtTopLevel) sites.delete(program);
     for (const node of this.#parents.keys())
       if (node.type === 'FunctionDeclaration' && this.#isRedeclared(node)) sites.delete(this.#bodyAround(node));
-    const files = new Map([...sites].map(([body, own]) => [body, this.#addStops(own)]));
-    for (const node of this.#parents.keys()) {
-      if (node === program) continue;
-      if (files.get(this.#bodyAround(node)) !== undefined) this.#addWaiting(node);
-    }
-    for (const [body, file] of files) if (file !== undefined) this.#addCall(body as Body, file);
+    const stops = new Map([...sites].map(([body, own]) => [body, this.#addStops(own)]));
+    const files = new Map([...stops].map(([body, places]) => [body, places[0]?.file]));
+    for (const node of this.#parents.keys())
+      if (WAITING.test(node.type) && files.get(this.#bodyAround(node)) !== undefined) this.#addWaiting(node);
+    for (const [body, places] of stops) if (places.length > 0) this.#addCall(body as Body, places);
     if (this.#wraps.length === 0) return this.#code;
     const names = Object.keys(this.#statements).map((file) => [file, this.#compiledNamesOf(file)]);
     const module: StoppingModule = { statements: this.#statements, compiledNames: Object.fromEntries(names) };
     const start = startOf(program);
-    this.#wrap({ start, end: start }, `;${TRACKER}.addModule(${literalOf(module)});`);
-    return applyWraps(this.#code, this.#wraps);
+    this.#wrap({ start, end: start }, '', `;${TRACKER}.addModule(${literalOf(module)});`);
+    const reads = this.#options.tracksReads ? this.#wrapReads(files) : [];
+    return applyWraps(this.#code, [...reads, ...this.#wraps]);
+  }
+
+  /** `files` has the file of each body with stops. */
+  #wrapReads(files: ReadonlyMap<AnyNode, string | undefined>): Wrap[] {
+    const sites = [...this.#parents.keys()].flatMap((parent) => findReadSites(parent, this.#code));
+    return sites.flatMap(({ node, ...site }, id) => {
+      const body = this.#bodyAround(node);
+      const isParameter = 'params' in body && node.start < body.body.start;
+      const place = isParameter || files.get(body) === undefined ? undefined : this.#placeOf(node, 'start');
+      if (place === undefined || place.file !== files.get(body)) return [];
+      return this.#wrapOf(node, `${TRACKER}.read(${CALL},${literalOf({ id, line: place.line + 1, ...site })},(`, '))');
+    });
   }
 
   #compiledNamesOf(file: string): CompiledNames {
@@ -145,22 +166,23 @@ class StopWriter {
     return this.#options.locate(line - 1, side === 'start' ? column : column - 1);
   }
 
-  /** Returns the file of the body, or undefined if it has no stops. */
-  #addStops(sites: readonly Site[]): string | undefined {
-    let last: Place | undefined;
+  /** Returns the places of a body's stops, which are all in one file. */
+  #addStops(sites: readonly Site[]): Place[] {
+    const places: Place[] = [];
     for (const site of sites.toSorted((one, other) => one.start - other.start)) {
       const { named, form } = site;
+      const last = places.at(-1);
       const place = this.#placeOf(named, 'start');
       if (place === undefined || place.file !== (last ?? place).file) continue;
       if (place.line === last?.line && !this.#startsIteration(named)) continue;
-      last = place;
+      places.push(place);
       const end = form === 'expression' || SIMPLE.test(named.type) ? this.#placeOf(named, 'end') : undefined;
       const stop = this.#stopAt(place, end);
       if (form === 'statement') this.#wrap(site, `;${stop};`);
       else if (form === 'branch') this.#wrap(site, `{${stop};`, '}');
       else this.#wrap(site, `(${stop},`, ')');
     }
-    return last?.file;
+    return places;
   }
 
   #startsIteration(node: AnyNode): boolean {
@@ -172,7 +194,7 @@ class StopWriter {
   /** `eval` is never called. It makes V8 keep all variables, also those that no code reads any more. */
   #stopAt({ file, line }: Place, end?: Place): string {
     (this.#statements[file] ??= []).push([line + 1, Math.max(line, end?.line ?? 0) + 1]);
-    return `${TRACKER}.reach(${CALL},${line + 1})&&eval("")`;
+    return `${TRACKER}.reach(${CALL},${line + 1})${this.#options.tracksReads ? '' : '&&eval("")'}`;
   }
 
   #addWaiting(node: AnyNode): void {
@@ -188,15 +210,21 @@ class StopWriter {
 
   /** Like `#wrap`, but inside of the stop of a statement with the same range. */
   #wrapInside(node: AnyNode, before: string, after: string): void {
-    // A division and the mark would start a comment.
-    const gap = this.#code[node.start - 1] === '/' ? ' ' : '';
-    this.#wraps.unshift({ ...rangeOf(node), before: gap + mark(before), after: mark(after) });
+    this.#wraps.unshift(this.#wrapOf(node, before, after));
   }
 
-  #addCall(body: Body, file: string): void {
+  #wrapOf(node: AnyNode, before: string, after: string): Wrap {
+    // A division and the mark would start a comment.
+    const gap = this.#code[node.start - 1] === '/' ? ' ' : '';
+    return { ...rangeOf(node), before: gap + mark(before), after: mark(after) };
+  }
+
+  #addCall(body: Body, stops: readonly Place[]): void {
+    const { file } = stops[0]!;
     const compiled = body.type === 'Program' ? '(top level)' : this.#nameOf(body as AnyNode);
     const [name = compiled] = Object.entries(this.#compiledNamesOf(file)).find(([, each]) => each === compiled) ?? [];
-    const enter = `const ${CALL}=${TRACKER}.enter(${literalOf(file)},${literalOf(name)});`;
+    const lines = this.#linesOf(body, stops);
+    const enter = `const ${CALL}=${TRACKER}.enter(${literalOf(file)},${literalOf(name)},${lines.join()});`;
     const leave = `${TRACKER}.leave(${CALL})`;
     if (body.type === 'Program') {
       this.#wrap(
@@ -215,6 +243,13 @@ class StopWriter {
     const stop = isOwnLine ? `;${this.#stopAt(brace)}` : '';
     const range = { start: entryOf(body as FunctionNode).start, end: block.end - 1 };
     this.#wrap(range, `;${enter}try{`, `${stop}}finally{${leave}}`);
+  }
+
+  /** Returns the first and the last line of a body. A compiler may have added its start or its end, which have none. */
+  #linesOf(body: Body, stops: readonly Place[]): [first: number, last: number] {
+    const ends = [this.#placeOf(body as AnyNode, 'start'), this.#placeOf(body as AnyNode, 'end')];
+    const lines = [...ends, ...stops].flatMap((place) => (place?.file === stops[0]!.file ? place.line + 1 : []));
+    return [Math.min(...lines), Math.max(...lines)];
   }
 
   #nameOf(node: AnyNode): string {

@@ -3,24 +3,24 @@ import type { SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import vm from 'node:vm';
 import { hideMarksAlways } from '../code-coverage/counting.ts';
-import { addLineStops, TRACKER, type StopTracker } from '../code-coverage/line-stops.ts';
+import { addLineStops, TRACKER, type StopOptions, type StopTracker } from '../code-coverage/line-stops.ts';
 import { locatorOf, type Locate } from '../code-coverage/own-sources.ts';
 import { projectDirectory } from '../current-project.ts';
 
 const IMPORT = /\bimport\s*(?!\s|type\s)([\w$\s,{}*]+?)\s*from\s*['"](.+?)['"]/g;
 const COMPILED_IMPORT = /\b(__vite_ssr_import_\d+__) = (?:await)?\s*__vite_ssr_import__\(['"](.+?)['"]/g;
 
-let isTracked = false;
+let tracking: Pick<StopOptions, 'tracksReads'> | undefined;
 
 /** Call this once, before any module with stops loads. The tracker is no property of the global object. */
-export function trackStops(tracker: StopTracker): void {
-  isTracked = true;
+export function trackStops(tracker: StopTracker, options: Pick<StopOptions, 'tracksReads'>): void {
+  tracking = options;
   hideMarksAlways();
   (vm.runInThisContext(`let ${TRACKER}; (tracker) => { ${TRACKER} = tracker; }`) as Function)(tracker);
 }
 
 export function tracksStops(): boolean {
-  return isTracked;
+  return tracking !== undefined;
 }
 
 interface Module {
@@ -40,7 +40,8 @@ export function withStops(code: string, { file, text, maps, format }: Module): s
     return place && { ...place, file: path.resolve(projectDirectory(), place.file) };
   };
   const imports = findImports(text, code);
-  return addLineStops(code, { sourceType: format, locate, stopsAtTopLevel: true, compiledNamesOf: () => imports });
+  const options = { sourceType: format, locate, stopsAtTopLevel: true, compiledNamesOf: () => imports };
+  return addLineStops(code, { ...options, ...tracking });
 }
 
 /** Returns the expression that the compiler has made of each imported name. */

@@ -3,18 +3,25 @@ import { expect, test } from 'vitest';
 import { addLineStops, TRACKER, type StopTracker } from '../../src/code-coverage/line-stops.ts';
 
 /** Runs the body of an async function. Returns its result, and the lines at which it has stopped. */
-async function run(body: string, hasStops: boolean): Promise<{ result: unknown; lines: number[] }> {
+async function run(
+  body: string,
+  hasStops: boolean,
+  tracksReads = false,
+): Promise<{ result: unknown; lines: number[] }> {
   const lines: number[] = [];
   const tracker: StopTracker = {
     addModule() {},
     enter() {},
     reach: (_call, line) => void lines.push(line),
+    read: (_call, _site, value) => value,
     leave: (_call, value) => value,
     resume: (_call, value) => value,
   };
   const code = `(async function () { ${body} })()`;
   const locate = (line: number, column: number) => ({ file: 'a.js', line, column });
-  const compiled = hasStops ? addLineStops(code, { sourceType: 'commonjs', locate, stopsAtTopLevel: false }) : code;
+  const compiled = hasStops
+    ? addLineStops(code, { sourceType: 'commonjs', locate, stopsAtTopLevel: false, tracksReads })
+    : code;
   return { result: JSON.stringify(await vm.runInNewContext(compiled, { [TRACKER]: tracker })), lines };
 }
 
@@ -45,9 +52,16 @@ test.each([
   ],
   ['lines without semicolons', 'let a = 1\n;[a] = [2]\nif (a) a++\nelse a--\ndo a++\nwhile (a < 5)\nreturn a'],
   ['an arrow function that returns an object', 'return await (async (a) => ({ a: await a }))(1);'],
+  ['an optional chain', 'const a = null; return [a?.b.c(), a?.().d(), (a?.b ?? [1]).at(0)];'],
+  ['a method that uses this', 'const a = { b: { n: 1, f() { return this.n; } } }; return [a.b.f(), (a.b.f)()];'],
+  ['a default parameter', 'const n = 2; function f(a = n + 1, { b = a } = {}) { return b; } return f();'],
+  ['typeof and delete', 'const a = { b: 1 }; delete a.b; return [typeof missing, { a }];'],
+  ['assignments to patterns', 'let a, b = {}; [a, ...b.c] = [1, 2]; ({ x: b.d } = { x: a }); return b;'],
+  ['a condition with a comma', 'let a = 0; if (a, 1) return 6/a; return 2;'],
 ])('code with %s has the same result with stops', async (_name, body) => {
   const { result, lines } = await run(body, true);
   expect(result).toBe((await run(body, false)).result);
+  expect((await run(body, true, true)).result).toBe(result);
   expect(lines).not.toEqual([]);
 });
 

@@ -23,7 +23,7 @@ import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { asSeed } from '../../input/option-values.ts';
 import { findChangedSources } from '../../project/changed-sources.ts';
 import { installExtension } from './install-extension.ts';
-import { lineSourceOf } from './line-source.ts';
+import { lineSourceOf } from '../../cli/lines/line-source.ts';
 
 /** These choose the run. An editor sends them in its launch request. */
 const TARGET_OPTIONS = {

@@ -38,7 +38,7 @@ const OPTIONS = {
     type: 'string',
     requiresArg: false,
     conflicts: ['trace', 'notes', 'events', 'seed-time', 'out', 'json'],
-    describe: 'Wait for a debugger such as Chrome or VS Code. Stop in your code, in the first event or in =EVENT',
+    describe: 'Wait for a debugger such as Chrome or VS Code. Stop in your code, in the marked event or in =EVENT',
   },
   trace: TRACE_OPTION,
   notes: NOTES_OPTION,
@@ -58,7 +58,7 @@ export const replayCommand = defineCommand({
   options: OPTIONS,
   examples: [
     ['$0 replay sim/failures/FILE.json', 'Run the failure again'],
-    ['$0 replay sim/failures/FILE.json --inspect-brk', 'Stop at breakpoints in your files'],
+    ['$0 replay sim/failures/FILE.json --inspect-brk', 'Stop in the handler that the report names'],
     ['$0 replay sim/failures/FILE.json --inspect-brk=4711', 'Stop at the first line of your code in event 4711'],
   ],
   async execute(given, args) {
@@ -121,7 +121,8 @@ async function replayInInspector(
   { scenario, failure }: FailureWithScenario,
   typed: string,
 ): Promise<ExitStatus> {
-  const breakAt = typed === '' ? 1 : parseValue('--inspect-brk', typed, asInteger(1, failure.events));
+  const marked = Math.max(1, failure.story?.focus?.eventIndex ?? 1);
+  const breakAt = typed === '' ? marked : parseValue('--inspect-brk', typed, asInteger(1, failure.events));
   const target = targetOfFailure(scenario, failure);
   const announce = (line: string): void => printError(terminal, line);
   (await import('@barksim/processes')).keepSourceMaps();

@@ -76,12 +76,18 @@ const stopsOfRequest = (): unknown[] => [
 ];
 
 it('stops at breakpoints and debugger statements, without a change of the run', async () => {
-  const { stops, output } = await debug('--inspect=0', '--inspect-brk');
+  const { stops, output } = await debug('--inspect=0', '--inspect-brk=1');
   expect(stops[0]).toMatchObject({ url: expect.stringMatching(/\/(sim|src)\/[\w.]+\.ts$/) });
   expect(stops.slice(1)).toEqual([...stopsOfRequest(), ...stopsOfRequest()]);
   expect(output).toContain('test: the test starts');
   expect(output).toContain('server: order /b (src/server.ts:12)');
   expect(output).toContain('The run has ended with a violation of one order');
+});
+
+it('stops in the marked event by default', async () => {
+  const { story } = JSON.parse(fs.readFileSync(path.join(workingDirectory(), failureFile()), 'utf8'));
+  const { output } = await debug('--inspect-port=0', '--inspect-brk');
+  expect(output).toContain(`Stopping in event ${story.focus.eventIndex},`);
 });
 
 it('stops first in the code of the user, in the named event, and not at earlier breakpoints', async () => {

@@ -14,7 +14,7 @@ import type {
 import { printable } from '../../rendering/printable.ts';
 import { shortened } from '../../rendering/values.ts';
 import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
-import { listSource, showPosition } from './show-position.ts';
+import { listSource, nameOfFile, showPosition } from './show-position.ts';
 
 /** The steps that `back` reverses. */
 export const LINE_STEPS = ['over', 'into', 'out'] as const;
@@ -104,11 +104,7 @@ function describeMoment({ style: { palette } }: CommandContext, { event, atMicro
 }
 
 function describePlace({ functionName, file, line }: LineStop): string {
-  return printable(`${functionName} (${nameOf(file)}:${line})`);
-}
-
-function nameOf(file: string): string {
-  return path.relative('', file).replaceAll(path.sep, '/');
+  return printable(`${functionName} (${nameOfFile(file)}:${line})`);
 }
 
 const BREAK = /^\s*\S+\s+(\S+):(\d+)(?:\s+on\s+([^\s,]+(?:\s*,\s*[^\s,]+)*))?(?:\s+if\s+(.+?))?(?:\s+log\s+(.+?))?\s*$/;
@@ -148,7 +144,7 @@ async function addBreakpoint(
   const added = (await lines.setBreakpoints(file, [...others, request])).at(-1)!;
   if (added.problem === undefined) return added;
   await lines.setBreakpoints(file, others);
-  throw new CommandError(printable(`cannot stop at ${nameOf(file)}:${request.line}: ${added.problem}`));
+  throw new CommandError(printable(`cannot stop at ${nameOfFile(file)}:${request.line}: ${added.problem}`));
 }
 
 /**
@@ -162,13 +158,14 @@ async function findFiles({ lines }: CommandContext, name: string, line: number):
   const isReached = await Promise.all(named.map((file) => lines.reaches(file, line)));
   if (isReached.includes(true)) return named.filter((_file, at) => isReached[at]);
   if (named.length > 0) throw new CommandError(`no node reaches line ${line} in this run, in any file '${name}'`);
-  const expected = `${files.slice(0, 8).map(nameOf).join(', ')}${files.length > 8 ? ', …' : ''}` || 'a file of a node';
+  const expected =
+    `${files.slice(0, 8).map(nameOfFile).join(', ')}${files.length > 8 ? ', …' : ''}` || 'a file of a node';
   throw new CommandError(`unknown file '${name}': expected ${expected}`);
 }
 
 function describeBreakpoint({ id, file, line, nodes, condition, logMessage, hits }: LineBreakpoint): string {
   const parts = [nodes && `on ${nodes.join(',')}`, condition && `if ${condition}`, logMessage && `log ${logMessage}`];
-  const place = [`${nameOf(file)}:${line}`, ...parts.filter(Boolean)].join(' ');
+  const place = [`${nameOfFile(file)}:${line}`, ...parts.filter(Boolean)].join(' ');
   return printable(`breakpoint ${id}  ${place}  (the line runs ${hits === 1 ? 'once' : `${hits} times`})`);
 }
 

@@ -1,4 +1,5 @@
 import fs from 'node:fs';
+import path from 'node:path';
 import { formatMicros, type ReportedViolation, type SourcePlace, type TraceLine } from '@barksim/sim-core';
 import type { DebugCursor } from '../../cursor/debug-cursor.ts';
 import { findSteps } from '../../model/find-calls.ts';
@@ -42,14 +43,19 @@ export function showPosition(context: CommandContext): string[] {
   return shown;
 }
 
-/** Shows the source of the focus, if the cursor is there. */
-export function showFocusedLine({ focus }: DebugCursor, style: CallStyle): string[] {
-  if (focus?.place === undefined) return [];
-  const { node, place } = focus;
+/** Shows the source of the cursor's line, or of the focus if the cursor is there. */
+export function showFocusedLine({ focus, stop }: DebugCursor, style: CallStyle): string[] {
+  const node = (stop ?? focus)?.node;
+  const place = stop ? { file: nameOfFile(stop.file), line: stop.line } : focus?.place;
+  if (node === undefined || place === undefined) return [];
   return [
     `${style.palette.node(printable(node))} at ${describePlace(place)}`,
     ...listSource(place, AROUND_FOCUS, style),
   ];
+}
+
+export function nameOfFile(file: string): string {
+  return path.relative('', file).replaceAll(path.sep, '/');
 }
 
 /** Returns a line of a file, and `around` lines before and after it. */

@@ -18,6 +18,12 @@ const BUNDLE = new URL('.', import.meta.url).href;
 
 type Awaitable<Value> = Value | Promise<Value>;
 
+let tracksReads = false;
+
+export function initialize(data: { readonly tracksReads: boolean }): void {
+  tracksReads = data.tracksReads;
+}
+
 export function load(
   url: string,
   context: LoadHookContext,
@@ -34,7 +40,7 @@ export function load(
     if (locate === undefined) return module;
     const renamed = isBundled ? findRenamed(code, locate) : undefined;
     const compiledNamesOf = (file: string): CompiledNames => renamed?.get(file) ?? {};
-    const options = { sourceType: format, locate, stopsAtTopLevel: false, compiledNamesOf } as const;
+    const options = { sourceType: format, locate, stopsAtTopLevel: false, tracksReads, compiledNamesOf } as const;
     return { ...module, source: addLineStops(code, options) };
   };
   return loaded instanceof Promise ? loaded.then(change) : change(loaded);

@@ -1,0 +1,118 @@
+/** Executes a failure once, and records some of its events: their lines, conditions and reads. */
+import path from 'node:path';
+import { nodeKindsOf, type Scenario } from '@barksim/sim-core';
+import { execute, WorldSource, type World } from '@barksim/sim-core/internal';
+import type { TracingData } from './line-protocol.ts';
+import type { HandlerTrace, TracedFunction, TracedRead } from './line-types.ts';
+import type { ReadSite, StopTracker, TrackedCall } from './stop-tracker.ts';
+import { briefOf } from './values.ts';
+
+const MAX_VALUES = 6;
+const VALUE_LENGTH = 100;
+
+/** All calls of one function in an event. */
+interface Visit {
+  readonly call: TrackedCall;
+  readonly lines: Set<number>;
+  /** By the id of their site. */
+  readonly reads: Map<number, TracedRead>;
+}
+
+export function recordHandlers(scenario: Scenario, tracker: StopTracker, data: TracingData): HandlerTrace[] {
+  const { seed, options, violation, laterEvents, tracedEvents } = data;
+  const source = new WorldSource(scenario, seed, { ...options, shortOvertime: { violation, laterEvents } });
+  // Only a traced run finds all credentials of a process. A later event may reveal one, so the run goes to its end.
+  const hasProcesses = nodeKindsOf(scenario).some(({ canCheckpoint }) => !canCheckpoint);
+  const world = source.create(hasProcesses ? { trace() {}, activity: { wantsOrigin: () => false } } : {});
+  const recorders = new Map([...tracedEvents].map((event) => [event, new EventRecorder(tracker, world.secrets)]));
+  tracker.listener = {
+    world,
+    onStop: (call, line) => recorders.get(world.eventCount)?.addStop(call, line),
+    onRead: (call, site, value) => recorders.get(world.eventCount)?.addRead(call, site, value),
+  };
+  try {
+    execute(world, () => {
+      world.bootAll();
+      world.runUntil(source.untilMicros);
+      world.finish();
+    });
+  } finally {
+    tracker.listener = undefined;
+    world.dispose();
+  }
+  const isSameRun = world.findings.violations.some(
+    ({ eventIndex, atMicros }) => eventIndex === violation.eventIndex && atMicros === violation.atMicros,
+  );
+  return isSameRun ? [...recorders].map(([eventIndex, each]) => ({ eventIndex, functions: each.finish() })) : [];
+}
+
+class EventRecorder {
+  readonly #statements: StopTracker['statements'];
+  readonly #secrets: World['secrets'];
+  readonly #visits = new Map<string, Visit>();
+
+  constructor({ statements }: StopTracker, secrets: World['secrets']) {
+    this.#statements = statements;
+    this.#secrets = secrets;
+  }
+
+  /** A statement counts with all its lines, up to the first statement of a function within it. */
+  addStop(call: TrackedCall, first: number): void {
+    const { lines } = this.#visitOf(call);
+    const statements = this.#statements.get(call.file);
+    const last = statements?.get(first) ?? first;
+    lines.add(first);
+    for (let line = first + 1; line <= last && !statements!.has(line); line += 1) lines.add(line);
+  }
+
+  addRead(call: TrackedCall, site: ReadSite, value: unknown): void {
+    const { lines, reads } = this.#visitOf(call);
+    // After an `await`, a line goes on without a stop.
+    lines.add(site.line);
+    const text = briefOf(site.isCondition ? Boolean(value) : value, VALUE_LENGTH);
+    if (text === undefined || text === site.label) return;
+    const { count = 0, values = [] } = reads.get(site.id) ?? {};
+    // The name may show that the value is a credential, which other lines read under other names.
+    if (text.includes('"')) this.#secrets.texts?.search(`${site.label} = ${text}`);
+    reads.set(site.id, { ...site, count: count + 1, values: [...values.slice(0, MAX_VALUES - 1), text] });
+  }
+
+  finish(): TracedFunction[] {
+    const visits = [...this.#visits.values()];
+    const outermostFirst = visits.toSorted((one, other) => sizeOf(other.call) - sizeOf(one.call));
+    const owners = visits.map((visit) => outermostFirst.find(({ call }) => contains(call, visit.call))!.call);
+    return [...new Set(owners)].map((call) => {
+      const within = visits.filter((_visit, at) => owners[at] === call);
+      const lines = within.flatMap((visit) => [...visit.lines]);
+      return {
+        file: path.relative('', call.file).replaceAll(path.sep, '/'),
+        name: this.#secrets.mask(call.functionName),
+        firstLine: call.firstLine,
+        lastLine: Math.max(call.lastLine, ...lines),
+        lines,
+        reads: within.flatMap(({ reads }) => [...reads.values()]).map((read) => this.#mask(read)),
+      };
+    });
+  }
+
+  #mask(read: TracedRead): TracedRead {
+    const { mask } = this.#secrets;
+    const name = `${read.label} = `;
+    const values = read.values.map((value) => mask(name + value).slice(name.length));
+    return { ...read, label: mask(read.label), values };
+  }
+
+  #visitOf(call: TrackedCall): Visit {
+    const key = `${call.file}:${call.firstLine}-${call.lastLine}`;
+    if (!this.#visits.has(key)) this.#visits.set(key, { call, lines: new Set(), reads: new Map() });
+    return this.#visits.get(key)!;
+  }
+}
+
+function sizeOf({ firstLine, lastLine }: TrackedCall): number {
+  return lastLine - firstLine;
+}
+
+function contains(outer: TrackedCall, inner: TrackedCall): boolean {
+  return outer.file === inner.file && outer.firstLine <= inner.firstLine && inner.lastLine <= outer.lastLine;
+}
