@@ -247,6 +247,9 @@ const SHARED_CHUNKS = [
   { name: 'masks', test: /wire.dist.masks/ },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
+  // A page and the debugger parse the chunks with the built-in nodes to add stops, so those have little else.
+  { name: 'raft-nodes', test: /barkfs-nodes.dist.raft/ },
+  { name: 'built-in-nodes', test: /barkfs-nodes.dist|scenarios.dist.\w+.zoo./ },
   { name: 'files', test: /fuzzer.dist.*\b(atomic-file|file-errors|make-directory)\.js$/ },
   { name: 'batches', test: /fuzzer.dist.seeds.(run-batch|stoppable)\.js$/ },
   { name: 'shrinker', test: /fuzzer.dist.shrink.shrink-failure\.js$/ },
@@ -312,7 +315,7 @@ const browserModules: Plugin = {
 const styles: Plugin = {
   name: 'styles',
   buildStart() {
-    const sheets = ['page.css', 'service/service.css', 'grids/grids.css'];
+    const sheets = ['page.css', 'service/service.css', 'grids/grids.css', 'handler/handler.css'];
     const source = sheets.map((sheet) => fs.readFileSync(fileAt(`../view/src/page/${sheet}`), 'utf8')).join('\n');
     this.emitFile({ type: 'asset', fileName: 'page.css', source });
   },

@@ -27,12 +27,13 @@ export const PRECOMPUTING_STEPS = ['running', 'listing events', 'finding the cau
 /**
  * Executes the run twice: first to learn its credentials, which the page masks from the start, and then to record it.
  * Call this from the event loop if the scenario has processes. `onStep` is called before each step.
+ * `mask` hides the run's credentials in further sources.
  */
 export function precomputeRun(
   scenario: Scenario,
   saved: SavedRun,
   onStep: (step: (typeof PRECOMPUTING_STEPS)[number]) => void,
-): Pick<ShownRun, 'precomputed' | 'different' | 'sources'> & Pick<SavedRun, 'story'> {
+): Pick<ShownRun, 'precomputed' | 'different' | 'sources'> & Pick<SavedRun, 'story'> & { mask?(text: string): string } {
   const { violation } = saved;
   onStep('running');
   const timeline = timelineOf(scenario, saved, {
@@ -78,6 +79,7 @@ export function precomputeRun(
       exposed: mask(exposed),
     },
     sources: readSources(files, mask),
+    mask,
     ...(story && story.lines.length > 0 && { story: toSavedStory(story) }),
   };
 }

@@ -3,6 +3,7 @@ import type { JSX } from 'preact';
 import type { OverviewEvent } from '@barksim/debugger';
 import { formatMicros } from '@barksim/sim-core';
 import { ViolationDetails } from './grids/violation-details.tsx';
+import { HandlerCode } from './handler/handler-code.tsx';
 import { textOf } from './rows.ts';
 import { CallDetails, CallsInProgress } from './service/calls.tsx';
 import { DamagedFiles } from './service/files.tsx';
@@ -32,9 +33,10 @@ export function Details({ state }: { state: PageState }): JSX.Element {
       </p>
       <SourceExcerpt state={state} />
       {isViolationOfLogs && <ViolationDetails state={state} violation={violation} />}
-      {state.canBranch && <WhatIf state={state} event={event} />}
       <DamagedFiles state={state} />
       {call !== undefined && <CallDetails state={state} call={call} />}
+      <HandlerCode key={event.index} state={state} eventIndex={event.index} />
+      {state.canBranch && <WhatIf state={state} event={event} />}
       {output !== '' && (
         <>
           <h3>Output</h3>

@@ -1,5 +1,5 @@
 /** What `barksim view` writes into the page. */
-import type { EventDetails, ExposedValue, FieldTable } from '@barksim/debugger';
+import type { EventDetails, ExposedValue, FieldTable, HandlerTrace } from '@barksim/debugger';
 import type { SourcePlace } from '@barksim/sim-core';
 import type { DifferentRun, OpenRun, SavedRun } from '../simulator/simulator.ts';
 
@@ -17,8 +17,10 @@ export interface ShownRun {
   readonly saved: SavedRun;
   /** The command that repeats the run. */
   readonly command: string;
-  /** The user's files that the story or the precomputed run names. */
+  /** The user's files that the story, the handlers or the precomputed run name. */
   readonly sources: readonly SourceFile[];
+  /** The code that ran in the story's events. */
+  readonly handlers?: readonly HandlerTrace[];
   /** The run itself, if the page cannot execute it. */
   readonly precomputed?: PrecomputedRun;
   /** Takes the place of `precomputed` if the seed did not repeat the run. */

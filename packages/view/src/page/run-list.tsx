@@ -248,9 +248,10 @@ function EventRow({
       <small>
         <b>{`#${index}`}</b> {formatMicros(atMicros)}
       </small>
-      {marks.map(({ kind, title, node, place }) => (
+      {marks.map(({ kind, title, node, handler, place }) => (
         <em key={kind} class={`mark ${kind}`}>
-          <span>{title}</span> {place === undefined ? node : `${node}, ${nameOf(place)}`}
+          <span>{title}</span>{' '}
+          {[node, place ? nameOf(place) : handler && `handler for ${handler}`].filter(Boolean).join(', ')}
         </em>
       ))}
       {words(text, measures.text)}

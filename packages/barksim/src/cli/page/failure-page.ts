@@ -1,5 +1,5 @@
 /** The HTML page of a failure, or of any seed. */
-import { nameRun, withStory } from '@barksim/debugger';
+import { nameRun, printable, targetOfFailure, traceHandlers, withStory, type HandlerTrace } from '@barksim/debugger';
 import { adaptFailure, readFailureFile, withUsableTapes, type SeedOptions } from '@barksim/fuzzer';
 import {
   callFromEventLoop,
@@ -9,6 +9,7 @@ import {
   withoutTapes,
   type Failure,
   type RunReport,
+  type Story,
 } from '@barksim/sim-core';
 import {
   filesOfFocus,
@@ -22,9 +23,10 @@ import {
 import { maskText } from '@barksim/wire';
 import { replayLine, runLine } from '../../output/command-lines.ts';
 import { createPageProgress, withProgress } from '../../output/progress.ts';
-import type { Terminal } from '../../output/terminal.ts';
+import { printError, type Terminal } from '../../output/terminal.ts';
 import type { FoundScenario } from '../../project/catalog.ts';
 import { findChangedSources } from '../../project/changed-sources.ts';
+import { lineSourceOf } from '../lines/line-source.ts';
 import { findSimulator } from './find-simulator.ts';
 import { readPagePart } from './page-parts.ts';
 
@@ -115,6 +117,15 @@ function savedRunOf({ lastEvents: _lastEvents, ...saved }: SavedRun & Partial<Fa
   return { ...saved, plan: withoutTapes(saved.plan) };
 }
 
+/** A page without the handlers' lines is better than none. */
+function traceCode(terminal: Terminal, found: PageScenario, failure: Failure): Promise<HandlerTrace[]> {
+  const target = { ...targetOfFailure(found.scenario, failure), lineSource: lineSourceOf(found.catalogUrl) };
+  return traceHandlers(target).catch((error: unknown) => {
+    printError(terminal, printable(`barksim: the page cannot show the lines that ran: ${String(error)}`));
+    return [];
+  });
+}
+
 async function renderRuns(terminal: Terminal, found: PageScenario, wanted: readonly RunToShow[]): Promise<string> {
   const { scenario } = found;
   const runs: ShownRun[] = [];
@@ -126,15 +137,31 @@ async function renderRuns(terminal: Terminal, found: PageScenario, wanted: reado
         const onStep = (step: string): void => onProgress({ run: words.title, step });
         onStep('loading');
         const saved = await callFromEventLoop(load);
+        const trace = (story: Story | undefined): Promise<HandlerTrace[]> | undefined =>
+          position === 0 && story && isFailure(saved) ? traceCode(terminal, found, { ...saved, story }) : undefined;
+        // With a saved story, the thread works while this one prepares the run.
+        const tracing = trace(saved.story);
         if (position === 0) simulator = await findSimulator(found, saved);
         const record = (): Recording => recording ?? precomputeRun(scenario, saved, onStep);
-        const { story: told, ...content }: Partial<Recording> =
-          simulator === undefined ? await callFromEventLoop(record) : {};
+        const {
+          story: told,
+          mask,
+          ...content
+        }: Partial<Recording> = simulator === undefined ? await callFromEventLoop(record) : {};
         let story = saved.story ?? told;
         // A browser cannot find lines of code, so a run that it executes needs a saved story.
         if (isFailure(saved)) story ??= await callFromEventLoop(() => withStory(scenario, saved).story);
-        const sources = content.sources ?? readSources(filesOfFocus(story), maskText);
-        runs.push({ ...words, saved: savedRunOf({ ...saved, ...(story && { story }) }), ...content, sources });
+        const handlers = (await (tracing ?? trace(story))) ?? [];
+        const traced = handlers.flatMap(({ functions }) => functions.map(({ file }) => file));
+        const named = content.sources?.map(({ file }) => file) ?? filesOfFocus(story);
+        const sources = readSources([...named, ...traced], mask ?? maskText);
+        runs.push({
+          ...words,
+          saved: savedRunOf({ ...saved, ...(story && { story }) }),
+          ...content,
+          sources,
+          handlers,
+        });
       }
     },
   );

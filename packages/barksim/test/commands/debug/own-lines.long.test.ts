@@ -8,6 +8,8 @@ import { expect, test } from 'vitest';
 import { linkPackages, workingDirectory, writeProject } from '../../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { Editor } from '../../../../debugger/test/support/editor.ts';
+// oxlint-disable-next-line no-restricted-imports -- test support has no entry
+import { readContent } from '../../../../view/test/support/open-page.ts';
 import { barksim, failureFilesIn, MAIN } from '../../support/run-barksim.ts';
 import manifest from '../../../package.json' with { type: 'json' };
 
@@ -40,8 +42,8 @@ export default defineScenario({
 const inProject = (file: string): string => path.join(workingDirectory(), file);
 
 /** Saves the failure of the counter, whose third timer violates the check. Its story gets a focus in the second one. */
-async function saveFailure(): Promise<string[]> {
-  writeProject({ 'counter.mjs': COUNTER, 'counter.sim.mjs': SCENARIO });
+async function saveFailure(program = COUNTER): Promise<string[]> {
+  writeProject({ 'counter.mjs': program, 'counter.sim.mjs': SCENARIO });
   const { stdout, stderr } = await barksim(['run', 'counter.sim.mjs', '--seed', '0', '--out', 'out']);
   expect(stdout + stderr).toContain('the count is small');
   const file = path.join('out', failureFilesIn('out')[0]!);
@@ -60,6 +62,16 @@ test('the terminal opens at the last time that the event of the focus runs its l
   expect(values).toBe('[ 3, 9 ]\n');
   expect(last).toContain('setInterval callback (counter.mjs:11)');
   expect(refused).toContain('no node reaches line 3');
+});
+
+test('a page has the values that a process has read, without its credentials', async () => {
+  const login = `const password = ['k7Qz', 'x91Lm', 'Rt4w'].join(''); const copy = password; String(copy);`;
+  await barksim(['view', ...(await saveFailure(COUNTER.replace('for (', `${login} for (`))), '--out', 'page.html']);
+  const content = readContent(inProject('page.html'));
+  const { reads } = JSON.parse(content).runs[0].handlers[0].functions[0];
+  expect(reads).toContainEqual(expect.objectContaining({ line: 7, label: 'step', values: ['1', '2', '3'] }));
+  expect(reads).toContainEqual(expect.objectContaining({ label: 'copy' }));
+  expect(content).not.toContain('k7Qzx91LmRt4w');
 });
 
 test('the terminal continues to the end of a run without breakpoints', async () => {

@@ -90,7 +90,7 @@ it('has a case for each built-in family', () => {
 
 it.for(Object.entries(FAMILIES))(
   '%s: the page has the headline and the place of the report, and is mostly diagram',
-  async ([, args], context) => {
+  async ([family, args], context) => {
     for (const [name, text] of Object.entries(FILES)) fs.writeFileSync(path.join(workingDirectory(), name), text);
     const report = await barksim(['run', ...args.split(' '), '--out', 'out']);
     expect(report).toMatchObject({ status: 1 });
@@ -101,18 +101,22 @@ it.for(Object.entries(FAMILIES))(
     await events.waitFor();
     expect(inOneLine(report.stdout)).toContain(await headlineOf(page));
 
-    const [, index, node, place] = /look at event (\d+) on ([\w-]+)(?:, at ([^\s;]+))?/.exec(inOneLine(report.stdout))!;
+    const { violation, story } = readFailureFile(file);
+    const { eventIndex: index, node, place: line } = story!.focus!;
+    const place = line && `${line.file}:${line.line}`;
+    expect(inOneLine(report.stdout)).toContain(`look at event ${index} on ${node}`);
     const selected = events.getByRole('option', { selected: true });
     await selected.and(page.locator(`#event-${index}`)).waitFor();
     expect(await selected.innerText()).toContain(`Look here ${[node, place ?? []].flat().join(', ')}`);
     if (place !== undefined)
       expect(await page.getByRole('region', { name: 'Source of the event' }).innerText()).toContain(place);
+    // barksim ships no sources of the incidents.
+    if (family !== 'incident') expect(await page.locator('.handler .ran').count()).toBeGreaterThan(0);
     const [row, list] = [(await selected.boundingBox())!, (await events.boundingBox())!];
     expect(row.y).toBeGreaterThanOrEqual(list.y);
     expect(row.y + row.height).toBeLessThanOrEqual(list.y + list.height + 1);
     expect(list.height).toBeGreaterThan(LAPTOP.viewport.height / 2);
 
-    const { violation } = readFailureFile(file);
     await page.getByRole('button', { name: `Violation #${violation.eventIndex}` }).click();
     const told = await events.locator('.violation').innerText();
     expect(inOneLine(told)).toContain(inOneLine(`Violation: ${violation.seen}`));
