@@ -13,11 +13,11 @@ import { faultInWords } from '../src/model/describe-event.ts';
 import type { RunCall } from '../src/model/run-activity.ts';
 import { inWords } from '../src/model/run-event.ts';
 import { explainFault } from '../src/rendering/fault-text.ts';
-import { excerpt } from '../src/story/services/excerpts.ts';
-import type { CallFact, Fact, Moment } from '../src/story/services/facts.ts';
-import { findFirstDifference } from '../src/story/services/first-difference.ts';
-import { tellServices, type ServiceRun, type ServiceStory } from '../src/story/services/service-story.ts';
-import { tellLife } from '../src/story/services/tell-lives.ts';
+import { excerpt } from '../src/story/facts/excerpts.ts';
+import type { CallFact, Fact, Moment } from '../src/story/facts/facts.ts';
+import { findFirstDifference } from '../src/story/remarks/first-difference.ts';
+import { composeStory, type FailedRun, type ComposedStory } from '../src/story/compose-story.ts';
+import { tellLife } from '../src/story/sentences/tell-lives.ts';
 
 /** Events are 30 ms apart. */
 const at = (eventIndex: number): Moment => ({ eventIndex, atMicros: eventIndex * 30_000, order: eventIndex });
@@ -55,7 +55,6 @@ function call(start: number, title: string, reply?: string, end = start + 1): Ca
   };
 }
 
-/** Faults of different lengths are different faults. */
 const fault = (index: number, kind: 'pause' | 'kill', seconds = 1): Fact => ({
   kind: 'fault',
   at: at(index),
@@ -66,13 +65,14 @@ const fault = (index: number, kind: 'pause' | 'kill', seconds = 1): Fact => ({
 const others = (first: number): Fact[] =>
   Array.from({ length: 30 }, (_, n) => call(first + 2 * n, `GET /users/${first + n}`, ''));
 
-function tell(seen: string, facts: readonly Fact[], run: Partial<ServiceRun> = {}): ServiceStory {
-  return tellServices({
+function tell(seen: string, facts: readonly Fact[], run: Partial<FailedRun> = {}): ComposedStory {
+  return composeStory({
     facts: facts.toSorted((a, b) => a.at.order - b.at.order),
     violation: violationWith(seen),
     isShrunk: true,
     healthyCalls: undefined,
     nodeNames: ['worker', 'queue'],
+    blackBoxes: [],
     tester: undefined,
     activity: { calls: [], output: [], crashes: [], exits: [] },
     ...run,
@@ -322,13 +322,15 @@ it('tells the call that still waits', () => {
   );
 });
 
-it('tells every fault of a shrunk run, and only counts the unrelated ones of another run', () => {
+it('folds the repeated faults of a shrunk run, and only counts the unrelated ones of another run', () => {
   const faults = [1, 2, 3, 4, 5, 6].map((n) => fault(n, 'pause', n));
   const facts = [...faults, ...others(100)];
-  expect(storyOf('wrong', facts).filter((line) => line.includes('Fault'))).toHaveLength(6);
+  expect(storyOf('wrong', facts).filter((line) => line.includes('Fault'))).toEqual([
+    '#1 Fault: queue pauses until 1.000000s [again 5 times until 0.180000s]',
+  ]);
   const story = storyOf('wrong', facts, { isShrunk: false });
   expect(story.filter((line) => /fault/i.test(line))).toEqual([
-    expect.stringContaining('6 more faults are not told (pause)'),
+    expect.stringContaining('6 more faults are not shown (pause)'),
   ]);
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TimelineEvent, TraceLine } from '@barksim/sim-core';
 import { MessageFates } from '../src/model/message-fates.ts';
-import { describeSilence } from '../src/story/protocols/describe-silence.ts';
+import { describeSilence } from '../src/story/remarks/describe-silence.ts';
 
 const first = { type: 'first' };
 const second = { type: 'second' };

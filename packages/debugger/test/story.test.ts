@@ -85,7 +85,7 @@ describe('the story of a failure', () => {
       '#3 client: write 7 -> 7',
       '#5 server handles read from client: sends answer {value: 7} to client',
       '#6 client: read -> 7',
-      '#7 Fault crash: nodes server, until 0.160000s',
+      '#7 Fault: server loses power until 0.160000s',
       '#8 server restarts: value 7 → 0',
       '#10 server handles read from client: sends answer {value: 0} to client',
       '#11 client: read -> 0',

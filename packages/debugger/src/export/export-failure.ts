@@ -1,6 +1,6 @@
 /** Exports a failing run for other tools, and for issues and READMEs. */
 import type { Failure, Scenario } from '@barksim/sim-core';
-import { modelForStory } from '../story/services/origin-budget.ts';
+import { modelForStory } from '../story/origin-budget.ts';
 import { tellStory } from '../story/tell-story.ts';
 import type { ExportedRun } from './exported-run.ts';
 import { toJsonLines } from './json-lines.ts';

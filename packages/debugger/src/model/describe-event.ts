@@ -82,6 +82,7 @@ function describeHandling(nodes: RunNodes, header: TraceLine): string {
 
 function describeSystemEvent(nodes: RunNodes, { kind, type, data }: TraceLine): string {
   if (kind === 'start') return 'start: all nodes have booted';
+  if (kind === 'fault' && type !== (data as Fault).kind) return `Fault ${(data as Fault).kind} is skipped: ${type}`;
   if (kind === 'fault') return faultInWords(data as Fault, nodes.names, nodes.definitionOf(data as Fault));
   if (kind === 'heal') return `Fault ${type} ends`;
   return kind === 'deadline' ? `barksim looks at ${type}` : `${kind} ${type}`;

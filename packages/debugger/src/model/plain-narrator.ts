@@ -19,6 +19,8 @@ export interface PlainSentence extends SentenceWithGist {
   /** Whether a narrator of the scenario has said it, about another event than the boot of its node. */
   readonly isNarrated?: boolean;
   readonly isFault?: boolean;
+  /** Whether it quotes a note or output. */
+  readonly isNote?: boolean;
   /** Whether it only lists the changes and messages of a handler. */
   readonly isPlain?: boolean;
   /** The operation that the sentence is about. */
@@ -124,7 +126,7 @@ function describeNote(node: string, note: TraceLine): PlainSentence {
   const words = firstLineOf(String(note.data));
   const placed = factOf(note, 'placed-note');
   const gist = step ? gistOfSession(step) : { ...gistOfText('note', placed?.text ?? words), detail: placed?.place };
-  return { text: `${node}: ${words}`, gist, importance: 2 };
+  return { text: `${node}: ${words}`, gist, importance: 2, isNote: true };
 }
 
 function gistOfSession(step: SessionFact): Gist {

@@ -16,11 +16,17 @@ import {
 } from '@barksim/sim-core';
 import { describeText } from '../rendering/short-values.ts';
 
+/** A binary datagram may have pieces of text, between lengths and tags. */
+const READABLE = /^[\s -~]+$|[ -~]{4,}/g;
+const MAX_PARTS = 4;
+
 export class RunNodes {
   /** Indexed by node. */
   readonly names: readonly string[];
   /** See `NodeKind.isBlackBox`. */
   readonly blackBoxes: readonly string[];
+  /** Whether black boxes print this kind of line in any run. False if the scenario has no rehearsal. */
+  readonly isUsualLine: (kind: string) => boolean;
   readonly #specs: ReadonlyMap<string | undefined, NodeSpec>;
   readonly #scenario: Scenario;
 
@@ -29,6 +35,7 @@ export class RunNodes {
     this.#scenario = scenario;
     this.names = specs.map(({ name }) => name);
     this.blackBoxes = specs.flatMap(({ name, program }) => (nodeKindOf(program).isBlackBox === true ? name : []));
+    this.isUsualLine = (kind) => scenario.extension?.isUsualLine?.(plan, kind) ?? false;
     this.#specs = new Map(specs.map((spec) => [spec.name, spec]));
   }
 
@@ -65,7 +72,14 @@ export class RunNodes {
     const name = this.narratorOf(from).message?.(data) ?? this.narratorOf(node).message?.(data) ?? otherwise(line);
     // Unlike a segment of a stream, a datagram is a whole message.
     const text = line.type === 'udp' && name === line.type && this.inspectorOf(from).contentOf?.(data as Typed);
-    return typeof text === 'string' && /^[\s -~]+$/.test(text) ? describeText(text) : name;
+    if (typeof text !== 'string') return name;
+    const parts = text.match(READABLE) ?? [];
+    return 2 * parts.join('').length > text.length
+      ? parts
+          .slice(0, MAX_PARTS)
+          .map((part) => describeText(part))
+          .join(' ')
+      : name;
   }
 
   /** Lists the messages that a node sent among the lines, such as `vote to n1, n2; entry 3 to n1`. May be empty. */

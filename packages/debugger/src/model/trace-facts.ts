@@ -28,6 +28,11 @@ function subjectsOf<Type extends KnownFact['type']>(
   return about.flatMap((fact) => factOf({ fact }, type) ?? []);
 }
 
+/** Whether a violation is about a request, a query or the like. Operations don't say where their data is. */
+export function hasSubject({ about = [] }: ReportedViolation): boolean {
+  return about.some(({ type }) => type !== 'operation');
+}
+
 /** Whether a violation is about this request. */
 export function isNamedBy(violation: ReportedViolation, { target, title }: RunCall): boolean {
   return violation.nodes.includes(target) && subjectsOf(violation, 'request').some((named) => named.title === title);

@@ -32,6 +32,12 @@ export class ValueHistory {
     return state && path.reduce(changesOfPart, state).changes.findLast(({ index }) => index < end)?.index;
   }
 
+  /** Returns up to `count` such events, the latest first. */
+  lastChanges(node: string, path: StatePath, end: number, count: number): number[] {
+    const index = count === 0 ? undefined : this.lastChange(node, path, end);
+    return index === undefined ? [] : [index, ...this.lastChanges(node, path, index, count - 1)];
+  }
+
   /** Returns the events that last changed what an event's handler read, the latest first. */
   writesReadBy({ index, header, accesses }: ReplayedEvent): StateWrite[] {
     const writes = new Map<number, StatePath[]>();

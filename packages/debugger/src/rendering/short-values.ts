@@ -24,7 +24,7 @@ const TELLING_KEYS: readonly unknown[] = ['key', 'value'];
 /** A short string in quotes, or a word, number or place in a file. */
 const TOKEN = /(?<!\w)"[^"]{0,40}"(?!\w)|[\w…-]+(?:[.:][\w-]+)*/g;
 const MAX_TOKEN_LENGTH = 42;
-const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
+export const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
 
 /** Such as `{term: 2, entries: [3 more, put {key: "x", value: 7}]}`. The `type` of an object goes before its fields. */
 export function describeValue(value: unknown, options: ValueOptions = {}, depth = 0): string {

@@ -14,7 +14,7 @@ import { describeActivity, showFocusedLine } from '../session/commands/show-posi
 import type { CommandAnswer, DebugSession } from '../session/debug-session.ts';
 import { openAtFocus } from '../session/open-at-focus.ts';
 import { openSession } from '../session/open-session.ts';
-import { storyModelOf } from '../story/services/origin-budget.ts';
+import { storyModelOf } from '../story/origin-budget.ts';
 import { tellStory } from '../story/tell-story.ts';
 import type { DebugTarget } from '../target.ts';
 import { CallList } from './call-list.ts';

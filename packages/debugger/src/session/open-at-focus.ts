@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import type { ReportedViolation, Story } from '@barksim/sim-core';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import { nameFocus } from '../report/story-text.ts';
-import { storyModelOf } from '../story/services/origin-budget.ts';
+import { storyModelOf } from '../story/origin-budget.ts';
 import { storyOf } from '../story/tell-story.ts';
 import type { DebugTarget } from '../target.ts';
 

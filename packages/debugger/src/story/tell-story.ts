@@ -1,16 +1,17 @@
 /** Tells a failure in a few sentences: the faults, losses and events that explain its violation. */
 import { DivergenceError, type Failure, type ReportedViolation, type Scenario, type Story } from '@barksim/sim-core';
+import { focusOn } from '../model/event-focus.ts';
 import type { Narration } from '../model/narration.ts';
 import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
 import type { RunModel } from '../model/run-model.ts';
-import { describeInterventions } from './describe-faults.ts';
-import { tellOfProtocol, type FailedRun } from './protocols/protocol-story.ts';
-import { tellCluster } from './services/cluster-story.ts';
-import { excerpt } from './services/excerpts.ts';
-import { listFacts, MAX_EVENTS } from './services/facts.ts';
-import { findHealthyCalls } from './services/first-difference.ts';
-import { modelForStory, storyModelOf } from './services/origin-budget.ts';
-import { tellServices } from './services/service-story.ts';
+import { describeHealing, describeInterventions } from './sentences/describe-faults.ts';
+import { describeSilence } from './remarks/describe-silence.ts';
+import { composeStory, type FailedRun } from './compose-story.ts';
+import { excerpt } from './facts/excerpts.ts';
+import { callOf, isNetworkCall, listFacts, MAX_EVENTS } from './facts/facts.ts';
+import { findHealthyCalls } from './remarks/first-difference.ts';
+import { modelForStory, storyModelOf } from './origin-budget.ts';
+import { Steps } from './facts/steps.ts';
 
 const STATE_WIDTH = 170;
 /** Heartbeats fill the usual number of events in half a minute, which would leave out the faults. */
@@ -85,37 +86,78 @@ export interface ToldStory {
 
 /** The run must have a violation. Throws what a narrator throws. */
 export function tellStory(model: RunModel, options: StoryOptions = {}): ToldStory {
-  const isCluster = isAboutBlackBoxes(model);
-  const { foundIn, maxEvents = isCluster ? MAX_EVENTS_OF_CLUSTER : MAX_EVENTS } = options;
-  const { eventIndex } = model.violation!;
-  const narration = model.narrate(eventIndex - maxEvents, eventIndex, { withAccesses: model.timeline.hasCheckpoints });
-  const tellOfCalls = isCluster ? tellOfCluster : tellOfServices;
-  const tell: (run: FailedRun) => Telling = isAboutServices(model, narration) ? tellOfCalls : tellOfProtocol;
-  const {
-    lines,
-    involved,
-    overlap,
-    focus,
-    rival,
-    shorten = (text) => text,
-  } = tell({ model, narration, isShrunk: foundIn !== undefined });
+  const { timeline, nodes } = model;
+  const violation = model.violation!;
+  const { eventIndex, atMicros } = violation;
+  const { foundIn, maxEvents = countCoveredEvents(model) } = options;
+  const narration = model.narrate(eventIndex - maxEvents, eventIndex, { withAccesses: timeline.hasCheckpoints });
+  const { events, ending } = narration;
+  const steps = new Steps(model, narration);
+  const { lines, values, overlap, focus, rival } = composeStory(gatherFacts(steps, foundIn !== undefined));
+  const named = new Set([...violation.nodes, ...lines.map(({ node }) => node)]);
+  const isUp = (name: string): boolean => ending.isUp[nodes.names.indexOf(name)]!;
+  // A service's crash has a line in the story, and a client that has finished needs none.
+  const involved = nodes.names.filter((name) => (steps.tellAllOf(name) ? named.has(name) : isUp(name)));
+  const members = involved.filter((name) => steps.tellAllOf(name) && isUp(name));
+  const silence = steps.isStandstill ? describeSilence(events, members, atMicros) : [];
+  const all = [
+    ...describeInterventions(timeline.plan.interventions ?? [], events),
+    ...(ending.faults.length === 0 ? [] : describeHealing(events)),
+    ...lines,
+    ...silence.map((text) => ({ eventIndex, atMicros, text })),
+  ].sort((a, b) => a.eventIndex - b.eventIndex);
+  const describeNode = (name: string): string => {
+    const text = isUp(name) ? narration.describeNode(name) : 'down';
+    return steps.tellAllOf(name) ? text : excerpt(text, STATE_WIDTH, values);
+  };
   const story: LinkedStory = {
-    lines: lines.map(toStoryLine),
-    nodes: involved
-      .map((id) => {
-        const name = model.nodes.names[id] as string;
-        const text = narration.ending.isUp[id] ? narration.describeNode(name) : 'down';
-        return { name, text: shorten(text) };
-      })
-      .filter(({ text }) => text !== ''),
+    lines: all.map(toStoryLine),
+    nodes: involved.map((name) => ({ name, text: describeNode(name) })).filter(({ text }) => text !== ''),
     ...(overlap && { overlap }),
-    ...(focus && { focus }),
+    ...(focus && { focus: { ...focusOn(model, narration, focus.eventIndex, focus.node), ...focus } }),
     ...(rival && { rival }),
   };
   return {
     story,
     narration,
-    chosenEvents: () => narration.describeEvents(lines).filter(({ isMinor }) => !isMinor),
+    chosenEvents: () => narration.describeEvents(all).filter(({ isMinor }) => !isMinor),
+  };
+}
+
+/** The story reaches back beyond the last fault, and beyond the other event of a conflict, such as a lost write. */
+function countCoveredEvents({ violation, nodes, timeline }: RunModel): number {
+  const { eventIndex, atMicros, evidence = eventIndex } = violation!;
+  if (nodes.blackBoxes.length > 0) return MAX_EVENTS_OF_CLUSTER;
+  const starts = timeline.plan.faults.map(({ at }) => at).filter((at) => at < atMicros);
+  if (eventIndex <= MAX_EVENTS || starts.length === 0) return MAX_EVENTS;
+  const first = Math.min(evidence, timeline.hasCheckpoints ? timeline.indexAt(Math.max(...starts)) : Infinity);
+  return Math.min(MAX_EVENTS + eventIndex - first, 3 * MAX_EVENTS);
+}
+
+function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
+  const { timeline, nodes, activity, endMicros } = steps.model;
+  const violation = steps.model.violation!;
+  // Steps have the datagrams of a protocol, and the notes of a state machine.
+  const facts = listFacts(steps.narration.events, activity, nodes).filter((fact) =>
+    callOf(fact)?.isDatagram ? !steps.showStateOf(fact.node) : fact.kind !== 'note' || !timeline.hasCheckpoints,
+  );
+  const faultCount = facts.filter((fact) => fact.kind === 'fault').length;
+  // Among many faults, the first difference is rarely the cause. Any fault changes the course of a protocol.
+  const isProtocol = (name: string): boolean => nodes.blackBoxes.includes(name) || steps.tellAllOf(name);
+  const compares =
+    faultCount > 0 && (isShrunk || faultCount === 1) && !nodes.names.some(isProtocol) && facts.some(isNetworkCall);
+  const healthy = compares ? findHealthyCalls(timeline, violation.atMicros) : undefined;
+  return {
+    facts,
+    steps,
+    activity,
+    endMicros,
+    violation,
+    isShrunk,
+    nodeNames: nodes.names,
+    blackBoxes: nodes.blackBoxes,
+    tester: timeline.scenario.extension?.work?.node,
+    healthyCalls: healthy?.filter(({ isDatagram, node }) => !isDatagram || !steps.showStateOf(node)),
   };
 }
 
@@ -131,78 +173,5 @@ function toStoryLine(line: PlacedSentence): PlacedSentence {
     ...(transaction && { transaction }),
     ...(call && { call, place }),
     ...(mentions.length > 0 && { mentions }),
-  };
-}
-
-interface Telling extends Pick<Story, 'overlap' | 'focus' | 'rival'> {
-  readonly lines: readonly PlacedSentence[];
-  /** The ids of the nodes whose states are told. */
-  readonly involved: readonly number[];
-  readonly shorten?: (state: string) => string;
-}
-
-/** False if a narrator tells the steps of a protocol, such as elections, even if processes run it. */
-function isAboutServices({ activity }: RunModel, { sentences }: Narration): boolean {
-  return (
-    activity.calls.length + activity.output.length > 0 &&
-    !sentences.some(({ importance, isNarrated }) => isNarrated === true && importance >= 2)
-  );
-}
-
-/** False if another process than the test has called them or has failed, because only the story of services tells that. */
-function isAboutBlackBoxes(model: RunModel): boolean {
-  const tester = model.timeline.scenario.extension?.work?.node;
-  const { blackBoxes } = model.nodes;
-  if (blackBoxes.length === 0) return false;
-  const { calls, exits } = model.activity;
-  return [...calls, ...exits.filter(({ code }) => code !== 0)].every(
-    ({ node }) => node === tester || blackBoxes.includes(node),
-  );
-}
-
-function tellOfCluster({ model: { timeline, nodes, activity, violation }, narration }: FailedRun): Telling {
-  const { plan, scenario } = timeline;
-  const { lines, focus } = tellCluster({
-    facts: listFacts(narration, activity, nodes),
-    activity,
-    violation: violation!,
-    nodeNames: nodes.names,
-    tester: scenario.extension?.work?.node,
-    blackBoxes: nodes.blackBoxes,
-    isUsualLine: scenario.extension?.isUsualLine?.bind(undefined, plan),
-  });
-  const interventions = describeInterventions(plan.interventions ?? [], narration.events);
-  return {
-    lines: [...interventions, ...lines].sort((a, b) => a.eventIndex - b.eventIndex),
-    involved: [],
-    ...(focus && { focus }),
-  };
-}
-
-function tellOfServices({ model, narration, isShrunk }: FailedRun): Telling {
-  const { timeline, nodes, activity } = model;
-  const { plan } = timeline;
-  const violation = model.violation!;
-  const facts = listFacts(narration, activity, nodes);
-  const faultCount = facts.filter(({ kind }) => kind === 'fault').length;
-  // Among many faults, the first difference is rarely the cause.
-  const compares = faultCount > 0 && (isShrunk || faultCount === 1);
-  const { lines, values, ...marks } = tellServices({
-    facts,
-    activity,
-    endMicros: model.endMicros,
-    violation,
-    isShrunk,
-    nodeNames: nodes.names,
-    tester: timeline.scenario.extension?.work?.node,
-    healthyCalls: compares ? findHealthyCalls(timeline, violation.atMicros) : undefined,
-  });
-  const interventions = describeInterventions(plan.interventions ?? [], narration.events, Infinity);
-  return {
-    lines: [...interventions, ...lines].sort((a, b) => a.eventIndex - b.eventIndex),
-    // The story tells crashes, and a client that has finished is not worth a line.
-    involved: [...nodes.names.keys()].filter((id) => narration.ending.isUp[id]),
-    shorten: (state) => excerpt(state, STATE_WIDTH, values),
-    ...marks,
   };
 }

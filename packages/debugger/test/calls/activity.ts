@@ -3,8 +3,8 @@ import { findFaultDefinition, type Fault, type ReportedViolation, type TraceLine
 import type { EventMoment, RunActivity, RunCall } from '../../src/model/run-activity.ts';
 import { inWords } from '../../src/model/run-event.ts';
 import type { RunNodes } from '../../src/model/run-nodes.ts';
-import { listFacts, type FactsOfRun } from '../../src/story/services/facts.ts';
-import type { ServiceStory } from '../../src/story/services/service-story.ts';
+import { listFacts, type FactsOfRun } from '../../src/story/facts/facts.ts';
+import type { ComposedStory } from '../../src/story/compose-story.ts';
 
 const NODES = ['app', 'db', 'other'];
 
@@ -46,30 +46,35 @@ export function fault(index: number, kind: string, until: number, fields: object
 }
 
 export interface Happenings extends Partial<RunActivity> {
+  /** They usually print lines that start with `applied`. */
+  readonly blackBoxes?: readonly string[];
   readonly trace?: readonly TraceLine[];
   readonly violation?: Partial<ReportedViolation>;
 }
 
-export function runOf({ trace = [], violation, ...given }: Happenings): FactsOfRun {
+export function runOf({ trace = [], violation, blackBoxes = [], ...given }: Happenings): FactsOfRun {
   const activity = { calls: [], output: [], crashes: [], exits: [], ...given };
   const events = [...new Set([...trace.map(({ i }) => i), 100])].map((index) => {
     const [header = traced(index, 'timer'), ...lines] = trace.filter(({ i }) => i === index);
     return { index, atMicros: header.atMicros, header, lines };
   });
   const nodes = {
+    blackBoxes,
+    isUsualLine: (kind: string) => kind.startsWith('applied'),
     narratorOf: () => ({ piece: (data: unknown) => data }),
     definitionOf: ({ kind }: Fault) => findFaultDefinition(kind),
     targetsOf: (plan: { nodes?: number[] }) => plan.nodes?.map((node) => NODES[node]) ?? [],
   };
   return {
-    facts: listFacts({ events, sentences: [] }, activity, nodes as unknown as RunNodes),
+    facts: listFacts(events, activity, nodes as unknown as RunNodes),
     violation: { property: 'p', expected: 'e', seen: 'wrong', nodes: [], ...at(100), ...violation },
     nodeNames: NODES,
+    blackBoxes,
     tester: undefined,
     activity,
   };
 }
 
-export function linesOf({ lines }: ServiceStory): string[] {
+export function linesOf({ lines }: ComposedStory): string[] {
   return lines.map((line) => `#${line.eventIndex} ${inWords(line)}`);
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { ActivityCollector } from '../../src/model/activity-collector.ts';
-import { findErasure, isRead, isWrite, listChanges, touchSameData } from '../../src/story/services/accesses.ts';
-import { isCall } from '../../src/story/services/facts.ts';
-import { FaultEffects } from '../../src/story/services/fault-effects.ts';
-import { findLastLosses } from '../../src/story/services/lost-connections.ts';
-import { withOwnPlaces } from '../../src/story/services/own-places.ts';
+import { findErasure, isRead, isWrite, listChanges, touchSameData } from '../../src/story/facts/accesses.ts';
+import { isCall } from '../../src/story/facts/facts.ts';
+import { FaultEffects } from '../../src/story/facts/fault-effects.ts';
+import { findLastLosses } from '../../src/story/remarks/lost-connections.ts';
+import { withOwnPlaces } from '../../src/story/facts/own-places.ts';
 import {
   at,
   call,

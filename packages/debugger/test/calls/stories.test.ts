@@ -1,13 +1,12 @@
 /** Whole stories of handwritten runs. */
 import { describe, expect, it } from 'vitest';
 import type { RunCall } from '../../src/model/run-activity.ts';
-import { tellCluster } from '../../src/story/services/cluster-story.ts';
-import { tellServices } from '../../src/story/services/service-story.ts';
+import { composeStory } from '../../src/story/compose-story.ts';
 import { at, call, failed, fault, fileCall, linesOf, ok, place, runOf, traced, type Happenings } from './activity.ts';
 
 describe("a service's story", () => {
   const storyOf = (happenings: Happenings, healthyCalls?: RunCall[]): string[] =>
-    linesOf(tellServices({ ...runOf(happenings), isShrunk: true, healthyCalls }));
+    linesOf(composeStory({ ...runOf(happenings), isShrunk: true, healthyCalls }));
 
   it('leads from a missing item to the write that a power loss has undone', () => {
     const calls = [
@@ -179,10 +178,12 @@ describe("a service's story", () => {
 
 describe("a cluster's story", () => {
   const log = (index: number, data: string) => traced(index, 'note', { data });
-  const storyOf = (happenings: Happenings, isUsualLine?: (kind: string) => boolean): string[] =>
-    linesOf(tellCluster({ ...runOf(happenings), blackBoxes: ['db'], isUsualLine }));
+  const storyOf = (happenings: Happenings): string[] =>
+    linesOf(
+      composeStory({ ...runOf({ ...happenings, blackBoxes: ['db'] }), isShrunk: false, healthyCalls: undefined }),
+    );
 
-  it('has the faults, the requests with the lost value, and bursts of unusual log lines', () => {
+  it('has the faults, the requests with the lost value, and unusual log lines', () => {
     const calls = [
       call(5, 'PUT /key7', failed(5)),
       call(10, 'PUT /key7', ok(10)),
@@ -197,46 +198,46 @@ describe("a cluster's story", () => {
       ...[31, 32, 80].map((index) => log(index, '12:00:01 no leader')),
       log(81, '\tin main.go'),
     ];
-    expect(storyOf({ calls, trace, violation: { seen: 'key7 is lost' } }, (kind) => kind.startsWith('applied')))
-      .toMatchInlineSnapshot(`
+    expect(storyOf({ calls, trace, violation: { seen: 'key7 is lost' } })).toMatchInlineSnapshot(`
       [
+        "#5 app calls db: PUT /key7 -> ECONNRESET",
         "#10 app calls db: PUT /key7 -> 200",
-        "#11 db: applied key7",
         "#20 Fault: db is killed, and stays down until 3.000000s",
-        "#31 db: no leader [2 like this until 3.200000s]",
-        "#80 db: no leader",
+        "#80 db: no leader [also 2 times before, since 3.100000s]",
         "#100 app calls db: GET /all -> 200",
       ]
     `);
   });
 
-  it('has without a value the last success, and the last one before a disk loses data', () => {
-    const calls = [5, 10, 40, 50].map((index) => call(index, `PUT /${index}`, { ...ok(index), kind: 'PUT' }));
-    const trace = [
-      traced(20, 'lost', { fact: { type: 'lost-writes', writes: [{ type: 'write', name: 'wal', bytes: 9 }] } }),
-    ];
-    expect(storyOf({ calls, trace, violation: { nodes: ['db'] } })).toMatchInlineSnapshot(`
+  it('folds repeated faults into one line', () => {
+    const calls = [call(10, 'PUT /key7', ok(10)), call(100, 'GET /all', ok(100))];
+    const trace = [20, 40, 60].map((index) => fault(index, 'pause', index + 5));
+    expect(storyOf({ calls, trace, violation: { seen: 'key7 is lost' } })).toMatchInlineSnapshot(`
       [
-        "#10 app calls db: PUT /10 -> 200",
-        "#20 db loses writes that were not synced: 9 bytes of wal",
-        "#50 app calls db: PUT /50 -> 200",
+        "#10 app calls db: PUT /key7 -> 200",
+        "#60 Fault: db pauses until 6.500000s [also 2 times before, since 2.000000s]",
+        "#100 app calls db: GET /all -> 200",
       ]
     `);
   });
 
-  it('takes for usual, without a rehearsal, what a node logs from its start on', () => {
-    expect(storyOf({ trace: [...[1, 2, 3, 4, 5].map((index) => log(index, 'tick')), log(6, 'panic')] })).toEqual([
-      '#6 db: panic',
-    ]);
-  });
-
-  it('keeps the 24 log lines that are nearest to the violation', () => {
-    const trace = Array.from('abcdefghijklmnopqrstuvwxyz', (letter, index) => log(50 + index, `problem${letter}`));
-    const story = storyOf({ trace });
-    expect([story.length, story[0], story.at(-1)]).toEqual([
-      25,
-      '#52 db: problemc',
-      expect.stringContaining('more unusual lines (2)'),
-    ]);
+  it('shows a crash with its last output, and every file that the power loss before it has changed', () => {
+    const writes = ['a', 'b', 'c', 'node-id'].map((name) => ({ type: 'write', name, bytes: 9 }));
+    const trace = [
+      fault(20, 'crash', 30),
+      traced(20, 'lost', { fact: { type: 'lost-writes', writes } }),
+      traced(30, 'boot'),
+      log(31, 'invalid node id'),
+    ];
+    const exits = [{ ...at(32), node: 'db', code: 1, isUncaught: false }];
+    expect(storyOf({ calls: [call(100, 'GET /', failed(100, 'ECONNREFUSED'))], trace, exits })).toMatchInlineSnapshot(`
+      [
+        "#20 Fault: db loses power until 3.000000s",
+        "#20 db loses writes that were not synced: 9 bytes of a; 9 bytes of b; 9 bytes of c; 9 bytes of node-id",
+        "#31 db: invalid node id",
+        "#32 db exits with code 1",
+        "#100 app calls db: GET / -> ECONNREFUSED",
+      ]
+    `);
   });
 });

@@ -13,10 +13,10 @@ const TEMPORARY_FOLDERS = ['/tmp', '/var/tmp', '/dev/shm'];
 export function findLostFiles(directory: string, givenFiles: readonly string[]): LostFiles | undefined {
   const machine = path.join(directory, 'machine');
   const files = TEMPORARY_FOLDERS.flatMap((folder) => listFiles(machine, folder));
-  const [first, ...others] = files.filter((file) => file !== REPORT_FILE).sort();
-  if (first === undefined) return undefined;
+  const paths = files.filter((file) => file !== REPORT_FILE).sort();
+  if (paths.length === 0) return undefined;
   const hasData = listDataFiles(directory).some((file) => !givenFiles.includes(file));
-  return { first, otherCount: others.length, hasData };
+  return { paths, hasData };
 }
 
 export function listDataFiles(directory: string): string[] {
@@ -24,9 +24,8 @@ export function listDataFiles(directory: string): string[] {
 }
 
 /** Only the user knows whether the files matter, so this is at most a warning. */
-export function reportLostFiles(host: DeviceHost, { first, otherCount, hasData }: LostFiles): void {
-  const more = otherCount > 0 ? ` and ${otherCount} more` : '';
-  const loss = `loses the file ${first}${more}, because only /data survives a restart`;
+export function reportLostFiles(host: DeviceHost, { paths, hasData }: LostFiles): void {
+  const loss = `loses the ${paths.length === 1 ? 'file' : 'files'} ${paths.join(', ')}, because only /data survives a restart`;
   host.probe.note(loss);
   if (hasData) return;
   host.report({

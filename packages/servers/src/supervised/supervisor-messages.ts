@@ -92,8 +92,7 @@ export interface ServerExit {
 
 /** The files in temporary folders that a restart has removed. */
 export interface LostFiles {
-  readonly first: string;
-  readonly otherCount: number;
+  readonly paths: readonly string[];
   /** Whether the server has also created a file in its data directory. */
   readonly hasData: boolean;
 }
@@ -236,7 +235,7 @@ export function hasShapeOfReply(reply: ServerReply): boolean {
     stalls.every(({ call, micros }) => isText(call) && Number.isInteger(micros)) &&
     isText(reply.printed ?? '') &&
     isText(reply.reported ?? '') &&
-    isText(reply.lostFiles?.first ?? '') &&
+    (reply.lostFiles?.paths ?? []).every(isText) &&
     unsynced.every(isChange) &&
     (exit === undefined || (Number.isInteger(exit.code) && isText(exit.log)))
   );

@@ -1,7 +1,9 @@
-import type { SimplerItems } from '@barksim/sim-core';
+import type { PlannedWork, SimplerItems } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import type { PlannedStep } from '../../src/workload/planned-steps.ts';
-import { STEPS } from '../../src/workload/fewer-steps.ts';
+import { STEPS as WORK } from '../../src/workload/fewer-steps.ts';
+
+const STEPS = WORK as PlannedWork<PlannedStep>;
 
 const steps = ['write', 'read', 'write', 'delete'].map((name, at): PlannedStep => ({
   name,

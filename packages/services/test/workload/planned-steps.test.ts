@@ -4,6 +4,7 @@ import { checkPlannedWorkload, type PlannedStep, type Workload } from '../../src
 it('a failure file may have every field of a workload', () => {
   const step: Required<PlannedStep> = { name: 'pay', number: 1, client: 1, atMicros: 0, seed: 1, request: 1 };
   const workload: Required<Omit<Workload, 'isSelfPaced' | 'isWiped'>> = {
+    bursts: [{ atMicros: 1 }],
     ports: {},
     stepLimitMicros: 1,
     steps: [step],

@@ -28,7 +28,7 @@ export interface StoryLine {
   readonly eventIndex: number;
   readonly atMicros: Micros;
   readonly text: string;
-  /** Whether it tells the focus or its rival. A call may be told at a later event than that of its line of code. */
+  /** Whether it tells the focus or its rival. */
   readonly isMarked?: true;
 }
 

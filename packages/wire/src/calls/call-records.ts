@@ -22,6 +22,7 @@ export interface CallStart extends Omit<ShownRequest, 'partialReply'> {
   readonly kind: string;
   /** Set for a message of the target that replies to no call. */
   readonly isPushed?: boolean;
+  readonly isDatagram?: boolean;
   /** The id of the requests that the caller has sent together. The facts of the target have the same one. */
   readonly batch?: string;
   /** Set for a system call on a file. */

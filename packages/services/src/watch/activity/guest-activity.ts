@@ -263,7 +263,8 @@ export class GuestActivity {
   noteDatagram(to: NodeId, bytes: string): void {
     const [target, body] = [this.trace.nameOf(to), shownBytes(bytes)];
     const kind = textKind(target, bytes);
-    this.start({ ...UNKNOWN_PROTOCOL, target, title: `UDP ${body}`, kind, request: { body } }).endSilently('sent');
+    const title = `UDP ${body}`;
+    this.start({ ...UNKNOWN_PROTOCOL, target, title, kind, request: { body }, isDatagram: true }).endSilently('sent');
   }
 
   noteExitCall(): void {

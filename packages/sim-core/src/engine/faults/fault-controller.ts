@@ -129,24 +129,28 @@ export class FaultController {
     return this.core === null && (kind !== HEAL || this.active.includes(position));
   }
 
+  #exceedsBudget(fault: AnyFault): boolean {
+    if (this.#budget === undefined) return false;
+    const effect = this.#effectOf(fault);
+    return !isWithinBudget(this.#budget, this.#startedFaults(), { fault, effect }, this.#world.view);
+  }
+
   fire(position: number): void {
     const fault = this.#resolve(this.faults[position] as AnyFault);
+    const isVetoed = fault !== undefined && this.#exceedsBudget(fault);
     this.#world.tracer?.within('fault', {
-      type: fault?.kind ?? 'nobody-plays-the-role',
+      type: isVetoed ? 'vetoed-by-budget' : (fault?.kind ?? 'nobody-plays-the-role'),
       data: this.#traced(fault ?? this.faults[position]!, position),
     });
     if (fault === undefined) {
       this.#world.sometimes('fault/role-not-played');
       return;
     }
-    const effect = this.#effectOf(fault);
-    if (
-      this.#budget !== undefined &&
-      !isWithinBudget(this.#budget, this.#startedFaults(), { fault, effect }, this.#world.view)
-    ) {
+    if (isVetoed) {
       this.#world.sometimes('fault/vetoed-by-budget');
       return;
     }
+    const effect = this.#effectOf(fault);
     this.faults[position] = fault;
     this.fired.push(position);
     if (fault.kind !== 'call-fault') this.#world.exchanges.noteFault(fault.kind);

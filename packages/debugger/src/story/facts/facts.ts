@@ -1,8 +1,9 @@
 /**
- * Lists everything that the story of a service may tell, as data: calls, output, faults, crashes and restarts. `Teller`
- * writes the sentences, after the story has chosen its facts.
+ * Lists what a story may show, as data: calls, output, faults, crashes and restarts. `Steps` adds the events of nodes
+ * that show their state. `Teller` writes the sentences, after the story has chosen its facts.
  */
 import {
+  kindOfLine,
   readLogRecord,
   SECOND,
   textAt,
@@ -16,6 +17,7 @@ import {
   type TimelineEvent,
   type TraceLine,
 } from '@barksim/sim-core';
+import type { StatePath } from '@barksim/sim-core/internal';
 import type { SessionFact } from '@barksim/wire';
 import type {
   CrashedFile,
@@ -26,7 +28,8 @@ import type {
   RunConnection,
   RunCrash,
 } from '../../model/run-activity.ts';
-import { identityOf, textsOf } from '../../model/gist.ts';
+import type { SentMessage } from '../../model/message-fates.ts';
+import type { NodeChange, ReplayedEvent } from '../../model/replayed-events.ts';
 import type { NodeSentence } from '../../model/run-event.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
 import {
@@ -37,7 +40,7 @@ import {
   transactionsOf,
   type TransactionKey,
 } from '../../model/trace-facts.ts';
-import { listExits, type ToldExit } from '../exits.ts';
+import { listExits, type ToldExit } from './exits.ts';
 import { withOwnPlaces } from './own-places.ts';
 
 export interface Moment extends EventMoment {
@@ -100,19 +103,60 @@ export interface StatementFact extends FactBase {
 
 /** A `note` is from barksim, and `output` from the program. A story only searches their texts for identifiers. */
 export interface TextFact extends FactBase {
-  readonly kind: 'note' | 'output' | 'operation';
+  readonly kind: 'note' | 'output';
   /** Without the node and the place. */
   readonly text: string;
   readonly place?: SourcePlace | undefined;
   /** As in `PlacedNote`. */
   readonly problem?: string | undefined;
-  /** Set if a narrator has already written the sentence. */
-  readonly sentence?: NodeSentence;
-  /** Whether this is a log record below the level of a warning. */
+  /** Only for a black box's log line: its text without numbers and ids. */
+  readonly pattern?: string;
+  /** Whether this is a log record below the level of a warning, or a line that a black box prints in any run. */
   readonly isRoutine?: boolean;
 }
 
-export type Fact = CallFact | FaultFact | LifeFact | StatementFact | TextFact;
+/** A node handles an event, or boots. */
+export interface StepFact extends FactBase {
+  readonly kind: 'step';
+  readonly event: ReplayedEvent;
+  readonly change: NodeChange;
+  readonly sentences: readonly NodeSentence[];
+  /** The steps of all nodes that behave like this one, in order. */
+  readonly alike: readonly StepFact[];
+  /** Whether a chain passes through it without a line, as through a TCP segment. */
+  readonly isSilent: boolean;
+}
+
+export type Fact = CallFact | FaultFact | LifeFact | StatementFact | StepFact | TextFact;
+
+/** Facts of one kind, the nearest first, such as the writes of a row before a read. */
+export type Series = readonly Fact[];
+
+/** Causes of a fact or of the violation. Each of its facts is one further away than the one before. */
+export interface Trail {
+  readonly facts: Series;
+  /** The distance to its first fact. Default: 0 from the violation, and 1 from a fact. */
+  readonly distance?: number;
+  /** The event around which its causes are sought. Default: the same as for the fact that it leads from. */
+  readonly origin?: number;
+  /** Whether its first step belongs in the story even if it's routine. */
+  readonly isEssential?: boolean;
+  /** The value in the node's state that its steps change. */
+  readonly path?: StatePath;
+  /** The part that its first step plays in the life of a value. */
+  readonly role?:
+    | { readonly action: 'stores' | 'confirms' | 'loses' | 'takes the place of'; readonly value: unknown }
+    | undefined;
+  /** The message for which its step matters. */
+  readonly message?: SentMessage;
+}
+
+export const toTrail = (facts: Series): Trail => ({ facts });
+
+/** Returns the values for which these trails lead to a step. */
+export function followedBy(trails: readonly Trail[]): StatePath[] {
+  return trails.flatMap(({ path }) => (path === undefined ? [] : [path]));
+}
 
 /** A run at its violation. */
 export interface FactsOfRun {
@@ -120,6 +164,7 @@ export interface FactsOfRun {
   readonly facts: readonly Fact[];
   readonly violation: ReportedViolation;
   readonly nodeNames: readonly string[];
+  readonly blackBoxes: readonly string[];
   /** The node that runs the workload and its checks. */
   readonly tester: string | undefined;
   /** Also has what happens after the violation, if the run has waited for a deadline to hold. */
@@ -131,21 +176,23 @@ export const MAX_EVENTS = 10_000;
 /** Number of stack traces for origins that a story takes in any events. They cost about a second. */
 export const FREE_ORIGINS = 20_000;
 
-/** The events that a story covers, and the sentences of narrators about them. */
-interface Narrated {
-  readonly events: readonly Pick<TimelineEvent, 'index' | 'atMicros' | 'header' | 'lines'>[];
-  readonly sentences: readonly NodeSentence[];
-}
+type Traced = Pick<TimelineEvent, 'index' | 'atMicros' | 'header' | 'lines'>;
 
 /** The lines of an event are less than one apart in `order`. */
 const LINE_STEP = 2 ** -14;
-const END_OF_EVENT = 0.9;
+export const END_OF_EVENT = 0.9;
 /** The time that the reply to a blocking call may take after its timeout. */
 const REPLY_MICROS = SECOND;
+/** A longer way or wait is worth telling. */
+export const SLOW_MICROS = SECOND / 10;
+/** The story has its own times. */
+const TIMESTAMP = /\[?(?:\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-][\d:]+)?\]?\s+/;
+/** An indented line continues another one, as in a stack trace. */
+const CONTINUATION = /^(?:\t| {2}|at )/;
 
-/** Returns the facts of the narrated events, in order. */
-export function listFacts(narration: Narrated, activity: RunActivity, nodes: RunNodes): Fact[] {
-  const { index: lastIndex = 0, atMicros: lastMicros = 0 } = narration.events.at(-1) ?? {};
+/** Returns the facts of the events, in order. */
+export function listFacts(events: readonly Traced[], activity: RunActivity, nodes: RunNodes): Fact[] {
+  const { index: lastIndex = 0, atMicros: lastMicros = 0 } = events.at(-1) ?? {};
   const printerOf = ({ eventIndex, node }: OutputLine): string => `${eventIndex} ${node}`;
   const printers = new Set(activity.output.map(printerOf));
   const ownPrinters = new Set(activity.output.filter(({ place }) => place !== undefined).map(printerOf));
@@ -156,7 +203,7 @@ export function listFacts(narration: Narrated, activity: RunActivity, nodes: Run
   // A process that ends at the violation, without an exit of its own, does so because of it.
   const isTold = (eventIndex: number, node: string): boolean =>
     eventIndex === lastIndex || exits.some((exit) => exit.eventIndex === eventIndex && exit.node === node);
-  for (const { index: eventIndex, atMicros, header, lines } of narration.events) {
+  for (const { index: eventIndex, atMicros, header, lines } of events) {
     for (const [position, line] of [header, ...lines].entries()) {
       const at = { eventIndex, atMicros, order: eventIndex + (position + 1) * LINE_STEP };
       const { kind, type, node = '', data } = line;
@@ -169,20 +216,22 @@ export function listFacts(narration: Narrated, activity: RunActivity, nodes: Run
         // The line of a logging package says nothing.
         const hasPlace = record === undefined || ownPrinters.has(`${eventIndex} ${node}`);
         const { text = printed, isRoutine = false } = record ?? {};
-        facts.push({ kind: noteKind, at, node, text, place: hasPlace ? place : undefined, problem, isRoutine });
+        const fact: TextFact = {
+          kind: noteKind,
+          at,
+          node,
+          text,
+          place: hasPlace ? place : undefined,
+          problem,
+          isRoutine,
+        };
+        facts.push(nodes.blackBoxes.includes(node) ? toLogLine(fact, nodes) : fact);
       } else if (kind !== 'exit' || !isTold(eventIndex, node)) {
         facts.push(...readLine(line, at, nodes, connections));
       }
     }
   }
-  for (const sentence of narration.sentences) {
-    const { eventIndex, atMicros, node, isNarrated, endOf } = sentence;
-    const text = textsOf(sentence).join(' ');
-    const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
-    if (endOf !== undefined) facts.push({ kind: 'operation', at, node, text, sentence });
-    else if (isNarrated === true) facts.push({ kind: 'note', at, node, text, sentence });
-  }
-  const pieces = narration.events.flatMap(({ index, header: { kind, from, node, data } }) => {
+  const pieces = events.flatMap(({ index, header: { kind, from, node, data } }) => {
     const piece = kind === 'message' ? nodes.narratorOf(from).piece?.(data) : undefined;
     return piece === undefined ? [] : [{ ...piece, index, from, to: node }];
   });
@@ -192,7 +241,7 @@ export function listFacts(narration: Narrated, activity: RunActivity, nodes: Run
   const crashes = activity.crashes.filter(({ eventIndex }) => eventIndex <= lastIndex);
   // A program that cannot start again may stumble over a file of its last life.
   const failsAtBoot = (node: string): boolean =>
-    narration.events.some(({ index, lines }) => {
+    events.some(({ index, lines }) => {
       const has = (kind: string): boolean => lines.some((line) => line.kind === kind && line.node === node);
       return has('boot') && (has('exit') || index === lastIndex) && !lines.some((line) => factOf(line, 'call-fault'));
     });
@@ -201,7 +250,7 @@ export function listFacts(narration: Narrated, activity: RunActivity, nodes: Run
       readCrash(crash, crash === crashes.find(({ node }) => node === crash.node) && failsAtBoot(crash.node)),
     ),
   );
-  const momentOf = (moment: EventMoment | undefined): Moment | undefined =>
+  const pastMoment = (moment: EventMoment | undefined): Moment | undefined =>
     moment === undefined || moment.eventIndex > lastIndex ? undefined : withOrder(moment);
   const endsOfLives = [
     // The end of a process at the violation is its consequence.
@@ -214,10 +263,10 @@ export function listFacts(narration: Narrated, activity: RunActivity, nodes: Run
   endsOfLives.sort((a, b) => a.eventIndex - b.eventIndex);
   for (const call of withOwnPlaces(activity.calls)) {
     const { node, start } = call;
-    const at = momentOf(start);
+    const at = pastMoment(start);
     if (at === undefined || call.isWithdrawn === true) continue;
-    const end = momentOf(call.end);
-    const arrival = call.arrival?.eventIndex === start.eventIndex ? at : momentOf(call.arrival);
+    const end = pastMoment(call.end);
+    const arrival = call.arrival?.eventIndex === start.eventIndex ? at : pastMoment(call.arrival);
     const death = end
       ? undefined
       : endsOfLives.find((each) => each.node === node && each.eventIndex > start.eventIndex);
@@ -236,9 +285,15 @@ export function listFacts(narration: Narrated, activity: RunActivity, nodes: Run
       arrival !== undefined &&
       mayBlock(call, lastMicros - arrival.atMicros) &&
       !endsOfLives.some((each) => each.node === call.target && each.eventIndex >= arrival.eventIndex);
-    facts.push({ kind: 'call', call, node, at, arrival, end, orphaned: momentOf(death), isIdle, cuts });
+    facts.push({ kind: 'call', call, node, at, arrival, end, orphaned: pastMoment(death), isIdle, cuts });
   }
   return linkStatements(facts.sort((a, b) => a.at.order - b.at.order));
+}
+
+function toLogLine(fact: TextFact, nodes: RunNodes): TextFact {
+  const pattern = kindOfLine(fact.text);
+  const isRoutine = CONTINUATION.test(pattern) || nodes.isUsualLine(pattern);
+  return { ...fact, text: fact.text.replace(TIMESTAMP, ''), pattern, isRoutine };
 }
 
 function mayBlock({ blocksMicros }: RunCall, waitedMicros: number): boolean {
@@ -252,7 +307,7 @@ function readDeath(connection: RunConnection): FaultFact[] {
   return [{ kind: 'fault', at: withOrder(dropped), node, fault, targets: [node], broken: [connection] }];
 }
 
-function withOrder({ eventIndex, atMicros, position = 0 }: EventMoment): Moment {
+export function withOrder({ eventIndex, atMicros, position = 0 }: EventMoment): Moment {
   return { eventIndex, atMicros, order: eventIndex + position * LINE_STEP };
 }
 
@@ -277,19 +332,13 @@ function readLine(line: TraceLine, at: Moment, nodes: RunNodes, connections: rea
   // These two faults are told when they affect a call or a connection.
   if (kind !== 'fault' || type === 'call-fault' || type === 'dead-connection') return [];
   const plan = data as Fault;
-  return [
-    {
-      kind: 'fault',
-      at,
-      node,
-      fault: { type: 'planned', plan, definition: nodes.definitionOf(plan) },
-      targets: nodes.targetsOf(plan),
-      broken: findBrokenAt(at, connections),
-    },
-  ];
+  // The line of a fault that doesn't start has the reason as its type.
+  if (type !== plan.kind) return [];
+  const fault = { type: 'planned', plan, definition: nodes.definitionOf(plan) } as const;
+  return [{ kind: 'fault', at, node, fault, targets: nodes.targetsOf(plan), broken: findBrokenAt(at, connections) }];
 }
 
-export function readCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): LifeFact[] {
+function readCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: boolean): LifeFact[] {
   const at = { eventIndex, atMicros, order: eventIndex + END_OF_EVENT };
   const changed = files.filter(({ before, after }) => before !== after);
   const entries = changed.filter(({ lostEntry }) => lostEntry !== undefined);
@@ -328,6 +377,11 @@ function linkStatements(facts: readonly Fact[]): Fact[] {
     if (sent.get(key)?.start.eventIndex !== fact.at.eventIndex) sent.set(key, fact.call);
     return fact;
   });
+}
+
+/** Returns the moment at which a call is told: when its target gets it, unless it is slow to get there. */
+export function momentOf({ at, arrival }: CallFact): Moment {
+  return arrival !== undefined && arrival.atMicros - at.atMicros < SLOW_MICROS ? arrival : at;
 }
 
 export function isNetworkCall(fact: Fact): fact is CallFact {
@@ -413,14 +467,21 @@ function contentOf(fact: Fact): unknown {
       return [node, target, title, request.body, fact.end && end!.outcome, (fact.end && end!.reply?.body) ?? ''];
     }
     case 'fault':
-      return [fact.node, fact.fault.type === 'planned' ? { ...fact.fault.plan, at: 0 } : fact.fault];
+      return [fact.node, fact.fault.type === 'planned' ? withoutAmounts(fact.fault.plan) : fact.fault];
     case 'life': {
       const { node, change } = fact;
       return [node, change.type === 'own-exit' ? [change.code, change.reason, change.place, change.others] : change];
     }
     case 'statement':
       return [fact.node, { ...fact.step, batch: 'batch' in fact.step ? fact.step.batch.sql : '' }];
+    case 'step':
+      return [fact.node, fact.at.eventIndex];
     default:
-      return [fact.node, fact.sentence ? identityOf(fact.sentence) : fact.text, fact.place];
+      return [fact.node, fact.pattern ?? fact.text, fact.place];
   }
+}
+
+/** Faults of one kind on the same nodes repeat each other, however long and strong they are. */
+function withoutAmounts(fault: Fault): unknown {
+  return Object.entries(fault).filter(([name, value]) => name === 'node' || typeof value !== 'number');
 }

@@ -2,8 +2,8 @@
 import { formatMicros, SECOND, type Micros } from '@barksim/sim-core';
 import type { EventMoment, RunActivity, RunCall, RunConnection } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
-import { ownPlaceOf, placeOf } from './facts.ts';
-import { describeRequest } from './tell-calls.ts';
+import { ownPlaceOf, placeOf } from '../facts/facts.ts';
+import { describeRequest } from '../sentences/tell-calls.ts';
 
 const MAX_LINES = 2;
 /** A client may need this long to connect again. */

@@ -1,9 +1,9 @@
 /** A violation of a deadline is reported at its first miss. Describes how the same call ends after the run has waited. */
 import { formatMicros, readLogRecord, type ReportedViolation } from '@barksim/sim-core';
 import type { EventMoment, RunActivity } from '../../model/run-activity.ts';
-import { excerpt } from './excerpts.ts';
-import type { CallFact } from './facts.ts';
-import { describeReply, describeRequest } from './tell-calls.ts';
+import { excerpt } from '../facts/excerpts.ts';
+import type { CallFact } from '../facts/facts.ts';
+import { describeReply, describeRequest } from '../sentences/tell-calls.ts';
 
 const OUTPUT_WIDTH = 160;
 

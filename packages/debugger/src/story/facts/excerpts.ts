@@ -1,13 +1,12 @@
 /** Shortens bodies and the contents of files to the parts that matter. */
 import type { CrashedFile, RunCall } from '../../model/run-activity.ts';
-import { cutAtBorders } from '../../rendering/short-values.ts';
+import { cutAtBorders, shortenUuids } from '../../rendering/short-values.ts';
 import type { CrashEffect } from './facts.ts';
 
 const MAX_FILES = 3;
 const FILE_WIDTH = 90;
 /** Characters before the part that matters. */
 const LEAD = 12;
-export const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
 /** A decoder writes it in place of invalid bytes. */
 const BROKEN_CHARACTER = '\uFFFD';
 const MAX_SCRIPT_WORDS = 3;
@@ -60,9 +59,8 @@ export function excerptScriptCall(
   );
 }
 
-/** Keeps both ends of a UUID. Those of version 7 start with the time, and so have the same start for a minute. */
 function inOneLine(text: string): string {
-  return text.replaceAll(/\r?\n/g, '\\n').replaceAll(UUID, (id) => `${id.slice(0, 8)}…${id.slice(-4)}`);
+  return shortenUuids(text.replaceAll(/\r?\n/g, '\\n'));
 }
 
 function indexOfWord(text: string, word: string): number {

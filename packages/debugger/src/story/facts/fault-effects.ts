@@ -1,5 +1,6 @@
-/** Links calls to the faults and outages that they have met. */
+/** Links calls, messages and steps to the faults and outages that they have met. */
 import { findFaultDefinition, SECOND, type FaultDefinition, type Micros } from '@barksim/sim-core';
+import type { SentMessage } from '../../model/message-fates.ts';
 import {
   hasFailed,
   isCall,
@@ -9,7 +10,10 @@ import {
   type Fact,
   type FaultFact,
   type FactsOfRun,
+  type StepFact,
 } from './facts.ts';
+
+type Family = FaultDefinition['family'];
 
 const SLOW_MICROS = SECOND / 2;
 
@@ -39,7 +43,17 @@ export class FaultEffects {
     this.#endMicros = violation.atMicros;
     const lives = facts.filter(isLife);
     const exits = lives.filter(({ change }) => change.type !== 'restart').map(({ node, at }) => ({ node, ...at }));
-    const starts = new Map([...crashes, ...exits].map((start) => [`${start.eventIndex} ${start.node}`, start]));
+    const known = [...crashes, ...exits];
+    // A state machine leaves no record of a crash that loses nothing.
+    const restarts = lives.filter(({ change }) => change.type === 'restart');
+    const stops = restarts.flatMap(({ node, at: { eventIndex } }, position) => {
+      const since = restarts.slice(0, position).findLast((other) => other.node === node)?.at.eventIndex ?? 0;
+      const isKnown = known.some(
+        (stop) => stop.node === node && stop.eventIndex >= since && stop.eventIndex <= eventIndex,
+      );
+      return isKnown ? [] : { node, eventIndex: eventIndex - 1 };
+    });
+    const starts = new Map([...known, ...stops].map((start) => [`${start.eventIndex} ${start.node}`, start]));
     this.outages = [...starts.values()]
       .sort((a, b) => a.eventIndex - b.eventIndex)
       .map(({ node, eventIndex: from }) => {
@@ -76,7 +90,51 @@ export class FaultEffects {
     // A stream is slow on purpose, and an error in a quick reply is the decision of the server.
     const isIntended = call.partialReply !== undefined || (!isSlow && call.end?.statusCode !== undefined);
     if (known.length > 0 || isIntended) return known;
-    return begun.filter((fault) => isInWay(fault, fact, this.#nodeNames)).slice(-1);
+    const affects = (family?: Family): boolean =>
+      family !== 'clocks' && (family === 'disks') === (call.file !== undefined);
+    return this.#lastInWay([call.node, call.target], at.atMicros, last.eventIndex, affects);
+  }
+
+  /** Returns the faults that hit a step's messages or its disk. */
+  aimedAt({ node, at }: StepFact): Fact[] {
+    return this.#faults.filter((fault) => fault.node === node && fault.at.eventIndex === at.eventIndex);
+  }
+
+  /** Returns the partition or the outage that has lost a message, if any. */
+  causeOfLoss({ line, drop }: SentMessage): Fact[] {
+    const { reason } = drop!.data as { readonly reason: string };
+    const { atMicros, i } = drop!;
+    if (reason === 'down') return this.#lastInWay([line.to!], atMicros, i, (family) => family === 'processes');
+    return reason === 'cut'
+      ? this.#lastInWay([line.from!, line.to!], atMicros, i, (family) => family === 'partitions')
+      : [];
+  }
+
+  /** Returns the last fault that may have affected a step since its message was sent, or its timer was set. */
+  around({ node, at, event: { cause, header, accesses } }: StepFact): Fact[] {
+    const usesDisk = accesses === undefined || accesses.diskReads.size + accesses.diskWrites.size > 0;
+    const nodes = header.kind === 'message' ? [node, header.from!] : [node];
+    return this.#lastInWay(nodes, (cause ?? at).atMicros, at.eventIndex, (family) => family !== 'disks' || usesDisk);
+  }
+
+  /** Returns the last planned fault on some nodes or on the link between them, from a time up to an event. */
+  #lastInWay(
+    nodes: readonly string[],
+    fromMicros: Micros,
+    lastIndex: number,
+    affects: (family?: Family) => boolean,
+  ): Fact[] {
+    const [from, to] = nodes.map((name) => this.#nodeNames.indexOf(name));
+    const inWay = this.#faults.filter((fact) => {
+      const { fault, targets, at } = fact;
+      if (fault.type !== 'planned' || at.eventIndex > lastIndex || untilOf(fact) <= fromMicros) return false;
+      const { family, cuts } = definitionOf(fact) ?? {};
+      if (!affects(family)) return false;
+      if (family !== 'partitions' || to === undefined)
+        return targets.length === 0 || nodes.some((node) => targets.includes(node));
+      return cuts!(fault.plan, { from: from!, to }) || cuts!(fault.plan, { from: to, to: from! });
+    });
+    return inWay.slice(-1);
   }
 }
 
@@ -109,23 +167,10 @@ function definitionOf({ fault }: FaultFact): FaultDefinition | undefined {
   return fault.type === 'planned' ? (fault.definition ?? findFaultDefinition(fault.plan.kind)) : undefined;
 }
 
-export function familyOf(fact: FaultFact): FaultDefinition['family'] | undefined {
+export function familyOf(fact: FaultFact): Family | undefined {
   return definitionOf(fact)?.family;
 }
 
 export function untilOf({ fault }: FaultFact): Micros {
   return (fault.type === 'planned' && 'until' in fault.plan ? fault.plan.until : undefined) ?? Infinity;
-}
-
-/** Whether a planned fault has not ended at the start of a call, and affects its nodes, their link or their disk. */
-function isInWay(fact: FaultFact, { at, call }: CallFact, nodeNames: readonly string[]): boolean {
-  const { fault, targets } = fact;
-  const { family, cuts } = definitionOf(fact) ?? {};
-  if (fault.type !== 'planned' || family === 'clocks' || (family === 'disks') !== (call.file !== undefined))
-    return false;
-  if (untilOf(fact) <= at.atMicros) return false;
-  if (family !== 'partitions')
-    return targets.length === 0 || targets.includes(call.node) || targets.includes(call.target);
-  const [from, to] = [nodeNames.indexOf(call.node), nodeNames.indexOf(call.target)];
-  return cuts!(fault.plan, { from, to }) || cuts!(fault.plan, { from: to, to: from });
 }

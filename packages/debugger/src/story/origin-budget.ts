@@ -4,13 +4,13 @@
  */
 import type { Failure, Scenario, Timeline, TraceLine } from '@barksim/sim-core';
 import { ACTIVITY_KINDS, groupByEvent } from '@barksim/sim-core/internal';
-import { ActivityCollector } from '../../model/activity-collector.ts';
-import type { RunActivity } from '../../model/run-activity.ts';
-import { RunModel, timelineOfFailure, type ToldFailure } from '../../model/run-model.ts';
-import { RunNodes } from '../../model/run-nodes.ts';
-import { FREE_ORIGINS, listFacts, MAX_EVENTS } from './facts.ts';
-import { listLastCalls } from './lost-connections.ts';
-import { tellServices } from './service-story.ts';
+import { ActivityCollector } from '../model/activity-collector.ts';
+import type { RunActivity } from '../model/run-activity.ts';
+import { RunModel, timelineOfFailure, type ToldFailure } from '../model/run-model.ts';
+import { RunNodes } from '../model/run-nodes.ts';
+import { FREE_ORIGINS, listFacts, MAX_EVENTS } from './facts/facts.ts';
+import { listLastCalls } from './remarks/lost-connections.ts';
+import { composeStory } from './compose-story.ts';
 
 /** A line may wait this many events for a connection before its call starts. */
 const LEAD_EVENTS = 50;
@@ -62,12 +62,13 @@ function findEventsNearDraft(
     index: event.header.i,
     atMicros: event.header.atMicros,
   }));
-  const { lines } = tellServices({
-    facts: listFacts({ events, sentences: [] }, activity, nodes),
+  const { lines } = composeStory({
+    facts: listFacts(events, activity, nodes),
     activity,
     violation,
     isShrunk: foundIn !== undefined,
     nodeNames: nodes.names,
+    blackBoxes: nodes.blackBoxes,
     tester: scenario.extension?.work?.node,
     healthyCalls: undefined,
   });

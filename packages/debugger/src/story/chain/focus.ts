@@ -1,21 +1,26 @@
-/** Finds the place to look at in a chain of causes: the reads of a race, or the nearest line that has gone wrong. */
-import type { Focus } from '@barksim/sim-core';
+/** Finds the place to look at in a chain of causes: the reads of a race, or the nearest call or step that is suspect. */
+import { NO_EXCEPTION, type Focus } from '@barksim/sim-core';
+import type { StatePath } from '@barksim/sim-core/internal';
 import type { EventSentence } from '../../model/run-event.ts';
-import { isRead, isWrite, touchSameData } from './accesses.ts';
+import { isRead, isWrite, touchSameData } from '../facts/accesses.ts';
 import type { Causes } from './causes.ts';
+import type { Chain } from './chain.ts';
+import type { Steps } from '../facts/steps.ts';
 import {
   callOf,
+  followedBy,
   hasMetTrouble,
   isCall,
   isLife,
   isNetworkCall,
   isUncaught,
+  momentOf,
   ownPlaceOf,
   type CallFact,
   type Fact,
   type StatementFact,
-} from './facts.ts';
-import { momentOf } from './tell-calls.ts';
+  type StepFact,
+} from '../facts/facts.ts';
 
 /** A fact of the chain, and the place of its code. */
 export interface Mark {
@@ -73,36 +78,88 @@ function isRollback({ step }: StatementFact): boolean {
 
 /**
  * Returns the nearest line of a chain without a race. Prefers services to their clients. Among their lines, it prefers
- * an error that nothing catches, then a call that has gone wrong, and then any call. An unanswered request counts with
- * the line of its handler. The tester runs the checks, and so never has the focus.
+ * an error that nothing catches, then a call that has gone wrong, a concurrent write, and any call. An unanswered request
+ * counts with the line of its handler. The tester runs the checks, and so never has the focus.
  */
 export function findFocus(
   chain: ReadonlySet<Fact>,
-  { facts }: Causes,
+  causes: Causes,
   unanswered: readonly CallFact[],
   tester?: string,
 ): Mark | undefined {
-  const services = new Set(facts.filter(isNetworkCall).map(({ call }) => call.target));
+  const services = new Set(causes.facts.filter(isNetworkCall).map(({ call }) => call.target));
   let candidates = [...chain].flatMap((fact) => {
+    if (causes.blackBoxes.includes(callOf(fact)?.target ?? fact.node) && !services.has(callOf(fact)?.node ?? ''))
+      return markInBlackBox(fact);
     const { call, arrival } = unanswered.find((each) => each === fact) ?? {};
     const place = call?.handlerPlaces?.[0];
     const focus = place ? { eventIndex: arrival!.eventIndex, node: call.target, place } : focusOf(fact);
     return focus === undefined || focus.node === tester ? [] : { fact, focus };
   });
   const preferences: ((candidate: (typeof candidates)[number]) => boolean)[] = [
-    ({ focus }) => focus.place !== undefined,
+    ({ focus }) => focus.place !== undefined || causes.blackBoxes.includes(focus.node),
     ({ focus }) => services.has(focus.node),
     ({ fact }) => isLife(fact) && fact.change.type === 'own-exit' && fact.change.isUncaught,
     ({ fact }) => isUncaught(fact),
+    ({ fact }) => causes.blackBoxes.includes(fact.node),
     ({ fact }) => hasMetTrouble(fact) || (isCall(fact) && fact.end === undefined),
+    ({ fact }) => [...chain].some((other) => overtakes(fact, other, causes)),
     ({ fact }) => callOf(fact) !== undefined,
   ];
   for (const prefers of preferences) if (candidates.some(prefers)) candidates = candidates.filter(prefers);
   return candidates[0];
 }
 
+/** Of a black box, only its exits, its losses and its answers are known to be its own acts. */
+function markInBlackBox(fact: Fact): Mark[] {
+  if (isLife(fact)) return [markOf(fact)];
+  if (!isCall(fact) || fact.arrival === undefined || hasMetTrouble(fact)) return [];
+  return [{ fact, focus: { eventIndex: fact.arrival.eventIndex, node: fact.call.target } }];
+}
+
+/** Whether a write follows that of another request to the same data, while that request is still in progress. */
+function overtakes(write: Fact, other: Fact, causes: Causes): boolean {
+  const request = causes.requestOf(other);
+  if (request?.end === undefined || request === causes.requestOf(write)) return false;
+  const isDuring = other.at.order < write.at.order && write.at.order < request.end.order;
+  return isDuring && isWrite(write) && isWrite(other) && touchSameData(write, other);
+}
+
+/** Returns the nearest step of the system that has had an effect, unless a fault has directly changed a checked value. */
+export function findSuspect(chain: Chain, steps: Steps, culprit: StepFact | undefined): StepFact | undefined {
+  const { eventIndex, evidence, property } = steps.model.violation!;
+  const { fates } = steps.narration;
+  const told = [...chain.visits.keys()].filter((fact) => fact.kind === 'step').filter((step) => chain.facts.has(step));
+  if (property === NO_EXCEPTION) return told[0];
+  // A client only shows what is wrong.
+  const ofSystem = told.filter(({ at, node }) => at.eventIndex !== evidence && !steps.isClient(node));
+  const pathsOf = (step: StepFact): StatePath[] => followedBy(chain.visits.get(step)?.trails ?? []);
+  const isNarrated = ({ sentences }: StepFact): boolean => sentences.some((sentence) => sentence.isNarrated);
+  const hasEffect = (step: StepFact): boolean =>
+    pathsOf(step).length + fates.sentBy(step.at.eventIndex).length > 0 ||
+    step.sentences.some(({ isPlain }) => !isPlain || !step.event.accesses);
+  // A client's result is one step further from the value than a check that reads it.
+  const directDistance = steps.in(eventIndex).some(({ node }) => steps.isClient(node)) ? 2 : 1;
+  const meetsFault = (step: StepFact): boolean => {
+    const isDirect = chain.visits.get(step)!.distance < directDistance && pathsOf(step).length > 0;
+    return isDirect && (step.change.hasBooted || fates.describeArrival(step.at.eventIndex) !== '');
+  };
+  // A protocol with a narrator has rules for single steps.
+  const breaksRule = (step: StepFact): boolean => step.at.eventIndex === eventIndex && isNarrated(step);
+  const preferred = [breaksRule, meetsFault, hasEffect].flatMap((prefers) => ofSystem.filter(prefers));
+  const suspect = culprit ?? preferred[0] ?? ofSystem[0] ?? told[0];
+  if (suspect?.change.hasBooted !== true) return suspect;
+  // A restart that undoes a change is innocent. The step that made the change has not saved it.
+  const undone = pathsOf(suspect).flatMap((path) => steps.findUndone(suspect, path));
+  return undone.find((step) => chain.facts.has(step)) ?? suspect;
+}
+
+export function markOf(fact: Fact): Mark {
+  return { fact, focus: focusOf(fact)! };
+}
+
 /** Returns the event in which the line of a fact runs. */
-export function focusOf(fact: Fact): Focus | undefined {
+function focusOf(fact: Fact): Focus | undefined {
   const call = callOf(fact);
   if (call === undefined && (fact.kind === 'fault' || fact.kind === 'statement')) return undefined;
   const source = isLife(fact) ? fact.change : fact;

@@ -7,9 +7,9 @@ import { explainFault } from '../../rendering/fault-text.ts';
 import { describeEntryChange, nameOf } from '../../rendering/file-text.ts';
 import { describeLostWrites } from '../../rendering/lost-writes.ts';
 import { describeProgramEnd } from '../../rendering/trace-lines.ts';
-import { describeExit } from '../exits.ts';
-import { excerptChange, excerptContent, shownFilesOf } from './excerpts.ts';
-import type { CrashEffect, FaultFact, LifeFact } from './facts.ts';
+import { describeExit } from '../facts/exits.ts';
+import { excerptChange, excerptContent, shownFilesOf } from '../facts/excerpts.ts';
+import type { CrashEffect, FaultFact, LifeFact } from '../facts/facts.ts';
 
 const MAX_ENTRY_CHANGES = 3;
 
@@ -38,9 +38,16 @@ function describePlanned(
   definition = findFaultDefinition(fault.kind),
 ): EventSentence {
   const verbs = OUTAGES[fault.kind];
+  const end = 'until' in fault && fault.until !== undefined ? formatMicros(fault.until) : 'the end';
+  if (fault.kind === 'partition') {
+    const groups = fault.groups.map(
+      (group) => `{${group.map((id) => nodeNames[id as number] ?? id).join(' ') || 'all others'}}`,
+    );
+    const { remarks } = explainFault(fault, definition!, nodeNames);
+    return { text: `Fault: a partition separates ${groups.join(' from ')} until ${end}`, remarks };
+  }
   if (verbs !== undefined) {
-    const until = 'until' in fault && fault.until !== undefined ? formatMicros(fault.until) : 'the end';
-    return { text: `Fault: ${targets.join(' and ')} ${verbs[targets.length === 1 ? 0 : 1]} until ${until}` };
+    return { text: `Fault: ${listNames(targets)} ${verbs[targets.length === 1 ? 0 : 1]} until ${end}` };
   }
   if (definition !== undefined && definition.inWords === undefined) return explainFault(fault, definition, nodeNames);
   // A deploy is usually over long before its `until`.
@@ -48,6 +55,10 @@ function describePlanned(
   return {
     text: faultInWords(fault, nodeNames, definition) + (until === undefined ? '' : `, until ${formatMicros(until)}`),
   };
+}
+
+function listNames(names: readonly string[]): string {
+  return names.length < 2 ? names.join() : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
 export function tellLife({ node, change }: Pick<LifeFact, 'node' | 'change'>): EventSentence {
@@ -60,14 +71,17 @@ export function tellLife({ node, change }: Pick<LifeFact, 'node' | 'change'>): E
     case 'disk-error':
       return { text: `${node} ${describeProgramEnd(change)}` };
     case 'lost-writes':
-      return { text: `${node} ${describeLostWrites(change.writes)}` };
+      return { text: `${node} ${describeLostWrites(change.writes)}`, isLostWrite: true };
     case 'lost-write':
-      return { text: `${node} loses writes that were not synced: ${listChanges(change)}` };
+      return { text: `${node} loses writes that were not synced: ${listChanges(change)}`, isLostWrite: true };
     case 'lost-entry': {
       const entries = [...new Set(change.files.map(({ lostEntry }) => describeEntryChange(lostEntry!)))];
       const lost =
         entries.length > MAX_ENTRY_CHANGES ? `${entries.length} changes of file names` : entries.join(' and ');
-      return { text: `${node} loses ${lost}, because the directory was not synced: ${listChanges(change)}` };
+      return {
+        text: `${node} loses ${lost}, because the directory was not synced: ${listChanges(change)}`,
+        isLostWrite: true,
+      };
     }
     case 'kept-files': {
       const named = shownFilesOf(change).map((file) => `${nameOf(file.path)} with ${quote(excerptContent(file))}`);
@@ -79,8 +93,8 @@ export function tellLife({ node, change }: Pick<LifeFact, 'node' | 'change'>): E
 
 function listChanges(effect: CrashEffect): string {
   const changes = shownFilesOf(effect).map(describeChange);
-  const more = effect.files.length - changes.length;
-  return changes.join('; ') + (more > 0 ? `; and ${more} more files` : '');
+  const more = effect.files.slice(changes.length).map(({ path }) => nameOf(path));
+  return changes.join('; ') + (more.length > 0 ? `; also ${more.join(', ')}` : '');
 }
 
 function describeChange(file: CrashedFile): string {

@@ -1,43 +1,63 @@
-/** Tells the failure of services as a chain of causes: calls, rows, files, output, and the faults that they meet. */
+/** The story engine for all kinds of nodes: walks back from a violation through the facts of its run, and tells them. */
 import { formatMicros, type Micros, type Story } from '@barksim/sim-core';
-import type { RunCall } from '../../model/run-activity.ts';
-import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
-import { describeUntoldFaults } from '../describe-faults.ts';
-import { describeAftermath } from './aftermath.ts';
-import { Causes } from './causes.ts';
-import { walkBack } from './chain.ts';
-import { isCall, isFault, isNetworkCall, patternOf, type CallFact, type Fact, type FactsOfRun } from './facts.ts';
-import { describeOmission, findFirstDifference, type Difference } from './first-difference.ts';
-import { describeStaleRead, findFocus, findRace, focusOf } from './focus.ts';
-import { describeLostConnections, findLastLosses } from './lost-connections.ts';
-import { findOverlap } from './overlap.ts';
-import { describeHandler, describeHoldings, describeOpenStep, findUnanswered } from './stuck-nodes.ts';
-import { findEnding, findTrails } from './symptoms.ts';
-import type { ToldLine } from './tell-calls.ts';
-import { Teller } from './teller.ts';
-import { carries, sends } from './values.ts';
+import type { RunCall } from '../model/run-activity.ts';
+import type { EventSentence, PlacedSentence } from '../model/run-event.ts';
+import { describeUntoldFaults } from './sentences/describe-faults.ts';
+import { describeAftermath } from './remarks/aftermath.ts';
+import { Causes } from './chain/causes.ts';
+import { Chain } from './chain/chain.ts';
+import {
+  groupRepeats,
+  isCall,
+  isFault,
+  isNetworkCall,
+  isUncaught,
+  patternOf,
+  toTrail,
+  type CallFact,
+  type Fact,
+  type FactsOfRun,
+} from './facts/facts.ts';
+import { describeOmission, findFirstDifference, type Difference } from './remarks/first-difference.ts';
+import { describeStaleRead, findFocus, findRace, findSuspect, markOf } from './chain/focus.ts';
+import { describeLostConnections, findLastLosses, type Loss } from './remarks/lost-connections.ts';
+import { findOverlap } from './remarks/overlap.ts';
+import { describeHandler, describeHoldings, describeOpenStep, findUnanswered } from './remarks/stuck-nodes.ts';
+import { findEnding, findRoots } from './chain/symptoms.ts';
+import type { ToldLine } from './sentences/tell-calls.ts';
+import { tellStep } from './sentences/tell-steps.ts';
+import type { Steps } from './facts/steps.ts';
+import { Teller } from './sentences/teller.ts';
+import { carries, sends } from './facts/values.ts';
 
-export interface ServiceRun extends FactsOfRun {
+/** The walk ends at this many lines. A step counts as one, whatever its narrator says. */
+const MAX_LINES = 19;
+/** The story of a shrunk run has all its faults up to `shown`. Those beyond `counted` come on top of its lines. */
+const MAX_FAULTS = { counted: 4, shown: 8 };
+
+export interface FailedRun extends FactsOfRun {
   readonly isShrunk: boolean;
+  readonly steps?: Steps;
   /** The end of the activity. Default: the violation. */
   readonly endMicros?: Micros;
   /** The calls of the same run without faults, if they are known. */
   readonly healthyCalls: readonly RunCall[] | undefined;
 }
 
-export interface ServiceStory extends Pick<Story, 'overlap' | 'focus' | 'rival'> {
+export interface ComposedStory extends Pick<Story, 'overlap' | 'focus' | 'rival'> {
   readonly lines: readonly PlacedSentence[];
   /** The values that the violation reports. */
   readonly values: readonly string[];
 }
 
-export function tellServices(run: ServiceRun): ServiceStory {
-  const { facts, activity, violation, healthyCalls, tester } = run;
+export function composeStory(run: FailedRun): ComposedStory {
+  const { facts, activity, violation, healthyCalls, tester, steps } = run;
   const { eventIndex, atMicros } = violation;
   const endMicros = run.endMicros ?? atMicros;
-  const causes = new Causes(run);
+  const causes = new Causes(run, steps);
   const { values } = causes;
-  const ending = findEnding(facts, violation);
+  // A protocol's broken rule, or a black box's crash, is no reaction to a reply.
+  const ending = violation.nodes.every((node) => causes.isExplainedByCalls(node)) ? findEnding(facts, violation) : [];
   const losses = findLastLosses(activity, endMicros);
   const difference = healthyCalls && findFirstDifference(facts, healthyCalls, values);
   const overlap = findOverlap(run, causes);
@@ -52,28 +72,32 @@ export function tellServices(run: ServiceRun): ServiceStory {
   for (const fact of differing)
     teller.addRemark(fact, { text: `first difference: without faults -> ${difference!.text}` });
 
-  const faults = facts.filter(isFault);
-  // A shrunk run needs all its faults.
-  const needed = faults.filter(
-    (fault) =>
-      run.isShrunk || faults.length === 1 || losses.some(({ connection }) => fault.broken?.includes(connection)),
-  );
-  const firsts = needed.filter((fault) => fault === needed.find((other) => patternOf(other) === patternOf(fault)));
-  const starts = [...findTrails(run, causes, known), differing, ...firsts.flatMap((fault) => causes.of(fault))];
-  const chain = walkBack(starts, causes, (told) => teller.tell(told).length);
-  const race = findRace(chain, causes);
+  const faults = findNeededFaults(run, losses);
+  const { trails, shown, culprit } = findRoots(run, causes, known);
+  const chain = new Chain(causes);
+  for (const step of [...shown, ...(culprit ? [culprit] : [])]) chain.add(step);
+  const starts = [...trails, toTrail(differing), ...faults.flatMap((fault) => causes.effectsOf(fault))];
+  const isFull = (): boolean => {
+    const counted = new Set([...chain.facts, ...faults.slice(0, MAX_FAULTS.counted)]);
+    return teller.tell(counted, ({ at }) => [{ at, text: '' }]).length >= MAX_LINES;
+  };
+  chain.walkBack(starts, eventIndex, isFull);
+  const race = findRace(chain.facts, causes);
   for (const stale of race) teller.addRemark(stale.read, describeStaleRead(stale));
   const racing = race.flatMap(({ read, write, missed }) => [read, write, missed]);
-  for (const fact of [...known, ...differing, ...firsts, ...racing])
-    for (const part of [fact, ...causes.partsOf(fact)]) chain.add(part);
-  for (const fact of [...chain].filter(isCall)) teller.addRemark(fact, describeShortcut(fact, facts));
-  const reads = race.map(({ read }) => ({ fact: read, focus: focusOf(read)! }));
-  const [first = findFocus(chain, causes, unanswered, tester), second] = reads;
-  const marked = [first, second].flatMap((mark) => mark?.fact ?? []);
+  for (const fact of [...known, ...differing, ...faults, ...racing]) chain.add(fact);
+  for (const fact of [...chain.facts].filter(isCall)) teller.addRemark(fact, describeShortcut(fact, facts));
 
-  const lines = [...teller.tell(chain, marked), ...tellMissingCall(difference, facts)].sort(
-    (a, b) => a.at.order - b.at.order,
-  );
+  const suspect = steps && findSuspect(chain, steps, culprit);
+  const ofCalls = findFocus(chain.facts, causes, unanswered, tester);
+  // A wrong reply or an uncaught error has a line of code. A wrong state has only a step.
+  const hasLine = ofCalls?.focus.place !== undefined && (ending.length > 0 || [...chain.facts].some(isUncaught));
+  const marksStep = suspect !== undefined && !(hasLine && causes.isExplainedByCalls(suspect.node));
+  const [first = marksStep ? markOf(suspect) : ofCalls, second] = race.map(({ read }) => markOf(read));
+  for (const mark of [first, second]) if (mark !== undefined) teller.mark(mark.fact, mark.focus.eventIndex);
+
+  const told = teller.tell(chain.facts, (step) => tellStep(step, chain.visits.get(step)?.trails ?? [], steps!));
+  const lines = [...told, ...tellMissingCall(difference, facts)].sort((a, b) => a.at.order - b.at.order);
   const omission = healthyCalls && describeOmission(facts, healthyCalls, values);
   const isNew = omission !== undefined && omission.text !== difference?.text;
   const closing: EventSentence[] = [
@@ -82,7 +106,7 @@ export function tellServices(run: ServiceRun): ServiceStory {
     ...describeHoldings(symptoms, activity),
     ...describeLostConnections(losses, activity, { violationIndex: eventIndex, endMicros }, values),
     ...describeAftermath(ending, activity, violation, values).map((text) => ({ text })),
-    ...describeOtherFaults(facts, chain),
+    ...describeOtherFaults(run, chain.facts),
   ];
   return {
     lines: [
@@ -94,6 +118,16 @@ export function tellServices(run: ServiceRun): ServiceStory {
     ...(first && { focus: first.focus }),
     ...(second && { rival: second.focus }),
   };
+}
+
+/** A shrunk run needs all its faults, but too many would hide the rest of its story. */
+function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[]): Fact[] {
+  const faults = facts.filter(isFault);
+  // One planned fault may hit very many calls.
+  const repeats = groupRepeats(faults);
+  const firsts = faults.filter((fact) => fact.fault.type === 'planned' || fact === repeats.get(fact)![0]);
+  if (isShrunk ? firsts.length <= MAX_FAULTS.shown : faults.length === 1) return firsts;
+  return faults.filter(({ broken }) => losses.some(({ connection }) => broken?.includes(connection)));
 }
 
 /** Returns a line if the first difference is a call that this run lacks. */
@@ -130,8 +164,11 @@ function describeMissingValue(fact: CallFact, { values, facts }: Causes): EventS
   return missing === undefined ? undefined : { text: `the reply does not contain ${missing}` };
 }
 
-function describeOtherFaults(facts: readonly Fact[], chain: ReadonlySet<Fact>): EventSentence[] {
+function describeOtherFaults({ facts, isShrunk }: FailedRun, chain: ReadonlySet<Fact>): EventSentence[] {
   const told = new Set([...chain].map(patternOf));
   const untold = facts.filter(isFault).filter((fact) => !told.has(patternOf(fact)));
-  return describeUntoldFaults(untold.map(({ fault }) => (fault.type === 'planned' ? fault.plan.kind : fault.type)));
+  return describeUntoldFaults(
+    untold.map(({ fault }) => (fault.type === 'planned' ? fault.plan.kind : fault.type)),
+    isShrunk,
+  );
 }

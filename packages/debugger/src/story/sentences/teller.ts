@@ -8,33 +8,35 @@ import {
   type ReportedViolation,
 } from '@barksim/sim-core';
 import { describeSessionFact, nameSession } from '@barksim/wire';
-import { inWords, type EventSentence } from '../../model/run-event.ts';
+import { type EventSentence } from '../../model/run-event.ts';
 import { firstLineOf, queriedNamesOf, startOfRace } from '../../model/trace-facts.ts';
-import { tablesOf } from './accesses.ts';
-import { excerpt } from './excerpts.ts';
+import { tablesOf } from '../facts/accesses.ts';
+import { excerpt } from '../facts/excerpts.ts';
 import {
   callOf,
   groupRepeats,
   isCall,
   isEchoOf,
+  isFault,
   isNetworkCall,
+  momentOf,
   ownPlaceOf,
   placeOf,
   transactionOf,
+  withOrder,
   type StatementFact,
+  type StepFact,
   type CallFact,
   type FactsOfRun,
   type Fact,
   type Moment,
-} from './facts.ts';
-import { momentOf, tellCall, type ToldLine } from './tell-calls.ts';
+} from '../facts/facts.ts';
+import { tellCall, type ToldLine } from './tell-calls.ts';
 import { tellFault, tellLife } from './tell-lives.ts';
 
 const NOTE_WIDTH = 240;
 /** A shorter call is split only by a fault, or by what its target does meanwhile. */
 const BRIEF_MICROS = 20 * MILLISECOND;
-
-const whenOf = (fact: Fact): Moment => (isCall(fact) ? momentOf(fact) : fact.at);
 
 export class Teller {
   readonly #violation: ReportedViolation;
@@ -44,6 +46,7 @@ export class Teller {
   readonly #wanted: readonly string[];
   /** For each fact, all equal facts in their order. */
   readonly #repeats: ReadonlyMap<Fact, readonly Fact[]>;
+  readonly #marks = new Map<Fact, Moment>();
   readonly #remarks = new Map<Fact, EventSentence[]>();
 
   constructor({ facts, violation, nodeNames }: FactsOfRun, wanted: readonly string[]) {
@@ -51,7 +54,7 @@ export class Teller {
     this.#nodeNames = nodeNames;
     this.#violation = violation;
     this.#wanted = wanted;
-    this.#repeats = groupRepeats(facts.toSorted((a, b) => whenOf(a).order - whenOf(b).order));
+    this.#repeats = groupRepeats(facts.toSorted((a, b) => this.#whenOf(a).order - this.#whenOf(b).order));
   }
 
   /** Adds a remark about the result of a call or a statement. */
@@ -59,29 +62,49 @@ export class Teller {
     if (remark !== undefined) this.#remarks.set(fact, [...(this.#remarks.get(fact) ?? []), remark]);
   }
 
-  tell(chosen: ReadonlySet<Fact>, marked: readonly Fact[] = []): ToldLine[] {
-    const sorted = [...chosen].sort((a, b) => whenOf(a).order - whenOf(b).order);
-    // Equal neighbors are one line.
-    const told = sorted.filter(
-      (fact, place) => place === 0 || marked.includes(fact) || !this.#isSame(fact, sorted[place - 1]!),
-    );
+  /** Marks a fact, and tells it at the event that the report names. That may be the start of its call. */
+  mark(fact: Fact, eventIndex: number): void {
+    const { start, arrival } = callOf(fact) ?? {};
+    const moment = [start, arrival].find((each) => each?.eventIndex === eventIndex);
+    this.#marks.set(fact, moment === undefined || fact.at.eventIndex === eventIndex ? fact.at : withOrder(moment));
+  }
+
+  #whenOf(fact: Fact): Moment {
+    return this.#marks.get(fact) ?? (isCall(fact) ? momentOf(fact) : fact.at);
+  }
+
+  /** `tellStep` returns the lines of a step. */
+  tell(chosen: Iterable<Fact>, tellStep: (step: StepFact) => ToldLine[]): ToldLine[] {
+    const sorted = [...chosen].sort((a, b) => this.#whenOf(a).order - this.#whenOf(b).order);
+    // Equal neighbors are one line. So are equal faults with only other faults between them.
+    const told = sorted.filter((fact, place) => {
+      const start = isFault(fact)
+        ? sorted.slice(0, place).findLastIndex((other) => !isFault(other)) + 1
+        : Math.max(0, place - 1);
+      return this.#marks.has(fact) || !sorted.slice(start, place).some((other) => this.#isSame(fact, other));
+    });
     const linesOf = (fact: Fact): ToldLine[] => {
-      const remarks = [...describeParent(fact, told), ...this.#describeRepeats(fact, told)];
+      if (fact.kind === 'step') return tellStep(fact);
+      const parents = findParent(fact, told).map((parent) => `for #${this.#whenOf(parent).eventIndex}`);
+      const remarks = [...parents, ...this.#describeRepeats(fact, told)];
       if (!isCall(fact)) {
         const sentence = this.#sentenceOf(fact, told);
-        return [{ ...sentence, at: fact.at, remarks: [...(sentence.remarks ?? []), ...remarks] }];
+        return [{ ...sentence, at: this.#whenOf(fact), remarks: [...(sentence.remarks ?? []), ...remarks] }];
       }
       const isInterrupted = (from: Moment, to: Moment): boolean =>
         told.some((other) => {
           const isBetween = (moment: Moment | undefined): boolean =>
             moment !== undefined && moment.order > from.order && moment.order < to.order;
-          if (other === fact || !(isBetween(whenOf(other)) || (isCall(other) && isBetween(other.arrival))))
+          if (other === fact || !(isBetween(this.#whenOf(other)) || (isCall(other) && isBetween(other.arrival))))
             return false;
           // A result must not stand before the fault that causes it.
-          const matters = other.node === fact.call.target || other.kind === 'statement' || other.kind === 'fault';
+          const isPushed = other.node === fact.node && callOf(other)?.isPushed === true;
+          const matters =
+            isPushed || other.node === fact.call.target || other.kind === 'statement' || other.kind === 'fault';
           return matters || to.atMicros - from.atMicros > BRIEF_MICROS;
         });
       return tellCall(fact, {
+        at: this.#whenOf(fact),
         mentions: (this.#remarks.get(fact) ?? []).flatMap(({ mentions = [] }) => mentions),
         wanted: this.#wanted,
         remarks,
@@ -91,7 +114,9 @@ export class Teller {
       });
     };
     return told.flatMap((fact) =>
-      linesOf(fact).map((line, at) => (at === 0 && marked.includes(fact) ? { ...line, isMarked: true } : line)),
+      linesOf(fact).map((line, at) =>
+        (at === 0 || fact.kind === 'step') && this.#marks.has(fact) ? { ...line, isMarked: true } : line,
+      ),
     );
   }
 
@@ -108,18 +133,19 @@ export class Teller {
       !overlaps &&
       startOfRace(this.#violation) === undefined &&
       fact.kind !== 'statement' &&
+      fact.kind !== 'step' &&
       fact.kind !== 'life'
     );
   }
 
-  #sentenceOf(fact: Exclude<Fact, CallFact>, told: readonly Fact[]): EventSentence {
+  #sentenceOf(fact: Exclude<Fact, CallFact | StepFact>, told: readonly Fact[]): EventSentence {
     if (fact.kind === 'fault' && fact.fault.type === 'call-fault' && startOfRace(this.#violation) !== undefined)
       return { text: `To make the requests overlap, ${fact.node} ${describeCallFault(fact.fault)}`, isFault: true };
     if (fact.kind === 'fault') return tellFault(fact, this.#nodeNames);
     if (fact.kind === 'life') return tellLife(fact);
     if (fact.kind === 'statement') return this.#tellStatement(fact, told);
-    const { node, sentence, place } = fact;
-    const text = sentence === undefined ? `${node}: ${fact.text}` : inWords(sentence);
+    const { node, place } = fact;
+    const text = `${node}: ${fact.text}`;
     const isLongEcho = text.length > NOTE_WIDTH / 2 && isEchoOf(this.#violation.seen, fact);
     return {
       text: textAt(excerpt(text, isLongEcho ? NOTE_WIDTH / 2 : NOTE_WIDTH), place),
@@ -136,16 +162,17 @@ export class Teller {
     const later = equal.slice(place + 1, next === -1 ? undefined : next);
     const isFirstTold = !equal.slice(0, place).some((each) => told.includes(each));
     const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
-    return [
+    const repeats = [
       ...(isFirstTold && place > 0
-        ? [`also ${times(place)} before, since ${formatMicros(whenOf(equal[0]!).atMicros)}`]
+        ? [`also ${times(place)} before, since ${formatMicros(this.#whenOf(equal[0]!).atMicros)}`]
         : []),
       ...(later.length > 0
         ? [
-            `again ${later.length === 1 ? 'at' : `${times(later.length)} until`} ${formatMicros(whenOf(later.at(-1)!).atMicros)}`,
+            `again ${later.length === 1 ? 'at' : `${times(later.length)} until`} ${formatMicros(this.#whenOf(later.at(-1)!).atMicros)}`,
           ]
         : []),
     ];
+    return 'pattern' in fact ? repeats.map((text) => `similar lines ${text}`) : repeats;
   }
 
   /** A long row shows the columns that the check names, and those for which a told update has values. */
@@ -171,8 +198,8 @@ export class Teller {
   }
 }
 
-/** Names the request that a call or a statement serves, if the story has another one in progress at the same node. */
-function describeParent(fact: Fact, told: readonly Fact[]): string[] {
+/** Returns the request that a call or a statement serves, if the story has another one in progress at the same node. */
+function findParent(fact: Fact, told: readonly Fact[]): Fact[] {
   const made = callOf(fact);
   // The name of a transaction already groups its statements.
   if (made === undefined || made.file !== undefined || transactionOf(fact) !== undefined) return [];
@@ -185,5 +212,5 @@ function describeParent(fact: Fact, told: readonly Fact[]): string[] {
         (end?.order ?? Infinity) > fact.at.order,
     );
   const parent = open.find(({ call }) => call.id === made.parent);
-  return parent !== undefined && open.length > 1 ? [`for #${momentOf(parent).eventIndex}`] : [];
+  return parent !== undefined && open.length > 1 ? [parent] : [];
 }

@@ -3,7 +3,7 @@ import { SECOND, type Holding, type ReportedViolation } from '@barksim/sim-core'
 import type { RunActivity, RunCall, RunConnection } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { isNamedBy } from '../../model/trace-facts.ts';
-import { isCall, ownPlaceOf, type CallFact, type Fact } from './facts.ts';
+import { isCall, ownPlaceOf, type CallFact, type Fact } from '../facts/facts.ts';
 import type { Difference } from './first-difference.ts';
 
 const MAX_NODES = 2;

@@ -1,26 +1,21 @@
 /** Tells a call: in one line, or in two or three if something that the story tells happens while it is in progress. */
-import { formatMicros, MILLISECOND, type Micros, type SourcePlace } from '@barksim/sim-core';
+import { formatMicros, type Micros, type SourcePlace } from '@barksim/sim-core';
 import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
-import { excerpt, excerptScriptCall } from './excerpts.ts';
-import { ownPlaceOf, placeOf, type CallFact, type Moment } from './facts.ts';
+import { excerpt, excerptScriptCall } from '../facts/excerpts.ts';
+import { ownPlaceOf, placeOf, SLOW_MICROS, type CallFact, type Moment } from '../facts/facts.ts';
 
 export interface ToldLine extends EventSentence {
   readonly at: Moment;
   readonly isMarked?: true;
 }
 
-/** A longer way or wait is worth telling. */
-const SLOW_MICROS: Micros = 100 * MILLISECOND;
 const TITLE_WIDTH = 110;
 const BODY_WIDTH = 100;
 
-/** Returns the moment at which a call is told: when its target gets it, unless it is slow to get there. */
-export function momentOf({ at, arrival }: CallFact): Moment {
-  return arrival !== undefined && arrival.atMicros - at.atMicros < SLOW_MICROS ? arrival : at;
-}
-
 export interface CallContext {
+  /** The moment of the call's first line. */
+  readonly at: Moment;
   /** The words that a shortened body should show. */
   readonly wanted: readonly string[];
   readonly remarks: readonly string[];
@@ -33,10 +28,9 @@ export interface CallContext {
 }
 
 export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
-  const { wanted, remarks, resultRemarks, endMicros, isInterrupted } = context;
+  const { at, wanted, remarks, resultRemarks, endMicros, isInterrupted } = context;
   const { call, arrival, end } = fact;
   const { node, target } = call;
-  const at = momentOf(fact);
   const request = describeRequest(call, wanted) + placeOf(call);
   const lineOf = (moment: Moment, text: string, notes: readonly string[] = []): ToldLine => ({
     at: moment,
@@ -50,7 +44,7 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
   const name = `${describeTitle(call, wanted)} of #${at.eventIndex}`;
   const lines: ToldLine[] = [];
   const ofRequest = [...fact.cuts, ...remarks];
-  if (arrival !== undefined && arrival.order !== at.order) {
+  if (arrival !== undefined && arrival.atMicros - at.atMicros >= SLOW_MICROS) {
     const late = `${describeDuration(arrival.atMicros - at.atMicros)} after it was sent`;
     if (isInterrupted(at, arrival) || (end !== undefined && end.order < arrival.order))
       lines.push(lineOf(arrival, `${target} receives ${name} from ${node}, ${late}`));

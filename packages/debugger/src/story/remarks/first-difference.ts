@@ -3,11 +3,12 @@ import { ScenarioError, type Micros, type SourcePlace, type Timeline } from '@ba
 import { ActivityCollector } from '../../model/activity-collector.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
-import { excerpt, UUID } from './excerpts.ts';
-import { FREE_ORIGINS, isNetworkCall, ownPlaceOf, placeOf, type CallFact, type Fact } from './facts.ts';
-import { withOwnPlaces } from './own-places.ts';
-import { describeReply, describeRequest } from './tell-calls.ts';
-import { valuesIn } from './values.ts';
+import { UUID } from '../../rendering/short-values.ts';
+import { excerpt } from '../facts/excerpts.ts';
+import { FREE_ORIGINS, isNetworkCall, ownPlaceOf, placeOf, type CallFact, type Fact } from '../facts/facts.ts';
+import { withOwnPlaces } from '../facts/own-places.ts';
+import { describeReply, describeRequest } from '../sentences/tell-calls.ts';
+import { valuesIn } from '../facts/values.ts';
 
 const REPLY_WIDTH = 60;
 /** Times of day as in ISO 8601, SQL and HTTP, and the seconds, milliseconds or microseconds since 1970. */

@@ -1,8 +1,8 @@
 /** Chooses and describes the ends of processes that no fault has killed or asked to stop. */
 import { textAt } from '@barksim/sim-core';
-import type { RunActivity, RunExit } from '../model/run-activity.ts';
-import type { EventSentence } from '../model/run-event.ts';
-import { describeProgramEnd } from '../rendering/trace-lines.ts';
+import type { RunActivity, RunExit } from '../../model/run-activity.ts';
+import type { EventSentence } from '../../model/run-event.ts';
+import { describeProgramEnd } from '../../rendering/trace-lines.ts';
 
 export interface ToldExit extends RunExit {
   readonly type: 'own-exit';

@@ -1,5 +1,6 @@
 /** Finds the facts that carry a value, such as the id `job1`. A story follows the values of its violation. */
 import type { ReportedViolation } from '@barksim/sim-core';
+import { hasSubject } from '../../model/trace-facts.ts';
 import { nameOf } from '../../rendering/file-text.ts';
 import { excerptChange } from './excerpts.ts';
 import { isCall, lostFilesOf, type CallFact, type Fact } from './facts.ts';
@@ -21,9 +22,10 @@ export function valuesIn(text: string): string[] {
 }
 
 /** Returns the identifiers of a violation. Without any, and without a subject such as a query, returns its numbers. */
-export function findReportedValues({ seen, about = [] }: ReportedViolation, nodeNames: readonly string[]): string[] {
+export function findReportedValues(violation: ReportedViolation, nodeNames: readonly string[]): string[] {
+  const { seen } = violation;
   const identifiers = valuesIn(seen).filter((value) => !nodeNames.includes(value));
-  if (identifiers.length > 0 || about.length > 0) return identifiers;
+  if (identifiers.length > 0 || hasSubject(violation)) return identifiers;
   return [...new Set(wordsIn(seen).filter((word) => /^\d+$/.test(word)))];
 }
 
@@ -60,6 +62,7 @@ function sentBy(fact: Fact): string {
         .flatMap((file) => [nameOf(file.path), ...excerptChange(file)])
         .join(' ');
     case 'fault':
+    case 'step':
       return '';
     default:
       return fact.text;

@@ -1,10 +1,12 @@
 /** The edges of a story: for each fact, the facts from which it follows. */
 import type { RunCall } from '../../model/run-activity.ts';
+import { isSameValue } from '../../model/short-texts.ts';
 import { queriedNamesOf, startOfRace, transactionsNamedBy, transactionsOf } from '../../model/trace-facts.ts';
 import { nameOf } from '../../rendering/file-text.ts';
-import { isRead, isWrite, listChanges, tablesOf, touchSameData } from './accesses.ts';
+import { isRead, isWrite, listChanges, tablesOf, touchSameData } from '../facts/accesses.ts';
 import {
   callOf,
+  groupRepeats,
   hasFailed,
   hasMetTrouble,
   isCall,
@@ -15,18 +17,20 @@ import {
   isUncaught,
   lostFilesOf,
   patternOf,
+  toTrail,
   transactionOf,
   type CallFact,
   type Fact,
   type FactsOfRun,
   type LifeFact,
+  type Series,
   type StatementFact,
-} from './facts.ts';
-import { familyOf, FaultEffects } from './fault-effects.ts';
-import { carries, findReportedValues } from './values.ts';
-
-/** Facts of one kind, the nearest first, such as the writes of a row before a read. Each is a step further away. */
-export type Trail = readonly Fact[];
+  type StepFact,
+  type Trail,
+} from '../facts/facts.ts';
+import { familyOf, FaultEffects, untilOf } from '../facts/fault-effects.ts';
+import type { Steps } from '../facts/steps.ts';
+import { carries, findReportedValues } from '../facts/values.ts';
 
 /** Of a longer transaction, only some statements are causes of the others. */
 const SHORT_TRANSACTION = 12;
@@ -37,13 +41,18 @@ export class Causes {
   /** The values that the violation reports. */
   readonly values: readonly string[];
   readonly effects: FaultEffects;
+  /** Undefined for a draft, which records no states. */
+  readonly steps: Steps | undefined;
+  readonly blackBoxes: readonly string[];
   readonly #calls: ReadonlyMap<string, CallFact>;
   readonly #parents: ReadonlyMap<string, CallFact>;
   readonly #transactions = new Map<string | undefined, StatementFact[]>();
   readonly #checked: readonly string[];
 
-  constructor(run: FactsOfRun) {
+  constructor(run: FactsOfRun, steps: Steps | undefined) {
     const { facts, violation } = run;
+    this.steps = steps;
+    this.blackBoxes = run.blackBoxes;
     this.values = findReportedValues(violation, run.nodeNames);
     this.effects = new FaultEffects(run);
     this.#calls = new Map(facts.filter(isCall).map((fact) => [fact.call.id, fact]));
@@ -54,11 +63,16 @@ export class Causes {
         this.#transactions.set(transactionOf(fact), [...this.transactionWith(fact), fact]);
     // Facts before the race of a violation do not explain it. Nor does a third transaction without its values.
     const racing = transactionsNamedBy(violation);
-    const isBystander = (steps: readonly Fact[]): boolean =>
-      racing.length > 1 && !steps.some((step) => racing.includes(transactionOf(step)!) || this.#hasValue(step));
+    const isBystander = (transaction: Series): boolean =>
+      racing.length > 1 && !transaction.some((step) => racing.includes(transactionOf(step)!) || this.#hasValue(step));
     const bystanders = new Set<Fact>([...this.#transactions.values()].filter(isBystander).flat());
     const startMicros = startOfRace(violation) ?? 0;
     this.facts = withoutExecuted(facts).filter((fact) => fact.at.atMicros >= startMicros && !bystanders.has(fact));
+  }
+
+  /** Whether a node's own calls explain what it does. A black box's don't, and a protocol's steps say more. */
+  isExplainedByCalls(node: string): boolean {
+    return !this.blackBoxes.includes(node) && this.steps?.tellAllOf(node) !== true;
   }
 
   /** Returns the fact that tells a call, if there is one. It may be its statement. */
@@ -78,6 +92,56 @@ export class Causes {
 
   /** Returns the facts that come with this one: its faults with their ends, and both ends of its transaction. */
   partsOf(fact: Fact): Fact[] {
+    const parts = fact.kind === 'step' ? this.#partsOfStep(fact) : this.#partsOfOther(fact);
+    return [...parts, ...[fact, ...parts].filter(isLife).flatMap((life) => this.#lastOutputOf(life))];
+  }
+
+  /** Whether a fact needs no line. A fault says when a node stops and returns, and only a service needs more detail. */
+  isSilent(fact: Fact): boolean {
+    const showsState = this.steps?.showStateOf(fact.node) === true;
+    if (fact.kind === 'step') return fact.isSilent || !showsState;
+    const isImplied =
+      isRestart(fact) ||
+      (showsState && isLife(fact) && fact.change.type === 'exit' && this.isExplainedByCalls(fact.node));
+    return isImplied && (showsState || !this.isExplainedByCalls(fact.node));
+  }
+
+  /** Returns the call that a fault hits, and the restarts after it that change a state machine's state. */
+  effectsOf(fault: Fact): Trail[] {
+    const outages = this.effects.outages.filter(({ facts }) => facts.includes(fault));
+    const boots = outages.flatMap(({ node, to }) => this.steps?.in(to, node) ?? []);
+    const changing = boots.filter(
+      ({ event, change }) => event.accesses !== undefined && !isSameValue(change.before, change.after),
+    );
+    return [...this.of(fault), ...changing.map((boot) => ({ facts: [boot], distance: 1, origin: boot.at.eventIndex }))];
+  }
+
+  #partsOfStep(step: StepFact): Fact[] {
+    const { node, at, change } = step;
+    const outage = this.effects.outages.findLast((each) => each.node === node && each.to === at.eventIndex);
+    const ofOutage = change.hasBooted ? (outage?.facts ?? []) : [];
+    const writers = ofOutage
+      .filter(isLife)
+      .flatMap((life) =>
+        life.change.type === 'lost-writes' ? this.steps!.writersOf(node, life.change.writes, life.at.eventIndex) : [],
+      );
+    return [
+      ...ofOutage,
+      ...writers,
+      ...this.effects.aimedAt(step),
+      ...this.steps!.lossesOf(step).flatMap((message) => this.effects.causeOfLoss(message)),
+    ];
+  }
+
+  /** Returns how the last output of a failing program begins and ends. An uncaught error is a fact of its own. */
+  #lastOutputOf({ node, at, change }: LifeFact): Fact[] {
+    if (change.type !== 'own-exit' || change.code === 0 || change.isUncaught) return [];
+    const output = this.lifeOf(node, at.order).filter((fact) => fact.node === node && isRemark(fact));
+    const last = output.filter((line) => line.at.eventIndex === output[0]!.at.eventIndex);
+    return [...last.slice(0, 1), ...last.slice(-1)];
+  }
+
+  #partsOfOther(fact: Fact): Fact[] {
     const call = this.#calls.get(callOf(fact)?.id ?? '');
     const steps = this.transactionWith(fact);
     const outages = this.effects.outages.filter(({ facts }) => facts.includes(fact));
@@ -90,6 +154,13 @@ export class Causes {
   }
 
   of(fact: Fact): Trail[] {
+    if (fact.kind !== 'step') return this.#ofOther(fact).map(toTrail);
+    const ofState = this.steps!.causesOf(fact);
+    if (this.isSilent(fact) || !this.isExplainedByCalls(fact.node)) return ofState;
+    return [...ofState, { facts: this.#callsIn(fact), distance: 0 }];
+  }
+
+  #ofOther(fact: Exclude<Fact, StepFact>): Series[] {
     switch (fact.kind) {
       case 'call':
         return [...this.#ofRequest(fact), ...this.#ofAccess(fact)];
@@ -101,16 +172,19 @@ export class Causes {
         // The sentence of the fault names a file call itself.
         return [this.toldAs(this.effects.aims.get(fact)?.call).filter((aim) => !isFileCall(aim))];
       default:
+        if (!this.isExplainedByCalls(fact.node)) return [];
         return [this.#triggersOf(fact), ...(isUncaught(fact) ? this.memoryOf(fact.node, fact.at.order) : [])];
     }
   }
 
-  /** Returns the history of the memory of a process: its output, calls, clock and start, and the requests to it. */
-  memoryOf(node: string, order = Infinity): Trail[] {
+  /** Returns the history of a node's memory: its steps, output, calls, clock and start, and the requests to it. */
+  memoryOf(node: string, order = Infinity): Series[] {
+    if (!this.isExplainedByCalls(node)) return this.#pastOf(node, order);
     const requests = this.lifeOf(node, order).filter((fact) => isNetworkCall(fact) && fact.call.target === node);
     const isOfClock = (fact: Fact): boolean =>
       isFault(fact) && familyOf(fact) === 'clocks' && (fact.targets.length === 0 || fact.targets.includes(node));
     return [
+      ...(this.steps?.showStateOf(node) ? this.steps.memoryOf(node, order) : []),
       ...this.#workOf(node, order),
       requests.filter((fact) => callOf(fact)!.fault !== undefined),
       requests.filter(isWrite),
@@ -118,31 +192,52 @@ export class Causes {
     ];
   }
 
+  /** Returns a node's last steps. Of a black box that shows none, only its faults and unusual log lines are known. */
+  #pastOf(node: string, order: number): Series[] {
+    if (this.steps?.tellAllOf(node)) return this.steps.memoryOf(node, order);
+    const earlier = this.#before(order);
+    return [earlier.filter((fact) => isDisruptionOf(node, fact)), listNews(node, earlier)];
+  }
+
+  /** Any black box may have stored a write, or missed it. Returns what happens to each from then on. */
+  #fateOf({ at }: Fact): Series[] {
+    const later = this.facts.filter((fact) => (isFault(fact) ? untilOf(fact) > at.atMicros : fact.at.order > at.order));
+    return this.blackBoxes.flatMap((node) => [
+      later.filter((fact) => isDisruptionOf(node, fact)),
+      ...(this.steps?.tellAllOf(node)
+        ? this.steps.firstAfter(node, at.order).map((step) => [step])
+        : [listNews(node, later)]),
+    ]);
+  }
+
   /** Returns the facts of all nodes since the last restart of this one, the nearest first. */
   lifeOf(node: string, order = Infinity): Fact[] {
     const earlier = this.#before(order);
-    const restart = earlier.findIndex((fact) => fact.node === node && isLife(fact) && fact.change.type === 'restart');
+    const restart = earlier.findIndex((fact) => fact.node === node && isRestart(fact));
     // The event of a restart has the first steps of the process.
     return earlier.filter(({ at }) => at.eventIndex >= (earlier[restart]?.at.eventIndex ?? 0));
   }
 
-  #workOf(node: string, order: number): Trail[] {
+  #workOf(node: string, order: number): Series[] {
     const life = this.lifeOf(node, order);
     const calls = life.filter((fact) => callOf(fact)?.node === node && !isFileCall(fact) && !isBackground(fact));
     return [
       life.filter((fact) => fact.node === node && isRemark(fact)),
       calls.filter(hasMetTrouble),
+      calls.filter((fact) => callOf(fact)!.isPushed === true && this.#hasValue(fact)),
       calls,
       this.effects.outages.findLast((outage) => outage.node === node && outage.from < order)?.facts.slice(-1) ?? [],
     ];
   }
 
   /** A reply follows from the calls of its handler. Without any, it follows from the memory of its node. */
-  #ofRequest(fact: CallFact): Trail[] {
+  #ofRequest(fact: CallFact): Series[] {
     const { call, arrival, end } = fact;
     if (isFileCall(fact)) return [];
     if (call.end?.outcome === 'ECONNREFUSED' && this.effects.metBy(fact).length === 0)
       return this.memoryOf(call.target, fact.at.order);
+    if (!this.isExplainedByCalls(call.target))
+      return isWrite(fact) && !hasFailed(fact) ? this.#fateOf(fact) : this.#pastOf(call.target, (end ?? fact.at).order);
     if (arrival === undefined) return [];
     if (call.replies === 'unknown') {
       // Nothing says which request these bytes reply to.
@@ -170,9 +265,9 @@ export class Causes {
    * A call follows from its request. A read follows from the last writes of its data, and a write from the reads of its
    * caller at the same server. The next outage of that server may undo the write.
    */
-  #ofAccess(fact: CallFact | StatementFact): Trail[] {
+  #ofAccess(fact: CallFact | StatementFact): Series[] {
     const request = this.requestOf(fact);
-    const trails: Trail[] = [request ? [request] : []];
+    const trails: Series[] = [request ? [request] : []];
     if (isRead(fact)) {
       const writes = this.#writesBefore(fact);
       return [writes, writes.filter(hasMetTrouble), ...trails];
@@ -209,7 +304,7 @@ export class Causes {
    * A statement follows from the holders of its lock, and from its transaction. Of a long one, only the statements
    * count that wait or fail, or that touch a table of the check or a row of a concurrent transaction.
    */
-  #ofStatement(fact: StatementFact): Trail[] {
+  #ofStatement(fact: StatementFact): Series[] {
     const holders = transactionsOf(fact.step).flatMap((key) => this.#transactions.get(key)?.slice(-1) ?? []);
     const steps = this.transactionWith(fact);
     if (steps.length <= SHORT_TRANSACTION) return [...steps, ...holders].map((step) => [step]);
@@ -230,7 +325,7 @@ export class Causes {
   }
 
   /** A loss follows from the last changes of its files. An exit follows from what its node was doing. */
-  #ofLife(fact: LifeFact): Trail[] {
+  #ofLife(fact: LifeFact): Series[] {
     const { node, at, change } = fact;
     const earlier = this.#before(at.order);
     if (change.type !== 'own-exit')
@@ -243,16 +338,20 @@ export class Causes {
   }
 
   /** Returns the calls that reach a node or end there in the event of a fact, or else its last failed call. */
-  #triggersOf({ node, at }: Fact): Fact[] {
-    const earlier = this.#before(at.eventIndex + 1);
+  #triggersOf(fact: Fact): Fact[] {
+    const triggers = this.#callsIn(fact);
+    if (triggers.length > 0) return triggers;
+    const earlier = this.#before(fact.at.eventIndex + 1);
+    return earlier.filter((each) => isNetworkCall(each) && each.node === fact.node && hasFailed(each)).slice(0, 1);
+  }
+
+  #callsIn({ node, at }: Fact): Fact[] {
     const isNow = (moment?: { readonly eventIndex: number }): boolean => moment?.eventIndex === at.eventIndex;
-    const triggers = earlier.filter((fact) => {
+    return this.#before(at.eventIndex + 1).filter((fact) => {
       const sent = this.#calls.get(callOf(fact)?.id ?? '');
       if (sent === undefined || (isFileCall(sent) && !isRead(sent))) return false;
       return (sent.node === node && isNow(sent.end)) || (sent.call.target === node && isNow(sent.arrival));
     });
-    if (triggers.length > 0) return triggers;
-    return earlier.filter((fact) => isNetworkCall(fact) && fact.node === node && hasFailed(fact)).slice(0, 1);
   }
 
   #hasValue(fact: Fact): boolean {
@@ -280,6 +379,24 @@ function withoutExecuted(facts: readonly Fact[]): Fact[] {
 /** Whether a fact is a note of barksim, or output that is no routine log record. */
 export function isRemark(fact: Fact): boolean {
   return (fact.kind === 'output' || fact.kind === 'note') && fact.isRoutine !== true;
+}
+
+function isRestart(fact: Fact): boolean {
+  return isLife(fact) && fact.change.type === 'restart';
+}
+
+/** Whether a fault stops a node or splits the network. */
+function isDisruptionOf(node: string, fact: Fact): boolean {
+  if (!isFault(fact)) return false;
+  return familyOf(fact) === 'partitions' || (familyOf(fact) === 'processes' && fact.targets.includes(node));
+}
+
+/** Returns a node's unusual log lines, one of each kind and event. */
+function listNews(node: string, facts: Series): Series {
+  const lines = facts.filter((fact) => fact.node === node && isRemark(fact));
+  const repeats = groupRepeats(lines);
+  const firsts = lines.filter((line) => line === repeats.get(line)![0]);
+  return firsts.filter(({ at }, position) => at.eventIndex !== firsts[position - 1]?.at.eventIndex);
 }
 
 /** Whether a call only sets up a connection, or waits for data. */

@@ -1,0 +1,146 @@
+/** Walks from a violation back through its causes, and keeps the nearest ones. */
+import type { Causes } from './causes.ts';
+import { callOf, groupRepeats, type Fact, type StepFact, type Trail } from '../facts/facts.ts';
+
+/** The walk ends at this distance from the violation. */
+const MAX_DISTANCE = 4;
+/** Distances are rounded to this fraction. */
+const RESOLUTION = 12;
+/** A step counts as one further away if it's this many times as common, or as far from its origin. */
+const FACTOR = { count: 16, gap: 4 };
+/** Steps within this many events of the origin are about equally near. */
+const MIN_GAP = 50;
+/** A fault that only overlaps a step is this much further away. */
+const OVERLAP_DISTANCE = 3;
+
+/** A place on a way back from the violation. */
+interface Position {
+  readonly distance: number;
+  /** The event at which the way begins: the violation, or a step in the life of its value. */
+  readonly origin: number;
+}
+
+/** How the walk has reached a fact. */
+interface Visit {
+  readonly distance: number;
+  /** The nearest first. */
+  readonly trails: Trail[];
+}
+
+export class Chain {
+  /** The facts of the story, the nearest first. */
+  readonly facts = new Set<Fact>();
+  /** Also has the facts that the walk has only passed through. The nearest come first. */
+  readonly visits = new Map<Fact, Visit>();
+  readonly #causes: Causes;
+  readonly #repeats: ReadonlyMap<Fact, readonly Fact[]>;
+  /** The work that waits at each distance. */
+  readonly #queue: (() => void)[][] = [];
+
+  constructor(causes: Causes) {
+    this.#causes = causes;
+    this.#repeats = groupRepeats(causes.facts.filter(mayBePolling));
+  }
+
+  /** Adds a fact with its parts, such as its faults. Returns the new parts. */
+  add(fact: Fact): Fact[] {
+    const parts = this.#causes.partsOf(fact).filter((part) => !this.facts.has(part));
+    for (const each of [fact, ...parts]) if (!this.#causes.isSilent(each)) this.facts.add(each);
+    return parts;
+  }
+
+  /** `origin` is the event of the violation. */
+  walkBack(starts: readonly Trail[], origin: number, isFull: () => boolean): void {
+    for (const trail of starts) this.#follow(trail, { distance: 0, origin }, trail.distance ?? 0);
+    for (const tasks of this.#queue) {
+      for (const task of tasks ?? []) {
+        const { size } = this.facts;
+        task();
+        if (this.facts.size > size && isFull()) return;
+      }
+    }
+  }
+
+  #at(distance: number, task: () => void): void {
+    (this.#queue[Math.round(distance * RESOLUTION)] ??= []).push(task);
+  }
+
+  #follow(trail: Trail, from: Position, length = trail.distance ?? 1): void {
+    const distance = from.distance + length;
+    if (distance >= MAX_DISTANCE || trail.facts.length === 0) return;
+    this.#at(distance, () => this.#visit(trail, { distance, origin: trail.origin ?? from.origin }));
+  }
+
+  #followCauses(fact: Fact, from: Position): void {
+    for (const trail of this.#causes.of(fact)) this.#follow(trail, from);
+  }
+
+  #visit(trail: Trail, position: Position): void {
+    const { facts } = trail;
+    const { distance } = position;
+    const isSymptom = facts.length === 1 && distance === 0;
+    const fact = facts.find((each) => isSymptom || each.kind === 'step' || this.#isNew(each));
+    if (fact === undefined) return;
+    const known = this.visits.get(fact);
+    if (known !== undefined && distance > known.distance + 1) return;
+    if (known === undefined) {
+      this.visits.set(fact, { distance, trails: [] });
+      this.#followCauses(fact, position);
+    }
+    this.visits.get(fact)!.trails.push(trail);
+    this.#follow(
+      { ...trail, isEssential: false, role: undefined, facts: facts.slice(facts.indexOf(fact) + 1) },
+      position,
+      1,
+    );
+    if (fact.kind !== 'step' || trail.isEssential) this.#keep(fact, position);
+    else if (known === undefined && !fact.isSilent) this.#offer(fact, position);
+  }
+
+  /** Two equal facts may be a duplicate. More are polling, for which one stands. */
+  #isNew(fact: Fact): boolean {
+    const equal = this.#repeats.get(fact) ?? [];
+    return !(equal.length > 2 ? equal : [fact]).some((each) => this.visits.has(each));
+  }
+
+  /** Nearly every step leads to the violation somehow. So a step waits the longer, the more routine and remote it is. */
+  #offer(step: StepFact, position: Position): void {
+    const gap = Math.abs(position.origin - step.at.eventIndex);
+    const distance = position.distance + routineOf(step) + logarithm(1 + gap / MIN_GAP, FACTOR.gap);
+    this.#at(distance, () => {
+      if (!this.#isRepeat(step)) this.#keep(step, { ...position, distance });
+    });
+  }
+
+  /** Nodes that make no progress go round in a loop, and one turn stands for all. */
+  #isRepeat({ node, alike }: StepFact): boolean {
+    return (
+      this.#causes.steps!.isStandstill &&
+      alike.length > FACTOR.count &&
+      alike.some((other) => other.node === node && this.facts.has(other))
+    );
+  }
+
+  #keep(fact: Fact, position: Position): void {
+    for (const part of this.add(fact)) this.#followCauses(part, position);
+    if (fact.kind !== 'step') return;
+    for (const fault of this.#causes.effects.around(fact))
+      this.#at(position.distance + OVERLAP_DISTANCE, () => this.add(fault));
+  }
+}
+
+/** Faults and a black box's log lines count as equal although their numbers differ. */
+function mayBePolling(fact: Fact): boolean {
+  return fact.kind !== 'fault' && !('pattern' in fact) && callOf(fact)?.fault === undefined;
+}
+
+/** A narrator knows what is routine. Otherwise, frequent behavior is, and even the rarest is no turning point. */
+function routineOf({ sentences, alike }: StepFact): number {
+  const narrated = sentences.filter(({ isNarrated }) => isNarrated);
+  if (narrated.length === 0) return 1 / 2 + logarithm(alike.length, FACTOR.count);
+  return 3 - Math.max(1, ...narrated.map(({ importance }) => importance));
+}
+
+function logarithm(value: number, base: number): number {
+  return Math.log(value) / Math.log(base);
+}

@@ -1,0 +1,215 @@
+/** Finds where the chain of causes begins: the facts that a violation is a reaction to, or is about. */
+import { SECOND, type ReportedViolation } from '@barksim/sim-core';
+import { hasSubject, isAwaitedIn, isNamedBy, queriedNamesOf, transactionsNamedBy } from '../../model/trace-facts.ts';
+import { isWrite, tablesOf } from '../facts/accesses.ts';
+import { isRemark, type Causes } from './causes.ts';
+import {
+  isEchoOf,
+  isFault,
+  isLife,
+  isNetworkCall,
+  toTrail,
+  transactionOf,
+  type CallFact,
+  type Fact,
+  type FactsOfRun,
+  type LifeFact,
+  type Series,
+  type StepFact,
+  type Trail,
+} from '../facts/facts.ts';
+import { familyOf, untilOf } from '../facts/fault-effects.ts';
+import type { Steps } from '../facts/steps.ts';
+import { followInCalls, followInSteps, type Life } from './value-life.ts';
+import { wordsIn } from '../facts/values.ts';
+
+const MAX_WAITING = 2;
+
+/** Returns the calls that still wait, and those that the violation is a reaction to. */
+export function findEnding(facts: readonly Fact[], violation: ReportedViolation): CallFact[] {
+  const { eventIndex, atMicros, evidence, nodes, seen } = violation;
+  const calls = facts.filter(isNetworkCall);
+  const open = calls.filter(({ at, end, orphaned }) => !end && !orphaned && atMicros - at.atMicros > SECOND);
+  // A stream, or a call that waits for data, only matters if it may hold up another one.
+  const isStuck = ({ isIdle, call }: CallFact): boolean => !isIdle && call.partialReply === undefined;
+  const waiting = open.filter(({ node, call }) =>
+    open.some((other) => isStuck(other) && other.node === node && other.call.target === call.target),
+  );
+  // A final check notes its problem before the deadline reports it.
+  const report = facts.findLast((fact) => fact.kind === 'note' && isEchoOf(seen, fact));
+  const causes = [eventIndex, evidence, report?.at.eventIndex].flatMap(
+    (index) => calls.findLast(({ arrival, end }) => [arrival, end].some((at) => at && at.eventIndex === index)) ?? [],
+  );
+  const last = calls.findLast(({ node, end }) => nodes.includes(node) && end !== undefined);
+  const named = calls.findLast(({ arrival, end, call }) => arrival && !end && isNamedBy(violation, call));
+  const awaited = calls.find(({ end, orphaned, call }) => !end && !orphaned && isAwaitedIn(violation, call));
+  return [
+    ...[named, awaited].filter((fact) => fact !== undefined),
+    ...waiting.slice(0, nodes.length === 0 ? MAX_WAITING : 0),
+    ...(causes.length === 0 && !awaited && last ? [last] : causes),
+  ];
+}
+
+export interface Roots {
+  /** The trails that begin at the violation. */
+  readonly trails: readonly Trail[];
+  /** The steps that the story shows in any case. */
+  readonly shown: readonly StepFact[];
+  /** A step that breaks an ignored rule, or after which a node lacks the value that it should have. */
+  readonly culprit?: StepFact | undefined;
+}
+
+export function findRoots(run: FactsOfRun, causes: Causes, ending: Series): Roots {
+  const { steps, values } = causes;
+  const ofSteps = steps === undefined ? { trails: [], shown: [] } : findSteps(run, steps, values);
+  const hasSteps = ofSteps.trails.length > 0;
+  // If the check has read states and not replies, calls only explain the steps.
+  const distance = hasSteps && ending.length === 0 ? 1 : 0;
+  const ofCalls = findCalls(run, causes, ending, hasSteps).map((facts) => ({ facts, distance }));
+  return { ...ofSteps, trails: [...ofSteps.trails, ...ofCalls] };
+}
+
+/** The steps and nodes that a violation is about. */
+interface Subject {
+  /** The steps of the violation's event, and of the other event of its conflict. */
+  readonly own: readonly StepFact[];
+  readonly conflicting: readonly StepFact[];
+  readonly nodes: readonly string[];
+}
+
+function findSteps(run: FactsOfRun, steps: Steps, values: readonly string[]): Roots {
+  const { violation, nodeNames } = run;
+  const showsState = (node: string): boolean => steps.showStateOf(node);
+  const stepsIn = (index: number | undefined): StepFact[] => steps.in(index).filter(({ node }) => showsState(node));
+  const words = wordsIn(violation.seen);
+  const named =
+    violation.nodes.length > 0 ? violation.nodes : [...new Set(words)].filter((word) => nodeNames.includes(word));
+  const subject: Subject = {
+    own: steps.isStandstill ? [] : stepsIn(violation.eventIndex),
+    conflicting: stepsIn(violation.evidence),
+    nodes: (named.length > 0 ? named : nodeNames).filter(showsState),
+  };
+  const lacking = steps.isStandstill ? named.filter(showsState).slice(0, 1) : [];
+  const lives = followInSteps(steps, values, lacking);
+  const isAboutWrite = lives.some(({ isWritten, trails }) => isWritten && trails.length > 0);
+  const without = [...lives.flatMap(({ rivals }) => rivals), ...steps.answersTo(subject.own)];
+  const suspects = [...named, ...without.map(({ node }) => node)];
+  const losses = lives.flatMap((life) => life.losses);
+  const [loss] = suspects.flatMap((suspect) => losses.filter(({ node }) => node === suspect));
+  const broken = steps.model.timeline.firstRuleBreaks.findLast(({ eventIndex }) => eventIndex < violation.eventIndex);
+  return {
+    trails: isAboutWrite ? followWrite(steps, subject, lives) : followState(steps, subject, lives),
+    shown: [...subject.own, ...subject.conflicting],
+    culprit: steps.in(broken?.eventIndex)[0] ?? loss,
+  };
+}
+
+/** A client has read a wrong value. The causes lie around the write that it has missed, and not around its read. */
+function followWrite(steps: Steps, { own, conflicting }: Subject, lives: readonly Life[]): Trail[] {
+  const confirmations = steps.answersTo(conflicting);
+  const answers = steps.answersTo(own);
+  const rivals = lives.flatMap((life) => life.rivals);
+  const takeovers = (rivals.length > 0 ? rivals : answers).flatMap((step) => steps.lastRoleChange(step));
+  // Missing code reads nothing, so all that the confirming node knew may matter.
+  const known = confirmations.flatMap(({ node, at }) => steps.memoryOf(node, at.eventIndex));
+  // The answer explains nothing if the value is gone, or if the nodes have agreed on a read after replacing it.
+  const isLocal = ({ event }: StepFact): boolean => steps.isClient(event.header.from!);
+  const telling = lives.some(({ isLost }) => isLost)
+    ? []
+    : answers.filter((step) => rivals.length === 0 || isLocal(step));
+  const role = { action: 'confirms', value: lives[0]!.value } as const;
+  const origin = confirmations[0]?.at.eventIndex ?? Infinity;
+  return [
+    ...confirmations.map((step) => ({ ...essential(step), role })),
+    ...lives.flatMap(({ trails }) => trails),
+    ...telling.map((step) => ({ ...essential(step), distance: 1, origin: Math.min(origin, step.at.eventIndex) })),
+    ...takeovers.map((step) => ({ ...essential(step), distance: 1 })),
+    ...known.map((facts) => ({ facts, distance: 1, origin })),
+  ];
+}
+
+/** A check has seen a wrong state. The causes are the last changes of what it has read. */
+function followState(steps: Steps, { own, conflicting, nodes }: Subject, lives: readonly Life[]): Trail[] {
+  const checked = steps.findChecked();
+  const involved = new Set(nodes);
+  const isInvolved = ({ facts }: Trail): boolean => involved.has(facts[0]!.node);
+  const read = new Set(checked.map(({ facts }) => facts[0]!.node));
+  // The other event of a conflict stands for its node.
+  const unread = nodes.filter((node) => conflicting.length === 0 && !read.has(node) && !steps.isClient(node));
+  const lastStepsOf = (names: readonly string[]): Series[] => steps.lastOfEachType(names).map((step) => [step]);
+  const guesses = [...unread.flatMap((node) => steps.memoryOf(node, Infinity)), ...lastStepsOf(unread)];
+  return [
+    ...[...own, ...conflicting].map(essential),
+    ...lives.flatMap(({ trails }) => trails),
+    ...checked.map((trail) => ({ ...trail, distance: isInvolved(trail) ? 0 : 1 / 2 })),
+    ...(steps.isStandstill ? [...lastStepsOf(nodes).map(toTrail), ...findLastChanges(steps)] : []),
+    ...guesses.map((facts) => ({ facts, distance: 1 })),
+  ];
+}
+
+/** A standstill may have begun long ago: when a node last restarted, or last changed one of its fields. */
+function findLastChanges(steps: Steps): Trail[] {
+  const servers = steps.model.nodes.names.filter((node) => steps.showStateOf(node) && !steps.isClient(node));
+  const lasts = servers.flatMap((node) => steps.memoryOf(node, Infinity)).map(([step]) => step!);
+  return lasts.map((step) => ({ facts: [step], origin: step.at.eventIndex, distance: step.change.hasBooted ? 1 : 2 }));
+}
+
+function essential(step: StepFact): Trail {
+  return { facts: [step], origin: step.at.eventIndex, isEssential: true };
+}
+
+/** Returns the calls, statements and output that the violation is about. */
+function findCalls(run: FactsOfRun, causes: Causes, ending: Series, hasSteps: boolean): Series[] {
+  const { violation, nodeNames, tester } = run;
+  const latest = causes.facts.toReversed();
+  const checked = queriedNamesOf(violation);
+  const transactions = transactionsNamedBy(violation).map((key) =>
+    latest.filter((fact) => transactionOf(fact) === key).slice(0, 1),
+  );
+  const writers = latest.filter((fact) => isWrite(fact) && tablesOf(fact).some(({ table }) => checked.includes(table)));
+  const followed = causes.values.flatMap((value) => followInCalls(causes.facts, value));
+  const subject = [...transactions, ...followed];
+  const direct = [...ending.map((fact) => [fact]), ...subject, isEmpty(subject) ? writers : []];
+  // The memory of a node explains a violation that no call leads to, or a check that names the node in its message.
+  const named = hasSubject(violation) ? [] : wordsIn(violation.seen);
+  const suspects = nodeNames.filter((node) => {
+    if (hasSteps && causes.steps!.tellAllOf(node)) return false;
+    if (violation.nodes.includes(node)) return ending.length === 0 && transactions.length === 0;
+    return named.includes(node) || (isEmpty(direct) && violation.nodes.length === 0);
+  });
+  return [
+    ...direct,
+    ...violation.nodes
+      .filter((node) => node !== tester && !causes.steps?.tellAllOf(node))
+      .flatMap((node) => stateOf(causes, node, violation)),
+    listExits(causes).filter((exit) => isEmpty(direct) || !isFinishedClient(exit, causes.facts)),
+    ...suspects.filter((node) => node !== tester || isEmpty(direct)).flatMap((node) => causes.memoryOf(node)),
+  ];
+}
+
+function isEmpty(trails: readonly Series[]): boolean {
+  return trails.every(({ length }) => length === 0);
+}
+
+/** Returns what a node has printed last, and the fault that acts on its process at the violation, such as a deploy. */
+function stateOf(causes: Causes, node: string, { atMicros }: ReportedViolation): Series[] {
+  const life = causes.lifeOf(node);
+  const acting = life
+    .filter(isFault)
+    .filter((fault) => fault.targets.includes(node) && familyOf(fault) === 'processes' && untilOf(fault) > atMicros);
+  return [life.filter((fact) => fact.node === node && isRemark(fact)), acting.slice(0, 1)];
+}
+
+/** Returns each kind of exit that no fault has caused, the last first. */
+function listExits({ effects }: Causes): LifeFact[] {
+  return effects.outages
+    .flatMap(({ facts }) => (facts.some(isFault) ? [] : facts.filter(isLife)))
+    .filter(({ change }) => change.type === 'own-exit' && change.isEssential)
+    .reverse();
+}
+
+function isFinishedClient({ node, change }: LifeFact, facts: readonly Fact[]): boolean {
+  return (
+    'code' in change && change.code === 0 && !facts.some((fact) => isNetworkCall(fact) && fact.call.target === node)
+  );
+}

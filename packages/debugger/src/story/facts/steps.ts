@@ -1,0 +1,253 @@
+/** The facts of nodes that show their state: each event that they handle, and what it takes from earlier events. */
+import { kindOfLine, type LostWrite } from '@barksim/sim-core';
+import { findCheckedValues, lookUp, type StatePath } from '@barksim/sim-core/internal';
+import type { SentMessage } from '../../model/message-fates.ts';
+import type { Narration } from '../../model/narration.ts';
+import type { ReplayedEvent } from '../../model/replayed-events.ts';
+import type { RunModel } from '../../model/run-model.ts';
+import { isSameValue, isWorthTelling } from '../../model/short-texts.ts';
+import { ownState } from '../../model/state-fields.ts';
+import { changedFields, ValueHistory } from '../../model/value-history.ts';
+import { formatPath } from '../../rendering/paths.ts';
+import { partsOf } from '../../rendering/short-values.ts';
+import { END_OF_EVENT, toTrail, type StepFact, type Trail } from './facts.ts';
+
+/** An event has many causes, but only one message. So its sender is nearer than the others. */
+const SENDER_DISTANCE = 1 / 4;
+/** The number of changes of a value that a chain follows. */
+const MAX_CHANGES = 4;
+
+export class Steps {
+  readonly model: RunModel;
+  readonly narration: Narration;
+  /** In order. */
+  readonly all: readonly StepFact[];
+  /** Whether the violation is that something has not happened in time, or by the end of the run. */
+  readonly isStandstill: boolean;
+  readonly #byEvent = new Map<number, readonly StepFact[]>();
+  readonly #byBehavior = new Map<string, StepFact[]>();
+  /** For each node, the steps that change each of its fields or have each kind of sentence. */
+  readonly #byTopic = new Map<string, Map<string, StepFact[]>>();
+  readonly #showing = new Set<string>();
+  readonly #callers: ReadonlySet<string>;
+  readonly #narrated: ReadonlySet<string>;
+  readonly #values: ValueHistory;
+
+  constructor(model: RunModel, narration: Narration) {
+    this.model = model;
+    this.narration = narration;
+    const last = narration.eventAt(model.violation!.eventIndex);
+    this.isStandstill =
+      last?.atMicros !== model.violation!.atMicros || ['deadline', 'liveness'].includes(last.header.kind);
+    this.#values = new ValueHistory(narration.events);
+    this.#callers = new Set(
+      model.activity.calls.filter(({ replies, file }) => replies !== 'unknown' && !file).map(({ node }) => node),
+    );
+    this.#narrated = new Set(narration.sentences.filter(({ isNarrated }) => isNarrated).map(({ node }) => node));
+    for (const event of narration.events) this.#byEvent.set(event.index, this.#readEvent(event));
+    this.all = [...this.#byEvent.values()].flat();
+  }
+
+  #readEvent(event: ReplayedEvent): StepFact[] {
+    const at = { eventIndex: event.index, atMicros: event.atMicros, order: event.index + END_OF_EVENT };
+    // Several nodes can boot in one event.
+    const changes = new Map(event.changes.map((change) => [change.node, change]));
+    return Array.from(changes, ([node, change]) => {
+      const own = this.narration.sentencesIn(event.index).filter((each) => each.node === node && !each.isFault);
+      // A process's calls and output are facts of their own.
+      const sentences = own.filter(({ call, isNote }) => event.accesses !== undefined || !(call || isNote));
+      const kinds = sentences.map(({ gist }) => gist.kind);
+      if (sentences.some(({ importance }) => importance > 1) && !change.hasBooted) this.#showing.add(node);
+      if (isDatagram(event) && !this.tellAllOf(node))
+        kinds.push(kindOfLine(this.model.nodes.nameMessage(event.header)));
+      const isSilent = !change.hasBooted && this.#isSilent(event, sentences, kinds);
+      const alike = listIn(this.#byBehavior, this.#behaviorOf(event, kinds));
+      const step: StepFact = { kind: 'step', at, node, event, change, sentences, alike, isSilent };
+      alike.push(step);
+      if (!this.#byTopic.has(node)) this.#byTopic.set(node, new Map());
+      const isRoutine =
+        sentences.length > 0 &&
+        sentences.every(({ importance }) => importance < 2) &&
+        isSameValue(change.before, change.after);
+      const topics = new Set([...(isRoutine ? [] : kinds), ...(event.accesses ? changedFields(event) : [])]);
+      for (const topic of topics) listIn(this.#byTopic.get(node)!, topic).push(step);
+      return step;
+    });
+  }
+
+  #isSilent(
+    { index, header, accesses }: ReplayedEvent,
+    sentences: StepFact['sentences'],
+    kinds: readonly string[],
+  ): boolean {
+    if (index === this.model.violation!.eventIndex && !this.isStandstill && this.tellAllOf(header.node!)) return false;
+    // The line of the request's handler, and that of the result, both repeat the operation.
+    const onlyStarts = sentences.length > 0 && sentences.every(({ startOf, loss }) => startOf !== undefined && !loss);
+    if (onlyStarts && !this.isStandstill && this.isClient(header.node!)) return true;
+    if (accesses === undefined) return kinds.length === 0;
+    return (header.kind === 'sync' || header.kind === 'release') && accesses.notified.length === 0;
+  }
+
+  /** Equal for events that handle the same type of message or timer, change the same fields, and send the same types. */
+  #behaviorOf(event: ReplayedEvent, kinds: readonly string[]): string {
+    const { index, header, accesses, change } = event;
+    if (accesses === undefined) return kinds.join();
+    const sent = new Set(this.narration.fates.sentBy(index).map(({ line }) => line.type));
+    // Adding an item is not like changing one.
+    const operations = new Set(change?.patches.map(({ op }) => op));
+    return [header.type ?? header.kind, changedFields(event), [...operations].sort(), [...sent], kinds].join(';');
+  }
+
+  /** Returns the steps of an event, by default for all its nodes. */
+  in(eventIndex: number | undefined, node?: string): StepFact[] {
+    return (this.#byEvent.get(eventIndex!) ?? []).filter((step) => step.node === (node ?? step.node));
+  }
+
+  /** Whether steps say all that a node does. Otherwise its calls and its output are needed too. */
+  tellAllOf(node: string): boolean {
+    return this.#narrated.has(node) || this.model.nodes.narratorOf(node).piece === undefined;
+  }
+
+  /** Whether the node has a state that a story can follow: as a state machine, or through what it exposes or records. */
+  showStateOf(node: string): boolean {
+    // A client's requests say more than its operations.
+    return this.tellAllOf(node) || (this.#showing.has(node) && !(this.#callers.has(node) && this.isClient(node)));
+  }
+
+  /** Whether a node only records operations. A process that also exposes values is a part of the system. */
+  isClient(node: string): boolean {
+    const { clients, ending } = this.narration;
+    if (node === this.model.timeline.scenario.extension?.work?.node) return true;
+    const state = ending.states.get(node);
+    return clients.has(node) && (ownState(state) === state || partsOf(ownState(state)).length === 0);
+  }
+
+  /** Returns the last change of a value before a restart, if the restart brings back an earlier value. */
+  findUndone({ node, at, change }: StepFact, path: StatePath): StepFact[] {
+    const writers = this.changesOf(node, path, at.eventIndex).facts as StepFact[];
+    const isUndone = writers.some((writer) =>
+      isSameValue(lookUp(writer.change.before, path), lookUp(change.after, path)),
+    );
+    return isUndone ? writers.slice(0, 1) : [];
+  }
+
+  causesOf(step: StepFact): Trail[] {
+    const { node, event } = step;
+    const { index, accesses } = event;
+    if (!this.showStateOf(node)) return [];
+    if (accesses === undefined) return [...this.#triggersOf(step), ...this.memoryOf(node, index).map(toTrail)];
+    const diskWriters = Array.from(accesses.diskReads, (name) => this.#values.lastDiskWrite(name, index));
+    return [
+      ...this.#triggersOf(step),
+      ...accesses.reads.map((path) => this.changesOf(node, path, index)),
+      ...diskWriters.map((writer) => ({ facts: this.in(writer, node) })),
+      ...this.#awaitedBy(event),
+    ];
+  }
+
+  /** Replaces each step of a client with the step that has answered it. */
+  answersTo(steps: readonly StepFact[]): StepFact[] {
+    return steps.flatMap((step) => {
+      const message = this.narration.fates.arrivingIn(step.at.eventIndex);
+      return this.isClient(step.node) ? this.in(message?.senderIndex, message?.line.from) : step;
+    });
+  }
+
+  /** Returns what the nodes keep doing: their last steps for each type of timer, and of message from each sender. */
+  lastOfEachType(nodes: readonly string[]): StepFact[] {
+    const names = new Set(nodes);
+    const own = this.all.filter(({ node }) => names.has(node));
+    return [
+      ...new Map(
+        own.map((step) => [`${step.node} ${step.event.header.type} ${step.event.header.from}`, step]),
+      ).values(),
+    ];
+  }
+
+  /** Returns the step that sent the message, set the timer, or asked for the sync. */
+  #triggersOf({ event: { index, cause, accesses } }: StepFact): Trail[] {
+    const message = this.narration.fates.arrivingIn(index);
+    if (message !== undefined)
+      return [{ facts: this.in(message.senderIndex, message.line.from), distance: SENDER_DISTANCE }];
+    const triggers = accesses?.notified.length ? accesses.notified : [cause?.index];
+    return triggers.map((trigger) => ({ facts: this.in(trigger) }));
+  }
+
+  /** Returns the last changes of a value before event `end`. */
+  changesOf(node: string, path: StatePath, end: number): Trail {
+    const changes = isWorthTelling(formatPath(path)) ? this.#values.lastChanges(node, path, end, MAX_CHANGES) : [];
+    return { facts: changes.flatMap((index) => this.in(index, node)), path };
+  }
+
+  /** Returns a node's last steps of each kind, such as its votes and its commits. They stand in for unknown reads. */
+  memoryOf(node: string, end: number): StepFact[][] {
+    const series = Array.from(this.#byTopic.get(node)?.values() ?? [], (steps) => {
+      const count = steps.findLastIndex(({ at }) => at.eventIndex < end) + 1;
+      return steps.slice(Math.max(0, count - MAX_CHANGES), count).reverse();
+    });
+    return series.filter(({ length }) => length > 0).sort(([one], [other]) => other!.at.order - one!.at.order);
+  }
+
+  /** Returns the last change of each word that a step has read in its node's own fields, such as a role. */
+  lastRoleChange({ node, at, event, change }: StepFact): StepFact[] {
+    const fields = (event.accesses?.reads ?? []).filter((path) => path.length === 1);
+    const words = fields.filter(([name]) => typeof Reflect.get(change.before as object, name!) === 'string');
+    return words.flatMap((path) => this.in(this.#values.lastChange(node, path, at.eventIndex), node));
+  }
+
+  /** Returns a node's first step of each kind after an event. */
+  firstAfter(node: string, start: number): StepFact[] {
+    const topics = [...(this.#byTopic.get(node)?.values() ?? [])];
+    return topics.flatMap((steps) => steps.find(({ at }) => at.eventIndex > start) ?? []);
+  }
+
+  /** Returns the changes of the values that the violated check has read. Only state machines show those reads. */
+  findChecked(): Trail[] {
+    const { timeline, nodes, violation } = this.model;
+    const { eventIndex } = violation!;
+    if (!timeline.hasCheckpoints || eventIndex === 0) return [];
+    return [...findCheckedValues(timeline, eventIndex)]
+      .flatMap(([id, paths]) => paths.map((path) => this.changesOf(nodes.names[id]!, path, eventIndex + 1)))
+      .filter(({ facts }) => facts.length > 0);
+  }
+
+  /** Returns the last step before a power loss that wrote each of these logs, cells and files. */
+  writersOf(node: string, writes: readonly LostWrite[], end: number): StepFact[] {
+    const names = writes.flatMap((write) =>
+      'name' in write ? `${node} ${'first' in write ? 'log' : write.type} ${write.name}` : [],
+    );
+    return names.flatMap((name) => this.in(this.#values.lastDiskWrite(name, end + 1), node));
+  }
+
+  /** Returns the messages of a step that never arrive, except for routine ones. */
+  lossesOf({ at, node }: StepFact): SentMessage[] {
+    const sent = this.narration.fates.sentBy(at.eventIndex);
+    return sent.filter(
+      ({ line, drop, arrivals }) =>
+        line.from === node && drop && arrivals.length === 0 && !this.model.nodes.isRoutine(line),
+    );
+  }
+
+  /**
+   * A timer fires because nothing has canceled it. So it depends on the messages since it was set: those that its node
+   * sent at that time, and the last one that it has received or missed from each node.
+   */
+  #awaitedBy({ index, header, cause }: ReplayedEvent): Trail[] {
+    if (header.kind !== 'timer' || cause === undefined) return [];
+    const { fates } = this.narration;
+    const messages = [...fates.sentBy(cause.index), ...fates.lastSentTo(header.node!, cause.index, index)];
+    return messages.flatMap((message): Trail[] => {
+      if (message.drop !== undefined) return [{ facts: this.in(message.senderIndex, message.line.from), message }];
+      return message.arrivals.filter((at) => at < index).map((at) => ({ facts: this.in(at) }));
+    });
+  }
+}
+
+function isDatagram({ header }: ReplayedEvent): boolean {
+  return header.kind === 'message' && header.type === 'udp';
+}
+
+function listIn<Item>(lists: Map<string, Item[]>, key: string): Item[] {
+  if (!lists.has(key)) lists.set(key, []);
+  return lists.get(key)!;
+}

@@ -1,0 +1,70 @@
+/** Tells a step: what its node did, what it sent, and what became of that. */
+import type { SentMessage } from '../../model/message-fates.ts';
+import { withRemark, type EventSentence } from '../../model/run-event.ts';
+import { listMessages } from '../../model/run-nodes.ts';
+import { ownState } from '../../model/state-fields.ts';
+import { describeValue } from '../../rendering/short-values.ts';
+import { followedBy, type StepFact, type Trail } from '../facts/facts.ts';
+import type { Steps } from '../facts/steps.ts';
+import type { ToldLine } from './tell-calls.ts';
+
+type StepSentence = EventSentence & { readonly importance?: number };
+
+/** `trails` lead to the step, and say which of its values and messages matter. */
+export function tellStep(step: StepFact, trails: readonly Trail[], steps: Steps): ToldLine[] {
+  const { at, node, alike } = step;
+  const earlier = alike.filter((other) => other.node === node && other.at.order <= at.order);
+  // A loop explains why nothing else happens.
+  const isLoop = steps.isStandstill && earlier.length > 2;
+  const broken = steps.model.timeline.firstRuleBreaks.find(({ eventIndex }) => eventIndex === at.eventIndex);
+  const remarks = [
+    ...new Set(
+      trails.flatMap(({ role }) =>
+        role ? steps.narration.ending.mask(`${role.action} ${describeValue(role.value)}`) : [],
+      ),
+    ),
+    ...(isLoop ? [`${earlier.length} times like this since #${earlier[0]!.at.eventIndex}`] : []),
+    ...(broken === undefined ? [] : [`breaks the rule ${broken.rule}`]),
+  ];
+  const sentences = describeStep(step, trails, steps);
+  const [main] = sentences.toSorted((a, b) => (b.importance ?? 0) - (a.importance ?? 0));
+  return sentences.map((sentence) => ({
+    ...(sentence === main ? remarks.reduce(withRemark, sentence) : sentence),
+    at,
+  }));
+}
+
+/** Uses the words of narrators, notes and operations. Without any, lists what the handler has changed and sent. */
+function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): readonly StepSentence[] {
+  const { node, change, sentences } = step;
+  const { index, header, accesses } = step.event;
+  const { fates, texts, clients, ending } = steps.narration;
+  // A process's sentences already have the changes of its exposed values.
+  if (accesses === undefined && sentences.length > 0) return sentences;
+  const sent = fates.sentBy(index).filter(({ line }) => line.from === node && line.to !== node);
+  const awaited = trails.flatMap(({ message }) => (message?.arrivals.length === 0 && message.drop ? message : []));
+  const lost = [...steps.lossesOf(step), ...awaited];
+  const delivered = sent.filter((message) => !lost.includes(message));
+  const list = (prefix: string, messages: readonly SentMessage[]): string[] => {
+    const lines = messages.map(({ line }) => line);
+    return lines.length === 0 ? [] : [`${prefix} ${listMessages(lines, (line) => texts.nameMessage(line))}`];
+  };
+  const remarks = ending.mask([fates.describeArrival(index), ...list('lost:', lost)].filter(Boolean));
+  const [first, ...rest] = sentences.filter(({ isPlain }) => isPlain !== true);
+  if (first !== undefined) {
+    // A narrator says itself what matters. An operation names its request.
+    const isSaid = first.isNarrated === true || sentences.some(({ startOf }) => startOf !== undefined);
+    return [{ ...first, remarks: [...ending.mask(list('sends', isSaid ? [] : delivered)), ...remarks] }, ...rest];
+  }
+  const hasOwnState = accesses !== undefined || ownState(change.after) !== change.after;
+  // A narrator tells what matters about a client. The rest is its bookkeeping.
+  const isNarratedClient = clients.has(node) && steps.model.nodes.narratorOf(node).operation !== undefined;
+  const text = texts.describeHandling({
+    change: hasOwnState && !isNarratedClient ? change : { ...change, before: change.after },
+    header,
+    sent: delivered.map(({ line }) => line),
+    diskWrites: accesses?.diskWrites,
+    followed: followedBy(trails),
+  });
+  return [{ node, text: ending.mask(text), remarks }];
+}
