@@ -75,14 +75,15 @@ function describeInGeneral(nodes: RunNodes, { header, lines }: TimelineEvent): E
 
 function describeHandling(nodes: RunNodes, header: TraceLine): string {
   const { kind, node, from, type } = header;
-  if (kind !== 'message') return kind === 'sync' ? 'ends a sync' : `handles ${type ?? kind}`;
+  if (kind !== 'message') return kind === 'sync' ? 'finishes a sync' : `handles ${type ?? kind}`;
   const name = nodes.nameMessage(header);
   return from === node ? `handles its own ${name}` : `receives ${name} from ${from}`;
 }
 
 function describeSystemEvent(nodes: RunNodes, { kind, type, data }: TraceLine): string {
   if (kind === 'start') return 'start: all nodes have booted';
-  if (kind === 'fault' && type !== (data as Fault).kind) return `Fault ${(data as Fault).kind} is skipped: ${type}`;
+  if (kind === 'fault' && type !== (data as Fault).kind)
+    return `Fault ${(data as Fault).kind} is skipped (${type!.replaceAll('-', ' ')})`;
   if (kind === 'fault') return faultInWords(data as Fault, nodes.names, nodes.definitionOf(data as Fault));
   if (kind === 'heal') return `Fault ${type} ends`;
   return kind === 'deadline' ? `barksim looks at ${type}` : `${kind} ${type}`;

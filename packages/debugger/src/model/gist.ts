@@ -32,13 +32,8 @@ export function gistOfSent(
   return { kind: `send ${texts[0]?.split(' ', 1)}`, nodes: sent.map(({ to }) => to!), texts };
 }
 
-/** Returns what a sentence and its remarks quote. */
-export function textsOf({ gist, lost }: NodeSentence): string[] {
-  return [...(gist.texts ?? []), ...(lost?.texts ?? [])];
-}
-
 /** Equal for sentences that say the same, each about its own node. */
-export function identityOf({ gist, lost, arrival }: NodeSentence): string {
+function identityOf({ gist, lost, arrival }: NodeSentence): string {
   return JSON.stringify([gist, lost, arrival]);
 }
 

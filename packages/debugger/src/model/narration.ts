@@ -22,7 +22,6 @@ export class Narration {
   readonly clients: ReadonlySet<string | undefined>;
   readonly fates = new MessageFates();
   readonly #byEvent: ReadonlyMap<number, readonly NodeSentence[]>;
-  readonly #byNode = new Map<string | undefined, readonly NodeSentence[]>();
   readonly #nodes: RunNodes;
   /** Tell notes and operations. */
   readonly #plain: ReadonlyMap<string, PlainNarrator>;
@@ -74,7 +73,7 @@ export class Narration {
   }
 
   get texts(): StateTexts {
-    return (this.#texts ??= new StateTexts(this.#nodes, this.fields));
+    return (this.#texts ??= new StateTexts(this.#nodes, this.fields, this.ending.mask));
   }
 
   /** Returns undefined for an event outside of the narrated part. */
@@ -84,12 +83,6 @@ export class Narration {
 
   sentencesIn(eventIndex: number): readonly NodeSentence[] {
     return this.#byEvent.get(eventIndex) ?? [];
-  }
-
-  sentencesAbout(node: string | undefined): readonly NodeSentence[] {
-    const known = this.#byNode.get(node) ?? this.sentences.filter((sentence) => sentence.node === node);
-    this.#byNode.set(node, known);
-    return known;
   }
 
   #tell(event: ReplayedEvent): NodeSentence[] {
@@ -206,7 +199,8 @@ export class Narration {
 
   /** Describes a node after the last event. Returns an empty string if there is nothing to tell. */
   describeNode(name: string): string {
-    const state = this.ending.states.get(name);
+    const whole = this.ending.states.get(name);
+    const state = this.#exposed.has(name) ? this.ending.mask(whole) : whole;
     const describe = (): string =>
       this.#nodes.narratorOf(name).node?.(state, this.#nodes.names) ??
       (this.#unnarrated.has(name) ? this.texts.describeState(name, state) : this.#plain.get(name)!.node());

@@ -25,7 +25,6 @@ export interface PlainSentence extends SentenceWithGist {
   readonly isPlain?: boolean;
   /** The operation that the sentence is about. */
   readonly startOf?: OperationId;
-  readonly endOf?: OperationId;
 }
 
 export class PlainNarrator implements Narrator {
@@ -75,9 +74,7 @@ export class PlainNarrator implements Narrator {
     const isWrite = (operation as { readonly value?: unknown } | undefined)?.value !== undefined;
     const outcome = type !== 'ok' ? type : isWrite && (result ?? null) === null ? 'ok' : this.#describeResult(result);
     const name = this.#describe(operation);
-    return [
-      { text: `${node}: ${name} -> ${outcome}`, gist: gistOfText('end', name, outcome), importance: 2, endOf: id },
-    ];
+    return [{ text: `${node}: ${name} -> ${outcome}`, gist: gistOfText('end', name, outcome), importance: 2 }];
   }
 
   /** Whether a message was sent again during an operation. */

@@ -30,8 +30,6 @@ export interface Ending {
   /** By the id of the node. */
   readonly isUp: readonly boolean[];
   readonly faults: readonly FaultStatus[];
-  /** Those of `faults` whose kind has had an effect. */
-  readonly effectiveFaults: readonly FaultStatus[];
   /** Masks credentials in a text about states. The lines of the events are masked already. */
   readonly mask: <Value>(value: Value) => Value;
 }
@@ -111,8 +109,7 @@ function loadEnding(timeline: Timeline, index: number): Ending {
 export function endingOf(world: World): Ending {
   const isUp = world.nodes.map((node) => node.isUp);
   const faults = faultStatuses(world);
-  const effectiveFaults = faults.filter(({ fault }) => world.coverage.has(`effect/${fault.kind}`));
-  return { states: statesOf(world), isUp, faults, effectiveFaults, mask: world.secrets.mask };
+  return { states: statesOf(world), isUp, faults, mask: world.secrets.mask };
 }
 
 /** Later events change the state of a node without checkpoints in place. */

@@ -1,15 +1,17 @@
 /** Words for what a handler has done, and for the state of a node, if no narrator has any. */
 import type { TraceLine } from '@barksim/sim-core';
-import { lookUp, type StatePath } from '@barksim/sim-core/internal';
+import type { StatePath } from '@barksim/sim-core/internal';
 import { formatPath } from '../rendering/paths.ts';
 import { describeValue, isList, isObject, isSmall, partsOf, shortenUuids } from '../rendering/short-values.ts';
-import type { NodeChange } from './replayed-events.ts';
+import type { Ending, NodeChange } from './replayed-events.ts';
 import { listMessages, type RunNodes } from './run-nodes.ts';
 import { isSameValue, isWorthTelling, type ValueDifference } from './short-texts.ts';
 import { differencesOf, ownState, startsWith, type StateFields } from './state-fields.ts';
-import { overlaps } from './value-history.ts';
+import { overlaps, valueAt } from './value-history.ts';
 
 const MAX_CHANGES = 4;
+/** Each of these changes is compared with all others of its event. */
+const MAX_WIDENED = 50;
 const CHANGES_WIDTH = 120;
 /** Larger numbers are times or ids, whose digits say little. */
 const MAX_READABLE = 1e6;
@@ -29,9 +31,9 @@ export interface Handling {
 export class StateTexts {
   readonly #nodes: RunNodes;
   readonly #fields: StateFields;
-  readonly #mask: (text: string) => string;
+  readonly #mask: Ending['mask'];
 
-  constructor(nodes: RunNodes, fields: StateFields, mask = (text: string) => text) {
+  constructor(nodes: RunNodes, fields: StateFields, mask: Ending['mask'] = (value) => value) {
     this.#nodes = nodes;
     this.#fields = fields;
     this.#mask = mask;
@@ -53,7 +55,7 @@ export class StateTexts {
     const parts = [
       changes,
       written.length > 0 && `writes ${written.map((name) => name.split(' ').slice(2).join(' ')).join(', ')} to disk`,
-      atOnce && `${written.length > 0 && later === '' ? 'before a sync, ' : ''}sends ${atOnce}`,
+      atOnce && `${written.length > 0 ? 'before a sync, ' : ''}sends ${atOnce}`,
       later && `after a sync, sends ${later}`,
     ].filter(Boolean);
     return parts.length === 0 ? start : `${start}: ${parts.join('; ')}`;
@@ -94,7 +96,9 @@ export class StateTexts {
     const wholes = new Map<string, ValueDifference>();
     for (const difference of told) {
       if (wholes.has(String(difference.path.slice(0, -1)))) continue;
-      const whole = this.#widen(change, difference, told);
+      const field = this.#fields.at(change.node, difference.path);
+      if (field?.kind === 'log' && wholes.has(String(field.path))) continue;
+      const whole = wholes.size < MAX_WIDENED ? this.#widen(change, difference, told) : difference;
       wholes.set(String(whole.path), whole);
     }
     const rankOf = (difference: ValueDifference): number => {
@@ -115,8 +119,8 @@ export class StateTexts {
     const field = this.#fields.at(change.node, difference.path);
     const changeAt = (path: StatePath): ValueDifference => ({
       path,
-      before: valueAt(change.before, path),
-      after: valueAt(change.after, path),
+      before: valueAt(ownState(change.before), path),
+      after: valueAt(ownState(change.after), path),
     });
     const hasSeveral = (path: StatePath): boolean =>
       all.some((other) => other !== difference && startsWith(other.path, path));
@@ -193,15 +197,18 @@ export class StateTexts {
 
   #describe(path: StatePath, value: unknown, said = ''): string {
     const mask = (text: string): string => shortenUuids(this.#mask(text));
-    return describeValue(value, { path, ids: this.#fields.ids, said, mask });
+    // A secret may be known only by the name of its field.
+    const [masked] = Object.values(this.#mask({ [String(path.at(-1))]: value }));
+    return describeValue(masked, { path, ids: this.#fields.ids, said, mask });
   }
 
   #describeTrigger(header: TraceLine | undefined): string {
     if (header === undefined) return '';
     const { kind, type, from } = header;
     if (kind === 'message') return ` handles ${this.nameMessage(header)} from ${from}`;
-    if (kind === 'timer') return ` handles its timer ${type}`;
-    return kind === 'restart' ? ' tries to restart' : ' ends a sync';
+    if (kind === 'timer')
+      return this.#nodes.isStateMachine(header.node!) ? ` handles its timer ${type}` : ' runs a timer';
+    return kind === 'restart' ? ' tries to restart' : ' finishes a sync';
   }
 }
 
@@ -227,8 +234,4 @@ function areSmall(...values: readonly unknown[]): boolean {
 
 function isUnreadable({ before, after }: ValueDifference): boolean {
   return [before, after].every((value) => typeof value === 'number' && value > MAX_READABLE);
-}
-
-function valueAt(state: unknown, path: StatePath): unknown {
-  return (lookUp(ownState(state), path) as { readonly value?: unknown }).value;
 }

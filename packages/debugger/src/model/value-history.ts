@@ -59,12 +59,17 @@ function changesOfPart({ changes, parts }: Changes, step: StatePath[number]): Ch
   const known = parts.get(step);
   if (known !== undefined) return known;
   const path = [step];
-  const partOf = (value: unknown): unknown => (lookUp(value, path) as { readonly value?: unknown }).value;
+  const partOf = (value: unknown): unknown => valueAt(value, path);
   const ofPart = changes
     .filter(({ before, after }) => !isSameValue(partOf(before), partOf(after)))
     .map(({ index, before, after }) => ({ index, before: partOf(before), after: partOf(after) }));
   parts.set(step, { changes: ofPart, parts: new Map() });
   return parts.get(step)!;
+}
+
+/** Returns undefined if there is no such value. */
+export function valueAt(state: unknown, path: StatePath): unknown {
+  return (lookUp(state, path) as { readonly value?: unknown }).value;
 }
 
 /** Whether one value is the other, or a part of it. A change of an item also changes the length of its array. */

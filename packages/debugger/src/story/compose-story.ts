@@ -10,7 +10,6 @@ import {
   groupRepeats,
   isCall,
   isFault,
-  isNetworkCall,
   isUncaught,
   patternOf,
   toTrail,
@@ -56,7 +55,7 @@ export function composeStory(run: FailedRun): ComposedStory {
   const endMicros = run.endMicros ?? atMicros;
   const causes = new Causes(run, steps);
   const { values } = causes;
-  // A protocol's broken rule, or a black box's crash, is no reaction to a reply.
+  // A protocol's broken rule, or a black box's crash, isn't a reaction to a reply.
   const ending = violation.nodes.every((node) => causes.isExplainedByCalls(node)) ? findEnding(facts, violation) : [];
   const losses = findLastLosses(activity, endMicros);
   const difference = healthyCalls && findFirstDifference(facts, healthyCalls, values);
@@ -86,7 +85,6 @@ export function composeStory(run: FailedRun): ComposedStory {
   for (const stale of race) teller.addRemark(stale.read, describeStaleRead(stale));
   const racing = race.flatMap(({ read, write, missed }) => [read, write, missed]);
   for (const fact of [...known, ...differing, ...faults, ...racing]) chain.add(fact);
-  for (const fact of [...chain.facts].filter(isCall)) teller.addRemark(fact, describeShortcut(fact, facts));
 
   const suspect = steps && findSuspect(chain, steps, culprit);
   const ofCalls = findFocus(chain.facts, causes, unanswered, tester);
@@ -137,18 +135,6 @@ function tellMissingCall(difference: Difference | undefined, facts: readonly Fac
   const { at } = facts.findLast((each) => each.at.atMicros <= atMicros) ?? facts[0]!;
   const text = `First difference: only the run without faults has this call, at ${formatMicros(atMicros)}: ${difference.text}`;
   return [{ at: { ...at, order: at.eventIndex + 0.99 }, text, mentions }];
-}
-
-/** Says so if a node replies by itself, although it has called another one for an earlier request of this kind. */
-function describeShortcut({ call, arrival, end }: CallFact, facts: readonly Fact[]): EventSentence | undefined {
-  if (arrival === undefined || end === undefined || call.end!.reply === undefined) return undefined;
-  const calls = facts.filter(isNetworkCall).filter(({ at }) => at.order < end.order);
-  const alike = new Set(calls.flatMap((other) => (other.call.kind === call.kind ? other.call.id : [])));
-  const own = calls.filter(({ node }) => node === call.target);
-  const usual = own.findLast((other) => alike.has(other.call.parent ?? ''));
-  // A call of unknown origin may be for this request.
-  const mayCall = own.some((other) => other.at.order >= arrival.order && (other.call.parent ?? call.id) === call.id);
-  return usual && !mayCall ? { text: `${call.target} does not call ${usual.call.target} this time` } : undefined;
 }
 
 /** Says which value of the violation a reply lacks. A value that no call has may travel in an encoding. */

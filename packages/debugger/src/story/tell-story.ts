@@ -97,8 +97,8 @@ export function tellStory(model: RunModel, options: StoryOptions = {}): ToldStor
   const named = new Set([...violation.nodes, ...lines.map(({ node }) => node)]);
   const isUp = (name: string): boolean => ending.isUp[nodes.names.indexOf(name)]!;
   // A service's crash has a line in the story, and a client that has finished needs none.
-  const involved = nodes.names.filter((name) => (steps.tellAllOf(name) ? named.has(name) : isUp(name)));
-  const members = involved.filter((name) => steps.tellAllOf(name) && isUp(name));
+  const involved = nodes.names.filter((name) => (steps.isFullyTold(name) ? named.has(name) : isUp(name)));
+  const members = involved.filter((name) => steps.isFullyTold(name) && isUp(name));
   const silence = steps.isStandstill ? describeSilence(events, members, atMicros) : [];
   const all = [
     ...describeInterventions(timeline.plan.interventions ?? [], events),
@@ -108,7 +108,7 @@ export function tellStory(model: RunModel, options: StoryOptions = {}): ToldStor
   ].sort((a, b) => a.eventIndex - b.eventIndex);
   const describeNode = (name: string): string => {
     const text = isUp(name) ? narration.describeNode(name) : 'down';
-    return steps.tellAllOf(name) ? text : excerpt(text, STATE_WIDTH, values);
+    return steps.isFullyTold(name) ? text : excerpt(text, STATE_WIDTH, values);
   };
   const story: LinkedStory = {
     lines: all.map(toStoryLine),
@@ -139,11 +139,11 @@ function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
   const violation = steps.model.violation!;
   // Steps have the datagrams of a protocol, and the notes of a state machine.
   const facts = listFacts(steps.narration.events, activity, nodes).filter((fact) =>
-    callOf(fact)?.isDatagram ? !steps.showStateOf(fact.node) : fact.kind !== 'note' || !timeline.hasCheckpoints,
+    callOf(fact)?.isDatagram ? !steps.showsState(fact.node) : fact.kind !== 'note' || !timeline.hasCheckpoints,
   );
   const faultCount = facts.filter((fact) => fact.kind === 'fault').length;
   // Among many faults, the first difference is rarely the cause. Any fault changes the course of a protocol.
-  const isProtocol = (name: string): boolean => nodes.blackBoxes.includes(name) || steps.tellAllOf(name);
+  const isProtocol = (name: string): boolean => nodes.blackBoxes.includes(name) || steps.isFullyTold(name);
   const compares =
     faultCount > 0 && (isShrunk || faultCount === 1) && !nodes.names.some(isProtocol) && facts.some(isNetworkCall);
   const healthy = compares ? findHealthyCalls(timeline, violation.atMicros) : undefined;
@@ -157,7 +157,7 @@ function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
     nodeNames: nodes.names,
     blackBoxes: nodes.blackBoxes,
     tester: timeline.scenario.extension?.work?.node,
-    healthyCalls: healthy?.filter(({ isDatagram, node }) => !isDatagram || !steps.showStateOf(node)),
+    healthyCalls: healthy?.filter(({ isDatagram, node }) => !isDatagram || !steps.showsState(node)),
   };
 }
 

@@ -165,15 +165,6 @@ describe("a service's story", () => {
       ]
     `);
   });
-
-  it.each([
-    ['GET /price', true],
-    ['GET /stock', false],
-  ])('after %s has called another node, a shortcut of GET /price is noted: %s', (title, isNoted) => {
-    const inner = call(11, 'GET /rate', { ...ok(11), node: 'db', target: 'other', parent: 'c10' });
-    const story = storyOf({ calls: [call(10, title, ok(12)), inner, call(99, 'GET /price', ok(100))] });
-    expect(story.at(-1)!.includes('db does not call other this time')).toBe(isNoted);
-  });
 });
 
 describe("a cluster's story", () => {

@@ -7,6 +7,7 @@ import { isSystemError } from './server-error.ts';
 import type { LostFiles } from './supervisor-messages.ts';
 
 /** `native/supervisor/core/machine.c` has the same list. */
+const MAX_PATHS = 12;
 const TEMPORARY_FOLDERS = ['/tmp', '/var/tmp', '/dev/shm'];
 
 /** Call this before a restart. `givenFiles` is the result of `listDataFiles` before the first boot. */
@@ -25,7 +26,9 @@ export function listDataFiles(directory: string): string[] {
 
 /** Only the user knows whether the files matter, so this is at most a warning. */
 export function reportLostFiles(host: DeviceHost, { paths, hasData }: LostFiles): void {
-  const loss = `loses the ${paths.length === 1 ? 'file' : 'files'} ${paths.join(', ')}, because only /data survives a restart`;
+  const more = paths.length > MAX_PATHS ? ` and ${paths.length - MAX_PATHS} more` : '';
+  const shown = paths.slice(0, MAX_PATHS).join(', ') + more;
+  const loss = `restarts with only /data, and loses the ${paths.length === 1 ? 'file' : 'files'} ${shown}`;
   host.probe.note(loss);
   if (hasData) return;
   host.report({

@@ -81,7 +81,7 @@ export class ClusterClient {
     if ('error' in response) return silentReply(member, response.error);
     const { status, body, mayBeCutOff } = response;
     const needsBody = !template.hasValue || refusal !== undefined;
-    if (mayBeCutOff && needsBody) return silentReply(member, 'its body may be cut off');
+    if (mayBeCutOff && needsBody) return silentReply(member, 'it died during its response');
     const matches = (pattern: RegExp | undefined): boolean => pattern !== undefined && body.search(pattern) >= 0;
     const values = [...new Set(body.match(VALUES))];
     const isMissing = status === 404 || (!template.hasValue && values.length === 0 && matches(missing));

@@ -34,6 +34,7 @@ import { carries, findReportedValues } from '../facts/values.ts';
 
 /** Of a longer transaction, only some statements are causes of the others. */
 const SHORT_TRANSACTION = 12;
+const MAX_RESTARTS = 3;
 
 export class Causes {
   /** The facts that a story can tell, in order. */
@@ -54,7 +55,7 @@ export class Causes {
     this.steps = steps;
     this.blackBoxes = run.blackBoxes;
     this.values = findReportedValues(violation, run.nodeNames);
-    this.effects = new FaultEffects(run);
+    this.effects = new FaultEffects(run, steps?.listStops());
     this.#calls = new Map(facts.filter(isCall).map((fact) => [fact.call.id, fact]));
     this.#parents = findParents(this.#calls);
     this.#checked = queriedNamesOf(violation);
@@ -72,7 +73,7 @@ export class Causes {
 
   /** Whether a node's own calls explain what it does. A black box's don't, and a protocol's steps say more. */
   isExplainedByCalls(node: string): boolean {
-    return !this.blackBoxes.includes(node) && this.steps?.tellAllOf(node) !== true;
+    return !this.blackBoxes.includes(node) && this.steps?.isFullyTold(node) !== true;
   }
 
   /** Returns the fact that tells a call, if there is one. It may be its statement. */
@@ -98,7 +99,7 @@ export class Causes {
 
   /** Whether a fact needs no line. A fault says when a node stops and returns, and only a service needs more detail. */
   isSilent(fact: Fact): boolean {
-    const showsState = this.steps?.showStateOf(fact.node) === true;
+    const showsState = this.steps?.showsState(fact.node) === true;
     if (fact.kind === 'step') return fact.isSilent || !showsState;
     const isImplied =
       isRestart(fact) ||
@@ -113,7 +114,10 @@ export class Causes {
     const changing = boots.filter(
       ({ event, change }) => event.accesses !== undefined && !isSameValue(change.before, change.after),
     );
-    return [...this.of(fault), ...changing.map((boot) => ({ facts: [boot], distance: 1, origin: boot.at.eventIndex }))];
+    return [
+      ...this.of(fault),
+      ...changing.slice(0, MAX_RESTARTS).map((boot) => ({ facts: [boot], distance: 1, origin: boot.at.eventIndex })),
+    ];
   }
 
   #partsOfStep(step: StepFact): Fact[] {
@@ -184,7 +188,7 @@ export class Causes {
     const isOfClock = (fact: Fact): boolean =>
       isFault(fact) && familyOf(fact) === 'clocks' && (fact.targets.length === 0 || fact.targets.includes(node));
     return [
-      ...(this.steps?.showStateOf(node) ? this.steps.memoryOf(node, order) : []),
+      ...(this.steps?.showsState(node) ? this.steps.memoryOf(node, order) : []),
       ...this.#workOf(node, order),
       requests.filter((fact) => callOf(fact)!.fault !== undefined),
       requests.filter(isWrite),
@@ -194,7 +198,7 @@ export class Causes {
 
   /** Returns a node's last steps. Of a black box that shows none, only its faults and unusual log lines are known. */
   #pastOf(node: string, order: number): Series[] {
-    if (this.steps?.tellAllOf(node)) return this.steps.memoryOf(node, order);
+    if (this.steps?.isFullyTold(node)) return this.steps.memoryOf(node, order);
     const earlier = this.#before(order);
     return [earlier.filter((fact) => isDisruptionOf(node, fact)), listNews(node, earlier)];
   }
@@ -204,7 +208,7 @@ export class Causes {
     const later = this.facts.filter((fact) => (isFault(fact) ? untilOf(fact) > at.atMicros : fact.at.order > at.order));
     return this.blackBoxes.flatMap((node) => [
       later.filter((fact) => isDisruptionOf(node, fact)),
-      ...(this.steps?.tellAllOf(node)
+      ...(this.steps?.isFullyTold(node)
         ? this.steps.firstAfter(node, at.order).map((step) => [step])
         : [listNews(node, later)]),
     ]);

@@ -4,6 +4,7 @@ import { callOf, groupRepeats, type Fact, type StepFact, type Trail } from '../f
 
 /** The walk ends at this distance from the violation. */
 const MAX_DISTANCE = 4;
+const MAX_VISITS = 3_000;
 /** Distances are rounded to this fraction. */
 const RESOLUTION = 12;
 /** A step counts as one further away if it's this many times as common, or as far from its origin. */
@@ -85,14 +86,11 @@ export class Chain {
     if (known !== undefined && distance > known.distance + 1) return;
     if (known === undefined) {
       this.visits.set(fact, { distance, trails: [] });
-      this.#followCauses(fact, position);
+      if (this.visits.size < MAX_VISITS) this.#followCauses(fact, position);
     }
     this.visits.get(fact)!.trails.push(trail);
-    this.#follow(
-      { ...trail, isEssential: false, role: undefined, facts: facts.slice(facts.indexOf(fact) + 1) },
-      position,
-      1,
-    );
+    const rest = facts.slice(facts.indexOf(fact) + 1);
+    this.#follow({ ...trail, facts: rest, isEssential: false, role: undefined }, position, 1);
     if (fact.kind !== 'step' || trail.isEssential) this.#keep(fact, position);
     else if (known === undefined && !fact.isSilent) this.#offer(fact, position);
   }

@@ -147,7 +147,7 @@ export function findSuspect(chain: Chain, steps: Steps, culprit: StepFact | unde
   // A protocol with a narrator has rules for single steps.
   const breaksRule = (step: StepFact): boolean => step.at.eventIndex === eventIndex && isNarrated(step);
   const preferred = [breaksRule, meetsFault, hasEffect].flatMap((prefers) => ofSystem.filter(prefers));
-  const suspect = culprit ?? preferred[0] ?? ofSystem[0] ?? told[0];
+  const suspect = [culprit, ...preferred, ...ofSystem, ...told].find((step) => chain.facts.has(step!));
   if (suspect?.change.hasBooted !== true) return suspect;
   // A restart that undoes a change is innocent. The step that made the change has not saved it.
   const undone = pathsOf(suspect).flatMap((path) => steps.findUndone(suspect, path));

@@ -4,6 +4,7 @@ import { hasSubject, isAwaitedIn, isNamedBy, queriedNamesOf, transactionsNamedBy
 import { isWrite, tablesOf } from '../facts/accesses.ts';
 import { isRemark, type Causes } from './causes.ts';
 import {
+  essential,
   isEchoOf,
   isFault,
   isLife,
@@ -20,7 +21,7 @@ import {
 } from '../facts/facts.ts';
 import { familyOf, untilOf } from '../facts/fault-effects.ts';
 import type { Steps } from '../facts/steps.ts';
-import { followInCalls, followInSteps, type Life } from './value-life.ts';
+import { followIdentifiers, followInCalls, followWrites, type Life } from './value-life.ts';
 import { wordsIn } from '../facts/values.ts';
 
 const MAX_WAITING = 2;
@@ -79,7 +80,7 @@ interface Subject {
 
 function findSteps(run: FactsOfRun, steps: Steps, values: readonly string[]): Roots {
   const { violation, nodeNames } = run;
-  const showsState = (node: string): boolean => steps.showStateOf(node);
+  const showsState = (node: string): boolean => steps.showsState(node);
   const stepsIn = (index: number | undefined): StepFact[] => steps.in(index).filter(({ node }) => showsState(node));
   const words = wordsIn(violation.seen);
   const named =
@@ -89,47 +90,18 @@ function findSteps(run: FactsOfRun, steps: Steps, values: readonly string[]): Ro
     conflicting: stepsIn(violation.evidence),
     nodes: (named.length > 0 ? named : nodeNames).filter(showsState),
   };
-  const lacking = steps.isStandstill ? named.filter(showsState).slice(0, 1) : [];
-  const lives = followInSteps(steps, values, lacking);
-  const isAboutWrite = lives.some(({ isWritten, trails }) => isWritten && trails.length > 0);
-  const without = [...lives.flatMap(({ rivals }) => rivals), ...steps.answersTo(subject.own)];
-  const suspects = [...named, ...without.map(({ node }) => node)];
-  const losses = lives.flatMap((life) => life.losses);
-  const [loss] = suspects.flatMap((suspect) => losses.filter(({ node }) => node === suspect));
+  const write = followWrites(steps);
+  const life = write ?? followIdentifiers(steps, values, named.filter(showsState));
   const broken = steps.model.timeline.firstRuleBreaks.findLast(({ eventIndex }) => eventIndex < violation.eventIndex);
   return {
-    trails: isAboutWrite ? followWrite(steps, subject, lives) : followState(steps, subject, lives),
+    trails: write?.trails ?? followState(steps, subject, life),
     shown: [...subject.own, ...subject.conflicting],
-    culprit: steps.in(broken?.eventIndex)[0] ?? loss,
+    culprit: steps.in(broken?.eventIndex)[0] ?? life.losses[0],
   };
 }
 
-/** A client has read a wrong value. The causes lie around the write that it has missed, and not around its read. */
-function followWrite(steps: Steps, { own, conflicting }: Subject, lives: readonly Life[]): Trail[] {
-  const confirmations = steps.answersTo(conflicting);
-  const answers = steps.answersTo(own);
-  const rivals = lives.flatMap((life) => life.rivals);
-  const takeovers = (rivals.length > 0 ? rivals : answers).flatMap((step) => steps.lastRoleChange(step));
-  // Missing code reads nothing, so all that the confirming node knew may matter.
-  const known = confirmations.flatMap(({ node, at }) => steps.memoryOf(node, at.eventIndex));
-  // The answer explains nothing if the value is gone, or if the nodes have agreed on a read after replacing it.
-  const isLocal = ({ event }: StepFact): boolean => steps.isClient(event.header.from!);
-  const telling = lives.some(({ isLost }) => isLost)
-    ? []
-    : answers.filter((step) => rivals.length === 0 || isLocal(step));
-  const role = { action: 'confirms', value: lives[0]!.value } as const;
-  const origin = confirmations[0]?.at.eventIndex ?? Infinity;
-  return [
-    ...confirmations.map((step) => ({ ...essential(step), role })),
-    ...lives.flatMap(({ trails }) => trails),
-    ...telling.map((step) => ({ ...essential(step), distance: 1, origin: Math.min(origin, step.at.eventIndex) })),
-    ...takeovers.map((step) => ({ ...essential(step), distance: 1 })),
-    ...known.map((facts) => ({ facts, distance: 1, origin })),
-  ];
-}
-
 /** A check has seen a wrong state. The causes are the last changes of what it has read. */
-function followState(steps: Steps, { own, conflicting, nodes }: Subject, lives: readonly Life[]): Trail[] {
+function followState(steps: Steps, { own, conflicting, nodes }: Subject, life: Life): Trail[] {
   const checked = steps.findChecked();
   const involved = new Set(nodes);
   const isInvolved = ({ facts }: Trail): boolean => involved.has(facts[0]!.node);
@@ -140,7 +112,7 @@ function followState(steps: Steps, { own, conflicting, nodes }: Subject, lives: 
   const guesses = [...unread.flatMap((node) => steps.memoryOf(node, Infinity)), ...lastStepsOf(unread)];
   return [
     ...[...own, ...conflicting].map(essential),
-    ...lives.flatMap(({ trails }) => trails),
+    ...life.trails,
     ...checked.map((trail) => ({ ...trail, distance: isInvolved(trail) ? 0 : 1 / 2 })),
     ...(steps.isStandstill ? [...lastStepsOf(nodes).map(toTrail), ...findLastChanges(steps)] : []),
     ...guesses.map((facts) => ({ facts, distance: 1 })),
@@ -149,13 +121,9 @@ function followState(steps: Steps, { own, conflicting, nodes }: Subject, lives: 
 
 /** A standstill may have begun long ago: when a node last restarted, or last changed one of its fields. */
 function findLastChanges(steps: Steps): Trail[] {
-  const servers = steps.model.nodes.names.filter((node) => steps.showStateOf(node) && !steps.isClient(node));
+  const servers = steps.model.nodes.names.filter((node) => steps.showsState(node) && !steps.isClient(node));
   const lasts = servers.flatMap((node) => steps.memoryOf(node, Infinity)).map(([step]) => step!);
   return lasts.map((step) => ({ facts: [step], origin: step.at.eventIndex, distance: step.change.hasBooted ? 1 : 2 }));
-}
-
-function essential(step: StepFact): Trail {
-  return { facts: [step], origin: step.at.eventIndex, isEssential: true };
 }
 
 /** Returns the calls, statements and output that the violation is about. */
@@ -173,14 +141,14 @@ function findCalls(run: FactsOfRun, causes: Causes, ending: Series, hasSteps: bo
   // The memory of a node explains a violation that no call leads to, or a check that names the node in its message.
   const named = hasSubject(violation) ? [] : wordsIn(violation.seen);
   const suspects = nodeNames.filter((node) => {
-    if (hasSteps && causes.steps!.tellAllOf(node)) return false;
+    if (hasSteps && causes.steps!.isFullyTold(node)) return false;
     if (violation.nodes.includes(node)) return ending.length === 0 && transactions.length === 0;
     return named.includes(node) || (isEmpty(direct) && violation.nodes.length === 0);
   });
   return [
     ...direct,
     ...violation.nodes
-      .filter((node) => node !== tester && !causes.steps?.tellAllOf(node))
+      .filter((node) => node !== tester && !causes.steps?.isFullyTold(node))
       .flatMap((node) => stateOf(causes, node, violation)),
     listExits(causes).filter((exit) => isEmpty(direct) || !isFinishedClient(exit, causes.facts)),
     ...suspects.filter((node) => node !== tester || isEmpty(direct)).flatMap((node) => causes.memoryOf(node)),

@@ -2,17 +2,20 @@
  * Follows a value through a run: who stores it, who confirms it, and who loses or overwrites it. A missing value has no
  * last writer, so no walk back from the violation would find these facts.
  */
-import { lookUp, type StatePath } from '@barksim/sim-core/internal';
+import type { StatePath } from '@barksim/sim-core/internal';
 import { isSameValue } from '../../model/short-texts.ts';
+import { valueAt } from '../../model/value-history.ts';
 import { partsOf } from '../../rendering/short-values.ts';
 import { findErasure, isWrite, touchSameData } from '../facts/accesses.ts';
 import {
   callOf,
+  essential,
   hasFailed,
   isCall,
   isFileCall,
   isNetworkCall,
   isUncaught,
+  toTrail,
   type Fact,
   type Series,
   type StepFact,
@@ -24,17 +27,13 @@ import { carries, isIdentifier, sends, valuesBegunBy, wordsIn } from '../facts/v
 /** Smaller numbers, such as indexes and terms, are all over a state. */
 const MIN_NUMBER = 1_000;
 
+/** A story shows the copies of a value on this many nodes. */
+const MAX_COPIES = 3;
+
 export interface Life {
-  readonly value: unknown;
   readonly trails: readonly Trail[];
-  /** The steps that put something else in its place. */
-  readonly rivals: readonly StepFact[];
-  /** Whether one of the violation's operations has written or read the value. */
-  readonly isWritten: boolean;
-  /** The steps after which a node lacks the value for good, although no client has replaced it. */
+  /** The steps after which a node lacks the value permanently, although no client has replaced it. */
   readonly losses: readonly StepFact[];
-  /** Whether no node has the value any more. */
-  readonly isLost: boolean;
 }
 
 /** A step in the life of a value. */
@@ -76,96 +75,99 @@ function findOverwrite(facts: readonly Fact[], writes: readonly Fact[], value: s
   return since.some((fact) => !isWrite(fact)) ? since.find((fact) => isWrite(fact) && !hasFailed(fact)) : undefined;
 }
 
-/** Follows the values of a violation through the states of nodes, and through the messages to black boxes. */
-export function followInSteps(steps: Steps, reported: readonly string[], suspects: readonly string[]): Life[] {
-  const { wanted, written } = findWrittenValues(steps);
-  if (wanted.length > 0) return [...new Set(wanted)].map((value) => followWritten(steps, value, written));
-  const named = reported.filter(isIdentifier).map((value) => followOther(steps, value, true));
-  return [...named, ...findDropped(steps, suspects).map((value) => followOther(steps, value, false))];
-}
-
-/** `written` has the values of all operations. */
-function followWritten(steps: Steps, value: unknown, written: readonly unknown[]): Life {
-  const moves = findMoves(steps, value);
-  const { evidence = 0 } = steps.model.violation!;
-  const gains = moves.filter(({ action }) => action === 'stores');
-  // A client may retry, so the copies that count are those at the time of its confirmation.
-  const stores = onePerNode([...gains.filter(({ step }) => step.at.eventIndex <= evidence).reverse(), ...gains]);
-  const losses = lastLossesIn(moves);
-  const unasked = losses.filter((move) => !isReplaced(move, written)).map(({ step }) => step);
-  const rivals = findRivals(steps, stores, value);
+/**
+ * A client has read a wrong value. The causes lie around the write that it has missed, and not around its read. Returns
+ * undefined if no node shows the values of these operations.
+ */
+export function followWrites(steps: Steps): Life | undefined {
+  const { eventIndex, evidence } = steps.model.violation!;
+  const { valuesAt, written } = readOperations(steps);
+  const values = [...new Set([...valuesAt(evidence), ...valuesAt(eventIndex)])];
+  const lives = values.map((value) => findMoves(steps, value));
+  const route = values.flatMap((value) => findRoute(steps, value));
+  if (lives.flat().length + route.length === 0) return undefined;
+  const stores = lives.flatMap((moves) => storesAt(evidence ?? 0, moves));
+  const ends = lives.flatMap(lastLossesIn).flatMap((loss) => withOverwrite(steps, loss, written));
+  const losses = ends.filter(({ action }) => action === 'loses').map(({ step }) => step);
+  const rivals = stores.flatMap((store) => findRival(steps, store));
+  const confirmations = steps.answersTo(steps.in(evidence));
+  const answers = steps.answersTo(steps.in(eventIndex));
+  const successors = [...rivals.map(({ step }) => step), ...answers];
+  // Once the nodes have put another entry in the value's place, only an answer that skips their protocol is news.
+  const news = answers.filter(({ event }) => rivals.length === 0 || steps.isClient(event.header.from!));
+  const origin = evidence ?? eventIndex;
+  const [role] = valuesAt(evidence).map((value) => ({ action: 'confirms', value }) as const);
+  const isAftermath = (end: Move): boolean => rivals.some(({ step }) => step.at.order < end.step.at.order);
+  const causes: Trail[] = [
+    ...[...news, ...steps.lastRoleChange(successors[0])].map(essential),
+    // Missing code reads nothing, so all that the confirming node knew may matter.
+    ...confirmations.flatMap(({ node, at }) => steps.memoryOf(node, at.eventIndex)).map(toTrail),
+  ];
   return {
     trails: [
-      // A loss after another value has taken its place is only a consequence.
-      ...losses.map((move) => ({
-        ...trailOf(steps, move, true),
-        distance: rivals.some(({ step }) => step.at.order < move.step.at.order) ? 3 : 0,
-      })),
-      ...[...stores, ...rivals].map((move) => trailOf(steps, move, true)),
-      ...onePerNode(moves.filter(({ action }) => action === 'loses')).map((move) => trailOf(steps, move, false)),
-      ...findRoute(steps, value),
+      ...confirmations.map((step) => ({ ...essential(step), role })),
+      ...ends.map((end) => ({ ...trailOf(steps, end), distance: isAftermath(end) ? 3 : 0 })),
+      ...[...stores, ...rivals].map((move) => trailOf(steps, move)),
+      ...route,
+      ...causes.map((trail) => ({ ...trail, distance: 1, origin })),
     ],
-    value,
-    isWritten: true,
-    losses: unasked,
-    rivals: rivals.map(({ step }) => step),
-    isLost: unasked.length > 0 && losses.length === stores.length,
+    losses: successors.flatMap(({ node }) => losses.filter((loss) => loss.node === node)),
   };
 }
 
-/** Follows a value that no operation has written. If it names a node, as an address does, that node's restart counts. */
-function followOther(steps: Steps, value: string, showsStores: boolean): Life {
-  const moves = findMoves(steps, value);
-  const losses = lastLossesIn(moves);
-  const boots = steps.all.filter(({ node, change }) => change.hasBooted && wordsIn(value).includes(node));
+/** Follows the identifiers of a violation through states. If one names a node, as an address does, its restart counts. */
+export function followIdentifiers(steps: Steps, reported: readonly string[], [suspect]: readonly string[]): Life {
+  const named = reported.filter(isIdentifier);
+  const values = [...named, ...(steps.isStandstill && suspect ? findDropped(steps, suspect) : [])];
+  const lives = values.map((value) => findMoves(steps, value));
+  const stores = lives.slice(0, named.length).flatMap((moves) => storesAt(0, moves));
+  const losses = lives.flatMap(lastLossesIn);
+  const words = values.flatMap(wordsIn);
+  const boots = steps.all.filter(({ node, change }) => change.hasBooted && words.includes(node));
   return {
-    trails: [
-      ...losses.map((move) => trailOf(steps, move, true)),
-      ...(showsStores ? onePerNode(moves) : []).map((move) => trailOf(steps, move, false)),
-      ...boots.slice(-1).map((boot) => ({ facts: [boot], isEssential: true })),
-    ],
-    value,
-    rivals: [],
-    isWritten: false,
-    losses: losses.map(({ step }) => step),
-    isLost: false,
+    trails: [...[...losses, ...stores].map((move) => trailOf(steps, move)), ...boots.slice(-1).map(essential)],
+    losses: losses.map(({ step }) => step).filter(({ node }) => node === suspect),
   };
+}
+
+/** Returns each node's last store up to an event, or else its first. A client may have retried its write. */
+function storesAt(eventIndex: number, moves: readonly Move[]): Move[] {
+  const stores = moves.filter(({ action }) => action === 'stores');
+  const earlier = stores.filter(({ step }) => step.at.eventIndex <= eventIndex);
+  return onePerNode([...earlier.reverse(), ...stores]).slice(0, MAX_COPIES);
 }
 
 /** Returns the losses that their nodes never make up for, the latest first. */
 function lastLossesIn(moves: readonly Move[]): Move[] {
-  return onePerNode(moves.toReversed()).filter(({ action }) => action === 'loses');
+  return onePerNode(moves.toReversed())
+    .filter(({ action }) => action === 'loses')
+    .slice(-MAX_COPIES);
 }
 
-/** `wanted` has the values of the violation's operations that only one operation has written. */
-function findWrittenValues({ narration, model }: Steps): Record<'wanted' | 'written', unknown[]> {
-  const { eventIndex, evidence } = model.violation!;
+/** `valuesAt` returns the values of the operation that ends in an event, if no other operation writes them. */
+function readOperations({ narration }: Steps) {
   const lines = narration.events.flatMap((event) => event.lines);
   const started: any[] = lines.filter(({ kind }) => kind === 'invoke').map(({ data }) => data);
   const byOperation = new Map(started.map(({ id, operation }) => [id, leavesOf(operation?.value)]));
-  const written = [...byOperation.values()].flat();
-  const returns = lines.filter(({ kind }) => kind === 'return');
-  const ended = returns.filter(({ type, i }) => type === 'ok' && (i === eventIndex || i === evidence));
-  // A read that returns many values is not about any one of them.
-  const values = ended.flatMap(({ data }: any) => [...(byOperation.get(data.id) ?? []), data.result]);
+  const written = [...byOperation.values()].flat().filter((value) => value !== undefined);
   const isUnique = (value: unknown): boolean =>
     (typeof value === 'string' || Number(value) >= MIN_NUMBER) && written.filter((each) => each === value).length === 1;
-  return { wanted: values.filter(isUnique), written };
+  const valuesAt = (eventIndex: number | undefined): unknown[] => {
+    const ended = lines.filter(({ i, kind, type }) => i === eventIndex && kind === 'return' && type === 'ok');
+    // A read that returns many values is not about any one of them.
+    return ended.flatMap(({ data }: any) => [...(byOperation.get(data.id) ?? []), data.result]).filter(isUnique);
+  };
+  return { valuesAt, written };
 }
 
-/** Returns the identifiers that a suspect once had and now lacks, although another node still has them. */
-function findDropped({ all, narration }: Steps, suspects: readonly string[]): string[] {
+/** Returns the last identifier that a node has dropped, although another node still has it. */
+function findDropped({ all, narration }: Steps, node: string): string[] {
   const { states } = narration.ending;
-  const held = new Set(leavesOf([...states.values()]).filter((leaf) => typeof leaf === 'string' && isIdentifier(leaf)));
-  if (held.size === 0) return [];
-  return suspects.flatMap((node) => {
-    const own = new Set(leavesOf(states.get(node)));
-    const earlier = leavesOf(all.filter((step) => step.node === node).map(({ change }) => change.before));
-    return earlier
-      .filter((leaf) => held.has(leaf) && !own.has(leaf))
-      .slice(-1)
-      .map(String);
-  });
+  const held = new Set(leavesOf([...states.values()]));
+  const own = new Set(leavesOf(states.get(node)));
+  const earlier = leavesOf(all.filter((step) => step.node === node).map(({ change }) => change.before));
+  const identifiers = earlier.filter((leaf) => typeof leaf === 'string').filter(isIdentifier);
+  return identifiers.filter((leaf) => held.has(leaf) && !own.has(leaf)).slice(-1);
 }
 
 function findMoves(steps: Steps, wanted: unknown): Move[] {
@@ -182,8 +184,8 @@ function findMoves(steps: Steps, wanted: unknown): Move[] {
   };
   return steps.all.flatMap((step) => {
     const { before, after } = step.change;
-    // A client keeps its own request, which is no copy of the value.
-    if (before === after || !steps.showStateOf(step.node) || steps.isClient(step.node)) return [];
+    // A client keeps its own request, which isn't a copy of the value.
+    if (before === after || !steps.showsState(step.node) || steps.isClient(step.node)) return [];
     const old = pathIn(before);
     const now = pathIn(after);
     if ((old === undefined) === (now === undefined)) return [];
@@ -192,37 +194,38 @@ function findMoves(steps: Steps, wanted: unknown): Move[] {
 }
 
 /** Returns a step, and then the earlier changes of the same place. */
-function trailOf(steps: Steps, { step, path, ...role }: Move, isEssential: boolean): Trail {
-  const origin = step.at.eventIndex;
-  return { facts: [step, ...steps.changesOf(step.node, path, origin).facts], path, origin, isEssential, role };
+function trailOf(steps: Steps, { step, path, ...role }: Move): Trail {
+  const earlier = steps.changesOf(step.node, path, step.at.eventIndex).facts;
+  return { ...essential(step), facts: [step, ...earlier], path, role };
 }
 
 /** Keeps the first move of each node. */
 function onePerNode(moves: readonly Move[]): Move[] {
-  return moves.filter((move) => move === moves.find(({ step }) => step.node === move.step.node));
+  const firsts = new Map(moves.toReversed().map((move) => [move.step.node, move]));
+  return moves.filter((move) => firsts.get(move.step.node) === move);
 }
 
-/** If the value has a numbered place, such as `log[7]`, returns the first step that puts something else there. */
-function findRivals(steps: Steps, stores: readonly Move[], value: unknown): Move[] {
-  return stores.flatMap(({ path: whole, step: store }) => {
-    const path = whole.slice(0, whole.findIndex((key) => Number.isInteger(Number(key))) + 1);
-    if (path.length === 0) return [];
-    const contentIn = (state: unknown): unknown => (lookUp(state, path) as { readonly value?: unknown }).value;
-    const changes = steps.all.filter(({ change }) => !isSameValue(contentIn(change.before), contentIn(change.after)));
-    const others = changes.filter(({ change }) => !leavesOf(contentIn(change.after)).includes(value));
-    const later = others.filter(({ at }) => at.order > store.at.order);
-    const fills = ({ change }: StepFact): boolean => contentIn(change.after) !== undefined;
-    // A table of work in progress drops an entry in the step that confirms it.
-    const end = later.find(({ node }) => node === store.node);
-    if (end && !fills(end) && steps.answersTo(steps.in(steps.model.violation!.evidence)).includes(end)) return [];
-    const rival = later.find(fills) ?? others.findLast((step) => step.node !== store.node && fills(step));
-    return rival === undefined ? [] : { step: rival, path, action: 'takes the place of', value };
+/** If the value is in a log, returns the next step that puts another entry at its index, or else the last one before. */
+function findRival({ all, narration }: Steps, { path: whole, step: store, value }: Move): Move[] {
+  const log = narration.fields.at(store.node, whole);
+  if (log?.kind !== 'log') return [];
+  const path = whole.slice(0, log.path.length + 1);
+  const rivals = all.filter(({ change }) => {
+    const entry = valueAt(change.after, path);
+    return entry !== undefined && !isSameValue(entry, valueAt(change.before, path)) && !leavesOf(entry).includes(value);
   });
+  const step = rivals.find(({ at }) => at.order > store.at.order) ?? rivals.findLast(({ node }) => node !== store.node);
+  return step === undefined ? [] : [{ step, path, action: 'puts another entry at the index of', value }];
 }
 
-function isReplaced({ step, path }: Move, written: readonly unknown[]): boolean {
-  const successor = lookUp(step.change.after, path);
-  return successor.found && written.includes(successor.value);
+/** Another write may replace a value. It's then lost only if its successor is. */
+function withOverwrite(steps: Steps, loss: Move, written: readonly unknown[]): Move[] {
+  const { step, path } = loss;
+  if (step.change.hasBooted || !written.includes(valueAt(step.change.after, path))) return [loss];
+  const last = steps.changesOf(step.node, path, Infinity).facts[0] as StepFact;
+  const isGone = last !== undefined && valueAt(last.change.after, path) === undefined;
+  const later = isGone ? [{ ...loss, step: last, value: valueAt(last.change.before, path) }] : [];
+  return [{ ...loss, action: 'overwrites' }, ...later];
 }
 
 /**
@@ -234,12 +237,12 @@ function findRoute({ all, narration, model }: Steps, value: unknown): Trail[] {
   const holders = new Set<string>();
   const lossyLinks = new Set<string>();
   for (const step of all) {
-    if (step.change.hasBooted && holders.delete(step.node)) trails.push({ facts: [step], isEssential: true });
+    if (step.change.hasBooted && holders.delete(step.node)) trails.push(essential(step));
     for (const message of narration.fates.sentBy(step.at.eventIndex)) {
       const { from, to, data } = message.line;
       if (!model.nodes.blackBoxes.includes(to!) || holders.has(to!) || !leavesOf(data).includes(value)) continue;
       const hasArrived = message.arrivals.length > 0;
-      if (hasArrived || !lossyLinks.has(`${from} ${to}`)) trails.push({ facts: [step], message, isEssential: true });
+      if (hasArrived || !lossyLinks.has(`${from} ${to}`)) trails.push({ ...essential(step), message });
       if (hasArrived) holders.add(to!);
       else lossyLinks.add(`${from} ${to}`);
     }

@@ -144,13 +144,14 @@ export interface Trail {
   /** The value in the node's state that its steps change. */
   readonly path?: StatePath;
   /** The part that its first step plays in the life of a value. */
-  readonly role?:
-    | { readonly action: 'stores' | 'confirms' | 'loses' | 'takes the place of'; readonly value: unknown }
-    | undefined;
+  readonly role?: { readonly action: Action; readonly value: unknown } | undefined;
   /** The message for which its step matters. */
   readonly message?: SentMessage;
 }
 
+type Action = 'stores' | 'confirms' | 'loses' | 'overwrites' | 'puts another entry at the index of';
+
+export const essential = (step: StepFact): Trail => ({ facts: [step], origin: step.at.eventIndex, isEssential: true });
 export const toTrail = (facts: Series): Trail => ({ facts });
 
 /** Returns the values for which these trails lead to a step. */
@@ -467,7 +468,7 @@ function contentOf(fact: Fact): unknown {
       return [node, target, title, request.body, fact.end && end!.outcome, (fact.end && end!.reply?.body) ?? ''];
     }
     case 'fault':
-      return [fact.node, fact.fault.type === 'planned' ? withoutAmounts(fact.fault.plan) : fact.fault];
+      return [fact.node, fact.fault.type === 'planned' ? [fact.targets, withoutAmounts(fact.fault.plan)] : fact.fault];
     case 'life': {
       const { node, change } = fact;
       return [node, change.type === 'own-exit' ? [change.code, change.reason, change.place, change.others] : change];
@@ -483,5 +484,5 @@ function contentOf(fact: Fact): unknown {
 
 /** Faults of one kind on the same nodes repeat each other, however long and strong they are. */
 function withoutAmounts(fault: Fault): unknown {
-  return Object.entries(fault).filter(([name, value]) => name === 'node' || typeof value !== 'number');
+  return Object.values(fault).map((value) => (typeof value === 'number' ? value < 0 : value));
 }

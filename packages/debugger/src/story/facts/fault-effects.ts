@@ -1,6 +1,7 @@
 /** Links calls, messages and steps to the faults and outages that they have met. */
 import { findFaultDefinition, SECOND, type FaultDefinition, type Micros } from '@barksim/sim-core';
 import type { SentMessage } from '../../model/message-fates.ts';
+import type { RunCrash } from '../../model/run-activity.ts';
 import {
   hasFailed,
   isCall,
@@ -13,6 +14,7 @@ import {
   type StepFact,
 } from './facts.ts';
 
+type Stop = Pick<RunCrash, 'node' | 'eventIndex'>;
 type Family = FaultDefinition['family'];
 
 const SLOW_MICROS = SECOND / 2;
@@ -36,24 +38,17 @@ export class FaultEffects {
   readonly #endMicros: Micros;
   readonly #nodeNames: readonly string[];
 
-  constructor({ facts, activity: { crashes }, violation, nodeNames }: FactsOfRun) {
+  /** `stops` adds the crashes of state machines, which leave no record. */
+  constructor({ facts, activity: { crashes }, violation, nodeNames }: FactsOfRun, stops: readonly Stop[] = []) {
     this.#nodeNames = nodeNames;
     this.#faults = facts.filter(isFault);
     this.aims = findAims(this.#faults, facts.filter(isCall));
     this.#endMicros = violation.atMicros;
     const lives = facts.filter(isLife);
     const exits = lives.filter(({ change }) => change.type !== 'restart').map(({ node, at }) => ({ node, ...at }));
-    const known = [...crashes, ...exits];
-    // A state machine leaves no record of a crash that loses nothing.
-    const restarts = lives.filter(({ change }) => change.type === 'restart');
-    const stops = restarts.flatMap(({ node, at: { eventIndex } }, position) => {
-      const since = restarts.slice(0, position).findLast((other) => other.node === node)?.at.eventIndex ?? 0;
-      const isKnown = known.some(
-        (stop) => stop.node === node && stop.eventIndex >= since && stop.eventIndex <= eventIndex,
-      );
-      return isKnown ? [] : { node, eventIndex: eventIndex - 1 };
-    });
-    const starts = new Map([...known, ...stops].map((start) => [`${start.eventIndex} ${start.node}`, start]));
+    const starts = new Map(
+      [...crashes, ...exits, ...stops].map((start) => [`${start.eventIndex} ${start.node}`, start]),
+    );
     this.outages = [...starts.values()]
       .sort((a, b) => a.eventIndex - b.eventIndex)
       .map(({ node, eventIndex: from }) => {
@@ -104,10 +99,9 @@ export class FaultEffects {
   causeOfLoss({ line, drop }: SentMessage): Fact[] {
     const { reason } = drop!.data as { readonly reason: string };
     const { atMicros, i } = drop!;
-    if (reason === 'down') return this.#lastInWay([line.to!], atMicros, i, (family) => family === 'processes');
-    return reason === 'cut'
-      ? this.#lastInWay([line.from!, line.to!], atMicros, i, (family) => family === 'partitions')
-      : [];
+    if (reason === 'cut') return this.#lastInWay([line.from!, line.to!], atMicros, i, (each) => each === 'partitions');
+    const outage = this.outages.find(({ node, from, to }) => node === line.to && from <= i && i <= to);
+    return reason === 'down' ? (outage?.facts.slice(0, 1) ?? []) : [];
   }
 
   /** Returns the last fault that may have affected a step since its message was sent, or its timer was set. */

@@ -1,13 +1,13 @@
 /** The facts of nodes that show their state: each event that they handle, and what it takes from earlier events. */
 import { kindOfLine, type LostWrite } from '@barksim/sim-core';
-import { findCheckedValues, lookUp, type StatePath } from '@barksim/sim-core/internal';
+import { findCheckedValues, type StatePath } from '@barksim/sim-core/internal';
 import type { SentMessage } from '../../model/message-fates.ts';
 import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { isSameValue, isWorthTelling } from '../../model/short-texts.ts';
 import { ownState } from '../../model/state-fields.ts';
-import { changedFields, ValueHistory } from '../../model/value-history.ts';
+import { changedFields, valueAt, ValueHistory } from '../../model/value-history.ts';
 import { formatPath } from '../../rendering/paths.ts';
 import { partsOf } from '../../rendering/short-values.ts';
 import { END_OF_EVENT, toTrail, type StepFact, type Trail } from './facts.ts';
@@ -58,7 +58,7 @@ export class Steps {
       const sentences = own.filter(({ call, isNote }) => event.accesses !== undefined || !(call || isNote));
       const kinds = sentences.map(({ gist }) => gist.kind);
       if (sentences.some(({ importance }) => importance > 1) && !change.hasBooted) this.#showing.add(node);
-      if (isDatagram(event) && !this.tellAllOf(node))
+      if (isDatagram(event) && !this.isFullyTold(node))
         kinds.push(kindOfLine(this.model.nodes.nameMessage(event.header)));
       const isSilent = !change.hasBooted && this.#isSilent(event, sentences, kinds);
       const alike = listIn(this.#byBehavior, this.#behaviorOf(event, kinds));
@@ -80,7 +80,8 @@ export class Steps {
     sentences: StepFact['sentences'],
     kinds: readonly string[],
   ): boolean {
-    if (index === this.model.violation!.eventIndex && !this.isStandstill && this.tellAllOf(header.node!)) return false;
+    if (index === this.model.violation!.eventIndex && !this.isStandstill && this.isFullyTold(header.node!))
+      return false;
     // The line of the request's handler, and that of the result, both repeat the operation.
     const onlyStarts = sentences.length > 0 && sentences.every(({ startOf, loss }) => startOf !== undefined && !loss);
     if (onlyStarts && !this.isStandstill && this.isClient(header.node!)) return true;
@@ -104,14 +105,14 @@ export class Steps {
   }
 
   /** Whether steps say all that a node does. Otherwise its calls and its output are needed too. */
-  tellAllOf(node: string): boolean {
+  isFullyTold(node: string): boolean {
     return this.#narrated.has(node) || this.model.nodes.narratorOf(node).piece === undefined;
   }
 
   /** Whether the node has a state that a story can follow: as a state machine, or through what it exposes or records. */
-  showStateOf(node: string): boolean {
+  showsState(node: string): boolean {
     // A client's requests say more than its operations.
-    return this.tellAllOf(node) || (this.#showing.has(node) && !(this.#callers.has(node) && this.isClient(node)));
+    return this.isFullyTold(node) || (this.#showing.has(node) && !(this.#callers.has(node) && this.isClient(node)));
   }
 
   /** Whether a node only records operations. A process that also exposes values is a part of the system. */
@@ -125,16 +126,17 @@ export class Steps {
   /** Returns the last change of a value before a restart, if the restart brings back an earlier value. */
   findUndone({ node, at, change }: StepFact, path: StatePath): StepFact[] {
     const writers = this.changesOf(node, path, at.eventIndex).facts as StepFact[];
-    const isUndone = writers.some((writer) =>
-      isSameValue(lookUp(writer.change.before, path), lookUp(change.after, path)),
-    );
+    const restored = valueAt(change.after, path);
+    const isUndone =
+      restored === undefined || writers.some((each) => isSameValue(valueAt(each.change.before, path), restored));
     return isUndone ? writers.slice(0, 1) : [];
   }
 
   causesOf(step: StepFact): Trail[] {
     const { node, event } = step;
     const { index, accesses } = event;
-    if (!this.showStateOf(node)) return [];
+    // A client's earlier operations don't explain a new one.
+    if (!this.showsState(node) || (step.isSilent && step.sentences.length > 0 && this.isClient(node))) return [];
     if (accesses === undefined) return [...this.#triggersOf(step), ...this.memoryOf(node, index).map(toTrail)];
     const diskWriters = Array.from(accesses.diskReads, (name) => this.#values.lastDiskWrite(name, index));
     return [
@@ -156,12 +158,9 @@ export class Steps {
   /** Returns what the nodes keep doing: their last steps for each type of timer, and of message from each sender. */
   lastOfEachType(nodes: readonly string[]): StepFact[] {
     const names = new Set(nodes);
-    const own = this.all.filter(({ node }) => names.has(node));
-    return [
-      ...new Map(
-        own.map((step) => [`${step.node} ${step.event.header.type} ${step.event.header.from}`, step]),
-      ).values(),
-    ];
+    const typeOf = ({ node, event: { header } }: StepFact): string => `${node} ${header.type} ${header.from}`;
+    const lasts = new Map(this.all.filter(({ node }) => names.has(node)).map((step) => [typeOf(step), step]));
+    return [...lasts.values()];
   }
 
   /** Returns the step that sent the message, set the timer, or asked for the sync. */
@@ -189,9 +188,11 @@ export class Steps {
   }
 
   /** Returns the last change of each word that a step has read in its node's own fields, such as a role. */
-  lastRoleChange({ node, at, event, change }: StepFact): StepFact[] {
+  lastRoleChange(step: StepFact | undefined): StepFact[] {
+    if (step === undefined) return [];
+    const { node, at, event, change } = step;
     const fields = (event.accesses?.reads ?? []).filter((path) => path.length === 1);
-    const words = fields.filter(([name]) => typeof Reflect.get(change.before as object, name!) === 'string');
+    const words = fields.filter((path) => typeof valueAt(change.before, path) === 'string');
     return words.flatMap((path) => this.in(this.#values.lastChange(node, path, at.eventIndex), node));
   }
 
@@ -217,6 +218,15 @@ export class Steps {
       'name' in write ? `${node} ${'first' in write ? 'log' : write.type} ${write.name}` : [],
     );
     return names.flatMap((name) => this.in(this.#values.lastDiskWrite(name, end + 1), node));
+  }
+
+  /** Returns the events in which nodes go down. */
+  listStops(): { readonly node: string; readonly eventIndex: number }[] {
+    const { names } = this.model.nodes;
+    return this.narration.events.flatMap(({ index: eventIndex, clocksMicros: after }, position, events) => {
+      const wasUp = (id: number): boolean => position === 0 || events[position - 1]!.clocksMicros[id] !== undefined;
+      return names.filter((_, id) => after[id] === undefined && wasUp(id)).map((node) => ({ node, eventIndex }));
+    });
   }
 
   /** Returns the messages of a step that never arrive, except for routine ones. */

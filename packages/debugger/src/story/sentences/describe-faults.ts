@@ -1,4 +1,4 @@
-/** Describes the faults that are no facts of a chain: interventions, the end of all faults, and those left out. */
+/** Describes the faults that no chain has: interventions, the end of all faults, and those left out. */
 import type { Intervention, TimelineEvent } from '@barksim/sim-core';
 import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
 

@@ -11,6 +11,7 @@ import { describeExit } from '../facts/exits.ts';
 import { excerptChange, excerptContent, shownFilesOf } from '../facts/excerpts.ts';
 import type { CrashEffect, FaultFact, LifeFact } from '../facts/facts.ts';
 
+const MAX_NAMES = 8;
 const MAX_ENTRY_CHANGES = 3;
 
 /** The verbs of the most common faults, for one node and for several. */
@@ -40,11 +41,12 @@ function describePlanned(
   const verbs = OUTAGES[fault.kind];
   const end = 'until' in fault && fault.until !== undefined ? formatMicros(fault.until) : 'the end';
   if (fault.kind === 'partition') {
-    const groups = fault.groups.map(
-      (group) => `{${group.map((id) => nodeNames[id as number] ?? id).join(' ') || 'all others'}}`,
-    );
+    const groups = fault.groups.map((ids) => listNames(ids.map((id) => nodeNames[+id] ?? `${id}`)) || 'all others');
     const { remarks } = explainFault(fault, definition!, nodeNames);
-    return { text: `Fault: a partition separates ${groups.join(' from ')} until ${end}`, remarks };
+    return {
+      text: `Fault: a partition separates ${groups[0]} from ${groups.slice(1).join(', and from ')} until ${end}`,
+      remarks,
+    };
   }
   if (verbs !== undefined) {
     return { text: `Fault: ${listNames(targets)} ${verbs[targets.length === 1 ? 0 : 1]} until ${end}` };
@@ -58,6 +60,7 @@ function describePlanned(
 }
 
 function listNames(names: readonly string[]): string {
+  if (names.length > MAX_NAMES) return `${names.slice(0, MAX_NAMES).join(', ')} and ${names.length - MAX_NAMES} more`;
   return names.length < 2 ? names.join() : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 

@@ -17,12 +17,9 @@ export function tellStep(step: StepFact, trails: readonly Trail[], steps: Steps)
   // A loop explains why nothing else happens.
   const isLoop = steps.isStandstill && earlier.length > 2;
   const broken = steps.model.timeline.firstRuleBreaks.find(({ eventIndex }) => eventIndex === at.eventIndex);
+  const roles = trails.flatMap(({ role }) => (role ? `${role.action} ${describeValue(role.value)}` : []));
   const remarks = [
-    ...new Set(
-      trails.flatMap(({ role }) =>
-        role ? steps.narration.ending.mask(`${role.action} ${describeValue(role.value)}`) : [],
-      ),
-    ),
+    ...steps.narration.ending.mask([...new Set(roles)]),
     ...(isLoop ? [`${earlier.length} times like this since #${earlier[0]!.at.eventIndex}`] : []),
     ...(broken === undefined ? [] : [`breaks the rule ${broken.rule}`]),
   ];

@@ -172,7 +172,7 @@ export class Teller {
           ]
         : []),
     ];
-    return 'pattern' in fact ? repeats.map((text) => `similar lines ${text}`) : repeats;
+    return 'pattern' in fact ? repeats.map((text) => `a similar line appears ${text}`) : repeats;
   }
 
   /** A long row shows the columns that the check names, and those for which a told update has values. */
