@@ -20,7 +20,7 @@ it.each(TRANSPORTS)('a failure over %s names its faults, and the messages on its
   edit(SCENARIO, 'checks: [', `faults: { draw: () => ${JSON.stringify(FAULTS)} }, $& ${check},`);
   const failure = await failureOfSeed(SCENARIO, '0');
   const story = JSON.stringify(failure.story);
-  expect(story).toContain('Fault partition: groups {n1} {n2 n3}');
+  expect(story).toContain('Fault: a partition separates n1 from n2 and n3');
   expect(story).toMatch(/Fault: n\d sends [^"]* \(node n\d\)/);
 
   const arrows = new Set<string>();

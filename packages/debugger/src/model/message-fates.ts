@@ -68,7 +68,7 @@ export class MessageFates {
     const sent = { order: this.#sentCount, line, senderIndex, arrivals: [], drop: undefined, arrivalsDue };
     link.awaitingSync.delete(message);
     link.sent.set(message, sent);
-    append(this.#sent, senderIndex, sent);
+    listIn(this.#sent, senderIndex).push(sent);
   }
 
   #noteDrop(line: TraceLine): void {
@@ -76,7 +76,7 @@ export class MessageFates {
     if (sent === undefined) return;
     sent.drop = line;
     this.#losses.set(sent.line.i, (this.#losses.get(sent.line.i) ?? new Set()).add(sent));
-    append(this.#ends, line.to!, { index: line.i, sent });
+    listIn(this.#ends, line.to!).push({ index: line.i, sent });
   }
 
   #noteArrival(header: TraceLine): void {
@@ -86,7 +86,7 @@ export class MessageFates {
     const oddity = sent.arrivalsDue === 0 ? 'second copy' : sent.order < link.latestArrival ? 'late' : '';
     this.#arrivals.set(header.i, { sent, remark: oddity && `${oddity}, sent at #${sent.senderIndex}` });
     sent.arrivals.push(header.i);
-    append(this.#ends, header.node!, { index: header.i, sent });
+    listIn(this.#ends, header.node!).push({ index: header.i, sent });
     sent.arrivalsDue = Math.max(0, sent.arrivalsDue - 1);
     link.latestArrival = Math.max(link.latestArrival, sent.order);
   }
@@ -127,8 +127,8 @@ export class MessageFates {
   }
 }
 
-function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
-  const list = lists.get(key);
-  if (list === undefined) lists.set(key, [item]);
-  else list.push(item);
+/** Returns the list under a key, and adds an empty one if there is none. */
+export function listIn<Key, Item>(lists: Map<Key, Item[]>, key: Key): Item[] {
+  if (!lists.has(key)) lists.set(key, []);
+  return lists.get(key)!;
 }

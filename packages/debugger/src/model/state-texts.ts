@@ -196,10 +196,9 @@ export class StateTexts {
   }
 
   #describe(path: StatePath, value: unknown, said = ''): string {
-    const mask = (text: string): string => shortenUuids(this.#mask(text));
     // A secret may be known only by the name of its field.
     const [masked] = Object.values(this.#mask({ [String(path.at(-1))]: value }));
-    return describeValue(masked, { path, ids: this.#fields.ids, said, mask });
+    return describeValue(masked, { path, ids: this.#fields.ids, said, adapt: shortenUuids });
   }
 
   #describeTrigger(header: TraceLine | undefined): string {

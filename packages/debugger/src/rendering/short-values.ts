@@ -9,8 +9,8 @@ export interface ValueOptions {
   readonly ids?: Record<'nameOfValue' | 'nameOfKey', (path: StatePath, id: unknown) => string | undefined>;
   /** The sentence so far. Long objects in it aren't repeated, except for whole messages. */
   readonly said?: string;
-  /** Hides credentials, which couldn't be recognized after a cut. */
-  readonly mask?: ((text: string) => string) | undefined;
+  /** Changes each string before it's cut. */
+  readonly adapt?: ((text: string) => string) | undefined;
 }
 
 type Part = readonly [key: unknown, value: unknown];
@@ -28,8 +28,8 @@ export const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
 
 /** Such as `{term: 2, entries: [3 more, put {key: "x", value: 7}]}`. The `type` of an object goes before its fields. */
 export function describeValue(value: unknown, options: ValueOptions = {}, depth = 0): string {
-  const { path = [], ids, said = '', mask } = options;
-  if (typeof value === 'string') return JSON.stringify(cutAtBorders(mask?.(value) ?? value, 0, WIDTH));
+  const { path = [], ids, said = '', adapt } = options;
+  if (typeof value === 'string') return JSON.stringify(cutAtBorders(adapt?.(value) ?? value, 0, WIDTH));
   if (!isObject(value)) return ids?.nameOfValue(path, value) ?? String(value);
   if (ArrayBuffer.isView(value)) return `${value.byteLength} bytes`;
   const { type } = value as { readonly type?: unknown };

@@ -8,7 +8,7 @@ import { describeHealing, describeInterventions } from './sentences/describe-fau
 import { describeSilence } from './remarks/describe-silence.ts';
 import { composeStory, type FailedRun } from './compose-story.ts';
 import { excerpt } from './facts/excerpts.ts';
-import { callOf, isNetworkCall, listFacts, MAX_EVENTS } from './facts/facts.ts';
+import { callOf, isUncaught, listFacts, MAX_EVENTS, type Fact } from './facts/facts.ts';
 import { findHealthyCalls } from './remarks/first-difference.ts';
 import { modelForStory, storyModelOf } from './origin-budget.ts';
 import { Steps } from './facts/steps.ts';
@@ -137,15 +137,11 @@ function countCoveredEvents({ violation, nodes, timeline }: RunModel): number {
 function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
   const { timeline, nodes, activity, endMicros } = steps.model;
   const violation = steps.model.violation!;
-  // Steps have the datagrams of a protocol, and the notes of a state machine.
-  const facts = listFacts(steps.narration.events, activity, nodes).filter((fact) =>
-    callOf(fact)?.isDatagram ? !steps.showsState(fact.node) : fact.kind !== 'note' || !timeline.hasCheckpoints,
-  );
+  const facts = listFacts(steps.narration.events, activity, nodes).filter((fact) => isNews(fact, steps));
   const faultCount = facts.filter((fact) => fact.kind === 'fault').length;
   // Among many faults, the first difference is rarely the cause. Any fault changes the course of a protocol.
   const isProtocol = (name: string): boolean => nodes.blackBoxes.includes(name) || steps.isFullyTold(name);
-  const compares =
-    faultCount > 0 && (isShrunk || faultCount === 1) && !nodes.names.some(isProtocol) && facts.some(isNetworkCall);
+  const compares = faultCount > 0 && (isShrunk || faultCount === 1) && !nodes.names.some(isProtocol);
   const healthy = compares ? findHealthyCalls(timeline, violation.atMicros) : undefined;
   return {
     facts,
@@ -159,6 +155,15 @@ function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
     tester: timeline.scenario.extension?.work?.node,
     healthyCalls: healthy?.filter(({ isDatagram, node }) => !isDatagram || !steps.showsState(node)),
   };
+}
+
+/** Steps already have a protocol's datagrams, a state machine's notes, and the operations that a client prints. */
+function isNews(fact: Fact, steps: Steps): boolean {
+  if (callOf(fact)?.isDatagram) return !steps.showsState(fact.node);
+  if (fact.kind !== 'note' && fact.kind !== 'output') return true;
+  const isOperation =
+    steps.isClient(fact.node) && steps.in(fact.at.eventIndex).some((step) => step.sentences.length > 0);
+  return steps.isProcess(fact.node) && (!isOperation || isUncaught(fact));
 }
 
 function toStoryLine(line: PlacedSentence): PlacedSentence {

@@ -45,13 +45,13 @@ describe('an election in Python', () => {
     expect(await run(election([format]))).toMatchObject({ verdict: 'pass', remarks: [] });
   });
 
-  it('has a story with both leaders, the lost vote, and only the pings that start an election', async () => {
+  it("has a story with both leaders, the lost vote, and none of the client's pings", async () => {
     const scenario = election(['no-sync']);
     const failure = failureOf(scenario, await run(scenario))!;
     const { story } = await callFromEventLoop(() => withStory(scenario, failure));
     const text = story!.lines.map((line) => line.text).join('\n');
     expect(text).toMatch(/node1 becomes leader of term 1.*node3 loses writes.*node2 becomes leader of term 1/s);
-    expect(text.match(/pings/g)).toHaveLength(2);
+    expect(text).not.toContain('pings');
   });
 
   it('asks for a missing kit: with a warning for barksim-raft lines, and an error for `raftView`', async () => {

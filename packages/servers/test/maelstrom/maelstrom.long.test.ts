@@ -42,8 +42,8 @@ it.each([
 });
 
 it.each([
-  ['no-retry', 'partition', /Fault partition.*sends broadcast .*lost/s],
-  ['none', 'kill', /Fault kill.*: starts/s],
+  ['no-retry', 'partition', /a partition separates.*sends broadcast .*lost/s],
+  ['none', 'kill', /is killed.*: starts/s],
 ] as const)('follows only the lost value in a story, with the mistake %s and a %s', (mistake, fault, cause) => {
   const scenario = scenarioOf('broadcast', mistake, [fault]);
   const { story, violation } = withStory(scenario, failureOf(scenario, runSeed(scenario, '1'))!);

@@ -132,7 +132,7 @@ export class Causes {
     return [
       ...ofOutage,
       ...writers,
-      ...this.effects.aimedAt(step),
+      ...this.effects.aimedAt(node, at.eventIndex),
       ...this.steps!.lossesOf(step).flatMap((message) => this.effects.causeOfLoss(message)),
     ];
   }
@@ -160,8 +160,11 @@ export class Causes {
   of(fact: Fact): Trail[] {
     if (fact.kind !== 'step') return this.#ofOther(fact).map(toTrail);
     const ofState = this.steps!.causesOf(fact);
-    if (this.isSilent(fact) || !this.isExplainedByCalls(fact.node)) return ofState;
-    return [...ofState, { facts: this.#callsIn(fact), distance: 0 }];
+    if (this.isSilent(fact) || !this.steps!.isProcess(fact.node)) return ofState;
+    if (this.steps!.isClient(fact.node) && this.blackBoxes.length > 0)
+      return [...this.#fateOf(fact), ...this.blackBoxes.flatMap((node) => this.#pastOf(node, Infinity))].map(toTrail);
+    const calls = this.isExplainedByCalls(fact.node) ? this.#callsIn(fact) : [];
+    return [...ofState, { facts: calls, distance: 0 }, toTrail(this.effects.aimedAt(fact.node, 0, fact.at.eventIndex))];
   }
 
   #ofOther(fact: Exclude<Fact, StepFact>): Series[] {
@@ -174,7 +177,11 @@ export class Causes {
         return this.#ofLife(fact);
       case 'fault':
         // The sentence of the fault names a file call itself.
-        return [this.toldAs(this.effects.aims.get(fact)?.call).filter((aim) => !isFileCall(aim))];
+        return [
+          this.toldAs(this.effects.aims.get(fact)?.call).filter(
+            (aim) => !isFileCall(aim) && this.isExplainedByCalls(fact.node),
+          ),
+        ];
       default:
         if (!this.isExplainedByCalls(fact.node)) return [];
         return [this.#triggersOf(fact), ...(isUncaught(fact) ? this.memoryOf(fact.node, fact.at.order) : [])];
@@ -208,9 +215,7 @@ export class Causes {
     const later = this.facts.filter((fact) => (isFault(fact) ? untilOf(fact) > at.atMicros : fact.at.order > at.order));
     return this.blackBoxes.flatMap((node) => [
       later.filter((fact) => isDisruptionOf(node, fact)),
-      ...(this.steps?.isFullyTold(node)
-        ? this.steps.firstAfter(node, at.order).map((step) => [step])
-        : [listNews(node, later)]),
+      this.steps?.isFullyTold(node) ? [] : listNews(node, later),
     ]);
   }
 

@@ -2,6 +2,7 @@
 import { NO_EXCEPTION, type Focus } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
 import type { EventSentence } from '../../model/run-event.ts';
+import { valueAt } from '../../model/value-history.ts';
 import { isRead, isWrite, touchSameData } from '../facts/accesses.ts';
 import type { Causes } from './causes.ts';
 import type { Chain } from './chain.ts';
@@ -135,8 +136,12 @@ export function findSuspect(chain: Chain, steps: Steps, culprit: StepFact | unde
   const ofSystem = told.filter(({ at, node }) => at.eventIndex !== evidence && !steps.isClient(node));
   const pathsOf = (step: StepFact): StatePath[] => followedBy(chain.visits.get(step)?.trails ?? []);
   const isNarrated = ({ sentences }: StepFact): boolean => sentences.some((sentence) => sentence.isNarrated);
+  // A step that only copies a message's field is as innocent as a client.
+  const decides = ({ event, change }: StepFact, path: StatePath): boolean =>
+    !Object.values(event.header.data ?? {}).includes(valueAt(change.after, path));
   const hasEffect = (step: StepFact): boolean =>
-    pathsOf(step).length + fates.sentBy(step.at.eventIndex).length > 0 ||
+    pathsOf(step).some((path) => decides(step, path)) ||
+    fates.sentBy(step.at.eventIndex).length > 0 ||
     step.sentences.some(({ isPlain }) => !isPlain || !step.event.accesses);
   // A client's result is one step further from the value than a check that reads it.
   const directDistance = steps.in(eventIndex).some(({ node }) => steps.isClient(node)) ? 2 : 1;

@@ -56,7 +56,7 @@ export interface Roots {
   readonly trails: readonly Trail[];
   /** The steps that the story shows in any case. */
   readonly shown: readonly StepFact[];
-  /** A step that breaks an ignored rule, or after which a node lacks the value that it should have. */
+  /** A step that breaks an ignored rule, or `Life.culprit`. */
   readonly culprit?: StepFact | undefined;
 }
 
@@ -96,7 +96,7 @@ function findSteps(run: FactsOfRun, steps: Steps, values: readonly string[]): Ro
   return {
     trails: write?.trails ?? followState(steps, subject, life),
     shown: [...subject.own, ...subject.conflicting],
-    culprit: steps.in(broken?.eventIndex)[0] ?? life.losses[0],
+    culprit: steps.in(broken?.eventIndex)[0] ?? life.culprit,
   };
 }
 

@@ -32,8 +32,8 @@ const MAX_COPIES = 3;
 
 export interface Life {
   readonly trails: readonly Trail[];
-  /** The steps after which a node lacks the value permanently, although no client has replaced it. */
-  readonly losses: readonly StepFact[];
+  /** The step that loses the value on the node that should have it, or that brings back an overwritten one. */
+  readonly culprit: StepFact | undefined;
 }
 
 /** A step in the life of a value. */
@@ -89,6 +89,7 @@ export function followWrites(steps: Steps): Life | undefined {
   const stores = lives.flatMap((moves) => storesAt(evidence ?? 0, moves));
   const ends = lives.flatMap(lastLossesIn).flatMap((loss) => withOverwrite(steps, loss, written));
   const losses = ends.filter(({ action }) => action === 'loses').map(({ step }) => step);
+  const revivals = lives.flatMap((moves) => findRevival(moves, written));
   const rivals = stores.flatMap((store) => findRival(steps, store));
   const confirmations = steps.answersTo(steps.in(evidence));
   const answers = steps.answersTo(steps.in(eventIndex));
@@ -107,11 +108,11 @@ export function followWrites(steps: Steps): Life | undefined {
     trails: [
       ...confirmations.map((step) => ({ ...essential(step), role })),
       ...ends.map((end) => ({ ...trailOf(steps, end), distance: isAftermath(end) ? 3 : 0 })),
-      ...[...stores, ...rivals].map((move) => trailOf(steps, move)),
+      ...[...revivals, ...stores, ...rivals].map((move) => trailOf(steps, move)),
       ...route,
       ...causes.map((trail) => ({ ...trail, distance: 1, origin })),
     ],
-    losses: successors.flatMap(({ node }) => losses.filter((loss) => loss.node === node)),
+    culprit: successors.flatMap(({ node }) => losses.filter((loss) => loss.node === node))[0] ?? revivals[0]?.step,
   };
 }
 
@@ -126,7 +127,7 @@ export function followIdentifiers(steps: Steps, reported: readonly string[], [su
   const boots = steps.all.filter(({ node, change }) => change.hasBooted && words.includes(node));
   return {
     trails: [...[...losses, ...stores].map((move) => trailOf(steps, move)), ...boots.slice(-1).map(essential)],
-    losses: losses.map(({ step }) => step).filter(({ node }) => node === suspect),
+    culprit: losses.find(({ step }) => step.node === suspect)?.step,
   };
 }
 
@@ -216,6 +217,13 @@ function findRival({ all, narration }: Steps, { path: whole, step: store, value 
   });
   const step = rivals.find(({ at }) => at.order > store.at.order) ?? rivals.findLast(({ node }) => node !== store.node);
   return step === undefined ? [] : [{ step, path, action: 'puts another entry at the index of', value }];
+}
+
+/** Returns the last store that replaces another write with a value that its node has had before. */
+function findRevival(moves: readonly Move[], written: readonly unknown[]): Move[] {
+  const firsts = new Set(onePerNode(moves));
+  const again = moves.filter((move) => move.action === 'stores' && !firsts.has(move));
+  return again.filter(({ step, path }) => written.includes(valueAt(step.change.before, path))).slice(-1);
 }
 
 /** Another write may replace a value. It's then lost only if its successor is. */

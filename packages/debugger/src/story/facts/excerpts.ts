@@ -1,9 +1,7 @@
 /** Shortens bodies and the contents of files to the parts that matter. */
 import type { CrashedFile, RunCall } from '../../model/run-activity.ts';
 import { cutAtBorders, shortenUuids } from '../../rendering/short-values.ts';
-import type { CrashEffect } from './facts.ts';
 
-const MAX_FILES = 3;
 const FILE_WIDTH = 90;
 /** Characters before the part that matters. */
 const LEAD = 12;
@@ -78,14 +76,4 @@ export function excerptChange({ before, after }: CrashedFile): [before: string |
   while (same < (before?.length ?? 0) && before![same] === after?.[same]) same += 1;
   const show = (content: string | null): string | null => content && inOneLine(cutAround(content, same, FILE_WIDTH));
   return [show(before), show(after)];
-}
-
-/** Returns the start of a file that a crash has left. */
-export function excerptContent({ after }: CrashedFile): string {
-  return inOneLine(cutAround(after!, 0, FILE_WIDTH / 3));
-}
-
-/** Returns the files that a story shows. */
-export function shownFilesOf({ type, files }: CrashEffect): readonly CrashedFile[] {
-  return files.slice(0, type === 'kept-files' ? 2 * MAX_FILES : MAX_FILES);
 }

@@ -90,9 +90,10 @@ export class FaultEffects {
     return this.#lastInWay([call.node, call.target], at.atMicros, last.eventIndex, affects);
   }
 
-  /** Returns the faults that hit a step's messages or its disk. */
-  aimedAt({ node, at }: StepFact): Fact[] {
-    return this.#faults.filter((fault) => fault.node === node && fault.at.eventIndex === at.eventIndex);
+  /** Returns the faults that hit a node's messages or its disk in a range of events, the latest first. */
+  aimedAt(name: string, first: number, last = first): Fact[] {
+    const own = this.#faults.filter(({ node }) => node === name);
+    return own.filter(({ at }) => at.eventIndex >= first && at.eventIndex <= last).reverse();
   }
 
   /** Returns the partition or the outage that has lost a message, if any. */

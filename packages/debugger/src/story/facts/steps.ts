@@ -1,15 +1,13 @@
 /** The facts of nodes that show their state: each event that they handle, and what it takes from earlier events. */
 import { kindOfLine, type LostWrite } from '@barksim/sim-core';
 import { findCheckedValues, type StatePath } from '@barksim/sim-core/internal';
-import type { SentMessage } from '../../model/message-fates.ts';
+import { listIn, type SentMessage } from '../../model/message-fates.ts';
 import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { isSameValue, isWorthTelling } from '../../model/short-texts.ts';
-import { ownState } from '../../model/state-fields.ts';
 import { changedFields, valueAt, ValueHistory } from '../../model/value-history.ts';
 import { formatPath } from '../../rendering/paths.ts';
-import { partsOf } from '../../rendering/short-values.ts';
 import { END_OF_EVENT, toTrail, type StepFact, type Trail } from './facts.ts';
 
 /** An event has many causes, but only one message. So its sender is nearer than the others. */
@@ -28,7 +26,7 @@ export class Steps {
   readonly #byBehavior = new Map<string, StepFact[]>();
   /** For each node, the steps that change each of its fields or have each kind of sentence. */
   readonly #byTopic = new Map<string, Map<string, StepFact[]>>();
-  readonly #showing = new Set<string>();
+  readonly #exposing: ReadonlySet<string>;
   readonly #callers: ReadonlySet<string>;
   readonly #narrated: ReadonlySet<string>;
   readonly #values: ValueHistory;
@@ -40,10 +38,10 @@ export class Steps {
     this.isStandstill =
       last?.atMicros !== model.violation!.atMicros || ['deadline', 'liveness'].includes(last.header.kind);
     this.#values = new ValueHistory(narration.events);
-    this.#callers = new Set(
-      model.activity.calls.filter(({ replies, file }) => replies !== 'unknown' && !file).map(({ node }) => node),
-    );
-    this.#narrated = new Set(narration.sentences.filter(({ isNarrated }) => isNarrated).map(({ node }) => node));
+    const { sentences } = narration;
+    this.#callers = nodesOf(model.activity.calls.filter(({ replies, file }) => replies !== 'unknown' && !file));
+    this.#narrated = nodesOf(sentences.filter(({ isNarrated }) => isNarrated));
+    this.#exposing = nodesOf(sentences.filter(({ isPlain, importance }) => isPlain && importance > 1));
     for (const event of narration.events) this.#byEvent.set(event.index, this.#readEvent(event));
     this.all = [...this.#byEvent.values()].flat();
   }
@@ -55,9 +53,8 @@ export class Steps {
     return Array.from(changes, ([node, change]) => {
       const own = this.narration.sentencesIn(event.index).filter((each) => each.node === node && !each.isFault);
       // A process's calls and output are facts of their own.
-      const sentences = own.filter(({ call, isNote }) => event.accesses !== undefined || !(call || isNote));
+      const sentences = own.filter(({ call, isNote }) => !this.isProcess(node) || !(call || isNote));
       const kinds = sentences.map(({ gist }) => gist.kind);
-      if (sentences.some(({ importance }) => importance > 1) && !change.hasBooted) this.#showing.add(node);
       if (isDatagram(event) && !this.isFullyTold(node))
         kinds.push(kindOfLine(this.model.nodes.nameMessage(event.header)));
       const isSilent = !change.hasBooted && this.#isSilent(event, sentences, kinds);
@@ -106,21 +103,23 @@ export class Steps {
 
   /** Whether steps say all that a node does. Otherwise its calls and its output are needed too. */
   isFullyTold(node: string): boolean {
-    return this.#narrated.has(node) || this.model.nodes.narratorOf(node).piece === undefined;
+    return this.#narrated.has(node) || !this.isProcess(node);
+  }
+
+  /** Whether a node has sockets, as a Node.js process or a Linux server does. */
+  isProcess(node: string): boolean {
+    return this.model.nodes.narratorOf(node).piece !== undefined;
   }
 
   /** Whether the node has a state that a story can follow: as a state machine, or through what it exposes or records. */
   showsState(node: string): boolean {
     // A client's requests say more than its operations.
-    return this.isFullyTold(node) || (this.#showing.has(node) && !(this.#callers.has(node) && this.isClient(node)));
+    return this.isFullyTold(node) || this.#exposing.has(node) || (this.isClient(node) && !this.#callers.has(node));
   }
 
   /** Whether a node only records operations. A process that also exposes values is a part of the system. */
   isClient(node: string): boolean {
-    const { clients, ending } = this.narration;
-    if (node === this.model.timeline.scenario.extension?.work?.node) return true;
-    const state = ending.states.get(node);
-    return clients.has(node) && (ownState(state) === state || partsOf(ownState(state)).length === 0);
+    return this.narration.clients.has(node) && !this.#exposing.has(node);
   }
 
   /** Returns the last change of a value before a restart, if the restart brings back an earlier value. */
@@ -137,6 +136,7 @@ export class Steps {
     const { index, accesses } = event;
     // A client's earlier operations don't explain a new one.
     if (!this.showsState(node) || (step.isSilent && step.sentences.length > 0 && this.isClient(node))) return [];
+    if (accesses === undefined && this.isClient(node)) return event.header.from ? this.#triggersOf(step) : [];
     if (accesses === undefined) return [...this.#triggersOf(step), ...this.memoryOf(node, index).map(toTrail)];
     const diskWriters = Array.from(accesses.diskReads, (name) => this.#values.lastDiskWrite(name, index));
     return [
@@ -196,12 +196,6 @@ export class Steps {
     return words.flatMap((path) => this.in(this.#values.lastChange(node, path, at.eventIndex), node));
   }
 
-  /** Returns a node's first step of each kind after an event. */
-  firstAfter(node: string, start: number): StepFact[] {
-    const topics = [...(this.#byTopic.get(node)?.values() ?? [])];
-    return topics.flatMap((steps) => steps.find(({ at }) => at.eventIndex > start) ?? []);
-  }
-
   /** Returns the changes of the values that the violated check has read. Only state machines show those reads. */
   findChecked(): Trail[] {
     const { timeline, nodes, violation } = this.model;
@@ -257,7 +251,6 @@ function isDatagram({ header }: ReplayedEvent): boolean {
   return header.kind === 'message' && header.type === 'udp';
 }
 
-function listIn<Item>(lists: Map<string, Item[]>, key: string): Item[] {
-  if (!lists.has(key)) lists.set(key, []);
-  return lists.get(key)!;
+function nodesOf(items: readonly { readonly node: string }[]): Set<string> {
+  return new Set(items.map(({ node }) => node));
 }

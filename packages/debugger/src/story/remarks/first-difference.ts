@@ -1,6 +1,7 @@
 /** Finds where the calls of a run first differ from those of the same run without faults. */
 import { ScenarioError, type Micros, type SourcePlace, type Timeline } from '@barksim/sim-core';
 import { ActivityCollector } from '../../model/activity-collector.ts';
+import { listIn } from '../../model/message-fates.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { UUID } from '../../rendering/short-values.ts';
@@ -54,10 +55,7 @@ export function findFirstDifference(
   const normalize = normalizerOf(facts, healthy);
   const keyOf = ({ node, title }: RunCall): string => `${node} ${normalize(title)}`;
   const unpaired = new Map<string, CallFact[]>();
-  for (const fact of facts.filter(isNetworkCall)) {
-    if (!unpaired.has(keyOf(fact.call))) unpaired.set(keyOf(fact.call), []);
-    unpaired.get(keyOf(fact.call))!.push(fact);
-  }
+  for (const fact of facts.filter(isNetworkCall)) listIn(unpaired, keyOf(fact.call)).push(fact);
   const differences = healthy
     .filter(({ file }) => file === undefined)
     .flatMap((usual) => compare(unpaired.get(keyOf(usual))?.shift(), usual, normalize, wanted) ?? []);

@@ -44,11 +44,11 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
   const name = `${describeTitle(call, wanted)} of #${at.eventIndex}`;
   const lines: ToldLine[] = [];
   const ofRequest = [...fact.cuts, ...remarks];
-  if (arrival !== undefined && arrival.atMicros - at.atMicros >= SLOW_MICROS) {
+  if (arrival !== undefined && arrival.order !== at.order) {
     const late = `${describeDuration(arrival.atMicros - at.atMicros)} after it was sent`;
     if (isInterrupted(at, arrival) || (end !== undefined && end.order < arrival.order))
       lines.push(lineOf(arrival, `${target} receives ${name} from ${node}, ${late}`));
-    else ofRequest.push(`arrives ${late}`);
+    else if (arrival.atMicros - at.atMicros >= SLOW_MICROS) ofRequest.push(`arrives ${late}`);
   }
   const tookMicros = (end?.atMicros ?? endMicros) - fact.at.atMicros;
   const result = end === undefined ? describeWait(fact, tookMicros) : describeReply(call, wanted);

@@ -8,9 +8,11 @@ import { describeEntryChange, nameOf } from '../../rendering/file-text.ts';
 import { describeLostWrites } from '../../rendering/lost-writes.ts';
 import { describeProgramEnd } from '../../rendering/trace-lines.ts';
 import { describeExit } from '../facts/exits.ts';
-import { excerptChange, excerptContent, shownFilesOf } from '../facts/excerpts.ts';
+import { excerpt, excerptChange } from '../facts/excerpts.ts';
 import type { CrashEffect, FaultFact, LifeFact } from '../facts/facts.ts';
 
+const MAX_CONTENTS = 3;
+const KEPT_WIDTH = 30;
 const MAX_NAMES = 8;
 const MAX_ENTRY_CHANGES = 3;
 
@@ -87,7 +89,9 @@ export function tellLife({ node, change }: Pick<LifeFact, 'node' | 'change'>): E
       };
     }
     case 'kept-files': {
-      const named = shownFilesOf(change).map((file) => `${nameOf(file.path)} with ${quote(excerptContent(file))}`);
+      const named = change.files
+        .slice(0, 2 * MAX_CONTENTS)
+        .map(({ path, after }) => `${nameOf(path)} with ${quote(excerpt(after!, KEPT_WIDTH))}`);
       const more = change.files.length > named.length ? '; and more' : '';
       return { text: `${node} leaves on its disk: ${named.join('; ')}${more}` };
     }
@@ -95,7 +99,7 @@ export function tellLife({ node, change }: Pick<LifeFact, 'node' | 'change'>): E
 }
 
 function listChanges(effect: CrashEffect): string {
-  const changes = shownFilesOf(effect).map(describeChange);
+  const changes = effect.files.slice(0, MAX_CONTENTS).map(describeChange);
   const more = effect.files.slice(changes.length).map(({ path }) => nameOf(path));
   return changes.join('; ') + (more.length > 0 ? `; also ${more.join(', ')}` : '');
 }

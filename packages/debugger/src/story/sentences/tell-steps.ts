@@ -17,7 +17,8 @@ export function tellStep(step: StepFact, trails: readonly Trail[], steps: Steps)
   // A loop explains why nothing else happens.
   const isLoop = steps.isStandstill && earlier.length > 2;
   const broken = steps.model.timeline.firstRuleBreaks.find(({ eventIndex }) => eventIndex === at.eventIndex);
-  const roles = trails.flatMap(({ role }) => (role ? `${role.action} ${describeValue(role.value)}` : []));
+  // A write's confirmation is found first, but it comes last.
+  const roles = trails.toReversed().flatMap(({ role }) => (role ? `${role.action} ${describeValue(role.value)}` : []));
   const remarks = [
     ...steps.narration.ending.mask([...new Set(roles)]),
     ...(isLoop ? [`${earlier.length} times like this since #${earlier[0]!.at.eventIndex}`] : []),

@@ -99,9 +99,10 @@ export class Teller {
             return false;
           // A result must not stand before the fault that causes it.
           const isPushed = other.node === fact.node && callOf(other)?.isPushed === true;
+          const overtakes = to === fact.arrival && callOf(other)?.target === fact.call.target;
           const matters =
             isPushed || other.node === fact.call.target || other.kind === 'statement' || other.kind === 'fault';
-          return matters || to.atMicros - from.atMicros > BRIEF_MICROS;
+          return matters || overtakes || to.atMicros - from.atMicros > BRIEF_MICROS;
         });
       return tellCall(fact, {
         at: this.#whenOf(fact),
@@ -187,6 +188,7 @@ export class Teller {
       text: `${node}: ${firstLineOf(describeSessionFact(step, columns))}${sentAs === undefined ? '' : placeOf(sentAs)}`,
       remarks: [
         ...(step.type === 'statement' && step.tookMicros > 0 ? [`after ${formatDuration(step.tookMicros)}`] : []),
+        ...(this.#whenOf(fact) === fact.at ? [] : [`executed at #${fact.at.eventIndex}`]),
         ...(leftOut > 0 ? [`${leftOut} of its statements ${leftOut === 1 ? 'is' : 'are'} left out`] : []),
         ...this.#remarksOf(fact),
       ],
