@@ -173,7 +173,11 @@ export class Narration {
     // A value that is first exposed at boot hasn't changed.
     const before = header === undefined ? { ...after, ...known } : known;
     this.#exposed.set(node, after);
-    return this.#tellHandling({ change: { node, hasBooted: false, before, after }, header });
+    return this.#tellHandling({
+      change: { node, hasBooted: false, before, after },
+      header,
+      isResumed: header !== event.header,
+    });
   }
 
   /** Returns the message or timer that a process is working on, also after it has waited for its disk. */

@@ -21,6 +21,8 @@ export interface Handling {
   readonly change: NodeChange;
   /** The event that has led to the change, if it's known. */
   readonly header: TraceLine | undefined;
+  /** Whether `header` is an earlier event, whose work has waited for the disk. */
+  readonly isResumed?: boolean;
   readonly sent?: readonly TraceLine[];
   /** As in `Accesses`. */
   readonly diskWrites?: ReadonlySet<string> | undefined;
@@ -40,9 +42,9 @@ export class StateTexts {
   }
 
   /** Such as `n1 handles ping from n2: count 0 → 1; writes count to disk; after a sync, sends pong to n2`. */
-  describeHandling({ change, header, sent = [], diskWrites, followed = [] }: Handling): string {
+  describeHandling({ change, header, isResumed, sent = [], diskWrites, followed = [] }: Handling): string {
     const { node, hasBooted } = change;
-    const start = `${node}${hasBooted ? ' restarts' : this.#describeTrigger(header)}`;
+    const start = `${node}${hasBooted ? ' restarts' : this.#describeTrigger(header, isResumed)}`;
     const changes = this.#listChanges(change, followed, start);
     const written = [...(diskWrites ?? [])].filter((name) => name.startsWith(`${node} `));
     const list = (hasWaited: boolean): string =>
@@ -201,10 +203,11 @@ export class StateTexts {
     return describeValue(masked, { path, ids: this.#fields.ids, said, adapt: shortenUuids });
   }
 
-  #describeTrigger(header: TraceLine | undefined): string {
+  #describeTrigger(header: TraceLine | undefined, isResumed = false): string {
     if (header === undefined) return '';
     const { kind, type, from } = header;
-    if (kind === 'message') return ` handles ${this.nameMessage(header)} from ${from}`;
+    if (kind === 'message')
+      return ` ${isResumed ? 'continues with' : 'handles'} ${this.nameMessage(header)} from ${from}`;
     if (kind === 'timer')
       return this.#nodes.isStateMachine(header.node!) ? ` handles its timer ${type}` : ' runs a timer';
     return kind === 'restart' ? ' tries to restart' : ' finishes a sync';
