@@ -169,7 +169,7 @@ export class Narration {
     const known = this.#exposed.get(node);
     if (known === undefined || differencesOf(change).length === 0) return [];
     const after = { ...known, ...(ownState(change.after) as object) };
-    const header = this.#findTrigger(event, node);
+    const header = this.findTrigger(event, node);
     // A value that is first exposed at boot hasn't changed.
     const before = header === undefined ? { ...after, ...known } : known;
     this.#exposed.set(node, after);
@@ -181,7 +181,7 @@ export class Narration {
   }
 
   /** Returns the message or timer that a process is working on, also after it has waited for its disk. */
-  #findTrigger(last: ReplayedEvent, node: string): TraceLine | undefined {
+  findTrigger(last: ReplayedEvent, node: string): TraceLine | undefined {
     let event: ReplayedEvent | undefined = last;
     while (event?.header.node === node) {
       const { header } = event;

@@ -1,5 +1,5 @@
 /** Reads the facts of trace lines and violations. No code of the debugger reads the words that come with them. */
-import type { EngineFact, Micros, ReportedViolation, TraceFact } from '@barksim/sim-core';
+import type { EngineFact, EventLines, Micros, ReportedViolation, TraceFact } from '@barksim/sim-core';
 import type { CallSubject, QuerySubject, SessionFact, SessionSubject, SqlSession } from '@barksim/wire';
 import type { RunCall } from './run-activity.ts';
 
@@ -31,6 +31,12 @@ function subjectsOf<Type extends KnownFact['type']>(
 /** Whether a violation is about a request, a query or the like. Operations don't say where their data is. */
 export function hasSubject({ about = [] }: ReportedViolation): boolean {
   return about.some(({ type }) => type !== 'operation');
+}
+
+/** Whether one of a violation's operations returns in an event. */
+export function endsOperationOf(violation: ReportedViolation, { lines }: EventLines): boolean {
+  const ids = lines.flatMap(({ kind, data }) => (kind === 'return' ? (data as { readonly id: number }).id : []));
+  return subjectsOf(violation, 'operation').some(({ id }) => ids.includes(Number(id)));
 }
 
 /** Whether a violation is about this request. */

@@ -183,7 +183,7 @@ export class Causes {
           ),
         ];
       default:
-        if (!this.isExplainedByCalls(fact.node)) return [];
+        if (!this.isExplainedByCalls(fact.node)) return [this.#linesIn(fact)];
         return [this.#triggersOf(fact), ...(isUncaught(fact) ? this.memoryOf(fact.node, fact.at.order) : [])];
     }
   }
@@ -337,6 +337,7 @@ export class Causes {
   #ofLife(fact: LifeFact): Series[] {
     const { node, at, change } = fact;
     const earlier = this.#before(at.order);
+    if (change.type === 'restart') return [this.#linesIn(fact)];
     if (change.type !== 'own-exit')
       return lostFilesOf(fact)
         .slice(0, 1)
@@ -352,6 +353,12 @@ export class Causes {
     if (triggers.length > 0) return triggers;
     const earlier = this.#before(fact.at.eventIndex + 1);
     return earlier.filter((each) => isNetworkCall(each) && each.node === fact.node && hasFailed(each)).slice(0, 1);
+  }
+
+  /** Returns all that a black box logs in the event of a fact, such as what it has loaded at a restart. */
+  #linesIn({ node, at }: Fact): Series {
+    if (this.steps?.isFullyTold(node)) return [];
+    return this.facts.filter((fact) => 'pattern' in fact && fact.node === node && fact.at.eventIndex === at.eventIndex);
   }
 
   #callsIn({ node, at }: Fact): Fact[] {
@@ -400,12 +407,11 @@ function isDisruptionOf(node: string, fact: Fact): boolean {
   return familyOf(fact) === 'partitions' || (familyOf(fact) === 'processes' && fact.targets.includes(node));
 }
 
-/** Returns a node's unusual log lines, one of each kind and event. */
+/** Returns a node's unusual log lines, one of each kind. */
 function listNews(node: string, facts: Series): Series {
   const lines = facts.filter((fact) => fact.node === node && isRemark(fact));
   const repeats = groupRepeats(lines);
-  const firsts = lines.filter((line) => line === repeats.get(line)![0]);
-  return firsts.filter(({ at }, position) => at.eventIndex !== firsts[position - 1]?.at.eventIndex);
+  return lines.filter((line) => line === repeats.get(line)![0]);
 }
 
 /** Whether a call only sets up a connection, or waits for data. */

@@ -37,6 +37,8 @@ export class Chain {
   readonly #repeats: ReadonlyMap<Fact, readonly Fact[]>;
   /** The work that waits at each distance. */
   readonly #queue: (() => void)[][] = [];
+  /** Like the facts of a trail, steps that are alike are each one further away. */
+  readonly #offerCounts = new Map<StepFact['alike'], number>();
 
   constructor(causes: Causes) {
     this.#causes = causes;
@@ -106,17 +108,10 @@ export class Chain {
     const gap = Math.abs(position.origin - step.at.eventIndex);
     const distance = position.distance + routineOf(step) + logarithm(1 + gap / MIN_GAP, FACTOR.gap);
     this.#at(distance, () => {
-      if (!this.#isRepeat(step)) this.#keep(step, { ...position, distance });
+      const count = this.#offerCounts.get(step.alike) ?? 0;
+      this.#offerCounts.set(step.alike, count + 1);
+      this.#at(distance + count, () => this.#keep(step, { ...position, distance: distance + count }));
     });
-  }
-
-  /** Nodes that make no progress go round in a loop, and one turn stands for all. */
-  #isRepeat({ node, alike }: StepFact): boolean {
-    return (
-      this.#causes.steps!.isStandstill &&
-      alike.length > FACTOR.count &&
-      alike.some((other) => other.node === node && this.facts.has(other))
-    );
   }
 
   #keep(fact: Fact, position: Position): void {

@@ -130,33 +130,44 @@ function overtakes(write: Fact, other: Fact, causes: Causes): boolean {
 export function findSuspect(chain: Chain, steps: Steps, culprit: StepFact | undefined): StepFact | undefined {
   const { eventIndex, evidence, property } = steps.model.violation!;
   const { fates } = steps.narration;
-  const told = [...chain.visits.keys()].filter((fact) => fact.kind === 'step').filter((step) => chain.facts.has(step));
+  const isTold = (step: StepFact | undefined): boolean => chain.facts.has(step!);
+  const told = [...chain.visits.keys()].filter((fact) => fact.kind === 'step').filter(isTold);
   if (property === NO_EXCEPTION) return told[0];
-  // A client only shows what is wrong.
-  const ofSystem = told.filter(({ at, node }) => at.eventIndex !== evidence && !steps.isClient(node));
+  const isHistory = steps.returns.length > 0;
+  // A client only shows what is wrong, and the earlier event of a conflict was right at its time.
+  const ofSystem = told.filter(({ at, node }) => !steps.isClient(node) && (isHistory || at.eventIndex !== evidence));
   const pathsOf = (step: StepFact): StatePath[] => followedBy(chain.visits.get(step)?.trails ?? []);
-  const isNarrated = ({ sentences }: StepFact): boolean => sentences.some((sentence) => sentence.isNarrated);
-  // A step that only copies a message's field is as innocent as a client.
-  const decides = ({ event, change }: StepFact, path: StatePath): boolean =>
-    !Object.values(event.header.data ?? {}).includes(valueAt(change.after, path));
-  const hasEffect = (step: StepFact): boolean =>
-    pathsOf(step).some((path) => decides(step, path)) ||
-    fates.sentBy(step.at.eventIndex).length > 0 ||
-    step.sentences.some(({ isPlain }) => !isPlain || !step.event.accesses);
-  // A client's result is one step further from the value than a check that reads it.
-  const directDistance = steps.in(eventIndex).some(({ node }) => steps.isClient(node)) ? 2 : 1;
-  const meetsFault = (step: StepFact): boolean => {
-    const isDirect = chain.visits.get(step)!.distance < directDistance && pathsOf(step).length > 0;
-    return isDirect && (step.change.hasBooted || fates.describeArrival(step.at.eventIndex) !== '');
-  };
-  // A protocol with a narrator has rules for single steps.
-  const breaksRule = (step: StepFact): boolean => step.at.eventIndex === eventIndex && isNarrated(step);
-  const preferred = [breaksRule, meetsFault, hasEffect].flatMap((prefers) => ofSystem.filter(prefers));
-  const suspect = [culprit, ...preferred, ...ofSystem, ...told].find((step) => chain.facts.has(step!));
-  if (suspect?.change.hasBooted !== true) return suspect;
   // A restart that undoes a change is innocent. The step that made the change has not saved it.
-  const undone = pathsOf(suspect).flatMap((path) => steps.findUndone(suspect, path));
-  return undone.find((step) => chain.facts.has(step)) ?? suspect;
+  const unsavedBefore = (step: StepFact): StepFact[] => pathsOf(step).flatMap((path) => steps.findUndone(step, path));
+  const hasEffect = (step: StepFact): boolean => {
+    const { event, change, sentences } = step;
+    const isCopy = (path: StatePath): boolean =>
+      Object.values(event.header.data ?? {}).includes(valueAt(change.after, path));
+    const isDescribed = sentences.some(({ isPlain }) => !isPlain || event.accesses === undefined);
+    return isDescribed || fates.sentBy(event.index).length > 0 || !pathsOf(step).every(isCopy);
+  };
+  // A client's result is one step further from the value than a check that reads it.
+  const limit = steps.in(eventIndex).some(({ node }) => steps.isClient(node)) ? 2 : 1;
+  const direct = ofSystem.filter((step) => chain.visits.get(step)!.distance < limit && pathsOf(step).length > 0);
+  const candidates = [
+    ...(culprit === undefined ? [] : [...unsavedBefore(culprit), culprit]),
+    // A protocol with a narrator has rules for single steps.
+    ...ofSystem.filter(
+      ({ at, sentences }) => at.eventIndex === eventIndex && sentences.some((each) => each.isNarrated),
+    ),
+    ...direct.flatMap(unsavedBefore),
+    ...direct.filter(
+      ({ at, change }) => (change.hasBooted && !isHistory) || fates.describeArrival(at.eventIndex) !== '',
+    ),
+    ...ofSystem.filter(hasEffect),
+    ...ofSystem,
+    ...told,
+  ];
+  const suspect = candidates.find(isTold);
+  // A process decides when it gets its message, and may show that only after it has waited for its disk.
+  const isProcess = suspect !== undefined && steps.isProcess(suspect.node);
+  const start = isProcess ? steps.narration.findTrigger(suspect.event, suspect.node) : undefined;
+  return steps.in(start?.i).find(isTold) ?? suspect;
 }
 
 export function markOf(fact: Fact): Mark {

@@ -29,6 +29,7 @@ const MIN_NUMBER = 1_000;
 
 /** A story shows the copies of a value on this many nodes. */
 const MAX_COPIES = 3;
+const MAX_VALUES = 2;
 
 export interface Life {
   readonly trails: readonly Trail[];
@@ -41,6 +42,8 @@ interface Move extends NonNullable<Trail['role']> {
   readonly step: StepFact;
   readonly path: StatePath;
 }
+
+const isLoss = ({ action }: Move): boolean => action === 'loses';
 
 /** Follows an identifier through calls, rows, keys, files and log lines. */
 export function followInCalls(facts: readonly Fact[], value: string): Series[] {
@@ -82,13 +85,13 @@ function findOverwrite(facts: readonly Fact[], writes: readonly Fact[], value: s
 export function followWrites(steps: Steps): Life | undefined {
   const { eventIndex, evidence } = steps.model.violation!;
   const { valuesAt, written } = readOperations(steps);
-  const values = [...new Set([...valuesAt(evidence), ...valuesAt(eventIndex)])];
+  const values = [...new Set([evidence, eventIndex, ...steps.returns].flatMap(valuesAt))].slice(0, MAX_VALUES);
   const lives = values.map((value) => findMoves(steps, value));
-  const route = values.flatMap((value) => findRoute(steps, value));
+  const route = values.flatMap((value, at) => findRoute(steps, value, lives[at]!));
   if (lives.flat().length + route.length === 0) return undefined;
-  const stores = lives.flatMap((moves) => storesAt(evidence ?? 0, moves));
+  const origin = evidence ?? eventIndex;
+  const stores = lives.flatMap((moves) => storesAt(origin, moves));
   const ends = lives.flatMap(lastLossesIn).flatMap((loss) => withOverwrite(steps, loss, written));
-  const losses = ends.filter(({ action }) => action === 'loses').map(({ step }) => step);
   const revivals = lives.flatMap((moves) => findRevival(moves, written));
   const rivals = stores.flatMap((store) => findRival(steps, store));
   const confirmations = steps.answersTo(steps.in(evidence));
@@ -96,29 +99,40 @@ export function followWrites(steps: Steps): Life | undefined {
   const successors = [...rivals.map(({ step }) => step), ...answers];
   // Once the nodes have put another entry in the value's place, only an answer that skips their protocol is news.
   const news = answers.filter(({ event }) => rivals.length === 0 || steps.isClient(event.header.from!));
-  const origin = evidence ?? eventIndex;
-  const [role] = valuesAt(evidence).map((value) => ({ action: 'confirms', value }) as const);
-  const isAftermath = (end: Move): boolean => rivals.some(({ step }) => step.at.order < end.step.at.order);
-  const causes: Trail[] = [
-    ...[...news, ...steps.lastRoleChange(successors[0])].map(essential),
+  const takeovers = [...successors, ...confirmations].flatMap((step) => steps.lastRoleChange(step));
+  const context = [
+    ...[...news, ...takeovers].map(essential),
     // Missing code reads nothing, so all that the confirming node knew may matter.
     ...confirmations.flatMap(({ node, at }) => steps.memoryOf(node, at.eventIndex)).map(toTrail),
+    ...steps.returns.map((index) => toTrail(steps.in(index))),
   ];
+  const [role] = valuesAt(evidence).map((value) => ({ action: 'confirms', value }) as const);
+  const isAftermath = (end: Move): boolean => rivals.some(({ step }) => step.at.order < end.step.at.order);
+  // A node may drop a value that isn't confirmed yet.
+  const losses = ends.filter(isLoss).filter(({ step }) => step.change.hasBooted || step.at.eventIndex > origin);
+  const [loss] = successors.flatMap(({ node }) => losses.filter(({ step }) => step.node === node));
   return {
     trails: [
       ...confirmations.map((step) => ({ ...essential(step), role })),
       ...ends.map((end) => ({ ...trailOf(steps, end), distance: isAftermath(end) ? 3 : 0 })),
-      ...[...revivals, ...stores, ...rivals].map((move) => trailOf(steps, move)),
+      ...revivals.map((move) => trailOf(steps, move)),
+      ...[...stores, ...rivals].map((move) => ({ ...trailOf(steps, move), distance: values.indexOf(move.value) })),
       ...route,
-      ...causes.map((trail) => ({ ...trail, distance: 1, origin })),
+      ...onePerNode(lives[0]!.filter(isLoss)).map(({ step, path }) => ({
+        facts: [step],
+        path,
+        origin: step.at.eventIndex,
+      })),
+      ...context.map((trail) => ({ ...trail, distance: 1, origin })),
     ],
-    culprit: successors.flatMap(({ node }) => losses.filter((loss) => loss.node === node))[0] ?? revivals[0]?.step,
+    culprit: (revivals[0] ?? loss)?.step,
   };
 }
 
 /** Follows the identifiers of a violation through states. If one names a node, as an address does, its restart counts. */
 export function followIdentifiers(steps: Steps, reported: readonly string[], [suspect]: readonly string[]): Life {
-  const named = reported.filter(isIdentifier);
+  // A long list of identifiers has mostly healthy ones.
+  const named = reported.length > MAX_VALUES ? [] : reported.filter(isIdentifier);
   const values = [...named, ...(steps.isStandstill && suspect ? findDropped(steps, suspect) : [])];
   const lives = values.map((value) => findMoves(steps, value));
   const stores = lives.slice(0, named.length).flatMap((moves) => storesAt(0, moves));
@@ -140,9 +154,7 @@ function storesAt(eventIndex: number, moves: readonly Move[]): Move[] {
 
 /** Returns the losses that their nodes never make up for, the latest first. */
 function lastLossesIn(moves: readonly Move[]): Move[] {
-  return onePerNode(moves.toReversed())
-    .filter(({ action }) => action === 'loses')
-    .slice(-MAX_COPIES);
+  return onePerNode(moves.toReversed()).filter(isLoss).slice(-MAX_COPIES);
 }
 
 /** `valuesAt` returns the values of the operation that ends in an event, if no other operation writes them. */
@@ -237,21 +249,26 @@ function withOverwrite(steps: Steps, loss: Move, written: readonly unknown[]): M
 }
 
 /**
- * A black box has a value from its arrival until its next restart. Returns those restarts, the steps that send the value
- * to one that lacks it, and of the lost messages the first on each link.
+ * Follows a value to the nodes that don't show it. Returns its first arrival at each, their next restarts, and the first
+ * lost message on each link. A black box's line says only what it sends, so the sender stands for its arrival.
  */
-function findRoute({ all, narration, model }: Steps, value: unknown): Trail[] {
+function findRoute(steps: Steps, value: unknown, moves: readonly Move[]): Trail[] {
+  const { blackBoxes } = steps.model.nodes;
   const trails: Trail[] = [];
-  const holders = new Set<string>();
+  const reached = new Set(moves.map(({ step }) => step.node));
   const lossyLinks = new Set<string>();
-  for (const step of all) {
-    if (step.change.hasBooted && holders.delete(step.node)) trails.push(essential(step));
-    for (const message of narration.fates.sentBy(step.at.eventIndex)) {
-      const { from, to, data } = message.line;
-      if (!model.nodes.blackBoxes.includes(to!) || holders.has(to!) || !leavesOf(data).includes(value)) continue;
-      const hasArrived = message.arrivals.length > 0;
-      if (hasArrived || !lossyLinks.has(`${from} ${to}`)) trails.push({ ...essential(step), message });
-      if (hasArrived) holders.add(to!);
+  for (const step of steps.all) {
+    if (step.change.hasBooted && blackBoxes.includes(step.node) && reached.delete(step.node))
+      trails.push(essential(step));
+    for (const message of steps.narration.fates.sentBy(step.at.eventIndex)) {
+      const { from = '', to = '', data } = message.line;
+      const isHidden = blackBoxes.includes(to);
+      if (reached.has(to) || steps.isClient(to) || (steps.isClient(from) && !isHidden)) continue;
+      if (!leavesOf(data).includes(value)) continue;
+      const [arrival] = steps.in(message.arrivals[0]);
+      if (arrival || !lossyLinks.has(`${from} ${to}`))
+        trails.push({ ...essential(isHidden ? step : (arrival ?? step)), message });
+      if (arrival) reached.add(to);
       else lossyLinks.add(`${from} ${to}`);
     }
   }

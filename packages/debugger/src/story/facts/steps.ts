@@ -6,8 +6,10 @@ import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { isSameValue, isWorthTelling } from '../../model/short-texts.ts';
+import { endsOperationOf } from '../../model/trace-facts.ts';
 import { changedFields, valueAt, ValueHistory } from '../../model/value-history.ts';
 import { formatPath } from '../../rendering/paths.ts';
+import { partsOf } from '../../rendering/short-values.ts';
 import { END_OF_EVENT, toTrail, type StepFact, type Trail } from './facts.ts';
 
 /** An event has many causes, but only one message. So its sender is nearer than the others. */
@@ -22,6 +24,8 @@ export class Steps {
   readonly all: readonly StepFact[];
   /** Whether the violation is that something has not happened in time, or by the end of the run. */
   readonly isStandstill: boolean;
+  /** The events in which the violation's operations return. */
+  readonly returns: readonly number[];
   readonly #byEvent = new Map<number, readonly StepFact[]>();
   readonly #byBehavior = new Map<string, StepFact[]>();
   /** For each node, the steps that change each of its fields or have each kind of sentence. */
@@ -37,6 +41,9 @@ export class Steps {
     const last = narration.eventAt(model.violation!.eventIndex);
     this.isStandstill =
       last?.atMicros !== model.violation!.atMicros || ['deadline', 'liveness'].includes(last.header.kind);
+    this.returns = narration.events
+      .filter((event) => endsOperationOf(model.violation!, event))
+      .map(({ index }) => index);
     this.#values = new ValueHistory(narration.events);
     const { sentences } = narration;
     this.#callers = nodesOf(model.activity.calls.filter(({ replies, file }) => replies !== 'unknown' && !file));
@@ -47,7 +54,9 @@ export class Steps {
   }
 
   #readEvent(event: ReplayedEvent): StepFact[] {
-    const at = { eventIndex: event.index, atMicros: event.atMicros, order: event.index + END_OF_EVENT };
+    // A step precedes the calls and faults of its event, unless a request or a reply is behind it.
+    const isFirst = event.accesses !== undefined || isDatagram(event) || event.header.kind === 'heal';
+    const at = { eventIndex: event.index, atMicros: event.atMicros, order: event.index + (isFirst ? 0 : END_OF_EVENT) };
     // Several nodes can boot in one event.
     const changes = new Map(event.changes.map((change) => [change.node, change]));
     return Array.from(changes, ([node, change]) => {
@@ -57,7 +66,7 @@ export class Steps {
       const kinds = sentences.map(({ gist }) => gist.kind);
       if (isDatagram(event) && !this.isFullyTold(node))
         kinds.push(kindOfLine(this.model.nodes.nameMessage(event.header)));
-      const isSilent = !change.hasBooted && this.#isSilent(event, sentences, kinds);
+      const isSilent = !change.hasBooted && this.#isSilent(event, kinds);
       const alike = listIn(this.#byBehavior, this.#behaviorOf(event, kinds));
       const step: StepFact = { kind: 'step', at, node, event, change, sentences, alike, isSilent };
       alike.push(step);
@@ -72,16 +81,11 @@ export class Steps {
     });
   }
 
-  #isSilent(
-    { index, header, accesses }: ReplayedEvent,
-    sentences: StepFact['sentences'],
-    kinds: readonly string[],
-  ): boolean {
+  #isSilent({ index, header, accesses }: ReplayedEvent, kinds: readonly string[]): boolean {
     if (index === this.model.violation!.eventIndex && !this.isStandstill && this.isFullyTold(header.node!))
       return false;
-    // The line of the request's handler, and that of the result, both repeat the operation.
-    const onlyStarts = sentences.length > 0 && sentences.every(({ startOf, loss }) => startOf !== undefined && !loss);
-    if (onlyStarts && !this.isStandstill && this.isClient(header.node!)) return true;
+    // If the history is wrong, only the operations of the violation matter, and their handlers' lines have the requests.
+    if (this.returns.length > 0 && this.isClient(header.node!)) return !this.returns.includes(index);
     if (accesses === undefined) return kinds.length === 0;
     return (header.kind === 'sync' || header.kind === 'release') && accesses.notified.length === 0;
   }
@@ -128,14 +132,18 @@ export class Steps {
     const restored = valueAt(change.after, path);
     const isUndone =
       restored === undefined || writers.some((each) => isSameValue(valueAt(each.change.before, path), restored));
-    return isUndone ? writers.slice(0, 1) : [];
+    return change.hasBooted && isUndone ? writers.slice(0, 1) : [];
   }
 
   causesOf(step: StepFact): Trail[] {
     const { node, event } = step;
     const { index, accesses } = event;
     // A client's earlier operations don't explain a new one.
-    if (!this.showsState(node) || (step.isSilent && step.sentences.length > 0 && this.isClient(node))) return [];
+    if (
+      !this.showsState(node) ||
+      (step.sentences.some(({ startOf }) => startOf !== undefined) && step.isSilent && this.isClient(node))
+    )
+      return [];
     if (accesses === undefined && this.isClient(node)) return event.header.from ? this.#triggersOf(step) : [];
     if (accesses === undefined) return [...this.#triggersOf(step), ...this.memoryOf(node, index).map(toTrail)];
     const diskWriters = Array.from(accesses.diskReads, (name) => this.#values.lastDiskWrite(name, index));
@@ -187,13 +195,10 @@ export class Steps {
     return series.filter(({ length }) => length > 0).sort(([one], [other]) => other!.at.order - one!.at.order);
   }
 
-  /** Returns the last change of each word that a step has read in its node's own fields, such as a role. */
-  lastRoleChange(step: StepFact | undefined): StepFact[] {
-    if (step === undefined) return [];
-    const { node, at, event, change } = step;
-    const fields = (event.accesses?.reads ?? []).filter((path) => path.length === 1);
-    const words = fields.filter((path) => typeof valueAt(change.before, path) === 'string');
-    return words.flatMap((path) => this.in(this.#values.lastChange(node, path, at.eventIndex), node));
+  /** Returns the last change before a step of each of its node's fields that holds a word, such as a role. */
+  lastRoleChange({ node, at, change }: StepFact): StepFact[] {
+    const words = partsOf(change.before).filter(([, value]) => typeof value === 'string');
+    return words.flatMap(([name]) => this.in(this.#values.lastChange(node, [String(name)], at.eventIndex), node));
   }
 
   /** Returns the changes of the values that the violated check has read. Only state machines show those reads. */

@@ -156,7 +156,7 @@ export class Teller {
 
   /** Counts the equal facts up to the next one that is told. */
   #describeRepeats(fact: Fact, told: readonly Fact[]): string[] {
-    if (fact.kind === 'statement') return [];
+    if (fact.kind === 'statement' || ('pattern' in fact && fact.isRoutine)) return [];
     const equal = this.#repeats.get(fact)!;
     const place = equal.indexOf(fact);
     const next = equal.findIndex((each, index) => index > place && told.includes(each));
@@ -173,7 +173,7 @@ export class Teller {
           ]
         : []),
     ];
-    return 'pattern' in fact ? repeats.map((text) => `a similar line appears ${text}`) : repeats;
+    return 'pattern' in fact && repeats.length > 0 ? [`similar lines: ${repeats.join(', and ')}`] : repeats;
   }
 
   /** A long row shows the columns that the check names, and those for which a told update has values. */
