@@ -41,7 +41,8 @@ const KIND: NodeKind<ProgramState> = {
   features: [],
   isBlackBox: true,
   isUnconfined: true,
-  inspector: {},
+  // The state is barksim's own, and the program's memory is opaque.
+  inspector: { stateOf: () => undefined },
 };
 
 export function programNode(describe: () => ServerSetup, introduce: Introduce = () => []): PlacedProgram {

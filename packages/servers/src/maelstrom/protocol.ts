@@ -37,18 +37,20 @@ export const narrator: Narrator<unknown, Envelope> = {
   node: () => '',
 };
 
-/** The memory of a program is opaque, so a story has only what it sends. */
+/** The memory of a program is opaque, so a story has only what it receives and sends. */
 export const programNarrator: Narrator<unknown, Envelope> = {
   ...narrator,
-  event({ node, lines }) {
+  event({ node, header, lines }) {
     const receivers = new Map<string, string[]>();
-    for (const { to: receiver, data } of lines.filter(({ kind }) => kind === 'send')) {
+    for (const { to: receiver, data } of lines.filter(({ kind, from }) => kind === 'send' && from === node)) {
       const message = describeBody((data as Envelope).body);
       receivers.set(message, [...(receivers.get(message) ?? []), receiver!]);
     }
-    return Array.from(receivers, ([message, names]) => ({
-      text: `${node} sends ${message} to ${names.join(', ')}`,
-      importance: 1,
-    }));
+    const sent = Array.from(receivers, ([message, names]) => `${message} to ${names.join(', ')}`).join('; ');
+    const parts = [
+      header.kind === 'message' && `handles ${describeBody((header.data as Envelope).body)} from ${header.from}`,
+      sent && `sends ${sent}`,
+    ].filter(Boolean);
+    return parts.length === 0 ? [] : [{ text: `${node} ${parts.join(': ')}`, importance: 1 }];
   },
 };

@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { runSeed, SECOND, SeededStreams, type OperationRecord } from '@barksim/sim-core';
 import * as programs from '../../src/linux/linux-program.ts';
 import { maelstromScenario, type MaelstromOptions } from '../../src/maelstrom/maelstrom-scenario.ts';
-import { describeBody, type Body } from '../../src/maelstrom/protocol.ts';
+import { describeBody, programNarrator, type Body } from '../../src/maelstrom/protocol.ts';
 import { WORKLOADS } from '../../src/maelstrom/workloads.ts';
 import { STANDARD_STREAMS } from '../../src/supervised/launch.ts';
 import { answering, output, scriptedSetup, type Script } from '../scripted/scripted-server.ts';
@@ -175,4 +175,13 @@ describe('faults', () => {
     expect(draw({ nodeCount: 1, faults: undefined }).faults).toEqual([]);
     expect(() => draw({ nodeCount: 1, faults: ['partition'] })).toThrow('one node cannot have a partition');
   });
+});
+
+it('tells in one line what a program receives and sends', () => {
+  const header = { kind: 'message', from: 'c1', data: { body: { type: 'add' } } };
+  const send = (type: string, to: string) => ({ kind: 'send', from: 'n0', to, data: { body: { type } } });
+  const lines = [send('copy', 'n1'), send('copy', 'n2'), send('add_ok', 'c1')];
+  expect(programNarrator.event!({ node: 'n0', header, lines } as never)).toMatchObject([
+    { text: 'n0 handles add from c1: sends copy to n1, n2; add_ok to c1' },
+  ]);
 });
