@@ -5,7 +5,7 @@ import { StateFields } from '../src/model/state-fields.ts';
 import { StateTexts, type Handling } from '../src/model/state-texts.ts';
 import { cutAtBorders, describeText, describeValue } from '../src/rendering/short-values.ts';
 
-const NAMES = ['boss', 'n1', 'n2', 'n3'];
+const NAMES = ['boss', 'n1', 'n2', 'n3', 'n4', 'n5'];
 const NODES = {
   nameMessage: (line: unknown, otherwise: (line: unknown) => string) => otherwise(line),
   inspectorOf: () => ({}),
@@ -40,7 +40,7 @@ it('rare changes come first, and a tick field is hidden unless the story follows
 
 it('keys that are always the sender, and lists of members, get names', () => {
   expect(tell({ offsets: {} }, [[{ offsets: { 2: 1 } }, 'n2']])).toBe('offsets[n2] is 1');
-  expect(tell({ isr: [1, 2, 3] }, [[{ isr: [2, 3] }]])).toBe('isr [n1, n2, n3] → [n2, n3]');
+  expect(tell({ isr: [1, 2, 3, 4, 5] }, [[{ isr: [2, 3] }]])).toBe('isr [n1, n2, n3, n4, n5] → [n2, n3]');
 });
 
 it('a term that equals the sender by chance stays a number, and so does an id of another numbering', () => {
@@ -48,6 +48,34 @@ it('a term that equals the sender by chance stays a number, and so does an id of
   expect(tell({ term: 0 }, steps)).toBe('term 2 → 3');
   expect(tell({}, steps.toReversed())).toBe('term 2 → 1');
   expect(tell({ leader: null }, [[{ leader: 1 }, 'n2']])).toBe('leader null → 1');
+});
+
+it('a field of any name gets names if it has equaled the sender too often for chance, unless it counts', () => {
+  const stepsFrom = (...ids: number[]): Step[] => ids.map((last) => [{ last }, `n${last}`]);
+  expect(tell({}, stepsFrom(3, 1, 5, 2, 4))).toBe('last n2 → n4');
+  expect(tell({}, stepsFrom(5, 2, 4))).toBe('last 2 → 4');
+  expect(tell({}, stepsFrom(5, 4, 3, 2, 1))).toBe('last 2 → 1');
+  expect(tell({}, [[{ last: 2 }], ...stepsFrom(3, 1, 5, 2, 4)])).toBe('last 2 → 4');
+});
+
+it('a Set of voters gets names if each new one is the sender', () => {
+  const steps = [[2], [2, 1]].map((ids): Step => [{ voters: new Set(ids) }, `n${ids.at(-1)}`]);
+  expect(tell({ voters: new Set() }, steps)).toBe('voters [n2] → [n2, n1]');
+});
+
+it('a shift of a long array is one change', () => {
+  const queue = Array.from({ length: 500 }, (_, id) => ({ id }));
+  expect(tell({ queue }, [[{ queue: structuredClone(queue.slice(1)) }]])).toBe('queue loses {id: 0} at index 0');
+});
+
+it('the unchanged fields of a record, and the middle of a long path, are left out', () => {
+  expect(tell({ at: { x: 0, y: 0, z: 0 } }, [[{ at: { x: 1, y: 1, z: 0 } }]])).toBe('at.x 0 → 1, at.y 0 → 1');
+  const nest = (end: number): object => Array.from({ length: 60 }).reduce<object>((a) => ({ a }), { end });
+  expect(tell(nest(0), [[nest(1)]])).toBe('a.a.a.a…a.a.a.end 0 → 1');
+});
+
+it("a Map's key may be an object", () => {
+  expect(describeValue(new Map([[{ id: 1 }, 2]]))).toBe('{{id: 1}: 2}');
 });
 
 it('a change inside an item shows the part that differs', () => {

@@ -13,6 +13,8 @@ interface Evidence {
   readonly numbers: Set<number>;
   /** Whether they always equaled the node in a role, such as the sender of a `vote`. */
   readonly matches: Map<string, boolean>;
+  /** The links whose receiver has stored the sender's id. Undefined once any other number has appeared. */
+  links: Set<string> | undefined;
 }
 
 /** What an event says about the numbers that it writes. */
@@ -22,15 +24,20 @@ interface Context {
   readonly type: string | undefined;
   /** The message's values, except for those whose field is named like a node. */
   readonly carried: readonly unknown[];
+  readonly message: unknown;
+  /** The value that the written one replaces. */
+  readonly before?: unknown;
 }
 
 const MAX_DEPTH = 6;
 const NO_NODE = -1;
+/** A field of any name holds ids if it has equaled this many senders, against these odds. */
+const BEYOND_CHANCE = { senders: 3, odds: 500 };
 /** A single number needs such a name, because a term often equals its leader's id throughout a short run. */
 const NODE_WORD =
   /(leader|primary|backup|candidate|client|owner|holder|author|writer|peer|node|sender|source|target|votedFor)(Id)?$/i;
 /** Collections that usually have an entry for each node. */
-const NODES_WORD = /^(acks|votes|promises|replies|clients|peers|members|followers|replicas)\W/;
+const NODES_WORD = /^(acks|votes|voters|promises|replies|clients|peers|members|followers|replicas)\W/;
 
 export class NodeIds {
   readonly #names: readonly string[];
@@ -72,10 +79,10 @@ export class NodeIds {
       .filter(({ kind }) => kind === 'send')
       .map(({ to }) => to);
     const carried = partsOf(data).flatMap(([name, value]) => (NODE_WORD.test(String(name)) ? [] : value));
-    const context = { type, carried, roles: { sender: [from], handler: [node], receiver: receivers } };
-    for (const { path, after } of differences.filter((difference) => difference.after !== undefined)) {
+    const context = { type, carried, message: data, roles: { sender: [from], handler: [node], receiver: receivers } };
+    for (const { path, before, after } of differences.filter((difference) => difference.after !== undefined)) {
       for (const [at, key] of path.entries()) this.#addNumber(`${slotOf(path.slice(0, at))}{}`, key, context);
-      this.#addValue(path, after, context);
+      this.#addValue(path, after, { ...context, before });
     }
     if (header.kind === 'message') this.#addValue([], data, context);
   }
@@ -104,12 +111,19 @@ export class NodeIds {
 
   #addNumber(slot: string, value: unknown, context: Context | undefined): void {
     if (typeof value !== 'number' || value === NO_NODE || this.#refuted.has(slot)) return;
-    if (!this.#evidence.has(slot)) this.#evidence.set(slot, { numbers: new Set(), matches: new Map() });
-    const { numbers, matches } = this.#evidence.get(slot)!;
+    if (!this.#evidence.has(slot))
+      this.#evidence.set(slot, { numbers: new Set(), matches: new Map(), links: new Set() });
+    const evidence = this.#evidence.get(slot)!;
+    const { numbers, matches } = evidence;
     const name = this.#names[value];
     numbers.add(value);
     if (name === undefined) this.#refuted.add(slot);
+    const isKept = context?.before instanceof Set && context.before.has(value);
+    const isSender = context?.roles['sender']![0] === name;
+    if (!isKept && !isSender) evidence.links = undefined;
     if (context === undefined) return;
+    if (evidence.links && !isKept && !contains(context.message, value))
+      evidence.links.add(`${name} ${context.roles['handler']![0]}`);
     for (const [role, nodes] of Object.entries(context.roles)) {
       const key = `${role} ${context.type}`;
       // A number that may be copied from the message equals the sender only by chance.
@@ -122,6 +136,7 @@ export class NodeIds {
   #holdsIds(slot: string): boolean {
     const evidence = this.#evidence.get(slot);
     if (evidence === undefined || this.#refuted.has(slot)) return false;
+    if (isAlwaysSender(slot, evidence)) return true;
     const hasRole = [...evidence.matches.values()].includes(true);
     const areKeys = slot.endsWith('{}');
     if (!areKeys && !slot.endsWith('[]')) return hasRole && NODE_WORD.test(slot);
@@ -134,6 +149,20 @@ export class NodeIds {
     // Such as a table of clients, whose ids follow those of the servers.
     return areKeys && this.#groups.some((ids) => ids[0]! > 2 && numbers.every((id) => ids.includes(id)));
   }
+}
+
+function isAlwaysSender(slot: string, { numbers, links }: Evidence): boolean {
+  if (links === undefined || links.size === 0) return false;
+  if (NODES_WORD.test(slot)) return true;
+  // A counter follows senders that take turns.
+  const isCounter = [...numbers].every((id, at, all) => at === 0 || Math.abs(id - all[at - 1]!) === 1);
+  return !isCounter && numbers.size >= BEYOND_CHANCE.senders && numbers.size ** links.size >= BEYOND_CHANCE.odds;
+}
+
+function contains(value: unknown, number: number, depth = 0): boolean {
+  return (
+    value === number || (depth < MAX_DEPTH && partsOf(value).some(([, part]) => contains(part, number, depth + 1)))
+  );
 }
 
 /** Returns the last name of a path, with `[]` for each later index. */

@@ -1,7 +1,7 @@
 /** The fields of nodes as tables, for protocols whose narrators draw no grid. The results are plain JSON. */
 import type { StatePath, World } from '@barksim/sim-core/internal';
 import { formatPath } from '../rendering/paths.ts';
-import { cutAtBorders, describeValue, isObject, partsOf } from '../rendering/short-values.ts';
+import { cutAtBorders, describeKey, describeValue, isObject, partsOf } from '../rendering/short-values.ts';
 import type { Narration } from './narration.ts';
 import type { NodeIds } from './node-ids.ts';
 import type { ReplayedEvent, ReplayedRun } from './replayed-events.ts';
@@ -207,7 +207,7 @@ function chooseFields(node: string, { ending, events, fields }: Narration): Show
 }
 
 function keyedPartsOf(value: unknown): [key: FieldChange['key'], value: unknown][] {
-  return partsOf(value).map(([key, part]) => [typeof key === 'number' ? key : String(key), part]);
+  return partsOf(value).map(([key, part]) => [typeof key === 'number' ? key : describeKey(key), part]);
 }
 
 function valueAt(state: unknown, path: StatePath): unknown {

@@ -2,6 +2,9 @@
 import type { StatePath } from '@barksim/sim-core/internal';
 import { describeValue, isObject, toKey } from '../rendering/short-values.ts';
 
+/** An array with more changed items, as after a `shift()`, has changed as a whole. */
+const MAX_CHANGED_ITEMS = 100;
+
 /** Checkers do not tell null from undefined, and call both `nil`. */
 export function describeOperand(value: unknown): string {
   return value === undefined || value === null ? 'nil' : describeValue(value);
@@ -52,7 +55,15 @@ export function changesBetween(
       ...each,
       path: [key, ...each.path],
     }));
-  return compareOnce(compared, [before, after], [], () => keys.flatMap(changesAt));
+  return compareOnce(compared, [before, after], [], () => {
+    const changed: ValueDifference[][] = [];
+    for (const key of keys) {
+      const changes = changesAt(key);
+      if (changes.length > 0) changed.push(changes);
+      if (changed.length > MAX_CHANGED_ITEMS && Array.isArray(after)) return [{ path: [], before, after }];
+    }
+    return changed.flat();
+  });
 }
 
 /** Returns the keys whose values aren't identical, or undefined unless both values have keys. */

@@ -1,7 +1,7 @@
 /** Words for what a handler has done, and for the state of a node, if no narrator has any. */
 import type { TraceLine } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
-import { formatPath } from '../rendering/paths.ts';
+import { formatPath, formatShortPath } from '../rendering/paths.ts';
 import { describeValue, isList, isObject, isSmall, partsOf, shortenUuids } from '../rendering/short-values.ts';
 import type { Ending, NodeChange } from './replayed-events.ts';
 import { listMessages, type RunNodes } from './run-nodes.ts';
@@ -16,6 +16,8 @@ const CHANGES_WIDTH = 120;
 /** Larger numbers are times or ids, whose digits say little. */
 const MAX_READABLE = 1e6;
 const STATE_WIDTH = 180;
+/** A story picks the part of a process's values that its violation is about. */
+const EXPOSED_WIDTH = 10_000;
 
 export interface Handling {
   readonly change: NodeChange;
@@ -71,17 +73,19 @@ export class StateTexts {
 
   /** Lists the fields that fit: plain values, then logs, then other collections, and last those that never change. */
   describeState(node: string, state: unknown): string {
+    const isExposed = ownState(state) !== state;
+    const width = isExposed ? EXPOSED_WIDTH : undefined;
     const texts = partsOf(ownState(state))
       .flatMap(([name, value]) => {
         const path = [name as string];
         const kind = this.#fields.at(node, path)?.kind;
-        if (value === undefined || kind === 'tick') return [];
+        if (value === undefined || (kind === 'tick' && !isExposed)) return [];
         const rank = kind === 'constant' ? 3 : kind === 'log' ? 1 : kind !== undefined && isObject(value) ? 2 : 0;
-        return { rank, text: `${formatPath(path)} is ${this.#describe(path, value)}` };
+        return { rank, text: `${formatPath(path)} is ${this.#describe(path, value, '', width)}` };
       })
       .sort((a, b) => a.rank - b.rank)
       .map(({ text }) => text);
-    const shown = texts.filter((_, at) => texts.slice(0, at).join(', ').length < STATE_WIDTH);
+    const shown = texts.filter((_, at) => texts.slice(0, at).join(', ').length < (width ?? STATE_WIDTH));
     return [...shown, ...(shown.length < texts.length ? ['…'] : [])].join(', ');
   }
 
@@ -137,7 +141,9 @@ export class StateTexts {
     const { path, before, after } = parent;
     if (path.length === 0) return difference;
     const isResized = Array.isArray(before) && Array.isArray(after) && before.length !== after.length;
-    const isRenewed = areSmall(before, after) && hasSeveral(path);
+    const keepsField = (): boolean =>
+      !isList(after) && partsOf(after).some(([key, value]) => value === valueAt(before, [key as string]));
+    const isRenewed = areSmall(before, after) && hasSeveral(path) && !keepsField();
     const isEmptied = partsOf(after).length === 0 && hasSeveral(path);
     return isResized || isRenewed || isEmptied || isShifted(parent) ? parent : difference;
   }
@@ -159,7 +165,7 @@ export class StateTexts {
 
   #describeChange(difference: ValueDifference, said: string): string {
     const { path, before, after } = difference;
-    const name = formatPath(path, (at) => this.#fields.ids.nameOfKey(path.slice(0, at), path[at]));
+    const name = formatShortPath(path, (at) => this.#fields.ids.nameOfKey(path.slice(0, at), path[at]));
     if (before === undefined) return `${name} is ${this.#describe(path, after, said)}`;
     if (after === undefined) return `${name} is gone (it was ${this.#describe(path, before)})`;
     if (isUnreadable(difference)) {
@@ -179,7 +185,8 @@ export class StateTexts {
   }
 
   /** Such as `loses [8 more, "e"] from index 3 and gains "x" at index 3`. */
-  #describeItems({ path, before, after }: ValueDifference, said: string): string {
+  #describeItems(difference: ValueDifference, said: string): string {
+    const { path, before, after } = withoutCommonEnd(difference);
     const describe = (verb: string, one: unknown, other: unknown): string[] => {
       const others = new Map(partsOf(other));
       const kept = new Set(others.values());
@@ -197,10 +204,10 @@ export class StateTexts {
     return [...describe('loses', before, after), ...describe('gains', after, before)].join(' and ') || 'changes';
   }
 
-  #describe(path: StatePath, value: unknown, said = ''): string {
+  #describe(path: StatePath, value: unknown, said = '', width?: number): string {
     // A secret may be known only by the name of its field.
     const [masked] = Object.values(this.#mask({ [String(path.at(-1))]: value }));
-    return describeValue(masked, { path, ids: this.#fields.ids, said, adapt: shortenUuids });
+    return describeValue(masked, { path, ids: this.#fields.ids, said, width, adapt: shortenUuids });
   }
 
   #describeTrigger(header: TraceLine | undefined, isResumed = false): string {
@@ -224,6 +231,18 @@ function isShifted({ before, after }: ValueDifference): boolean {
   if (!areDistinctStrings(before) || !areDistinctStrings(after)) return false;
   const hasSameItems = isSameValue(before.toSorted(), after.toSorted());
   return !hasSameItems && after.some((item, at) => item !== before[at] && before.includes(item));
+}
+
+/** Leaves out the last items of two arrays if a removal or an insertion has only moved them. */
+function withoutCommonEnd(difference: ValueDifference): ValueDifference {
+  const { path, before, after } = difference;
+  if (!Array.isArray(before) || !Array.isArray(after)) return difference;
+  const shorter = Math.min(before.length, after.length);
+  let start = 0;
+  while (start < shorter && isSameValue(before[start], after[start])) start += 1;
+  const count = shorter - start;
+  const hasMoved = count > 0 && isSameValue(before.slice(-count), after.slice(-count));
+  return hasMoved ? { path, before: before.slice(0, -count), after: after.slice(0, -count) } : difference;
 }
 
 function areDistinctStrings(list: unknown): list is string[] {

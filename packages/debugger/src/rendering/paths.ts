@@ -2,6 +2,8 @@
 
 export type PathStep = string | number;
 
+const STEPS_AT_EACH_END = 4;
+
 /** Writes keys that are not identifiers in brackets: `replies["c1/7"]`. `nameAt` may name such a step. */
 export function formatPath(path: readonly unknown[], nameAt?: (at: number) => string | undefined): string {
   let text = '';
@@ -10,6 +12,14 @@ export function formatPath(path: readonly unknown[], nameAt?: (at: number) => st
     else text += `[${nameAt?.(at) ?? JSON.stringify(step) ?? String(step)}]`;
   }
   return text === '' ? '(state)' : text;
+}
+
+/** Leaves out the middle of a long path. */
+export function formatShortPath(path: readonly unknown[], nameAt: (at: number) => string | undefined): string {
+  const tail = path.length - STEPS_AT_EACH_END;
+  if (tail <= STEPS_AT_EACH_END) return formatPath(path, nameAt);
+  const start = formatPath(path.slice(0, STEPS_AT_EACH_END), nameAt);
+  return `${start}…${formatPath(path.slice(tail), (at) => nameAt(tail + at))}`;
 }
 
 /** Such as `term, log[3] and 2 more`. */

@@ -3,7 +3,7 @@ import type { StatePath } from '@barksim/sim-core/internal';
 
 export interface ValueOptions {
   /** The text may be longer, because it keeps small records whole, and a `key` and a `value`. */
-  readonly width?: number;
+  readonly width?: number | undefined;
   /** Where the value is in its state or message. */
   readonly path?: StatePath;
   readonly ids?: Record<'nameOfValue' | 'nameOfKey', (path: StatePath, id: unknown) => string | undefined>;
@@ -66,7 +66,7 @@ function listParts(parts: readonly Part[], hidesKeys: boolean, options: ValueOpt
     const [key, value] = part;
     const isKept = isFlat || part === main || TELLING_KEYS.includes(key);
     if (room <= 0 && !isKept) continue;
-    const label = hidesKeys ? '' : `${ids?.nameOfKey(path, key) ?? String(key)}: `;
+    const label = hidesKeys ? '' : `${ids?.nameOfKey(path, key) ?? describeKey(key, depth + 1)}: `;
     // Only the main part is shortened to fit. The others fit, or are left out.
     const inner = { ...options, width: isKept ? room : width, path: [...path, key as string] };
     const text = label + describeValue(value, inner, depth + 1);
@@ -76,6 +76,11 @@ function listParts(parts: readonly Part[], hidesKeys: boolean, options: ValueOpt
   const shown = parts.flatMap((part) => texts.get(part) ?? []);
   if (shown.length === parts.length) return shown.join(', ');
   return (isNumbered ? [`${parts.length - shown.length} more`, ...shown] : [...shown, '…']).join(', ');
+}
+
+/** A Map's key may be an object. */
+export function describeKey(key: unknown, depth = 0): string {
+  return isObject(key) ? describeValue(key, {}, depth) : String(key);
 }
 
 /** Such a list or record is shown whole. */
