@@ -23,7 +23,7 @@ describe('why', () => {
 
   it('explains any event of the run', async () => {
     expect(await answerTo(target, 'why 357')).toBe(await answerTo(target, 'goto 357', 'why'));
-    expect(await answerTo(target, 'why start')).toBe('#0  start: all nodes have booted');
+    expect(await answerTo(target, 'why start')).toBe('#0  start: the nodes boot');
     expect(await answerTo(target, 'why 99999')).toMatch(/^error: invalid event 99999: expected 0 to \d+$/);
   });
 });
@@ -37,7 +37,7 @@ describe('blame', () => {
 
   it('does not look at later events', async () => {
     expect(await answerTo(target, 'blame n1 rumors')).toBe(
-      ['n1 rumors is [] since:', '  #0  start: all nodes have booted'].join('\n'),
+      ['n1 rumors is [] since:', '  #0  start: the nodes boot'].join('\n'),
     );
   });
 });

@@ -87,10 +87,12 @@ describe('the terminal is as before', () => {
     const scenario = relayScenario(Infinity);
     const build: Scenario['build'] = (plan) => {
       const spec = scenario.build(plan);
-      const event = (): never => {
-        throw new Error('this narrator is broken');
+      const narrator = {
+        get replica(): never {
+          throw new Error('this narrator is broken');
+        },
       };
-      return { ...spec, nodes: spec.nodes.map((node) => ({ ...node, narrator: { event } })) };
+      return { ...spec, nodes: spec.nodes.map((node) => ({ ...node, narrator })) };
     };
     const target = { scenario: { ...scenario, build }, seed: '4' };
     const terminal = new EmulatedTerminal([{ target, description: 'broken' }], 80, 24);

@@ -18,7 +18,7 @@ describe('a script', () => {
       [
         'test/relay, seed 7: 365 events.',
         'No property was violated in this run.',
-        '#0  start: all nodes have booted',
+        '#0  start: the nodes boot',
         '(0) goto 12',
         '#12  0.101576s  n3 <- n2  thanks  { count: 1 }',
         '       changed asked (see changed)',

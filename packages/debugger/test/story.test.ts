@@ -107,6 +107,7 @@ describe('the story of a failure', () => {
     const throwing = { ...forgetful, build };
     const { focus } = withStory(throwing, failureOf(throwing, runSeed(throwing, '0'))!).story!;
     expect(focus!.handler).toBe('the timer write');
+    expect(storyOf(throwing)[0]).toContain('a handles its timer write [throws TypeError: ');
     expect(lineAt(focus!.place!)).toContain('state.missing.field');
   });
 
@@ -144,11 +145,15 @@ describe('the story of a failure', () => {
     expect(storyOf(forgetful).slice(0, 4)).toEqual(expected);
   });
 
-  it('says why a narrator fails', () => {
-    const event = (): never => {
-      throw new Error('no words');
-    };
-    expect(storyOf(relayWith({ event }))).toEqual(['#198 cannot tell the story: Error: no words']);
+  it.each<[object, RegExp]>([
+    [{ event: ({ after }: any) => after.x.y }, /event\(\) for n\d at #1 throws TypeError.*story.test.ts:\d+/],
+    [{ event: () => ['counts'] }, /event\(\) .* returns \["counts"\]. It must return an array of { text, importance }/],
+    [{ node: () => 7 }, /node\(\) for n\d returns 7. It must return a string/],
+    [{ message: () => 7 }, /message\(\) for n\d returns 7/],
+  ])('says once why the narrator %o fails, and has the plain lines', (narrator, problem) => {
+    const story = storyOf(relayWith(narrator));
+    expect(story.filter((line) => line.includes('narrator'))).toEqual([expect.stringMatching(problem)]);
+    expect(story).toContainEqual(expect.stringContaining('#198 n2 handles rumor'));
   });
 });
 
@@ -280,7 +285,7 @@ describe('the chain of a story', () => {
   });
 });
 
-it('has nothing to tell about a run that fails at boot', () => {
+it('names the line at which the first boot throws', () => {
   const boot = (): never => {
     throw new Error('no settings');
   };
@@ -293,5 +298,7 @@ it('has nothing to tell about a run that fails at boot', () => {
   };
   const failure = failureOf(scenario, runSeed(scenario, '1'))!;
   expect(failure.violation.eventIndex).toBe(0);
-  expect(withStory(scenario, failure).story).toBeUndefined();
+  const story = withStory(scenario, failure).story!;
+  expect(storyInLines(story)[0]).toBe('#0 server starts [throws Error: no settings]');
+  expect(lineAt(story.focus!.place!)).toContain('no settings');
 });

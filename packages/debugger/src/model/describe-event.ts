@@ -81,7 +81,7 @@ function describeHandling(nodes: RunNodes, header: TraceLine): string {
 }
 
 function describeSystemEvent(nodes: RunNodes, { kind, type, data }: TraceLine): string {
-  if (kind === 'start') return 'start: all nodes have booted';
+  if (kind === 'start') return 'start: the nodes boot';
   if (kind === 'fault' && type !== (data as Fault).kind)
     return `Fault ${(data as Fault).kind} is skipped (${type!.replaceAll('-', ' ')})`;
   if (kind === 'fault') return faultInWords(data as Fault, nodes.names, nodes.definitionOf(data as Fault));

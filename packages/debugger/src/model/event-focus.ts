@@ -34,7 +34,11 @@ function nameHandler(model: RunModel, event: ReplayedEvent, node: string): strin
   }
   const call = nameHandledCall(model, event.index, node);
   if (call !== undefined || nodes.isRoutineEvent(header)) return call;
-  if (header.kind === 'message') return nodes.nameMessage(header);
+  if (header.kind === 'message') {
+    const name = nodes.nameMessage(header);
+    // A packet's type, such as `udp`, names no handler.
+    return name === header.type && nodes.narratorOf(node).piece !== undefined ? undefined : name;
+  }
   return header.kind === 'timer' && !nodes.blackBoxes.includes(node) ? 'a timer' : undefined;
 }
 
@@ -50,7 +54,7 @@ function nameHandledCall({ activity }: RunModel, eventIndex: number, node: strin
 }
 
 /** Returns the innermost line of the stack that belongs to the user or to a built-in node. A browser finds none. */
-function placeOfException(exception: unknown): SourcePlace | undefined {
+export function placeOfException(exception: unknown): SourcePlace | undefined {
   if (import.meta.dirname === undefined || !(exception instanceof Error)) return undefined;
   const path = process.getBuiltinModule('node:path');
   const packages = import.meta.dirname.replace(/[^\\/]+[\\/](?:bundle|\w+[\\/]model)$/, '');

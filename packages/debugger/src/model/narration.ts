@@ -37,9 +37,8 @@ export class Narration {
   #fields: StateFields | undefined = undefined;
   #texts: StateTexts | undefined = undefined;
 
-  /** Throws what a narrator throws. */
   constructor(model: RunModel, { events, firstStates, ending }: ReplayedRun) {
-    const { nodes, violation } = model;
+    const { nodes } = model;
     const lines = events.flatMap((event) => event.lines);
     this.clients = new Set(lines.filter(({ kind }) => kind === 'invoke').map(({ node }) => node));
     const hasNarrators = nodes.names.some((name) => nodes.narratorOf(name).event !== undefined);
@@ -58,9 +57,7 @@ export class Narration {
     this.#states = new Map(firstStates);
     this.ending = ending;
     this.events = events;
-    this.sentences = events.flatMap((event) =>
-      event.index === violation?.eventIndex ? orElse([], () => this.#tell(event)) : this.#tell(event),
-    );
+    this.sentences = events.flatMap((event) => this.#tell(event));
     this.#byEvent = groupByEvent(this.sentences);
   }
 
@@ -111,7 +108,7 @@ export class Narration {
         ...this.#plain.get(node)!.event({ ...narrated, lines }),
       ].map(masked);
       sentences.push(...this.#tellExposed(event, change));
-      if (sentences.length === 0 && this.#unnarrated.has(node)) {
+      if (sentences.length === 0 && this.#isUnnarrated(node)) {
         const sent = lines.filter(({ kind, from, to }) => kind === 'send' && from === node && to !== node);
         sentences.push(...this.#tellHandling({ change, header: event.header, sent }));
       }
@@ -136,6 +133,10 @@ export class Narration {
         }),
       );
     });
+  }
+
+  #isUnnarrated(node: string): boolean {
+    return this.#unnarrated.has(node) || (this.#nodes.narratorProblems.has(node) && this.#nodes.isStateMachine(node));
   }
 
   #tellHandling(handling: Handling): PlainSentence[] {
@@ -205,18 +206,10 @@ export class Narration {
   describeNode(name: string): string {
     const whole = this.ending.states.get(name);
     const state = this.#exposed.has(name) ? this.ending.mask(whole) : whole;
-    const describe = (): string =>
-      this.#nodes.narratorOf(name).node?.(state, this.#nodes.names) ??
-      (this.#unnarrated.has(name) ? this.texts.describeState(name, state) : this.#plain.get(name)!.node());
-    return this.ending.mask(orElse('', describe));
-  }
-}
-
-/** A violation may leave a state that a narrator cannot describe. */
-export function orElse<T>(fallback: T, describe: () => T): T {
-  try {
-    return describe();
-  } catch {
-    return fallback;
+    const narrated = this.#nodes.narratorOf(name).node?.(state, this.#nodes.names);
+    const listsFields = this.#isUnnarrated(name) || ownState(state) !== state;
+    return this.ending.mask(
+      narrated ?? (listsFields ? this.texts.describeState(name, state) : this.#plain.get(name)!.node()),
+    );
   }
 }

@@ -36,8 +36,8 @@ export class PlainNarrator implements Narrator {
   readonly #requests = new Set<string>();
 
   constructor({ operation, result }: Narrator, nodeNames: readonly string[] = []) {
-    this.#describe = operation === undefined ? describeOperation : (given) => operation(given, nodeNames);
-    this.#describeResult = result ?? describeOperand;
+    this.#describe = (given) => operation?.(given, nodeNames) ?? describeOperation(given);
+    this.#describeResult = (given) => result?.(given) ?? describeOperand(given);
   }
 
   event(event: NarratedEvent): PlainSentence[] {

@@ -168,7 +168,7 @@ export class RunModel {
     return this.#activity!;
   }
 
-  /** Tells the events from `first` to `last`. Throws what a narrator throws. */
+  /** Tells the events from `first` to `last`. */
   narrate(first: number, last: number, options?: Pick<ReplayedEventsOptions, 'withAccesses'>): Narration {
     return new Narration(this, this.replay(Math.max(1, first), last, options));
   }

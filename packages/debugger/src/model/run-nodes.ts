@@ -15,6 +15,7 @@ import {
   type Typed,
 } from '@barksim/sim-core';
 import { describeText } from '../rendering/short-values.ts';
+import { guardNarrator } from './guarded-narrator.ts';
 
 /** A binary datagram may have pieces of text, between lengths and tags. */
 const READABLE = /^[\s -~]+$|[ -~]{4,}/g;
@@ -27,6 +28,9 @@ export class RunNodes {
   readonly blackBoxes: readonly string[];
   /** Whether black boxes print this kind of line in any run. False if the scenario has no rehearsal. */
   readonly isUsualLine: (kind: string) => boolean;
+  /** The first mistake that each node's narrator has made so far. */
+  readonly narratorProblems = new Map<string, string>();
+  readonly #narrators = new Map<string | undefined, Narrator>();
   readonly #specs: ReadonlyMap<string | undefined, NodeSpec>;
   readonly #scenario: Scenario;
 
@@ -37,10 +41,13 @@ export class RunNodes {
     this.blackBoxes = specs.flatMap(({ name, program }) => (nodeKindOf(program).isBlackBox === true ? name : []));
     this.isUsualLine = (kind) => scenario.extension?.isUsualLine?.(plan, kind) ?? false;
     this.#specs = new Map(specs.map((spec) => [spec.name, spec]));
+    for (const { name, narrator = {} } of specs)
+      this.#narrators.set(name, guardNarrator(narrator, name, this.narratorProblems));
   }
 
+  /** Its functions return undefined if they fail. */
   narratorOf(node: string | undefined): Narrator {
-    return this.#specs.get(node)?.narrator ?? {};
+    return this.#narrators.get(node) ?? {};
   }
 
   /** Whether the node is a black box whose printed lines a kit reads. */

@@ -1,6 +1,5 @@
 /** The operations that the clients of a run have recorded. Plain JSON. */
 import type { OperationId, OperationRecord, TimelineEvent } from '@barksim/sim-core';
-import { orElse } from './narration.ts';
 import type { RunModel } from './run-model.ts';
 import { describeOperand, describeOperation } from './short-texts.ts';
 import { factOf } from './trace-facts.ts';
@@ -36,7 +35,7 @@ export function followOperations({ nodes, violation }: RunModel) {
   const writes = new Set<OperationId>();
 
   function begin(start: number, client: string, { id, operation }: OperationStep): void {
-    const narrated = orElse(undefined, () => nodes.narratorOf(client).operation?.(operation, nodes.names));
+    const narrated = nodes.narratorOf(client).operation?.(operation, nodes.names);
     const call = narrated ?? describeOperation(operation);
     operations.set(id, { client, call, start, outcome: 'open', isConflicting: named.has(id) });
     if (operation?.value !== undefined) writes.add(id);
@@ -45,13 +44,13 @@ export function followOperations({ nodes, violation }: RunModel) {
   function complete(end: number, outcome: Outcome, { id, result = null }: OperationStep): void {
     const started = operations.get(id);
     if (started === undefined) return;
-    const describe = outcome === 'ok' ? (nodes.narratorOf(started.client).result ?? describeOperand) : String;
+    const describe = outcome === 'ok' ? nodes.narratorOf(started.client).result : String;
     const hasResult = result !== null || !writes.has(id);
     operations.set(id, {
       ...started,
       end,
       outcome,
-      ...(hasResult && { result: orElse('', () => describe(result)) }),
+      ...(hasResult && { result: describe?.(result) ?? describeOperand(result) }),
       isConflicting: named.has(id) || end === violation?.eventIndex || end === violation?.evidence,
     });
   }

@@ -13,7 +13,7 @@ import {
 import { CauseFinder, faultStatuses, type World } from '@barksim/sim-core/internal';
 import { START, toRunEvent, toRunMessage, withLosses } from './describe-event.ts';
 import { MessageFates } from './message-fates.ts';
-import { orElse, type Narration } from './narration.ts';
+import type { Narration } from './narration.ts';
 import { findSplit, type NetworkSplit } from './partitions.ts';
 import { clockMicrosOf } from './replayed-events.ts';
 import type { RunActivity } from './run-activity.ts';
@@ -209,13 +209,13 @@ function followChanges(model: RunModel) {
     const { replica: read, holdings: list } = nodes.narratorOf(name);
     if (list !== undefined) {
       const holder = { node: name, clockMicros: clockMicrosOf(world, id), nodeNames: nodes.names };
-      const held = orElse(undefined, () => list(state, holder)) ?? null;
+      const held = orNull(() => list(state, holder));
       if (!isSame(held, holdings[id]!.at(-1)?.holdings))
         holdings[id]!.push({ since: world.eventCount, holdings: held });
     }
     if (read === undefined) return;
     // The disk of a node that is down may still change. A violation may leave a state that cannot be read.
-    const replica = orElse(undefined, () => read(state, world.view.durableDiskOf(id), nodes.names)) ?? null;
+    const replica = orNull(() => read(state, world.view.durableDiskOf(id), nodes.names));
     if (isSame(replica, replicas[id]!.at(-1)?.replica) || (replica === null && !isUp)) return;
     replicas[id]!.push({ since: world.eventCount, replica });
   };
@@ -260,12 +260,20 @@ function findFaultSpans(world: World, { calls }: RunActivity): FaultSpan[] {
   });
 }
 
+function orNull<Value>(read: () => Value | undefined): Value | null {
+  try {
+    return read() ?? null;
+  } catch {
+    return null;
+  }
+}
+
 function tellEnd(model: RunModel, count: number): Narration | undefined {
   const { totalEvents } = model.timeline;
   try {
     return model.narrate(totalEvents - count, totalEvents);
   } catch {
-    // A narrator may fail on a state that its author did not expect. An overview can do without its sentences.
+    // A run that records its states may diverge. An overview can do without its sentences.
     return undefined;
   }
 }

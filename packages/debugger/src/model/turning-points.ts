@@ -9,7 +9,7 @@ export function isTurningPoint({ importance }: NodeSentence): boolean {
   return importance === 3;
 }
 
-/** Executes the whole run. Throws what a narrator throws. */
+/** Executes the whole run. Throws if a narrator fails. */
 export function tellTurningPoints(model: RunModel): NodeSentence[] {
   const { totalEvents } = model.timeline;
   const told: NodeSentence[] = [];
@@ -17,5 +17,7 @@ export function tellTurningPoints(model: RunModel): NodeSentence[] {
     const { sentences } = model.narrate(first, Math.min(totalEvents, first + WINDOW_SIZE - 1));
     told.push(...sentences.filter(isTurningPoint));
   }
+  const [problem] = model.nodes.narratorProblems.values();
+  if (problem !== undefined) throw new Error(problem);
   return told;
 }

@@ -5,6 +5,7 @@ import type { Narration } from '../model/narration.ts';
 import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
 import type { RunModel } from '../model/run-model.ts';
 import { describeHealing, describeInterventions } from './sentences/describe-faults.ts';
+import { withException } from './remarks/exception.ts';
 import { describeSilence } from './remarks/describe-silence.ts';
 import { composeStory, type FailedRun } from './compose-story.ts';
 import { excerpt } from './facts/excerpts.ts';
@@ -51,7 +52,7 @@ export function storyOf(model: RunModel, options?: StoryOptions): LinkedStory {
 }
 
 /**
- * If a narrator throws, the story says so, because the failure matters more.
+ * If the story can't be told, it says so, because the failure matters more.
  *
  * A story records each state on its own, so its run diverges where a node changes a shared object. A strict run has
  * already named that object. It gets no story, and its report shows the last events.
@@ -84,7 +85,7 @@ export interface ToldStory {
   chosenEvents(): TracedEvent[];
 }
 
-/** The run must have a violation. Throws what a narrator throws. */
+/** The run must have a violation. */
 export function tellStory(model: RunModel, options: StoryOptions = {}): ToldStory {
   const { timeline, nodes } = model;
   const violation = model.violation!;
@@ -93,35 +94,33 @@ export function tellStory(model: RunModel, options: StoryOptions = {}): ToldStor
   const narration = model.narrate(eventIndex - maxEvents, eventIndex, { withAccesses: timeline.hasCheckpoints });
   const { events, ending } = narration;
   const steps = new Steps(model, narration);
-  const { lines, values, overlap, focus, rival } = composeStory(gatherFacts(steps, foundIn !== undefined));
+  const composed = composeStory(gatherFacts(steps, foundIn !== undefined));
+  const { lines, values, overlap, focus, rival } = withException(composed, violation);
   const named = new Set([...violation.nodes, ...lines.map(({ node }) => node)]);
   const isUp = (name: string): boolean => ending.isUp[nodes.names.indexOf(name)]!;
   // A service's crash has a line in the story, and a client that has finished needs none.
   const involved = nodes.names.filter((name) => (steps.isFullyTold(name) ? named.has(name) : isUp(name)));
   const members = involved.filter((name) => steps.isFullyTold(name) && isUp(name));
   const silence = steps.isStandstill ? describeSilence(events, members, atMicros) : [];
+  const states = involved.map((name) => {
+    const text = isUp(name) ? narration.describeNode(name) : 'down';
+    return { name, text: steps.isFullyTold(name) ? text : excerpt(text, STATE_WIDTH, values) };
+  });
+  const problems = ending.mask([...nodes.narratorProblems.values()].slice(0, 1));
   const all = [
     ...describeInterventions(timeline.plan.interventions ?? [], events),
     ...(ending.faults.length === 0 ? [] : describeHealing(events)),
     ...lines,
-    ...silence.map((text) => ({ eventIndex, atMicros, text })),
+    ...[...silence, ...problems].map((text) => ({ eventIndex, atMicros, text })),
   ].sort((a, b) => a.eventIndex - b.eventIndex);
-  const describeNode = (name: string): string => {
-    const text = isUp(name) ? narration.describeNode(name) : 'down';
-    return steps.isFullyTold(name) ? text : excerpt(text, STATE_WIDTH, values);
-  };
   const story: LinkedStory = {
     lines: all.map(toStoryLine),
-    nodes: involved.map((name) => ({ name, text: describeNode(name) })).filter(({ text }) => text !== ''),
+    nodes: states.filter(({ text }) => text !== ''),
     ...(overlap && { overlap }),
     ...(focus && { focus: { ...focusOn(model, narration, focus.eventIndex, focus.node), ...focus } }),
     ...(rival && { rival }),
   };
-  return {
-    story,
-    narration,
-    chosenEvents: () => narration.describeEvents(all).filter(({ isMinor }) => !isMinor),
-  };
+  return { story, narration, chosenEvents: () => narration.describeEvents(all).filter(({ isMinor }) => !isMinor) };
 }
 
 /** The story reaches back beyond the last fault, and beyond the other event of a conflict, such as a lost write. */

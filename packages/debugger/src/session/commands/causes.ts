@@ -49,7 +49,7 @@ const why: Command = {
 function describeAt({ cursor, style }: CommandContext, event: number): string {
   const header = cursor.headerAt(event);
   if (header !== undefined) return describeEvent(header, style);
-  return `${style.palette.strong('#0')}  start: all nodes have booted`;
+  return `${style.palette.strong('#0')}  start: the nodes boot`;
 }
 
 const blame: Command = {

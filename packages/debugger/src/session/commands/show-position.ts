@@ -22,7 +22,7 @@ export function showPosition(context: CommandContext): string[] {
   const { header, lines, change } = cursor.event;
   const { palette } = style;
   const shown = [
-    cursor.position === 0 ? `${palette.strong('#0')}  start: all nodes have booted` : describeEvent(header, style),
+    cursor.position === 0 ? `${palette.strong('#0')}  start: the nodes boot` : describeEvent(header, style),
   ];
   // The violation is described in full at the end.
   const activity = describeActivity(cursor, style);

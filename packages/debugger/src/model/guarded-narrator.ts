@@ -1,0 +1,52 @@
+/** Keeps a mistake in a narrator from destroying a story or a page. */
+import type { Narrator, Sentence } from '@barksim/sim-core';
+import { describeValue } from '../rendering/short-values.ts';
+import { placeOfException } from './event-focus.ts';
+
+type Result = readonly [expected: string, isValid: (result: any) => boolean];
+
+const TEXT: Result = ['a string', (result) => typeof result === 'string'];
+/** Leaves out `replica` and `holdings`, which may fail for a node that is down. */
+const RESULTS = {
+  event: ['an array of { text, importance }', (result) => Array.isArray(result) && result.every(isSentence)],
+  message: TEXT,
+  operation: TEXT,
+  result: TEXT,
+  node: TEXT,
+  role: TEXT,
+  isRoutine: ['a boolean', (result) => typeof result === 'boolean'],
+  piece: ['{ text, isSuspicious }', (result) => typeof result.text === 'string'],
+} satisfies Partial<Record<keyof Narrator, Result>>;
+
+/** A function that throws or has an invalid result returns undefined instead. `problems` gets the node's first one. */
+export function guardNarrator(narrator: Narrator, node: string, problems: Map<string, string>): Narrator {
+  function call(name: keyof typeof RESULTS, ...given: any[]): unknown {
+    const [expected, isValid] = RESULTS[name];
+    const report = (describe: () => string): void => {
+      // A node whose `start` throws has no state, which isn't the narrator's mistake.
+      if (problems.has(node) || given[0] === undefined) return;
+      const where = name === 'event' ? `${node} at #${given[0].header.i}` : node;
+      const advice = `It must return ${expected}. The story uses plain lines instead`;
+      problems.set(node, `The narrator's ${name}() for ${where} ${describe()}. ${advice}`);
+    };
+    try {
+      const result: unknown = Reflect.apply(narrator[name]!, narrator, given) ?? undefined;
+      if (result === undefined || isValid(result)) return result;
+      report(() => `returns ${describeValue(result)}`);
+    } catch (error) {
+      report(() => describeThrow(error));
+    }
+    return undefined;
+  }
+  const names = (Object.keys(RESULTS) as (keyof typeof RESULTS)[]).filter((name) => narrator[name] !== undefined);
+  return Object.setPrototypeOf(Object.fromEntries(names.map((name) => [name, call.bind(undefined, name)])), narrator);
+}
+
+function isSentence(sentence: Partial<Sentence> | undefined): boolean {
+  return typeof sentence?.text === 'string' && typeof sentence.importance === 'number';
+}
+
+function describeThrow(error: unknown): string {
+  const place = placeOfException(error);
+  return `throws ${String(error)}${place === undefined ? '' : ` (${place.file}:${place.line})`}`;
+}
