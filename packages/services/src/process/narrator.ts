@@ -1,5 +1,4 @@
-/** Names the messages and the exposed values of processes. Their calls and their output are told from the trace. */
-import { inspect } from 'node:util';
+/** Names the messages of processes. Their calls and their output are told from the trace. */
 import type { Datagram, ProcessState, Segment } from '@barksim/processes';
 import { STREAM_PIECES, type Narrator, type SentenceWithGist } from '@barksim/sim-core';
 import { namePacket } from '@barksim/wire';
@@ -21,10 +20,6 @@ export const processNarrator: Narrator<ProcessState, Segment | Datagram> = {
       return { text: 'in pieces, one of which ends inside a UTF-8 character', isSuspicious: true };
     return STREAM_PIECES.get(sent)?.after ? { text: 'in several pieces', isSuspicious: false } : undefined;
   },
-  node: ({ exposed }) =>
-    Object.entries(exposed)
-      .map(([name, value]) => `${name} is ${inspect(value, { depth: 5, breakLength: Infinity, compact: true })}`)
-      .join(', '),
 };
 
 /** Names the request or response that starts in the segment. */

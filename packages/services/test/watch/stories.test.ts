@@ -1,7 +1,10 @@
 /** The stories of small programs: their exits, rejections, files and replies, and what they cost. */
-import { SECOND } from '@barksim/sim-core';
+import { always, defineScenario, program, type Node } from '@barksim/authoring';
+import { withStory } from '@barksim/debugger';
+import { callFromEventLoop, failureOf, runSeed, SECOND, type Story } from '@barksim/sim-core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SLOW } from '../../../../test-kit.ts';
+import { processOf } from '../support/run-programs.ts';
 import { failsAfter, STAY, storyOf, USE_CLIENT } from '../support/tell-story.ts';
 
 describe('an exit', () => {
@@ -151,5 +154,45 @@ describe('a reply', () => {
   ])('with the body %s has a remark about the lost identifier: %s', async (body, hasRemark) => {
     const story = await storyAfter(['/add/job7', '/jobs'], body);
     expect(story.includes('the reply does not contain job7')).toBe(hasRemark);
+  });
+});
+
+describe('a node whose password changes', () => {
+  const machine = program({
+    start(node: Node) {
+      node.after('10ms', 'renew');
+      return { password: 'Old918273645', keys: new Map([[{ password: 'Key918273645' }, 1]]), isRenewed: false };
+    },
+    timers: { renew: (state) => void Object.assign(state, { password: 'Newer918273645', isRenewed: true }) },
+  });
+  const exposing = processOf(
+    'exposing',
+    `import dgram from 'node:dgram';
+     import { expose } from 'barksim/inside';
+     let isRenewed = false;
+     expose('password', () => (isRenewed ? 'Newer' : 'Old') + 918273645);
+     expose('isRenewed', () => isRenewed);
+     const socket = dgram.createSocket('udp4', () => (isRenewed = true)).bind(7);
+     setTimeout(() => socket.send(Buffer.alloc(4), 7, 'app'), 10);`,
+  );
+
+  function tell(app: typeof machine | typeof exposing): Promise<Story> {
+    const checks = [always('is old', ({ app: { state } }: any) => (state.exposed ?? state).isRenewed !== true)];
+    const scenario = defineScenario({ name: 'secret', nodes: { app }, faults: [], checks });
+    return callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '1'))!).story!);
+  }
+
+  it.each([
+    ['state machine', machine],
+    ['process', exposing],
+  ])('has it masked in its lines and in its last state, as a %s', async (_kind, app) => {
+    const story = await tell(app);
+    expect(story.lines.map(({ text }) => text).join()).toMatch(/password "\*+" → "\*+"/);
+    expect(story.nodes[0]!.text).toMatch(/password is "\*+"/);
+    expect(JSON.stringify(story)).not.toContain('918273645');
+  });
+
+  it('has no name for the handler of a binary datagram', async () => {
+    expect((await tell(exposing)).focus).toEqual({ eventIndex: expect.any(Number), node: 'app' });
   });
 });
