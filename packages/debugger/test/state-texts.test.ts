@@ -9,6 +9,7 @@ const NAMES = ['boss', 'n1', 'n2', 'n3', 'n4', 'n5'];
 const NODES = {
   nameMessage: (line: unknown, otherwise: (line: unknown) => string) => otherwise(line),
   inspectorOf: () => ({}),
+  isStateMachine: () => true,
 } as unknown as RunNodes;
 
 /** A step without a sender is a timer. */
