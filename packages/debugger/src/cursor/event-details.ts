@@ -3,7 +3,7 @@ import { toPlainJson } from '@barksim/sim-core';
 import { shownState, type World } from '@barksim/sim-core/internal';
 import type { FieldTable } from '../model/run-fields.ts';
 import type { EventReasons, RunModel } from '../model/run-model.ts';
-import { isWorthTelling } from '../model/short-texts.ts';
+import { isWorthTelling } from '../rendering/short-texts.ts';
 import { describeChange, type ChangeLine } from '../rendering/changes.ts';
 import { PLAIN } from '../rendering/palette.ts';
 import { listPaths } from '../rendering/paths.ts';

@@ -5,7 +5,7 @@
 import type { StatePath } from '@barksim/sim-core/internal';
 import { isList, isObject, partsOf } from '../rendering/short-values.ts';
 import type { ReplayedEvent } from './replayed-events.ts';
-import { isSameValue, type ValueDifference } from './short-texts.ts';
+import { isSameValue, type ValueDifference } from '../rendering/short-texts.ts';
 
 /** About the values of a field, its items, or its keys. */
 interface Evidence {

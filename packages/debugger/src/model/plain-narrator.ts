@@ -12,7 +12,7 @@ import {
 import type { SessionFact } from '@barksim/wire';
 import { callFaultInWords } from './describe-event.ts';
 import { gistOfCallFault, gistOfText } from './gist.ts';
-import { describeOperand, describeOperation } from './short-texts.ts';
+import { describeOperand, describeOperation } from '../rendering/short-texts.ts';
 import { factOf, firstLineOf, sessionFactOf } from './trace-facts.ts';
 
 export interface PlainSentence extends SentenceWithGist {

@@ -7,7 +7,7 @@ import type { NodeIds } from './node-ids.ts';
 import type { ReplayedEvent, ReplayedRun } from './replayed-events.ts';
 import type { RunModel } from './run-model.ts';
 import type { RunOperation } from './run-operations.ts';
-import { isSameValue } from './short-texts.ts';
+import { isSameValue } from '../rendering/short-texts.ts';
 import { groupOf, ownState, type StateField } from './state-fields.ts';
 
 /** Nodes with the same fields, during a part of a run. */

@@ -1,7 +1,7 @@
 /** The operations that the clients of a run have recorded. Plain JSON. */
 import type { OperationId, OperationRecord, TimelineEvent } from '@barksim/sim-core';
 import type { RunModel } from './run-model.ts';
-import { describeOperand, describeOperation } from './short-texts.ts';
+import { describeOperand, describeOperation } from '../rendering/short-texts.ts';
 import { factOf } from './trace-facts.ts';
 
 type Outcome = OperationRecord['outcome'];

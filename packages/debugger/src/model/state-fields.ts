@@ -5,7 +5,7 @@
 import type { StatePath } from '@barksim/sim-core/internal';
 import { NodeIds } from './node-ids.ts';
 import type { NodeChange, ReplayedEvent, ReplayedRun } from './replayed-events.ts';
-import { changesBetween, isWorthTelling, type ValueDifference } from './short-texts.ts';
+import { changesBetween, isWorthTelling, type ValueDifference } from '../rendering/short-texts.ts';
 
 export interface StateField {
   /** Starts at `ownState`. Each part of a record with fixed keys is a field, such as `metadata.epoch`. */

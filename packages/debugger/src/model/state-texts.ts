@@ -5,7 +5,7 @@ import { formatPath, formatShortPath } from '../rendering/paths.ts';
 import { describeValue, isList, isObject, isSmall, partsOf, shortenUuids } from '../rendering/short-values.ts';
 import type { Ending, NodeChange } from './replayed-events.ts';
 import { listMessages, type RunNodes } from './run-nodes.ts';
-import { isSameValue, isWorthTelling, type ValueDifference } from './short-texts.ts';
+import { isSameValue, isWorthTelling, type ValueDifference } from '../rendering/short-texts.ts';
 import { differencesOf, ownState, startsWith, type StateFields } from './state-fields.ts';
 import { overlaps, valueAt } from './value-history.ts';
 

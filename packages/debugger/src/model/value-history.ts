@@ -1,7 +1,7 @@
 /** Finds the event that last changed a value in the state of a node, or a log, cell or file on its disk. */
 import { lookUp, type StatePath, type StateWrite } from '@barksim/sim-core/internal';
 import type { NodeChange, ReplayedEvent } from './replayed-events.ts';
-import { isSameValue, isWorthTelling } from './short-texts.ts';
+import { isSameValue, isWorthTelling } from '../rendering/short-texts.ts';
 
 /** The events that change a value, in order. Those of its parts are found when they are needed. */
 interface Changes {

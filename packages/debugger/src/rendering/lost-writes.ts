@@ -1,6 +1,6 @@
 /** Describes the writes of a state machine or a real server that a power loss has undone. */
 import type { LostWrite } from '@barksim/sim-core';
-import { changesBetween } from '../model/short-texts.ts';
+import { changesBetween } from './short-texts.ts';
 import { describeEntryChange } from './file-text.ts';
 import { formatPath } from './paths.ts';
 import { describeValue } from './short-values.ts';

@@ -3,7 +3,7 @@
  * last writer, so no walk back from the violation would find these facts.
  */
 import type { StatePath } from '@barksim/sim-core/internal';
-import { isSameValue } from '../../model/short-texts.ts';
+import { isSameValue } from '../../rendering/short-texts.ts';
 import { valueAt } from '../../model/value-history.ts';
 import { partsOf } from '../../rendering/short-values.ts';
 import { findErasure, isWrite, touchSameData } from '../facts/accesses.ts';

@@ -1,6 +1,6 @@
 /** Values, operations and changes of a state as short text. Operations look like those in explanations of checkers. */
 import type { StatePath } from '@barksim/sim-core/internal';
-import { describeValue, isObject, toKey } from '../rendering/short-values.ts';
+import { describeValue, isObject, toKey } from './short-values.ts';
 
 /** An array with more changed items, as after a `shift()`, has changed as a whole. */
 const MAX_CHANGED_ITEMS = 100;
