@@ -22,6 +22,15 @@ describe('a credential', () => {
     expect(mask(message).body).toBe(message.body);
   });
 
+  it.each<(text: string) => unknown>([
+    (text) => ({ apiKey: [text, text] }),
+    (text) => ({ apiKey: new Set([text]) }),
+    (text) => new Map([['password', text]]),
+    (text) => ({ entries: [['password', text]], columns: ['password', 'email'] }),
+  ])('is masked by the name of its list or its entry: %s', (holding) => {
+    expect(secretsOf().mask(holding('k7Qz'))).toEqual(holding('****'));
+  });
+
   it('is masked in an error', () => {
     const error = Object.assign(new Error(SECRET, { cause: new Error(SECRET) }), { actual: [SECRET] });
     secretsOf({ API_TOKEN: SECRET }).maskError(error);

@@ -5,7 +5,10 @@ import type { DebugNode } from './debug-cursor.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
 import { inOneLine, textInOneLine } from '../rendering/values.ts';
 
-type DiskStyle = Pick<LineStyle, 'palette' | 'width'>;
+interface DiskStyle extends Pick<LineStyle, 'palette' | 'width'> {
+  readonly mask?: <Value>(value: Value) => Value;
+}
+
 type LogSave = DiskSave['logs'][number][1];
 
 export const RECORDS_SHOWN = 5;
@@ -48,27 +51,32 @@ function describeLog(name: string, log: LogSave, maxRecords: number, style: Disk
         : isDurable
           ? ''
           : style.palette.bad('  (not durable)');
-    lines.push(`    ${index}  ${inOneLine(records[at], style.width - 24)}${mark}`);
+    lines.push(`    ${index}  ${describeStored(name, records[at], style)}${mark}`);
   }
   return lines;
 }
 
 function describeCells(saved: DiskSave, style: DiskStyle): string[] {
   return saved.cells.flatMap(([name, cell]) => {
-    const value = cell.value === undefined ? 'absent' : inOneLine(cell.value, style.width - 24);
+    const value = cell.value === undefined ? 'absent' : describeStored(name, cell.value, style);
     const lines = [`  cell ${style.palette.type(name)}  ${value}`];
     if (cell.value !== cell.durable) {
-      const durable = cell.durable === undefined ? 'none' : inOneLine(cell.durable, style.width - 24);
+      const durable = cell.durable === undefined ? 'none' : describeStored(name, cell.durable, style);
       lines.push(style.palette.bad(`    not durable; durable value: ${durable}`));
     }
     const damage = cell.damage?.at(-1);
     if (damage !== undefined) {
       const seen =
-        damage.code === null ? `reads as ${inOneLine(damage.value, style.width - 24)}` : `${damage.code} on read`;
+        damage.code === null ? `reads as ${describeStored(name, damage.value, style)}` : `${damage.code} on read`;
       lines.push(style.palette.bad(`    damaged (${damage.label}): ${seen}`));
     }
     return lines;
   });
+}
+
+/** The name of a cell or a log may show that its value is a credential. */
+function describeStored(name: string, value: unknown, { mask, width }: DiskStyle): string {
+  return inOneLine(mask?.({ [name]: value })[name] ?? value, width - 24);
 }
 
 function describeFiles(saved: DiskSave, style: DiskStyle): string[] {

@@ -76,7 +76,7 @@ export function describeNodes({ nodes }: RunModel, world: World, nodeName: strin
     nodes: world.nodes.map(({ name, isUp, state }) =>
       isUp ? (nodes.narratorOf(name).node?.(state, nodes.names) ?? '') : 'down',
     ),
-    disk: node === undefined ? [] : describeDisk(node, { palette: PLAIN, width: DISK_WIDTH }),
+    disk: node === undefined ? [] : describeDisk(node, { palette: PLAIN, width: DISK_WIDTH, mask: world.secrets.mask }),
     ...(node?.isUp === true && { state: toPlainJson(shownState(node)) }),
   };
 }

@@ -5,7 +5,7 @@ import { execute, WorldSource, type World } from '@barksim/sim-core/internal';
 import type { TracingData } from './line-protocol.ts';
 import type { HandlerTrace, TracedFunction, TracedRead } from './line-types.ts';
 import type { ReadSite, StopTracker, TrackedCall } from './stop-tracker.ts';
-import { briefOf } from './values.ts';
+import { briefOf, type MaskString } from './values.ts';
 
 const MAX_VALUES = 6;
 const VALUE_LENGTH = 100;
@@ -69,10 +69,12 @@ class EventRecorder {
     const { lines, reads } = this.#visitOf(call);
     // After an `await`, a line goes on without a stop.
     lines.add(site.line);
-    const text = briefOf(site.isCondition ? Boolean(value) : value, VALUE_LENGTH);
+    // A name may show that a string is a credential, which other lines read under other names.
+    const mask: MaskString = (string, name = lastNameIn(site.label)) =>
+      this.#secrets.texts?.maskField(name, string) ?? string;
+    const text = briefOf(site.isCondition ? Boolean(value) : value, VALUE_LENGTH, mask);
     if (text === undefined || text === site.label) return;
     const { count = 0, values = [] } = reads.get(site.id) ?? {};
-    // The name may show that the value is a credential, which other lines read under other names.
     if (text.includes('"')) this.#secrets.texts?.search(`${site.label} = ${text}`);
     reads.set(site.id, { ...site, count: count + 1, values: [...values.slice(0, MAX_VALUES - 1), text] });
   }
@@ -107,6 +109,16 @@ class EventRecorder {
     if (!this.#visits.has(key)) this.#visits.set(key, { call, lines: new Set(), reads: new Map() });
     return this.#visits.get(key)!;
   }
+}
+
+/** Returns `apiKey` for `state.apiKey[at]` and for `settings.get('apiKey')`. */
+function lastNameIn(code: string): string {
+  return (
+    code
+      .replaceAll(/\[\w+\]/g, '')
+      .match(/[\w-]+/g)
+      ?.at(-1) ?? ''
+  );
 }
 
 function sizeOf({ firstLine, lastLine }: TrackedCall): number {

@@ -22,35 +22,49 @@ export function detailsOf(value: unknown): string {
   return isBuffer(value) ? textOf(value) : show(value, { depth: 3, breakLength: 96 });
 }
 
+/** Gets a string, and the name of the field or the Map entry that has it, if there is one. */
+export type MaskString = (text: string, name?: string) => string;
+
 /**
  * Writes plain data in about `room` characters. Larger parts are replaced by their size, and never cut, because a mask
  * would not recognize half a credential. Returns undefined for functions, instances of classes and large objects.
  */
-export function briefOf(value: unknown, room: number): string | undefined {
-  if (typeof value === 'string') return value.length <= room ? JSON.stringify(value) : `(${value.length} characters)`;
+export function briefOf(value: unknown, room: number, mask: MaskString): string | undefined {
+  if (typeof value === 'string')
+    return value.length <= room ? JSON.stringify(mask(value)) : `(${value.length} characters)`;
   if (typeof value === 'function' || types.isProxy(value)) return undefined;
   if (!hasParts(value)) return String(value);
   if (types.isTypedArray(value)) return `(${value.byteLength} bytes)`;
-  const items = types.isMap(value) || types.isSet(value) ? [...value] : value;
-  if (Array.isArray(items)) {
-    const text = items.length < room ? briefOfFields(items, room) : undefined;
-    return text === undefined ? `(length ${items.length})` : `[${text}]`;
+  if (Array.isArray(value) || types.isMap(value) || types.isSet(value)) {
+    const length = Array.isArray(value) ? value.length : value.size;
+    const text = length < room ? briefOfFields(Array.isArray(value) ? value : [...value], room, mask) : undefined;
+    return text === undefined ? `(length ${length})` : `[${text}]`;
   }
   const isPlain = typeOf(value) === 'Object' && !(Symbol.toStringTag in value);
-  const text = isPlain ? briefOfFields(value, room) : undefined;
+  const text = isPlain ? briefOfFields(value, room, mask) : undefined;
   return text === undefined ? undefined : `{${text}}`;
 }
 
-function briefOfFields(owner: object, room: number): string | undefined {
+function briefOfFields(owner: object, room: number, mask: MaskString): string | undefined {
   let text = '';
   for (const key of Object.keys(owner)) {
     text += `${text === '' ? '' : ', '}${Array.isArray(owner) ? '' : `${key}: `}`;
     const field = Object.getOwnPropertyDescriptor(owner, key)!;
-    const part = 'value' in field && text.length < room ? briefOf(field.value, room - text.length - 2) : undefined;
+    const part =
+      'value' in field && text.length < room
+        ? briefOf(field.value, room - text.length - 2, maskOfPart(owner, key, mask))
+        : undefined;
     if (part === undefined) return undefined;
     text += part;
   }
   return text;
+}
+
+/** An item has the name of its list. A pair may also be a Map entry, whose first item names the second one. */
+function maskOfPart(owner: object, key: string, mask: MaskString): MaskString {
+  if (!Array.isArray(owner)) return (text, name = key) => mask(text, name);
+  const isEntry = owner.length === 2 && key === '1' && typeof owner[0] === 'string';
+  return isEntry ? (text, name) => mask(mask(text, name), name ?? owner[0]) : mask;
 }
 
 function isBuffer(value: unknown): value is Buffer {

@@ -206,7 +206,7 @@ export class StateTexts {
 
   #describe(path: StatePath, value: unknown, said = '', width?: number): string {
     // A secret may be known only by the name of its field.
-    const [masked] = Object.values(this.#mask({ [String(path.at(-1))]: value }));
+    const [masked] = Object.values(this.#mask({ [path.findLast((step) => typeof step === 'string') ?? '']: value }));
     return describeValue(masked, { path, ids: this.#fields.ids, said, width, adapt: shortenUuids });
   }
 

@@ -4,6 +4,7 @@ import { failureOf, QUIET_LINK, runSeed } from '@barksim/sim-core';
 import { afterAll, describe, expect, it } from 'vitest';
 import { targetOfFailure, traceHandlers, type DebugTarget } from '../../src/index.ts';
 import type { Direction, StepKind } from '../../src/lines/line-types.ts';
+import { briefOf } from '../../src/lines/values.ts';
 import { openSession } from '../../src/session/open-session.ts';
 import { runScript } from '../support/debug-script.ts';
 import { Editor } from '../support/editor.ts';
@@ -61,6 +62,12 @@ describe('the handler of the marked event', async () => {
     expect((await editor.request('stackTrace', await editor.event('stopped'))).stackFrames[0].line).toBe(23);
     await editor.request('disconnect');
   });
+});
+
+it('a traced string is masked by the name of its field or its entry', () => {
+  const value = { secret: ['a', 'b'], users: new Map([['secret', 'c']]), name: 'd' };
+  const brief = briefOf(value, 100, (text, name) => (name === 'secret' ? '*' : text));
+  expect(brief).toBe('{secret: ["*", "*"], users: [["secret", "*"]], name: "d"}');
 });
 
 describe('a step', () => {

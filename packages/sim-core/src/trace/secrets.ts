@@ -83,12 +83,13 @@ export class Secrets {
     this.maskError((error as Error).cause, depth + 1);
   }
 
-  #mask(value: unknown, depth: number): unknown {
-    if (typeof value === 'string') return this.texts!.maskText(value);
+  /** `name` is that of the field that has the value, also within lists. */
+  #mask(value: unknown, depth: number, name = ''): unknown {
+    if (typeof value === 'string') return this.texts!.maskField(name, value);
     if (typeof value !== 'object' || value === null || depth === MAX_DEPTH) return value;
     const known = this.#copies?.get(value);
     if (known !== undefined) return known;
-    const copy = this.#maskParts(value, depth + 1);
+    const copy = this.#maskParts(value, depth + 1, name);
     if (copy === value) return value;
     (this.#copies ??= new WeakMap()).set(value, copy);
     const piece = STREAM_PIECES.get(value);
@@ -96,32 +97,43 @@ export class Secrets {
     return copy;
   }
 
-  #maskParts(value: object, depth: number): object {
+  #maskParts(value: object, depth: number, name: string): object {
     const container = containerOf(value);
     if (container === undefined) return value;
+    if (container === 'array') return this.#maskItems(value as unknown[], depth, name);
     if (container === 'map' || container === 'set') {
       const items = [...(value as Iterable<unknown>)];
-      const masked = this.#maskParts(items, depth) as never[];
+      const masked = this.#maskItems(items, depth, name) as never[];
       if (masked === items) return value;
       return container === 'map' ? new Map(masked) : new Set(masked);
     }
     const fields = value as Record<string, unknown>;
     let copy: Record<string, unknown> | undefined;
-    for (const key of container === 'array' ? (value as unknown[]).keys() : Object.keys(value)) {
+    for (const key of Object.keys(value)) {
       const item = fields[key];
       if (typeof item !== 'string' && typeof item !== 'object') continue;
-      const masked = typeof key === 'string' ? this.#maskField(fields, key, depth) : this.#mask(item, depth);
+      const masked = this.#maskField(fields, key, depth);
       if (masked === item) continue;
-      copy ??= (container === 'array' ? [...(value as unknown[])] : { ...value }) as Record<string, unknown>;
+      copy ??= { ...value };
       copy[key] = masked;
     }
     return copy ?? value;
   }
 
+  /** A pair in a list counts as a field, because that is how JSON shows the entries of a Map. */
+  #maskItems(items: readonly unknown[], depth: number, name: string): readonly unknown[] {
+    const masked = items.map((item) => {
+      const isEntry = Array.isArray(item) && item.length === 2 && typeof item[0] === 'string';
+      if (!isEntry) return this.#mask(item, depth, name);
+      return unlessSame([this.#mask(item[0], depth), this.#mask(item[1], depth, item[0])], item);
+    });
+    return unlessSame(masked, items);
+  }
+
   #maskField(fields: Readonly<Record<string, unknown>>, key: string, depth: number): unknown {
     const item = fields[key];
-    if (Array.isArray(item)) return this.texts!.maskList(key, item) ?? this.#mask(item, depth);
-    if (typeof item !== 'string') return this.#mask(item, depth);
+    if (Array.isArray(item)) return this.texts!.maskList(key, item) ?? this.#mask(item, depth, key);
+    if (typeof item !== 'string') return this.#mask(item, depth, key);
     if (key === 'type') return item;
     const piece = key === 'bytes' ? STREAM_PIECES.get(fields) : undefined;
     if (piece !== undefined) {
@@ -130,4 +142,8 @@ export class Secrets {
     }
     return this.texts!.maskField(key, item);
   }
+}
+
+function unlessSame(copy: readonly unknown[], original: readonly unknown[]): readonly unknown[] {
+  return copy.every((item, at) => Object.is(item, original[at])) ? original : copy;
 }
