@@ -238,7 +238,7 @@ export const external = Object.keys({ ...manifest.dependencies, ...manifest.peer
  * to load. A chunk also gets what its modules import, unless an earlier chunk has it.
  */
 const SHARED_CHUNKS = [
-  // `barksim --help` and the module hooks of the debugger need no more of the engine.
+  // `barksim --help` needs no more of the engine.
   {
     name: 'faults',
     test: /sim-core.dist.*\b(did-you-mean|printable|fault|intervention|failure-format|built-in-sources)\.js$/,

@@ -9,6 +9,8 @@ import { briefOf, type MaskString } from './values.ts';
 
 const MAX_VALUES = 6;
 const VALUE_LENGTH = 100;
+/** The number of stops and reads that are recorded in one event. */
+const MAX_STEPS = 50_000;
 
 /** All calls of one function in an event. */
 interface Visit {
@@ -43,21 +45,30 @@ export function recordHandlers(scenario: Scenario, tracker: StopTracker, data: T
   const isSameRun = world.findings.violations.some(
     ({ eventIndex, atMicros }) => eventIndex === violation.eventIndex && atMicros === violation.atMicros,
   );
-  return isSameRun ? [...recorders].map(([eventIndex, each]) => ({ eventIndex, functions: each.finish() })) : [];
+  return isSameRun
+    ? [...recorders].map(([eventIndex, each]) => ({ eventIndex, functions: each.finish(), isCut: each.isFull }))
+    : [];
 }
 
 class EventRecorder {
   readonly #statements: StopTracker['statements'];
   readonly #secrets: World['secrets'];
   readonly #visits = new Map<string, Visit>();
+  #steps = 0;
 
   constructor({ statements }: StopTracker, secrets: World['secrets']) {
     this.#statements = statements;
     this.#secrets = secrets;
   }
 
+  get isFull(): boolean {
+    return this.#steps === MAX_STEPS;
+  }
+
   /** A statement counts with all its lines, up to the first statement of a function within it. */
   addStop(call: TrackedCall, first: number): void {
+    if (this.isFull) return;
+    this.#steps += 1;
     const { lines } = this.#visitOf(call);
     const statements = this.#statements.get(call.file);
     const last = statements?.get(first) ?? first;
@@ -66,6 +77,8 @@ class EventRecorder {
   }
 
   addRead(call: TrackedCall, site: ReadSite, value: unknown): void {
+    if (this.isFull) return;
+    this.#steps += 1;
     const { lines, reads } = this.#visitOf(call);
     // After an `await`, a line goes on without a stop.
     lines.add(site.line);

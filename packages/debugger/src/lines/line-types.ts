@@ -115,6 +115,8 @@ export interface HandlerTrace {
   readonly eventIndex: number;
   /** In the order of their first call. A function includes those that it defines. */
   readonly functions: readonly TracedFunction[];
+  /** Whether the event ran so long that only its start was recorded. */
+  readonly isCut: boolean;
 }
 
 export interface TracedFunction {

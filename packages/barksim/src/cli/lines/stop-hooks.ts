@@ -5,12 +5,14 @@
 import fs from 'node:fs';
 import type { LoadFnOutput, LoadHookContext } from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { cachedOnDisk } from '@barksim/processes/disk-cache';
 import {
   addLineStops,
   followMaps,
   readSourceMap,
   type CompiledNames,
   type Locate,
+  type StopOptions,
 } from '@barksim/processes/line-stops';
 import { BUILT_IN_SOURCE, findBuiltInSource } from '@barksim/sim-core/built-in-sources';
 
@@ -36,12 +38,11 @@ export function load(
     const { format, source } = module;
     if ((format !== 'module' && format !== 'commonjs') || !source) return module;
     const code = typeof source === 'string' ? source : new TextDecoder().decode(source as Uint8Array);
-    const locate = isBundled ? locateBuiltIn(fileURLToPath(url), code) : locateOwn(fileURLToPath(url), code);
-    if (locate === undefined) return module;
-    const renamed = isBundled ? findRenamed(code, locate) : undefined;
-    const compiledNamesOf = (file: string): CompiledNames => renamed?.get(file) ?? {};
-    const options = { sourceType: format, locate, stopsAtTopLevel: false, tracksReads, compiledNamesOf } as const;
-    return { ...module, source: addLineStops(code, options) };
+    const file = fileURLToPath(url);
+    const options = { sourceType: format, stopsAtTopLevel: false, tracksReads } as const;
+    if (!isBundled) return { ...module, source: addLineStops(code, { ...options, locate: locateOwn(file, code) }) };
+    const stopping = cachedOnDisk(`stops ${tracksReads} ${file}`, code, () => addBuiltInStops(file, code, options));
+    return { ...module, source: stopping ?? source };
   };
   return loaded instanceof Promise ? loaded.then(change) : change(loaded);
 }
@@ -52,11 +53,14 @@ function locateOwn(file: string, code: string): Locate {
   return sources === undefined ? (line, column) => ({ file, line, column }) : followMaps(sources);
 }
 
-function locateBuiltIn(file: string, code: string): Locate | undefined {
+/** Returns null for a chunk without built-in programs. */
+function addBuiltInStops(file: string, code: string, options: Omit<StopOptions, 'locate'>): string | null {
   const sources = readSourceMap(file, code, (source) => BUILT_IN_SOURCE.test(source));
-  if (sources === undefined) return undefined;
+  if (sources === undefined) return null;
   const files = new Map([...sources.files].map(([name, mapped]) => [name, findBuiltInSource(mapped)!]));
-  return followMaps({ ...sources, files });
+  const locate = followMaps({ ...sources, files });
+  const renamed = findRenamed(code, locate);
+  return addLineStops(code, { ...options, locate, compiledNamesOf: (source) => renamed.get(source) ?? {} });
 }
 
 /** The bundler turns `onTimer` into `onTimer$1` if two modules have that name. Returns those names, by source file. */

@@ -46,7 +46,10 @@ function openLikeBrowser(program: string, saved: SavedRun): Promise<OpenRun | Di
         else reject(new Error(error));
       },
     };
-    vm.runInNewContext(program, Object.assign(scope, { structuredClone, TextDecoder, TextEncoder, URL, atob, btoa }));
-    scope.onmessage?.({ data: { id: 0, name: 'open', args: [saved] } satisfies SimulatorCall });
+    // In a contextified object, each use of a global such as `Object` is slow.
+    const context = vm.createContext(vm.constants.DONT_CONTEXTIFY);
+    Object.assign(context, scope, { structuredClone, TextDecoder, TextEncoder, URL, atob, btoa });
+    vm.runInContext(program, context);
+    (context as WorkerScope).onmessage?.({ data: { id: 0, name: 'open', args: [saved] } satisfies SimulatorCall });
   });
 }

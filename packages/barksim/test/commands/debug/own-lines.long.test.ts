@@ -74,6 +74,12 @@ test('a page has the values that a process has read, without its credentials', a
   expect(content).not.toContain('k7Qzx91LmRt4w');
 });
 
+test('a page has only the start of a long event', async () => {
+  const loop = 'for (let turn = 0; turn < 30_000; turn += 1) Math.abs(turn);';
+  await barksim(['view', ...(await saveFailure(COUNTER.replace('for (', `${loop} for (`))), '--out', 'page.html']);
+  expect(JSON.parse(readContent(inProject('page.html'))).runs[0].handlers.at(-1).isCut).toBe(true);
+});
+
 test('the terminal continues to the end of a run without breakpoints', async () => {
   await saveFailure();
   const ended = await barksim(['debug', 'counter.sim.mjs', '--seed', '0', '--until', '1ms'], { input: 'continue\n' });

@@ -24,6 +24,7 @@ export function HandlerCode({ state, eventIndex }: { state: PageState; eventInde
           {isWide ? 'Close' : 'Enlarge'}
         </button>
       </h3>
+      {trace!.isCut && <p class="meta">This event ran too long to record, so later lines and values are missing.</p>}
       <div tabIndex={0}>{functions}</div>
     </section>
   );
