@@ -24,8 +24,8 @@ export interface DebugTarget {
   readonly untilMicros?: Micros;
   /** The violation in the failure file. The session prints a warning if the run has another one. */
   readonly savedViolation?: ReportedViolation;
-  /** The story in the failure file. The session opens at its focus. */
-  readonly story?: Story;
+  /** The story, if this command has already told it. The one in a failure file may be outdated. */
+  readonly story?: Story | undefined;
   /** The source files that were modified after the failure file. The session names them. */
   readonly changedSources?: readonly string[];
   /** Set if the shrinker made the run from another one. */
@@ -43,7 +43,6 @@ export function targetOfFailure(scenario: Scenario, failure: Failure): DebugTarg
     plan: failure.plan,
     untilMicros,
     savedViolation: failure.violation,
-    ...(failure.story !== undefined && { story: failure.story }),
     ...(failure.foundIn !== undefined && { foundIn: failure.foundIn }),
     ...(bug === null ? {} : { bug }),
   };

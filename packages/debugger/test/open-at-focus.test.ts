@@ -21,7 +21,7 @@ const focus: Focus = { eventIndex: 33, node: 'n2', place: { file, line } };
 const rival: Focus = { eventIndex: 21, node: 'n1', place: { file, line } };
 
 function withFocus(places: Pick<Story, 'focus' | 'rival'>): DebugTarget {
-  return targetOfFailure(scenario, { ...failure, story: { lines: [], nodes: [], ...places } });
+  return { ...targetOfFailure(scenario, failure), story: { lines: [], nodes: [], ...places } };
 }
 
 async function firstEventOf(target: DebugTarget): Promise<number> {
@@ -71,11 +71,7 @@ it('a story without a focus opens at the violation', async () => {
   expect(await firstEventOf(withFocus({}))).toBe(violation);
 });
 
-it.each<[string, DebugTarget]>([
-  ['has no story', targetOfFailure(scenario, failure)],
-  ['is older than the source', { ...withFocus({ focus }), changedSources: [file] }],
-  ['has another violation', { ...withFocus({ focus }), savedViolation: { ...failure.violation, eventIndex: 100 } }],
-  ['was saved in another folder', withFocus({ focus: { ...focus, place: { file: 'elsewhere/relay.ts', line } } })],
-])('the story is told again if the failure file %s', async (_problem, target) => {
+it('the story of a failure file is told again', async () => {
+  const target = targetOfFailure(scenario, { ...failure, story: { lines: [], nodes: [], focus } });
   expect(await firstEventOf(target)).toBe(withStory(scenario, failure).story!.focus!.eventIndex);
 });

@@ -132,7 +132,7 @@ export class RunView {
       this.#story = { count: events.length, at: (row) => events[row]!, rowOf };
       this.#storyNodes = nodesIn(events, violation.nodes, model.nodes.names);
     }
-    this.#explanation = openAtFocus(cursor, target, { toViolation: 'press v', told });
+    this.#explanation = openAtFocus(cursor, { story: told, ...target }, { toViolation: 'press v' });
     this.#rows = this.#story ?? this.#all;
     this.#reveal(cursor.position);
     // The keys work meanwhile.

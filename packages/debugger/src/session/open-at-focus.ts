@@ -1,6 +1,4 @@
 /** Every front end opens a failure at the focus of its story, which is the place that the report names. */
-import fs from 'node:fs';
-import type { ReportedViolation, Story } from '@barksim/sim-core';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import { nameFocus } from '../report/story-text.ts';
 import { storyModelOf } from '../story/origin-budget.ts';
@@ -10,19 +8,17 @@ import type { DebugTarget } from '../target.ts';
 export interface OpeningOptions {
   /** The action that goes to the violation, such as `press v`. */
   readonly toViolation: string;
-  /** The story of this run, if the front end has already told it. */
-  readonly told?: Story | undefined;
 }
 
 /**
  * Moves the cursor to the focus, or to the violation if the story has none. Returns sentences that explain the
  * position. A run without a violation stays at its start.
  */
-export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolation, told }: OpeningOptions): string[] {
+export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolation }: OpeningOptions): string[] {
   const { model, timeline } = cursor;
   const { violation } = timeline;
   if (violation === undefined) return [];
-  const { focus, rival } = findSavedStory(target, violation) ?? told ?? storyOf(storyModelOf(model, target), target);
+  const { focus, rival } = target.story ?? storyOf(storyModelOf(model, target), target);
   const namesCode = (focus?.handler ?? focus?.place) !== undefined;
   if (focus === undefined || (focus.eventIndex === violation.eventIndex && !namesCode))
     cursor.moveTo(violation.eventIndex);
@@ -33,15 +29,4 @@ export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolat
     ...(cursor.focus === undefined ? [] : [reason]),
     ...(rival === undefined ? [] : [`The other read of this race is ${nameFocus(rival)}.`]),
   ];
-}
-
-/** Returns the story of the failure file, unless its events or its lines may be others by now. */
-function findSavedStory(target: DebugTarget, violation: ReportedViolation): Story | undefined {
-  const { story, savedViolation, changedSources = [] } = target;
-  if (savedViolation?.property !== violation.property || savedViolation.eventIndex !== violation.eventIndex)
-    return undefined;
-  // The path is relative to the working directory of the command that has saved the file.
-  const file = story?.focus?.place?.file;
-  const isFound = file === undefined || (fs.existsSync(file) && fs.statSync(file).isFile());
-  return changedSources.length === 0 && isFound ? story : undefined;
 }

@@ -21,8 +21,8 @@ const target: DebugTarget = {
 describe('the handler of the marked event', async () => {
   const scenario = (await import(catalogUrl)).doubler(QUIET_LINK, 'failing');
   const story = { lines: [], nodes: [], focus: { eventIndex: 4, node: 'server', handler: 'ask' } };
-  const failure = { ...failureOf(scenario, runSeed(scenario, '1'))!, story };
-  const failed = { ...target, ...targetOfFailure(scenario, failure) };
+  const failure = failureOf(scenario, runSeed(scenario, '1'))!;
+  const failed = { ...target, ...targetOfFailure(scenario, failure), story };
 
   it('is traced with the functions that it calls, its conditions and its values', async () => {
     const { functions } = (await traceHandlers(failed)).find(({ eventIndex }) => eventIndex === 4)!;

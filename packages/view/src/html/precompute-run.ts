@@ -68,7 +68,7 @@ export function precomputeRun(
   const first = (timeline.hasCheckpoints ? ofNodes : run.events)[0]!.index;
   const tables = fields?.tablesBetween(first, timeline.totalEvents);
   const places = listPlaces(run);
-  const files = [...places.map(({ file }) => file), ...filesOfFocus(saved.story ?? story)];
+  const files = [...places.map(({ file }) => file), ...filesOfFocus(story)];
   return {
     precomputed: {
       run: withShortBodies(withCallNames(run)),

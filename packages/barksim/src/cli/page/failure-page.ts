@@ -25,7 +25,6 @@ import { replayLine, runLine } from '../../output/command-lines.ts';
 import { createPageProgress, withProgress } from '../../output/progress.ts';
 import { printError, type Terminal } from '../../output/terminal.ts';
 import type { FoundScenario } from '../../project/catalog.ts';
-import { findChangedSources } from '../../project/changed-sources.ts';
 import { lineSourceOf } from '../lines/line-source.ts';
 import { findSimulator } from './find-simulator.ts';
 import { readPagePart } from './page-parts.ts';
@@ -35,8 +34,14 @@ type PageScenario = Pick<FoundScenario, 'scenario' | 'catalogUrl'>;
 /** A run as its page shows it, with its story. */
 export type Recording = ReturnType<typeof precomputeRun>;
 
-interface RunToShow extends Pick<ShownRun, 'title' | 'name' | 'command'> {
+/** What this command has already done with a run. */
+interface EarlierWork {
+  /** Whether it has saved the story. An older story may come from other code, or from another barksim. */
+  readonly isFresh?: boolean;
   readonly recording?: Recording | undefined;
+}
+
+interface RunToShow extends Pick<ShownRun, 'title' | 'name' | 'command'>, EarlierWork {
   /** May execute the run. */
   readonly load: () => Failure | SavedRun;
 }
@@ -54,7 +59,7 @@ export function renderFailurePage(
   terminal: Terminal,
   found: PageScenario,
   files: readonly [string, ...string[]],
-  recording?: Recording,
+  { isFresh = false, recording }: EarlierWork = {},
 ): Promise<string> {
   const runs = files.map((file, position): RunToShow => {
     const saved = adaptFailure(found.scenario, readFailureFile(file));
@@ -63,20 +68,17 @@ export function renderFailurePage(
       name: nameRun(saved),
       command: replayLine(terminal, file),
       recording: position === 0 ? recording : undefined,
-      load() {
-        if (position === 0 && recording !== undefined) return saved;
-        const { story, ...failure } = withUsableTapes(found.scenario, saved);
-        return story === undefined || hasMovedLines(found, failure, file) ? failure : { ...failure, story };
-      },
+      isFresh,
+      load: () => (position === 0 && recording !== undefined ? saved : withUsableTapes(found.scenario, saved)),
     };
   });
   return renderRuns(terminal, found, runs);
 }
 
-/** Whether an edit has kept the run, as a new comment does. The lines in its story may be others now. */
-function hasMovedLines({ scenario }: PageScenario, failure: Failure, file: string): boolean {
-  if (findChangedSources(file, scenario.locate?.()).length === 0) return false;
-  return runSeed(scenario, failure.seed, replayOptions(failure)).fingerprint === failure.fingerprint;
+/** Returns undefined if the run is another one by now. Its page then shows the saved story. */
+function tellAgain({ scenario }: PageScenario, failure: Failure): Story | undefined {
+  const isSameRun = runSeed(scenario, failure.seed, replayOptions(failure)).fingerprint === failure.fingerprint;
+  return isSameRun ? withStory(scenario, failure).story : undefined;
 }
 
 /** Returns the page of a seed, with or without a violation. `options` are those of the run. */
@@ -119,7 +121,11 @@ function savedRunOf({ lastEvents: _lastEvents, ...saved }: SavedRun & Partial<Fa
 
 /** A page without the handlers' lines is better than none. */
 function traceCode(terminal: Terminal, found: PageScenario, failure: Failure): Promise<HandlerTrace[]> {
-  const target = { ...targetOfFailure(found.scenario, failure), lineSource: lineSourceOf(found.catalogUrl) };
+  const target = {
+    ...targetOfFailure(found.scenario, failure),
+    story: failure.story,
+    lineSource: lineSourceOf(found.catalogUrl),
+  };
   return traceHandlers(target).catch((error: unknown) => {
     printError(terminal, printable(`barksim: the page cannot show the lines that ran: ${String(error)}`));
     return [];
@@ -133,14 +139,15 @@ async function renderRuns(terminal: Terminal, found: PageScenario, wanted: reado
   await withProgress(
     createPageProgress(terminal, wanted.length * (1 + PRECOMPUTING_STEPS.length)),
     async (onProgress) => {
-      for (const [position, { load, recording, ...words }] of wanted.entries()) {
+      for (const [position, { load, isFresh, recording, ...words }] of wanted.entries()) {
         const onStep = (step: string): void => onProgress({ run: words.title, step });
         onStep('loading');
         const saved = await callFromEventLoop(load);
         const trace = (story: Story | undefined): Promise<HandlerTrace[]> | undefined =>
           position === 0 && story && isFailure(saved) ? traceCode(terminal, found, { ...saved, story }) : undefined;
-        // With a saved story, the thread works while this one prepares the run.
-        const tracing = trace(saved.story);
+        const fresh = isFresh ? saved.story : undefined;
+        // With a fresh story, the thread works while this one prepares the run.
+        const tracing = trace(fresh);
         if (position === 0) simulator = await findSimulator(found, saved);
         const record = (): Recording => recording ?? precomputeRun(scenario, saved, onStep);
         const {
@@ -148,9 +155,9 @@ async function renderRuns(terminal: Terminal, found: PageScenario, wanted: reado
           mask,
           ...content
         }: Partial<Recording> = simulator === undefined ? await callFromEventLoop(record) : {};
-        let story = saved.story ?? told;
+        let story = fresh ?? told;
         // A browser cannot find lines of code, so a run that it executes needs a saved story.
-        if (isFailure(saved)) story ??= await callFromEventLoop(() => withStory(scenario, saved).story);
+        if (isFailure(saved)) story ??= await callFromEventLoop(() => tellAgain(found, saved));
         const handlers = (await (tracing ?? trace(story))) ?? [];
         const traced = handlers.flatMap(({ functions }) => functions.map(({ file }) => file));
         const named = content.sources?.map(({ file }) => file) ?? filesOfFocus(story);

@@ -76,15 +76,7 @@ export const debugCommand = defineCommand({
     const isScreen = hasScreen && args.lines !== true;
     const runs = await findRuns(context, words, args, isScreen);
     const { target, catalogUrl } = runs[0];
-    const {
-      scenario,
-      seed,
-      name: _name,
-      savedViolation: _saved,
-      story: _story,
-      lineSource: _source,
-      ...options
-    } = target;
+    const { scenario, seed, name: _name, savedViolation: _saved, lineSource: _source, ...options } = target;
     const start = (): { readonly ended: Promise<number> } => {
       const ended = isScreen
         ? startScreen({ runs, input, output, hasColor }).then(() => 0)

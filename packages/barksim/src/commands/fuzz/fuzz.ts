@@ -381,7 +381,8 @@ async function writePages(
     if (file === undefined || plan.signal.aborted) continue;
     try {
       const shown = [smallFile ?? [], file].flat().slice(0, runsPerPage) as [string];
-      writeAtomically(pageFileOf(file), await renderFailurePage(terminal, plan, shown, recordings?.get(file)));
+      const page = await renderFailurePage(terminal, plan, shown, { isFresh: true, recording: recordings?.get(file) });
+      writeAtomically(pageFileOf(file), page);
     } catch (error) {
       printError(terminal, printable(`barksim: cannot write a page beside ${file}: ${describeError(error)}`));
     }

@@ -31,6 +31,7 @@ import { print, printError, printJson, type Terminal } from '../../output/termin
 import { TraceFile } from '../../output/trace-file.ts';
 import { currentCommit } from '../../project/commit.ts';
 import { replayAndSearch, type Limiter } from '../../runs/replay-and-search.ts';
+import { addStory } from '../../runs/runs.ts';
 import { replayCapture } from './replay-capture.ts';
 
 const OPTIONS = {
@@ -121,11 +122,13 @@ async function replayInInspector(
   { scenario, failure }: FailureWithScenario,
   typed: string,
 ): Promise<ExitStatus> {
-  const marked = Math.max(1, failure.story?.focus?.eventIndex ?? 1);
-  const breakAt = typed === '' ? marked : parseValue('--inspect-brk', typed, asInteger(1, failure.events));
+  (await import('@barksim/processes')).keepSourceMaps();
+  const breakAt =
+    typed === ''
+      ? Math.max(1, (await addStory(scenario, failure)).story?.focus?.eventIndex ?? 1)
+      : parseValue('--inspect-brk', typed, asInteger(1, failure.events));
   const target = targetOfFailure(scenario, failure);
   const announce = (line: string): void => printError(terminal, line);
-  (await import('@barksim/processes')).keepSourceMaps();
   await callFromEventLoop(() => replayWithBreak({ target, breakAt, isUserCode, announce })).catch((error: unknown) => {
     throw error instanceof RangeError ? new UsageError(`--inspect-brk: ${error.message}`) : error;
   });

@@ -3,7 +3,6 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
-import type { Failure, Focus } from '@barksim/sim-core';
 import { expect, test } from 'vitest';
 import { linkPackages, workingDirectory, writeProject } from '../../../../../test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
@@ -20,7 +19,7 @@ setInterval(() => {
   for (const step of [1, 2, 3]) {
     count += Math.min(
       step,
-      10,
+      count === 9 && Promise.reject(new Error('nine')) ? 0 : 10,
     );
   }
 }, 100);
@@ -41,17 +40,12 @@ export default defineScenario({
 
 const inProject = (file: string): string => path.join(workingDirectory(), file);
 
-/** Saves the failure of the counter, whose third timer violates the check. Its story gets a focus in the second one. */
+/** Saves the failure of the counter, whose second timer rejects a promise in the middle of a statement. */
 async function saveFailure(program = COUNTER): Promise<string[]> {
   writeProject({ 'counter.mjs': program, 'counter.sim.mjs': SCENARIO });
   const { stdout, stderr } = await barksim(['run', 'counter.sim.mjs', '--seed', '0', '--out', 'out']);
-  expect(stdout + stderr).toContain('the count is small');
+  expect(stdout + stderr).toContain('counter.mjs:8');
   const file = path.join('out', failureFilesIn('out')[0]!);
-  const failure = JSON.parse(fs.readFileSync(inProject(file), 'utf8')) as Failure;
-  const eventIndex = failure.violation.eventIndex - 1;
-  // A stack trace may name a line in the middle of a statement.
-  const focus: Focus = { eventIndex, node: 'counter', place: { file: 'counter.mjs', line: 7 } };
-  fs.writeFileSync(inProject(file), JSON.stringify({ ...failure, story: { lines: [], nodes: [], focus } }));
   return [file, '--scenario', 'counter.sim.mjs'];
 }
 
@@ -68,7 +62,7 @@ test('a page has the values that a process has read, without its credentials', a
   const login = `const password = ['k7Qz', 'x91Lm', 'Rt4w'].join(''); const copy = password; String(copy);`;
   await barksim(['view', ...(await saveFailure(COUNTER.replace('for (', `${login} for (`))), '--out', 'page.html']);
   const content = readContent(inProject('page.html'));
-  const { reads } = JSON.parse(content).runs[0].handlers[0].functions[0];
+  const { reads } = JSON.parse(content).runs[0].handlers.at(-1).functions[0];
   expect(reads).toContainEqual(expect.objectContaining({ line: 7, label: 'step', values: ['1', '2', '3'] }));
   expect(reads).toContainEqual(expect.objectContaining({ label: 'copy' }));
   expect(content).not.toContain('k7Qzx91LmRt4w');

@@ -125,12 +125,11 @@ describe('a page whose run differs from its file', () => {
   });
 });
 
-it('names each step of slow work on standard error, and keeps the story of the file', async () => {
+it('names each step of slow work on standard error, and tells the story of the file again', async () => {
   writeProject({ 'app.mjs': "setTimeout(() => JSON.parse('{'), 10);" });
   const file = await saveFailure(['app=app.mjs']);
   const failure = JSON.parse(readProjectFile(file));
-  failure.story.focus.eventIndex -= 1;
-  writeProject({ [file]: failure });
+  writeProject({ [file]: { ...failure, story: { ...failure.story, focus: { eventIndex: 0, node: 'app' } } } });
   // With this clock, every step is slow.
   let millis = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (millis += 60_000));
