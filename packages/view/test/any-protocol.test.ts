@@ -95,6 +95,13 @@ describe('the grid', () => {
   });
 });
 
+it('the rows of a large cluster start with the marked node', () => {
+  const model = new RunModel(new Timeline(storeOf(20), SEED, { untilMicros: 60_000 }));
+  const { index, atMicros } = buildOverview(model, () => undefined).run.events.find(({ node }) => node === 'server17')!;
+  const { fields } = buildOverview(model, () => [{ eventIndex: index, atMicros, text: 'ticks', isMarked: true }]);
+  expect(fields!.tablesBetween(1, 1)[0]!.rows[0]!.node).toBe(16);
+});
+
 it('a large cluster has 12 rows that include the node of the event', () => {
   const model = new RunModel(new Timeline(storeOf(20), SEED, { untilMicros: 60_000 }));
   const { run, fields } = buildOverview(model, () => undefined);

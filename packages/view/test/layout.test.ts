@@ -8,6 +8,17 @@ it('the width goes to the times, the lanes and the sentences', () => {
   expect(layout).toMatchObject({ lanes: [117.5, 192.5], textLeft: 236, room: 752, height: 472 });
 });
 
+it('a large cluster leaves room for the sentences, and for the preferred lanes', () => {
+  const { room, laneWidths, step } = layOutLanes(
+    { width: 1_000, height: 500, rem: 10 },
+    Array(300).fill(20),
+    false,
+    [287],
+  );
+  expect(room).toBeGreaterThan(450);
+  expect(laneWidths.lastIndexOf(step)).toBe(287);
+});
+
 it.each([
   // Page width, nodes, name width, compact; step, heads, their height.
   [1_000, 2, 20, false, 75, 'described', 28],

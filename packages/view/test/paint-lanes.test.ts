@@ -8,7 +8,14 @@ import { call, runWith, violationAt, type Events, type RunChanges } from './supp
 
 function paint(events: Events, changes: RunChanges = {}, scene: Partial<LaneScene> = {}): string[] {
   const usual = { run: runWith(events, changes), rows: rowsWithout(), selected: 0, marked: [], transactions: [] };
-  const sizes = { lanes: [50, 150, 250], step: 100, width: 300, height: 200, scrollTop: 10, anchor: 10 };
+  const sizes = {
+    lanes: [50, 150, 250],
+    laneWidths: [100, 100, 100],
+    width: 300,
+    height: 200,
+    scrollTop: 10,
+    anchor: 10,
+  };
   const style = { palette: PALETTE, font: '', hidesPackets: false, isAboutCalls: false };
   return shapesOf((g) => paintLanes(g, { ...usual, ...sizes, ...style, ...scene }));
 }

@@ -70,9 +70,14 @@ export class RunFields {
   readonly #ids: NodeIds;
   readonly #mask: Narration['ending']['mask'];
   readonly #groups: Groups;
+  readonly #storyNodes: readonly string[];
 
   /** Chooses the fields by how they change in the narration. Returns undefined if there are none. */
-  static of(model: RunModel, narration: Narration, operations: readonly RunOperation[]): RunFields | undefined {
+  static of(
+    model: RunModel,
+    narration: Narration,
+    { operations, storyNodes }: { operations: readonly RunOperation[]; storyNodes: readonly string[] },
+  ): RunFields | undefined {
     const { timeline, nodes } = model;
     const members = new Map(nodes.names.map((node) => [groupOf(node), node]));
     const clients = new Set(operations.map(({ client }) => groupOf(client)));
@@ -86,14 +91,15 @@ export class RunFields {
       const fields = chooseFields(node, narration);
       if (fields.length > 0) groups.set(group, new Map(fields.map((field) => [formatPath(field.path), field])));
     }
-    return groups.size === 0 ? undefined : new RunFields(model, narration, groups);
+    return groups.size === 0 ? undefined : new RunFields(model, narration, groups, storyNodes);
   }
 
-  private constructor(model: RunModel, { fields, ending }: Narration, groups: Groups) {
+  private constructor(model: RunModel, { fields, ending }: Narration, groups: Groups, storyNodes: readonly string[]) {
     this.#model = model;
     this.#ids = fields.ids;
     this.#mask = ending.mask;
     this.#groups = groups;
+    this.#storyNodes = storyNodes;
   }
 
   tablesBetween(first: number, last: number): FieldTable[] {
@@ -123,14 +129,15 @@ export class RunFields {
     }));
   }
 
-  /** In a large cluster, prefers the nodes of the last event and of the violation. */
+  /** In a large cluster, the story's nodes come first, and those of the last event always have a row. */
   #chooseNodes({ events }: RunPart): string[] {
-    const { nodes, violation } = this.#model;
+    const names = this.#model.nodes.names.filter((name) => this.#groups.has(groupOf(name)));
+    if (names.length <= MAX_ROWS) return names;
     const { node, from } = events.at(-1)?.header ?? {};
-    const chosen = [...new Set([node, from, ...(violation?.nodes ?? []), ...nodes.names])]
-      .filter((name) => name !== undefined && this.#groups.has(groupOf(name)))
-      .slice(0, MAX_ROWS);
-    return nodes.names.filter((name) => chosen.includes(name));
+    const ranked = [...new Set([...this.#storyNodes, ...names])].filter((name) => this.#groups.has(groupOf(name)));
+    const ofEvent = ranked.filter((name) => name === node || name === from);
+    const chosen = [...new Set([...ofEvent, ...ranked])].slice(0, MAX_ROWS);
+    return ranked.filter((name) => chosen.includes(name));
   }
 
   #rowOf(node: string, fields: ReadonlyMap<string, ShownField>, { events, firstStates }: RunPart): FieldRow {

@@ -32,6 +32,8 @@ import { isTurningPoint } from './turning-points.ts';
 
 export interface RunOverview {
   readonly nodeNames: readonly string[];
+  /** The nodes of the marked event, of the violation, and of the story from its end. A large cluster shows these. */
+  readonly storyNodes: readonly string[];
   /** Consecutive events. The first one is the start of the run, unless the run is very long. */
   readonly events: readonly OverviewEvent[];
   /** The phases of each node. Indexed by node. */
@@ -147,6 +149,7 @@ export function buildOverview(
   const events = described.map((event) => withLosses(nodes, fates, event));
   const run = {
     nodeNames: nodes.names,
+    storyNodes: listStoryNodes(story ?? [], events, violation?.nodes ?? []),
     events,
     ...changes.finish(),
     operations: operations.finish(),
@@ -156,7 +159,20 @@ export function buildOverview(
     endMicros: timeline.endMicros,
   };
   const hasNarratedGrid = [...run.replicas, ...run.holdings].some(({ length }) => length > 0);
-  return { run, fields: hasNarratedGrid ? undefined : narration && RunFields.of(model, narration, run.operations) };
+  return { run, fields: hasNarratedGrid ? undefined : narration && RunFields.of(model, narration, run) };
+}
+
+function listStoryNodes(
+  story: readonly PlacedSentence[],
+  events: readonly OverviewEvent[],
+  involved: readonly string[],
+): string[] {
+  const nodesOf = ({ eventIndex }: PlacedSentence): string[] => {
+    const { node, arrival } = events[eventIndex - events[0]!.index] ?? {};
+    return [node, arrival?.from].filter((name) => name !== undefined);
+  };
+  const marked = story.filter(({ isMarked }) => isMarked);
+  return [...new Set([...marked.flatMap(nodesOf), ...involved, ...story.toReversed().flatMap(nodesOf)])];
 }
 
 function chooseTurningPoints(sentences: readonly NodeSentence[]): NodeSentence[] {

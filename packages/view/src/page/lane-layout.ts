@@ -10,6 +10,8 @@ const HEADS = { compact: 1.9, usual: 2.8, maxUpright: 7 };
 const NARROW = 40;
 /** Part of the width that the lanes may use. */
 const LANES_PART = 0.44;
+/** Where not all lanes fit, the others share the room of this number of lanes. */
+const SHARED_LANES = 2;
 
 /** In pixels. */
 export interface ListSize {
@@ -20,8 +22,10 @@ export interface ListSize {
 
 /** In pixels. `height` is that of the rows in view. */
 export interface LaneLayout extends ListSize {
-  /** Horizontal position of each lane, and their distance. */
+  /** Horizontal position of each lane. */
   readonly lanes: readonly number[];
+  /** Width of each lane. Those below `step` have no head. */
+  readonly laneWidths: readonly number[];
   readonly step: number;
   /** `described`: with a few words about each node. `upright`: turned, because the names are wider than the lanes. */
   readonly heads: 'described' | 'named' | 'upright';
@@ -32,8 +36,16 @@ export interface LaneLayout extends ListSize {
   readonly room: number;
 }
 
-/** Compact lanes are only as wide as the names of the nodes, which leaves more room for long sentences. */
-export function layOutLanes(size: ListSize, nameWidths: readonly number[], isCompact: boolean): LaneLayout {
+/**
+ * Compact lanes are only as wide as the names of the nodes, which leaves more room for long sentences. If not all lanes
+ * fit, the `preferred` ones get room first.
+ */
+export function layOutLanes(
+  size: ListSize,
+  nameWidths: readonly number[],
+  isCompact: boolean,
+  preferred: readonly number[] = [],
+): LaneLayout {
   const { width, height, rem } = size;
   const isNarrow = width < NARROW * rem;
   const left = (isNarrow ? 0.4 : TIME_WIDTH) * rem;
@@ -49,8 +61,20 @@ export function layOutLanes(size: ListSize, nameWidths: readonly number[], isCom
   const headsHeight = isUpright
     ? Math.min(HEADS.maxUpright * rem, fittingStep)
     : (heads === 'named' ? HEADS.compact : HEADS.usual) * rem;
-  const lanes = nameWidths.map((_, node) => left + step * (node + 0.5));
-  const textLeft = left + step * lanes.length + 0.6 * rem;
+  const laneWidths = divideRoom(nameWidths.length, Math.floor((width * LANES_PART) / step), preferred).map(
+    (part) => part * step,
+  );
+  let right = left;
+  const lanes = laneWidths.map((laneWidth) => (right += laneWidth) - laneWidth / 2);
+  const textLeft = right + 0.6 * rem;
   const room = width - textLeft - 1.2 * rem;
-  return { rem, width, height: height - headsHeight, lanes, step, heads, headsHeight, textLeft, room };
+  return { rem, width, height: height - headsHeight, lanes, laneWidths, step, heads, headsHeight, textLeft, room };
+}
+
+/** Returns the width of each lane, as a part of a full one. */
+function divideRoom(count: number, fitting: number, preferred: readonly number[]): number[] {
+  const all = [...Array(count).keys()];
+  if (count <= fitting + SHARED_LANES) return all.map(() => 1);
+  const full = [...new Set([...preferred, ...all])].slice(0, Math.max(0, fitting - SHARED_LANES));
+  return all.map((lane) => (full.includes(lane) ? 1 : SHARED_LANES / (count - full.length)));
 }

@@ -17,8 +17,7 @@ export interface LaneScene {
   readonly transactions: readonly TransactionLane[];
   /** Horizontal position of each lane: those of the nodes, and then those of the transactions. */
   readonly lanes: readonly number[];
-  /** Distance between lanes. */
-  readonly step: number;
+  readonly laneWidths: readonly number[];
   readonly width: number;
   readonly height: number;
   readonly scrollTop: number;
@@ -38,6 +37,8 @@ const DOT = 4;
 const SELECTED_DOT = 6;
 /** Half the width of the shade of a fault. */
 const SHADE = 10;
+/** A thinner lane shows only its events, its messages and the color of its side. */
+const MIN_LANE = 10;
 const ARROW = 7;
 const BAR = 7;
 const MAX_LABEL = 220;
@@ -56,7 +57,7 @@ export function paintLanes(g: CanvasRenderingContext2D, scene: LaneScene): void 
   const painter = new LanePainter(g, scene);
   for (const [at, split] of run.splits.entries()) painter.paintSplit(split, run.splits[at + 1]);
   painter.paintFaults();
-  for (const node of run.nodeNames.keys()) painter.paintPhases(node);
+  for (const node of run.nodeNames.keys()) if (scene.laneWidths[node]! >= MIN_LANE) painter.paintPhases(node);
   for (const [at, { steps }] of scene.transactions.entries())
     painter.paintTransaction(run.nodeNames.length + at, steps);
   const near = rows.slice(Math.max(0, top - MARGIN_ROWS), bottom + 1 + MARGIN_ROWS).filter(({ isGap }) => !isGap);
@@ -113,7 +114,7 @@ class LanePainter {
 
   /** Gives the lanes of each side its color and its letter, and draws a tear between neighbors that are cut off. */
   paintSplit(split: NetworkSplit, next: NetworkSplit | undefined): void {
-    const { run, lanes, step, palette, height, font } = this.#scene;
+    const { run, lanes, laneWidths, palette, height, font } = this.#scene;
     const yAt = (index: number): number => this.#yOf(Math.max(0, index - this.#firstIndex));
     const start = yAt(split.since);
     const from = Math.max(0, start);
@@ -123,12 +124,14 @@ class LanePainter {
     for (const [node, x] of lanes.slice(0, run.nodeNames.length).entries()) {
       const [side, neighbor] = [sideOf(split, node), sideOf(split, node - 1)];
       if (side < 0) continue;
+      const step = laneWidths[node]!;
       const left = x - step / 2;
       g.fillStyle = palette[colorOf(side)];
       g.globalAlpha = SIDE_ALPHA;
       g.fillRect(left, from, step, to - from);
       g.globalAlpha = 1;
       g.fillRect(left, start, step, 1.5);
+      if (step < MIN_LANE) continue;
       if (side !== neighbor && to - from >= LABEL_HEIGHT) {
         g.font = `700 ${font}`;
         g.textAlign = 'left';
@@ -146,7 +149,7 @@ class LanePainter {
 
   /** Shades the lanes of the nodes that another fault affects. */
   paintFaults(): void {
-    const { run, lanes, palette, height } = this.#scene;
+    const { run, lanes, laneWidths, palette, height } = this.#scene;
     const { events, faults } = run;
     const end = this.#yOf(events.length - 1);
     this.#g.fillStyle = palette.fault;
@@ -160,7 +163,8 @@ class LanePainter {
       const isOpen = untilMicros === null || untilMicros > run.endMicros;
       const to = isOpen ? end + DOT : this.#yOf(findLastAtMost(events, untilMicros, (event) => event.atMicros));
       if (to < 0 || from > height) continue;
-      for (const node of nodes) this.#g.rect(lanes[node]! - SHADE, from, 2 * SHADE, Math.max(3, to - from));
+      for (const node of nodes)
+        if (laneWidths[node]! >= MIN_LANE) this.#g.rect(lanes[node]! - SHADE, from, 2 * SHADE, Math.max(3, to - from));
     }
     this.#g.fill();
   }
@@ -293,7 +297,7 @@ class LanePainter {
 
   /** Leaves out labels for which there is no room. */
   paintLabels(): void {
-    const { palette, font, lanes, step, width, height, isAboutCalls } = this.#scene;
+    const { palette, font, lanes, laneWidths, width, height, isAboutCalls } = this.#scene;
     const g = this.#g;
     g.font = font;
     g.textAlign = 'left';
@@ -305,7 +309,7 @@ class LanePainter {
       .map((label) => ({ ...label, width: measure(label.text) + 2 * LABEL_PADDING }))
       .filter(({ from, to, width: needed }) => !isAboutCalls || needed < Math.abs(from.x - to.x) - 2 * SHADE);
     const room = {
-      left: lanes[0]! - step / 2,
+      left: lanes[0]! - laneWidths[0]! / 2,
       right: width,
       arrows: this.#arrows,
       taken: this.#dots,

@@ -45,12 +45,13 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
   });
   const transactions = useComputed(() => listTransactionLanes(state.run.value.events));
   const layout = useComputed(() => {
-    const { nodeNames, phases } = state.run.value;
+    const { nodeNames, storyNodes, phases } = state.run.value;
     const hasRoles = phases.some((ofNode) => ofNode.some(({ kind }) => kind === 'leader' || kind === 'candidate'));
     const nameWidths = [...nodeNames, ...transactions.value.map(({ label }) => label)].map((name) =>
       measures.value.name.widthOf(name),
     );
-    return layOutLanes(size.value, nameWidths, state.isAboutCalls.value && !hasRoles);
+    const preferred = storyNodes.map((name) => nodeNames.indexOf(name));
+    return layOutLanes(size.value, nameWidths, state.isAboutCalls.value && !hasRoles, preferred);
   });
   const marksOf = ({ index }: OverviewEvent): Mark[] =>
     state.marks.value.filter(({ eventIndex }) => eventIndex === index);
@@ -94,7 +95,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
   }, []);
 
   useSignalEffect(() => {
-    const { width, height, lanes, step, textLeft, rem } = layout.value;
+    const { width, height, lanes, laneWidths, textLeft, rem } = layout.value;
     if (width === 0) return;
     const g = prepareCanvas(canvas.current!, Math.min(width, textLeft), height);
     paintLanes(g, {
@@ -104,7 +105,7 @@ export function RunList({ state, palette }: { state: PageState; palette: Readonl
       marked: state.marks.value.map(({ eventIndex }) => eventIndex),
       transactions: transactions.value,
       lanes,
-      step,
+      laneWidths,
       width: textLeft,
       height,
       scrollTop: scrollTop.value,
@@ -293,11 +294,12 @@ interface NodeHeadsProps {
 /** The names of the nodes, and what they are at the selected event. `Details` has the same for screen readers. */
 function NodeHeads({ state, layout, transactions }: NodeHeadsProps): JSX.Element {
   const { nodeNames, phases } = state.run.value;
-  const { lanes, step, heads } = layout;
+  const { lanes, laneWidths, step, heads } = layout;
   const index = state.event.value?.index ?? 0;
   return (
     <div class={`heads ${heads}`} aria-hidden="true">
       {nodeNames.map((name, node) => {
+        if (laneWidths[node]! < step) return null;
         const phase = phases[node]![findLastAtMost(phases[node]!, index, ({ since }) => since)];
         const text = state.details.value?.nodes[node]?.split(/[,;]/, 1)[0] ?? '';
         return (
@@ -312,11 +314,19 @@ function NodeHeads({ state, layout, transactions }: NodeHeadsProps): JSX.Element
           </div>
         );
       })}
-      {transactions.map(({ name, label }, at) => (
-        <div key={name} class="head" style={pixels({ left: lanes[nodeNames.length + at]!, width: step })} title={name}>
-          {label}
-        </div>
-      ))}
+      {transactions.map(
+        ({ name, label }, at) =>
+          laneWidths[nodeNames.length + at] === step && (
+            <div
+              key={name}
+              class="head"
+              style={pixels({ left: lanes[nodeNames.length + at]!, width: step })}
+              title={name}
+            >
+              {label}
+            </div>
+          ),
+      )}
     </div>
   );
 }

@@ -239,6 +239,7 @@ export class PageState {
 
 const EMPTY_RUN: RunOverview = {
   nodeNames: [],
+  storyNodes: [],
   events: [],
   phases: [],
   replicas: [],

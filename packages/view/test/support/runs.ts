@@ -37,6 +37,7 @@ export function runWith(events: Events = {}, changes: RunChanges = {}): RunOverv
     operations: [],
     faults: [],
     splits: [],
+    storyNodes: [],
     lastSent: [],
     activity: { calls, output, crashes, exits: [] },
     violation: null,
