@@ -34,8 +34,8 @@ export function Details({ state }: { state: PageState }): JSX.Element {
       <SourceExcerpt state={state} />
       {isViolationOfLogs && <ViolationDetails state={state} violation={violation} />}
       <DamagedFiles state={state} />
-      {call !== undefined && <CallDetails state={state} call={call} />}
       <HandlerCode key={event.index} state={state} eventIndex={event.index} />
+      {call !== undefined && <CallDetails state={state} call={call} />}
       {state.canBranch && <WhatIf state={state} event={event} />}
       {output !== '' && (
         <>

@@ -24,7 +24,7 @@ interface TimeSpan {
 function runUntil({ events }: RunOverview, endMicros: Micros): TimeSpan {
   const firstMicros = events[1]?.atMicros ?? 0;
   const from = Math.floor(firstMicros - (endMicros - firstMicros) * LEAD_PART);
-  return { from: Math.max(0, from), to: Math.max(1, endMicros) };
+  return { from: Math.max(0, Math.min(from, endMicros - MIN_SPAN_MICROS)), to: Math.max(MIN_SPAN_MICROS, endMicros) };
 }
 
 export function RunStrip({ state, palette }: { state: PageState; palette: ReadonlySignal<PageColors> }): JSX.Element {
