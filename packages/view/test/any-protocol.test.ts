@@ -1,6 +1,6 @@
 /** The grid and the bars of a protocol without a narrator. */
 import { defineScenario, linearizable, program, storeClients } from '@barksim/authoring';
-import { buildOverview, RunModel, type RunOperation } from '@barksim/debugger';
+import { buildOverview, describeNodes, RunModel, type RunOperation } from '@barksim/debugger';
 import { failureOf, runSeed, Timeline } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { precomputeRun } from '../src/html/precompute-run.ts';
@@ -93,6 +93,18 @@ describe('the grid', () => {
       { first: 301, last: 499, cells: [{ variant: 0 }, { variant: 1 }] },
     ]);
   });
+});
+
+it('a disk cell is masked by its name', () => {
+  const keeper = program({
+    start(node) {
+      node.after('1ms', 'save');
+      return {};
+    },
+    timers: { save: (_state, node) => node.disk.cell('apiKey').write('k7Qz') },
+  });
+  const model = new RunModel(new Timeline(defineScenario({ name: 'keeper', nodes: { keeper }, faults: [] }), SEED));
+  expect(describeNodes(model, model.timeline.worldAt(1), 'keeper').disk).toContain("  cell apiKey  '****'");
 });
 
 it('the rows of a large cluster start with the marked node', () => {

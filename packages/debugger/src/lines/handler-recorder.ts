@@ -5,7 +5,7 @@ import { execute, WorldSource, type World } from '@barksim/sim-core/internal';
 import type { TracingData } from './line-protocol.ts';
 import type { HandlerTrace, TracedFunction, TracedRead } from './line-types.ts';
 import type { ReadSite, StopTracker, TrackedCall } from './stop-tracker.ts';
-import { briefOf, type MaskString } from './values.ts';
+import { briefOf } from './values.ts';
 
 const MAX_VALUES = 6;
 const VALUE_LENGTH = 100;
@@ -82,13 +82,9 @@ class EventRecorder {
     const { lines, reads } = this.#visitOf(call);
     // After an `await`, a line goes on without a stop.
     lines.add(site.line);
-    // A name may show that a string is a credential, which other lines read under other names.
-    const mask: MaskString = (string, name = lastNameIn(site.label)) =>
-      this.#secrets.texts?.maskField(name, string) ?? string;
-    const text = briefOf(site.isCondition ? Boolean(value) : value, VALUE_LENGTH, mask);
+    const text = this.#describe(site.label, site.isCondition ? Boolean(value) : value);
     if (text === undefined || text === site.label) return;
     const { count = 0, values = [] } = reads.get(site.id) ?? {};
-    if (text.includes('"')) this.#secrets.texts?.search(`${site.label} = ${text}`);
     reads.set(site.id, { ...site, count: count + 1, values: [...values.slice(0, MAX_VALUES - 1), text] });
   }
 
@@ -108,6 +104,15 @@ class EventRecorder {
         reads: within.flatMap(({ reads }) => [...reads.values()]).map((read) => this.#mask(read)),
       };
     });
+  }
+
+  #describe(label: string, value: unknown): string | undefined {
+    const { texts } = this.#secrets;
+    const text = briefOf(value, VALUE_LENGTH, (string) => string);
+    if (texts === undefined || !text?.includes('"')) return text;
+    // A name may show that a string is a credential, which other lines read under other names.
+    texts.search(`${label} = ${text}`);
+    return briefOf(value, VALUE_LENGTH, (string, name = lastNameIn(label)) => texts.maskField(name, string));
   }
 
   #mask(read: TracedRead): TracedRead {

@@ -23,7 +23,7 @@ export function detailsOf(value: unknown): string {
 }
 
 /** Gets a string, and the name of the field or the Map entry that has it, if there is one. */
-export type MaskString = (text: string, name?: string) => string;
+type MaskString = (text: string, name?: string) => string;
 
 /**
  * Writes plain data in about `room` characters. Larger parts are replaced by their size, and never cut, because a mask

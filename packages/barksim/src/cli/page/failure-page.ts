@@ -75,10 +75,11 @@ export function renderFailurePage(
   return renderRuns(terminal, found, runs);
 }
 
-/** Returns undefined if the run is another one by now. Its page then shows the saved story. */
+/** A saved story stays only if the run is another one by now, because the page then shows nothing else. */
 function tellAgain({ scenario }: PageScenario, failure: Failure): Story | undefined {
-  const isSameRun = runSeed(scenario, failure.seed, replayOptions(failure)).fingerprint === failure.fingerprint;
-  return isSameRun ? withStory(scenario, failure).story : undefined;
+  const { story, seed, fingerprint } = failure;
+  const hasChanged = story && runSeed(scenario, seed, replayOptions(failure)).fingerprint !== fingerprint;
+  return hasChanged ? story : withStory(scenario, failure).story;
 }
 
 /** Returns the page of a seed, with or without a violation. `options` are those of the run. */
