@@ -9,6 +9,7 @@ const RUN: RunOverview = {
   holdings: [],
   operations: [],
   splits: [],
+  storyNodes: [],
   lastSent: [],
   events: Array.from({ length: 8 }, (_, index): OverviewEvent => {
     const cause = new Map([

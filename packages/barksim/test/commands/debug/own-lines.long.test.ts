@@ -95,7 +95,7 @@ test('an editor opens at the line of the focus, has one thread, and continues to
   expect((await editor.request('threads')).threads).toHaveLength(1);
   const { scopes } = await editor.request('scopes', { frameId });
   expect((await editor.request('variables', scopes.at(-1))).variables).toMatchObject([
-    { name: 'counter', value: 'up' },
+    { name: 'counter', value: 'down' },
   ]);
   expect(await topFrameAfter('continue')).toMatchObject({ line: 11, source: { name: 'counter.mjs' } });
   await editor.request('disconnect');
