@@ -37,7 +37,7 @@ export class Chain {
   readonly #repeats: ReadonlyMap<Fact, readonly Fact[]>;
   /** The work that waits at each distance. */
   readonly #queue: (() => void)[][] = [];
-  /** Like the facts of a trail, steps that are alike are each one further away. */
+  /** Like the facts of a trail, steps that are alike are each one further away, except for turning points. */
   readonly #offerCounts = new Map<StepFact['alike'], number>();
 
   constructor(causes: Causes) {
@@ -109,7 +109,7 @@ export class Chain {
     const distance = position.distance + routineOf(step) + logarithm(1 + gap / MIN_GAP, FACTOR.gap);
     this.#at(distance, () => {
       const count = this.#offerCounts.get(step.alike) ?? 0;
-      this.#offerCounts.set(step.alike, count + 1);
+      if (routineOf(step) > 0) this.#offerCounts.set(step.alike, count + 1);
       this.#at(distance + count, () => this.#keep(step, { ...position, distance: distance + count }));
     });
   }
