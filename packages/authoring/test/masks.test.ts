@@ -31,6 +31,15 @@ describe('a credential', () => {
     expect(secretsOf().mask(holding('k7Qz'))).toEqual(holding('****'));
   });
 
+  it('is masked in a state with cycles, and again after that state changes', () => {
+    const { mask } = secretsOf();
+    const root = { password: 'k7Qz', count: 1, children: [] as object[] };
+    root.children.push({ root }, { root }, { root });
+    expect(JSON.stringify(mask(root))).not.toContain('k7Qz');
+    root.count += 1;
+    expect(mask(root).count).toBe(2);
+  });
+
   it('is masked in an error', () => {
     const error = Object.assign(new Error(SECRET, { cause: new Error(SECRET) }), { actual: [SECRET] });
     secretsOf({ API_TOKEN: SECRET }).maskError(error);

@@ -6,7 +6,7 @@ import type { LineStyle } from '../rendering/trace-lines.ts';
 import { inOneLine, textInOneLine } from '../rendering/values.ts';
 
 interface DiskStyle extends Pick<LineStyle, 'palette' | 'width'> {
-  readonly mask?: <Value>(value: Value) => Value;
+  readonly mask: <Value>(value: Value) => Value;
 }
 
 type LogSave = DiskSave['logs'][number][1];

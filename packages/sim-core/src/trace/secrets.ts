@@ -31,6 +31,8 @@ export interface TextMask {
 export type CreateMask = (learned: Set<string>) => TextMask;
 
 const MAX_DEPTH = 64;
+/** Stands for an object inside itself. The object's original would show its credentials. */
+const CYCLE = '…';
 
 /** The text before and after the `bytes` of a message that is a piece of a stream. */
 interface Neighborhood {
@@ -48,6 +50,8 @@ export class Secrets {
   readonly #learned: Set<string>;
   /** A message has the same masked copy in all lines of a trace, because readers compare messages by identity. */
   #copies: WeakMap<object, object> | undefined;
+  /** The results for the parts of the value that is being masked, which may have cycles. */
+  readonly #visited = new Map<object, unknown>();
 
   /** With the `learned` of an earlier execution, a value is also masked before the event that shows it to be secret. */
   constructor(createMask?: CreateMask, learned = new Set<string>()) {
@@ -69,6 +73,7 @@ export class Secrets {
   readonly mask = <T>(value: T): T => {
     if (this.texts === undefined) return value;
     this.texts.refresh();
+    this.#visited.clear();
     return this.#mask(value, 0) as T;
   };
 
@@ -87,10 +92,14 @@ export class Secrets {
   #mask(value: unknown, depth: number, name = ''): unknown {
     if (typeof value === 'string') return this.texts!.maskField(name, value);
     if (typeof value !== 'object' || value === null || depth === MAX_DEPTH) return value;
-    const known = this.#copies?.get(value);
+    const known = this.#copies?.get(value) ?? this.#visited.get(value);
     if (known !== undefined) return known;
+    this.#visited.set(value, CYCLE);
     const copy = this.#maskParts(value, depth + 1, name);
-    if (copy === value) return value;
+    // The same list may turn up again under a secret name.
+    if (copy === value && Symbol.iterator in value) this.#visited.delete(value);
+    else this.#visited.set(value, copy);
+    if (copy === value || !('type' in value)) return copy;
     (this.#copies ??= new WeakMap()).set(value, copy);
     const piece = STREAM_PIECES.get(value);
     if (piece !== undefined) STREAM_PIECES.set(copy, piece);

@@ -295,7 +295,7 @@ export const disk: Command = {
   run(context, words) {
     const node = parseNode(context, words[0]);
     const records = parseCount(words[1], RECORDS_SHOWN, 1, 'number of records');
-    return describeDisk(node, context.style, records);
+    return describeDisk(node, { ...context.style, mask: context.cursor.world.secrets.mask }, records);
   },
   complete: ({ cursor }) => cursor.vocabulary.nodes,
 };
