@@ -81,12 +81,15 @@ function relayWith(narrator: Narrator): Scenario {
 describe('the story of a failure', () => {
   it('tells operations, faults and lost values of a system that it does not know', () => {
     expect(storyOf(forgetful)).toEqual([
+      '#1 client starts write 7',
       '#2 server handles write {value: 7} from client: value 0 → 7; sends answer {value: 7} to client',
       '#3 client: write 7 -> 7',
+      '#4 client starts read',
       '#5 server handles read from client: sends answer {value: 7} to client',
       '#6 client: read -> 7',
       '#7 Fault: server loses power until 0.160000s',
       '#8 server restarts: value 7 → 0',
+      '#9 client starts read',
       '#10 server handles read from client: sends answer {value: 0} to client',
       '#11 client: read -> 0',
       'server: value is 0',

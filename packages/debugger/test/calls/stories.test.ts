@@ -32,6 +32,17 @@ describe("a service's story", () => {
     `);
   });
 
+  it('shows the write that replaces the value of a key', () => {
+    const calls = [
+      call(10, 'PUT /lock', { ...ok(10), request: { body: 'owner7' } }),
+      call(20, 'PUT /lock', { ...ok(20), request: { body: 'owner8' } }),
+      call(30, 'GET /lock', ok(30, 'owner8')),
+      call(100, 'GET /health', ok(100)),
+    ];
+    const story = storyOf({ calls, violation: { seen: 'owner7 has lost its lock' } });
+    expect(story).toContain('#20 app calls db: PUT /lock owner8 -> 200');
+  });
+
   it('shows a lost rename, and the files with which a node cannot start', () => {
     const lostEntry = { from: 'tmp', to: 'data' };
     const files = [
@@ -193,8 +204,9 @@ describe("a cluster's story", () => {
       [
         "#5 app calls db: PUT /key7 -> ECONNRESET",
         "#10 app calls db: PUT /key7 -> 200",
+        "#11 db: applied key7",
         "#20 Fault: db is killed, and stays down until 3.000000s",
-        "#80 db: no leader [also 2 times before, since 3.100000s]",
+        "#31 db: no leader [similar lines: again 2 times until 8.000000s]",
         "#100 app calls db: GET /all -> 200",
       ]
     `);
@@ -206,7 +218,7 @@ describe("a cluster's story", () => {
     expect(storyOf({ calls, trace, violation: { seen: 'key7 is lost' } })).toMatchInlineSnapshot(`
       [
         "#10 app calls db: PUT /key7 -> 200",
-        "#60 Fault: db pauses until 6.500000s [also 2 times before, since 2.000000s]",
+        "#20 Fault: db pauses until 2.500000s [again 2 times until 6.000000s]",
         "#100 app calls db: GET /all -> 200",
       ]
     `);

@@ -6,8 +6,8 @@ import { REPORT_FILE } from './launch.ts';
 import { isSystemError } from './server-error.ts';
 import type { LostFiles } from './supervisor-messages.ts';
 
-/** `native/supervisor/core/machine.c` has the same list. */
 const MAX_PATHS = 12;
+/** `native/supervisor/core/machine.c` has the same list. */
 const TEMPORARY_FOLDERS = ['/tmp', '/var/tmp', '/dev/shm'];
 
 /** Call this before a restart. `givenFiles` is the result of `listDataFiles` before the first boot. */

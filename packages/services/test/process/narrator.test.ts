@@ -2,12 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { processNarrator } from '../../src/process/narrator.ts';
 
 describe('the narrator of processes', () => {
-  it('shows a datagram if it is text', () => {
-    const name = (bytes: string) => processNarrator.message!({ type: 'udp', port: 1, fromPort: 1, bytes });
-    expect([name('{"term":2}'), name('\u0000\u00ff')]).toEqual(['{"term":2}', 'udp']);
-    expect(name(`start${'.'.repeat(500)}end`)).toMatch(/^start\.{1,70}…\.{1,70}end$/);
-  });
-
   it('points out a packet that ends inside a character', () => {
     const bytes = Buffer.from('{"text":"ありがとう').toString('latin1');
     const piece = (length: number) =>

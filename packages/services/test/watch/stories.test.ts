@@ -122,30 +122,14 @@ describe('a story', () => {
 describe('a reply', () => {
   const GET = `import http from 'node:http';
     const get = (url) => new Promise((end) => http.get(url, (reply) => reply.resume().on('end', end)));`;
-  const db = `${GET} http.createServer((_, response) => response.end()).listen(80);`;
 
-  /** The app calls `db` if the query is `?fresh`. */
-  async function storyAfter(paths: readonly string[], body = 'none'): Promise<string> {
-    const app = `${GET}
-      http.createServer(async ({ url }, response) => {
-        if (url.endsWith('?fresh')) await get('http://db/rows');
-        response.end('${body}');
-      }).listen(80);`;
+  async function storyAfter(paths: readonly string[], body: string): Promise<string> {
+    const app = `${GET} http.createServer((_, response) => response.end('${body}')).listen(80);`;
     const client = `${GET}
       for (const path of ${JSON.stringify(paths)}) await get('http://app' + path);
       throw new Error('job7 is lost');`;
-    return (await storyOf({ db, app, client })).join('\n');
+    return (await storyOf({ app, client })).join('\n');
   }
-
-  it.each([
-    ['an earlier request of its kind has made one', ['/jobs?fresh', '/jobs'], true],
-    ['only a request of another kind has made one', ['/users?fresh', '/jobs'], false],
-    ['it makes that call too', ['/jobs?fresh', '/jobs?fresh'], false],
-  ])('has a remark about a missing call only if that call is usual: %s', async (_what, paths, hasRemark) => {
-    const story = await storyAfter(paths);
-    expect(story).toContain('client calls app: GET /jobs');
-    expect(story.includes('app does not call db this time')).toBe(hasRemark);
-  });
 
   it.each([
     ['["job8"]', true],

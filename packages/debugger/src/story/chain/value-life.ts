@@ -4,6 +4,7 @@
  */
 import type { StatePath } from '@barksim/sim-core/internal';
 import { isSameValue } from '../../rendering/short-texts.ts';
+import { groupOf } from '../../model/state-fields.ts';
 import { valueAt } from '../../model/value-history.ts';
 import { partsOf } from '../../rendering/short-values.ts';
 import { findErasure, isWrite, touchSameData } from '../facts/accesses.ts';
@@ -114,7 +115,9 @@ export function followWrites(steps: Steps): Life | undefined {
   return {
     trails: [
       ...confirmations.map((step) => ({ ...essential(step), role })),
-      ...ends.map((end) => ({ ...trailOf(steps, end), distance: isAftermath(end) ? 3 : 0 })),
+      ...ends
+        .slice(-MAX_VALUES * MAX_COPIES)
+        .map((end) => ({ ...trailOf(steps, end), distance: isAftermath(end) ? 3 : 0 })),
       ...revivals.map((move) => trailOf(steps, move)),
       ...[...stores, ...rivals].map((move) => ({ ...trailOf(steps, move), distance: values.indexOf(move.value) })),
       ...route,
@@ -137,10 +140,11 @@ export function followIdentifiers(steps: Steps, reported: readonly string[], [su
   const lives = values.map((value) => findMoves(steps, value));
   const stores = lives.slice(0, named.length).flatMap((moves) => storesAt(0, moves));
   const losses = lives.flatMap(lastLossesIn);
+  const shown = [...losses.slice(-MAX_COPIES), ...stores];
   const words = values.flatMap(wordsIn);
   const boots = steps.all.filter(({ node, change }) => change.hasBooted && words.includes(node));
   return {
-    trails: [...[...losses, ...stores].map((move) => trailOf(steps, move)), ...boots.slice(-1).map(essential)],
+    trails: [...shown.map((move) => trailOf(steps, move)), ...boots.slice(-1).map(essential)],
     culprit: losses.find(({ step }) => step.node === suspect)?.step,
   };
 }
@@ -154,7 +158,7 @@ function storesAt(eventIndex: number, moves: readonly Move[]): Move[] {
 
 /** Returns the losses that their nodes never make up for, the latest first. */
 function lastLossesIn(moves: readonly Move[]): Move[] {
-  return onePerNode(moves.toReversed()).filter(isLoss).slice(-MAX_COPIES);
+  return onePerNode(moves.toReversed()).filter(isLoss);
 }
 
 /** `valuesAt` returns the values of the operation that ends in an event, if no other operation writes them. */
@@ -223,8 +227,8 @@ function findRival({ all, narration }: Steps, { path: whole, step: store, value 
   const log = narration.fields.at(store.node, whole);
   if (log?.kind !== 'log') return [];
   const path = whole.slice(0, log.path.length + 1);
-  const rivals = all.filter(({ change }) => {
-    const entry = valueAt(change.after, path);
+  const rivals = all.filter(({ node, change }) => {
+    const entry = groupOf(node) === groupOf(store.node) ? valueAt(change.after, path) : undefined;
     return entry !== undefined && !isSameValue(entry, valueAt(change.before, path)) && !leavesOf(entry).includes(value);
   });
   const step = rivals.find(({ at }) => at.order > store.at.order) ?? rivals.findLast(({ node }) => node !== store.node);

@@ -1,0 +1,105 @@
+/** The story of a wrong read shows what became of the write that it has missed. */
+import { describe, expect, it } from 'vitest';
+import { failureOf, runSeed, type AnyProgram, type Fault, type Scenario } from '@barksim/sim-core';
+import { withStory } from '../src/story/tell-story.ts';
+import { relayScenario } from './support/relay-scenario.ts';
+
+const relay = relayScenario(19);
+const messageTypes = ['write', 'read', 'answer', 'ping'];
+
+/** Writes "v1" at 10 ms and "v2" at 20 ms. After 300 pings, it reads at 900 ms. */
+const client: AnyProgram = {
+  kind: 'client',
+  messageTypes,
+  timerTypes: ['write', 'read', 'ping'],
+  start(host) {
+    for (const turn of [1, 2]) host.after(turn * 10_000, { type: 'write', value: `v${turn}` });
+    for (let count = 0; count < 300; count += 1) host.after(200_000 + 1_000 * count, { type: 'ping' });
+    host.after(900_000, { type: 'read' });
+    return { operation: 0 };
+  },
+  onMessage: (state, { value }, _from, host) => host.history.ok(state.operation, value),
+  onTimer(state, { type, ...request }, host) {
+    if (type !== 'ping') state.operation = host.history.invoke({ f: type, ...request });
+    host.send(0, { type, ...request });
+  },
+};
+
+/** Keeps its value in memory. `retried` is a value that it writes once more, 50 ms later. */
+function server(retried?: string): AnyProgram {
+  return {
+    kind: 'server',
+    messageTypes,
+    timerTypes: ['retry'],
+    start: () => ({ value: null, pings: 0 }),
+    onMessage(state, { type, value }, from, host) {
+      if (type === 'ping') state.pings += 1;
+      if (type === 'read') host.send(from, { type: 'answer', value: state.value });
+      if (type !== 'write') return;
+      state.value = value;
+      if (value === retried) host.after(50_000, { type: 'retry' });
+      host.send(from, { type: 'answer', value: null });
+    },
+    onTimer(state) {
+      state.value = retried;
+    },
+  };
+}
+
+function storyOf(program: AnyProgram, faults: Fault[]): string[] {
+  const scenario: Scenario = {
+    ...relay,
+    draw: () => ({ settings: {}, faults }),
+    build: (plan) => ({
+      ...relay.build(plan),
+      nodes: [
+        { name: 'server', program, options: {} },
+        { name: 'client', program: client, options: {} },
+      ],
+      observer: ({ history }, report) => ({
+        afterEvent() {
+          const [, write, read] = history.ended;
+          if (write === undefined || read === undefined) return;
+          const about = [write, read].map(({ id }) => ({ type: 'operation', id }) as const);
+          report.violation('reads', 'the last write', 'another value', [1], {
+            about,
+            evidence: write.returnedEventIndex,
+          });
+        },
+        save: () => null,
+        load() {},
+      }),
+    }),
+  };
+  const { lines } = withStory(scenario, failureOf(scenario, runSeed(scenario, '0'))!).story!;
+  return lines.map(({ text, isMarked }) => (isMarked ? `> ${text}` : text));
+}
+
+describe('the life of a value', () => {
+  it('has its confirmation, its loss and the fault behind that, and marks the step that has not saved it', () => {
+    expect(storyOf(server(), [{ kind: 'crash', nodes: [0], at: 100_000, until: 110_000 }])).toMatchInlineSnapshot(`
+      [
+        "server handles write {value: "v1"} from client: value null → "v1"; sends answer {value: null} to client",
+        "> server handles write {value: "v2"} from client: value "v1" → "v2"; sends answer {value: null} to client [stores "v2"; confirms "v2"]",
+        "client: write "v2" -> ok",
+        "Fault: server loses power until 0.110000s",
+        "server restarts: value "v2" → null [loses "v2"]",
+        "server handles read from client: sends answer {value: null} to client",
+        "client: read -> nil",
+      ]
+    `);
+  });
+
+  it('marks the step in which an older value comes back', () => {
+    expect(storyOf(server('v1'), [])).toMatchInlineSnapshot(`
+      [
+        "server handles write {value: "v1"} from client: value null → "v1"; sends answer {value: null} to client [stores "v1"]",
+        "server handles write {value: "v2"} from client: value "v1" → "v2"; sends answer {value: null} to client [stores "v2"; confirms "v2"]",
+        "client: write "v2" -> ok",
+        "> server handles its timer retry: value "v2" → "v1" [stores "v1"; overwrites "v2"]",
+        "server handles read from client: sends answer {value: "v1"} to client",
+        "client: read -> "v1"",
+      ]
+    `);
+  });
+});
