@@ -49,6 +49,16 @@ const client: AnyProgram = {
   },
 };
 
+const bystander: AnyProgram = {
+  ...server,
+  timerTypes: ['wake'],
+  start(host) {
+    host.after(5_000, { type: 'wake' });
+    return { isAwake: false };
+  },
+  onTimer: (state) => void (state.isAwake = true),
+};
+
 const forgetful: Scenario = {
   ...relay,
   name: 'test/forgetful',
@@ -112,6 +122,19 @@ describe('the story of a failure', () => {
     expect(focus!.handler).toBe('the timer write');
     expect(storyOf(throwing)[0]).toContain('a handles its timer write [throws TypeError: ');
     expect(lineAt(focus!.place!)).toContain('state.missing.field');
+  });
+
+  it('leaves out a node that the check has not read, even if the violation names no node', () => {
+    const build: Scenario['build'] = (plan) => ({
+      ...forgetful.build(plan),
+      nodes: [...forgetful.build(plan).nodes, { name: 'bystander', program: bystander, options: {} }],
+      observer: (view, report) => ({
+        afterEvent: () => void ((view.stateOf(0) as any)?.value === 7 && report.violation('zero', '0', '7', [])),
+        save: () => null,
+        load() {},
+      }),
+    });
+    expect(storyOf({ ...forgetful, build }).join()).toMatch(/^(?!.*bystander).*value 0 → 7/);
   });
 
   it('tells which messages were lost', () => {

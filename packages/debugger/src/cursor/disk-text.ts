@@ -76,7 +76,7 @@ function describeCells(saved: DiskSave, style: DiskStyle): string[] {
 
 /** The name of a cell or a log may show that its value is a credential. */
 function describeStored(name: string, value: unknown, { mask, width }: DiskStyle): string {
-  return inOneLine(mask?.({ [name]: value })[name] ?? value, width - 24);
+  return inOneLine(mask({ [name]: value })[name], width - 24);
 }
 
 function describeFiles(saved: DiskSave, style: DiskStyle): string[] {

@@ -17,8 +17,8 @@ import {
 import { describeText } from '../rendering/short-values.ts';
 import { guardNarrator } from './guarded-narrator.ts';
 
-/** A binary datagram may have pieces of text, between lengths and tags. */
-const READABLE = /^[\s -~]+$|[ -~]{4,}/g;
+/** A binary datagram may have pieces of JSON or other text, between lengths and tags. */
+const READABLE = /^[\t\n\r -~]+$|\{[ -~]+\}|[ -~]{4,}/g;
 const MAX_PARTS = 4;
 
 export class RunNodes {

@@ -1,11 +1,11 @@
 /** The story engine for all kinds of nodes: walks back from a violation through the facts of its run, and tells them. */
-import { formatMicros, type Micros, type Story } from '@barksim/sim-core';
+import { formatMicros, type Story } from '@barksim/sim-core';
 import type { RunCall } from '../model/run-activity.ts';
 import type { EventSentence, PlacedSentence } from '../model/run-event.ts';
-import { describeUntoldFaults } from './sentences/describe-faults.ts';
-import { describeAftermath } from './remarks/aftermath.ts';
 import { Causes } from './chain/causes.ts';
 import { Chain } from './chain/chain.ts';
+import { describeStaleRead, findFocus, findRace, findSuspect, markOf } from './chain/focus.ts';
+import { findEnding, findRoots } from './chain/symptoms.ts';
 import {
   groupRepeats,
   isCall,
@@ -17,17 +17,17 @@ import {
   type Fact,
   type FactsOfRun,
 } from './facts/facts.ts';
+import type { Steps } from './facts/steps.ts';
+import { carries, sends } from './facts/values.ts';
+import { describeAftermath } from './remarks/aftermath.ts';
 import { describeOmission, findFirstDifference, type Difference } from './remarks/first-difference.ts';
-import { describeStaleRead, findFocus, findRace, findSuspect, markOf } from './chain/focus.ts';
 import { describeLostConnections, findLastLosses, type Loss } from './remarks/lost-connections.ts';
 import { findOverlap } from './remarks/overlap.ts';
 import { describeHandler, describeHoldings, describeOpenStep, findUnanswered } from './remarks/stuck-nodes.ts';
-import { findEnding, findRoots } from './chain/symptoms.ts';
+import { describeUntoldFaults } from './sentences/describe-faults.ts';
 import type { ToldLine } from './sentences/tell-calls.ts';
 import { tellStep } from './sentences/tell-steps.ts';
-import type { Steps } from './facts/steps.ts';
 import { Teller } from './sentences/teller.ts';
-import { carries, sends } from './facts/values.ts';
 
 /** The walk ends at this many lines. A step counts as one, whatever its narrator says. */
 const MAX_LINES = 19;
@@ -37,8 +37,6 @@ const MAX_FAULTS = { counted: 4, shown: 8 };
 export interface FailedRun extends FactsOfRun {
   readonly isShrunk: boolean;
   readonly steps?: Steps;
-  /** The end of the activity. Default: the violation. */
-  readonly endMicros?: Micros;
   /** The calls of the same run without faults, if they are known. */
   readonly healthyCalls: readonly RunCall[] | undefined;
 }
@@ -52,7 +50,7 @@ export interface ComposedStory extends Pick<Story, 'overlap' | 'focus' | 'rival'
 export function composeStory(run: FailedRun): ComposedStory {
   const { facts, activity, violation, healthyCalls, tester, steps } = run;
   const { eventIndex, atMicros } = violation;
-  const endMicros = run.endMicros ?? atMicros;
+  const endMicros = steps?.model.endMicros ?? atMicros;
   const causes = new Causes(run, steps);
   const { values } = causes;
   // A protocol's broken rule, or a black box's crash, isn't a reaction to a reply.

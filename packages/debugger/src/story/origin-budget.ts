@@ -8,9 +8,9 @@ import { ActivityCollector } from '../model/activity-collector.ts';
 import type { RunActivity } from '../model/run-activity.ts';
 import { RunModel, timelineOfFailure, type ToldFailure } from '../model/run-model.ts';
 import { RunNodes } from '../model/run-nodes.ts';
+import { composeStory } from './compose-story.ts';
 import { FREE_ORIGINS, listFacts, MAX_EVENTS } from './facts/facts.ts';
 import { listLastCalls } from './remarks/lost-connections.ts';
-import { composeStory } from './compose-story.ts';
 
 /** A line may wait this many events for a connection before its call starts. */
 const LEAD_EVENTS = 50;

@@ -4,15 +4,15 @@ import { focusOn } from '../model/event-focus.ts';
 import type { Narration } from '../model/narration.ts';
 import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
 import type { RunModel } from '../model/run-model.ts';
-import { describeHealing, describeInterventions } from './sentences/describe-faults.ts';
-import { withException } from './remarks/exception.ts';
-import { describeSilence } from './remarks/describe-silence.ts';
 import { composeStory, type FailedRun } from './compose-story.ts';
 import { excerpt } from './facts/excerpts.ts';
 import { callOf, isUncaught, listFacts, MAX_EVENTS, type Fact } from './facts/facts.ts';
-import { findHealthyCalls } from './remarks/first-difference.ts';
-import { modelForStory, storyModelOf } from './origin-budget.ts';
 import { Steps } from './facts/steps.ts';
+import { modelForStory, storyModelOf } from './origin-budget.ts';
+import { describeSilence } from './remarks/describe-silence.ts';
+import { withException } from './remarks/exception.ts';
+import { findHealthyCalls } from './remarks/first-difference.ts';
+import { describeHealing, describeInterventions } from './sentences/describe-faults.ts';
 
 const STATE_WIDTH = 170;
 /** Heartbeats fill the usual number of events in half a minute, which would leave out the faults. */
@@ -134,7 +134,7 @@ function countCoveredEvents({ violation, nodes, timeline }: RunModel): number {
 }
 
 function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
-  const { timeline, nodes, activity, endMicros } = steps.model;
+  const { timeline, nodes, activity } = steps.model;
   const violation = steps.model.violation!;
   const facts = listFacts(steps.narration.events, activity, nodes).filter((fact) => isNews(fact, steps));
   const faultCount = facts.filter((fact) => fact.kind === 'fault').length;
@@ -146,7 +146,6 @@ function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
     facts,
     steps,
     activity,
-    endMicros,
     violation,
     isShrunk,
     nodeNames: nodes.names,

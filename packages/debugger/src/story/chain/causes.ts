@@ -1,8 +1,8 @@
 /** The edges of a story: for each fact, the facts from which it follows. */
 import type { RunCall } from '../../model/run-activity.ts';
-import { isSameValue } from '../../rendering/short-texts.ts';
 import { queriedNamesOf, startOfRace, transactionsNamedBy, transactionsOf } from '../../model/trace-facts.ts';
 import { nameOf } from '../../rendering/file-text.ts';
+import { isSameValue } from '../../rendering/short-texts.ts';
 import { isRead, isWrite, listChanges, tablesOf, touchSameData } from '../facts/accesses.ts';
 import {
   callOf,

@@ -1,6 +1,6 @@
 /** Walks from a violation back through its causes, and keeps the nearest ones. */
-import type { Causes } from './causes.ts';
 import { callOf, groupRepeats, type Fact, type StepFact, type Trail } from '../facts/facts.ts';
+import type { Causes } from './causes.ts';
 
 /** The walk ends at this distance from the violation. */
 const MAX_DISTANCE = 4;

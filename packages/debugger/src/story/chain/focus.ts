@@ -4,9 +4,6 @@ import type { StatePath } from '@barksim/sim-core/internal';
 import type { EventSentence } from '../../model/run-event.ts';
 import { valueAt } from '../../model/value-history.ts';
 import { isRead, isWrite, touchSameData } from '../facts/accesses.ts';
-import type { Causes } from './causes.ts';
-import type { Chain } from './chain.ts';
-import type { Steps } from '../facts/steps.ts';
 import {
   callOf,
   followedBy,
@@ -22,6 +19,9 @@ import {
   type StatementFact,
   type StepFact,
 } from '../facts/facts.ts';
+import type { Steps } from '../facts/steps.ts';
+import type { Causes } from './causes.ts';
+import type { Chain } from './chain.ts';
 
 /** A fact of the chain, and the place of its code. */
 export interface Mark {
@@ -97,7 +97,7 @@ export function findFocus(
     const focus = place ? { eventIndex: arrival!.eventIndex, node: call.target, place } : focusOf(fact);
     return focus === undefined || focus.node === tester ? [] : { fact, focus };
   });
-  const preferences: ((candidate: (typeof candidates)[number]) => boolean)[] = [
+  const preferences: ((candidate: Mark) => boolean)[] = [
     ({ focus }) => focus.place !== undefined || causes.blackBoxes.includes(focus.node),
     ({ focus }) => services.has(focus.node),
     ({ fact }) => isLife(fact) && fact.change.type === 'own-exit' && fact.change.isUncaught,
@@ -185,5 +185,5 @@ function focusOf(fact: Fact): Focus | undefined {
 
 /** Returns the remark that marks a stale read in a story. */
 export function describeStaleRead({ missed }: StaleRead): EventSentence {
-  return { text: `stale read: it misses the write at #${(isCall(missed) ? momentOf(missed) : missed.at).eventIndex}` };
+  return { text: `stale read: it misses the write at #${momentOf(missed).eventIndex}` };
 }

@@ -2,7 +2,6 @@
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
 import { hasSubject, isAwaitedIn, isNamedBy, queriedNamesOf, transactionsNamedBy } from '../../model/trace-facts.ts';
 import { isWrite, tablesOf } from '../facts/accesses.ts';
-import { isRemark, type Causes } from './causes.ts';
 import {
   essential,
   isEchoOf,
@@ -21,8 +20,9 @@ import {
 } from '../facts/facts.ts';
 import { familyOf, untilOf } from '../facts/fault-effects.ts';
 import type { Steps } from '../facts/steps.ts';
-import { followIdentifiers, followInCalls, followWrites, type Life } from './value-life.ts';
 import { wordsIn } from '../facts/values.ts';
+import { isRemark, type Causes } from './causes.ts';
+import { followIdentifiers, followInCalls, followWrites } from './value-life.ts';
 
 const MAX_WAITING = 2;
 
@@ -70,14 +70,6 @@ export function findRoots(run: FactsOfRun, causes: Causes, ending: Series): Root
   return { ...ofSteps, trails: [...ofSteps.trails, ...ofCalls] };
 }
 
-/** The steps and nodes that a violation is about. */
-interface Subject {
-  /** The steps of the violation's event, and of the other event of its conflict. */
-  readonly own: readonly StepFact[];
-  readonly conflicting: readonly StepFact[];
-  readonly nodes: readonly string[];
-}
-
 function findSteps(run: FactsOfRun, steps: Steps, values: readonly string[]): Roots {
   const { violation, nodeNames } = run;
   const showsState = (node: string): boolean => steps.showsState(node);
@@ -85,34 +77,30 @@ function findSteps(run: FactsOfRun, steps: Steps, values: readonly string[]): Ro
   const words = wordsIn(violation.seen);
   const named =
     violation.nodes.length > 0 ? violation.nodes : [...new Set(words)].filter((word) => nodeNames.includes(word));
-  const subject: Subject = {
-    own: steps.isStandstill ? [] : stepsIn(violation.eventIndex),
-    conflicting: stepsIn(violation.evidence),
-    nodes: (named.length > 0 ? named : nodeNames).filter(showsState),
-  };
+  const conflicting = stepsIn(violation.evidence);
+  const shown = [...(steps.isStandstill ? [] : stepsIn(violation.eventIndex)), ...conflicting];
   const write = followWrites(steps);
   const life = write ?? followIdentifiers(steps, values, named.filter(showsState));
   const broken = steps.model.timeline.firstRuleBreaks.findLast(({ eventIndex }) => eventIndex < violation.eventIndex);
   return {
-    trails: write?.trails ?? followState(steps, subject, life),
-    shown: [...subject.own, ...subject.conflicting],
+    trails: write?.trails ?? [...shown.map(essential), ...life.trails, ...followState(steps, named, conflicting)],
+    shown,
     culprit: steps.in(broken?.eventIndex)[0] ?? life.culprit,
   };
 }
 
 /** A check has seen a wrong state. The causes are the last changes of what it has read. */
-function followState(steps: Steps, { own, conflicting, nodes }: Subject, life: Life): Trail[] {
+function followState(steps: Steps, named: readonly string[], conflicting: readonly StepFact[]): Trail[] {
   const checked = steps.findChecked();
-  const involved = new Set(nodes);
-  const isInvolved = ({ facts }: Trail): boolean => involved.has(facts[0]!.node);
   const read = new Set(checked.map(({ facts }) => facts[0]!.node));
+  const possible = read.size > 0 && !steps.isStandstill ? [...read] : steps.model.nodes.names;
+  const nodes = (named.length > 0 ? named : possible).filter((node) => steps.showsState(node));
+  const isInvolved = ({ facts }: Trail): boolean => nodes.includes(facts[0]!.node);
   // The other event of a conflict stands for its node.
   const unread = nodes.filter((node) => conflicting.length === 0 && !read.has(node) && !steps.isClient(node));
   const lastStepsOf = (names: readonly string[]): Series[] => steps.lastOfEachType(names).map((step) => [step]);
   const guesses = [...unread.flatMap((node) => steps.memoryOf(node, Infinity)), ...lastStepsOf(unread)];
   return [
-    ...[...own, ...conflicting].map(essential),
-    ...life.trails,
     ...checked.map((trail) => ({ ...trail, distance: isInvolved(trail) ? 0 : 1 / 2 })),
     ...(steps.isStandstill ? [...lastStepsOf(nodes).map(toTrail), ...findLastChanges(steps)] : []),
     ...guesses.map((facts) => ({ facts, distance: 1 })),

@@ -3,9 +3,9 @@
  * last writer, so no walk back from the violation would find these facts.
  */
 import type { StatePath } from '@barksim/sim-core/internal';
-import { isSameValue } from '../../rendering/short-texts.ts';
 import { groupOf } from '../../model/state-fields.ts';
 import { valueAt } from '../../model/value-history.ts';
+import { isSameValue } from '../../rendering/short-texts.ts';
 import { partsOf } from '../../rendering/short-values.ts';
 import { findErasure, isWrite, touchSameData } from '../facts/accesses.ts';
 import {

@@ -1,5 +1,6 @@
 /** Chooses and describes the ends of processes that no fault has killed or asked to stop. */
 import { textAt } from '@barksim/sim-core';
+import { listIn } from '../../model/message-fates.ts';
 import type { RunActivity, RunExit } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { describeProgramEnd } from '../../rendering/trace-lines.ts';
@@ -21,15 +22,13 @@ export function listExits({ exits, calls }: RunActivity, lastIndex: number): Tol
   );
   const keyOf = ({ node, code, reason, place }: RunExit): string =>
     JSON.stringify([called.has(node) && node, code, reason, place]);
-  const groups = new Map<string, { readonly first: RunExit; readonly nodes: Set<string> }>();
-  for (const exit of told) {
-    if (!groups.has(keyOf(exit))) groups.set(keyOf(exit), { first: exit, nodes: new Set() });
-    groups.get(keyOf(exit))!.nodes.add(exit.node);
-  }
+  const groups = new Map<string, RunExit[]>();
+  for (const exit of told) listIn(groups, keyOf(exit)).push(exit);
   return told.map((exit) => {
-    const { first, nodes } = groups.get(keyOf(exit))!;
-    const isEssential = exit === first;
-    return { ...exit, type: 'own-exit', isEssential, others: isEssential ? [...nodes].slice(1) : [] };
+    const alike = groups.get(keyOf(exit))!;
+    const isEssential = exit === alike[0];
+    const nodes = new Set(isEssential ? alike.map(({ node }) => node) : []);
+    return { ...exit, type: 'own-exit', isEssential, others: [...nodes].slice(1) };
   });
 }
 

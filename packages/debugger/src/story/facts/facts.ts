@@ -19,6 +19,8 @@ import {
 } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
 import type { SessionFact } from '@barksim/wire';
+import type { SentMessage } from '../../model/message-fates.ts';
+import type { NodeChange, ReplayedEvent } from '../../model/replayed-events.ts';
 import type {
   CrashedFile,
   EventMoment,
@@ -28,8 +30,6 @@ import type {
   RunConnection,
   RunCrash,
 } from '../../model/run-activity.ts';
-import type { SentMessage } from '../../model/message-fates.ts';
-import type { NodeChange, ReplayedEvent } from '../../model/replayed-events.ts';
 import type { NodeSentence } from '../../model/run-event.ts';
 import type { RunNodes } from '../../model/run-nodes.ts';
 import {
@@ -380,8 +380,8 @@ function linkStatements(facts: readonly Fact[]): Fact[] {
   });
 }
 
-/** Returns the moment at which a call is told: when its target gets it, unless it is slow to get there. */
-export function momentOf({ at, arrival }: CallFact): Moment {
+/** Returns the moment at which a fact is told. For a call, that's when its target gets it, unless it's late. */
+export function momentOf({ at, arrival }: FactBase & Partial<Pick<CallFact, 'arrival'>>): Moment {
   return arrival !== undefined && arrival.atMicros - at.atMicros < SLOW_MICROS ? arrival : at;
 }
 

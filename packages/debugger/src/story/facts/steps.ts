@@ -6,9 +6,9 @@ import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { endsOperationOf } from '../../model/trace-facts.ts';
-import { isSameValue, isWorthTelling } from '../../rendering/short-texts.ts';
 import { changedFields, valueAt, ValueHistory } from '../../model/value-history.ts';
 import { formatPath } from '../../rendering/paths.ts';
+import { isSameValue, isWorthTelling } from '../../rendering/short-texts.ts';
 import { partsOf } from '../../rendering/short-values.ts';
 import { END_OF_EVENT, toTrail, type StepFact, type Trail } from './facts.ts';
 
@@ -138,12 +138,9 @@ export class Steps {
   causesOf(step: StepFact): Trail[] {
     const { node, event } = step;
     const { index, accesses } = event;
+    const startsOperation = this.isClient(node) && step.sentences.some(({ startOf }) => startOf !== undefined);
     // A client's earlier operations don't explain a new one.
-    if (
-      !this.showsState(node) ||
-      (step.sentences.some(({ startOf }) => startOf !== undefined) && step.isSilent && this.isClient(node))
-    )
-      return [];
+    if (!this.showsState(node) || (startsOperation && step.isSilent)) return [];
     if (accesses === undefined && this.isClient(node)) return event.header.from ? this.#triggersOf(step) : [];
     if (accesses === undefined) return [...this.#triggersOf(step), ...this.memoryOf(node, index).map(toTrail)];
     const diskWriters = Array.from(accesses.diskReads, (name) => this.#values.lastDiskWrite(name, index));

@@ -8,8 +8,8 @@ import { UUID } from '../../rendering/short-values.ts';
 import { excerpt } from '../facts/excerpts.ts';
 import { FREE_ORIGINS, isNetworkCall, ownPlaceOf, placeOf, type CallFact, type Fact } from '../facts/facts.ts';
 import { withOwnPlaces } from '../facts/own-places.ts';
-import { describeReply, describeRequest } from '../sentences/tell-calls.ts';
 import { valuesIn } from '../facts/values.ts';
+import { describeReply, describeRequest } from '../sentences/tell-calls.ts';
 
 const REPLY_WIDTH = 60;
 /** Times of day as in ISO 8601, SQL and HTTP, and the seconds, milliseconds or microseconds since 1970. */

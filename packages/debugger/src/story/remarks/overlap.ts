@@ -1,8 +1,8 @@
 /** Finds the calls at which the two requests of a race take turns. */
 import { textAt } from '@barksim/sim-core';
 import { startOfRace } from '../../model/trace-facts.ts';
-import { touchSameData } from '../facts/accesses.ts';
 import type { Causes } from '../chain/causes.ts';
+import { touchSameData } from '../facts/accesses.ts';
 import { isCall, placeOf, type CallFact, type FactsOfRun } from '../facts/facts.ts';
 
 const MAX_TURNS = 4;

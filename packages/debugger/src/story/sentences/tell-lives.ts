@@ -7,8 +7,8 @@ import { explainFault } from '../../rendering/fault-text.ts';
 import { describeEntryChange, nameOf } from '../../rendering/file-text.ts';
 import { describeLostWrites } from '../../rendering/lost-writes.ts';
 import { describeProgramEnd } from '../../rendering/trace-lines.ts';
-import { describeExit } from '../facts/exits.ts';
 import { excerpt, excerptChange } from '../facts/excerpts.ts';
+import { describeExit } from '../facts/exits.ts';
 import type { CrashEffect, FaultFact, LifeFact } from '../facts/facts.ts';
 
 const MAX_CONTENTS = 3;

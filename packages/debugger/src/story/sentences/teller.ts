@@ -70,7 +70,7 @@ export class Teller {
   }
 
   #whenOf(fact: Fact): Moment {
-    return this.#marks.get(fact) ?? (isCall(fact) ? momentOf(fact) : fact.at);
+    return this.#marks.get(fact) ?? momentOf(fact);
   }
 
   /** `tellStep` returns the lines of a step. */
@@ -163,16 +163,9 @@ export class Teller {
     const later = equal.slice(place + 1, next === -1 ? undefined : next);
     const isFirstTold = !equal.slice(0, place).some((each) => told.includes(each));
     const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
-    const repeats = [
-      ...(isFirstTold && place > 0
-        ? [`also ${times(place)} before, since ${formatMicros(this.#whenOf(equal[0]!).atMicros)}`]
-        : []),
-      ...(later.length > 0
-        ? [
-            `again ${later.length === 1 ? 'at' : `${times(later.length)} until`} ${formatMicros(this.#whenOf(later.at(-1)!).atMicros)}`,
-          ]
-        : []),
-    ];
+    const [start, end] = [equal[0]!, later.at(-1) ?? fact].map((each) => formatMicros(this.#whenOf(each).atMicros));
+    const repeats = isFirstTold && place > 0 ? [`also ${times(place)} before, since ${start}`] : [];
+    if (later.length > 0) repeats.push(`again ${later.length === 1 ? 'at' : `${times(later.length)} until`} ${end}`);
     return 'pattern' in fact && repeats.length > 0 ? [`similar lines: ${repeats.join(', and ')}`] : repeats;
   }
 
