@@ -22,8 +22,9 @@ export const PROTOCOL_CHECK = 'maelstrom/protocol';
 
 const SHOWN_LENGTH = 120;
 
+/** Drops a last word or number that the cut may have split. */
 export function shorten(text: string): string {
-  return text.length > SHOWN_LENGTH ? `${text.slice(0, SHOWN_LENGTH)}…` : text;
+  return text.length > SHOWN_LENGTH ? `${text.slice(0, SHOWN_LENGTH).replace(/\b\w{1,20}$/, '')}…` : text;
 }
 
 /** Such as `write {"key":1,"value":7}`. */
