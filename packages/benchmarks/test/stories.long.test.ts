@@ -28,10 +28,10 @@ describe.each(['Raft', 'BarkFS', 'course'])('%s', (group) => {
 });
 
 it('npm run zoo:stories says whether a story has the mistake', () => {
-  const args = ['dist/stories/main.js', 'E3', 'worker-pool/drops-silently'];
+  const args = ['dist/stories/main.js', 'E3', 'file-system/trusts-the-disk'];
   expect(spawnSync(process.execPath, args, { encoding: 'utf8' })).toMatchObject({
     status: 0,
-    stdout: expect.stringMatching(/^E3: \d+ lines, (shows|points at) the mistake\nworker-pool.* misses the mistake\n$/),
+    stdout: expect.stringMatching(/^E3: \d+ lines, (shows|points at) the mistake\nfile-system.* misses the mistake\n$/),
   });
 });
 
