@@ -40,6 +40,12 @@ describe('a credential', () => {
     expect(mask(root).count).toBe(2);
   });
 
+  it('is masked in a piece from its middle', () => {
+    const texts = secretsOf({ API_TOKEN: SECRET }).texts!;
+    texts.refresh();
+    expect(['9vW2m?', 'leader'].map((piece) => texts.maskPiece(piece))).toEqual(['******', 'leader']);
+  });
+
   it('is masked in an error', () => {
     const error = Object.assign(new Error(SECRET, { cause: new Error(SECRET) }), { actual: [SECRET] });
     secretsOf({ API_TOKEN: SECRET }).maskError(error);

@@ -9,6 +9,7 @@ import { briefOf } from './values.ts';
 
 const MAX_VALUES = 6;
 const VALUE_LENGTH = 100;
+const STRING = /"((?:[^"\\]|\\.)*)"/g;
 /** The number of stops and reads that are recorded in one event. */
 const MAX_STEPS = 50_000;
 
@@ -116,9 +117,12 @@ class EventRecorder {
   }
 
   #mask(read: TracedRead): TracedRead {
-    const { mask } = this.#secrets;
+    const { mask, texts } = this.#secrets;
     const name = `${read.label} = `;
-    const values = read.values.map((value) => mask(name + value).slice(name.length));
+    const values = read.values
+      .map((value) => mask(name + value).slice(name.length))
+      // Code that builds or splits a credential reads its pieces, such as a token's signature.
+      .map((value) => value.replaceAll(STRING, (_quoted, piece: string) => `"${texts?.maskPiece(piece) ?? piece}"`));
     return { ...read, label: mask(read.label), values };
   }
 

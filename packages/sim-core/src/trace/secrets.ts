@@ -21,6 +21,8 @@ export interface TextMask {
   /** `isOpen`: the text may continue elsewhere. */
   maskText(text: string, isOpen?: boolean): string;
   maskField(name: string, value: string): string;
+  /** Masks a string that is any part of a known credential. */
+  maskPiece(piece: string): string;
   /** Returns undefined unless all items of this field are credentials. */
   maskList(name: string, items: readonly unknown[]): string[] | undefined;
   /** Whether a text has a value that must not leave this machine, such as one of `.env`. */

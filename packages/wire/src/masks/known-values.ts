@@ -90,6 +90,10 @@ export class KnownValues {
     return found;
   }
 
+  hasPiece(piece: string): boolean {
+    return [...this.#secrets].some(([spelling, { isOnlyWhole }]) => isOnlyWhole !== true && spelling.includes(piece));
+  }
+
   #addToIndex(spelling: string): void {
     for (const key of edgesOf(spelling))
       if (this.#index?.get(key)?.push(spelling) === undefined) this.#index?.set(key, [spelling]);

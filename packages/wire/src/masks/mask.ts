@@ -101,6 +101,12 @@ export class Mask {
     return name === 'set-cookie' ? items.map((item) => '*'.repeat(String(item).length)) : undefined;
   }
 
+  /** Masks a string that is any part of a known credential. Ignores short, common and public ones. */
+  maskPiece(piece: string): string {
+    if (piece.length < MIN_COLUMN_VALUE_LENGTH || !this.#mayBeSecret(piece)) return piece;
+    return privateValues().known.hasPiece(piece) || this.#known?.hasPiece(piece) ? '*'.repeat(piece.length) : piece;
+  }
+
   hasPrivateValue(text: string): boolean {
     return maskPrivateValues(text) !== text;
   }
