@@ -7,7 +7,7 @@ import { isList, isObject, partsOf } from '../rendering/short-values.ts';
 import type { ReplayedEvent } from './replayed-events.ts';
 import { isSameValue, type ValueDifference } from '../rendering/short-texts.ts';
 
-/** About the values of a field, its items, or its keys. */
+/** The evidence that a field's values, items or keys are node ids. */
 interface Evidence {
   /** In the order of their first appearance. */
   readonly numbers: Set<number>;
@@ -17,7 +17,7 @@ interface Evidence {
   links: Set<string> | undefined;
 }
 
-/** What an event says about the numbers that it writes. */
+/** The details of an event that help decide whether a number it writes is a node id. */
 interface Context {
   /** The names of the nodes that take part, by their role. */
   readonly roles: Readonly<Record<string, readonly (string | undefined)[]>>;

@@ -9,6 +9,7 @@ import type { RunModel } from './run-model.ts';
 import type { RunOperation } from './run-operations.ts';
 import { isSameValue } from '../rendering/short-texts.ts';
 import { groupOf, ownState, type StateField } from './state-fields.ts';
+import { valueAt } from './value-history.ts';
 
 /** Nodes with the same fields, during a part of a run. */
 export interface FieldTable {
@@ -215,8 +216,4 @@ function chooseFields(node: string, { ending, events, fields }: Narration): Show
 
 function keyedPartsOf(value: unknown): [key: FieldChange['key'], value: unknown][] {
   return partsOf(value).map(([key, part]) => [typeof key === 'number' ? key : describeKey(key), part]);
-}
-
-function valueAt(state: unknown, path: StatePath): unknown {
-  return path.reduce<any>((value, step) => value?.[step], state);
 }

@@ -16,7 +16,7 @@ export interface StateField {
   readonly changeCount: number;
 }
 
-/** What a handler has changed. */
+/** The state changes from one handler call. */
 interface Step {
   readonly isTimer: boolean;
   readonly differences: readonly ValueDifference[];

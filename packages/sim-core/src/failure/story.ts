@@ -18,7 +18,7 @@ export interface Story {
 export interface Focus {
   readonly eventIndex: number;
   readonly node: string;
-  /** What the node handles, such as `fetch`, `the timer tick` or `POST /pay`. Missing if that is not known. */
+  /** The message, timer or request being handled, if known: `fetch`, `the timer tick` or `POST /pay`. */
   readonly handler?: string;
   /** The line of a call or an exception. Other events have none, because any line of the handler may be wrong. */
   readonly place?: SourcePlace;
@@ -28,7 +28,7 @@ export interface StoryLine {
   readonly eventIndex: number;
   readonly atMicros: Micros;
   readonly text: string;
-  /** Whether it tells the focus or its rival. */
+  /** Set if the line describes the focus or its rival. */
   readonly isMarked?: true;
 }
 
