@@ -13,6 +13,7 @@ import type { SimulatorClient } from './simulator-client.ts';
 
 export interface Tab {
   readonly title: string;
+  /** The number of events up to the violation, as in the report. Without a violation, all events count. */
   readonly events: number;
   /** The saved run that it repeats, or from which the branch started. */
   readonly source: ShownRun;
@@ -89,7 +90,7 @@ export class PageState {
     this.#simulator = simulator;
     this.tabs.value = runs.map((source) => ({
       title: source.title,
-      events: source.saved.events,
+      events: source.saved.violation?.eventIndex ?? source.saved.events,
       source,
       open: undefined,
       different: source.different,
@@ -137,7 +138,8 @@ export class PageState {
     if (branch === undefined) return;
     const { firstDifference, run } = branch;
     const [title, sentence] = [capitalized(branch.description), capitalized(branch.sentence)];
-    const tab: Tab = { title, events: run.events.at(-1)!.index, source, open: branch, isBranch: true, sentence };
+    const events = run.violation?.eventIndex ?? run.events.at(-1)!.index;
+    const tab: Tab = { title, events, source, open: branch, isBranch: true, sentence };
     this.tabs.value = [...this.tabs.value, tab];
     await this.openTab(this.tabs.value.length - 1, run.violation?.eventIndex ?? firstDifference);
   }
