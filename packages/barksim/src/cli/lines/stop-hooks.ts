@@ -3,7 +3,7 @@
  * built-in programs. Node.js can call it from a thread of its own, like `typescript-hooks.ts`.
  */
 import fs from 'node:fs';
-import type { LoadFnOutput, LoadHookContext } from 'node:module';
+import type { LoadFnOutput, LoadHookContext, SourceMapPayload } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { cachedOnDisk } from '@barksim/processes/disk-cache';
 import {
@@ -41,8 +41,10 @@ export function load(
     const file = fileURLToPath(url);
     const options = { sourceType: format, stopsAtTopLevel: false, tracksReads } as const;
     if (!isBundled) return { ...module, source: addLineStops(code, { ...options, locate: locateOwn(file, code) }) };
-    const stopping = cachedOnDisk(`stops ${tracksReads} ${file}`, code, () => addBuiltInStops(file, code, options));
-    return { ...module, source: stopping ?? source };
+    const map = readBuiltInMap(file);
+    if (map === undefined) return module;
+    const key = `stops ${tracksReads} ${file} ${map}`;
+    return { ...module, source: cachedOnDisk(key, code, () => addBuiltInStops(file, code, options)) };
   };
   return loaded instanceof Promise ? loaded.then(change) : change(loaded);
 }
@@ -53,10 +55,16 @@ function locateOwn(file: string, code: string): Locate {
   return sources === undefined ? (line, column) => ({ file, line, column }) : followMaps(sources);
 }
 
-/** Returns null for a chunk without built-in programs. */
-function addBuiltInStops(file: string, code: string, options: Omit<StopOptions, 'locate'>): string | null {
-  const sources = readSourceMap(file, code, (source) => BUILT_IN_SOURCE.test(source));
-  if (sources === undefined) return null;
+/** Returns the text of a chunk's source map, or undefined if the chunk has no built-in programs. */
+function readBuiltInMap(file: string): string | undefined {
+  if (!fs.existsSync(`${file}.map`)) return undefined;
+  const map = fs.readFileSync(`${file}.map`, 'utf8');
+  const { sources } = JSON.parse(map) as SourceMapPayload;
+  return sources.some((source) => BUILT_IN_SOURCE.test(source)) ? map : undefined;
+}
+
+function addBuiltInStops(file: string, code: string, options: Omit<StopOptions, 'locate'>): string {
+  const sources = readSourceMap(file, code, (source) => BUILT_IN_SOURCE.test(source))!;
   const files = new Map([...sources.files].map(([name, mapped]) => [name, findBuiltInSource(mapped)!]));
   const locate = followMaps({ ...sources, files });
   const renamed = findRenamed(code, locate);
