@@ -123,6 +123,15 @@ function catalogUrlOf(source: 'file' | 'programs', value: string): string {
   return url.href;
 }
 
+/** Returns the scenario file or the program files of a catalog. The built-in catalog has none. */
+export function entryFilesOf(catalogUrl: string): readonly string[] {
+  if (!URL.canParse(catalogUrl)) return [];
+  const query = new URL(catalogUrl).searchParams;
+  const programs = query.get('programs');
+  if (programs === null) return query.getAll('file');
+  return (JSON.parse(programs) as Programs).files.map((word) => word.slice(word.indexOf('=') + 1));
+}
+
 /** An error message does not list more bugs. */
 const MAX_LISTED = 8;
 

@@ -3,38 +3,44 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { globSync } from 'tinyglobby';
 import { isInCache } from '@barksim/processes/cache-directory';
+import { findModule } from '@barksim/processes/find-module';
 
 /** A checkout or a copy writes its files in any order, within about this time. */
 const SLACK_MILLIS = 2_000;
-const SCENARIO_FILE = /\.sim\.\w+$/;
+const QUOTED_PATH = /(?<=['"`])[@#~$./]*\w[\w@./-]*(?=['"`])/g;
 
-/**
- * Returns paths relative to the working directory, the latest change first. `definedAt` is the place of the
- * scenario, such as `shop.sim.ts:12`.
- */
-export function findChangedSources(failureFile: string, definedAt = ''): string[] {
+/** Returns paths relative to the working directory, the latest change first. */
+export function findChangedSources(failureFile: string, entryFiles: readonly string[]): string[] {
   const savedAt = modifiedAt(failureFile);
   const files = globSync('**/*.{js,mjs,cjs,jsx,ts,mts,cts,tsx,sql,json}', {
     ignore: '**/node_modules',
     followSymbolicLinks: false,
   });
-  const others = listOtherScenarios(files, definedAt);
-  return files
-    .filter((file) => !others.includes(file))
+  const changed = files
     .map((file) => ({ file, at: modifiedAt(file) }))
     .filter(({ file, at }) => at > savedAt + SLACK_MILLIS && !isInCache(file) && !isWrittenByBarksim(file))
     .sort((one, other) => other.at - one.at)
     .map(({ file }) => file);
+  if (changed.length === 0) return [];
+  const used = findUsedPaths(entryFiles);
+  // A scenario names its migrations by their folder.
+  return changed.filter((file) => used.has(path.resolve(file)) || used.has(path.resolve(file, '..')));
 }
 
-/** Returns the scenario files that neither define the scenario, nor are named in its file, as by an import. */
-function listOtherScenarios(files: readonly string[], definedAt: string): string[] {
-  const scenarios = files.filter((file) => SCENARIO_FILE.test(file));
-  const own = scenarios.filter((file) => definedAt.startsWith(`${path.basename(file)}:`));
-  // A shared module defines it, which any of them may call.
-  if (own.length === 0) return [];
-  const source = own.map((file) => fs.readFileSync(file, 'utf8')).join('\n');
-  return scenarios.filter((file) => !own.includes(file) && !source.includes(path.parse(file).name));
+/** Follows every string that may be an import or a path, such as the one in `nodeProcess('./shop.ts')`. */
+function findUsedPaths(entryFiles: readonly string[]): Set<string> {
+  const modules = new Set(entryFiles.filter(fs.existsSync).map((file) => path.resolve(file)));
+  const paths: string[] = [];
+  for (const file of modules) {
+    if (!/\.[cm]?[jt]sx?$/.test(file) || file.includes('node_modules')) continue;
+    for (const name of new Set(fs.readFileSync(file, 'utf8').match(QUOTED_PATH))) {
+      const relative = path.resolve(file, '..', name);
+      const module = findModule(name, file, 'import').path ?? findModule(relative, file, 'import').path;
+      if (module !== undefined) modules.add(module);
+      paths.push(relative);
+    }
+  }
+  return new Set([...modules, ...paths]);
 }
 
 /** Failure files and the results of shards start with the name of their format. */

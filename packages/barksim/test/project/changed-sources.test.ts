@@ -4,19 +4,19 @@ import { FAILURE_FORMAT, formatVersionedFile } from '@barksim/sim-core';
 import { temporaryFolder } from '../../../../test-kit.ts';
 import { findChangedSources } from '../../src/project/changed-sources.ts';
 
-it('leaves out the files of other scenarios, unless the scenario imports them', () => {
+it('names only the files that the scenario leads to', () => {
   const before = process.cwd();
   process.chdir(temporaryFolder('sources-'));
   onTestFinished(() => process.chdir(before));
-  for (const file of ['failure.json', 'app.js', 'base.sim.ts', 'other.sim.ts']) fs.writeFileSync(file, '');
-  fs.mkdirSync('sim');
-  fs.writeFileSync('sim/own.sim.ts', "import '../base.sim.ts';");
+  for (const folder of ['sim', 'migrations']) fs.mkdirSync(folder);
+  for (const file of ['failure.json', 'db.ts', 'migrations/1.sql', 'other.sim.ts', 'other.js'])
+    fs.writeFileSync(file, '');
+  fs.writeFileSync('sim/own.sim.ts', "nodeProcess('../app.js'); postgres({ schema: '../migrations' });");
+  fs.writeFileSync('app.js', "import './db'; name.split('.');");
   fs.utimesSync('failure.json', 1, 1);
-  expect(findChangedSources('failure.json', 'own.sim.ts:3').toSorted()).toEqual([
-    'app.js',
-    'base.sim.ts',
-    'sim/own.sim.ts',
-  ]);
+  const changed = findChangedSources('failure.json', ['sim/own.sim.ts']);
+  expect(changed.toSorted()).toEqual(['app.js', 'db.ts', 'migrations/1.sql', 'sim/own.sim.ts']);
+  expect(findChangedSources('failure.json', [])).toEqual([]);
 });
 
 it('leaves out failure files and the cache, in any folder', () => {
@@ -30,6 +30,7 @@ it('leaves out failure files and the cache, in any folder', () => {
   for (const file of ['a.json', 'b.json', 'out/c.json'])
     fs.writeFileSync(file, formatVersionedFile(FAILURE_FORMAT, {}));
   fs.writeFileSync('settings.json', '{}');
-  fs.utimesSync('a.json', 1, 1);
-  expect(findChangedSources('a.json')).toEqual(['settings.json']);
+  fs.writeFileSync('app.js', "read('settings.json', 'b.json', 'out', 'out/profiles');");
+  for (const file of ['a.json', 'app.js']) fs.utimesSync(file, 1, 1);
+  expect(findChangedSources('a.json', ['app.js'])).toEqual(['settings.json']);
 });

@@ -21,6 +21,7 @@ import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../../cli/n
 import { RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
 import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { asSeed } from '../../input/option-values.ts';
+import { entryFilesOf } from '../../project/catalog.ts';
 import { findChangedSources } from '../../project/changed-sources.ts';
 import { installExtension } from './install-extension.ts';
 import { lineSourceOf } from '../../cli/lines/line-source.ts';
@@ -158,7 +159,7 @@ async function findRuns(
     const { failure, scenario, catalogUrl } = await readFailure(catalog, file, context.terminal);
     const target = {
       ...targetOfFailure(scenario, failure),
-      changedSources: findChangedSources(file, scenario.locate?.()),
+      changedSources: findChangedSources(file, entryFilesOf(catalogUrl)),
       lineSource: lineSourceOf(catalogUrl),
     };
     const warning = target.changedSources.length > 0 ? ' (the source has changed since)' : '';
