@@ -40,6 +40,37 @@ describe('a credential', () => {
     expect(mask(root).count).toBe(2);
   });
 
+  it('is masked in a list that also has a harmless name', () => {
+    const keys = ['k7Qz', '?secret=abc'];
+    expect(secretsOf().mask({ keys, apiKey: keys }).apiKey[0]).toBe('****');
+  });
+
+  it('is masked throughout the data that reveals it', () => {
+    expect(secretsOf().mask({ last: 'abcd1234', password: 'abcd1234' }).last).toBe('********');
+  });
+
+  it.each([100, 10_000])('is hidden at a depth of %i', (depth) => {
+    let chain: object = { password: 'k7Qz' };
+    for (let level = 0; level < depth; level += 1) chain = { chain };
+    expect(JSON.stringify(secretsOf().mask(chain))).not.toContain('k7Qz');
+  });
+
+  it('is masked in a message that was shown before the credential was known', () => {
+    const { mask } = secretsOf();
+    const message = { type: 'login', password: 'k7Qz', session: 'abcd1234' };
+    const copy = mask(message);
+    mask({ cookie: 'abcd1234' });
+    expect(mask(message)).toBe(copy);
+    expect(copy.session).toBe('********');
+  });
+
+  it('is learned from a Map entry, but not from a pair that only looks like one', () => {
+    const { mask } = secretsOf();
+    mask({ indexes: [['password', 'created_at']], apiKeys: [['alice-smith', 'wxyz5678']] });
+    mask(new Map([['password', 'abcd1234']]));
+    expect(mask('created_at alice-smith wxyz5678 abcd1234')).toBe('created_at alice-smith ******** ********');
+  });
+
   it('is masked in a piece from its middle', () => {
     const texts = secretsOf({ API_TOKEN: SECRET }).texts!;
     texts.refresh();

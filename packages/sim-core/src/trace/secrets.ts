@@ -20,7 +20,9 @@ export interface TextMask {
   refresh(): void;
   /** `isOpen`: the text may continue elsewhere. */
   maskText(text: string, isOpen?: boolean): string;
-  maskField(name: string, value: string): string;
+  isSecretField(name: string): boolean;
+  /** The value of a secret field is also masked elsewhere from now on, unless the name is a guess. */
+  maskField(name: string, value: string, isGuess?: boolean): string;
   /** Masks a string that is any part of a known credential. */
   maskPiece(piece: string): string;
   /** Returns undefined unless all items of this field are credentials. */
@@ -32,9 +34,18 @@ export interface TextMask {
 /** All executions of a run share `learned`: the values that have turned out to be credentials. The mask adds to them. */
 export type CreateMask = (learned: Set<string>) => TextMask;
 
-const MAX_DEPTH = 64;
-/** Stands for an object inside itself. The object's original would show its credentials. */
-const CYCLE = '…';
+const MAX_DEPTH = 256;
+/** Replaces an object that contains itself or is nested too deeply, because the original would show its credentials. */
+const OMITTED = '…';
+
+/** The secret field that holds a value, directly or inside lists. */
+interface Field {
+  readonly name: string;
+  /** Set if the name may not describe the value. */
+  readonly isGuess?: boolean;
+}
+
+const NO_FIELD: Field = { name: '' };
 
 /** The text before and after the `bytes` of a message that is a piece of a stream. */
 interface Neighborhood {
@@ -52,8 +63,8 @@ export class Secrets {
   readonly #learned: Set<string>;
   /** A message has the same masked copy in all lines of a trace, because readers compare messages by identity. */
   #copies: WeakMap<object, object> | undefined;
-  /** The results for the parts of the value that is being masked, which may have cycles. */
-  readonly #visited = new Map<object, unknown>();
+  /** The results for the parts of the value that is being masked. A result with a `field` is valid only there. */
+  readonly #visited = new Map<object, { readonly masked: unknown; readonly field?: Field }>();
 
   /** With the `learned` of an earlier execution, a value is also masked before the event that shows it to be secret. */
   constructor(createMask?: CreateMask, learned = new Set<string>()) {
@@ -74,9 +85,10 @@ export class Secrets {
   /** Returns a text or plain data with its credentials masked. Parts without credentials keep their identity. */
   readonly mask = <T>(value: T): T => {
     if (this.texts === undefined) return value;
-    this.texts.refresh();
-    this.#visited.clear();
-    return this.#mask(value, 0) as T;
+    const learnedCount = this.#learned.size;
+    const masked = this.#maskWhole(value);
+    // One part may have revealed a credential that also occurs in another part.
+    return this.#learned.size === learnedCount ? masked : this.#maskWhole(value);
   };
 
   /** Masks the message, the stack and the fields of an error in place, because test runners print them. */
@@ -90,31 +102,42 @@ export class Secrets {
     this.maskError((error as Error).cause, depth + 1);
   }
 
-  /** `name` is that of the field that has the value, also within lists. */
-  #mask(value: unknown, depth: number, name = ''): unknown {
-    if (typeof value === 'string') return this.texts!.maskField(name, value);
-    if (typeof value !== 'object' || value === null || depth === MAX_DEPTH) return value;
-    const known = this.#copies?.get(value) ?? this.#visited.get(value);
-    if (known !== undefined) return known;
-    this.#visited.set(value, CYCLE);
-    const copy = this.#maskParts(value, depth + 1, name);
+  #maskWhole<T>(value: T): T {
+    this.texts!.refresh();
+    this.#visited.clear();
+    return this.#mask(value, 0, NO_FIELD) as T;
+  }
+
+  #mask(value: unknown, depth: number, field: Field): unknown {
+    if (typeof value === 'string') return this.texts!.maskField(field.name, value, field.isGuess);
+    if (typeof value !== 'object' || value === null) return value;
+    const known = this.#visited.get(value);
+    if (known !== undefined && (known.field ?? field) === field) return known.masked;
+    if (depth === MAX_DEPTH) return OMITTED;
+    this.#visited.set(value, { masked: OMITTED });
+    let masked = this.#maskParts(value, depth + 1, field);
+    if (masked !== value && 'type' in value) masked = this.#updateCopy(value, masked);
     // The same list may turn up again under a secret name.
-    if (copy === value && Symbol.iterator in value) this.#visited.delete(value);
-    else this.#visited.set(value, copy);
-    if (copy === value || !('type' in value)) return copy;
-    (this.#copies ??= new WeakMap()).set(value, copy);
-    const piece = STREAM_PIECES.get(value);
+    this.#visited.set(value, Symbol.iterator in value ? { masked, field } : { masked });
+    return masked;
+  }
+
+  /** Returns the one copy of a message. More credentials may be known than when it was made. */
+  #updateCopy(message: object, masked: object): object {
+    const copy = Object.assign(this.#copies?.get(message) ?? masked, masked);
+    (this.#copies ??= new WeakMap()).set(message, copy);
+    const piece = STREAM_PIECES.get(message);
     if (piece !== undefined) STREAM_PIECES.set(copy, piece);
     return copy;
   }
 
-  #maskParts(value: object, depth: number, name: string): object {
+  #maskParts(value: object, depth: number, field: Field): object {
     const container = containerOf(value);
     if (container === undefined) return value;
-    if (container === 'array') return this.#maskItems(value as unknown[], depth, name);
+    if (container === 'array') return this.#maskItems(value as unknown[], depth, field);
     if (container === 'map' || container === 'set') {
       const items = [...(value as Iterable<unknown>)];
-      const masked = this.#maskItems(items, depth, name) as never[];
+      const masked = this.#maskItems(items, depth, field, container === 'map') as never[];
       if (masked === items) return value;
       return container === 'map' ? new Map(masked) : new Set(masked);
     }
@@ -131,27 +154,31 @@ export class Secrets {
     return copy ?? value;
   }
 
-  /** A pair in a list counts as a field, because that is how JSON shows the entries of a Map. */
-  #maskItems(items: readonly unknown[], depth: number, name: string): readonly unknown[] {
+  /** A pair in a list may be a Map entry, because JSON shows entries that way. It may also be any two values. */
+  #maskItems(items: readonly unknown[], depth: number, field: Field, isMap = false): readonly unknown[] {
+    const keyField = isMap ? NO_FIELD : { ...field, isGuess: true };
     const masked = items.map((item) => {
-      const isEntry = Array.isArray(item) && item.length === 2 && typeof item[0] === 'string';
-      if (!isEntry) return this.#mask(item, depth, name);
-      return unlessSame([this.#mask(item[0], depth), this.#mask(item[1], depth, item[0])], item);
+      const isPair = Array.isArray(item) && item.length === 2 && typeof item[0] === 'string';
+      if (!isPair) return this.#mask(item, depth, field);
+      const [key, value] = item;
+      const valueField = this.texts!.isSecretField(key) ? { name: key, isGuess: !isMap } : field;
+      return unlessSame([this.#mask(key, depth, keyField), this.#mask(value, depth, valueField)], item);
     });
     return unlessSame(masked, items);
   }
 
   #maskField(fields: Readonly<Record<string, unknown>>, key: string, depth: number): unknown {
     const item = fields[key];
-    if (Array.isArray(item)) return this.texts!.maskList(key, item) ?? this.#mask(item, depth, key);
-    if (typeof item !== 'string') return this.#mask(item, depth, key);
+    const field = this.texts!.isSecretField(key) ? { name: key } : NO_FIELD;
+    if (Array.isArray(item)) return this.texts!.maskList(key, item) ?? this.#mask(item, depth, field);
+    if (typeof item !== 'string') return this.#mask(item, depth, field);
     if (key === 'type') return item;
     const piece = key === 'bytes' ? STREAM_PIECES.get(fields) : undefined;
     if (piece !== undefined) {
       const { before, after } = piece;
       return this.texts!.maskText(before + item + after, true).slice(before.length, before.length + item.length);
     }
-    return this.texts!.maskField(key, item);
+    return this.#mask(item, depth, field);
   }
 }
 

@@ -88,11 +88,15 @@ export class Mask {
     );
   }
 
-  /** Masks the value of a field in data. If the field has a secret name, its value is masked elsewhere from now on. */
-  maskField(name: string, value: string): string {
+  isSecretField(name: string): boolean {
+    return isSecretField(name);
+  }
+
+  /** The value of a secret field is also masked elsewhere from now on, unless the name is a guess. */
+  maskField(name: string, value: string, isGuess = false): string {
     if (!isSecretField(name) || isTrivial(value) || isPublic(value)) return this.maskText(value);
     const span = spanOf(value);
-    for (const part of valuesIn(value.slice(...span))) this.add(part);
+    if (!isGuess) for (const part of valuesIn(value.slice(...span))) this.add(part);
     return withStars(value, [span]);
   }
 
