@@ -34,7 +34,7 @@ describe('changes', () => {
   const describeOne = (
     before: unknown,
     patch: { op: 'add' | 'remove' | 'replace'; path: (string | number)[]; value?: unknown },
-  ) => describeChange({ before, after: undefined, patches: [patch] });
+  ) => describeChange({ before, after: undefined, patches: [patch] }, (value) => value);
 
   it('of a value show the old and the new value', () => {
     expect(describeOne({ term: 2 }, { op: 'replace', path: ['term'], value: 3 })).toEqual([

@@ -1,6 +1,6 @@
 /** The grid and the bars of a protocol without a narrator. */
 import { defineScenario, linearizable, program, storeClients } from '@barksim/authoring';
-import { buildOverview, describeNodes, RunModel, type RunOperation } from '@barksim/debugger';
+import { buildOverview, describeNodes, detailsOf, RunModel, type RunOperation } from '@barksim/debugger';
 import { failureOf, runSeed, Timeline } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { precomputeRun } from '../src/html/precompute-run.ts';
@@ -105,6 +105,20 @@ it('a disk cell is masked by its name', () => {
   });
   const model = new RunModel(new Timeline(defineScenario({ name: 'keeper', nodes: { keeper }, faults: [] }), SEED));
   expect(describeNodes(model, model.timeline.worldAt(1), 'keeper').disk).toContain("  cell apiKey  '****'");
+});
+
+it('a changed field is masked by its name', () => {
+  const keeper = program({
+    start(node) {
+      node.after('1ms', 'rotate');
+      return { password: 'old-k7Qz' };
+    },
+    timers: { rotate: (state) => void (state.password = 'new-k7Qz') },
+  });
+  const model = new RunModel(new Timeline(defineScenario({ name: 'keeper', nodes: { keeper }, faults: [] }), SEED));
+  const world = model.timeline.worldAt(1);
+  const { changes } = detailsOf(model, describeNodes(model, world, 'keeper'), world.secrets.mask);
+  expect(changes).toEqual([{ path: 'password', before: "'********'", after: "'********'" }]);
 });
 
 it('the rows of a large cluster start with the marked node', () => {

@@ -60,11 +60,12 @@ export class EventView {
     const scope = (name: string, variablesReference: number, expensive = false): DebugProtocol.Scope[] =>
       variablesReference === 0 ? [] : [{ name, variablesReference, expensive }];
     const { data } = header;
+    const listChanges = change && (() => describeChange(change, this.#cursor.world.secrets.mask).map(toVariable));
     return [
       ...scope('Call', call === undefined ? 0 : addCall(this.#variables, call)),
       ...scope('Console', addConsole(this.#variables, activity, event, header.node)),
       ...scope('Calls', addCalls(this.#variables, activity, event)),
-      ...scope('Changed', change === undefined ? 0 : this.#variables.add(() => describeChange(change).map(toVariable))),
+      ...scope('Changed', listChanges === undefined ? 0 : this.#variables.add(listChanges)),
       ...scope('State', this.#addState(event, header.node)),
       ...scope('Message', typeof data === 'object' && data !== null ? this.#variables.addValue(data) : 0),
       ...scope('Why', event === 0 ? 0 : this.#variables.add(() => this.#explain(event)), true),
@@ -94,8 +95,8 @@ export class EventView {
     return reference;
   }
 
-  #addStateIn({ nodes }: World, name: string): number {
-    const state = shownState(nodes.find((node) => node.name === name)!);
+  #addStateIn({ nodes, secrets }: World, name: string): number {
+    const state = secrets.mask(shownState(nodes.find((node) => node.name === name)!));
     return typeof state === 'object' && state !== null ? this.#variables.addValue(state, { node: name, path: [] }) : 0;
   }
 

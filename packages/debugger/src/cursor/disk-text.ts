@@ -2,11 +2,12 @@
 import type { NamedFile } from '@barksim/sim-core';
 import type { DiskSave } from '@barksim/sim-core/internal';
 import type { DebugNode } from './debug-cursor.ts';
+import { maskAt, type Mask } from '../rendering/paths.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
 import { inOneLine, textInOneLine } from '../rendering/values.ts';
 
 interface DiskStyle extends Pick<LineStyle, 'palette' | 'width'> {
-  readonly mask: <Value>(value: Value) => Value;
+  readonly mask: Mask;
 }
 
 type LogSave = DiskSave['logs'][number][1];
@@ -29,7 +30,8 @@ export function describeDisk(node: DebugNode, style: DiskStyle, records = RECORD
   if (files === undefined) lines.push(...describeCells(saved, style), ...describeFiles(saved, style));
   else lines.push(...files.flatMap((file) => describeNamedFile(file, style)));
   if (lines.length === 1) lines.push('  empty');
-  return lines;
+  // The name of a file or a cell may contain a credential too.
+  return style.mask(lines);
 }
 
 function describeLog(name: string, log: LogSave, maxRecords: number, style: DiskStyle): string[] {
@@ -76,7 +78,7 @@ function describeCells(saved: DiskSave, style: DiskStyle): string[] {
 
 /** The name of a cell or a log may show that its value is a credential. */
 function describeStored(name: string, value: unknown, { mask, width }: DiskStyle): string {
-  return inOneLine(mask({ [name]: value })[name], width - 24);
+  return inOneLine(maskAt(mask, [name], value), width - 24);
 }
 
 function describeFiles(saved: DiskSave, style: DiskStyle): string[] {
@@ -101,17 +103,18 @@ function describeFiles(saved: DiskSave, style: DiskStyle): string[] {
 
 /** Describes a file of a Node.js process. */
 function describeNamedFile({ path, bytes, durable }: NamedFile, style: DiskStyle): string[] {
+  const contentStyle = { ...style, width: style.width - path.length - 24 };
   const show = (content: Uint8Array | undefined): string =>
-    content === undefined ? 'none' : `${extentOf(content)}  ${textOrBytes(content, style.width - path.length - 24)}`;
+    content === undefined ? 'none' : `${extentOf(content)}  ${textOrBytes(content, contentStyle)}`;
   const lines = [`  ${style.palette.type(path)}  ${bytes === undefined ? 'deleted' : show(bytes)}`];
   if (!areEqual(bytes, durable)) lines.push(style.palette.bad(`    not durable; durable content: ${show(durable)}`));
   return lines;
 }
 
-function textOrBytes(bytes: Uint8Array, width: number): string {
+function textOrBytes(bytes: Uint8Array, { mask, width }: DiskStyle): string {
   const text = new TextDecoder().decode(bytes.subarray(0, width * 4));
   // oxlint-disable-next-line eslint/no-control-regex -- finds binary data
-  return /[\x00-\x08\ufffd]/.test(text) ? startOf(bytes) : textInOneLine(text, width);
+  return /[\x00-\x08\ufffd]/.test(text) ? startOf(bytes) : textInOneLine(mask(text), width);
 }
 
 function extentOf(bytes: Uint8Array | undefined): string {

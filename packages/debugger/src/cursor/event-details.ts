@@ -6,7 +6,7 @@ import type { EventReasons, RunModel } from '../model/run-model.ts';
 import { isWorthTelling } from '../rendering/short-texts.ts';
 import { describeChange, type ChangeLine } from '../rendering/changes.ts';
 import { PLAIN } from '../rendering/palette.ts';
-import { listPaths } from '../rendering/paths.ts';
+import { listPaths, type Mask } from '../rendering/paths.ts';
 import type { DebugCursor } from './debug-cursor.ts';
 import { describeDisk } from './disk-text.ts';
 
@@ -49,23 +49,24 @@ export type NodeDetails = Pick<EventDetails, 'index' | 'nodes' | 'disk' | 'state
 
 /** Describes the event at the cursor. */
 export function describeDetails({ model, event, world }: DebugCursor): EventDetails {
-  return world.secrets.mask(detailsOf(model, describeNodes(model, world, event.header.node)));
+  return detailsOf(model, describeNodes(model, world, event.header.node), world.secrets.mask);
 }
 
-/** Completes the details of an event. The caller has to mask them. */
+/** Completes the details of an event, and masks them. */
 export function detailsOf(
   model: RunModel,
   { index, ...ofNodes }: NodeDetails,
+  mask: Mask,
   reasons = model.findReasons(index),
 ): EventDetails {
   const { header, change } = model.timeline.eventAt(index);
-  return {
+  return mask({
     index,
-    changes: change === undefined ? [] : describeChange(change).filter(({ path }) => isWorthTelling(path)),
+    changes: change === undefined ? [] : describeChange(change, mask).filter(({ path }) => isWorthTelling(path)),
     reasons: listReasons(reasons),
     payload: toPlainJson(header.data),
     ...ofNodes,
-  };
+  });
 }
 
 /** `world` is the world after an event of the node `nodeName`. */
@@ -77,7 +78,7 @@ export function describeNodes({ nodes }: RunModel, world: World, nodeName: strin
       isUp ? (nodes.narratorOf(name).node?.(state, nodes.names) ?? '') : 'down',
     ),
     disk: node === undefined ? [] : describeDisk(node, { palette: PLAIN, width: DISK_WIDTH, mask: world.secrets.mask }),
-    ...(node?.isUp === true && { state: toPlainJson(shownState(node)) }),
+    ...(node?.isUp === true && { state: toPlainJson(world.secrets.mask(shownState(node))) }),
   };
 }
 
@@ -86,7 +87,7 @@ export function listExposed({ world, timeline }: Pick<DebugCursor, 'world' | 'ti
   const tester = timeline.scenario.extension?.work?.node;
   return world.nodes.flatMap((node) => {
     const { exposed = {} } = (node.isUp ? (shownState(node) ?? {}) : {}) as { readonly exposed?: object };
-    const values = world.secrets.mask(toPlainJson(exposed)) as object;
+    const values = toPlainJson(world.secrets.mask(exposed)) as object;
     // The test process exposes its progress for barksim itself.
     return Object.entries(values)
       .filter(([name]) => !(node.name === tester && name === 'progress'))

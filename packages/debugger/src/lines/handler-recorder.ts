@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { nodeKindsOf, type Scenario } from '@barksim/sim-core';
 import { execute, WorldSource, type World } from '@barksim/sim-core/internal';
+import { maskAt } from '../rendering/paths.ts';
 import type { TracingData } from './line-protocol.ts';
 import type { HandlerTrace, TracedFunction, TracedRead } from './line-types.ts';
 import type { ReadSite, StopTracker, TrackedCall } from './stop-tracker.ts';
@@ -108,12 +109,15 @@ class EventRecorder {
   }
 
   #describe(label: string, value: unknown): string | undefined {
-    const { texts } = this.#secrets;
-    const text = briefOf(value, VALUE_LENGTH, (string) => string);
+    const { mask, texts } = this.#secrets;
+    const { text, shown } = briefOf(value, VALUE_LENGTH) ?? {};
     if (texts === undefined || !text?.includes('"')) return text;
     // A name may show that a string is a credential, which other lines read under other names.
     texts.search(`${label} = ${text}`);
-    return briefOf(value, VALUE_LENGTH, (string, name = lastNameIn(label)) => texts.maskField(name, string));
+    const asField = maskAt(mask, [lastNameIn(label)], shown);
+    // The value may also come from a list, such as an entry in a loop over a Map.
+    const [asItem] = mask([asField]);
+    return briefOf(asItem, Infinity)?.text;
   }
 
   #mask(read: TracedRead): TracedRead {

@@ -22,49 +22,58 @@ export function detailsOf(value: unknown): string {
   return isBuffer(value) ? textOf(value) : show(value, { depth: 3, breakLength: 96 });
 }
 
-/** Gets a string, and the name of the field or the Map entry that has it, if there is one. */
-type MaskString = (text: string, name?: string) => string;
+interface Brief {
+  readonly text: string;
+  /** A copy of the parts that the text shows. Reading it runs none of the program's code. */
+  readonly shown: unknown;
+}
+
+/** Replaces a value that is too large to show. */
+class Size implements Brief {
+  readonly text: string;
+  readonly shown = this;
+
+  constructor(size: string) {
+    this.text = `(${size})`;
+  }
+}
 
 /**
  * Writes plain data in about `room` characters. Larger parts are replaced by their size, and never cut, because a mask
  * would not recognize half a credential. Returns undefined for functions, instances of classes and large objects.
  */
-export function briefOf(value: unknown, room: number, mask: MaskString): string | undefined {
+export function briefOf(value: unknown, room: number): Brief | undefined {
   if (typeof value === 'string')
-    return value.length <= room ? JSON.stringify(mask(value)) : `(${value.length} characters)`;
+    return value.length <= room
+      ? { text: JSON.stringify(value), shown: value }
+      : new Size(`${value.length} characters`);
   if (typeof value === 'function' || types.isProxy(value)) return undefined;
-  if (!hasParts(value)) return String(value);
-  if (types.isTypedArray(value)) return `(${value.byteLength} bytes)`;
+  if (!hasParts(value)) return { text: String(value), shown: value };
+  if (value instanceof Size) return value;
+  if (types.isTypedArray(value)) return new Size(`${value.byteLength} bytes`);
   if (Array.isArray(value) || types.isMap(value) || types.isSet(value)) {
     const length = Array.isArray(value) ? value.length : value.size;
-    const text = length < room ? briefOfFields(Array.isArray(value) ? value : [...value], room, mask) : undefined;
-    return text === undefined ? `(length ${length})` : `[${text}]`;
+    const list = length < room ? briefOfFields(Array.isArray(value) ? value : [...value], room) : undefined;
+    if (list === undefined) return new Size(`length ${length}`);
+    const items = list.shown as [unknown, unknown][];
+    return types.isMap(value) && items.every(Array.isArray) ? { ...list, shown: new Map(items) } : list;
   }
   const isPlain = typeOf(value) === 'Object' && !(Symbol.toStringTag in value);
-  const text = isPlain ? briefOfFields(value, room, mask) : undefined;
-  return text === undefined ? undefined : `{${text}}`;
+  return isPlain ? briefOfFields(value, room) : undefined;
 }
 
-function briefOfFields(owner: object, room: number, mask: MaskString): string | undefined {
+function briefOfFields(owner: object, room: number): Brief | undefined {
+  const shown: Record<string, unknown> = Object.create(null);
   let text = '';
   for (const key of Object.keys(owner)) {
     text += `${text === '' ? '' : ', '}${Array.isArray(owner) ? '' : `${key}: `}`;
     const field = Object.getOwnPropertyDescriptor(owner, key)!;
-    const part =
-      'value' in field && text.length < room
-        ? briefOf(field.value, room - text.length - 2, maskOfPart(owner, key, mask))
-        : undefined;
+    const part = 'value' in field && text.length < room ? briefOf(field.value, room - text.length - 2) : undefined;
     if (part === undefined) return undefined;
-    text += part;
+    text += part.text;
+    shown[key] = part.shown;
   }
-  return text;
-}
-
-/** An item has the name of its list. A pair may also be a Map entry, whose first item names the second one. */
-function maskOfPart(owner: object, key: string, mask: MaskString): MaskString {
-  if (!Array.isArray(owner)) return (text, name = key) => mask(text, name);
-  const isEntry = owner.length === 2 && key === '1' && typeof owner[0] === 'string';
-  return isEntry ? (text, name) => mask(mask(text, name), name ?? owner[0]) : mask;
+  return Array.isArray(owner) ? { text: `[${text}]`, shown: Object.values(shown) } : { text: `{${text}}`, shown };
 }
 
 function isBuffer(value: unknown): value is Buffer {

@@ -1,7 +1,7 @@
 /** Words for what a handler has done, and for the state of a node, if no narrator has any. */
 import type { TraceLine } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
-import { formatPath, formatShortPath } from '../rendering/paths.ts';
+import { formatPath, formatShortPath, maskAt } from '../rendering/paths.ts';
 import { describeValue, isList, isObject, isSmall, partsOf, shortenUuids } from '../rendering/short-values.ts';
 import type { Ending, NodeChange } from './replayed-events.ts';
 import { listMessages, type RunNodes } from './run-nodes.ts';
@@ -205,8 +205,7 @@ export class StateTexts {
   }
 
   #describe(path: StatePath, value: unknown, said = '', width?: number): string {
-    // A secret may be known only by the name of its field.
-    const [masked] = Object.values(this.#mask({ [path.findLast((step) => typeof step === 'string') ?? '']: value }));
+    const masked = maskAt(this.#mask, path, value);
     return describeValue(masked, { path, ids: this.#fields.ids, said, width, adapt: shortenUuids });
   }
 

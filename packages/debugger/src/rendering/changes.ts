@@ -5,7 +5,7 @@
 import type { StateChange } from '@barksim/sim-core';
 import { lookUp } from '@barksim/sim-core/internal';
 import type { Palette } from './palette.ts';
-import { formatPath } from './paths.ts';
+import { formatPath, maskAt, type Mask } from './paths.ts';
 import { inOneLine } from './values.ts';
 
 export interface ChangeLine {
@@ -18,19 +18,22 @@ export interface ChangeLine {
 
 const VALUE_WIDTH = 80;
 
-export function describeChange(change: StateChange): ChangeLine[] {
+export function describeChange(change: StateChange, mask: Mask): ChangeLine[] {
   return change.patches.flatMap((patch) => {
+    const show = (value: unknown): string => inOneLine(maskAt(mask, patch.path, value), VALUE_WIDTH);
     const parent = lookUp(change.before, patch.path.slice(0, -1));
-    if (parent.found && parent.value instanceof Set) return [setChange(patch.path.slice(0, -1), patch.op, patch.value)];
+    if (parent.found && parent.value instanceof Set)
+      return [setChange(patch.path.slice(0, -1), patch.op, show(patch.value))];
     if (parent.found && Array.isArray(parent.value) && patch.path.at(-1) === 'length') {
-      return removedEntries(parent.value, patch.path.slice(0, -1), patch.value as number);
+      const path = patch.path.slice(0, -1);
+      return removedEntries(maskAt(mask, path, parent.value) as unknown[], path, patch.value as number);
     }
     const old = lookUp(change.before, patch.path);
     return [
       {
         path: formatPath(patch.path),
-        before: old.found && patch.op !== 'add' ? inOneLine(old.value, VALUE_WIDTH) : undefined,
-        after: patch.op === 'remove' ? undefined : inOneLine(patch.value, VALUE_WIDTH),
+        before: old.found && patch.op !== 'add' ? show(old.value) : undefined,
+        after: patch.op === 'remove' ? undefined : show(patch.value),
       },
     ];
   });
@@ -43,8 +46,7 @@ export function describeBeforeAndAfter({ before, after }: ChangeLine, { bad, add
 }
 
 /** Members of a Set have no path of their own, so the change has the path of the Set. */
-function setChange(path: readonly unknown[], op: string, member: unknown): ChangeLine {
-  const text = inOneLine(member, VALUE_WIDTH);
+function setChange(path: readonly unknown[], op: string, text: string): ChangeLine {
   return {
     path: formatPath(path),
     before: op === 'remove' ? text : undefined,

@@ -52,3 +52,11 @@ export function stepsFrom(value: unknown): string[] {
   if (value instanceof Set) return [];
   return Object.keys(value);
 }
+
+export type Mask = <Value>(value: Value) => Value;
+
+/** Masks the value at a path. A credential may be known only by the last name in that path. */
+export function maskAt(mask: Mask, path: readonly unknown[], value: unknown): unknown {
+  const name = path.findLast((step) => typeof step === 'string') ?? '';
+  return mask({ [name]: value })[name];
+}

@@ -64,10 +64,12 @@ describe('the handler of the marked event', async () => {
   });
 });
 
-it('a traced string is masked by the name of its field or its entry', () => {
-  const value = { secret: ['a', 'b'], users: new Map([['secret', 'c']]), name: 'd' };
-  const brief = briefOf(value, 100, (text, name) => (name === 'secret' ? '*' : text));
-  expect(brief).toBe('{secret: ["*", "*"], users: [["secret", "*"]], name: "d"}');
+it('the copy of a traced value has the same text, and none of the parts that are left out', () => {
+  const value = { users: new Map([['secret', 'c']]), hidden: [new Proxy({}, {})], long: 'x'.repeat(200) };
+  const { text, shown } = briefOf(value, 100)!;
+  expect(text).toBe('{users: [["secret", "c"]], hidden: (length 1), long: (200 characters)}');
+  expect(briefOf(shown, Infinity)!.text).toBe(text);
+  expect(shown).toMatchObject({ users: value.users, hidden: { text: '(length 1)' } });
 });
 
 describe('a step', () => {

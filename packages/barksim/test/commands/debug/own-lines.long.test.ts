@@ -68,6 +68,23 @@ test('a page has the values that a process has read, without its credentials', a
   expect(content).not.toContain('k7Qzx91LmRt4w');
 });
 
+test('a page masks the Map entries that a process has read', async () => {
+  const loop = `const map = new Map([['password', 'zQ7k'.toLowerCase()]]); for (const entry of map) String(entry);`;
+  await barksim(['view', ...(await saveFailure(COUNTER.replace('for (', `${loop} for (`))), '--out', 'page.html']);
+  const { reads } = JSON.parse(readContent(inProject('page.html'))).runs[0].handlers.at(-1).functions[0];
+  expect(reads).toContainEqual(expect.objectContaining({ label: 'map', values: ['[["password", "****"]]'] }));
+  expect(reads).toContainEqual(expect.objectContaining({ label: 'entry', values: ['["password", "****"]'] }));
+});
+
+test('the terminal masks the files and the state of a process', async () => {
+  const login = `const login = { password: 'zQ7k'.toLowerCase() }; expose('login', () => login);`;
+  const save = `import fs from 'node:fs'; fs.writeFileSync('login', JSON.stringify(login));`;
+  const failure = await saveFailure(COUNTER + login + save);
+  const { stdout } = await barksim(['debug', ...failure], { input: 'goto 2\ndisk counter\nstate counter exposed\n' });
+  expect(stdout).toContain('{"password":"****"}');
+  expect(stdout).toContain("password: '****'");
+});
+
 test('a page has only the start of a long event', async () => {
   const loop = 'for (let turn = 0; turn < 30_000; turn += 1) Math.abs(turn);';
   await barksim(['view', ...(await saveFailure(COUNTER.replace('for (', `${loop} for (`))), '--out', 'page.html']);

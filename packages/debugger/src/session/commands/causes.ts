@@ -62,7 +62,7 @@ const blame: Command = {
   examples: ['blame n2 log[3].term'],
   run(context, words) {
     const node = parseNode(context, words[0]);
-    const { steps, value } = findValue(node, words[1]);
+    const { steps, value } = findValue(context, node, words[1]);
     const { cursor, style } = context;
     const event = findLastWrite(cursor.timeline, node.id, steps, cursor.position);
     return [

@@ -105,7 +105,7 @@ const state: Command = {
     const { style } = context;
     const node = parseNode(context, words[0]);
     const status = node.downCount > 0 ? ' (down; last state)' : '';
-    const { steps, value } = findValue(node, words[1]);
+    const { steps, value } = findValue(context, node, words[1]);
     const [first, ...rest] = inFull(value, style.width, style.palette.hasColor);
     const title = steps.length === 0 ? '' : ` ${formatPath(steps)}`;
     return [`${style.palette.node(node.name)}${title}${status}: ${first}`, ...rest];
@@ -113,12 +113,16 @@ const state: Command = {
   complete: completePath,
 };
 
-/** Returns a part of a node's state, by default all of it. Throws CommandError if there is no such part. */
-export function findValue(node: DebugNode, path = ''): { readonly steps: StatePath; readonly value: unknown } {
+/** Returns a part of a node's masked state, by default all of it. Throws CommandError if there is no such part. */
+export function findValue(
+  { cursor }: CommandContext,
+  node: DebugNode,
+  path = '',
+): { readonly steps: StatePath; readonly value: unknown } {
   const steps = parsePath(path);
   if (steps === undefined)
     throw new CommandError(`invalid path '${path}': expected field names and indexes such as log[3].term`);
-  const state = shownState(node);
+  const state = cursor.world.secrets.mask(shownState(node));
   const found = lookUp(state, steps);
   if (!found.found) throw new CommandError(describeMissing(state, steps, found.at));
   return { steps, value: found.value };
@@ -156,7 +160,7 @@ const changed: Command = {
     if (!canCheckpoint) return [`The changes of a ${name} are not recorded (see state).`];
     if (change.patches.length === 0)
       return [`${style.palette.node(header.node ?? '')}: this event did not change the state.`];
-    const lines = describeChange(change);
+    const lines = describeChange(change, cursor.world.secrets.mask);
     const rows = lines.slice(0, CHANGES_SHOWN).map((line) => [line.path, describeBeforeAndAfter(line, style.palette)]);
     const more = lines.length > CHANGES_SHOWN ? [`  and ${lines.length - CHANGES_SHOWN} more`] : [];
     return [`${style.palette.node(header.node ?? '')} changed:`, ...inColumns(rows), ...more];
