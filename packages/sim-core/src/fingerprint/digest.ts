@@ -67,7 +67,8 @@ function digestName(name: string): number {
 }
 
 function digestNumber(value: number): number {
-  if ((value | 0) === value && !Object.is(value, -0)) return mix(NUMBER_START, value);
+  // -0 counts as 0, because Immer ignores a write that only changes the sign of a zero.
+  if ((value | 0) === value) return mix(NUMBER_START, value);
   // The bits of NaN differ between platforms, and between interpreted and compiled code.
   if (Number.isNaN(value)) return mix(START, NOT_A_NUMBER);
   bits.setFloat64(0, value);

@@ -40,7 +40,7 @@ export interface Checkpoint {
 
 export function saveWorld(world: World): Checkpoint {
   // A single clone of everything preserves references within the state, and shares nothing with the world.
-  return structuredClone({
+  return clone({
     eventCount: world.eventCount,
     nowMicros: world.nowMicros,
     lastRunawayCheckMicros: world.lastRunawayCheckMicros,
@@ -65,7 +65,7 @@ export function saveWorld(world: World): Checkpoint {
 
 /** Loads a checkpoint. `world` must be a new world of the same run, in which no node has booted. */
 export function loadWorld(world: World, checkpoint: Checkpoint): void {
-  const saved = structuredClone(world.observer === null ? { ...checkpoint, observer: undefined } : checkpoint);
+  const saved = clone(world.observer === null ? { ...checkpoint, observer: undefined } : checkpoint);
   world.eventCount = saved.eventCount;
   world.nowMicros = saved.nowMicros;
   world.lastRunawayCheckMicros = saved.lastRunawayCheckMicros;
@@ -87,4 +87,20 @@ export function loadWorld(world: World, checkpoint: Checkpoint): void {
   world.nextWatchedEvent = saved.nextWatchedEvent;
   if (saved.liveness !== undefined) world.liveness?.load(saved.liveness);
   if (saved.interventions !== undefined) world.interventions?.load(saved.interventions);
+}
+
+function clone<T>(value: T): T {
+  const copy = structuredClone(value);
+  restoreNullPrototypes(value, copy, new Set());
+  return copy;
+}
+
+/** `structuredClone` turns `Object.create(null)` into an ordinary object, which inherits keys such as `constructor`. */
+function restoreNullPrototypes(original: any, copy: any, visited: Set<object>): void {
+  if (typeof copy !== 'object' || copy === null || ArrayBuffer.isView(copy) || visited.has(copy)) return;
+  visited.add(copy);
+  if (Object.getPrototypeOf(original) === null) Object.setPrototypeOf(copy, null);
+  if (Array.isArray(copy)) copy.forEach((item, at) => restoreNullPrototypes(original[at], item, visited));
+  else if (Symbol.iterator in copy) restoreNullPrototypes([...original], [...copy], visited);
+  else for (const key in copy) restoreNullPrototypes(original[key], copy[key], visited);
 }

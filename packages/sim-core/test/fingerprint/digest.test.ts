@@ -21,7 +21,7 @@ describe('a digest', () => {
     [undefined, -707_863_988],
     [true, -602_119_884],
     [0, -1_279_991_192],
-    [-0, 2_130_908_929],
+    [-0, -1_279_991_192],
     [-1, 1_042_119_716],
     [0.5, -5_079_172],
     [2 ** 40, -1_641_720_039],
@@ -51,7 +51,7 @@ describe('a digest', () => {
 
   it('differs for different data', () => {
     const different = [
-      [null, undefined, false, true, 0, -0, 1, -1, NaN, Infinity, -Infinity, 0.1, 2 ** 32, 2 ** 53],
+      [null, undefined, false, true, 0, 1, -1, NaN, Infinity, -Infinity, 0.1, 2 ** 32, 2 ** 53],
       ['', '0', 'a', 'b', 'ab', 'ba', '\u0000', '\u0000\u0000', 'ā'],
       [[], [[]], [0], [0, 0], [undefined], [null], {}, { a: undefined }, { a: null }, { a: 1 }, { b: 1 }],
       [new Map(), new Set(), new Map([[1, 2]]), new Map([[2, 1]]), new Set([1, 2]), new Set([12])],

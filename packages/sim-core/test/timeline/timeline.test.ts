@@ -307,6 +307,32 @@ describe('the timeline of a run that ends early', () => {
   });
 });
 
+describe('a repeated event', () => {
+  function timelineOf(first: () => object, onTimer: (state: any) => void): Timeline {
+    const start = (host: Host): object => {
+      host.after(10, { type: 'Tick' });
+      return first();
+    };
+    return new Timeline(scenarioOf({ programs: [{ ...inbox(), start, onTimer }] }), '1');
+  }
+
+  it('may change 0 to -0', () => {
+    const timeline = timelineOf(
+      () => ({ offset: 0 }),
+      (state) => void (state.offset = -0),
+    );
+    expect(() => timeline.eventAt(1)).not.toThrow();
+  });
+
+  it('finds no inherited keys in an object without a prototype', () => {
+    const timeline = timelineOf(
+      () => ({ counts: new Map([['words', Object.create(null)]]) }),
+      (state) => void (state.counts.get('words').constructor ??= 1),
+    );
+    expect((timeline.worldAt(1).nodes[0]!.state as any).counts.get('words').constructor).toBe(1);
+  });
+});
+
 describe('the timeline of a nondeterministic run', () => {
   /** Ticks 20 times in the first run and once in later runs, because the count is kept between runs. */
   function ticking(): Scenario {
