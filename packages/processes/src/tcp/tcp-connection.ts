@@ -202,6 +202,10 @@ export class TcpConnection {
       this.#pendingWrites.shift()!.onAccepted();
   }
 
+  get writtenBytes(): number {
+    return this.#writtenBytes;
+  }
+
   /** Number of bytes that do not fit in the send buffer yet. */
   get pendingBytes(): number {
     return Math.max(0, this.#writtenBytes - this.#acknowledgedBytes - SEND_BUFFER_BYTES);

@@ -83,7 +83,9 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
         const socket = new WatchedSocket(watched, connection, site);
         if (activity !== undefined && side === 'server') {
           activity.connections.push(connection.endpoints);
-          socket.tracer = { onData: (length) => activity.deliveries.get(id)?.noteArrival(length) };
+          socket.tracer = {
+            onData: (length) => activity.deliveries.get(id)?.noteArrival(length, connection.writtenBytes),
+          };
         }
         socket.onOpen();
         return socket;

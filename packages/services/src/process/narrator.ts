@@ -13,7 +13,7 @@ export const processNarrator: Narrator<ProcessState, Segment | Datagram> = {
     if (sent.type === 'udp') return sent.type;
     return nameSegment(sent) ?? (sent.type === 'syn' ? 'connection request' : sent.type);
   },
-  isRoutine: (sent) => sent.type === 'udp' || (sent.type !== 'syn' && nameSegment(sent) === undefined),
+  isRoutine: (sent) => sent.type !== 'udp' && sent.type !== 'syn' && nameSegment(sent) === undefined,
   piece(sent) {
     if (sent.type !== 'data') return undefined;
     if (ENDS_INSIDE_CHARACTER.test(sent.bytes))

@@ -72,7 +72,7 @@ export class ClientConnection {
     const readings = this.#reader.fromServer(bytes);
     this.#noteSecrets(readings);
     for (const reading of readings) this.#calls.onReceived(reading);
-    this.tracer?.trace(readings);
+    this.tracer?.onReceived(readings, bytes.length);
   }
 
   /** Ends the open calls. `cause` is a code such as `ECONNRESET`, or `CLOSED` or `GIVEN_UP` of `wire`. */

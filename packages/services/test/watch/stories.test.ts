@@ -1,7 +1,7 @@
 /** The stories of small programs: their exits, rejections, files and replies, and what they cost. */
-import { always, defineScenario, program, type Node } from '@barksim/authoring';
+import { always, defineScenario, eventually, program, type Node } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
-import { callFromEventLoop, failureOf, runSeed, SECOND, type Story } from '@barksim/sim-core';
+import { callFromEventLoop, failureOf, runSeed, SECOND, type Scenario, type Story } from '@barksim/sim-core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SLOW } from '../../../../test-kit.ts';
 import { processOf } from '../support/run-programs.ts';
@@ -179,4 +179,42 @@ describe('a node whose password changes', () => {
   it('has no name for the handler of a binary datagram', async () => {
     expect((await tell(exposing)).focus).toEqual({ eventIndex: expect.any(Number), node: 'app' });
   });
+});
+
+it.each([
+  ['after', `socket.on('data', () => socket.write('has job7'))`, /wants job7.* -> has job7/],
+  ['before', `socket.write('has job7')`, /app receives has job7 from peer/],
+])('bytes are a reply only if the server had the call: written %s its arrival', async (_when, serve, line) => {
+  const story = await storyOf({
+    peer: `import net from 'node:net'; net.createServer((socket) => ${serve}).listen(7);`,
+    app: `import net from 'node:net'; net.connect(7, 'peer').resume().write('wants job7'); ${failsAfter(100)}`,
+  });
+  expect(story.join('\n')).toMatch(line);
+});
+
+it('a story shows a lost datagram at its step, and counts repeats for each sender', async () => {
+  const gossip = processOf(
+    'gossip',
+    `import dgram from 'node:dgram';
+     import { hostname } from 'node:os';
+     import { expose } from 'barksim/inside';
+     const items = [];
+     expose('items', () => items);
+     const socket = dgram.createSocket('udp4', ([id]) => items.push('item' + id)).bind(7);
+     for (const round of [1, 2, 3]) setTimeout(() => {
+       const id = 10 * hostname()[1] + round;
+       items.push('item' + id);
+       for (const peer of ['n1', 'n2', 'n3']) if (peer !== hostname()) socket.send(Buffer.of(id), 7, peer);
+     }, 100 * round);`,
+  );
+  const checks = [
+    eventually('converges', ({ n }: any) => n[2].state.exposed.items.includes('item11') || 'n3 lacks item11'),
+  ];
+  const plain = defineScenario({ name: 'gossip', duration: '1s', nodes: { n: [3, gossip] }, faults: [], checks });
+  const faults = [{ kind: 'partition', at: 0, until: 150_000, groups: [[0], [2]] }] as const;
+  const scenario: Scenario = { ...plain, draw: (...args) => ({ ...plain.draw(...args), faults }) };
+  const { story } = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '1'))!));
+  const text = story!.lines.map((line) => line.text).join('\n');
+  expect(text).toMatch(/n1 runs a timer.*"item11".*\[lost: udp to n3/);
+  expect(new Set(text.match(/\d+ times like this/g))).toEqual(new Set(['3 times like this']));
 });

@@ -13,7 +13,8 @@ type StepSentence = EventSentence & { readonly importance?: number };
 /** `trails` lead to the step, and say which of its values and messages matter. */
 export function tellStep(step: StepFact, trails: readonly Trail[], steps: Steps): ToldLine[] {
   const { at, node, alike } = step;
-  const earlier = alike.filter((other) => other.node === node && other.at.order <= at.order);
+  const repeats = alike.filter((other) => other.node === node && other.event.header.from === step.event.header.from);
+  const earlier = repeats.filter((other) => other.at.order <= at.order);
   // A loop explains why nothing else happens.
   const isLoop = steps.isStandstill && earlier.length > 2;
   const broken = steps.model.timeline.firstRuleBreaks.find(({ eventIndex }) => eventIndex === at.eventIndex);

@@ -17,6 +17,9 @@ export class ConnectionTracer implements Delivery {
   #hasCalls = false;
   #sentBytes = 0;
   #arrivedBytes = 0;
+  #receivedBytes = 0;
+  /** The number of bytes that the server had written when the latest call arrived. */
+  #replyOffset = 0;
   /** The calls that have not arrived, with the position of the write in which they start. */
   readonly #inFlight: { readonly call: TracedCall; readonly offset: number }[] = [];
   readonly #unhandled: { readonly id: string; readonly title: string }[] = [];
@@ -72,6 +75,12 @@ export class ConnectionTracer implements Delivery {
     this.#sentBytes += length;
   }
 
+  /** Call this for each read, with its length. */
+  onReceived(readings: readonly Reading[], length: number): void {
+    this.trace(readings);
+    this.#receivedBytes += length;
+  }
+
   trace(readings: readonly Reading[]): void {
     for (const { protocol, events } of readings) for (const event of events) this.#onEvent(event, protocol!);
   }
@@ -96,10 +105,12 @@ export class ConnectionTracer implements Delivery {
     this.#records.delete(call);
   }
 
-  noteArrival(length: number): void {
+  noteArrival(length: number, writtenBytes: number): void {
     this.#arrivedBytes += length;
-    while (this.#inFlight.length > 0 && this.#inFlight[0]!.offset < this.#arrivedBytes)
+    while (this.#inFlight.length > 0 && this.#inFlight[0]!.offset < this.#arrivedBytes) {
       this.#inFlight.shift()!.call.arrive();
+      this.#replyOffset = writtenBytes;
+    }
   }
 
   takeRequest(title: string): string | undefined {
@@ -110,6 +121,10 @@ export class ConnectionTracer implements Delivery {
   #onEvent(event: CallEvent, protocol: Protocol): void {
     if (event.type === 'push') return this.#notePushed(protocol, event.describe());
     if (event.type === 'call') return this.#begin(event.call, protocol);
+    // An unknown protocol's reader takes any bytes for a reply, even if the server wrote them before it had the call.
+    const predatesCall = this.#inFlight.length > 0 || this.#receivedBytes < this.#replyOffset;
+    if (event.type === 'reply' && protocol.replies === 'unknown' && predatesCall)
+      return this.#notePushed(protocol, event.describe().reply!.body.trim());
     const record = 'call' in event ? this.#records.get(event.call) : undefined;
     if (record === undefined) return;
     switch (event.type) {

@@ -39,8 +39,8 @@ type Side = 'client' | 'server';
 
 /** The facts that the server of a connection can learn about its calls. */
 export interface Delivery {
-  /** The server has got this many more bytes. */
-  noteArrival(length: number): void;
+  /** The server has received `length` more bytes. It has written `writtenBytes` so far. */
+  noteArrival(length: number, writtenBytes: number): void;
   /** Returns the id of the oldest HTTP request with this title that the server has not begun to handle. */
   takeRequest(title: string): string | undefined;
   noteProcessEnd(side: Side): void;
