@@ -1,8 +1,8 @@
-import type { Plan } from '@barksim/sim-core';
+import type { Plan, Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import type { DebugTarget } from '../src/index.ts';
 import { answerTo } from './support/debug-script.ts';
-import { relayScenario } from './support/relay-scenario.ts';
+import { relayProgram, relayScenario } from './support/relay-scenario.ts';
 
 const target: DebugTarget = { scenario: relayScenario(25), seed: '7' };
 
@@ -55,6 +55,16 @@ describe('changed', () => {
 
   it('shows new members of a Set', async () => {
     expect(await answerTo(target, 'goto 12', 'changed')).toBe('n3 changed:\n  asked  new: 1');
+  });
+
+  it('tells if the handler threw', async () => {
+    const program = { ...relayProgram, onMessage: () => expect.unreachable() };
+    const build: Scenario['build'] = (...args) => {
+      const spec = target.scenario.build(...args);
+      return { ...spec, nodes: spec.nodes.map((node) => ({ ...node, program })) };
+    };
+    const throwing = { ...target, scenario: { ...target.scenario, build } };
+    expect(await answerTo(throwing, 'violation', 'changed')).toMatch(/^The handler threw/);
   });
 
   it('tells if an event ran no handler', async () => {

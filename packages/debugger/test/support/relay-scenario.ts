@@ -24,7 +24,7 @@ interface RelayOptions {
 
 const TELL_EVERY = SECOND / 10;
 
-const relayProgram: NodeProgram<RelayState, RelayMessage, RelayTimer, RelayOptions & { readonly id: number }> = {
+export const relayProgram: NodeProgram<RelayState, RelayMessage, RelayTimer, RelayOptions & { readonly id: number }> = {
   kind: 'relay',
   messageTypes: ['rumor', 'thanks'],
   timerTypes: ['tell'],

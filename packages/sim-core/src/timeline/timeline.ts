@@ -62,7 +62,7 @@ export interface TimelineEvent {
   readonly header: TraceLine;
   /** The other trace lines of the event: sends, drops, notes, operations and so on. */
   readonly lines: readonly TraceLine[];
-  /** The change of the node's state. Undefined if the event ran no handler. */
+  /** The change of the node's state. Undefined if the event ran no handler, or if a state machine threw. */
   readonly change: StateChange | undefined;
   /** `eventAt` knows it only in runs without checkpoints. `explainEvent` finds it in all runs. */
   readonly cause?: Cause | undefined;

@@ -1,5 +1,5 @@
 /** Commands that show the simulation at the current event. */
-import { didYouMean, formatMicros, type Intervention } from '@barksim/sim-core';
+import { didYouMean, formatMicros, NO_EXCEPTION, type Intervention } from '@barksim/sim-core';
 import {
   faultStatuses,
   interventionStatuses,
@@ -154,8 +154,13 @@ const changed: Command = {
   examples: ['changed'],
   run(context) {
     const { cursor, style } = context;
-    const { change, header } = cursor.event;
-    if (change === undefined) return ['This event ran no handler.'];
+    const { index, change, header } = cursor.event;
+    const { violation } = cursor.timeline;
+    const hasThrown = violation?.property === NO_EXCEPTION && violation.eventIndex === index;
+    if (change === undefined)
+      return [
+        hasThrown ? 'The handler threw, so its changes are not recorded (see state).' : 'This event ran no handler.',
+      ];
     const { name, canCheckpoint } = parseNode(context, header.node).nodeKind;
     if (!canCheckpoint) return [`The changes of a ${name} are not recorded (see state).`];
     if (change.patches.length === 0)
