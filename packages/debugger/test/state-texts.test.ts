@@ -126,3 +126,11 @@ it('a cyclic value has an end', () => {
 it('a cut splits no number and no short string', () => {
   expect(cutAtBorders('{"total":12345,"name":"a b c","more":1}', 11, 25)).toBe('…12345,"name":"a b c"…');
 });
+
+it('large exposed values leave out whole items, and keep the wanted one', () => {
+  const jobs = Array.from({ length: 100 }, (_, id) => ({ id: `job${id}` }));
+  const texts = new StateTexts(NODES, new StateFields(NAMES, { events: [], firstStates: new Map() }));
+  expect(texts.describeState('boss', { exposed: { done: jobs.slice(60), jobs } }, ['job50'])).toMatch(
+    /^jobs is \[39 more, \{id: "job39"\}, .*\{id: "job50"\}, 49 more\], …$/,
+  );
+});

@@ -203,13 +203,13 @@ export class Narration {
   }
 
   /** Describes a node after the last event. Returns an empty string if there is nothing to tell. */
-  describeNode(name: string): string {
+  describeNode(name: string, wanted: readonly string[]): string {
     const whole = this.ending.states.get(name);
     const state = this.#exposed.has(name) ? this.ending.mask(whole) : whole;
     const narrated = this.#nodes.narratorOf(name).node?.(state, this.#nodes.names);
     const listsFields = this.#isUnnarrated(name) || ownState(state) !== state;
     return this.ending.mask(
-      narrated ?? (listsFields ? this.texts.describeState(name, state) : this.#plain.get(name)!.node()),
+      narrated ?? (listsFields ? this.texts.describeState(name, state, wanted) : this.#plain.get(name)!.node()),
     );
   }
 }

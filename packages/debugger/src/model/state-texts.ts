@@ -2,7 +2,16 @@
 import type { TraceLine } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
 import { formatPath, formatShortPath, maskAt } from '../rendering/paths.ts';
-import { describeValue, isList, isObject, isSmall, partsOf, shortenUuids } from '../rendering/short-values.ts';
+import {
+  describeValue,
+  findWanted,
+  isList,
+  isObject,
+  isSmall,
+  partsOf,
+  shortenUuids,
+  type ValueOptions,
+} from '../rendering/short-values.ts';
 import type { Ending, NodeChange } from './replayed-events.ts';
 import { listMessages, type RunNodes } from './run-nodes.ts';
 import { isSameValue, isWorthTelling, type ValueDifference } from '../rendering/short-texts.ts';
@@ -16,8 +25,6 @@ const CHANGES_WIDTH = 120;
 /** Larger numbers are times or ids, whose digits say little. */
 const MAX_READABLE = 1e6;
 const STATE_WIDTH = 180;
-/** A story picks the part of a process's values that its violation is about. */
-const EXPOSED_WIDTH = 10_000;
 
 export interface Handling {
   readonly change: NodeChange;
@@ -71,21 +78,27 @@ export class StateTexts {
     return this.#nodes.nameMessage(line, ({ data }) => this.#describe([], data, said));
   }
 
-  /** Lists the fields that fit: plain values, then logs, then other collections, and last those that never change. */
-  describeState(node: string, state: unknown): string {
+  /**
+   * Lists the fields that fit: plain values, then logs, then other collections, and last those that never change.
+   * Exposed values get more room, and keep the part that has a `wanted` word.
+   */
+  describeState(node: string, state: unknown, wanted: readonly string[] = []): string {
     const isExposed = ownState(state) !== state;
-    const width = isExposed ? EXPOSED_WIDTH : undefined;
-    const texts = partsOf(ownState(state))
+    const options = isExposed ? { width: STATE_WIDTH, wanted } : {};
+    const parts = partsOf(ownState(state));
+    const [wantedName] = findWanted(parts, options.wanted ?? []) ?? [];
+    const texts = parts
       .flatMap(([name, value]) => {
         const path = [name as string];
         const kind = this.#fields.at(node, path)?.kind;
         if (value === undefined || (kind === 'tick' && !isExposed)) return [];
         const rank = kind === 'constant' ? 3 : kind === 'log' ? 1 : kind !== undefined && isObject(value) ? 2 : 0;
-        return { rank, text: `${formatPath(path)} is ${this.#describe(path, value, '', width)}` };
+        const text = `${formatPath(path)} is ${this.#describe(path, value, '', options)}`;
+        return { rank: name === wantedName ? -1 : rank, text };
       })
       .sort((a, b) => a.rank - b.rank)
       .map(({ text }) => text);
-    const shown = texts.filter((_, at) => texts.slice(0, at).join(', ').length < (width ?? STATE_WIDTH));
+    const shown = texts.filter((_, at) => texts.slice(0, at).join(', ').length < STATE_WIDTH);
     return [...shown, ...(shown.length < texts.length ? ['…'] : [])].join(', ');
   }
 
@@ -204,9 +217,9 @@ export class StateTexts {
     return [...describe('loses', before, after), ...describe('gains', after, before)].join(' and ') || 'changes';
   }
 
-  #describe(path: StatePath, value: unknown, said = '', width?: number): string {
+  #describe(path: StatePath, value: unknown, said = '', options: ValueOptions = {}): string {
     const masked = maskAt(this.#mask, path, value);
-    return describeValue(masked, { path, ids: this.#fields.ids, said, width, adapt: shortenUuids });
+    return describeValue(masked, { ...options, path, ids: this.#fields.ids, said, adapt: shortenUuids });
   }
 
   #describeTrigger(header: TraceLine | undefined, isResumed = false): string {

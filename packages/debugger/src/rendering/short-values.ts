@@ -9,6 +9,8 @@ export interface ValueOptions {
   readonly ids?: Record<'nameOfValue' | 'nameOfKey', (path: StatePath, id: unknown) => string | undefined>;
   /** The sentence so far. Long objects in it aren't repeated, except for whole messages. */
   readonly said?: string;
+  /** The field or item that contains one of these words is kept. */
+  readonly wanted?: readonly string[];
   /** Changes each string before it's cut. */
   readonly adapt?: ((text: string) => string) | undefined;
 }
@@ -52,19 +54,23 @@ export function describeText(text: string): string {
   }
 }
 
-/** Prefers the last of numbered items, and the plain fields of a record. */
+/** Prefers the wanted part, the last of numbered items, and the plain fields of a record. */
 function listParts(parts: readonly Part[], hidesKeys: boolean, options: ValueOptions, depth: number): string {
-  const { width = WIDTH, path = [], ids } = options;
+  const { width = WIDTH, path = [], ids, wanted = [] } = options;
   const isNumbered = typeof parts[0]?.[0] === 'number';
   const rankOf = ([key, value]: Part): number => (isObject(value) ? 2 : TELLING_KEYS.includes(key) ? 0 : 1);
-  const preferred = isNumbered ? parts.toReversed() : parts.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const found = findWanted(parts, wanted, hidesKeys);
+  const end = found === undefined ? parts.length : parts.indexOf(found) + 1;
+  const preferred = isNumbered
+    ? [...parts.slice(0, end).reverse(), ...parts.slice(end)]
+    : parts.toSorted((a, b) => rankOf(a) - rankOf(b));
   const main = preferred.find((part) => isNumbered || (isObject(part[1]) && isTelling(part, depth))) ?? preferred[0];
   const isFlat = isSmall(parts);
   const texts = new Map<Part, string>();
   let room = width;
   for (const part of preferred) {
     const [key, value] = part;
-    const isKept = isFlat || part === main || TELLING_KEYS.includes(key);
+    const isKept = isFlat || part === (found ?? main) || TELLING_KEYS.includes(key);
     if (room <= 0 && !isKept) continue;
     const label = hidesKeys ? '' : `${ids?.nameOfKey(path, key) ?? describeKey(key, depth + 1)}: `;
     // Only the main part is shortened to fit. The others fit, or are left out.
@@ -75,7 +81,26 @@ function listParts(parts: readonly Part[], hidesKeys: boolean, options: ValueOpt
   }
   const shown = parts.flatMap((part) => texts.get(part) ?? []);
   if (shown.length === parts.length) return shown.join(', ');
-  return (isNumbered ? [`${parts.length - shown.length} more`, ...shown] : [...shown, '…']).join(', ');
+  if (!isNumbered) return [...shown, '…'].join(', ');
+  const start = parts.findIndex((part) => texts.has(part));
+  const more = (count: number): string[] => (count === 0 ? [] : [`${count} more`]);
+  return [...more(start), ...shown, ...more(parts.length - start - shown.length)].join(', ');
+}
+
+/** Returns the part that contains one of the words, preferring earlier words. */
+export function findWanted(parts: readonly Part[], words: readonly string[], hidesKeys = false): Part | undefined {
+  const matches = words.map((word) => parts.find((part) => hasWord(hidesKeys ? part[1] : part, word)));
+  return matches.find((part) => part !== undefined);
+}
+
+function hasWord(value: unknown, word: string, depth = 0): boolean {
+  if (!isObject(value)) return String(value).includes(word) && indexOfWord(String(value), word) >= 0;
+  const items = isList(value) ? [...value] : partsOf(value).flat();
+  return depth <= MAX_DEPTH && items.some((item) => hasWord(item, word, depth + 1));
+}
+
+export function indexOfWord(text: string, word: string): number {
+  return text.search(new RegExp(`(?<!\\w)${word.replaceAll(/[.]/g, '\\.')}(?!\\w)`));
 }
 
 /** A Map's key may be an object. */

@@ -5,7 +5,6 @@ import type { Narration } from '../model/narration.ts';
 import { inWords, type PlacedSentence, type TracedEvent } from '../model/run-event.ts';
 import type { RunModel } from '../model/run-model.ts';
 import { composeStory, type FailedRun } from './compose-story.ts';
-import { excerpt } from './facts/excerpts.ts';
 import { callOf, isUncaught, listFacts, MAX_EVENTS, type Fact } from './facts/facts.ts';
 import { Steps } from './facts/steps.ts';
 import { modelForStory, storyModelOf } from './origin-budget.ts';
@@ -14,7 +13,6 @@ import { withException } from './remarks/exception.ts';
 import { findHealthyCalls } from './remarks/first-difference.ts';
 import { describeHealing, describeInterventions } from './sentences/describe-faults.ts';
 
-const STATE_WIDTH = 170;
 /** Heartbeats fill the usual number of events in half a minute, which would leave out the faults. */
 const MAX_EVENTS_OF_CLUSTER = 20 * MAX_EVENTS;
 
@@ -102,10 +100,7 @@ export function tellStory(model: RunModel, options: StoryOptions = {}): ToldStor
   const involved = nodes.names.filter((name) => (steps.isFullyTold(name) ? named.has(name) : isUp(name)));
   const members = involved.filter((name) => steps.isFullyTold(name) && isUp(name));
   const silence = steps.isStandstill ? describeSilence(events, members, atMicros) : [];
-  const states = involved.map((name) => {
-    const text = isUp(name) ? narration.describeNode(name) : 'down';
-    return { name, text: steps.isFullyTold(name) ? text : excerpt(text, STATE_WIDTH, values) };
-  });
+  const states = involved.map((name) => ({ name, text: isUp(name) ? narration.describeNode(name, values) : 'down' }));
   const problems = ending.mask([...nodes.narratorProblems.values()].slice(0, 1));
   const all = [
     ...describeInterventions(timeline.plan.interventions ?? [], events),

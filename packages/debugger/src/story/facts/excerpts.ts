@@ -1,6 +1,6 @@
 /** Shortens bodies and the contents of files to the parts that matter. */
 import type { CrashedFile, RunCall } from '../../model/run-activity.ts';
-import { cutAtBorders, shortenUuids } from '../../rendering/short-values.ts';
+import { cutAtBorders, indexOfWord, shortenUuids } from '../../rendering/short-values.ts';
 
 const FILE_WIDTH = 90;
 /** Characters before the part that matters. */
@@ -59,10 +59,6 @@ export function excerptScriptCall(
 
 function inOneLine(text: string): string {
   return shortenUuids(text.replaceAll(/\r?\n/g, '\\n'));
-}
-
-function indexOfWord(text: string, word: string): number {
-  return text.search(new RegExp(`(?<!\\w)${word.replaceAll(/[.]/g, '\\.')}(?!\\w)`));
 }
 
 function cutAround(text: string, index: number, width: number): string {
