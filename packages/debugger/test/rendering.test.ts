@@ -36,6 +36,15 @@ describe('changes', () => {
     patch: { op: 'add' | 'remove' | 'replace'; path: (string | number)[]; value?: unknown },
   ) => describeChange({ before, after: undefined, patches: [patch] }, (value) => value);
 
+  it('show node names in place of ids', () => {
+    const name = (_path: unknown, id: unknown) => (typeof id === 'number' ? `n${id + 1}` : undefined);
+    const patches = [{ op: 'replace' as const, path: ['votes', '0'], value: 1 }];
+    const change = { before: { votes: { 0: 2 } }, after: undefined, patches };
+    expect(describeChange(change, (value) => value, { nameOfKey: name, nameOfValue: name })).toEqual([
+      { path: 'votes[n1]', before: 'n3', after: 'n2' },
+    ]);
+  });
+
   it('of a value show the old and the new value', () => {
     expect(describeOne({ term: 2 }, { op: 'replace', path: ['term'], value: 3 })).toEqual([
       { path: 'term', before: '2', after: '3' },

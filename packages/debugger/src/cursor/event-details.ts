@@ -1,6 +1,7 @@
 /** An event in detail: what it changed, what it depends on, and the nodes after it. Plain JSON without credentials. */
 import { toPlainJson } from '@barksim/sim-core';
 import { shownState, type World } from '@barksim/sim-core/internal';
+import type { NodeIds } from '../model/node-ids.ts';
 import type { FieldTable } from '../model/run-fields.ts';
 import type { EventReasons, RunModel } from '../model/run-model.ts';
 import { isWorthTelling } from '../rendering/short-texts.ts';
@@ -48,8 +49,8 @@ const DISK_WIDTH = 100;
 export type NodeDetails = Pick<EventDetails, 'index' | 'nodes' | 'disk' | 'state'>;
 
 /** Describes the event at the cursor. */
-export function describeDetails({ model, event, world }: DebugCursor): EventDetails {
-  return detailsOf(model, describeNodes(model, world, event.header.node), world.secrets.mask);
+export function describeDetails({ model, event, world }: DebugCursor, ids?: NodeIds): EventDetails {
+  return detailsOf(model, describeNodes(model, world, event.header.node), world.secrets.mask, { ids });
 }
 
 /** Completes the details of an event, and masks them. */
@@ -57,12 +58,12 @@ export function detailsOf(
   model: RunModel,
   { index, ...ofNodes }: NodeDetails,
   mask: Mask,
-  reasons = model.findReasons(index),
+  { ids, reasons = model.findReasons(index) }: { ids?: NodeIds | undefined; reasons?: EventReasons | undefined } = {},
 ): EventDetails {
   const { header, change } = model.timeline.eventAt(index);
   return mask({
     index,
-    changes: change === undefined ? [] : describeChange(change, mask).filter(({ path }) => isWorthTelling(path)),
+    changes: change === undefined ? [] : describeChange(change, mask, ids).filter(({ path }) => isWorthTelling(path)),
     reasons: listReasons(reasons),
     payload: toPlainJson(header.data),
     ...ofNodes,

@@ -67,8 +67,8 @@ const MAX_DEPTH = 3;
 const WIDTHS = { value: 120, entry: 1_000 };
 
 export class RunFields {
+  readonly ids: NodeIds;
   readonly #model: RunModel;
-  readonly #ids: NodeIds;
   readonly #mask: Narration['ending']['mask'];
   readonly #groups: Groups;
   readonly #storyNodes: readonly string[];
@@ -97,7 +97,7 @@ export class RunFields {
 
   private constructor(model: RunModel, { fields, ending }: Narration, groups: Groups, storyNodes: readonly string[]) {
     this.#model = model;
-    this.#ids = fields.ids;
+    this.ids = fields.ids;
     this.#mask = ending.mask;
     this.#groups = groups;
     this.#storyNodes = storyNodes;
@@ -189,7 +189,7 @@ export class RunFields {
   /** Cells are small, so a string by itself has no quotes. */
   #textOf(path: StatePath, value: unknown, width = WIDTHS.value): string {
     if (typeof value === 'string') return cutAtBorders(value, 0, width);
-    return this.#mask(describeValue(value, { path, width, ids: this.#ids }));
+    return this.#mask(describeValue(value, { path, width, ids: this.ids }));
   }
 }
 

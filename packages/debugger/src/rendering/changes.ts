@@ -6,6 +6,7 @@ import type { StateChange } from '@barksim/sim-core';
 import { lookUp } from '@barksim/sim-core/internal';
 import type { Palette } from './palette.ts';
 import { formatPath, maskAt, type Mask } from './paths.ts';
+import { toKey, type ValueOptions } from './short-values.ts';
 import { inOneLine } from './values.ts';
 
 export interface ChangeLine {
@@ -18,9 +19,11 @@ export interface ChangeLine {
 
 const VALUE_WIDTH = 80;
 
-export function describeChange(change: StateChange, mask: Mask): ChangeLine[] {
+export function describeChange(change: StateChange, mask: Mask, ids?: ValueOptions['ids']): ChangeLine[] {
   return change.patches.flatMap((patch) => {
-    const show = (value: unknown): string => inOneLine(maskAt(mask, patch.path, value), VALUE_WIDTH);
+    const steps = patch.path.map((step) => (typeof step === 'string' ? toKey(step) : step));
+    const show = (value: unknown): string =>
+      ids?.nameOfValue(steps, value) ?? inOneLine(maskAt(mask, patch.path, value), VALUE_WIDTH);
     const parent = lookUp(change.before, patch.path.slice(0, -1));
     if (parent.found && parent.value instanceof Set)
       return [setChange(patch.path.slice(0, -1), patch.op, show(patch.value))];
@@ -31,7 +34,7 @@ export function describeChange(change: StateChange, mask: Mask): ChangeLine[] {
     const old = lookUp(change.before, patch.path);
     return [
       {
-        path: formatPath(patch.path),
+        path: formatPath(patch.path, (at) => ids?.nameOfKey(steps.slice(0, at), steps[at])),
         before: old.found && patch.op !== 'add' ? show(old.value) : undefined,
         after: patch.op === 'remove' ? undefined : show(patch.value),
       },

@@ -63,7 +63,7 @@ export function precomputeRun(
   });
   onStep('reading variables');
   const reasons = model.findReasonsFrom(ofNodes[0]!.index);
-  const details = ofNodes.map((each, at) => detailsOf(model, each, mask, reasons[at]));
+  const details = ofNodes.map((each, at) => detailsOf(model, each, mask, { ids: fields?.ids, reasons: reasons[at] }));
   // Only a run without checkpoints has been recorded as a whole.
   const first = (timeline.hasCheckpoints ? ofNodes : run.events)[0]!.index;
   const tables = fields?.tablesBetween(first, timeline.totalEvents);

@@ -92,7 +92,7 @@ class RunSimulator implements Simulator {
   describe(run: number, event: number): EventDetails {
     const { cursor, fields } = this.#open[run]!;
     cursor.moveTo(event);
-    return { ...describeDetails(cursor), ...(fields && { fields: fields.tablesAt(cursor.world) }) };
+    return { ...describeDetails(cursor, fields?.ids), ...(fields && { fields: fields.tablesAt(cursor.world) }) };
   }
 }
 
