@@ -6,6 +6,7 @@ import { maskAt } from '../rendering/paths.ts';
 import type { TracingData } from './line-protocol.ts';
 import type { HandlerTrace, TracedFunction, TracedRead } from './line-types.ts';
 import type { ReadSite, StopTracker, TrackedCall } from './stop-tracker.ts';
+import { lastNameIn, learnSecretsOfNode } from './variable-masks.ts';
 import { briefOf } from './values.ts';
 
 const MAX_VALUES = 6;
@@ -37,11 +38,14 @@ export function recordHandlers(scenario: Scenario, tracker: StopTracker, data: T
   try {
     execute(world, () => {
       world.bootAll();
+      while (world.step(source.untilMicros)) if (recorders.has(world.eventCount)) learnSecretsOfNode(world);
       world.runUntil(source.untilMicros);
       world.finish();
     });
   } finally {
     tracker.listener = undefined;
+    // The last handler may have thrown.
+    learnSecretsOfNode(world);
     world.dispose();
   }
   const isSameRun = world.findings.violations.some(
@@ -135,16 +139,6 @@ class EventRecorder {
     if (!this.#visits.has(key)) this.#visits.set(key, { call, lines: new Set(), reads: new Map() });
     return this.#visits.get(key)!;
   }
-}
-
-/** Returns `apiKey` for `state.apiKey[at]` and for `settings.get('apiKey')`. */
-function lastNameIn(code: string): string {
-  return (
-    code
-      .replaceAll(/\[\w+\]/g, '')
-      .match(/[\w-]+/g)
-      ?.at(-1) ?? ''
-  );
 }
 
 function sizeOf({ firstLine, lastLine }: TrackedCall): number {

@@ -1,5 +1,6 @@
 /** Answers the requests of `LineDebugger`. An answer yields each stop at which it needs the run to be paused. */
 import type { Focus } from '@barksim/sim-core';
+import { maskAt } from '../rendering/paths.ts';
 import type { Arrival, LineRequests, Position } from './line-protocol.ts';
 import { INTERPOLATION, LineBreakpoints } from './line-breakpoints.ts';
 import {
@@ -15,7 +16,8 @@ import {
 import { EvaluationError, type Pause } from './pause.ts';
 import type { StopLog } from './stop-log.ts';
 import type { StopTracker } from './stop-tracker.ts';
-import { detailsOf, hasParts, partsOf, textOf, typeOf } from './values.ts';
+import { detailsOf, hasParts, partsOf, textOf, typeOf, type MaskText } from './values.ts';
+import { lastNameIn, learnSecretsOfFrame, maskFor } from './variable-masks.ts';
 
 /** Gets the pause at the stop that it has yielded. */
 export type Answer<Result> = Generator<number, Result, any>;
@@ -168,7 +170,8 @@ export class LineAnswers implements Answers {
       const text = logMessage.replace(INTERPOLATION, (_all, expression: string) => {
         try {
           const value = this.#evaluate(pause, frame, expression);
-          return typeof value === 'string' ? value : textOf(value);
+          if (typeof value !== 'string') return textOf(value, maskFor(pause.world, expression));
+          return maskAt(pause.world.secrets.mask, [lastNameIn(expression)], value) as string;
         } catch (error) {
           if (!(error instanceof LineError)) throw error;
           return `<${error.message}>`;
@@ -219,15 +222,21 @@ export class LineAnswers implements Answers {
         ? [...(pause.scopes(frame.depth).get(root.scope) ?? [])]
         : partsOf(this.#evaluate(pause, frame, root.expression), pause.inspector);
     for (const at of path) parts = partsOf(parts[at]?.[1], pause.inspector);
-    return parts.map(([name, value], at) => ({ name, ...this.#describe(value, { frame, root, path: [...path, at] }) }));
+    learnSecretsOfFrame(pause, frame.depth);
+    return parts.map(([name, value], at) => ({
+      name: pause.world.secrets.mask(name),
+      ...this.#describe(value, { frame, root, path: [...path, at] }, maskFor(pause.world, name)),
+    }));
   }
 
   *evaluate(expression: string, frame: FrameId): Answer<ReturnType<LineRequests['evaluate']>> {
     const pause: Pause = yield frame.stop;
     const value = this.#evaluate(pause, frame, expression);
+    learnSecretsOfFrame(pause, frame.depth);
+    const mask = maskFor(pause.world, expression);
     return {
-      ...this.#describe(value, { frame, root: { expression }, path: [] }),
-      details: detailsOf(value),
+      ...this.#describe(value, { frame, root: { expression }, path: [] }, mask),
+      details: detailsOf(value, mask),
       ...(pause.isSpoiled && {
         note: 'The expression may have side effects. If it has any, they are undone, and the run is the same.',
       }),
@@ -246,9 +255,9 @@ export class LineAnswers implements Answers {
     }
   }
 
-  #describe(value: unknown, reference: Reference): LineValue {
+  #describe(value: unknown, reference: Reference, mask: MaskText): LineValue {
     return {
-      text: textOf(value),
+      text: textOf(value, mask),
       type: typeOf(value),
       reference: hasParts(value) ? this.#references.push(reference) : 0,
     };

@@ -1,6 +1,7 @@
 /** Reads the frames of a paused run, through a session of V8's inspector in the same thread. Its calls are synchronous. */
 import { Session, type Debugger, type Runtime } from 'node:inspector';
 import vm from 'node:vm';
+import type { World } from '@barksim/sim-core/internal';
 import { LineError, type LineScope } from './line-types.ts';
 import type { CompiledNames } from './stop-tracker.ts';
 
@@ -99,6 +100,7 @@ export class EvaluationError extends LineError {
 
 export class Pause {
   readonly inspector: Inspector;
+  readonly world: World;
   readonly stop: number;
   /** Set once an expression with side effects has run. The execution is then no longer that of the run. */
   isSpoiled = false;
@@ -106,8 +108,9 @@ export class Pause {
   /** The user's frames that have been found, innermost first. */
   readonly #frames: Debugger.CallFrame[] = [];
 
-  constructor(inspector: Inspector, stop: number, frames: readonly Debugger.CallFrame[]) {
+  constructor(inspector: Inspector, world: World, stop: number, frames: readonly Debugger.CallFrame[]) {
     this.inspector = inspector;
+    this.world = world;
     this.stop = stop;
     this.#unread = [...frames];
   }

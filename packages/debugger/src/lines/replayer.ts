@@ -44,7 +44,7 @@ export class Replayer {
       tracker.isFrozen = true;
       try {
         this.#inspector.pause((frames) => {
-          const pause = new Pause(this.#inspector, here, frames);
+          const pause = new Pause(this.#inspector, world!, here, frames);
           wanted = client.onPause(pause);
           if (wanted === undefined) return;
           const isFar = timeline.checkpointBefore(eventOf(wanted)) > event;

@@ -9,17 +9,20 @@ const MAX_PARTS = 1_000;
 /** Stands for the value of an accessor. */
 const GETTER = Symbol('getter');
 
-export function textOf(value: unknown): string {
+export type MaskText = (text: string) => string;
+
+/** Masks the text before it is cut. */
+export function textOf(value: unknown, mask: MaskText = (text) => text): string {
   if (value === GETTER) return '[Getter]';
   const text = isBuffer(value)
-    ? `Buffer(${value.length}) ${inspect(value.toString('utf8', 0, MAX_TEXT_LENGTH))}`
+    ? `Buffer(${value.length}) ${show(value.toString('utf8', 0, OPTIONS.maxStringLength), { breakLength: Infinity })}`
     : show(value, { depth: 1, breakLength: Infinity, compact: true, maxArrayLength: 10 });
-  const [line] = text.split('\n', 1) as [string];
+  const [line] = mask(text).split('\n', 1) as [string];
   return line.length > MAX_TEXT_LENGTH ? `${line.slice(0, MAX_TEXT_LENGTH - 1)}…` : line;
 }
 
-export function detailsOf(value: unknown): string {
-  return isBuffer(value) ? textOf(value) : show(value, { depth: 3, breakLength: 96 });
+export function detailsOf(value: unknown, mask: MaskText): string {
+  return isBuffer(value) ? textOf(value, mask) : mask(show(value, { depth: 3, breakLength: 96 }));
 }
 
 interface Brief {

@@ -85,6 +85,16 @@ test('the terminal masks the files and the state of a process', async () => {
   expect(stdout).toContain("password: '****'");
 });
 
+test('a variable is masked once a secret field holds its value, on the page and in the terminal', async () => {
+  const renew = `const fresh = 'K7QZX91LM'.toLowerCase(); user.password = fresh; for (`;
+  const user = `const user = {}; expose('user', () => user);`;
+  const failure = await saveFailure(COUNTER.replace('for (', renew) + user);
+  await barksim(['view', ...failure, '--out', 'page.html']);
+  const { stdout } = await barksim(['debug', ...failure], { input: 'locals\nprint fresh\nprint user\n' });
+  expect(stdout).toContain("password: '*********'");
+  expect(stdout + readContent(inProject('page.html'))).not.toContain('k7qzx91lm');
+});
+
 test('a page has only the start of a long event', async () => {
   const loop = 'for (let turn = 0; turn < 30_000; turn += 1) Math.abs(turn);';
   await barksim(['view', ...(await saveFailure(COUNTER.replace('for (', `${loop} for (`))), '--out', 'page.html']);
