@@ -72,6 +72,13 @@ export function valueAt(state: unknown, path: StatePath): unknown {
   return (lookUp(state, path) as { readonly value?: unknown }).value;
 }
 
+/** Returns how much a number in a state has grown, or NaN if it isn't a number both before and after the change. */
+export function growthOf({ before, after }: NodeChange, path: StatePath): number {
+  const old = valueAt(before, path);
+  const now = valueAt(after, path);
+  return typeof old === 'number' && typeof now === 'number' ? now - old : NaN;
+}
+
 /** Whether one value is the other, or a part of it. A change of an item also changes the length of its array. */
 export function overlaps(one: StatePath, other: StatePath): boolean {
   const isLengthAndItem = (pair: StatePath): boolean => pair.includes('length') && pair.some(Number.isInteger);

@@ -6,17 +6,8 @@ import { Causes } from './chain/causes.ts';
 import { Chain } from './chain/chain.ts';
 import { describeStaleRead, findFocus, findRace, findSuspect, markOf } from './chain/focus.ts';
 import { findEnding, findRoots } from './chain/symptoms.ts';
-import {
-  groupRepeats,
-  isCall,
-  isFault,
-  isUncaught,
-  patternOf,
-  toTrail,
-  type CallFact,
-  type Fact,
-  type FactsOfRun,
-} from './facts/facts.ts';
+import { isCall, isFault, isUncaught, toTrail, type CallFact, type Fact, type FactsOfRun } from './facts/facts.ts';
+import { groupRepeats } from './facts/repeats.ts';
 import type { Steps } from './facts/steps.ts';
 import { carries, sends } from './facts/values.ts';
 import { describeAftermath } from './remarks/aftermath.ts';
@@ -24,7 +15,7 @@ import { describeOmission, findFirstDifference, type Difference } from './remark
 import { describeLostConnections, findLastLosses, type Loss } from './remarks/lost-connections.ts';
 import { findOverlap } from './remarks/overlap.ts';
 import { describeHandler, describeHoldings, describeOpenStep, findUnanswered } from './remarks/stuck-nodes.ts';
-import { describeUntoldFaults } from './sentences/describe-faults.ts';
+import { describeOtherFaults } from './sentences/describe-faults.ts';
 import type { ToldLine } from './sentences/tell-calls.ts';
 import { tellStep } from './sentences/tell-steps.ts';
 import { Teller } from './sentences/teller.ts';
@@ -102,7 +93,7 @@ export function composeStory(run: FailedRun): ComposedStory {
     ...describeHoldings(symptoms, activity),
     ...describeLostConnections(losses, activity, { violationIndex: eventIndex, endMicros }, values),
     ...describeAftermath(ending, activity, violation, values).map((text) => ({ text })),
-    ...describeOtherFaults(run, chain.facts),
+    ...describeOtherFaults(facts, chain.facts, run.isShrunk),
   ];
   return {
     lines: [
@@ -146,13 +137,4 @@ function describeMissingValue(fact: CallFact, { values, facts }: Causes): EventS
     // Outside of a list, a number is rather an expected value than the id of a lost item.
     .find((value) => body.includes('[') || Number.isNaN(Number(value)));
   return missing === undefined ? undefined : { text: `the reply does not contain ${missing}` };
-}
-
-function describeOtherFaults({ facts, isShrunk }: FailedRun, chain: ReadonlySet<Fact>): EventSentence[] {
-  const told = new Set([...chain].map(patternOf));
-  const untold = facts.filter(isFault).filter((fact) => !told.has(patternOf(fact)));
-  return describeUntoldFaults(
-    untold.map(({ fault }) => (fault.type === 'planned' ? fault.plan.kind : fault.type)),
-    isShrunk,
-  );
 }

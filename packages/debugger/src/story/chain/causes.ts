@@ -6,7 +6,6 @@ import { isSameValue } from '../../rendering/short-texts.ts';
 import { isRead, isWrite, listChanges, tablesOf, touchSameData } from '../facts/accesses.ts';
 import {
   callOf,
-  groupRepeats,
   hasFailed,
   hasMetTrouble,
   isCall,
@@ -16,7 +15,6 @@ import {
   isNetworkCall,
   isUncaught,
   lostFilesOf,
-  patternOf,
   toTrail,
   transactionOf,
   type CallFact,
@@ -28,6 +26,7 @@ import {
   type StepFact,
   type Trail,
 } from '../facts/facts.ts';
+import { groupRepeats, patternOf } from '../facts/repeats.ts';
 import { familyOf, FaultEffects, untilOf } from '../facts/fault-effects.ts';
 import type { Steps } from '../facts/steps.ts';
 import { carries, findReportedValues } from '../facts/values.ts';
@@ -124,14 +123,9 @@ export class Causes {
     const { node, at, change } = step;
     const outage = this.effects.outages.findLast((each) => each.node === node && each.to === at.eventIndex);
     const ofOutage = change.hasBooted ? (outage?.facts ?? []) : [];
-    const writers = ofOutage
-      .filter(isLife)
-      .flatMap((life) =>
-        life.change.type === 'lost-writes' ? this.steps!.writersOf(node, life.change.writes, life.at.eventIndex) : [],
-      );
     return [
       ...ofOutage,
-      ...writers,
+      ...ofOutage.flatMap((fact) => this.steps!.writersOf(fact)),
       ...this.effects.aimedAt(node, at.eventIndex),
       ...this.steps!.lossesOf(step).flatMap((message) => this.effects.causeOfLoss(message)),
     ];

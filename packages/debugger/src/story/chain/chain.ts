@@ -1,5 +1,6 @@
 /** Walks from a violation back through its causes, and keeps the nearest ones. */
-import { callOf, groupRepeats, type Fact, type StepFact, type Trail } from '../facts/facts.ts';
+import { callOf, type Fact, type StepFact, type Trail } from '../facts/facts.ts';
+import { groupRepeats } from '../facts/repeats.ts';
 import type { Causes } from './causes.ts';
 
 /** The walk ends at this distance from the violation. */

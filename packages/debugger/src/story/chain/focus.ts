@@ -128,7 +128,7 @@ function overtakes(write: Fact, other: Fact, causes: Causes): boolean {
 
 /** Returns the nearest step of the system that has had an effect, unless a fault has directly changed a checked value. */
 export function findSuspect(chain: Chain, steps: Steps, culprit: StepFact | undefined): StepFact | undefined {
-  const { eventIndex, evidence, property } = steps.model.violation!;
+  const { eventIndex, evidence, property, nodes } = steps.model.violation!;
   const { fates } = steps.narration;
   const isTold = (step: StepFact | undefined): boolean => chain.facts.has(step!);
   const told = [...chain.visits.keys()].filter((fact) => fact.kind === 'step').filter(isTold);
@@ -137,8 +137,10 @@ export function findSuspect(chain: Chain, steps: Steps, culprit: StepFact | unde
   // A client only shows what is wrong, and the earlier event of a conflict was right at its time.
   const ofSystem = told.filter(({ at, node }) => !steps.isClient(node) && (isHistory || at.eventIndex !== evidence));
   const pathsOf = (step: StepFact): StatePath[] => followedBy(chain.visits.get(step)?.trails ?? []);
-  // A restart that undoes a change is innocent. The step that made the change has not saved it.
-  const unsavedBefore = (step: StepFact): StepFact[] => pathsOf(step).flatMap((path) => steps.findUndone(step, path));
+  // A restart that undoes a change is innocent, unless that change had reached the disk.
+  const undone = ofSystem.flatMap((step) => pathsOf(step).flatMap((path) => steps.findUndone(step, path)));
+  const unsynced = [...chain.facts].flatMap((fact) => steps.writersOf(fact));
+  const isUnsaved = (step: StepFact): boolean => !step.event.accesses?.diskWrites.size || unsynced.includes(step);
   const hasEffect = (step: StepFact): boolean => {
     const { event, change, sentences } = step;
     const isCopy = (path: StatePath): boolean =>
@@ -149,21 +151,19 @@ export function findSuspect(chain: Chain, steps: Steps, culprit: StepFact | unde
   // A client's result is one step further from the value than a check that reads it.
   const limit = steps.in(eventIndex).some(({ node }) => steps.isClient(node)) ? 2 : 1;
   const direct = ofSystem.filter((step) => chain.visits.get(step)!.distance < limit && pathsOf(step).length > 0);
-  const candidates = [
-    ...(culprit === undefined ? [] : [...unsavedBefore(culprit), culprit]),
+  const violating = ofSystem.filter(({ at }) => at.eventIndex === eventIndex);
+  const suspect = [
+    ...steps.lastRuleBreak(),
     // A protocol with a narrator has rules for single steps.
-    ...ofSystem.filter(
-      ({ at, sentences }) => at.eventIndex === eventIndex && sentences.some((each) => each.isNarrated),
-    ),
-    ...direct.flatMap(unsavedBefore),
-    ...direct.filter(
-      ({ at, change }) => (change.hasBooted && !isHistory) || fates.describeArrival(at.eventIndex) !== '',
-    ),
-    ...ofSystem.filter(hasEffect),
+    ...violating.filter(({ sentences }) => sentences.some(({ isNarrated }) => isNarrated)),
+    ...ofSystem.filter((step) => undone.includes(step) && isUnsaved(step)),
+    ...direct.filter(({ at }) => fates.describeArrival(at.eventIndex) !== ''),
+    culprit,
+    ...violating.filter(({ node }) => nodes.includes(node)),
+    ...ofSystem.filter((step) => hasEffect(step) && step.change.before !== step.change.after),
     ...ofSystem,
     ...told,
-  ];
-  const suspect = candidates.find(isTold);
+  ].find(isTold);
   // A process decides when it gets its message, and may show that only after it has waited for its disk.
   const isProcess = suspect !== undefined && steps.isProcess(suspect.node);
   const start = isProcess ? steps.narration.findTrigger(suspect.event, suspect.node) : undefined;

@@ -22,7 +22,7 @@ import { familyOf, untilOf } from '../facts/fault-effects.ts';
 import type { Steps } from '../facts/steps.ts';
 import { wordsIn } from '../facts/values.ts';
 import { isRemark, type Causes } from './causes.ts';
-import { followIdentifiers, followInCalls, followWrites } from './value-life.ts';
+import { followIdentifiers, followInCalls, followWrites, type Life } from './value-life.ts';
 
 const MAX_WAITING = 2;
 
@@ -51,13 +51,9 @@ export function findEnding(facts: readonly Fact[], violation: ReportedViolation)
   ];
 }
 
-export interface Roots {
-  /** The trails that begin at the violation. */
-  readonly trails: readonly Trail[];
+export interface Roots extends Life {
   /** The steps that the story shows in any case. */
   readonly shown: readonly StepFact[];
-  /** A step that breaks an ignored rule, or `Life.culprit`. */
-  readonly culprit?: StepFact | undefined;
 }
 
 export function findRoots(run: FactsOfRun, causes: Causes, ending: Series): Roots {
@@ -81,11 +77,10 @@ function findSteps(run: FactsOfRun, steps: Steps, values: readonly string[]): Ro
   const shown = [...(steps.isStandstill ? [] : stepsIn(violation.eventIndex)), ...conflicting];
   const write = followWrites(steps);
   const life = write ?? followIdentifiers(steps, values, named.filter(showsState));
-  const broken = steps.model.timeline.firstRuleBreaks.findLast(({ eventIndex }) => eventIndex < violation.eventIndex);
   return {
     trails: write?.trails ?? [...shown.map(essential), ...life.trails, ...followState(steps, named, conflicting)],
-    shown,
-    culprit: steps.in(broken?.eventIndex)[0] ?? life.culprit,
+    shown: [...shown, ...steps.lastRuleBreak()],
+    culprit: life.culprit,
   };
 }
 

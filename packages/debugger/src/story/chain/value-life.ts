@@ -4,7 +4,7 @@
  */
 import type { StatePath } from '@barksim/sim-core/internal';
 import { groupOf } from '../../model/state-fields.ts';
-import { valueAt } from '../../model/value-history.ts';
+import { growthOf, valueAt } from '../../model/value-history.ts';
 import { isSameValue } from '../../rendering/short-texts.ts';
 import { partsOf } from '../../rendering/short-values.ts';
 import { findErasure, isWrite, touchSameData } from '../facts/accesses.ts';
@@ -35,7 +35,7 @@ const MAX_VALUES = 2;
 export interface Life {
   readonly trails: readonly Trail[];
   /** The step that loses the value on the node that should have it, or that brings back an overwritten one. */
-  readonly culprit: StepFact | undefined;
+  readonly culprit?: StepFact | undefined;
 }
 
 /** A step in the life of a value. */
@@ -103,8 +103,6 @@ export function followWrites(steps: Steps): Life | undefined {
   const takeovers = [...successors, ...confirmations].flatMap((step) => steps.lastRoleChange(step));
   const context = [
     ...[...news, ...takeovers].map(essential),
-    // Missing code reads nothing, so all that the confirming node knew may matter.
-    ...confirmations.flatMap(({ node, at }) => steps.memoryOf(node, at.eventIndex)).map(toTrail),
     ...steps.returns.map((index) => toTrail(steps.in(index))),
   ];
   const [role] = valuesAt(evidence).map((value) => ({ action: 'confirms', value }) as const);
@@ -121,6 +119,7 @@ export function followWrites(steps: Steps): Life | undefined {
       ...revivals.map((move) => trailOf(steps, move)),
       ...[...stores, ...rivals].map((move) => ({ ...trailOf(steps, move), distance: values.indexOf(move.value) })),
       ...route,
+      ...confirmations.flatMap((confirmation) => findCatchUp(steps, confirmation, answers[0]?.node)),
       ...onePerNode(lives[0]!.filter(isLoss)).map(({ step, path }) => ({
         facts: [step],
         path,
@@ -233,6 +232,18 @@ function findRival({ all, narration }: Steps, { path: whole, step: store, value 
   });
   const step = rivals.find(({ at }) => at.order > store.at.order) ?? rivals.findLast(({ node }) => node !== store.node);
   return step === undefined ? [] : [{ step, path, action: 'puts another entry at the index of', value }];
+}
+
+/** A confirmation raises counters, such as a commit index. Returns the steps that take another node's just as far. */
+function findCatchUp({ all }: Steps, confirmation: StepFact, node: string | undefined): Trail[] {
+  const own = all.filter((step) => step.node === node && step !== confirmation);
+  return partsOf(confirmation.change.after).flatMap(([name, count]) => {
+    const path = [String(name)];
+    if (!(growthOf(confirmation.change, path) > 0)) return [];
+    const hasReached = (state: unknown): boolean => (valueAt(state, path) as number) >= (count as number);
+    const step = own.findLast(({ change }) => !hasReached(change.before) && hasReached(change.after));
+    return step === undefined ? [] : { ...essential(step), path };
+  });
 }
 
 /** Returns the last store that replaces another write with a value that its node has had before. */

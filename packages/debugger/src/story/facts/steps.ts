@@ -1,16 +1,16 @@
 /** The facts of nodes that show their state: each event that they handle, and what it takes from earlier events. */
-import { kindOfLine, type LostWrite } from '@barksim/sim-core';
+import { kindOfLine } from '@barksim/sim-core';
 import { findCheckedValues, type StatePath } from '@barksim/sim-core/internal';
 import { listIn, type SentMessage } from '../../model/message-fates.ts';
 import type { Narration } from '../../model/narration.ts';
 import type { ReplayedEvent } from '../../model/replayed-events.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { endsOperationOf } from '../../model/trace-facts.ts';
-import { changedFields, valueAt, ValueHistory } from '../../model/value-history.ts';
+import { changedFields, growthOf, valueAt, ValueHistory } from '../../model/value-history.ts';
 import { formatPath } from '../../rendering/paths.ts';
 import { isSameValue, isWorthTelling } from '../../rendering/short-texts.ts';
 import { partsOf } from '../../rendering/short-values.ts';
-import { END_OF_EVENT, toTrail, type StepFact, type Trail } from './facts.ts';
+import { END_OF_EVENT, toTrail, type Fact, type StepFact, type Trail } from './facts.ts';
 
 /** An event has many causes, but only one message. So its sender is nearer than the others. */
 const SENDER_DISTANCE = 1 / 4;
@@ -148,8 +148,17 @@ export class Steps {
       ...this.#triggersOf(step),
       ...accesses.reads.map((path) => this.changesOf(node, path, index)),
       ...diskWriters.map((writer) => ({ facts: this.in(writer, node) })),
+      ...(step.change.hasBooted ? this.#lastTruncationBefore(step) : []),
       ...this.#awaitedBy(event),
     ];
+  }
+
+  /** A recovered log also depends on the entries that were removed from it, however long ago. */
+  #lastTruncationBefore({ node, at }: StepFact): Trail[] {
+    const logs = this.narration.fields.of(node).filter(({ kind }) => kind === 'log');
+    const earlier = this.all.filter((step) => step.node === node && step.at.order < at.order && !step.change.hasBooted);
+    const last = earlier.findLast(({ change }) => logs.some(({ path }) => growthOf(change, [...path, 'length']) < 0));
+    return last === undefined ? [] : [{ facts: [last], origin: last.at.eventIndex, distance: 1 / 2 }];
   }
 
   /** Replaces each step of a client with the step that has answered it. */
@@ -183,7 +192,7 @@ export class Steps {
     return { facts: changes.flatMap((index) => this.in(index, node)), path };
   }
 
-  /** Returns a node's last steps of each kind, such as its votes and its commits. They stand in for unknown reads. */
+  /** Returns a node's last steps of each kind, such as its votes and its commits. They replace unknown reads. */
   memoryOf(node: string, end: number): StepFact[][] {
     const series = Array.from(this.#byTopic.get(node)?.values() ?? [], (steps) => {
       const count = steps.findLastIndex(({ at }) => at.eventIndex < end) + 1;
@@ -208,12 +217,20 @@ export class Steps {
       .filter(({ facts }) => facts.length > 0);
   }
 
-  /** Returns the last step before a power loss that wrote each of these logs, cells and files. */
-  writersOf(node: string, writes: readonly LostWrite[], end: number): StepFact[] {
-    const names = writes.flatMap((write) =>
+  /** If a fact is a loss of unsynced writes, returns the last step that wrote each of its logs, cells and files. */
+  writersOf(fact: Fact): StepFact[] {
+    if (fact.kind !== 'life' || fact.change.type !== 'lost-writes') return [];
+    const { node, at } = fact;
+    const names = fact.change.writes.flatMap((write) =>
       'name' in write ? `${node} ${'first' in write ? 'log' : write.type} ${write.name}` : [],
     );
-    return names.flatMap((name) => this.in(this.#values.lastDiskWrite(name, end + 1), node));
+    return names.flatMap((name) => this.in(this.#values.lastDiskWrite(name, at.eventIndex + 1), node));
+  }
+
+  /** Returns the last step before the violation that breaks an ignored rule, if there is one. */
+  lastRuleBreak(): StepFact[] {
+    const { timeline, violation } = this.model;
+    return this.in(timeline.firstRuleBreaks.findLast((each) => each.eventIndex < violation!.eventIndex)?.eventIndex);
   }
 
   /** Returns the events in which nodes go down. */

@@ -5,7 +5,7 @@ import { listIn } from '../../model/message-fates.ts';
 const MAX_LINES = 3;
 /** Fewer messages without a reply are not unusual. */
 const MIN_MESSAGES = 3;
-/** A node that was silent for a smaller share of the story is not told. */
+/** A silence is mentioned only if it lasts for more than this share of the story. */
 const MIN_SHARE = 0.25;
 
 /** `nodes` are the running nodes that the violation involves. */

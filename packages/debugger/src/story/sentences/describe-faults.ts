@@ -1,6 +1,8 @@
 /** Describes the faults that no chain has: interventions, the end of all faults, and those left out. */
 import type { Intervention, TimelineEvent } from '@barksim/sim-core';
 import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
+import { isFault, type Fact, type Series } from '../facts/facts.ts';
+import { patternOf } from '../facts/repeats.ts';
 
 /** Of one action. The shrinker adds no more, but the file of a search or of a branch may have many. */
 const MAX_INTERVENTIONS = 6;
@@ -56,7 +58,10 @@ export function describeHealing(events: readonly TimelineEvent[]): PlacedSentenc
 }
 
 /** A fault may matter without a trace in the chain, so a story names the kinds of those that it leaves out. */
-export function describeUntoldFaults(kinds: readonly string[], isShrunk: boolean): EventSentence[] {
+export function describeOtherFaults(facts: Series, chain: ReadonlySet<Fact>, isShrunk: boolean): EventSentence[] {
+  const shown = new Set([...chain].map(patternOf));
+  const others = facts.filter(isFault).filter((fact) => !shown.has(patternOf(fact)));
+  const kinds = others.map(({ fault }) => (fault.type === 'planned' ? fault.plan.kind : fault.type));
   if (kinds.length === 0) return [];
   const count = `${kinds.length} more ${kinds.length === 1 ? 'fault is' : 'faults are'}`;
   const advice = isShrunk ? '' : '; shrinking shows which faults matter';

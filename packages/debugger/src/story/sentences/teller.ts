@@ -14,7 +14,6 @@ import { tablesOf } from '../facts/accesses.ts';
 import { excerpt } from '../facts/excerpts.ts';
 import {
   callOf,
-  groupRepeats,
   isCall,
   isEchoOf,
   isFault,
@@ -31,6 +30,7 @@ import {
   type Fact,
   type Moment,
 } from '../facts/facts.ts';
+import { groupRepeats } from '../facts/repeats.ts';
 import { tellCall, type ToldLine } from './tell-calls.ts';
 import { tellFault, tellLife } from './tell-lives.ts';
 

@@ -1,0 +1,44 @@
+/** Recognizes facts that repeat each other, such as the requests of a polling loop. */
+import type { Fault } from '@barksim/sim-core';
+import type { Fact } from './facts.ts';
+
+const patterns = new WeakMap<Fact, string>();
+
+/** Equal for facts that differ only in their time. */
+export function patternOf(fact: Fact): string {
+  if (!patterns.has(fact)) patterns.set(fact, JSON.stringify(contentOf(fact)));
+  return patterns.get(fact)!;
+}
+
+/** Returns for each fact all equal ones, in their order. */
+export function groupRepeats(facts: readonly Fact[]): Map<Fact, readonly Fact[]> {
+  const groups = new Map<string, Fact[]>(facts.map((fact) => [patternOf(fact), []]));
+  for (const fact of facts) groups.get(patternOf(fact))!.push(fact);
+  return new Map(facts.map((fact) => [fact, groups.get(patternOf(fact))!]));
+}
+
+function contentOf(fact: Fact): unknown {
+  switch (fact.kind) {
+    case 'call': {
+      const { node, target, title, request, end } = fact.call;
+      return [node, target, title, request.body, fact.end && end!.outcome, (fact.end && end!.reply?.body) ?? ''];
+    }
+    case 'fault':
+      return [fact.node, fact.fault.type === 'planned' ? [fact.targets, withoutAmounts(fact.fault.plan)] : fact.fault];
+    case 'life': {
+      const { node, change } = fact;
+      return [node, change.type === 'own-exit' ? [change.code, change.reason, change.place, change.others] : change];
+    }
+    case 'statement':
+      return [fact.node, { ...fact.step, batch: 'batch' in fact.step ? fact.step.batch.sql : '' }];
+    case 'step':
+      return [fact.node, fact.at.eventIndex];
+    default:
+      return [fact.node, fact.pattern ?? fact.text, fact.place];
+  }
+}
+
+/** Faults of one kind on the same nodes repeat each other, however long and strong they are. */
+function withoutAmounts(fault: Fault): unknown {
+  return Object.values(fault).map((value) => (typeof value === 'number' ? value < 0 : value));
+}
