@@ -90,6 +90,38 @@ describe('the life of a value', () => {
     `);
   });
 
+  it('shows the loss of an applied value, although the node still has a copy elsewhere', () => {
+    const plain = server();
+    const forgetful: AnyProgram = {
+      ...plain,
+      start(host) {
+        host.after(100_000, { type: 'retry' });
+        return { copies: [], value: null, pings: 0 };
+      },
+      onMessage(state, message, from, host) {
+        if (message.type === 'write') state.copies.push(message.value);
+        plain.onMessage(state, message, from, host);
+      },
+    };
+    expect(storyOf(forgetful, []).join('\n')).toContain('server handles its timer retry: value');
+  });
+
+  it('marks the restart, and not the write, if the value had reached the disk', () => {
+    const plain = server();
+    const saving: AnyProgram = {
+      ...plain,
+      onMessage(state, message, from, host) {
+        if (message.type === 'write') {
+          host.disk.cell('value').write(message.value);
+          host.sendWhenDurable(0, { type: 'ping' });
+        }
+        plain.onMessage(state, message, from, host);
+      },
+    };
+    const story = storyOf(saving, [{ kind: 'crash', nodes: [0], at: 100_000, until: 110_000 }]);
+    expect(story.find((line) => line.startsWith('>'))).toContain('server restarts');
+  });
+
   it('marks the step in which an older value comes back', () => {
     expect(storyOf(server('v1'), [])).toMatchInlineSnapshot(`
       [

@@ -92,7 +92,7 @@ export function followWrites(steps: Steps): Life | undefined {
   if (lives.flat().length + route.length === 0) return undefined;
   const origin = evidence ?? eventIndex;
   const stores = lives.flatMap((moves) => storesAt(origin, moves));
-  const ends = lives.flatMap(lastLossesIn).flatMap((loss) => withOverwrite(steps, loss, written));
+  const ends = lives.flatMap(lastLossesIn).map((loss) => withOverwrite(loss, written));
   const revivals = lives.flatMap((moves) => findRevival(moves, written));
   const rivals = stores.flatMap((store) => findRival(steps, store));
   const confirmations = steps.answersTo(steps.in(evidence));
@@ -106,20 +106,16 @@ export function followWrites(steps: Steps): Life | undefined {
     ...steps.returns.map((index) => toTrail(steps.in(index))),
   ];
   const [role] = valuesAt(evidence).map((value) => ({ action: 'confirms', value }) as const);
-  const isAftermath = (end: Move): boolean => rivals.some(({ step }) => step.at.order < end.step.at.order);
   // A node may drop a value that isn't confirmed yet.
   const losses = ends.filter(isLoss).filter(({ step }) => step.change.hasBooted || step.at.eventIndex > origin);
   const [loss] = successors.flatMap(({ node }) => losses.filter(({ step }) => step.node === node));
   return {
     trails: [
       ...confirmations.map((step) => ({ ...essential(step), role })),
-      ...ends
-        .slice(-MAX_VALUES * MAX_COPIES)
-        .map((end) => ({ ...trailOf(steps, end), distance: isAftermath(end) ? 3 : 0 })),
-      ...revivals.map((move) => trailOf(steps, move)),
+      ...[...ends.slice(-MAX_VALUES * MAX_COPIES), ...revivals].map((move) => trailOf(steps, move)),
       ...[...stores, ...rivals].map((move) => ({ ...trailOf(steps, move), distance: values.indexOf(move.value) })),
       ...route,
-      ...confirmations.flatMap((confirmation) => findCatchUp(steps, confirmation, answers[0]?.node)),
+      ...confirmations.flatMap((each) => answers.flatMap((answer) => findCounterparts(steps, each, answer, values[0]))),
       ...onePerNode(lives[0]!.filter(isLoss)).map(({ step, path }) => ({
         facts: [step],
         path,
@@ -234,15 +230,21 @@ function findRival({ all, narration }: Steps, { path: whole, step: store, value 
   return step === undefined ? [] : [{ step, path, action: 'puts another entry at the index of', value }];
 }
 
-/** A confirmation raises counters, such as a commit index. Returns the steps that take another node's just as far. */
-function findCatchUp({ all }: Steps, confirmation: StepFact, node: string | undefined): Trail[] {
-  const own = all.filter((step) => step.node === node && step !== confirmation);
-  return partsOf(confirmation.change.after).flatMap(([name, count]) => {
-    const path = [String(name)];
-    if (!(growthOf(confirmation.change, path) > 0)) return [];
-    const hasReached = (state: unknown): boolean => (valueAt(state, path) as number) >= (count as number);
-    const step = own.findLast(({ change }) => !hasReached(change.before) && hasReached(change.after));
-    return step === undefined ? [] : { ...essential(step), path };
+/**
+ * A confirmation applies its value, and raises counters such as a commit index. Returns the steps in which the node that
+ * answers the read last changes the value's place, and takes those counters just as far.
+ */
+function findCounterparts(steps: Steps, confirmation: StepFact, { node, at }: StepFact, written: unknown): Trail[] {
+  const own = steps.all.filter((step) => step.node === node && step !== confirmation);
+  return (confirmation.event.change?.patches ?? []).flatMap(({ path, value }) => {
+    if (value === written) {
+      const last = steps.changesOf(node, path, at.eventIndex).facts[0] as StepFact | undefined;
+      return last !== undefined && last.at.order > confirmation.at.order ? { ...essential(last), path } : [];
+    }
+    const isCounter = path.length === 1 && growthOf(confirmation.change, path) > 0;
+    const hasReached = (state: unknown): boolean => (valueAt(state, path) as number) >= value;
+    const step = isCounter && own.findLast(({ change }) => !hasReached(change.before) && hasReached(change.after));
+    return step ? { ...essential(step), path } : [];
   });
 }
 
@@ -253,14 +255,10 @@ function findRevival(moves: readonly Move[], written: readonly unknown[]): Move[
   return again.filter(({ step, path }) => written.includes(valueAt(step.change.before, path))).slice(-1);
 }
 
-/** Another write may replace a value. It's then lost only if its successor is. */
-function withOverwrite(steps: Steps, loss: Move, written: readonly unknown[]): Move[] {
-  const { step, path } = loss;
-  if (step.change.hasBooted || !written.includes(valueAt(step.change.after, path))) return [loss];
-  const last = steps.changesOf(step.node, path, Infinity).facts[0] as StepFact;
-  const isGone = last !== undefined && valueAt(last.change.after, path) === undefined;
-  const later = isGone ? [{ ...loss, step: last, value: valueAt(last.change.before, path) }] : [];
-  return [{ ...loss, action: 'overwrites' }, ...later];
+/** A value that another write replaces isn't lost. */
+function withOverwrite(loss: Move, written: readonly unknown[]): Move {
+  const { hasBooted, after } = loss.step.change;
+  return !hasBooted && written.includes(valueAt(after, loss.path)) ? { ...loss, action: 'overwrites' } : loss;
 }
 
 /**
