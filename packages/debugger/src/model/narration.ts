@@ -114,8 +114,9 @@ export class Narration {
       }
       const lost = nodes.listSent(node, losses);
       const lostGist = gistOfSent(nodes, node, losses);
-      // A message that waits for a sync is sent later than its reason is told.
-      const tellsOnlyLoss = lost !== '' && sentences.length === 0;
+      // A message that waits for a sync is sent in an event without other sentences. A restart has two changes.
+      const isLastChange = change === event.changes.findLast((each) => each.node === node);
+      const tellsOnlyLoss = lost !== '' && sentences.length === 0 && isLastChange;
       if (tellsOnlyLoss)
         sentences.push(masked({ text: `${node} sends ${lost}`, gist: lostGist, importance: 1, isPlain: true }));
       // A process reads the segments of a stream in order, however they arrive.

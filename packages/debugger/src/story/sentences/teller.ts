@@ -100,8 +100,8 @@ export class Teller {
           // A result must not stand before the fault that causes it.
           const isPushed = other.node === fact.node && callOf(other)?.isPushed === true;
           const overtakes = to === fact.arrival && callOf(other)?.target === fact.call.target;
-          const matters =
-            isPushed || other.node === fact.call.target || other.kind === 'statement' || other.kind === 'fault';
+          const isAtTarget = other.node === fact.call.target && callOf(other)?.file?.action !== 'read';
+          const matters = isPushed || isAtTarget || other.kind === 'statement' || other.kind === 'fault';
           return matters || overtakes || to.atMicros - from.atMicros > BRIEF_MICROS;
         });
       return tellCall(fact, {
