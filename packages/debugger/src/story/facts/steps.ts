@@ -192,7 +192,7 @@ export class Steps {
     return { facts: changes.flatMap((index) => this.in(index, node)), path };
   }
 
-  /** Returns a node's last steps of each kind, such as its votes and its commits. They replace unknown reads. */
+  /** Returns a node's last steps of each kind, such as its votes and its commits. Used if its reads are unknown. */
   memoryOf(node: string, end: number): StepFact[][] {
     const series = Array.from(this.#byTopic.get(node)?.values() ?? [], (steps) => {
       const count = steps.findLastIndex(({ at }) => at.eventIndex < end) + 1;

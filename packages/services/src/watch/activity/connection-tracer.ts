@@ -121,7 +121,7 @@ export class ConnectionTracer implements Delivery {
   #onEvent(event: CallEvent, protocol: Protocol): void {
     if (event.type === 'push') return this.#notePushed(protocol, event.describe());
     if (event.type === 'call') return this.#begin(event.call, protocol);
-    // An unknown protocol's reader takes any bytes for a reply, even if the server wrote them before it had the call.
+    // An unknown protocol's reader treats any bytes as a reply, even those written before the call arrived.
     const predatesCall = this.#inFlight.length > 0 || this.#receivedBytes < this.#replyOffset;
     if (event.type === 'reply' && protocol.replies === 'unknown' && predatesCall)
       return this.#notePushed(protocol, event.describe().reply!.body.trim());
