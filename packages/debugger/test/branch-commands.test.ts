@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Failure } from '@barksim/sim-core';
+import { Timeline, type Failure } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { targetOfFailure, type DebugTarget } from '../src/index.ts';
 import { buildFolder } from './support/compile.ts';
@@ -15,6 +15,20 @@ describe('branch', () => {
     const dropped = await answerTo(target, 'next rumor', 'branch drop');
     expect(dropped).toMatch(/^drop-\d+ {2}without n\d's rumor to n\d: /);
     expect(await answerTo(target, 'branch without partition')).toMatch(/^without-partition-1 {2}without the fault /);
+  });
+
+  it('leaves out the drops of a shrunk failure, and keeps its other interventions', async () => {
+    const interventions = [
+      { on: 'n1>n2 rumor #1', action: 'drop' },
+      { on: 'n2>n3 rumor #1', action: 'drop' },
+      { on: 'n3>n1 rumor #1', action: 'duplicate' },
+    ] as const;
+    const shrunk = { ...target, plan: { ...new Timeline(scenario, '7').plan, faults: [], interventions } };
+    const file = join(buildFolder('branches'), 'without-drop.json');
+    rmSync(file, { force: true });
+    expect(await answerTo(shrunk, 'branch without')).toContain('expected one of drop, duplicate');
+    expect(await answerTo(shrunk, 'branch without drop', `save without-drop ${file}`)).toBe(`Wrote ${file}.`);
+    expect((JSON.parse(readFileSync(file, 'utf8')) as Failure).plan.interventions).toEqual([interventions[2]]);
   });
 
   it.each([

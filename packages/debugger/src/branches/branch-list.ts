@@ -23,6 +23,7 @@ export class BranchList {
     const { plan, scenario, bug } = this.#timeline;
     switch (change.action) {
       case 'without':
+        if (typeof change.fault === 'string') return `without-${change.fault}`;
         return `without-${plan.faults[change.fault]!.kind}-${change.fault}`;
       case 'crash':
         return `crash-${scenario.build(plan, bug).nodes[change.node]!.name}-${change.event}`;

@@ -11,7 +11,7 @@ import {
 } from '@barksim/sim-core';
 import { findCause } from '@barksim/sim-core/internal';
 import { RunModel } from '../model/run-model.ts';
-import { ChangeError, type BranchChange } from './change.ts';
+import { ChangeError, faultKindOf, type BranchChange } from './change.ts';
 
 export interface ChangedPlan {
   readonly plan: Plan;
@@ -24,13 +24,8 @@ const CRASH_MICROS = SECOND;
 /** Throws ChangeError if the run has no such event, node or fault. */
 export function changePlan(timeline: Timeline, change: BranchChange): ChangedPlan {
   const { plan } = timeline;
-  if (change.action === 'without') {
-    const fault = plan.faults[change.fault];
-    if (fault === undefined)
-      throw new ChangeError(`no fault ${change.fault}: expected a position below ${plan.faults.length}`);
-    const faults = plan.faults.filter((_, position) => position !== change.fault);
-    return { plan: { ...plan, faults }, description: `without the fault ${fault.kind} at ${formatMicros(fault.at)}` };
-  }
+  if (change.action === 'without')
+    return typeof change.fault === 'number' ? removeFault(plan, change.fault) : removeInterventions(plan, change.fault);
   const { event } = change;
   if (!Number.isInteger(event) || event < 0 || event > timeline.totalEvents)
     throw new ChangeError(`no event ${event}: expected 0 to ${timeline.totalEvents}`);
@@ -44,6 +39,19 @@ export function changePlan(timeline: Timeline, change: BranchChange): ChangedPla
     default:
       return intervene(timeline, change);
   }
+}
+
+function removeFault(plan: Plan, position: number): ChangedPlan {
+  const fault = plan.faults[position];
+  if (fault === undefined)
+    throw new ChangeError(`no fault ${position}: expected a position below ${plan.faults.length}`);
+  const faults = plan.faults.toSpliced(position, 1);
+  return { plan: { ...plan, faults }, description: `without the fault ${fault.kind} at ${formatMicros(fault.at)}` };
+}
+
+function removeInterventions(plan: Plan, kind: string): ChangedPlan {
+  const interventions = (plan.interventions ?? []).filter((each) => faultKindOf(each) !== kind);
+  return { plan: { ...plan, interventions }, description: `without the fault ${kind}` };
 }
 
 function crashNode(

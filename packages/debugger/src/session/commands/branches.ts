@@ -1,9 +1,17 @@
 /** Commands that change one thing in the run, and show what would have happened. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { didYouMean, FAULT_KINDS, formatFailure, SECOND, type Fault, type Timeline } from '@barksim/sim-core';
+import {
+  didYouMean,
+  FAULT_KINDS,
+  formatFailure,
+  SECOND,
+  type Fault,
+  type Plan,
+  type Timeline,
+} from '@barksim/sim-core';
 import type { Branch } from '../../branches/run-branch.ts';
-import { ChangeError, type BranchChange } from '../../branches/change.ts';
+import { ChangeError, faultKindOf, type BranchChange } from '../../branches/change.ts';
 import { failureIn } from '../../failure-in.ts';
 import { describeEvent } from '../../rendering/trace-lines.ts';
 import { CommandError, type Command, type CommandContext } from '../command.ts';
@@ -24,6 +32,7 @@ const branch: Command = {
     'fire               let the timer fire as soon as it is set',
     'crash n2           crash the node after the current event, for one second',
     'without partition  leave out the last fault of this kind that has started, or else the next one',
+    'without drop       deliver all messages that the story lists under "Fault drop"',
     'reseed             use other random numbers after the current event',
   ],
   examples: ['branch drop', 'branch delay 200ms', 'branch crash n2'],
@@ -39,7 +48,7 @@ const branch: Command = {
   complete({ cursor }, words) {
     if (words.length === 1) return ACTIONS;
     if (words[0] === 'crash') return cursor.vocabulary.nodes;
-    return words[0] === 'without' ? [...new Set(cursor.timeline.plan.faults.map(({ kind }) => kind))] : [];
+    return words[0] === 'without' ? faultKindsIn(cursor.timeline.plan) : [];
   },
 };
 
@@ -78,15 +87,23 @@ function parseDelay(word: string | undefined): number {
   return Math.round(Number(count) * UNITS[unit]!);
 }
 
-/** Returns the position of the last fault of a kind that has started, or else of the next one. */
-function findFault({ cursor }: CommandContext, kind: string | undefined): number {
+function faultKindsIn({ faults, interventions = [] }: Plan): string[] {
+  return [...new Set([...faults.map(({ kind }) => kind), ...interventions.flatMap((each) => faultKindOf(each) ?? [])])];
+}
+
+/**
+ * Returns the position of the last fault of a kind that has started, or else of the next one. Returns the kind itself
+ * if only interventions have it.
+ */
+function findFault({ cursor }: CommandContext, kind: string | undefined): number | string {
   const { faults } = cursor.timeline.plan;
   const now = cursor.world.nowMicros;
   const isWanted = (fault: Fault): boolean => fault.kind === kind;
   const started = faults.findLastIndex((fault) => isWanted(fault) && fault.at <= now);
   const found = started >= 0 ? started : faults.findIndex(isWanted);
   if (found >= 0) return found;
-  const kinds = [...new Set(faults.map((fault) => fault.kind))];
+  const kinds = faultKindsIn(cursor.timeline.plan);
+  if (kind !== undefined && kinds.includes(kind)) return kind;
   if (kinds.length === 0) throw new CommandError('this run has no faults');
   const isKind = (FAULT_KINDS as readonly string[]).includes(kind ?? '');
   const problem =

@@ -1,5 +1,6 @@
 /** Describes the faults that no chain has: interventions, the end of all faults, and those left out. */
 import type { Intervention, TimelineEvent } from '@barksim/sim-core';
+import { faultKindOf } from '../../branches/change.ts';
 import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
 import { isFault, type Fact, type Series } from '../facts/facts.ts';
 import { patternOf } from '../facts/repeats.ts';
@@ -18,9 +19,8 @@ export function describeInterventions(
   const drops = events.filter(({ lines }) =>
     lines.some(({ kind, data }) => kind === 'drop' && (data as { readonly reason: string }).reason === 'intervention'),
   );
-  // These only choose an order of events, which needs no fault.
-  const actions = new Set(all.map(({ action }) => action).filter((action) => action !== 'at' && action !== 'never'));
-  return [...actions].map((action) => {
+  const kinds = new Map(all.filter(faultKindOf).map((each) => [each.action, faultKindOf(each)!]));
+  return [...kinds].map(([action, kind]) => {
     const names = all.filter((each) => each.action === action).map(({ on }) => targetInWords(on));
     const more = names.length > MAX_INTERVENTIONS ? `; and ${names.length - MAX_INTERVENTIONS} more` : '';
     const [first, last] = action === 'drop' ? [drops[0], drops.at(-1)] : [];
@@ -29,7 +29,7 @@ export function describeInterventions(
       eventIndex: index,
       atMicros,
       ...(last !== first && { remarks: [`the last one is lost at #${last!.index}`] }),
-      text: `Fault ${action === 'skip' ? 'drop' : action}: ${names.slice(0, MAX_INTERVENTIONS).join('; ')}${more}`,
+      text: `Fault ${kind}: ${names.slice(0, MAX_INTERVENTIONS).join('; ')}${more}`,
       isFault: true,
     };
   });
