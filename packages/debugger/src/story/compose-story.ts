@@ -2,11 +2,20 @@
 import { formatMicros, type Story } from '@barksim/sim-core';
 import type { RunCall } from '../model/run-activity.ts';
 import type { EventSentence, PlacedSentence } from '../model/run-event.ts';
-import { Causes } from './chain/causes.ts';
+import { Causes, isRemark } from './chain/causes.ts';
 import { Chain } from './chain/chain.ts';
-import { describeStaleRead, findFocus, findRace, findSuspect, markOf } from './chain/focus.ts';
+import { findFocus, findRace, findSuspect, markOf } from './chain/focus.ts';
 import { findEnding, findRoots } from './chain/symptoms.ts';
-import { isCall, isFault, isUncaught, toTrail, type CallFact, type Fact, type FactsOfRun } from './facts/facts.ts';
+import {
+  isCall,
+  isFault,
+  isUncaught,
+  momentOf,
+  toTrail,
+  type CallFact,
+  type Fact,
+  type FactsOfRun,
+} from './facts/facts.ts';
 import { groupRepeats } from './facts/repeats.ts';
 import type { Steps } from './facts/steps.ts';
 import { carries, sends } from './facts/values.ts';
@@ -24,6 +33,7 @@ import { Teller } from './sentences/teller.ts';
 const MAX_LINES = 19;
 /** The story of a shrunk run has all its faults up to `shown`. Those beyond `counted` come on top of its lines. */
 const MAX_FAULTS = { counted: 4, shown: 8 };
+const MAX_NOTES = 12;
 
 export interface FailedRun extends FactsOfRun {
   readonly isShrunk: boolean;
@@ -71,7 +81,8 @@ export function composeStory(run: FailedRun): ComposedStory {
   };
   chain.walkBack(starts, eventIndex, isFull);
   const race = findRace(chain.facts, causes);
-  for (const stale of race) teller.addRemark(stale.read, describeStaleRead(stale));
+  for (const { read, missed } of race)
+    teller.addRemark(read, { text: `stale read: it misses the write at #${momentOf(missed).eventIndex}` });
   const racing = race.flatMap(({ read, write, missed }) => [read, write, missed]);
   for (const fact of [...known, ...differing, ...faults, ...racing]) chain.add(fact);
 
@@ -83,6 +94,7 @@ export function composeStory(run: FailedRun): ComposedStory {
   const [first = marksStep ? markOf(suspect) : ofCalls, second] = race.map(({ read }) => markOf(read));
   for (const mark of [first, second]) if (mark !== undefined) teller.mark(mark.fact, mark.focus.eventIndex);
 
+  for (const fact of findFewNotes(causes)) chain.add(fact);
   const told = teller.tell(chain.facts, (step) => tellStep(step, chain.visits.get(step)?.trails ?? [], steps!));
   const lines = [...told, ...tellMissingCall(difference, facts)].sort((a, b) => a.at.order - b.at.order);
   const omission = healthyCalls && describeOmission(facts, healthyCalls, values);
@@ -115,6 +127,15 @@ function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[
   const firsts = faults.filter((fact) => fact.fault.type === 'planned' || fact === repeats.get(fact)![0]);
   if (isShrunk ? firsts.length <= MAX_FAULTS.shown : faults.length === 1) return firsts;
   return faults.filter(({ broken }) => losses.some(({ connection }) => broken?.includes(connection)));
+}
+
+/** A program's own words may explain what no chain reaches. If few follow the first fault, returns them and the faults. */
+function findFewNotes({ facts, steps, blackBoxes }: Causes): Fact[] {
+  const faults = facts.filter(isFault);
+  const output = facts.filter((fact) => fact.kind === 'output' && isRemark(fact) && !blackBoxes.includes(fact.node));
+  const noted = steps?.all.filter(({ sentences }) => sentences.some(({ isNote }) => isNote)) ?? [];
+  const notes = [...output, ...noted].filter(({ at }) => at.order > (faults[0]?.at.order ?? Infinity));
+  return notes.length > 0 && notes.length + faults.length <= MAX_NOTES ? [...faults, ...notes] : [];
 }
 
 /** Returns a line if the first difference is a call that this run lacks. */

@@ -59,7 +59,7 @@ const REPORTS: readonly (readonly [Scenario, title: string, source: string])[] =
   [etcd2025, 'An old reply lets etcd serve a stale read', 'https://github.com/etcd-io/etcd/issues/20418'],
 ];
 
-/** Stories have only the notes of the programs, without changes of state and lost messages. */
+/** The programs' notes describe their events. Lost messages are left out. */
 const NOTES_ONLY: Narrator = { event: () => [], isRoutine: () => true };
 
 export const incidentScenarios: readonly Scenario[] = REPORTS.map(([scenario]) => ({

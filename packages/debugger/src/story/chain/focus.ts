@@ -1,7 +1,6 @@
 /** Finds the place to look at in a chain of causes: the reads of a race, or the nearest call or step that is suspect. */
 import { NO_EXCEPTION, type Focus } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
-import type { EventSentence } from '../../model/run-event.ts';
 import { valueAt } from '../../model/value-history.ts';
 import { isRead, isWrite, touchSameData } from '../facts/accesses.ts';
 import {
@@ -12,7 +11,6 @@ import {
   isLife,
   isNetworkCall,
   isUncaught,
-  momentOf,
   ownPlaceOf,
   type CallFact,
   type Fact,
@@ -181,9 +179,4 @@ function focusOf(fact: Fact): Focus | undefined {
   const source = isLife(fact) ? fact.change : fact;
   const place = call ? ownPlaceOf(call) : 'place' in source ? source.place : undefined;
   return { eventIndex: (call?.start ?? fact.at).eventIndex, node: (call ?? fact).node, ...(place && { place }) };
-}
-
-/** Returns the remark that marks a stale read in a story. */
-export function describeStaleRead({ missed }: StaleRead): EventSentence {
-  return { text: `stale read: it misses the write at #${momentOf(missed).eventIndex}` };
 }

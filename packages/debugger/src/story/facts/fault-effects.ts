@@ -35,19 +35,18 @@ export class FaultEffects {
   /** The call that each `call-fault` affects. */
   readonly aims: ReadonlyMap<Fact, CallFact>;
   readonly #faults: readonly FaultFact[];
-  readonly #endMicros: Micros;
-  readonly #nodeNames: readonly string[];
+  readonly #run: FactsOfRun;
 
   /** `stops` adds the crashes of state machines, which leave no record. */
-  constructor({ facts, activity: { crashes }, violation, nodeNames }: FactsOfRun, stops: readonly Stop[] = []) {
-    this.#nodeNames = nodeNames;
+  constructor(run: FactsOfRun, stops: readonly Stop[] = []) {
+    const { facts, activity } = run;
+    this.#run = run;
     this.#faults = facts.filter(isFault);
     this.aims = findAims(this.#faults, facts.filter(isCall));
-    this.#endMicros = violation.atMicros;
     const lives = facts.filter(isLife);
     const exits = lives.filter(({ change }) => change.type !== 'restart').map(({ node, at }) => ({ node, ...at }));
     const starts = new Map(
-      [...crashes, ...exits, ...stops].map((start) => [`${start.eventIndex} ${start.node}`, start]),
+      [...activity.crashes, ...exits, ...stops].map((start) => [`${start.eventIndex} ${start.node}`, start]),
     );
     this.outages = [...starts.values()]
       .sort((a, b) => a.eventIndex - b.eventIndex)
@@ -69,7 +68,7 @@ export class FaultEffects {
   metBy(fact: CallFact): Fact[] {
     const { call, at, end, orphaned } = fact;
     const aimed = this.#faults.filter((fault) => this.aims.get(fault) === fact);
-    const last = end ?? orphaned ?? { eventIndex: Infinity, atMicros: this.#endMicros };
+    const last = end ?? orphaned ?? { eventIndex: Infinity, atMicros: this.#run.violation.atMicros };
     const isSlow = !fact.isIdle && last.atMicros - at.atMicros > SLOW_MICROS;
     if (!hasFailed(fact) && !isSlow && orphaned === undefined) return aimed;
     const begun = this.#faults.filter((fault) => fault.at.eventIndex <= last.eventIndex);
@@ -119,7 +118,7 @@ export class FaultEffects {
     lastIndex: number,
     affects: (family?: Family) => boolean,
   ): Fact[] {
-    const [from, to] = nodes.map((name) => this.#nodeNames.indexOf(name));
+    const [from, to] = nodes.map((name) => this.#run.nodeNames.indexOf(name));
     const inWay = this.#faults.filter((fact) => {
       const { fault, targets, at } = fact;
       if (fault.type !== 'planned' || at.eventIndex > lastIndex || untilOf(fact) <= fromMicros) return false;

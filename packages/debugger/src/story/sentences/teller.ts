@@ -1,12 +1,5 @@
 /** Turns the chosen facts into the lines of a story. */
-import {
-  describeCallFault,
-  formatDuration,
-  formatMicros,
-  MILLISECOND,
-  textAt,
-  type ReportedViolation,
-} from '@barksim/sim-core';
+import { describeCallFault, formatDuration, formatMicros, MILLISECOND, textAt } from '@barksim/sim-core';
 import { describeSessionFact, nameSession } from '@barksim/wire';
 import { type EventSentence } from '../../model/run-event.ts';
 import { firstLineOf, queriedNamesOf, startOfRace } from '../../model/trace-facts.ts';
@@ -39,9 +32,7 @@ const NOTE_WIDTH = 240;
 const BRIEF_MICROS = 20 * MILLISECOND;
 
 export class Teller {
-  readonly #violation: ReportedViolation;
-  readonly #nodeNames: readonly string[];
-  readonly #facts: readonly Fact[];
+  readonly #run: FactsOfRun;
   /** The words that a shortened body should show. */
   readonly #wanted: readonly string[];
   /** For each fact, all equal facts in their order. */
@@ -49,12 +40,10 @@ export class Teller {
   readonly #marks = new Map<Fact, Moment>();
   readonly #remarks = new Map<Fact, EventSentence[]>();
 
-  constructor({ facts, violation, nodeNames }: FactsOfRun, wanted: readonly string[]) {
-    this.#facts = facts;
-    this.#nodeNames = nodeNames;
-    this.#violation = violation;
+  constructor(run: FactsOfRun, wanted: readonly string[]) {
+    this.#run = run;
     this.#wanted = wanted;
-    this.#repeats = groupRepeats(facts.toSorted((a, b) => this.#whenOf(a).order - this.#whenOf(b).order));
+    this.#repeats = groupRepeats(run.facts.toSorted((a, b) => this.#whenOf(a).order - this.#whenOf(b).order));
   }
 
   /** Adds a remark about the result of a call or a statement. */
@@ -110,7 +99,7 @@ export class Teller {
         wanted: this.#wanted,
         remarks,
         resultRemarks: this.#remarksOf(fact),
-        endMicros: this.#violation.atMicros,
+        endMicros: this.#run.violation.atMicros,
         isInterrupted,
       });
     };
@@ -132,7 +121,7 @@ export class Teller {
       this.#repeats.get(fact) === this.#repeats.get(other) &&
       this.#remarksOf(fact).join() === this.#remarksOf(other).join() &&
       !overlaps &&
-      startOfRace(this.#violation) === undefined &&
+      startOfRace(this.#run.violation) === undefined &&
       fact.kind !== 'statement' &&
       fact.kind !== 'step' &&
       fact.kind !== 'life'
@@ -140,14 +129,14 @@ export class Teller {
   }
 
   #sentenceOf(fact: Exclude<Fact, CallFact | StepFact>, told: readonly Fact[]): EventSentence {
-    if (fact.kind === 'fault' && fact.fault.type === 'call-fault' && startOfRace(this.#violation) !== undefined)
+    if (fact.kind === 'fault' && fact.fault.type === 'call-fault' && startOfRace(this.#run.violation) !== undefined)
       return { text: `To make the requests overlap, ${fact.node} ${describeCallFault(fact.fault)}`, isFault: true };
-    if (fact.kind === 'fault') return tellFault(fact, this.#nodeNames);
+    if (fact.kind === 'fault') return tellFault(fact, this.#run.nodeNames);
     if (fact.kind === 'life') return tellLife(fact);
     if (fact.kind === 'statement') return this.#tellStatement(fact, told);
     const { node, place } = fact;
     const text = `${node}: ${fact.text}`;
-    const isLongEcho = text.length > NOTE_WIDTH / 2 && isEchoOf(this.#violation.seen, fact);
+    const isLongEcho = text.length > NOTE_WIDTH / 2 && isEchoOf(this.#run.violation.seen, fact);
     return {
       text: textAt(excerpt(text, isLongEcho ? NOTE_WIDTH / 2 : NOTE_WIDTH), place),
       ...(place && { mentions: [place] }),
@@ -174,9 +163,9 @@ export class Teller {
     const { node, step, sentAs } = fact;
     const { transaction: number } = step.session;
     const changes = told.flatMap(tablesOf).filter(({ action }) => action === 'change');
-    const columns = [...queriedNamesOf(this.#violation), ...changes.flatMap(({ given }) => given)];
+    const columns = [...queriedNamesOf(this.#run.violation), ...changes.flatMap(({ given }) => given)];
     const isOwn = (other: Fact): boolean => number !== undefined && transactionOf(other) === transactionOf(fact);
-    const leftOut = told.find(isOwn) === fact ? this.#facts.filter(isOwn).length - told.filter(isOwn).length : 0;
+    const leftOut = told.find(isOwn) === fact ? this.#run.facts.filter(isOwn).length - told.filter(isOwn).length : 0;
     return {
       text: `${node}: ${firstLineOf(describeSessionFact(step, columns))}${sentAs === undefined ? '' : placeOf(sentAs)}`,
       remarks: [
