@@ -27,6 +27,7 @@ export { Mask, maskPrivateValues, maskText, maskVariable } from './masks/mask.ts
 export { declareOrigins, privateValues, rereadEnvironment, resetOrigins } from './masks/origins.ts';
 export { findTokens, findValues } from './masks/places.ts';
 export type { Payload, Protocol } from './protocol.ts';
+export { loggingInAsDefault } from './redis/default-user.ts';
 export { ValueSplitter, type RedisValue } from './redis/values.ts';
 export { isSecretColumn, isSecretName } from './secret-names.ts';
 export type * from './sql-sessions/conversation.ts';

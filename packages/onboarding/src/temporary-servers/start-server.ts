@@ -2,12 +2,12 @@
 import {
   addNodeLaunch,
   LiveServer,
-  withDefaultRedisUser,
   type LiveRedisSetup,
   type LiveSetup,
   type LiveSmtpSetup,
   type Mail,
 } from '@barksim/servers/internal';
+import { loggingInAsDefault } from '@barksim/wire';
 import { TemporaryMongo } from './temporary-mongo.ts';
 import { TemporaryMysql } from './temporary-mysql.ts';
 import { TemporaryPostgres } from './temporary-postgres.ts';
@@ -46,7 +46,7 @@ export async function startTemporaryServer(
 function startRedis(setup: LiveRedisSetup): TemporaryServer {
   const server = new LiveServer(addNodeLaunch(setup.prepare(), { args: WITHOUT_REPLICAS }), 'wall');
   return {
-    serve: (client) => server.serve(client, { adaptInput: withDefaultRedisUser }),
+    serve: (client) => server.serve(client, { adaptInput: loggingInAsDefault() }),
     check: () => server.check(),
     stop: () => server.close(),
   };

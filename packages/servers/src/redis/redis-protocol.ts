@@ -1,15 +1,10 @@
 /** The protocol of Redis for the relay: its logins, its keys, and the commands of the debugger. */
 import type { Tables } from '@barksim/services/internal';
 import { MILLISECOND } from '@barksim/sim-core';
-import { ValueSplitter, type RedisValue } from '@barksim/wire';
+import { loggingInAsDefault, ValueSplitter, type RedisValue } from '@barksim/wire';
 import type { Protocol } from '../relay/protocol.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
 import { tablesOfKeys } from './tables.ts';
-
-/** The start of a login. The user `default` accepts any password, but only if it is named. */
-const AUTH = /(?<=^|\r\n)\*(?:2\r\n\$4\r\nauth|3\r\n\$4\r\nauth\r\n\$\d+\r\n.*)\r\n/gi;
-const HELLO_USER = /(?<=(?:^|\r\n)\*[57]\r\n\$5\r\nhello\r\n\$1\r\n\d\r\n\$4\r\nauth\r\n)\$\d+\r\n.*\r\n/gi;
-const DEFAULT_USER = '$7\r\ndefault\r\n';
 
 /** Returns the database, the name, the type and the words of each key that expires, or of each other one. */
 const readKeys = (isExpiring: boolean): string =>
@@ -35,16 +30,11 @@ export function createProtocol(link: ServerLink): Protocol {
     maxSyncMicros: MILLISECOND,
     refusal: '-ERR max number of clients reached\r\n',
     waitsForClient: true,
-    openSession: () => ({ adaptInput: withDefaultUser }),
+    openSession: () => ({ adaptInput: loggingInAsDefault() }),
     query,
     readTables: () => readTables(link, false),
     readExpiring: () => readTables(link, true),
   };
-}
-
-/** Makes every login succeed. */
-export function withDefaultUser(bytes: string): string {
-  return bytes.replace(AUTH, () => `*3\r\n$4\r\nAUTH\r\n${DEFAULT_USER}`).replace(HELLO_USER, () => DEFAULT_USER);
 }
 
 function readTables(link: ServerLink, isExpiring: boolean): Tables | string {

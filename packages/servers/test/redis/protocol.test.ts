@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { redisSentinel, redisServer, type RedisOptions } from '../../src/index.ts';
 import * as launch from '../../src/redis/launch.ts';
-import { createProtocol, query, withDefaultUser } from '../../src/redis/redis-protocol.ts';
+import { createProtocol, query } from '../../src/redis/redis-protocol.ts';
 import { followRole } from '../../src/redis/replication.ts';
 import { tablesOfKeys } from '../../src/redis/tables.ts';
 import { recipeOf } from '../scripted/recipe-of.ts';
@@ -32,13 +32,31 @@ it.each<[RedisOptions, string]>([
   expect(spy.mock.lastCall![3].join(' ')).toBe(args);
 });
 
-it.each([
-  ['auth secret', 'AUTH default secret'],
-  ['AUTH ann secret', 'AUTH default secret'],
-  ['HELLO 3 AUTH ann secret', 'HELLO 3 AUTH default secret'],
-  ['GET auth', 'GET auth'],
-])('sends %s as %s', (command, sent) => {
-  expect(withDefaultUser(encode(command.split(' ')))).toBe(encode(sent.split(' ')));
+describe('a session', () => {
+  const commandOf = (text: string): string => encode(text.split(' '));
+
+  /** Returns what the server gets if the bytes arrive at once, and if they arrive one by one. */
+  function relay(bytes: string): string[] {
+    const session = createProtocol(replying('')).openSession!('client');
+    return [[bytes], bytes.split('')].map((pieces) => pieces.map((piece) => session.adaptInput!(piece)).join(''));
+  }
+
+  it.each([
+    ['auth secret', 'AUTH default secret'],
+    ['AUTH ann secret', 'AUTH default secret'],
+    ['HELLO 3 AUTH ann secret', 'HELLO 3 AUTH default secret'],
+  ])('sends %s as %s', (command, sent) => {
+    expect(relay(commandOf(command))).toEqual([commandOf(sent), commandOf(sent)]);
+  });
+
+  it.each([
+    commandOf('GET auth'),
+    encode(['SET', 'log', commandOf('AUTH secret')]),
+    encode(['SET', 'log', commandOf('HELLO 3 AUTH ann secret')]),
+    'SET a "b c"\r\n*0\r\nPING\n\n',
+  ])('does not change %j', (bytes) => {
+    expect(relay(bytes)).toEqual([bytes, bytes]);
+  });
 });
 
 it.each([

@@ -53,7 +53,7 @@ export class ValueSplitter {
 }
 
 /** A part is one line, or the header of a text with that text. */
-function findPartEnd(bytes: string, offset: number): ReturnType<FindEnd> {
+export function findPartEnd(bytes: string, offset: number): ReturnType<FindEnd> {
   const lineEnd = bytes.indexOf(LINE_END);
   // The last byte may be the first half of the line's end.
   if (lineEnd < 0) return bytes.length > MAX_HEADER_BYTES + 1 ? { searchedBytes: bytes.length - 1 } : undefined;

@@ -1,0 +1,37 @@
+/** Makes every login on one connection succeed. Redis's user `default` accepts any password, but only if it is named. */
+import { Framer, type FindEnd } from '../framer.ts';
+import { findPartEnd } from './values.ts';
+
+const AUTH = '$4\r\nAUTH\r\n';
+const HELLO = '$5\r\nHELLO\r\n';
+const DEFAULT_USER = '$7\r\ndefault\r\n';
+
+/** Returns a function that changes the client's bytes. It passes on whole commands, and changes only logins. */
+export function loggingInAsDefault(): (bytes: string) => string {
+  const parts: string[] = [];
+  let wordCount = 0;
+  const framer = new Framer((bytes, offset) => (parts.length === 0 ? findLineEnd(bytes) : findPartEnd(bytes, offset)));
+  return (bytes) => {
+    let output = '';
+    framer.add(bytes);
+    for (let part; (part = framer.next()) !== undefined;) {
+      if (parts.length === 0) wordCount = Number(/^\*(\d+)\r\n/.exec(part)?.[1] ?? 0);
+      parts.push(part);
+      if (parts.length > wordCount) output += withDefaultUser(parts.splice(0)).join('');
+    }
+    return output;
+  };
+}
+
+/** An inline command, or a replica's heartbeat, may end without a carriage return. */
+function findLineEnd(bytes: string): ReturnType<FindEnd> {
+  return bytes.indexOf('\n') + 1 || { searchedBytes: bytes.length };
+}
+
+/** `parts` has a command's header, and then its encoded words. */
+function withDefaultUser(parts: string[]): string[] {
+  const name = parts[1]?.toUpperCase();
+  if (name === AUTH && [3, 4].includes(parts.length)) return ['*3\r\n', AUTH, DEFAULT_USER, parts.at(-1)!];
+  const hasLogin = name === HELLO && parts.length >= 6 && parts[3]!.toUpperCase() === AUTH;
+  return hasLogin ? parts.with(4, DEFAULT_USER) : parts;
+}
