@@ -59,6 +59,7 @@ export function createSqliteAddon(guest: Guest): object {
       connection.setBusyTimeout(timeoutMillis);
       connection.configure(code.DBCONFIG_ENABLE_FKEY, true);
       connection.configure(code.DBCONFIG_DEFENSIVE, true);
+      connection.refuseDoubleQuotedStrings();
       if (content !== null) connection.deserialize('main', content, isReadOnly);
       this.#state = { connection, log, isBusy: false, iteratorCount: 0, isUnsafe: false, hasSafeIntegers: false };
     }

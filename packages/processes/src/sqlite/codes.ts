@@ -35,8 +35,8 @@ export const SHM_EXCLUSIVE = 8;
 
 export const DBCONFIG_ENABLE_FKEY = 1_002;
 export const DBCONFIG_DEFENSIVE = 1_010;
-export const DBCONFIG_DQS_DML = 1_013;
-export const DBCONFIG_DQS_DDL = 1_014;
+/** `DQS_DML` and `DQS_DDL`. */
+export const DBCONFIG_DOUBLE_QUOTES: readonly number[] = [1_013, 1_014];
 
 export const INTEGER = 1;
 export const FLOAT = 2;

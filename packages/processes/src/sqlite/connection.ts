@@ -38,6 +38,12 @@ export function nameOfResult(guest: Guest, resultCode: number): string {
   return codes.find(([, value]) => value === resultCode)?.[0] ?? `UNKNOWN_SQLITE_ERROR_${resultCode}`;
 }
 
+/** Gives a new connection SQLite's usual defaults, where the WebAssembly build has others. A driver may change them. */
+export function applyNativeDefaults(wasm: SqliteWasm, handle: Pointer): void {
+  for (const option of code.DBCONFIG_DOUBLE_QUOTES) wasm.c['sqlite3__wasm_db_config_ip'](handle, option, 1, 0);
+  wasm.withCopy('PRAGMA page_size = 4096', (sql) => wasm.c.sqlite3_exec(handle, sql, 0, 0, 0));
+}
+
 export interface ConnectionOptions {
   /** The flags `OPEN_*`. */
   readonly flags: number;
@@ -79,8 +85,7 @@ export class Connection {
       return system.files.get(wasm.readInteger(result));
     });
     if (this.#mainFile === undefined) inMemory.set(this, guest);
-    // The default of native builds.
-    this.execute('PRAGMA page_size = 4096');
+    applyNativeDefaults(wasm, handle);
     this.listener = guest.listener.onDatabaseOpen?.(this, name);
   }
 
@@ -130,6 +135,10 @@ export class Connection {
   /** Sets an option `DBCONFIG_*`. */
   configure(option: number, isOn: boolean): void {
     this.check(this.wasm.c['sqlite3__wasm_db_config_ip'](this.handle, option, +isOn, 0));
+  }
+
+  refuseDoubleQuotedStrings(): void {
+    for (const option of code.DBCONFIG_DOUBLE_QUOTES) this.configure(option, false);
   }
 
   setBusyTimeout(millis: number): void {

@@ -1,4 +1,5 @@
 /** Runs SQL outside of any simulation. Node.js 20 has no SQLite of its own. */
+import { applyNativeDefaults } from './connection.ts';
 import { SqliteWasm } from './sqlite-wasm.ts';
 
 /** Returns the file of a new database after these scripts. Throws an error that names the script that has failed. */
@@ -8,6 +9,7 @@ export function createDatabase(scripts: readonly (readonly [name: string, sql: s
   const result = wasm.allocate(8);
   c.sqlite3_open(wasm.copyIn(':memory:'), result);
   const database = wasm.readInteger(result);
+  applyNativeDefaults(wasm, database);
   for (const [name, sql] of scripts)
     if (wasm.withCopy(sql, (text) => c.sqlite3_exec(database, text, 0, 0, 0)) !== 0)
       throw new Error(`${name} has failed: ${wasm.readText(c.sqlite3_errmsg(database))}`);

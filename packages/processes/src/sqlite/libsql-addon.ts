@@ -172,6 +172,7 @@ function connect(guest: Guest, [path, , , key, timeoutMillis = 0]: OpenArguments
   });
   connection.setBusyTimeout(timeoutMillis);
   connection.configure(code.DBCONFIG_ENABLE_FKEY, true);
+  connection.refuseDoubleQuotedStrings();
   return connection;
 }
 

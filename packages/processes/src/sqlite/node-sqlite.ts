@@ -40,13 +40,12 @@ function readOpenOptions(guest: Guest, path: string, options: unknown): () => Co
   const settings = [
     [code.DBCONFIG_ENABLE_FKEY, flag('enableForeignKeyConstraints') ?? true],
     [code.DBCONFIG_DEFENSIVE, flag('defensive') ?? true],
-    [code.DBCONFIG_DQS_DML, allowsDoubleQuotes],
-    [code.DBCONFIG_DQS_DDL, allowsDoubleQuotes],
   ] as const;
   if (readOption(options, 'limits', 'an object') !== undefined) refuse('the option limits');
   return () => {
     const connection = connect(guest, path, isReadOnly);
     for (const [option, isOn] of settings) connection.configure(option, isOn);
+    if (!allowsDoubleQuotes) connection.refuseDoubleQuotedStrings();
     connection.setBusyTimeout(timeout);
     return connection;
   };

@@ -56,7 +56,6 @@ class Session {
 
   open(name: string, flags: number): void {
     this.#connection = new Connection(this.#guest, name, { flags, createError: this.createError.bind(this) });
-    for (const option of [code.DBCONFIG_DQS_DML, code.DBCONFIG_DQS_DDL]) this.#connection.configure(option, true);
   }
 
   createError(resultCode: number, message: string): Error {

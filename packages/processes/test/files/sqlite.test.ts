@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { sized } from '../../../../test-kit.ts';
+import { createDatabase } from '../../src/sqlite/create-database.ts';
 import { runPrograms } from '../support/run-programs.ts';
 
 const OPEN = `
@@ -111,4 +112,11 @@ it('says that it does not wait for the transaction of another thread', async () 
     new Worker(code, { eval: true }).on('error', (error) => console.log(error.message));`;
   const { output } = await runPrograms({ main });
   expect(output['main']).toEqual([expect.stringContaining('database is locked (barksim does not wait')]);
+});
+
+it("runs migrations with SQLite's usual defaults: strings in double quotes, and pages of 4096 bytes", () => {
+  const sql = 'create table setting (kind check (kind <> "none")); insert into setting values ("plain")';
+  const file = Buffer.from(createDatabase([['1.sql', sql]]));
+  expect(file.includes('plain')).toBe(true);
+  expect(file).toHaveLength(2 * 4_096);
 });

@@ -30,7 +30,7 @@ import { linkProject, readOutputs, removeOutputs } from './outputs.ts';
 const STEP_NAMES: OptionNames<BuildStep> = { command: true, env: true, inputs: true, cwd: true, sql: true };
 const BUILD_NAME = /^build-[\da-f]{16}$/;
 /** Increase it if the same step gets other outputs. */
-const FORMAT = 1;
+const FORMAT = 2;
 const KEPT_BUILDS = 12;
 /** A campaign may still be reading a build that is younger. */
 const KEPT_MILLIS = 24 * 3_600_000;
