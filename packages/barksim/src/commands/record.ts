@@ -19,13 +19,13 @@ export const recordCommand: Command = defineCommand({
     },
   },
   examples: [
-    ['$0 record -- npm test', 'Record the requests of your API tests'],
     ['$0 record -- npm start', 'Record while you or Postman use the service, until Ctrl-C'],
+    ['$0 record -- npm test', 'Record the requests of your API tests'],
   ],
   async execute({ project, terminal }, args) {
     // yargs appends the words after `--` to the name of this command. Yarn 1 drops that separator.
     const command = [...(args.command ?? []), ...(args as unknown as { _: string[] })._.slice(1)];
-    if (command.length === 0) throw new UsageError('missing command; usage: `barksim record -- npm test`');
+    if (command.length === 0) throw new UsageError('missing command; usage: `barksim record -- npm start`');
     const scenario = args.scenario ?? 'service';
     const outcome = await withSignals((watchInterruption) =>
       record(project, forOnboarding(terminal), { scenario, command, watchInterruption }),

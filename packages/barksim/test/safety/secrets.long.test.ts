@@ -150,7 +150,8 @@ it('a recording has no value of .env and no unsupplied credential, and replays w
     );
   writeScenario({ PORT: '0' });
   const recorded = await barksim(['record', '--', process.execPath, '--env-file=.env', 'client.mjs']);
-  expect(recorded.stdout).toContain('7 requests, with 7 successful writes');
+  expect(recorded.stdout).toContain('7 requests.');
+  expect(read('service.har').match(/"status": 200/g)).toHaveLength(7);
   expect(CANARY.exec(read('service.har'))?.[0]).toBeUndefined();
 
   const workload = "workload: recordedRequests('service.har', { baseUrl: 'http://service' })";

@@ -14,11 +14,11 @@ import {
 import type { Outcome, Terminal } from '../terminal.ts';
 import { describeLimit, findPrisma, listMissingPackages } from '../prisma/find-prisma.ts';
 import { isFile, nearestWith, relativePath, type Package } from '../repository/packages.ts';
+import { callsDocker } from '../repository/scripts.ts';
 import { Consent } from './consent.ts';
 import type { Finding } from './examine-service.ts';
 import { systemPackagesOf } from './find-servers.ts';
 import type { TestedScenario } from './first-test.ts';
-import { findFramework } from './frameworks.ts';
 import { signed, stateOf, writeFiles, type Files } from './project-files.ts';
 import { findRecording, linesToAdd, RECORDED_REQUESTS } from './recording.ts';
 import type { SystemPackage } from './server-kinds.ts';
@@ -251,19 +251,17 @@ function stopUntested(
   return state === 'failing' ? 'violation' : 'inconclusive';
 }
 
+/** Tests come second, because they may mock the database. A recorded command cannot reach Docker. */
 function recordingHints(project: UserProject): Hint[] {
-  const hint = (names: string[], effect: string): Hint[] => {
-    const script = names.find((name) => name in project.scripts && (name !== 'test' || project.testScript !== ''));
-    return script === undefined
-      ? []
-      : [[barksimLine(project, `record -- ${commandLine(project, 'run', script)}`), effect]];
+  const exists = (name: string): boolean => name in project.scripts && (name !== 'test' || project.testScript !== '');
+  const hint = (names: string[], effect: string, fallback?: string): Hint[] => {
+    const script = names.find((name) => exists(name) && !callsDocker(project, name));
+    const command = script === undefined ? fallback : commandLine(project, 'run', script);
+    return command === undefined ? [] : [[barksimLine(project, `record -- ${command}`), effect]];
   };
   return [
+    ...hint(['start', 'preview', 'start:dev', 'dev'], 'records while you use the service', 'START_COMMAND'),
     ...hint(['test:e2e', 'test:api', 'test:integration', 'test'], 'records the requests of your API tests'),
-    ...hint(
-      findFramework(project) ? ['start', 'preview', 'dev'] : ['start:dev', 'dev', 'start'],
-      'records while you use the service',
-    ),
   ];
 }
 

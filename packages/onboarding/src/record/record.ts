@@ -21,7 +21,7 @@ import { CredentialMask } from './credentials.ts';
 import type { Exchange } from './exchanges.ts';
 import { formatHar, requestOf, responseOf } from './har.ts';
 import { checkReplaceable, replaceFile } from './saved-files.ts';
-import { counted, describeGaps, describeMail, describeSilence, NO_WRITES, ONLY_REDIRECTS } from './session-text.ts';
+import { counted, describeGaps, describeMail, describeSilence, NO_CHANGES, NO_WRITES } from './session-text.ts';
 import { recordSession, type Session } from './session.ts';
 import { surroundingsOf, type Surroundings } from './surroundings.ts';
 import { findTestSettings, withTestSettings } from './test-settings.ts';
@@ -131,25 +131,23 @@ function report(
     terminal.print(['', ...describeSilence(session, readPackage(directory)), ...gaps].join('\n'));
     return 'inconclusive';
   }
-  terminal.print(['', ...save(session, mask, files), ...gaps, ...adviseOn(exchanges, terminal)].join('\n'));
+  terminal.print(['', ...save(session, mask, files), ...gaps, ...adviseOn(session, terminal)].join('\n'));
   return 'pass';
 }
 
-function adviseOn(exchanges: readonly Exchange[], { commandName }: Terminal): string[] {
+function adviseOn(session: Session, { commandName }: Terminal): string[] {
   const next = `Read the recording before you commit it. To use it, run \`${commandName} init\`.`;
-  if (exchanges.some(hasWritten)) return [next];
-  return exchanges.some(isRedirectedWrite) ? [next, ONLY_REDIRECTS] : [NO_WRITES];
+  if (!session.exchanges.some(isAcceptedWrite)) return [NO_WRITES];
+  return countWrites(session) === 0 ? [NO_CHANGES, next] : [next];
 }
 
 /** Returns the lines that say what the files have. */
-function save({ exchanges, mails, fixtures, actions }: Session, mask: CredentialMask, files: Files): string[] {
+function save(session: Session, mask: CredentialMask, files: Files): string[] {
+  const { exchanges, mails, fixtures, actions } = session;
   const { option = 'sql', text: rows = '', rowCount = 0 } = fixtures ?? {};
-  const writes = exchanges.filter(hasWritten);
-  const requests = `${counted(exchanges.length, 'request')}, with ${counted(writes.length, 'successful write')}`;
-  const redirected = exchanges.filter(isRedirectedWrite).length;
-  const lines = [
-    `Wrote ${path.relative('', files.har)}: ${requests}${redirected > 0 ? ` and ${redirected} redirected` : ''}.`,
-  ];
+  const writeCount = countWrites(session);
+  const writes = writeCount === undefined ? '' : `, with ${counted(writeCount, 'successful write')}`;
+  const lines = [`Wrote ${path.relative('', files.har)}: ${counted(exchanges.length, 'request')}${writes}.`];
   // The user may have edited one meanwhile.
   checkReplaceable(Object.values(files));
   replaceFile(
@@ -169,15 +167,16 @@ function save({ exchanges, mails, fixtures, actions }: Session, mask: Credential
     : [...lines, `Masked ${counted(mask.count, 'value')} that came from .env, the shell or a client.`];
 }
 
-function hasWritten(exchange: Exchange): boolean {
+/** Counts the accepted writes during which data has changed. Returns undefined if barksim cannot see the data. */
+function countWrites({ exchanges, changeMillis }: Session): number | undefined {
+  if (changeMillis === undefined) return undefined;
+  const hasChangedData = ({ atMillis, response }: Exchange): boolean =>
+    changeMillis.some((millis) => atMillis <= millis && millis <= response.atMillis);
+  return exchanges.filter(isAcceptedWrite).filter(hasChangedData).length;
+}
+
+function isAcceptedWrite(exchange: Exchange): boolean {
   const reply = { status: exchange.response.status, body: responseOf(exchange).body.toString() };
-  return isWriteRequest(exchange) && isSuccess(reply);
-}
-
-function isRedirectedWrite(exchange: Exchange): boolean {
-  return isWriteRequest(exchange) && outcomeOfReply({ status: exchange.response.status }) === 'redirect';
-}
-
-function isWriteRequest(exchange: Exchange): boolean {
-  return isWrite(exchange.method, graphQlOperation(requestOf(exchange).body.toString()));
+  const isAccepted = isSuccess(reply) || outcomeOfReply(reply) === 'redirect';
+  return isAccepted && isWrite(exchange.method, graphQlOperation(requestOf(exchange).body.toString()));
 }

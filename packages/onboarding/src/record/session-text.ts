@@ -25,8 +25,8 @@ const HONO = "Hono's app.request() and testClient() call a function and no serve
 export const NO_WRITES =
   "A scenario doesn't pass without a successful write. Record again, with a login if your service needs one.";
 
-export const ONLY_REDIRECTS =
-  'Your writes redirect, and a refused form does that too. So they count only if barksim sees them change data.';
+export const NO_CHANGES =
+  "No successful write changed data in the scenario's database servers before its response. If your tests mock the database, record your start script instead.";
 
 const ONLY_COPY = 'It ran in a temporary copy of your project, and could only write there and to $TMPDIR.';
 

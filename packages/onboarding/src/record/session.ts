@@ -39,6 +39,8 @@ export interface Session extends Traffic {
   readonly mails: readonly SentMail[];
   /** Undefined without a database, or without requests. */
   readonly fixtures: Fixtures | undefined;
+  /** The wall-clock times at which data has changed. Undefined if no temporary server stores data. */
+  readonly changeMillis: readonly number[] | undefined;
   readonly actions: ServerActions;
   readonly refusedPorts: readonly number[];
 }
@@ -52,11 +54,11 @@ export async function recordSession(options: SessionOptions, interruption: Abort
   };
   let copy: ProjectCopy | undefined;
   try {
-    let database: TemporaryServer | undefined;
+    const servers: TemporaryServer[] = [];
     for (const { setup, ports } of options.servers) {
       const server = await startTemporaryServer(setup, { rowsFiles: options.rowsFiles, onMail });
       await network.add(server, ports);
-      if (server.fixtures !== undefined) database ??= server;
+      servers.push(server);
     }
     const outputs = options.build?.prepare();
     copy = ProjectCopy.forCommand('any', [options.directory, process.cwd()].flatMap(withWorkspace));
@@ -70,9 +72,12 @@ export async function recordSession(options: SessionOptions, interruption: Abort
     const traffic = readTraffic(eventsFile, Number(options.settings['PORT']) || undefined);
     const actions = findActions(copy.pathOf(options.directory));
     const exchanges = withoutIncidental(traffic.exchanges).map((each) => withActionName(each, actions));
+    const changes = await Promise.all(servers.flatMap((server) => server.listChangeMillis?.() ?? []));
+    const changeMillis = changes.length === 0 ? undefined : changes.flat();
+    const database = servers.find((server) => server.fixtures !== undefined);
     const fixtures =
       exchanges.length === 0 ? undefined : await database?.fixtures?.((write) => isDirectWrite(exchanges, write));
-    return { ...traffic, exchanges, actions, end, mails, fixtures, refusedPorts: network.refusedPorts };
+    return { ...traffic, exchanges, actions, end, mails, fixtures, changeMillis, refusedPorts: network.refusedPorts };
   } finally {
     copy?.remove();
     network.close();

@@ -2,9 +2,10 @@
  * Reads the scripts of a package as plain commands, without the programs that only start other programs. The result is a
  * guess that lacks the operators of the shell, so it must never become a line of shell again.
  */
+import fs from 'node:fs';
 import path from 'node:path';
 import { parse } from 'shell-quote';
-import { readYaml, type Package } from './packages.ts';
+import { findMembers, isFile, readYaml, type Package } from './packages.ts';
 
 export interface ScriptCommand {
   /** The program and its arguments. */
@@ -13,9 +14,11 @@ export interface ScriptCommand {
 }
 
 const MANAGERS = ['npm', 'pnpm', 'yarn', 'bun'];
-const LAUNCHERS = ['cross-env', 'env', 'exec', 'npx', 'bunx'];
+const LAUNCHERS = ['cross-env', 'env', 'exec', 'npx', 'bunx', 'sudo'];
 const SCRIPT_RUNNERS = ['npm-run-all', 'run-s', 'run-p'];
 const ENV_LOADERS = ['dotenv', 'dotenvx', 'dotenv-flow', 'env-cmd'];
+const WORKSPACE_RUNNERS = [...MANAGERS, 'turbo', 'nx', 'lerna'];
+const DOCKER_LINE = /^[^#\n]*\bdocker(?:-compose)?(?: |$)/m;
 /** Scripts may call each other in a circle. */
 const MAX_DEPTH = 12;
 
@@ -44,6 +47,18 @@ export function scriptsRunBy({ scripts }: Package, script: string): string[] {
     }
   }
   return [...found];
+}
+
+/** Whether a script seems to call Docker: by itself, or through hooks, other scripts, workspaces or shell files. */
+export function callsDocker(owner: Package, script: string, members = findMembers(owner.directory)): boolean {
+  const commands = scriptsRunBy(owner, script).flatMap((name) => commandsOf(owner, name));
+  return commands.some(({ words }) => {
+    if (WORKSPACE_RUNNERS.includes(words[0]!))
+      return members.some((member) => words.some((name) => callsDocker(member, name, [])));
+    const files = words.filter((word) => word.endsWith('.sh')).map((file) => path.resolve(owner.directory, file));
+    const texts = files.filter(isFile).map((file) => fs.readFileSync(file, 'utf8'));
+    return [words[0]!, ...texts].some((text) => DOCKER_LINE.test(text));
+  });
 }
 
 function splitLine(line: string): string[][] {

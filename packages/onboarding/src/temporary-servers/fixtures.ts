@@ -13,7 +13,8 @@ export interface RowWrite extends WriteOrigin {
   readonly table: string;
   /** The row stays a string, because JavaScript would round large numbers. Null for an insert. */
   readonly before: string | null;
-  readonly after: string;
+  /** Null for a delete. */
+  readonly after: string | null;
 }
 
 /** Why a write is not among the fixtures. */
@@ -32,13 +33,18 @@ export interface Fixtures {
   readonly omitted: readonly OmittedWrite[];
 }
 
-type Row = Pick<RowWrite, 'table' | 'after'>;
+type Row = Readonly<Record<'table' | 'after', string>>;
+
+export function changeMillisOf(writes: readonly RowWrite[]): number[] {
+  return writes.filter(({ before, after }) => before !== after).map(({ atMillis }) => atMillis);
+}
 
 /** Returns each inserted row once, with its last values, and the updates of rows that these writes have not inserted. */
 export function applyUpdates(writes: readonly RowWrite[]): { rows: Row[]; omitted: OmittedWrite[] } {
   const [rows, omitted]: [Row[], OmittedWrite[]] = [[], []];
   const positions = new Map<string, number>();
   for (const { table, before, after } of writes) {
+    if (after === null) continue;
     const position = before === null ? rows.length : positions.get(table + before);
     if (position === undefined) {
       omitted.push({ table, omission: 'update' });

@@ -5,6 +5,12 @@ import type { Fixtures, Omission, OmittedWrite } from './fixtures.ts';
 
 const DUPLICATE_KEY = 11_000;
 
+/** A write whose reply has no count, such as an unacknowledged one, is taken for a change. */
+export function hasChangedData({ role }: MongoCommand, reply: BsonDocument): boolean {
+  const { n, nModified = n, upserted } = asDocument(reply['lastErrorObject'] ?? reply);
+  return role === 'write' && reply['ok'] !== 0 && (nModified !== 0 || upserted !== undefined);
+}
+
 /** Returns a command without a session for each successful insert, update and unique index of a client's command. */
 export function writesOf({ name, collection, body }: MongoCommand, reply: BsonDocument): BsonDocument[] {
   if (reply['ok'] === 0) return [];

@@ -45,14 +45,16 @@ export function listTables(administrator: MysqlAdministrator): Table[] {
 /** Gives each table the triggers for its present columns. MySQL has no triggers for changes of a schema. */
 export function watchTables(administrator: MysqlAdministrator): void {
   const wanted = new Map(
-    listTables(administrator).flatMap((table) => [triggerOf(table, 'insert'), triggerOf(table, 'update')]),
+    listTables(administrator).flatMap((table) =>
+      ['insert', 'update', 'delete'].map((event) => triggerOf(table, event)),
+    ),
   );
   const existing = administrator.run<[string, string]>(LIST_TRIGGERS).map((names) => names.map(quoteName).join('.'));
   for (const name of existing) if (!wanted.delete(name)) administrator.attempt(`drop trigger ${name}`);
   for (const [name, definition] of wanted) administrator.attempt(`create trigger ${name} ${definition}`);
 }
 
-function triggerOf({ database, name, columns }: Table, event: 'insert' | 'update'): [name: string, definition: string] {
+function triggerOf({ database, name, columns }: Table, event: string): [name: string, definition: string] {
   const rowOf = (version: string): string => {
     const assignments = columns.map((column) => {
       const literal = literalOf(`${version}.${quoteName(column.name)}`, column.type);
@@ -64,7 +66,7 @@ function triggerOf({ database, name, columns }: Table, event: 'insert' | 'update
   const definition = `after ${event} on ${quoteName(database)}.${quoteName(name)} for each row begin
     declare continue handler for sqlexception begin end;
     insert into barksim_log.writes values (connection_id(), unix_timestamp(sysdate(6)) * 1000,
-      ${quoteText(name)}, ${event === 'insert' ? 'null' : rowOf('old')}, ${rowOf('new')});
+      ${quoteText(name)}, ${event === 'insert' ? 'null' : rowOf('old')}, ${event === 'delete' ? 'null' : rowOf('new')});
   end`;
   return [[database, `barksim_${digestOf(definition)}`].map(quoteName).join('.'), definition];
 }
@@ -82,7 +84,7 @@ export function readWrites(administrator: MysqlAdministrator, pids: ReadonlyMap<
   const decode = (hex: string): string =>
     Buffer.from(hex, 'hex').toString().replaceAll('\r', '\\r').replaceAll('\n', '\\n');
   return administrator
-    .run<[string, string, string, string | null, string]>(
+    .run<[string, string, string, string | null, string | null]>(
       'select session, at_millis, name, hex(old_row), hex(new_row) from barksim_log.writes',
     )
     .filter(([session]) => pids.has(Number(session)))
@@ -91,7 +93,7 @@ export function readWrites(administrator: MysqlAdministrator, pids: ReadonlyMap<
       atMillis: Number(atMillis),
       table,
       before: before && decode(before),
-      after: decode(after),
+      after: after && decode(after),
     }));
 }
 

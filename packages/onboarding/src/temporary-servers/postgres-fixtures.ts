@@ -23,7 +23,7 @@ end $$;
 create function pg_catalog.barksim_watch(target regclass) returns void language plpgsql as $$ begin
   if exists (select from pg_class where oid = target and relkind = 'r' and relpersistence <> 't') then
     -- Triggers fire in the order of their names. This one must see a row before another one updates it.
-    execute format('create or replace trigger "!barksim" after insert or update on %s
+    execute format('create or replace trigger "!barksim" after insert or update or delete on %s
       for each row execute function barksim_log_write()', target);
     execute format('alter table %s enable always trigger "!barksim"', target);
   end if;

@@ -2,6 +2,7 @@
 import {
   addNodeLaunch,
   LiveServer,
+  wallMillis,
   type LiveRedisSetup,
   type LiveSetup,
   type LiveSmtpSetup,
@@ -24,6 +25,8 @@ export interface TemporaryOptions {
 
 /** A temporary server is alone. */
 const WITHOUT_REPLICAS = ['--min-replicas-to-write', '0'];
+/** Makes Redis send a message whenever a key changes. */
+const TRACK_KEYS = 'HELLO 3\r\nCLIENT TRACKING ON BCAST\r\n';
 
 export async function startTemporaryServer(
   setup: TemporarySetup,
@@ -45,8 +48,15 @@ export async function startTemporaryServer(
 
 function startRedis(setup: LiveRedisSetup): TemporaryServer {
   const server = new LiveServer(addNodeLaunch(setup.prepare(), { args: WITHOUT_REPLICAS }), 'wall');
+  const changeMillis: number[] = [];
+  // The message may come after the client's reply, so a change gets the time of its command.
+  let commandMillis = 0;
+  const fromClient = (): void => void (commandMillis = wallMillis());
+  const tracker = server.link.connect({ onData: () => void changeMillis.push(commandMillis), onClose() {} });
+  server.link.send(tracker, TRACK_KEYS);
   return {
-    serve: (client) => server.serve(client, { adaptInput: loggingInAsDefault() }),
+    serve: (client) => server.serve(client, { fromClient, adaptInput: loggingInAsDefault() }),
+    listChangeMillis: async () => changeMillis,
     check: () => server.check(),
     stop: () => server.close(),
   };

@@ -9,7 +9,7 @@ import {
   type PreparedServer,
 } from '@barksim/servers/internal';
 import type { Fixtures, IsDirect, WriteOrigin } from './fixtures.ts';
-import { exportFixtures, writesOf } from './mongo-fixtures.ts';
+import { exportFixtures, hasChangedData, writesOf } from './mongo-fixtures.ts';
 import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
 
 /** The first command of a connection may name no database. */
@@ -22,6 +22,7 @@ export class TemporaryMongo implements TemporaryServer {
   readonly #monitor: MongoMonitor;
   readonly #databases: Set<string>;
   readonly #writes: (WriteOrigin & { readonly write: BsonDocument })[] = [];
+  readonly #changeMillis: number[] = [];
 
   private constructor(prepared: PreparedServer, server: LiveServer, setup: LiveDatabaseSetup) {
     this.#prepared = prepared;
@@ -40,6 +41,7 @@ export class TemporaryMongo implements TemporaryServer {
 
   serve(client: net.Socket, pid: number): void {
     const note = (command: MongoCommand, reply: BsonDocument = {}): void => {
+      if (hasChangedData(command, reply)) this.#changeMillis.push(wallMillis());
       for (const write of writesOf(command, reply)) this.#writes.push({ pid, atMillis: wallMillis(), write });
     };
     const conversation = new MongoConversation({
@@ -56,6 +58,10 @@ export class TemporaryMongo implements TemporaryServer {
     const indexes = this.#writes.filter(({ write }) => 'createIndexes' in write);
     const writes = [...indexes, ...this.#writes.filter(isDirect)].map(({ write }) => write);
     return runLive(this.#prepared, (server) => exportFixtures(writes, openMonitor(server), this.#setup.database));
+  }
+
+  async listChangeMillis(): Promise<number[]> {
+    return this.#changeMillis;
   }
 
   check(): void {

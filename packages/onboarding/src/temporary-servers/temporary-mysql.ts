@@ -10,7 +10,7 @@ import {
   type LiveServer,
   type PreparedServer,
 } from '@barksim/servers/internal';
-import type { Fixtures, IsDirect } from './fixtures.ts';
+import { changeMillisOf, type Fixtures, type IsDirect } from './fixtures.ts';
 import { CREATE_LOG, exportFixtures, listTables, readWrites, watchTables } from './mysql-fixtures.ts';
 import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
 
@@ -70,6 +70,10 @@ export class TemporaryMysql implements TemporaryServer {
     this.#server.check();
     const writes = readWrites(this.#administrator, this.#pids).filter(isDirect);
     return runLive(this.#prepared, (server) => exportFixtures(writes, new MysqlAdministrator(server), this.#database));
+  }
+
+  async listChangeMillis(): Promise<number[]> {
+    return changeMillisOf(readWrites(this.#administrator, this.#pids));
   }
 
   check(): void {

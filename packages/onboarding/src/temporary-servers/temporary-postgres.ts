@@ -12,7 +12,7 @@ import {
 } from '@barksim/servers/internal';
 import type { SqlBatch } from '@barksim/wire';
 import { encodeLogin, encodeMessage, PostgresConversation } from '@barksim/wire/postgres';
-import type { Fixtures, IsDirect } from './fixtures.ts';
+import { changeMillisOf, type Fixtures, type IsDirect } from './fixtures.ts';
 import { exportFixtures, LOG_WRITES, readWrites } from './postgres-fixtures.ts';
 import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
 
@@ -62,6 +62,10 @@ export class TemporaryPostgres implements TemporaryServer {
     return runLive(this.#prepared, (server) =>
       exportFixtures(writes.filter(isDirect), (sql) => run(server, this.#database, sql)!),
     );
+  }
+
+  async listChangeMillis(): Promise<number[]> {
+    return changeMillisOf(await readWrites(path.join(this.#server.directory, 'log'), this.#pids));
   }
 
   check(): void {

@@ -40,9 +40,11 @@ it('saves the rows that tests write to their own MySQL database, so that they lo
     await db.query("insert into orders values (2, 2); update customers set name = 'changed'");
     await db.query('insert into customers set id = 1; create table extra (a int)');
     await db.query('insert into extra values (1)');
-    await post('/login');
+    app.post('/clear', async (_, response) => response.json(await db.query('delete from orders')));
+    for (const path of ['/login', '/clear', '/clear']) await post(path);
     await db.end();`);
   for (const line of [
+    '4 requests, with 2 successful writes',
     '2 rows',
     'customers: an earlier row',
     'orders: a foreign key',
@@ -80,10 +82,12 @@ it('saves the documents that tests write to their own MongoDB database, and resp
     await customers.insertOne({ name: 'ann' });
     const { upsertedId } = await customers.updateOne({ name: 'bob' }, { $inc: { visits: 1 } }, { upsert: true });
     console.log('id ' + upsertedId);
-    await post('/login');
+    app.post('/clear', async (_, response) => response.json(await customers.deleteMany()));
+    for (const path of ['/login', '/clear', '/clear']) await post(path);
     await client.close();`);
   for (const line of [
     '["migrated"]',
+    '4 requests, with 2 successful writes',
     '2 documents',
     'customers: an earlier row',
     '2 writes to customers: the tests changed',

@@ -74,12 +74,25 @@ describe('barksim record', () => {
         await new pg.Pool({ host, user: 'ann', database: 'shop_test', allowExitOnIdle: true }).query('insert into customers (name) values ($1)', [host]);
       await post('/login');`);
     expect(stdout).toContain('4 rows');
+    expect(stdout).toMatch(/with 0 successful writes.*If your tests mock the database/s);
+  });
+
+  it('counts a write only if it changes a row', async () => {
+    writeScenario(DATABASE);
+    const { stdout } = await record(`
+      import { app } from './shop.mjs';
+      app.post('/sql', async ({ body }, response) => response.json((await pool.query(body[0])).rows));
+      await post('/orders');
+      for (const sql of ['select 1', 'update orders set id = id', 'delete from orders', 'delete from orders'])
+        await post('/sql', [sql]);`);
+    expect(stdout).toContain('5 requests, with 2 successful writes.');
   });
 
   it('saves mails, and starts Redis', async (context) => {
     needRedis(context);
     writeScenario('cache: redisServer(), mail: smtpServer({ port: 1025 })');
-    const { stderr } = await record("await post('/invitations'); await post('/visits');");
+    const { stdout, stderr } = await record("await post('/invitations'); await post('/visits');");
+    expect(stdout).toContain('2 requests, with 1 successful write.');
     expect(stderr).toContain('Mail to ann@example.com: Welcome\n  Hello');
     expect(readEntries()).toMatchObject([
       { _mails: [{ to: ['ann@example.com'], subject: 'Welcome' }] },

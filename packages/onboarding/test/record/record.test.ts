@@ -58,7 +58,7 @@ describe('barksim record', () => {
       await post('/echo', { query: '{ me { id } }' });
       process.kill(process.pid, 'SIGKILL');`);
     expect(stdout).toContain('Left out 1 request to other servers than the service, such as GET /charges.');
-    expect(stdout).toContain('4 requests, with 2 successful writes.\nThe command');
+    expect(stdout).toContain('4 requests.\nThe command');
     expect(stdout).toMatch(/To use it, run `barksim init`\.\n$/);
     expect(stdout).toContain('The command failed with SIGKILL.');
     expect(readEntries()).toMatchObject([
@@ -87,12 +87,12 @@ describe('barksim record', () => {
     expect(read('sim/service.har')).toContain('masked-JWT_SECRET-signature');
   });
 
-  it('says how to test a service whose writes only redirect', SLOW, async () => {
+  it('accepts a recording whose writes only redirect', SLOW, async () => {
     const { stdout } = await record(`
       import { app } from './shop.mjs';
       app.post('/form', (request, response) => response.redirect('/logo'));
       await post('/form');`);
-    expect(stdout).toContain('only if barksim sees them change data');
+    expect(stdout).toContain('To use it');
     expect(stdout).not.toContain('Record again');
   });
 

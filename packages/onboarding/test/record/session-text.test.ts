@@ -11,6 +11,7 @@ const SESSION: Session = {
   unanswered: [],
   mails: [],
   fixtures: undefined,
+  changeMillis: undefined,
   actions: new Map(),
   refusedPorts: [],
 };

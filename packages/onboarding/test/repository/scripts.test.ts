@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { commandsIn, scriptsRunBy } from '../../src/repository/scripts.ts';
+import { callsDocker, commandsIn, scriptsRunBy } from '../../src/repository/scripts.ts';
 import { packageWith } from '../support/project-folder.ts';
 
 it.each([
@@ -32,4 +32,24 @@ it.each([
   ['echo db', []],
 ])('`%s` calls the scripts %j', (all, names) => {
   expect(scriptsRunBy(packageWith({ scripts: { all, db: 'a', 'db:drop': 'b' } }), 'all')).toEqual(['all', ...names]);
+});
+
+it.each([
+  ['sudo docker compose up -d && node a.js', true],
+  ['npm run serve', true],
+  ['run-s db:*', true],
+  ['bash up.sh', true],
+  ['npm run dev -w api', true],
+  ['turbo run dev', true],
+  ['npm run lint -w api', false],
+  ['./plain.sh', false],
+  ['NODE_ENV=docker node docker.js --mode docker', false],
+])('`%s` calls Docker: %s', (start, expected) => {
+  const scripts = { start, serve: 'node a.js', preserve: 'yarn db:up', 'db:up': 'docker-compose up' };
+  const files = {
+    'up.sh': 'set -e\ndocker run redis',
+    'plain.sh': '# Needs no docker at all.\nnode a.js',
+    'api/package.json': { scripts: { dev: 'docker compose up', lint: 'eslint' } },
+  };
+  expect(callsDocker(packageWith({ scripts }, files), 'start')).toBe(expected);
 });

@@ -98,7 +98,14 @@ describe('MySQL', () => {
   it('replaces the triggers only if the columns have changed', () => {
     const triggers = watch('text').map((sql) => /barksim_\w+/.exec(sql)![0]);
     expect(watch('text', triggers)).toEqual([]);
-    expect(watch('blob', triggers).map((sql) => sql.split(' ')[0])).toEqual(['drop', 'drop', 'create', 'create']);
+    expect(watch('blob', triggers).map((sql) => sql.split(' ')[0])).toEqual([
+      'drop',
+      'drop',
+      'drop',
+      'create',
+      'create',
+      'create',
+    ]);
   });
 
   it("reads the clients' writes, each in one line", () => {

@@ -36,7 +36,7 @@ const LOOPBACK = /^(localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/;
 export function readHar(text: string, file: string, service: URL): Exchange[] {
   const { log } = (parseJson(text.trimStart()) ?? {}) as { log?: { entries?: Entry[]; pages?: unknown } };
   const invalid = (problem: string): Error =>
-    new ContractError(`the recording ${file} ${problem}. To record again: barksim record -- npm test`);
+    new ContractError(`the recording ${file} ${problem}. To record again: barksim record -- npm start`);
   if (!Array.isArray(log?.entries)) throw invalid('is not a HAR file: expected complete JSON with `log.entries`');
   const broken = log.entries.findIndex((entry) => !isEntry(entry));
   if (broken >= 0)

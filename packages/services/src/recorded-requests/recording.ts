@@ -37,7 +37,7 @@ export function loadRecording(name: string, options: RecordingOptions, base: str
   const text = readFile(base, name);
   if (text === undefined)
     throw new ContractError(
-      `cannot read the recording ${name}: expected a path relative to ${base}. To write it: barksim record -- npm test`,
+      `cannot read the recording ${name}: expected a path relative to ${base}. To write it: barksim record -- npm start`,
     );
   const service = new URL(options.baseUrl);
   const exchanges = link(readHar(text, name, service));

@@ -53,7 +53,7 @@ export class Replay {
 
   async runStep(step: RecordedStep | undefined, { name, request }: PlannedStep, context: StepContext): Promise<void> {
     if (step === undefined) {
-      const reason = `The recording ${name} does not exist. To write it: barksim record -- npm test`;
+      const reason = `The recording ${name} does not exist. To write it: barksim record -- npm start`;
       return this.#guest.probe.count({ steps: { [name]: { unreplayed: { [reason]: 1 } } } });
     }
     const { recording, exchanges } = step;
