@@ -86,12 +86,12 @@ export function writeProject(files: Readonly<Record<string, string | object>>): 
   }
 }
 
-/** Lets the test's project import dependencies of the package under test. */
-export function linkPackages(names: readonly string[]): void {
+/** Lets the test's project import dependencies of the package under test, or of the one at the path `owner`. */
+export function linkPackages(names: readonly string[], owner = '.'): void {
   for (const name of names) {
     const link = path.join(workingDirectory(), 'node_modules', name);
     fs.mkdirSync(path.dirname(link), { recursive: true });
-    fs.symlinkSync(path.resolve('node_modules', name), link);
+    fs.symlinkSync(path.resolve(owner, 'node_modules', name), link);
   }
 }
 

@@ -312,6 +312,7 @@ export function testPages(topic: keyof typeof TOPICS): void {
     if (name === RAFT_PAGE) copyRaft();
     if (name === DATABASES_PAGE) copyExample('orders', ['drizzle-orm', 'pg', '@types/pg']);
     if (name === SERVICE_PAGE) copyTeams();
+    if (name === 'docs/guides/scenario-by-hand.md') linkPackages(['better-sqlite3'], '../processes');
     if (name === GO_PAGE) copyGoRaft();
     const page = path.join(ROOT, name);
     const text = fs.readFileSync(page, 'utf8');
