@@ -29,6 +29,22 @@ describe('the run without faults', () => {
     expect(result).toMatchObject({ endedBy: 'first-run', failures: [{ seed: NO_FAULTS }] });
     expect(result.failures[0]!.failure!.plan.faults).toEqual([]);
   });
+
+  it.each([
+    ['ends the campaign with a gap', false, 'untested'],
+    ["doesn't hide a later violation behind an isolated gap", true, 'violation'],
+  ])('%s', async (_what, isIsolated, verdict) => {
+    const failing = withDeadline({ check: () => 'wrong' });
+    const gap = { rule: 'checks/run', missing: 'It never runs.', isIsolated } as const;
+    const obligations = { ofFirstRun: [() => [gap]], ofCampaign: () => [] };
+    const scenario: Scenario = {
+      ...tokenRing,
+      build: (plan) => (plan.faults.length > 0 ? failing : tokenRing).build(plan),
+      extension: { rules: [], severities: {}, faultKinds: [], planFields: {}, obligations },
+    };
+    const result = await runCampaign({ scenario, seeds: firstSeeds(3) });
+    expect([verdictOf(result), result.gaps.length]).toEqual([verdict, 1]);
+  });
 });
 
 it('a check that never ran counts against the whole campaign, but not against a shard', async () => {

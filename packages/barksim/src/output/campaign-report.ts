@@ -99,5 +99,6 @@ export function reproduceLine(
 
 /** Returns the command that shows the gaps again, if they are those of a single run. */
 export function gapsLine(terminal: Terminal, { result, options }: CampaignReport): string | undefined {
-  return result.endedBy === 'first-run' ? runLine(terminal, result.scenario, NO_FAULTS, options) : undefined;
+  const isOfFirstRun = result.endedBy === 'first-run' || result.gaps.some(({ isIsolated }) => isIsolated);
+  return isOfFirstRun ? runLine(terminal, result.scenario, NO_FAULTS, options) : undefined;
 }

@@ -16,7 +16,7 @@ import type { BatchResult, BrokenSeed, UndecidedSeed } from '../seeds/run-batch.
 import type { NondeterministicSeed } from '../verify/verifier.ts';
 
 /**
- * Why a campaign ended. `first-run`: the run without faults has a violation or a gap. Sorted: if the shards of a campaign
+ * Why a campaign ended. `first-run`: the run without faults has ended it. Sorted: if the shards of a campaign
  * ended for different reasons, the last one counts.
  */
 export const CAMPAIGN_ENDS = ['seeds', 'time', 'bail', 'first-run', 'interrupted', 'broken'] as const;
@@ -55,7 +55,7 @@ export interface CampaignResult {
   readonly codeCoverage: CodeCoverage | undefined;
   readonly faults: FaultTallies;
   readonly tested: Tested;
-  /** The reasons why too little was tested. Empty if a seed has failed, because that explains more. */
+  /** The reasons why too little was tested. If a seed has failed, only those of the run without faults. */
   readonly gaps: readonly Gap[];
   /** Depends on the fingerprints of all seeds, but not on their order. 16 hexadecimal digits. */
   readonly fingerprint: string;

@@ -62,8 +62,9 @@ function mergeResults(shards: readonly CampaignResult[]): CampaignResult {
   const stopped = shards.find(({ endedBy }) => endedBy === 'first-run');
   if (stopped !== undefined) return stopped;
   const totals = new CampaignTotals();
+  totals.gaps.push(...shards[0]!.gaps);
   for (const shard of shards) {
-    totals.add(shard);
+    totals.add({ ...shard, gaps: [] });
     totals.nondeterministic.push(...shard.nondeterministic);
     totals.verifiedSeeds += shard.verifiedSeeds;
   }

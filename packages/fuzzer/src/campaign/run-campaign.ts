@@ -3,13 +3,14 @@
  * sample of the seeds also runs twice in strict mode. Both detect nondeterminism. `verify` checks more.
  *
  * The seed `no-faults` runs first. It counts only if it ends the campaign, with a violation or a gap. The findings of
- * built-in rules do not end it, if the run has gone on after them. All named seeds follow, and then the numbered ones.
+ * built-in rules do not end it, if the run has gone on after them. Neither do isolated gaps.
+ * All named seeds follow, and then the numbered ones.
  *
  * The result depends only on the seeds, not on the number or speed of the workers: batches are added up in seed order.
  * A time budget or an interruption changes only the number of seeds.
  */
 import { performance } from 'node:perf_hooks';
-import { callFromEventLoop, NO_FAULTS, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, NO_FAULTS, type Gap, type Scenario } from '@barksim/sim-core';
 import { divergenceWithoutDetails } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 import type { ColdRun } from '../seeds/cold-run.ts';
@@ -73,6 +74,8 @@ export interface CampaignOptions {
   readonly returnsBroken?: boolean;
   /** Stops the campaign early. The result contains the failures so far. */
   readonly signal?: AbortSignal;
+  /** Called for each gap of the run without faults, if the campaign goes on. */
+  readonly onGap?: (gap: Gap) => void;
   /** Called for each violation, in seed order, before its seed runs again. */
   readonly onViolation?: (violation: ViolatingSeed) => void;
   /** Called for each failure, in seed order. The failure has no story yet. */
@@ -192,7 +195,14 @@ class Campaign {
     this.#coldRun = batch.coldRun;
     const { failing, remarks, gaps, nondeterministic, broken } = batch;
     const mayGoOn = failing.every(({ hasGoneOn }) => hasGoneOn) && !bails(this.#options.bail, batch);
-    if (mayGoOn && gaps.length + nondeterministic.length === 0 && broken === undefined) {
+    if (
+      mayGoOn &&
+      gaps.every(({ isIsolated }) => isIsolated) &&
+      nondeterministic.length === 0 &&
+      broken === undefined
+    ) {
+      this.#totals.gaps.push(...gaps);
+      for (const gap of gaps) this.#options.onGap?.(gap);
       this.#totals.remarks = remarks.map((remark) => ({ ...remark, seeds: 0 }));
       return callFromEventLoop(() => failing.forEach((each) => this.#addFailure(each)));
     }

@@ -112,7 +112,12 @@ const shardFile = fields({
       coverage: recordOf(count),
       faults: recordOf(tally),
       tested,
-      gaps: listOf(fields({ rule: text, text }, { subject: text, pending: text, output: recordOf(listOf(text)) })),
+      gaps: listOf(
+        fields(
+          { rule: text, text },
+          { subject: text, pending: text, isIsolated: trueOrFalse, output: recordOf(listOf(text)) },
+        ),
+      ),
       fingerprint,
       wallMillis: count,
     },

@@ -9,6 +9,12 @@ export function findUnmet({ disabledRules }: Scenario, obligations: readonly Obl
 }
 
 /** The obligation must be unmet. */
-export function gapOf({ rule, subject, missing, pending }: Obligation): Gap {
-  return { rule, ...(subject !== undefined && { subject }), text: missing!, ...(pending !== undefined && { pending }) };
+export function gapOf({ rule, subject, missing, pending, isIsolated }: Obligation): Gap {
+  return {
+    rule,
+    ...(subject !== undefined && { subject }),
+    text: missing!,
+    ...(pending !== undefined && { pending }),
+    ...(isIsolated && { isIsolated }),
+  };
 }

@@ -355,7 +355,7 @@ class Batch {
       this.#remarks = addRemarks(this.#remarks, remarksOf({ ...report, remarks }));
     }
     // This seed may not have needed the profile, and each worker would then learn it on its own.
-    if (this.#gaps.length === 0 && this.#thread.sharesProfile && hasCostlyRuns(scenario))
+    if (this.#gaps.every(({ isIsolated }) => isIsolated) && this.#thread.sharesProfile && hasCostlyRuns(scenario))
       this.#thread.limit(first.position, () => withGuards(() => scenario.learning?.learn()));
   }
 

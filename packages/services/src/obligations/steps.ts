@@ -12,6 +12,7 @@ export function listSteps(report: RunReport): Obligation[] {
     rule: 'steps/succeed',
     subject: step,
     missing: describeUntested(step, activity, report),
+    isIsolated: activity.failing !== undefined,
     // The output of the test has the errors of its steps, but not their replies.
     nodes: activity.failing === undefined ? [TEST_NODE] : [],
   }));
@@ -22,7 +23,12 @@ export function listRecordedRoutes(report: RunReport): Obligation[] {
     const activity = report.tested.steps?.[route] ?? {};
     const reasons = Object.keys(activity.unreplayed ?? {}).join(' ');
     const missing = reasons === '' ? undefined : `The recorded route ${route} never succeeds. ${reasons}`;
-    return { rule: 'steps/succeed', subject: route, missing: missing ?? describeStalled(route, activity) };
+    return {
+      rule: 'steps/succeed',
+      subject: route,
+      missing: missing ?? describeStalled(route, activity),
+      isIsolated: missing !== undefined,
+    };
   });
 }
 
@@ -52,11 +58,14 @@ function describeUntested(step: string, activity: StepActivity, { inconclusive }
     return `The step '${step}' fails without any fault (${describeOutcomes(errors)}). If it may, catch the error in the step.`;
   if (outcomes['ok'] === undefined) return `The step '${step}' never succeeds (${describeOutcomes(outcomes)}).`;
   if (effects?.sends === 0) return `The step '${step}' does nothing: it sends no request, and makes no call.`;
-  const [route] = Object.keys(failing);
-  if (route === undefined) return describeStalled(step, activity);
-  const [gist] = Object.keys(failing[route]!);
-  const reply = gist === '' ? '' : ` Its last reply has "${gist}".`;
-  return `The step '${step}' requests ${route}, which never succeeds (${statusesOf(activity, route)}).${reply} If the step tests a refusal, add one that succeeds on that route.`;
+  const routes = Object.entries(failing).map(([route, gists]) => {
+    const [gist] = Object.keys(gists);
+    const reply = gist === '' ? '' : ` Its last reply has "${gist}".`;
+    return `${route}, which never succeeds (${statusesOf(activity, route)}).${reply}`;
+  });
+  if (routes.length === 0) return describeStalled(step, activity);
+  const advice = 'If the step tests a refusal, add one that succeeds on that route. An id in a path needs a digit.';
+  return `The step '${step}' requests ${routes.join(' It also requests ')} ${advice}`;
 }
 
 function describeStalled(step: string, activity: StepActivity): string | undefined {

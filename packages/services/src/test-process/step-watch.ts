@@ -188,18 +188,10 @@ export class StepWatch {
     return this.#turns.some(({ requests }) => requests.some((each) => each.kind === route && this.#isSuccess(each)));
   }
 
-  /**
-   * Returns the routes of the step that never work. A name in a path makes a route of its own, as in `GET /users/bob`. So
-   * a call of the step in which all routes work speaks for the others with their methods.
-   */
+  /** Returns the routes of the step that never work. */
   #failingOf(step: string): string[] {
     if (this.#recorded.has(step)) return [];
-    const calls = this.#callsOf(step).map((requests) => requests.map(({ kind }) => kind));
-    const methodOf = (route: string): string => route.split(' ')[0]!;
-    const working = calls.flatMap((routes) =>
-      routes.every((route) => this.#works(route)) ? routes.map(methodOf) : [],
-    );
-    return [...new Set(calls.flat())].filter((route) => !this.#works(route) && !working.includes(methodOf(route)));
+    return [...new Set(this.#requestsOf(step).map(({ kind }) => kind))].filter((route) => !this.#works(route));
   }
 
   /** Returns the routes on which the step has last got no decision. A recorded write may fail when it is repeated. */

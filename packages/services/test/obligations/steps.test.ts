@@ -1,6 +1,6 @@
 /** The rules `steps/succeed` and `writes/succeed`, for steps that are written by hand. */
 import { expect, it } from 'vitest';
-import { findRunGaps } from '@barksim/fuzzer';
+import { findRunGaps, firstSeeds, runCampaign, verdictOf } from '@barksim/fuzzer';
 import { callFromEventLoop, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
 import { sampled, SLOW } from '../../../../test-kit.ts';
 import * as scenarios from '../fixtures/steps/board.sim.ts';
@@ -49,6 +49,12 @@ it.each(sampled(UNTESTED, 1))('a workload is not tested if %s', async (_what, sc
 
 it.each(TESTED)('a workload is tested if %s', SLOW, async (_what, scenario) => {
   expect(await firstRun(scenario)).toEqual({ verdict: 'pass', gaps: [], warnings: [] });
+});
+
+it('names each misspelled route of a step that also succeeds, and runs the seeds anyway', async () => {
+  const result = await runCampaign({ scenario: scenarios.misspelled, seeds: firstSeeds(2), checksSample: false });
+  expect([verdictOf(result), result.seedsRun]).toEqual(['untested', 2]);
+  expect(result.gaps).toMatchObject([{ text: expect.stringMatching(/POST board\/nots, .* POST board\/serch, /) }]);
 });
 
 it('warns of a write that changes no data, beside one that does', SLOW, async () => {

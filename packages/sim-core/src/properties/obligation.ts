@@ -12,6 +12,8 @@ export interface Obligation {
   readonly missing: string | undefined;
   /** Set if further seeds may meet it. Names what is missing in a few words, such as `the role leader`. */
   readonly pending?: string | undefined;
+  /** Set if the rest of the system can be tested without it. A campaign then goes on after the run without faults. */
+  readonly isIsolated?: boolean;
   /** The nodes whose output may explain it. */
   readonly nodes?: readonly string[];
 }
@@ -25,6 +27,8 @@ export interface Gap {
   readonly text: string;
   /** See `Obligation.pending`. */
   readonly pending?: string;
+  /** See `Obligation.isIsolated`. */
+  readonly isIsolated?: boolean;
   /** The last lines that the nodes involved have printed, by node. */
   readonly output?: Readonly<Record<string, readonly string[]>>;
 }

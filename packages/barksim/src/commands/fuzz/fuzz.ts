@@ -328,6 +328,7 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
         early.update(totals);
         plan.leaveSummary(early.summarize());
       },
+      onGap: ({ text }) => progress.print(printable(`barksim: this campaign can't pass, but goes on. ${text}`)),
       onViolation(violation) {
         const text = early.addViolation(violation);
         if (text === undefined) return;
