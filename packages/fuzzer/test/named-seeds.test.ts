@@ -6,7 +6,7 @@ import { runBatch } from '../src/seeds/run-batch.ts';
 import { bySeed, firstSeeds, seedsOfShard } from '../src/seeds/seed-sequence.ts';
 import { tokenRing } from './support/token-ring.mjs';
 
-/** The seed `again-3` repeats the plan of seed 3. A campaign runs three such seeds. */
+/** The seed `again-3` repeats the plan of seed 3. A campaign runs three such seeds, and defers a fourth. */
 function withNamedSeeds(base: Scenario): Scenario {
   return {
     ...base,
@@ -17,7 +17,11 @@ function withNamedSeeds(base: Scenario): Scenario {
       planFields: {},
       namedSeeds: {
         first: 'again-0',
-        list: () => [['again-0', 'again-1'], ['again-2']],
+        list: () => [
+          { seeds: ['again-0', 'again-1'], turn: 'before' },
+          { seeds: ['again-2'], turn: 'after' },
+          { seeds: ['again-3'], turn: 'deferred' },
+        ],
         search(_scenario, seed) {
           const [, sharedSeed] = /^again-(\d+)$/.exec(seed) ?? [];
           if (sharedSeed === undefined) return undefined;
@@ -30,6 +34,7 @@ function withNamedSeeds(base: Scenario): Scenario {
 }
 
 const scenario = withNamedSeeds(tokenRing);
+const deadlines = [{ property: 'sum', atMicros: 0, expected: '', check: () => 'it is violated' }];
 
 it('named seeds are part of the fingerprint, and not of the number of seeds, their coverage or their checks', async () => {
   const sum = new FingerprintSum();
@@ -46,8 +51,31 @@ it('a named seed is verified like any other', () => {
   expect(runBatch(scenario, task)).toMatchObject({ verified: [['again-1', expect.any(String)]], nondeterministic: [] });
 });
 
+it.each([
+  ['without a time budget', {}, ['again-0', 'again-1', '0', '1', 'again-2'], 1],
+  ['with a time budget', { timeBudgetMillis: 1e9 }, ['again-0', 'again-1', 'again-2', 'again-3', '0', '1'], 0],
+  ['in shard 1 of 2', { seeds: seedsOfShard(firstSeeds(2), { number: 1, count: 2 }) }, ['again-0', 'again-1', '0'], 1],
+  ['in shard 2 of 2', { seeds: seedsOfShard(firstSeeds(2), { number: 2, count: 2 }) }, ['1', 'again-2'], 0],
+])('each group takes its turn %s', async (_when, options, expected, deferred) => {
+  const order: string[] = [];
+  let hasPassedFirstRun = false;
+  const broken = withNamedSeeds({
+    ...tokenRing,
+    build: (plan) => ({ ...tokenRing.build(plan), ...(hasPassedFirstRun && { deadlines }) }),
+  });
+  const { failures, tested } = await runCampaign({
+    scenario: broken,
+    seeds: firstSeeds(2),
+    checksSample: false,
+    onProgress: () => (hasPassedFirstRun = true),
+    onViolation: ({ seed }) => order.push(seed),
+    ...options,
+  });
+  expect([order, tested.deferredSeeds]).toEqual([expected, deferred]);
+  expect(failures).toEqual(failures.toSorted(bySeed));
+});
+
 it('named seeds come first, and each group is in one shard', async () => {
-  const deadlines = [{ property: 'sum', atMicros: 0, expected: '', check: () => 'it is violated' }];
   const broken = withNamedSeeds({
     ...tokenRing,
     build: (plan) => ({ ...tokenRing.build(plan), ...(plan.sharedSeed !== undefined && { deadlines }) }),

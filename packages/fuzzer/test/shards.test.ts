@@ -70,12 +70,13 @@ describe('merged shards', () => {
     expect(merge('.').result.seedsRun).toBe(20);
   });
 
-  it('keep the gap of a rule that an extension adds', async () => {
-    const gap = { rule: 'writes/succeed' as never, text: 'No write has succeeded.' };
-    const obligations = { ofFirstRun: [], ofCampaign: () => [{ rule: gap.rule, missing: gap.text }] };
+  it('keep one copy of the gap of their first run', async () => {
+    const gap = { rule: 'writes/succeed' as never, text: 'No write has succeeded.', isIsolated: true };
+    const obligations = { ofFirstRun: [() => [{ ...gap, missing: gap.text }]], ofCampaign: () => [] };
     const extension = { rules: [], faultKinds: [], planFields: {}, obligations };
-    await runShard({ number: 1, count: 1, seeds: firstSeeds(1), options: {}, scenario: { ...tokenRing, extension } });
-    expect(merge('.').result.gaps).toEqual([gap]);
+    for (const number of [1, 2])
+      await runShard({ number, count: 2, seeds: firstSeeds(2), options: {}, scenario: { ...tokenRing, extension } });
+    expect(merge('.').result).toMatchObject({ seedsRun: 2, gaps: [gap] });
   });
 
   it('keep a failure whose file is missing', async () => {

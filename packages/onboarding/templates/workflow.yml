@@ -1,6 +1,7 @@
 # A pull request or a push runs the same seeds and trials every time, and the saved failures, so it fails only for its
 # own change. That change can still lead a seed to a bug that was there before.
-# Each night searches with seeds that no earlier run has used.
+# Each night searches with seeds that no earlier run has used. With `serialRuns`, --time also makes it run all trials,
+# whereas a pull request only samples those with a fault.
 name: barksim
 
 on:

@@ -61,9 +61,10 @@ function stageOfCampaign(progress: CampaignProgress, goal: ProgressGoal): Stage 
   const [run, all = Infinity] = stage === 'named' ? [namedRun, namedCount] : [seedsRun, seeds];
   const neededMillis = run === 0 ? Infinity : (stageMillis * (all - run)) / run;
   const leftMillis = Math.min(neededMillis, timeBudgetMillis - wallMillis);
+  const turn = seedsRun === seeds ? 'after' : 'before';
   return {
     fraction: Math.min(1, Math.max(run / all, wallMillis / timeBudgetMillis)),
-    done: stage === 'named' ? `${countOf(run, all, 'trial')} before the seeds` : countOf(run, seeds, 'seed'),
+    done: stage === 'named' ? `${countOf(run, all, 'trial')} ${turn} the seeds` : countOf(run, seeds, 'seed'),
     found: counted(failures, 'failure'),
     leftMillis: !mayEndEarly && leftMillis > 0 && leftMillis < Infinity ? leftMillis : undefined,
   };

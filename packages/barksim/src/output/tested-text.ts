@@ -81,7 +81,7 @@ function tablesOf({ nodes, checks, steps = {} }: Tested): string[] {
 /** Returns how many trials of the option `serialRuns` have run, and what they cannot see. Empty without trials. */
 export function describeSerialRuns(
   { style, width }: Pick<Terminal, 'style' | 'width'>,
-  { serialRuns = {} }: Tested,
+  { serialRuns = {}, deferredSeeds = 0 }: Tested,
 ): string {
   const { planned, compared = {}, dependent = 0, generated = {}, unusedIgnores = {} } = serialRuns;
   if (planned === undefined) return '';
@@ -89,6 +89,7 @@ export function describeSerialRuns(
   const fields = summarizeFields(Object.keys(generated).sort());
   const lines = [
     `${compared['pairs'] ?? 0} of ${counted(pairs, 'pair')} of requests, ${compared['faults'] ?? 0} of ${counted(faults, 'fault')}`,
+    ...(deferredSeeds === 0 ? [] : ['to try all faults, add a time budget: --time 30m, or BARKSIM_TIME=30m in a test']),
     ...(dependent === 0
       ? []
       : [`${counted(dependent, 'pair')} cannot overlap, because one request needs the reply to the other`]),
@@ -209,7 +210,8 @@ export function describeMissingTrials(result: CampaignResult): string {
   const all = Object.values(planned).reduce((sum, byNumber) => sum + Number(Object.keys(byNumber)[0]), 0);
   const isListed = result.gaps.slice(0, MAX_LISTED_GAPS).some(({ rule }) => rule === 'trials/run');
   if (tried >= all || (isListed && verdictOf(result) === 'incomplete')) return '';
-  return `; ${grouped(all - tried)} of ${counted(all, 'trial')} did not run`;
+  const fate = all - tried === result.tested.deferredSeeds ? 'left for the nightly run' : 'did not run';
+  return `; ${grouped(all - tried)} of ${counted(all, 'trial')} ${fate}`;
 }
 
 /** Says how the run without faults has ended a campaign. A scenario may have fixed faults, or a lossy network. */

@@ -1,6 +1,6 @@
 /** Runs the campaign of a simulation test, and turns its verdict into the result of the test. */
 import { PLAIN } from '@barksim/debugger';
-import { SEED_LIMIT_MILLIS, verdictOf, type CampaignResult, type CampaignVerdict } from '@barksim/fuzzer';
+import { isNamedSeed, SEED_LIMIT_MILLIS, verdictOf, type CampaignResult, type CampaignVerdict } from '@barksim/fuzzer';
 import {
   callFromEventLoop,
   didYouMean,
@@ -90,10 +90,11 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
       return;
     const [failure, ...others] = failuresByTitle(result).map(([first]) => first.failure) as [Failure, ...Failure[]];
     const cause = await exceptionOf(test, failure.seed, replayOptions(failure));
+    const showsProgress = result.endedBy === 'bail' && !isNamedSeed(failure.seed);
     const how =
       result.endedBy === 'first-run'
         ? describeFirstRun(result)
-        : `fails with seed ${failure.seed}${result.endedBy === 'bail' ? describeProgress(result.seedsRun - 1, choice.seeds.count) : ''}`;
+        : `fails with seed ${failure.seed}${showsProgress ? describeProgress(result.seedsRun - 1, choice.seeds.count) : ''}`;
     const also = describeOtherViolations(
       OUTPUT,
       others.map(({ violation }) => violation),
@@ -128,7 +129,7 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
 
 /** `count` is undefined if only the time limits the seeds. */
 function describeProgress(passed: number, count: number | undefined): string {
-  // A trial fails before any seed has run.
+  // The run without faults may fail before any seed has run.
   if (count === 1 || passed < 0) return '';
   const all = count === undefined ? '' : ` of ${count}`;
   return passed === 0 ? `, the first${all}` : `, after ${passed}${all} seeds passed`;

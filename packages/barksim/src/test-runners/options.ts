@@ -101,7 +101,7 @@ const DEFAULT_SEEDS = 100;
 
 export interface SeedChoice {
   readonly seeds: SeedSequence;
-  /** Default: all trials. */
+  /** By default, the campaign chooses the trials. */
   readonly namedSeeds?: readonly string[];
   /** Starts no new seeds after this wall-clock time. The first seed always runs. */
   readonly timeMillis: number;

@@ -47,6 +47,7 @@ it.each([
   ['0 of 100 seeds, 1 failure, 4s', {}, { seedsRun: 0 }],
   ['100 of 100 seeds, 1 failure, 4s', {}, { seedsRun: 100 }],
   ['3 of 5 trials before the seeds, 1 failure, 4s, about 2s left', {}, { stage: 'named', namedRun: 3, namedCount: 5 }],
+  ['0 of 8 trials after the seeds, 1 failure, 4s', { seeds: 25 }, { stage: 'named', namedRun: 0, namedCount: 8 }],
   ['finding out what each request writes, 4s', {}, { stage: 'listing' }],
 ])('a log gets the line "%s"', (line, goal, progress) => {
   const terminal = terminalWith();

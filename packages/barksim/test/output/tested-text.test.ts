@@ -26,6 +26,12 @@ it.each([
   expect(describeMissingTrials(resultWith({ tested, ...changes }))).toBe(text);
 });
 
+it('deferred trials are counted, with the way to run them', () => {
+  const tested = testedWith({ serialRuns: { planned, tried: 7 }, deferredSeeds: 2 });
+  expect(describeMissingTrials(resultWith({ tested }))).toBe('; 2 of 9 trials left for the nightly run');
+  expect(describeSerialRuns(terminal, tested)).toContain('--time 30m');
+});
+
 it.each([
   [3, ''],
   [5, ' and 2 more'],

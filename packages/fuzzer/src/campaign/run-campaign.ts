@@ -4,13 +4,13 @@
  *
  * The seed `no-faults` runs first. It counts only if it ends the campaign, with a violation or a gap. The findings of
  * built-in rules do not end it, if the run has gone on after them. Neither do isolated gaps.
- * All named seeds follow, and then the numbered ones.
+ * The numbered seeds follow, with named seeds before and after them (`NamedGroup`).
  *
  * The result depends only on the seeds, not on the number or speed of the workers: batches are added up in seed order.
- * A time budget or an interruption changes only the number of seeds.
+ * A time budget or an interruption changes only which seeds run.
  */
 import { performance } from 'node:perf_hooks';
-import { callFromEventLoop, NO_FAULTS, type Gap, type Scenario } from '@barksim/sim-core';
+import { callFromEventLoop, NO_FAULTS, type Gap, type NamedGroup, type Scenario } from '@barksim/sim-core';
 import { divergenceWithoutDetails } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 import type { ColdRun } from '../seeds/cold-run.ts';
@@ -23,6 +23,7 @@ import {
   groupsOfShard,
   hasCostlyRuns,
   isAmongFirst,
+  isNamedSeed,
   seedsAt,
   type SeedSequence,
 } from '../seeds/seed-sequence.ts';
@@ -43,13 +44,16 @@ const DEFAULT_EXAMINED_PER_TITLE = 200;
 export interface CampaignOptions {
   readonly scenario: Scenario;
   readonly seeds: SeedSequence;
-  /** The seeds with names that run before `seeds`. Default: all that the scenario has. */
+  /** The seeds with names that run before `seeds`. By default, the scenario chooses them and their order. */
   readonly namedSeeds?: readonly string[] | undefined;
   /** Whether these seeds are only a part of the campaign. The merged result then decides what was not tested. */
   readonly isShard?: boolean;
   /** With a plan, every seed runs its settings and faults. */
   readonly run?: BatchTask['options'];
-  /** Starts no new seeds after this wall-clock time. The first named group and the first numbered seed always run. */
+  /**
+   * Starts no new seeds after this wall-clock time. All named seeds then come first, and none is deferred. The first
+   * named group and the first numbered seed always run.
+   */
   readonly timeBudgetMillis?: number;
   /** Stop at the first seed that fails, or whose runs differ. A string is the only property or title that counts as a failure. */
   readonly bail?: boolean | string;
@@ -88,6 +92,7 @@ export interface CampaignProgress {
   readonly stage: 'listing' | 'named' | 'numbered';
   /** Wall-clock time since the start of the stage. 0 before the first seed. */
   readonly stageMillis: number;
+  /** Counts only the named seeds of this stage, as does `namedCount`. */
   readonly namedRun: number;
   readonly namedCount: number;
   readonly seedsRun: number;
@@ -104,6 +109,11 @@ export async function runCampaign(options: CampaignOptions, describeTrace?: Desc
   const result = await new Campaign(options, describeTrace).run();
   if (options.returnsBroken !== true) rejectBrokenSeed(options.scenario, result.broken);
   return options.isShard === true ? result : withCampaignGaps(options.scenario, result);
+}
+
+/** Gives the same order as merging shards does. */
+function numberedLast(left: { readonly seed: string }, right: { readonly seed: string }): number {
+  return Number(/^\d/.test(left.seed)) - Number(/^\d/.test(right.seed));
 }
 
 class Campaign {
@@ -123,7 +133,9 @@ class Campaign {
   /** Undefined once a batch has repeated it. */
   #coldRun: ColdRun | undefined;
   /** The groups of named seeds that have not started. */
-  #namedGroups: (readonly string[])[] = [];
+  readonly #namedGroups: Record<NamedGroup['turn'], NamedGroup['seeds'][]> = { before: [], after: [], deferred: [] };
+  /** Number of named seeds that follow the numbered ones. */
+  #laterCount = 0;
   #namedCount = 0;
   #namedRun = 0;
   #stage: CampaignProgress['stage'] = 'numbered';
@@ -157,6 +169,8 @@ class Campaign {
       await this.#ownPool?.close();
     }
     await this.#compareInChildProcess();
+    const { failures, undecided, nondeterministic } = this.#totals;
+    for (const seeds of [failures, undecided, nondeterministic]) seeds.sort(numberedLast);
     return this.#totals.result(this.#options.scenario.name, this.#endedBy ?? 'seeds', this.#wallMillis());
   }
 
@@ -172,19 +186,25 @@ class Campaign {
   }
 
   async #listNamed(): Promise<void> {
-    const { scenario, seeds, namedSeeds, signal } = this.#options;
+    const { scenario, seeds, namedSeeds, signal, timeBudgetMillis = Infinity } = this.#options;
     const first = scenario.extension?.namedSeeds?.first;
     if (first === undefined || signal?.aborted === true) return;
     this.#enter('listing');
     const batch = namedSeeds === undefined ? await this.#runBatch([first], { listsNamed: true }) : undefined;
     if (batch?.broken !== undefined) return this.#add(batch);
-    this.#namedGroups = groupsOfShard(namedSeeds?.map((seed) => [seed]) ?? batch?.namedGroups ?? [], seeds);
-    this.#namedCount = this.#namedGroups.flat().length;
-    this.#enter(this.#namedCount > 0 ? 'named' : 'numbered');
+    const chosen = namedSeeds?.map((seed): NamedGroup => ({ seeds: [seed], turn: 'before' }));
+    for (const group of groupsOfShard(chosen ?? batch?.namedGroups ?? [], seeds))
+      this.#namedGroups[timeBudgetMillis < Infinity ? 'before' : group.turn].push(group.seeds);
+    const { before, after, deferred } = this.#namedGroups;
+    this.#laterCount = after.flat().length;
+    this.#totals.tested = { ...this.#totals.tested, deferredSeeds: deferred.flat().length };
+    this.#enter(before.length > 0 ? 'named' : 'numbered', before.flat().length);
   }
 
-  #enter(stage: CampaignProgress['stage']): void {
+  #enter(stage: CampaignProgress['stage'], namedCount = 0): void {
     this.#stage = stage;
+    this.#namedCount = namedCount;
+    this.#namedRun = 0;
     this.#stageStartMillis = this.#wallMillis();
     this.#reportProgress();
   }
@@ -223,10 +243,11 @@ class Campaign {
     if (this.#options.signal?.aborted === true) this.#endedBy ??= 'interrupted';
     else if (this.#nextSeed > 0 && isLate) this.#endedBy ??= 'time';
     const left = (this.#options.seeds.count ?? Infinity) - this.#nextSeed;
-    if (this.#endedBy !== undefined || left <= 0) return false;
+    const groups = this.#namedGroups[left > 0 ? 'before' : 'after'];
+    if (this.#endedBy !== undefined || left + groups.length === 0) return false;
     // That batch ends the campaign as soon as the earlier ones are done.
     if ([...this.#waiting.values()].some((batch) => bails(this.#options.bail, batch))) return false;
-    const named = this.#nextNamed > 0 && isLate ? undefined : this.#namedGroups.shift();
+    const named = this.#nextNamed > 0 && isLate ? undefined : groups.shift();
     const seeds = named ?? seedsAt(this.#options.seeds, this.#nextSeed, Math.min(this.#batchSize.current, left));
     const position = this.#nextBatch++;
     const throughImmer = this.#verifier?.choose(seeds, named ? this.#nextNamed : this.#nextSeed);
@@ -313,7 +334,9 @@ class Campaign {
     for (const failing of batch.failing) this.#addFailure(failing);
     if (batch.broken !== undefined) this.#endedBy = 'broken';
     else if (bails(this.#options.bail, batch)) this.#endedBy = 'bail';
-    if (this.#stage === 'named' && this.#namedRun === this.#namedCount) this.#enter('numbered');
+    const endsNumbered = batch.seedsRun > 0 && this.#totals.seedsRun === this.#options.seeds.count;
+    if (endsNumbered && this.#laterCount > 0) this.#enter('named', this.#laterCount);
+    else if (this.#stage === 'named' && this.#namedRun === this.#namedCount) this.#enter('numbered');
     else this.#reportProgress();
   }
 
@@ -336,14 +359,16 @@ class Campaign {
     const { seed, property, title, severity, eventIndex } = failing;
     const found = { seed, property, title, ...(severity && { severity }), eventIndex };
     this.#options.onViolation?.(failing);
-    const examined = this.#examined.get(title) ?? 0;
+    // Named seeds have their own limit, because the result lists them first even if they run last.
+    const key = JSON.stringify([title, isNamedSeed(seed)]);
+    const examined = this.#examined.get(key) ?? 0;
     const limit = this.#options.examinedPerTitle ?? DEFAULT_EXAMINED_PER_TITLE;
     // After an interruption, there is little time left.
     if (examined >= limit || (examined > 0 && this.#options.signal?.aborted === true)) {
       this.#report({ ...found, failure: undefined });
       return;
     }
-    this.#examined.set(title, examined + 1);
+    this.#examined.set(key, examined + 1);
     const { scenario, run = {} } = this.#options;
     const options = failing.isStrict ? { ...run, strict: true } : run;
     const { failure, divergence } = examineFailure(scenario, seed, options, failing);

@@ -15,6 +15,7 @@ import {
   trapModules,
   type CodeCoverage,
   type Gap,
+  type NamedGroup,
   type Plan,
   type Profile,
   type RunOptions,
@@ -116,7 +117,7 @@ export interface BatchResult {
   readonly seedsRun: number;
   readonly namedRun: number;
   /** Only with `listsNamed`. */
-  readonly namedGroups?: string[][] | undefined;
+  readonly namedGroups?: NamedGroup[] | undefined;
   readonly events: number;
   readonly simulatedMicros: number;
   readonly coverage: Readonly<Record<string, number>>;

@@ -100,7 +100,7 @@ export function groupsOfShard<Group>(groups: readonly Group[], { first, firstOfA
   return groups.filter((_, at) => firstOfAll === undefined || at % step === Number(first - firstOfAll));
 }
 
-/** Named seeds come first, as in a campaign. */
+/** Named seeds come first, as in a campaign's result. */
 export function bySeed({ seed: left }: { readonly seed: string }, { seed: right }: { readonly seed: string }): number {
   return Number(isNamedSeed(right)) - Number(isNamedSeed(left)) || left.localeCompare(right, 'en', { numeric: true });
 }

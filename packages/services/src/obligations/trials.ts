@@ -1,4 +1,4 @@
-/** The obligations of the option `serialRuns`: all trials run, and each route that writes is compared. */
+/** The obligations of the option `serialRuns`: each trial runs or is deferred, and each route that writes is compared. */
 import type { Counts, Obligation, Obligations, Tested } from '@barksim/sim-core';
 import type { SerialRunCounts } from '../serial-runs/script.ts';
 
@@ -9,7 +9,7 @@ export function withTrials(others: Obligations): Obligations {
   };
 }
 
-function listObligations({ serialRuns = {} }: Tested): Obligation[] {
+function listObligations({ serialRuns = {}, deferredSeeds = 0 }: Tested): Obligation[] {
   const { withoutTrials, problems = {} } = serialRuns;
   const advice = 'If your service keeps no data, remove the option.';
   return [
@@ -23,16 +23,16 @@ function listObligations({ serialRuns = {} }: Tested): Obligation[] {
         const missing = `\`serialRuns\` has not tested ${route}: ${reasonsOf(problems[route]!)}.`;
         return { rule: 'data/compared', subject: route, missing };
       }),
-    ...(withoutTrials === undefined ? [allTrialsRun(serialRuns)] : []),
+    ...(withoutTrials === undefined ? [allTrialsRun(serialRuns, deferredSeeds)] : []),
   ];
 }
 
-function allTrialsRun({ planned, tried = 0 }: SerialRunCounts): Obligation {
+function allTrialsRun({ planned, tried = 0 }: SerialRunCounts, deferred: number): Obligation {
   const rule = 'trials/run';
   if (planned === undefined)
     return { rule, missing: 'No trial of `serialRuns` has run. A campaign with `--until` or `--bug` has none.' };
   const all = Object.values(planned).reduce((sum, byNumber) => sum + Number(Object.keys(byNumber)[0]), 0);
-  if (tried >= all) return { rule, missing: undefined };
+  if (tried + deferred >= all) return { rule, missing: undefined };
   return {
     rule,
     missing: `\`serialRuns\` has run ${tried} of its ${all} trials. Give the campaign more time, workers or shards.`,

@@ -28,7 +28,7 @@ export interface TrialGroup {
 
 /** Plain JSON, if it has trials. It has no values of requests or rows. */
 export interface Agenda extends Pick<Survey, 'variations' | 'references' | 'unusedIgnores'> {
-  /** Pairs come first. */
+  /** Pairs come first, then the sampled faults, and then the other faults. */
   readonly groups: readonly TrialGroup[];
   readonly leftOut: ReturnType<Survey['findLeftOut']>;
   /** Only without trials. */

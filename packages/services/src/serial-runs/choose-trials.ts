@@ -11,6 +11,8 @@ const MAX_OCCURRENCE = 2;
 const HOLDS_PER_END = 3;
 /** The number of pairs in one run. If one of them is suspicious, all run again alone. */
 const MAX_SHARING = 4;
+/** The number of faults that a campaign without a time budget tries. Each takes seconds in a real application. */
+export const SAMPLED_FAULTS = 8;
 
 export interface Trial {
   /** In the order of their steps. A single one without a fault races with itself. */
@@ -47,8 +49,18 @@ function mayShare(survey: Survey, { examples }: Trial, { examples: others }: Tri
   return added.every((step) => examples.every((each) => survey.areApart(each.step, step)));
 }
 
-/** Sorts faults by rank, and groups those of one request, because they have the same serial runs. */
+/** Returns the groups of the sample, and then the rest. The sample has the best ranks, and the requests take turns. */
 export function groupFaults(faults: readonly Trial[]): Trial[][] {
+  const sample = groupByRequest(faults)
+    .flatMap((group) => group.map((trial, round) => ({ trial, round })))
+    .sort((left, right) => left.trial.rank - right.trial.rank || left.round - right.round)
+    .slice(0, SAMPLED_FAULTS)
+    .map(({ trial }) => trial);
+  return [sample, faults.filter((trial) => !sample.includes(trial))].flatMap(groupByRequest);
+}
+
+/** Sorts faults by rank, and groups those of one request, because they have the same serial runs. */
+function groupByRequest(faults: readonly Trial[]): Trial[][] {
   return [...groupBy(byRank(faults), ({ rank, examples }) => JSON.stringify([rank, examples])).values()];
 }
 

@@ -10,6 +10,7 @@ import {
   SeededStreams,
   withoutTapes,
   type Counts,
+  type NamedGroup,
   type NamedSeeds,
   type NodeId,
   type Plan,
@@ -20,6 +21,7 @@ import {
 import { withGuards } from '@barksim/sim-core/internal';
 import type { ServiceScenario } from '../workload/test-options.ts';
 import { findAgenda, type Agenda, type PlannedTrial, type TrialGroup } from './agenda.ts';
+import { SAMPLED_FAULTS } from './choose-trials.ts';
 import { NoResult, orNoResult, type Aim, type ScriptRun, type Stage } from './run-script.ts';
 import { BODIES, type SerialRunCounts } from './script.ts';
 import { NO_NOISE } from './snapshots/compare.ts';
@@ -47,12 +49,18 @@ export class SerialTrials implements NamedSeeds {
     this.#extended = extended;
   }
 
-  list(scenario: Scenario, run: RunPlan): string[][] {
+  list(scenario: Scenario, run: RunPlan): NamedGroup[] {
     const agenda = this.#agendaOf(this.#stageOf(scenario, run));
     // Without trials, the survey says why.
-    if (agenda instanceof NoResult || agenda.groups.length === 0) return [[this.first]];
+    if (agenda instanceof NoResult || agenda.groups.length === 0) return [{ seeds: [this.first], turn: 'before' }];
     let next = 0;
-    return agenda.groups.map(({ trials }) => trials.map(() => `trial-${next++}`));
+    let faults = 0;
+    return agenda.groups.map(({ trials }) => {
+      const seeds = trials.map(() => `trial-${next++}`);
+      if (trials[0]!.fault === undefined) return { seeds, turn: 'before' };
+      faults += trials.length;
+      return { seeds, turn: faults <= SAMPLED_FAULTS ? 'after' : 'deferred' };
+    });
   }
 
   search(scenario: Scenario, seed: string, run = runPlan): RunReport | undefined {

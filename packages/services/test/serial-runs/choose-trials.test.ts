@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { chooseFaults, chooseHolds, groupFaults } from '../../src/serial-runs/choose-trials.ts';
+import { chooseFaults, chooseHolds, groupFaults, type Trial } from '../../src/serial-runs/choose-trials.ts';
 import type { AimedCall } from '../../src/serial-runs/run-script.ts';
 import { footprintOf, overlap } from '../../src/serial-runs/snapshots/footprint.ts';
 import type { Tables } from '../../src/serial-runs/snapshots/snapshot.ts';
@@ -26,4 +26,12 @@ it('requests overlap if they write one row, or if one deletes a row that the oth
   const [rename, remove] = [change({ users }, { users: [{ id: 7, name: 'bob' }] }), change({ users }, {})];
   const post = change({ users }, { users, posts: [{ id: 1, author: 7 }] });
   expect([overlap(rename, remove), overlap(post, remove), overlap(post, rename)]).toEqual([true, true, false]);
+});
+
+it('the sample has the best rank first, and is shared among the requests', () => {
+  const faultsOf = (route: string, rank: number, length: number) =>
+    Array.from({ length }, () => ({ examples: [{ route }], rank }) as unknown as Trial);
+  const groups = groupFaults([...faultsOf('a', 3, 9), ...faultsOf('b', 3, 4), ...faultsOf('c', 0, 2)]);
+  const routes = groups.map((group) => group.map(({ examples }) => examples[0]!.route).join(''));
+  expect(routes).toEqual(['cc', 'aaa', 'bbb', 'aaaaaa', 'b']);
 });

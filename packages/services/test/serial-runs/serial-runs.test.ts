@@ -75,6 +75,12 @@ describe('serialRuns', () => {
     expect([verdictOf(waived), waived.tested.serialRuns!.tried]).toEqual(['pass', 1]);
   });
 
+  it('tries eight faults without a time budget, and counts the rest', SLOW, async () => {
+    const { tested, gaps, failures } = await fuzz(bank.wide);
+    expect(tested).toMatchObject({ serialRuns: { compared: { faults: 8 } }, deferredSeeds: 1 });
+    expect([failures, gaps.filter(({ rule }) => rule === 'trials/run')]).toEqual([[], []]);
+  });
+
   it('needs no result for a pair whose second request waits for the reply to the first', SLOW, async () => {
     const { serialRuns } = (await run(bank.dependent, 'trial-1')).tested;
     expect([serialRuns?.dependent, serialRuns?.problems]).toEqual([1, {}]);

@@ -14,6 +14,8 @@ export interface Tested extends AddedCounts {
   readonly checks: Counts;
   /** Number of runs that were cut short before this check ran. */
   readonly skipped: Counts;
+  /** Number of named seeds that a campaign has left for one with a time budget. */
+  readonly deferredSeeds?: number;
 }
 
 export interface NodeActivity {

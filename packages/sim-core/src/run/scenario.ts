@@ -301,12 +301,22 @@ export interface Extension {
 export interface NamedSeeds {
   /** The first of the seeds. Each name is a word, a hyphen and a number. */
   readonly first: string;
-  /** Returns the seeds that a campaign runs before its numbered ones. The searches of one group share runs. */
-  list(scenario: Scenario, run: RunPlan): string[][];
+  /** Returns all the seeds, in the order in which they run. */
+  list(scenario: Scenario, run: RunPlan): NamedGroup[];
   /** Returns the run that the search has found, as its plan gives it without options. Undefined for any other seed. */
   search(scenario: Scenario, seed: string, run?: RunPlan): RunReport | undefined;
   /** Returns a plan that has a `sharedSeed`, with the results that the other runs have in the current code. */
   renew(scenario: Scenario, plan: Plan): Plan;
+}
+
+/** Named seeds whose searches share runs. */
+export interface NamedGroup {
+  readonly seeds: readonly string[];
+  /**
+   * Whether a campaign runs them before its numbered seeds, after them, or not at all. With a time budget, it runs all
+   * groups first, because the numbered seeds take whatever time is left.
+   */
+  readonly turn: 'before' | 'after' | 'deferred';
 }
 
 /** Executes one run of a search, within the limits of the campaign. */

@@ -67,7 +67,10 @@ const OPTIONS = {
     coerce: asShard,
     describe: 'Run only a part of the seeds, such as 2/4. Then `merge` the --out directories of all parts',
   },
-  time: { coerce: asMillis, describe: 'Start no new seeds after this much time, such as 30s' },
+  time: {
+    coerce: asMillis,
+    describe: 'Start no new seeds after this much time, such as 30s. With serialRuns, run all trials first',
+  },
   bail: { type: 'boolean', describe: 'Stop at the first failing seed' },
   shrink: {
     type: 'boolean',
