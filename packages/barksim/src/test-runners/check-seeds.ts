@@ -91,10 +91,9 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
     const [failure, ...others] = failuresByTitle(result).map(([first]) => first.failure) as [Failure, ...Failure[]];
     const cause = await exceptionOf(test, failure.seed, replayOptions(failure));
     const showsProgress = result.endedBy === 'bail' && !isNamedSeed(failure.seed);
+    const progress = showsProgress ? describeProgress(result.seedsRun - 1, choice.seeds.count) : '';
     const how =
-      result.endedBy === 'first-run'
-        ? describeFirstRun(result)
-        : `fails with seed ${failure.seed}${showsProgress ? describeProgress(result.seedsRun - 1, choice.seeds.count) : ''}`;
+      result.endedBy === 'first-run' ? describeFirstRun(result) : `fails with seed ${failure.seed}${progress}`;
     const also = describeOtherViolations(
       OUTPUT,
       others.map(({ violation }) => violation),

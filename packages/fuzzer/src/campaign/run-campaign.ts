@@ -215,12 +215,8 @@ class Campaign {
     this.#coldRun = batch.coldRun;
     const { failing, remarks, gaps, nondeterministic, broken } = batch;
     const mayGoOn = failing.every(({ hasGoneOn }) => hasGoneOn) && !bails(this.#options.bail, batch);
-    if (
-      mayGoOn &&
-      gaps.every(({ isIsolated }) => isIsolated) &&
-      nondeterministic.length === 0 &&
-      broken === undefined
-    ) {
+    const isTestable = gaps.every(({ isIsolated }) => isIsolated);
+    if (mayGoOn && isTestable && nondeterministic.length === 0 && broken === undefined) {
       this.#totals.gaps.push(...gaps);
       for (const gap of gaps) this.#options.onGap?.(gap);
       this.#totals.remarks = remarks.map((remark) => ({ ...remark, seeds: 0 }));

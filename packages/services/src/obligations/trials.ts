@@ -1,4 +1,4 @@
-/** The obligations of the option `serialRuns`: each trial runs or is deferred, and each route that writes is compared. */
+/** The obligations of `serialRuns`: each trial runs or is deferred, and each route that writes is compared. */
 import type { Counts, Obligation, Obligations, Tested } from '@barksim/sim-core';
 import type { SerialRunCounts } from '../serial-runs/script.ts';
 
