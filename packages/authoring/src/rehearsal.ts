@@ -133,12 +133,13 @@ class Notes {
     const moments: Moment[] = [];
     this.#moments.push(moments);
     const program = withWrappedHost(node.program, (host) => {
-      const noteCall = ({ kind, medium, isCommit = false, isRead, callee }: Call): undefined => {
+      const noteCall = ({ kind, medium, isCommit = false, uploadBytes, isRead, callee }: Call): undefined => {
         const [callKey, atMicros] = [`${group} ${kind}`, host.clock.monotonic()];
         if (!this.#calls.has(callKey)) {
           const groups = { group, ...(callee !== undefined && { calleeGroup: this.#cluster.groupOf(callee) }) };
           this.#calls.set(callKey, { kind, medium, isCommit, onlyReads: isRead?.() ?? false, ...groups, times: [] });
         }
+        if (uploadBytes !== undefined) this.#calls.set(callKey, { ...this.#calls.get(callKey)!, uploadBytes });
         this.#calls.get(callKey)!.times.push(atMicros);
         moments.push({ atMicros, callKey });
         if (medium === 'file') this.diskUsers.add(group);

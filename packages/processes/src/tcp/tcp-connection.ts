@@ -129,8 +129,8 @@ export class TcpConnection {
   #isBreaking = false;
   /** Whether a fault has closed the connection between its ends. No more data arrives, such as a status 400 for half a request. */
   #isCutOff = false;
-  /** Whether a fault keeps the written bytes from leaving. */
-  #isHeld = false;
+  /** Number of bytes that may still leave before a fault holds back the rest. */
+  #allowedBytes = Infinity;
   #retries = 0;
   #timeoutMicros = FIRST_TIMEOUT;
   #repeatedAcks = 0;
@@ -235,20 +235,22 @@ export class TcpConnection {
     this.write('', onAccepted);
   }
 
-  holdSending(isHeld: boolean): void {
-    this.#isHeld = isHeld;
+  holdSending(isHeld: boolean, afterBytes = 0): void {
+    this.#allowedBytes = isHeld ? afterBytes : Infinity;
     this.#sendQueued();
   }
 
   /** Sends what the window allows. Segments do not depend on the writes that their bytes come from. */
   #sendQueued(): void {
-    if (this.#isHeld) return;
     while (this.isOpen && !this.isClosed && !this.#isBreaking && this.#inFlight.length < WINDOW) {
+      if (this.#allowedBytes === 0) return;
       const isFull = this.#unsent.length >= this.#segmentBytes;
       if (!isFull && this.#joinsWrites && !this.#hasEnded && this.#inFlight.length > 0) return;
       if (this.#unsent.length > 0) {
-        this.#sendNext('data', this.#unsent.slice(0, this.#segmentBytes));
-        this.#unsent = this.#unsent.slice(this.#segmentBytes);
+        const length = Math.min(this.#unsent.length, this.#segmentBytes, this.#allowedBytes);
+        this.#allowedBytes -= length;
+        this.#sendNext('data', this.#unsent.slice(0, length));
+        this.#unsent = this.#unsent.slice(length);
       } else {
         if (this.#hasEnded && !this.#hasSentEnd) this.#sendNext('fin', '');
         return;

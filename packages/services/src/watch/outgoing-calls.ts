@@ -109,6 +109,7 @@ export class OutgoingCalls {
       kind: call.kind,
       medium,
       ...(call.isCommit !== undefined && { isCommit: call.isCommit }),
+      ...(call.uploadBytes !== undefined && { uploadBytes: call.uploadBytes }),
       isRead: () => call.describe().isRead === true,
     }));
   }

@@ -73,6 +73,41 @@ describe('a server that loses power right after its reply', () => {
   });
 });
 
+it('seed 6 finds a file that stays open after half an upload', async () => {
+  const uploading = (save: string): Scenario =>
+    scenarioOf({
+      app: `import { createWriteStream } from 'node:fs'; import { pipeline } from 'node:stream';
+        http.createServer((request, response) => {
+          const file = createWriteStream('.' + request.url).on('close', () => response.end());
+          ${save};
+        }).listen(80);`,
+      client: `for (let id = 0; id < 20; id += 1) {
+          await sleep(200);
+          await fetch('http://app/' + id, { method: 'PUT', body: 'x'.repeat(5000) }).catch(() => {});
+        }`,
+    });
+  expect(await violatedBy(6, uploading('request.pipe(file)'))).toEqual(['process/no-leak']);
+  expect(await violatedBy(6, uploading('pipeline(request, file, () => {})'))).toEqual([]);
+});
+
+it.each([
+  [10_000, []],
+  [200_000, ['a body never fills its buffer']],
+])('seed 27 holds up a piped download of %i bytes only if it exceeds the stream buffers', async (size, violated) => {
+  const scenario = scenarioOf({
+    app: `import { createWriteStream } from 'node:fs';
+      for (let id = 0; id < 20; id += 1) {
+        await sleep(200);
+        const [body] = await once(http.get('http://files/' + id), 'response');
+        body.pipe(createWriteStream('download'));
+        await sleep(20);
+        always(body.readableLength < body.readableHighWaterMark, 'a body never fills its buffer');
+      }`,
+    files: `http.createServer((_, response) => response.end('x'.repeat(${size}))).listen(80);`,
+  });
+  expect(await violatedBy(27, scenario)).toEqual(violated);
+});
+
 it('seed 27 finds a download that takes a closed connection for a broken one while it opens its file', async () => {
   const downloading = (isBroken: string): Scenario =>
     scenarioOf({

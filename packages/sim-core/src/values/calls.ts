@@ -40,6 +40,8 @@ export interface Call {
   readonly callee?: NodeId;
   /** Whether it makes earlier calls take effect. Faults prefer it. */
   readonly isCommit?: boolean;
+  /** The approximate size of a call that arrives in parts, so that the callee may start its work without the rest. */
+  readonly uploadBytes?: number;
   /** Whether it is known to change nothing. Faults try other calls first. Only a rehearsal asks, because it is slow. */
   readonly isRead?: () => boolean;
 }

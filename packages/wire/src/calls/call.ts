@@ -19,6 +19,8 @@ export interface Call {
   readonly kind: string;
   /** Whether it commits writes in a database. */
   readonly isCommit?: boolean;
+  /** The approximate size of a request whose body needs more than one packet or write. */
+  readonly uploadBytes?: number | undefined;
   /** Set for a step before a call, such as the preparation of a statement. No further event is about it. */
   readonly isPreparation?: boolean;
   readonly statement?: SqlStatement;

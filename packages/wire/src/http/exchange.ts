@@ -10,6 +10,8 @@ import { showProtobuf } from './protobuf.ts';
 
 /** The name of an operation must be within this part of the body. */
 const MAX_OPERATION_BYTES = 2_000;
+/** The MTU of Ethernet. */
+const PACKET_BYTES = 1_500;
 const EMPTY_LINE = /(?:\r\n|\r(?!\n)|\n){2}/;
 
 /** A request or a response, as far as it has been seen. */
@@ -77,6 +79,13 @@ export class Exchange implements Call, HttpState {
   get kind(): string {
     const operation = this.#operation === undefined ? '' : ` ${this.#operation}`;
     return (this.#kind ??= httpKind(this.#connection.options.server, this.title) + operation);
+  }
+
+  get uploadBytes(): number | undefined {
+    const { head, length } = this.#request;
+    const isChunked = readHeader(head, 'transfer-encoding') !== undefined;
+    const bodyBytes = isChunked ? length + PACKET_BYTES : Number(readHeader(head, 'content-length'));
+    return bodyBytes > Math.min(length, PACKET_BYTES) ? head.length + bodyBytes : undefined;
   }
 
   get http(): HttpState {

@@ -12,7 +12,7 @@
  * | `start-in-outage` | the start of a program |
  * | `lasting-outage` | periodic jobs, and the code after the last retry |
  * | `closing-outage` | retries that take an accepted connection for a success |
- * | `dead-connection` | heartbeats, and timeouts that keep their connection |
+ * | `dead-connection` | heartbeats, timeouts that keep their connection, and the cleanup after half an upload |
  * | `stalls` | code that expects two readings of the date to agree, or a timer to be punctual by the date |
  * | `clocks-back` | durations that the wall clock measures |
  */
@@ -58,6 +58,7 @@ export type Focus = (typeof FOCUSES)[number];
 /** The outages start their turns at different dependencies, so that early seeds reach more of them. */
 const FIRST_DEPENDENCY: Partial<Record<Focus, number>> = { 'long-outage': 2, 'start-in-outage': 4 };
 
+const MAX_ABORTED_UPLOADS = 12;
 const MAX_SLOW_CALLS = 24;
 /** A slow call takes at most this long, so that it seldom reaches a timeout that the rehearsal has not shown. */
 const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
@@ -118,7 +119,7 @@ function drawTrouble(random: RandomStream, run: FocusedRun, options: FocusOption
     case 'lasting-outage':
       return drawLastingOutage(random, run, options);
     case 'dead-connection':
-      return drawDeadConnections(random, options);
+      return [...drawDeadConnections(random, options), ...drawAbortedUploads(random, options)];
     case 'stalls':
       return drawAimedStalls(random, options);
     case 'clocks-back':
@@ -181,6 +182,28 @@ function drawDeadConnections(random: RandomStream, options: FocusOptions): Fault
   });
 }
 
+/** Clients leave while their bodies are still in flight. The other uploads show how the server usually cleans up. */
+function drawAbortedUploads(random: RandomStream, options: FocusOptions): CallFault[] {
+  const { profile, groups, servers, draws, endMicros } = options;
+  if (!draws('call-fault')) return [];
+  const uploads = profile.calls
+    .filter(({ uploadBytes }) => uploadBytes !== undefined)
+    .filter(({ group }) => groups[group]?.some((node) => !servers.includes(node)))
+    .flatMap(occurrencesOf);
+  return shuffled(random, uploads)
+    .slice(0, Math.min(MAX_ABORTED_UPLOADS, Math.ceil(uploads.length / 2)))
+    .map(({ call, occurrence }) => ({
+      kind: 'call-fault',
+      nodes: groups[call.group]!,
+      call: call.kind,
+      action: 'abort',
+      occurrence,
+      durationMicros: random.int(MILLISECOND, 20 * MILLISECOND),
+      at: 0,
+      until: endMicros,
+    }));
+}
+
 /**
  * All servers step together, as with one time server. A correct system may rely on clocks that roughly agree. Its stored
  * deadlines are late by as much as the step, so the step is no longer than the run can wait.
@@ -221,7 +244,7 @@ function drawSlowCalls(random: RandomStream, { profile, groups, endMicros }: Foc
   const ofServices = calls.filter(({ group }) => group !== TEST_NODE);
   const slow = (ofServices.length > 0 ? ofServices : calls).flatMap((call) =>
     // A frequent call, such as a poll, must not crowd out the others.
-    shuffled(random, occurrencesOf(call, call.times.filter((time) => time > 0).length))
+    shuffled(random, occurrencesOf(call))
       .filter(() => random.chance(sharePpm))
       .slice(0, MAX_SLOW_CALLS / 2),
   );
@@ -261,8 +284,8 @@ function drawBusyDeploy(random: RandomStream, { turn }: FocusedRun, options: Foc
   return [...slowCalls, ...findFaultDefinition('deploy')!.draw({ random, cluster, at, until: endMicros })];
 }
 
-function occurrencesOf(call: RehearsedCall, count: number): { call: RehearsedCall; occurrence: number }[] {
-  return Array.from({ length: count }, (_, index) => ({ call, occurrence: index + 1 }));
+function occurrencesOf(call: RehearsedCall): { call: RehearsedCall; occurrence: number }[] {
+  return call.times.filter((time) => time > 0).map((_, index) => ({ call, occurrence: index + 1 }));
 }
 
 function drawDelay(random: RandomStream, { timeouts }: RehearsedCall): Micros {

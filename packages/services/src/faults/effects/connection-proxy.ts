@@ -53,11 +53,11 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
     const interference = this.#guest.probe.beginCall(call);
     if (interference === undefined) return;
     this.#affected = this.#client.tracer?.findNewest(call.kind);
-    this.#interfere(interference);
+    this.#interfere(interference, call);
     if (this.#awaitsReply !== interference) this.#affected?.update({ fault: interference.describe() });
   }
 
-  #interfere(interference: Interference): void {
+  #interfere(interference: Interference, { uploadBytes }: Call): void {
     const { action, durationMicros } = interference;
     const connection = this.#connection;
     switch (action) {
@@ -79,6 +79,8 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
         return;
       }
       case 'abort':
+        // A reset seldom overtakes the bytes before it. This cuts half of the uploads, and lets the others arrive whole.
+        if (uploadBytes !== undefined) connection.holdSending(true, this.#guest.randomUint32() % (2 * uploadBytes));
         this.#withheld ??= { bytes: '', hasEnded: false };
         return this.#after(durationMicros, () => this.#break('', 'reset'));
       case 'delay-reply':
