@@ -1,6 +1,7 @@
 /** `node:dns`: Node's own functions, which `name-binding.ts` connects to the simulated network. */
 import dns from 'node:dns';
 import { promisify } from 'node:util';
+import { imitateMembers } from '../confinement/imitate.ts';
 import { denyMembers } from '../confinement/modules.ts';
 import { required } from '../node-internals/private-parts.ts';
 
@@ -52,6 +53,6 @@ export function createDns(): typeof dns {
     ...dns,
     ...functionsOf(resolver),
     ...shared,
-    promises: denyMembers('dns/promises', promises),
+    promises: denyMembers('dns/promises', imitateMembers(promises, dns.promises)),
   } as unknown as typeof dns;
 }

@@ -11,6 +11,7 @@ import http from 'node:http';
 import type net from 'node:net';
 import type { Micros } from '@barksim/sim-core';
 import { readHeader } from '@barksim/wire';
+import { imitate } from '../confinement/imitate.ts';
 import { realModule } from '../confinement/modules.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
@@ -115,6 +116,8 @@ class ServerResponse extends http.ServerResponse {
 
 /** The class `ServerResponse` of all processes. */
 export const SimulatedResponse = callableClass(ServerResponse);
+// During a run, this would count as a process's change to a shared class.
+imitate(ServerResponse, http.ServerResponse);
 
 /** Closes connections whose requests do not arrive within `headersTimeout` and `requestTimeout`, in virtual time. */
 function checkTimeouts(server: http.Server, guest: Guest): void {

@@ -1,8 +1,10 @@
 /** `node:child_process`: the functions that start a `ChildProcess`. */
+import real from 'node:child_process';
 import { addAbortListener } from 'node:events';
 import type net from 'node:net';
 import process from 'node:process';
 import { promisify } from 'node:util';
+import { imitate, imitateMembers } from '../confinement/imitate.ts';
 import {
   checkOptionTypes,
   checkType,
@@ -89,7 +91,8 @@ export function createChildProcess(life: Life, getNet: () => typeof net): object
     );
   }
 
-  return { ...classes, spawn, fork, exec: withPromise(exec), execFile: withPromise(execFile) };
+  const promising = { exec: withPromise(exec, real.exec), execFile: withPromise(execFile, real.execFile) };
+  return imitateMembers({ ...classes, spawn, fork, ...promising }, real);
 }
 
 /** Programs may leave out the arguments before the options. */
@@ -145,14 +148,16 @@ function prepareStop(guest: Guest, { timeout, signal, killSignal }: Options): (c
 }
 
 /** Lets `util.promisify` return both outputs. */
-function withPromise(start: (file: string, ...rest: any[]) => ChildProcess): unknown {
-  const value = (file: string, ...rest: unknown[]): Promise<unknown> => {
+function withPromise(start: (file: string, ...rest: any[]) => ChildProcess, original: Function): unknown {
+  function value(...args: Parameters<typeof start>): Promise<unknown> {
     let settle: OnOutput;
     const promise = new Promise((resolve, reject) => {
       settle = (error, stdout, stderr) =>
         error === null ? resolve({ stdout, stderr }) : reject(Object.assign(error, { stdout, stderr }));
     });
-    return Object.assign(promise, { child: start(file, ...rest, settle!) });
-  };
-  return Object.defineProperty(start, promisify.custom, { value });
+    return Object.assign(promise, { child: start(...args, settle!) });
+  }
+  return Object.defineProperty(start, promisify.custom, {
+    value: imitate(value, Reflect.get(original, promisify.custom)),
+  });
 }

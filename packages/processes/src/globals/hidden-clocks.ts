@@ -1,5 +1,6 @@
 /** Replaces the parts of JavaScript and Node.js, besides `Date` and `performance`, that read the real clock. */
 import buffer from 'node:buffer';
+import { imitate } from '../confinement/imitate.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import { localDateMethods, localDateTimeFormat } from './local-dates.ts';
 import { findTimeZone } from './time-zone.ts';
@@ -7,21 +8,12 @@ import { createVirtualDate, wallMillis } from './virtual-date.ts';
 
 export type Property = readonly [owner: object, key: string, property: PropertyDescriptor];
 
-/**
- * Also gives each function the name and the length of the one that it replaces. If that one allows `new`, as most of
- * Node's own do, the replacement must not be an arrow function or a method.
- */
+/** Also makes each function look like the one that it replaces. */
 export function valueProperties(owner: object, values: object): Property[] {
-  return Object.entries(values).map(([key, value]) => {
-    if (typeof value === 'function') imitate(value, Reflect.get(owner, key));
+  return Object.entries(values).map(([key, given]) => {
+    const value = typeof given === 'function' ? imitate(given, Reflect.get(owner, key)) : given;
     return [owner, key, { value, writable: true }];
   });
-}
-
-function imitate(replacement: Function, original: unknown): void {
-  if (typeof original !== 'function') return;
-  for (const key of ['name', 'length'] as const)
-    if (replacement[key] !== original[key]) Reflect.defineProperty(replacement, key, { value: original[key] });
 }
 
 /** Without an argument, these functions format the present time. */

@@ -1,5 +1,7 @@
 /** The functions of `node:timers` and `node:timers/promises`, for the running process. */
+import realPromises from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { imitateMembers } from '../confinement/imitate.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import type { Timeout } from '../guest/guest-timers.ts';
 
@@ -91,8 +93,18 @@ async function* everyInterval<Value>(
   }
 }
 
-Object.defineProperty(setTimeout, promisify.custom, { value: sleep });
-Object.defineProperty(setImmediate, promisify.custom, { value: nextImmediate });
+const promises = {
+  setTimeout: sleep,
+  setImmediate: nextImmediate,
+  setInterval: everyInterval,
+  scheduler: {
+    wait: (delayMillis: number, options?: WaitOptions) => sleep(delayMillis, undefined, options),
+    yield: () => nextImmediate(),
+  },
+};
+imitateMembers(promises, realPromises);
+Object.defineProperty(setTimeout, promisify.custom, { value: promises.setTimeout, enumerable: true });
+Object.defineProperty(setImmediate, promisify.custom, { value: promises.setImmediate, enumerable: true });
 
 export const TIMER_FUNCTIONS = {
   setTimeout,
@@ -101,15 +113,7 @@ export const TIMER_FUNCTIONS = {
   clearTimeout: createClear(),
   clearInterval: createClear(),
   clearImmediate: createClear(),
-  promises: {
-    setTimeout: sleep,
-    setImmediate: nextImmediate,
-    setInterval: everyInterval,
-    scheduler: {
-      wait: (delayMillis: number, options?: WaitOptions) => sleep(delayMillis, undefined, options),
-      yield: () => nextImmediate(),
-    },
-  },
+  promises,
 };
 
 /** Like `AbortSignal.timeout`. As in Node.js, the signal does not keep the process running. */

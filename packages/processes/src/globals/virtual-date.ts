@@ -27,5 +27,7 @@ export function createVirtualDate(RealDate: DateConstructor): object {
   const now = (): number => wallMillis();
   const parse = (text: string): number => parseLocal(text);
   // Wrappers of `Date` copy only its own members.
-  return Object.assign(construct, { prototype: RealDate.prototype, now, parse, UTC: RealDate.UTC });
+  for (const [name, value] of Object.entries({ now, parse, UTC: RealDate.UTC }))
+    Object.defineProperty(construct, name, { value, writable: true, configurable: true });
+  return Object.assign(construct, { prototype: RealDate.prototype });
 }

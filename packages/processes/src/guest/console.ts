@@ -1,19 +1,32 @@
 /** The `console` of a simulated process. Its output goes to the trace. */
-import { Console } from 'node:console';
+import { Console as RealConsole } from 'node:console';
 import { format } from 'node:util';
 import { currentStack, locateCaller } from '../source-positions.ts';
 import type { Guest } from './guest.ts';
 
-export function createConsole(guest: Guest): Console {
+export function createConsole(guest: Guest): globalThis.Console {
+  /** Node's own timers of the console read a real clock. */
+  class Console extends RealConsole {
+    readonly #startMicros = new Map<string, number>();
+
+    override time(label = 'default'): void {
+      this.#startMicros.set(label, guest.clock.monotonicMicros());
+    }
+
+    override timeLog(label = 'default', ...details: unknown[]): void {
+      const startMicros = this.#startMicros.get(label);
+      if (startMicros === undefined) return;
+      this.log(`${label}: ${(guest.clock.monotonicMicros() - startMicros) / 1_000}ms`, ...details);
+    }
+
+    override timeEnd(label = 'default'): void {
+      this.timeLog(label);
+      this.#startMicros.delete(label);
+    }
+  }
+
   const { stdout, stderr } = guest.process;
   const console = new Console({ stdout, stderr });
-  // Node's own timers of the console read a real clock.
-  const startedAt = new Map<string, number>();
-  const elapsed = (label: string): string =>
-    `${label}: ${(guest.clock.monotonicMicros() - startedAt.get(label)!) / 1_000}ms`;
-  const timeLog = (label = 'default', ...details: unknown[]): void => {
-    if (startedAt.has(label)) stdout.write(format(elapsed(label), ...details));
-  };
   const printAssertion = console.assert;
   return Object.assign(console, {
     assert(condition?: boolean, ...details: unknown[]) {
@@ -23,13 +36,10 @@ export function createConsole(guest: Guest): Console {
           `${format('Assertion failed', ...details)} (${locateCaller(currentStack())})`,
         );
     },
-    time(label = 'default') {
-      startedAt.set(label, guest.clock.monotonicMicros());
-    },
-    timeLog,
-    timeEnd(label = 'default') {
-      timeLog(label);
-      startedAt.delete(label);
-    },
+    Console,
+    // As in Node.js without an inspector.
+    profile() {},
+    profileEnd() {},
+    timeStamp() {},
   });
 }

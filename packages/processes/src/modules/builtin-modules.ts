@@ -1,4 +1,6 @@
 /** The builtin modules of Node.js, as a simulated process gets them. Each life of a process has its own. */
+import dgram from 'node:dgram';
+import https from 'node:https';
 import { isBuiltin } from 'node:module';
 import type net from 'node:net';
 import path from 'node:path';
@@ -14,6 +16,7 @@ import { createNet } from '../bindings/net.ts';
 import { createTls } from '../bindings/tls.ts';
 import { createChildProcess } from '../children/child-process-module.ts';
 import { createCluster } from '../children/cluster.ts';
+import { imitateMembers } from '../confinement/imitate.ts';
 import {
   builtinName,
   copyModule,
@@ -46,6 +49,8 @@ import { createVm } from './vm.ts';
 
 const INSIDE_MODULE = 'barksim/inside';
 const SIMULATOR = 'barksim';
+/** A program can reach and change these without importing them, so an import leaves their members as they are. */
+const COMPLETE_MODULES: ReadonlySet<string> = new Set([INSIDE_MODULE, 'process', 'dns/promises', 'fs/promises']);
 
 export class BuiltinModules {
   readonly #loaded = new Map<string, unknown>();
@@ -76,7 +81,7 @@ export class BuiltinModules {
       cluster: () => createCluster(guest, get('child_process').fork),
       console: () => guest.console,
       crypto: () => createCrypto(guest),
-      dgram: () => createDgram(handles),
+      dgram: () => imitateMembers(createDgram(handles), dgram),
       dns: () => createDns(),
       'dns/promises': () => get('dns').promises,
       domain: () => createDomainModule(guest, get('async_hooks')),
@@ -90,7 +95,7 @@ export class BuiltinModules {
         return http;
       },
       http2: () => createHttp2(guest, get),
-      https: () => createHttps(get('http'), get('tls')),
+      https: () => imitateMembers(createHttps(get('http'), get('tls')), https),
       inspector: () => ({ url: () => undefined }),
       module: getModuleClass,
       net: () => net().module,
@@ -133,14 +138,15 @@ export class BuiltinModules {
   #load(name: string): unknown {
     const substitute = this.#substitute?.(name);
     if (substitute !== undefined) return substitute;
-    if (name === INSIDE_MODULE || name === 'process') return this.#create[name]!();
+    if (COMPLETE_MODULES.has(name)) return this.#create[name]!();
     if (name === SIMULATOR) return notSimulated(`'${SIMULATOR}'`, `a program imports from '${INSIDE_MODULE}'`)();
     if (!isBuiltin(`node:${name}`))
       throw Object.assign(new Error(`No such built-in module: node:${name}`), { code: 'ERR_UNKNOWN_BUILTIN_MODULE' });
     if (Object.hasOwn(MODULE_ALIASES, name)) return this.get(MODULE_ALIASES[name]!);
     if (!Object.hasOwn(MODULES, name)) return notSimulated(`node:${name}`)();
-    if (Object.hasOwn(this.#create, name)) return denyMembers(name, this.#create[name]!());
-    if (MODULES[name]!.passed === undefined) return denyMembers(name, {});
+    const simulated = this.#create[name]?.();
+    if (MODULES[name]!.passed === undefined) return denyMembers(name, simulated ?? {});
+    if (simulated !== undefined) return denyMembers(name, imitateMembers(simulated, realModule(name)));
     if (!isSharedModule(name)) return denyMembers(name, copyModule(realModule(name) as object));
     return name === 'path' ? passModule(name, path.posix) : passModule(name);
   }

@@ -26,10 +26,7 @@ export function createOs(guest: Guest, { ownAddress }: HostNames): object {
     cidr: `${ownAddress}/16`,
   };
   const variable = (name: string): string | undefined => guest.process.env[name] || undefined;
-  return {
-    ...os,
-    EOL: '\n',
-    devNull: '/dev/null',
+  const functions = {
     getPriority: () => 0,
     hostname: () => guest.hostName,
     platform: () => 'linux',
@@ -52,4 +49,8 @@ export function createOs(guest: Guest, { ownAddress }: HostNames): object {
       return { uid: USER_ID, gid: USER_ID, username: encode('node'), homedir: encode(WORKING_DIRECTORY), shell: null };
     },
   };
+  // In Node.js, `${os.hostname}` works without a call.
+  for (const [name, read] of Object.entries(functions))
+    if (Symbol.toPrimitive in Reflect.get(os, name)) Reflect.set(read, Symbol.toPrimitive, () => read());
+  return { ...os, ...functions, EOL: '\n', devNull: '/dev/null' };
 }

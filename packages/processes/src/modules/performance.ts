@@ -47,7 +47,7 @@ const NODE_TIMING = Object.freeze({
 /** Returns `performance`, and the class that observes it. */
 export function createPerformance(guest: Guest): {
   readonly performance: Performance;
-  readonly PerformanceObserver: typeof PerformanceObserver;
+  readonly PerformanceObserver: typeof globalThis.PerformanceObserver;
 } {
   const timeOrigin = guest.clock.wallMicros() / 1_000;
   const now = (): number => guest.clock.uptimeMicros / 1_000;
@@ -112,7 +112,7 @@ export function createPerformance(guest: Guest): {
     toJSON: () => ({ nodeTiming: NODE_TIMING, timeOrigin }),
   };
 
-  class Observer {
+  class PerformanceObserver {
     static readonly supportedEntryTypes = ['function', 'gc', 'mark', 'measure'];
     readonly #callback: Observe;
     #observed: Entry[] = [];
@@ -140,7 +140,7 @@ export function createPerformance(guest: Guest): {
       if (observed.length > 0)
         this.#callback(
           readersOf(() => observed),
-          this as unknown as PerformanceObserver,
+          this as never,
         );
     }
 
@@ -158,7 +158,7 @@ export function createPerformance(guest: Guest): {
 
   return {
     performance: Object.create(performance, Object.getOwnPropertyDescriptors(functions)) as Performance,
-    PerformanceObserver: Observer as unknown as typeof PerformanceObserver,
+    PerformanceObserver: PerformanceObserver as never,
   };
 }
 

@@ -70,9 +70,7 @@ function queueGuestMicrotask(callback: () => void): void {
 
 /** Memory that is not cleared has the data of earlier runs. */
 function clearing(allocate: (size: number) => Buffer): typeof allocate {
-  return function (size) {
-    return allocate(size).fill(0);
-  };
+  return (size) => allocate(size).fill(0);
 }
 
 /** `path.resolve` uses it. */

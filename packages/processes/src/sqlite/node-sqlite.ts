@@ -169,7 +169,7 @@ export function createNodeSqlite(guest: Guest): object {
   }
 
   for (const name of ['applyChangeset', 'createSession', 'loadExtension', 'setAuthorizer'])
-    Object.defineProperty(DatabaseSync.prototype, name, { value: () => refuse(name), writable: true });
+    Reflect.set(DatabaseSync.prototype, name, () => refuse(name));
 
   function backup(database: unknown, path: unknown, options?: unknown): Promise<number> {
     const source = connectionOf(checkType('sourceDb', database, 'an object'));

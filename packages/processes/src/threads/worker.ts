@@ -197,7 +197,7 @@ export class Worker extends EventEmitter {
 
   static {
     for (const name of ['cpuUsage', 'getHeapSnapshot', 'getHeapStatistics', 'startCpuProfile', 'startHeapProfile'])
-      Object.defineProperty(this.prototype, name, { value: notSimulated(`${name} of a Worker`), configurable: true });
+      Reflect.set(this.prototype, name, notSimulated(`${name} of a Worker`));
   }
 }
 

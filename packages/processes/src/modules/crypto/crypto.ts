@@ -17,9 +17,13 @@ type AnyFunction = (...args: any[]) => any;
 
 const realGetRandomValues = webcrypto.getRandomValues.bind(webcrypto);
 
+function getRandomValues(target: Uint8Array): Uint8Array {
+  return fillWithRandomBytes(realGetRandomValues(target));
+}
+
 /** Each function for random values calls Node's own first, which checks the arguments. */
 const RANDOM_VALUES = {
-  getRandomValues: (target: Uint8Array) => fillWithRandomBytes(realGetRandomValues(target)),
+  getRandomValues,
   randomBytes: (size: number) => fillWithRandomBytes(crypto.randomBytes(size)),
   randomFillSync(target: any, offset = 0, size?: number): unknown {
     crypto.randomFillSync(target, offset, size);
@@ -32,7 +36,8 @@ const RANDOM_VALUES = {
     crypto.randomInt(min, max);
     return drawInt(min, max);
   },
-  randomUUID: drawUuid,
+  // Its length differs from that of Web Crypto's function.
+  randomUUID: () => drawUuid(),
   randomUUIDv7: drawTimedUuid,
 };
 
@@ -96,8 +101,7 @@ export function createCrypto(guest: Guest): typeof crypto {
   Object.defineProperty(generateKeyPair, promisify.custom, { value: generateLater });
   const Sign = createSignClass();
   const subtle = createSubtle(guest);
-  const { getRandomValues, randomUUID } = RANDOM_VALUES;
-  const ofWeb = { subtle, getRandomValues, randomUUID, CryptoKey };
+  const ofWeb = { subtle, getRandomValues, randomUUID: drawUuid, CryptoKey };
   return copyModule(crypto, {
     ...SYNCHRONOUS,
     ...asynchronous,

@@ -8,6 +8,7 @@ import { runInThreadPool } from '../../bindings/fs/file-binding.ts';
 import { functionsWithJobs } from '../../bindings/fs/file-jobs.ts';
 import { openDirectory } from '../../bindings/fs/open-directory.ts';
 import { systemCallsOf } from '../../bindings/fs/system-calls.ts';
+import { imitateMembers } from '../../confinement/imitate.ts';
 import { copyModule, denyMembers } from '../../confinement/modules.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { isPath } from '../../paths/paths.ts';
@@ -22,6 +23,7 @@ export function createFs(guest: Guest): typeof fs {
   const cp = (source: string | URL, target: string | URL, options?: fs.CopyOptions): Promise<void> =>
     copyTreeLater(guest, source, target, options);
   const promises = denyMembers('fs/promises', { ...fs.promises, cp, opendir: later(openDirectory) });
+  imitateMembers(promises, fs.promises);
   const openLater = callbackify(promises.opendir) as (...args: unknown[]) => void;
   const module = copyModule(fs, functionsWithJobs());
   const ReadStream = withFunctionsOf(guest, module, fs.ReadStream as any);
@@ -38,13 +40,8 @@ export function createFs(guest: Guest): typeof fs {
     WriteStream,
     FileReadStream: ReadStream,
     FileWriteStream: WriteStream,
-    // Some programs call these with `new`.
-    createReadStream: function createReadStream(name: any, options?: any) {
-      return new ReadStream(name, options);
-    },
-    createWriteStream: function createWriteStream(name: any, options?: any) {
-      return new WriteStream(name, options);
-    },
+    createReadStream: (name: any, options?: any) => new ReadStream(name, options),
+    createWriteStream: (name: any, options?: any) => new WriteStream(name, options),
   };
   for (const [name, value] of Object.entries(replaced))
     Object.defineProperty(module, name, { value, configurable: true, enumerable: true, writable: true });

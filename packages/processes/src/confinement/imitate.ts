@@ -1,0 +1,35 @@
+/** Makes the functions that barksim replaces look like their originals. */
+
+// Taken before a process can replace them.
+const { apply, defineProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;
+
+/** Returns the replacement with the original's name and length. It allows `new` if the original does. */
+export function imitate(replacement: Function, original: unknown): Function {
+  if (typeof original !== 'function') return replacement;
+  const result = 'prototype' in original && !('prototype' in replacement) ? allowingNew(replacement) : replacement;
+  for (const key of ['name', 'length'] as const)
+    if (result[key] !== original[key]) defineProperty(result, key, { value: original[key] });
+  return result;
+}
+
+/** Most of Node's functions allow `new`, unlike arrow functions and methods. Programs write `new http.createServer()`. */
+function allowingNew(call: Function): Function {
+  function wrapper(this: unknown, ...args: unknown[]): unknown {
+    return apply(call, this, args);
+  }
+  for (const key of ownKeys(call)) defineProperty(wrapper, key, getOwnPropertyDescriptor(call, key)!);
+  return wrapper;
+}
+
+/** Applies `imitate` to each member of a module, and returns the module. Does not call getters. */
+export function imitateMembers<Module extends object>(module: Module, originals: object): Module {
+  // Aliases such as `net.connect` and `net.createConnection` stay one function.
+  const imitations = new Map<unknown, unknown>();
+  for (const key of ownKeys(module)) {
+    const value: unknown = getOwnPropertyDescriptor(module, key)!.value;
+    if (typeof value !== 'function') continue;
+    if (!imitations.has(value)) imitations.set(value, imitate(value, getOwnPropertyDescriptor(originals, key)?.value));
+    if (imitations.get(value) !== value) defineProperty(module, key, { value: imitations.get(value) });
+  }
+  return module;
+}

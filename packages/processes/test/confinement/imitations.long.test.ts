@@ -1,0 +1,71 @@
+/** Compares each function that a process can reach with that of plain Node.js. */
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { expect, it } from 'vitest';
+import { namesIn } from '../../src/confinement/classification.ts';
+import { GLOBALS } from '../../src/confinement/globals.ts';
+import { MODULES } from '../../src/confinement/modules.ts';
+import { runPrograms } from '../support/run-programs.ts';
+
+/** These globals are also modules, or lead to all others. Most members of these modules are refused. */
+const LEFT_OUT = namesIn('console process global globalThis localStorage node:inspector node:repl');
+
+const ROOTS = {
+  globals: namesIn(`${GLOBALS.passed} ${GLOBALS.simulated}`).filter((name) => !LEFT_OUT.includes(name)),
+  // Loading `node:domain` changes all emitters, so it comes last.
+  modules: [...Object.keys(MODULES).filter((name) => name !== 'domain'), 'domain']
+    .map((name) => `node:${name}`)
+    .filter((name) => isBuiltin(name) && !LEFT_OUT.includes(name)),
+  refused: Object.entries(MODULES).flatMap(([name, { refused }]) =>
+    namesIn(refused).flatMap((key) => [`node:${name}.${key}`, `node:${name.replace('/', '.')}.${key}`]),
+  ),
+};
+
+/** A replacement may allow these where its original doesn't. */
+const PERMISSIONS = ['new', 'writable', 'configurable'];
+
+/** Each matches `PATH TRAIT`. `docs/reference/node-support.md` sums them up. */
+const KNOWN_DIFFERENCES = [
+  // Methods are written in classes and object literals, while Node.js assigns functions or has native ones.
+  /^(?:node:[^.]+\.[^.]+\.prototype|MessagePort|BroadcastChannel|PerformanceObserver)\.\S+ (?:name|length|new|enumerable)$/,
+  /\b(?:subtle|performance|scheduler|globalAgent|parsers)\.\S+ (?:name|length|new|enumerable)$/,
+  // barksim writes these modules without consulting Node's own.
+  /^node:(?:cluster|console|domain|module|process|sqlite|tty)\.\S+ (?:name|length|new|enumerable)$/,
+  // Vitest has replaced the original.
+  /^Error\.prepareStackTrace name$/,
+  // These come from undici 7 on every version of Node.js.
+  /^(?:FormData length|Re(?:quest|sponse)\.prototype\.textStream missing)$/,
+  // The standard streams go one way, and are no terminals. A TLS socket has its methods on the instance.
+  /^node:(?:process\.std|tty\.|tls\.TLSSocket\.prototype)\S+ missing$/,
+  // Later versions of Node.js have removed these.
+  /\b(?:process\.assert|timers\.(?:active|enroll|unenroll)|Server\.prototype\.setOptions) missing$/,
+  // Not simulated yet.
+  /\b(?:locks\.\w+|nodeTiming\.toJSON|MessagePort\.prototype\.dispatchEvent|console\.(?:context|createTask)) missing$/,
+  /^node:sqlite\.(?:(?:Database|Statement)\b\S*|\S+\.createModule) missing$/,
+];
+
+type Functions = Record<string, Record<string, unknown>>;
+
+function listDifferences(real: Functions, simulated: Functions): string[] {
+  return Object.entries(real).flatMap(([path, traits]) => {
+    if (simulated[path] === undefined) return `${path} missing`;
+    return Object.entries(traits)
+      .filter(([trait, value]) => simulated[path]![trait] !== value && (value === true || !PERMISSIONS.includes(trait)))
+      .map(([trait]) => `${path} ${trait}`);
+  });
+}
+
+it('gives each replaced function the name, length, members and attributes of its original, and allows `new`', async () => {
+  const main = `${fs.readFileSync(new URL('describe-built-ins.mjs', import.meta.url), 'utf8')}
+    console.log(JSON.stringify(describeBuiltIns(${JSON.stringify(ROOTS)})));`;
+  const options = { input: main, encoding: 'utf8', maxBuffer: Infinity } as const;
+  const real = JSON.parse(execFileSync(process.execPath, ['--no-warnings', '--input-type=module'], options));
+  expect(real['Buffer.allocUnsafeSlow']).toMatchObject({ new: true });
+  expect(real['setTimeout.@custom']).toMatchObject({ name: 'setTimeout' });
+
+  const { output, report } = await runPrograms({ main });
+  expect(report.violations).toEqual([]);
+  const differences = listDifferences(real, JSON.parse(output['main']!.find((line) => line.startsWith('{'))!));
+  expect(differences.filter((each) => !KNOWN_DIFFERENCES.some((known) => known.test(each)))).toEqual([]);
+});

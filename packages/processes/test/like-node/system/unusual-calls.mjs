@@ -1,0 +1,16 @@
+// Packages call replaced functions in ways that Node's documentation doesn't show.
+import { Console } from 'node:console';
+import crypto from 'node:crypto';
+import http from 'node:http';
+import net from 'node:net';
+import os from 'node:os';
+import timers from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { show } from '../show.mjs';
+
+show('new', new Buffer.allocUnsafeSlow(8).length, new crypto.randomBytes(4).length);
+show('server', new http.createServer() instanceof http.Server);
+show('aliases', net.connect === net.createConnection, promisify(setTimeout) === timers.setTimeout);
+show('without a call', `${os.hostname}` === os.hostname());
+show('own', ['now', 'parse', 'UTC'].filter((name) => Object.hasOwn(Date, name)).join());
+new Console(process.stdout).log('another console');
