@@ -33,6 +33,15 @@ function findFailingSeed(scenarios: readonly Scenario[], count: number, wanted?:
   return undefined;
 }
 
+/** Empties every handler of the programs in a solution. */
+function withEmptyHandlers(solution: string): string {
+  return `${solution.replaceAll('= program', '= emptyProgram')}
+    function emptyProgram(table) {
+      const empty = (handlers = {}) => Object.fromEntries(Object.keys(handlers).map((name) => [name, () => {}]));
+      return program({ ...table, on: empty(table.on), timers: empty(table.timers) });
+    }`;
+}
+
 describe.each(sampled(LADDER, 1))('$name', (exercise) => {
   const file = readExerciseFile(exercise, exercise.file);
   const load = (text: string): Scenario[] => loadAttempt(exercise, text, temporaryFolder(`${exercise.name}-`));
@@ -67,4 +76,12 @@ describe.each(sampled(LADDER, 1))('$name', (exercise) => {
     const scenario = scenarios.find((each) => each.name === stored?.scenario);
     expect(scenario && violatedBy(scenario, stored!.seed), 'run with -u to search for a seed').toBe(violates);
   });
+});
+
+/** In the other exercises, the learner writes only functions that a given program calls. */
+const WITH_PROGRAMS = LADDER.filter((exercise) => readExerciseFile(exercise, exercise.file).includes('= program'));
+
+it.each(sampled(WITH_PROGRAMS, 1))('$name fails if its programs do nothing', (exercise) => {
+  const text = withEmptyHandlers(solutionOf(readExerciseFile(exercise, exercise.file)));
+  expect(findFailingSeed(loadAttempt(exercise, text, temporaryFolder('empty-')), 5)).toBeDefined();
 });

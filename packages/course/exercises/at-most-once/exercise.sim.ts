@@ -19,6 +19,7 @@ export default defineScenario({
       );
     }),
     eventually('each request has an answer', ({ client }, { history }) => {
+      if (history.invokedCount === 0) return 'no client has made a request';
       const open = history.operations.find(
         ({ outcome, invokedAtMicros }) => outcome === 'open' && invokedAtMicros < 1_500_000,
       );

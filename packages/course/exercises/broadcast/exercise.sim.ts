@@ -49,9 +49,9 @@ export default defineScenario({
       return true;
     }),
     eventually('everybody knows everything', ({ person }) => {
-      const news = new Set(person.flatMap(({ state }) => state.known));
+      const news = person.map(({ name }) => `${name}'s news`);
       for (const { name, state } of person) {
-        const missing = [...news].find((each) => !state.known.includes(each));
+        const missing = news.find((each) => !state.known.includes(each));
         if (missing) return `${name} does not know ${missing}`;
       }
       return true;

@@ -26,7 +26,7 @@ export default defineScenario({
       return clock.length <= member.length || `a post carries ${clock.length} numbers, for ${member.length} members`;
     }),
     eventually('everybody sees each post once', ({ member }) => {
-      for (const post of member.flatMap(({ state }) => state.chat)) {
+      for (const post of member.flatMap(({ name }) => [`${name}-1`, `${name}-2`, `${name}-3`])) {
         for (const { name, state } of member) {
           const count = state.chat.filter((each) => each === post).length;
           if (count !== 1) return `${name} shows ${post} ${count} times, not once`;

@@ -1,5 +1,5 @@
 /** Three clients share a lock. The network loses messages, delivers some twice, and others late. */
-import { always, defineScenario, program, progress, type Node } from 'barksim';
+import { always, defineScenario, eventually, program, progress, type Node } from 'barksim';
 import { client, type Message } from './lock.ts';
 
 const register = program({
@@ -25,5 +25,6 @@ export default defineScenario({
       return inside.length <= 1 || `${inside.map(({ name }) => name).join(' and ')} are inside`;
     }),
     progress({ within: '1s' }),
+    eventually('somebody has asked for the lock', (_nodes, { history }) => history.invokedCount > 0),
   ],
 });
