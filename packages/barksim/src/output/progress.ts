@@ -16,6 +16,8 @@ const FIRST_LINE_AFTER_MILLIS = 2_000;
 const LINE_EVERY_MILLIS = 10_000;
 /** A stage is shown again after this time without an update. */
 const REPEAT_AFTER_MILLIS = { bar: 1_000, lines: 30_000 };
+/** The first runs are much slower than the others, so they give no estimate. */
+const WARM_UP_RUNS = 20;
 
 /** The limits of a campaign. Progress is relative to the one that is closer. */
 export interface ProgressGoal {
@@ -59,7 +61,7 @@ function stageOfCampaign(progress: CampaignProgress, goal: ProgressGoal): Stage 
   const { stage, stageMillis, namedRun, namedCount, seedsRun, failures, wallMillis } = progress;
   if (stage === 'listing') return { done: 'finding out what each request writes' };
   const [run, all = Infinity] = stage === 'named' ? [namedRun, namedCount] : [seedsRun, seeds];
-  const neededMillis = run === 0 ? Infinity : (stageMillis * (all - run)) / run;
+  const neededMillis = run <= Math.min(WARM_UP_RUNS, all / 4) ? Infinity : (stageMillis * (all - run)) / run;
   const leftMillis = Math.min(neededMillis, timeBudgetMillis - wallMillis);
   const turn = seedsRun === seeds ? 'after' : 'before';
   return {

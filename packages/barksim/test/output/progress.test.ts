@@ -45,6 +45,8 @@ it.each([
   ['25 of 10,000 seeds, 1 failure, 4s, about 20 min left', { seeds: 10_000 }, {}],
   ['25 seeds, 1 failure, 4s, about 6s left', { seeds: undefined, timeBudgetMillis: 10_000 }, {}],
   ['0 of 100 seeds, 1 failure, 4s', {}, { seedsRun: 0 }],
+  ['1 of 100 seeds, 1 failure, 4s', {}, { seedsRun: 1 }],
+  ['25 of 100 seeds, 1 failure, 4s', { mayEndEarly: true }, {}],
   ['100 of 100 seeds, 1 failure, 4s', {}, { seedsRun: 100 }],
   ['3 of 5 trials before the seeds, 1 failure, 4s, about 2s left', {}, { stage: 'named', namedRun: 3, namedCount: 5 }],
   ['0 of 8 trials after the seeds, 1 failure, 4s', { seeds: 25 }, { stage: 'named', namedRun: 0, namedCount: 8 }],

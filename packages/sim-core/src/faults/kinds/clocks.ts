@@ -43,7 +43,7 @@ const clockDrift: FaultDefinition<ClockDriftFault> = {
       type: 'signed-ppm',
       min: -500_000,
       max: 500_000,
-      description: 'how much faster the clocks run',
+      description: 'change in clock speed',
       details: 'negative: slower',
     },
     CLOCK_FIELD,
