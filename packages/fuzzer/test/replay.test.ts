@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { failureOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
+import { failureOf, recordTrail, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
 import { findDivergence } from '../src/divergence/find-divergence.ts';
 import { OTHER_SEEDS, replayFailure, runsAfterChange } from '../src/failure/replay-failure.ts';
 import { tokenRing } from './support/token-ring.mjs';
@@ -146,6 +146,11 @@ describe('a divergence', () => {
     expect(common.length).toBeGreaterThan(0);
     expect(first!.atMicros).not.toBe(second!.atMicros);
     expect(first!.i).toBe(second!.i);
+  });
+
+  it('traces no more than `maxEvents` events', () => {
+    const { hashes } = recordTrail(tokenRing, '0', { maxEvents: 5 });
+    expect(hashes).toEqual(recordTrail(tokenRing, '0', {}).hashes.slice(0, 6));
   });
 
   it('says so if all traced runs are equal', () => {

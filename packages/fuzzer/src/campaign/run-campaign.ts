@@ -24,6 +24,7 @@ import {
   hasCostlyRuns,
   isAmongFirst,
   isNamedSeed,
+  sampledEventsOf,
   seedsAt,
   type SeedSequence,
 } from '../seeds/seed-sequence.ts';
@@ -376,7 +377,9 @@ class Campaign {
     if (this.#hasMismatch(seed)) return;
     const { scenario, run = {} } = this.#options;
     const diagnosed = this.#verifier?.explain(seed, isInChildProcess);
-    this.#totals.nondeterministic.push(diagnosed ?? { seed, divergence: findDivergence(scenario, seed, run) });
+    // Traced runs are slow, so they end where the compared runs did.
+    const compared = run.strict === true ? run : { ...run, maxEvents: sampledEventsOf(scenario, seed, true) };
+    this.#totals.nondeterministic.push(diagnosed ?? { seed, divergence: findDivergence(scenario, seed, compared) });
   }
 
   /** Further runs would all be warm, so they cannot show the divergence. */

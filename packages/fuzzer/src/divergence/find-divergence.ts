@@ -16,7 +16,7 @@ import {
   type Divergence,
 } from './compare-trails.ts';
 
-export type DivergenceOptions = Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'strict' | 'handlers'>;
+export type DivergenceOptions = Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'maxEvents' | 'strict' | 'handlers'>;
 
 /** Two ways to run the seed. Each call records the events of the window in detail. */
 export type TrailPair = readonly [

@@ -61,7 +61,7 @@ export interface EventTrail {
   readonly suspects: readonly string[];
 }
 
-export type EventTrailOptions = Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'handlers'>;
+export type EventTrailOptions = Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'maxEvents' | 'handlers'>;
 
 /** Limits the memory use. Later events of a run are not recorded. */
 const MAX_EVENTS = 500_000;
@@ -80,6 +80,7 @@ class TrailBuilder {
   readonly #source: WorldSource;
   readonly #world: World;
   readonly #window: EventWindow;
+  readonly #maxEvents: number;
   readonly #causes: CauseFinder;
   readonly #hashes: number[] = [];
   readonly #events: TrailEvent[] = [];
@@ -92,6 +93,7 @@ class TrailBuilder {
 
   constructor(scenario: Scenario, seed: string, options: EventTrailOptions, window: EventWindow | undefined) {
     this.#window = window ?? { from: Infinity, to: -1 };
+    this.#maxEvents = Math.min(options.maxEvents ?? Infinity, MAX_EVENTS);
     this.#source = new WorldSource(scenario, seed, options);
     this.#world = this.#source.create({ strict: true, trace: (line) => this.#addLine(line) });
     if (options.handlers === 'immer') this.#world.runThroughImmer(new ImmerRunner(false));
@@ -125,10 +127,10 @@ class TrailBuilder {
       world.bootAll();
       return true;
     });
-    while (this.#hashes.length < MAX_EVENTS && this.#recordEvent(() => world.step(this.#source.untilMicros))) {
+    while (this.#hashes.length <= this.#maxEvents && this.#recordEvent(() => world.step(this.#source.untilMicros))) {
       // One event per iteration.
     }
-    world.finish();
+    world.finish(world.eventCount < this.#maxEvents);
   }
 
   /** Records the event that `step` executes, even if it throws. Returns false if there was no event. */
