@@ -104,12 +104,8 @@ export function listAddedOptions(options: Options): string[] {
 export function checkOptionNamesWith(options: Options, added?: object, moved = MOVED_WITHOUT_EXTENSION): void {
   refuseMovedOptions(options, moved);
   const known = { ...SCENARIO, ...added };
-  const [foreign] = added === undefined ? Object.keys(options ?? {}).filter((name) => !Object.hasOwn(known, name)) : [];
-  if (foreign !== undefined && similarNames(foreign, Object.keys(known)).length === 0)
-    throw new ContractError(
-      `a scenario without a nodeProcess() has no option '${foreign}': expected clients and eventually() to test state machines, or one of ${Object.keys(known).join(', ')}`,
-    );
-  checkOptionNames(options, known, 'defineScenario()');
+  const remark = added === undefined ? '. Options for services, such as `test`, need a nodeProcess()' : '';
+  checkOptionNames(options, known, 'defineScenario()', remark);
 }
 
 /** Throws ContractError if an option is misspelled, invalid or missing. The extension checks further ones. */

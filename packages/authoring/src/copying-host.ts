@@ -3,15 +3,23 @@
  * therefore pass parts of its state. Anything but plain data is refused.
  */
 import { copyData, wrapHost, type Cell, type Disk, type Host, type Log, type HistoryWriter } from '@barksim/sim-core';
-import { IncrementalCopier } from '@barksim/sim-core/internal';
+import { IncrementalCopier, InvalidValueError } from '@barksim/sim-core/internal';
 
 export function copyingHost(host: Host): Host {
   return wrapHost(host, {
     disk: copyingDisk(host.disk),
     history: copyingHistory(host.history),
-    send: (to, message) => host.send(to, copyData(message, 'message')),
-    sendWhenDurable: (to, message) => host.sendWhenDurable(to, copyData(message, 'message')),
+    send: (to, message) => host.send(to, copyMessage(message)),
+    sendWhenDurable: (to, message) => host.sendWhenDurable(to, copyMessage(message)),
   });
+}
+
+function copyMessage<Message>(message: Message): Message {
+  return typeof message === 'object' && message !== null ? copyData(message, 'message') : refuseMessage(message);
+}
+
+function refuseMessage(message: unknown): never {
+  throw new InvalidValueError(`the message is ${String(message)}: expected an object such as { type: 'ping' }`);
 }
 
 function copyingHistory(history: HistoryWriter): HistoryWriter {

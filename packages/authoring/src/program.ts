@@ -6,14 +6,17 @@
  */
 import {
   checkName,
+  ContractError,
   copyData,
+  MILLISECOND,
   type AnyProgram,
   type Host,
+  type Micros,
   type NodeId,
   type TimerId,
   type Typed,
 } from '@barksim/sim-core';
-import { UnknownNameError } from '@barksim/sim-core/internal';
+import { announcePreparation, InvalidValueError, UnknownNameError, withoutGuards } from '@barksim/sim-core/internal';
 import type { Specification } from '@barksim/checkers';
 import { copyingHost } from './copying-host.ts';
 import { toMicros, type Duration } from './duration.ts';
@@ -142,12 +145,37 @@ export function compileProgram(
             `expected one of ${Object.keys(on).join(', ') || 'no message'}; add '${message.type}' to \`on\` of ${group}`,
         );
       }
-      handler(state, host.handsOverMessages === true ? message : copyData(message), from, nodeOf(host));
+      const received = host.handsOverMessages === true ? message : copyData(message);
+      const result: unknown = handler(state, received, from, nodeOf(host));
+      if (result !== undefined) checkResult(result, state);
     },
     onTimer(state: unknown, { type, data }: NamedTimer, host: Host) {
-      timers[type]!(state, nodeOf(host), copyData(data));
+      const result: unknown = timers[type]!(state, nodeOf(host), copyData(data));
+      if (result !== undefined) checkResult(result, state);
     },
   };
+}
+
+/** Refuses an object, which may be meant as the new state. Arrow functions often return a timer id or a count. */
+function checkResult(result: unknown, state: unknown): void {
+  if (typeof result !== 'object' || result === null || result === state) return;
+  const isPromise = 'then' in result && typeof result.then === 'function';
+  // Otherwise its rejection ends the process before this error is shown.
+  if (isPromise) withoutGuards(() => void (result as PromiseLike<unknown>).then(undefined, () => {}));
+  const error = new ContractError(
+    isPromise
+      ? 'a handler returned a promise: expected it to finish before it returns, without async or await'
+      : 'a handler returned an object, which would be ignored: expected it to change the state in place and return nothing',
+  );
+  // The handler has returned, so the stack would point at barksim.
+  throw Object.assign(error, { stack: String(error) });
+}
+
+function checkReceivers(to: readonly NodeId[]): readonly NodeId[] {
+  if (typeof to === 'object' && to?.[Symbol.iterator] !== undefined) return to;
+  throw new InvalidValueError(
+    `message sent to ${JSON.stringify(to)}: expected a node id or a list of ids, from node.find() or node.group()`,
+  );
 }
 
 const LIST_PEERS = Symbol('lists the peers');
@@ -164,6 +192,15 @@ const LAZY_PEERS: PropertyDescriptor = {
   },
 };
 
+/** A node that sets this many timers with a number below 1,000 may have the unit wrong. */
+const MANY_SHORT_DELAYS = 5_000;
+
+function announceShortDelay({ type }: NamedTimer): void {
+  announcePreparation(
+    `the timer '${type}' fires very often, because a number in node.after() means microseconds. For milliseconds, write a delay like '20ms'`,
+  );
+}
+
 function createNode(host: Host, group: string, roster: Roster, timers: object): Node {
   const { id, clock, random, disk, probe, history } = host;
   const { names, groups } = roster;
@@ -173,6 +210,14 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
     if (typeof type === 'object' && type !== null) return timerOf(type.type, type);
     if (!Object.hasOwn(timers, type)) checkName(type, Object.keys(timers), `timer '${type}' in \`timers\` of ${group}`);
     return data === undefined ? { type } : { type, data: copyData(data, 'timer.data') };
+  };
+  let shortDelays = 0;
+  const microsOf = (delay: Duration, timer: NamedTimer): Micros => {
+    if (typeof delay === 'string') return toMicros(delay, 'delay of `after`');
+    if (delay >= MILLISECOND || delay === 0) return delay;
+    shortDelays += 1;
+    if (shortDelays === MANY_SHORT_DELAYS) announceShortDelay(timer);
+    return delay;
   };
   const node: LazyNode = {
     id,
@@ -195,11 +240,11 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
     },
     send(to, message) {
       if (typeof to === 'number') host.send(to, message);
-      else for (const each of to) host.send(each, message);
+      else for (const each of checkReceivers(to)) host.send(each, message);
     },
     sendWhenDurable(to, message) {
       if (typeof to === 'number') host.sendWhenDurable(to, message);
-      else for (const each of to) host.sendWhenDurable(each, message);
+      else for (const each of checkReceivers(to)) host.sendWhenDurable(each, message);
     },
     sendToPeers(message) {
       for (const member of members) if (member !== id) host.send(member, message);
@@ -207,8 +252,10 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
     sendToGroup(message) {
       for (const member of members) host.send(member, message);
     },
-    after: (delay: Duration, timer: string | Typed, data?: unknown) =>
-      host.after(typeof delay === 'string' ? toMicros(delay, 'delay of `after`') : delay, timerOf(timer, data)),
+    after(delay: Duration, type: string | Typed, data?: unknown) {
+      const timer = timerOf(type, data);
+      return host.after(microsOf(delay, timer), timer);
+    },
     whenDurable: (timer, data) => host.whenDurable(timerOf(timer, data)),
     resetTimer: (timer, delay) => host.resetTimer(timer, delay),
     cancelTimer: (timer) => host.cancelTimer(timer),

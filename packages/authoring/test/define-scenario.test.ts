@@ -1,4 +1,5 @@
 import { ContractError, learnAndDraw, MILLISECOND, runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
+import { listenToPreparations } from '@barksim/sim-core/internal';
 import { scriptNode } from '@barksim/sim-core/testing';
 import { describe, expect, it } from 'vitest';
 import { sized, SLOW } from '../../../test-kit.ts';
@@ -199,6 +200,22 @@ describe('a mistake in a scenario is one clear error', () => {
     expect(run(() => defineScenario({ name: 'x', nodes: { idle }, faults: ['crsh' as 'crash'] }))).toMatch(
       /unknown fault 'crsh'; did you mean crash/,
     );
+  });
+
+  it('for a short delay without a unit, as a hint', () => {
+    function hintsFor(delay: 20 | '20us'): string[] {
+      const ticker = program({
+        start: (node) => ({ timer: node.after(delay, 'tick') }),
+        timers: { tick: (_state, node) => node.after(delay, 'tick') },
+      });
+      const hints: string[] = [];
+      const stopListening = listenToPreparations((text) => hints.push(text));
+      runSeed(defineScenario({ name: 'ticker', nodes: { ticker }, faults: [], duration: '200ms' }), '0');
+      stopListening();
+      return hints;
+    }
+    expect(hintsFor(20)).toEqual([expect.stringMatching(/'tick' .* means microseconds/)]);
+    expect(hintsFor('20us')).toEqual([]);
   });
 
   it('for a message without a handler', () => {

@@ -181,7 +181,7 @@ it.each(CAPTURED_CALLS)('strict campaigns detect a reference to %s that a module
   const program = `const { default: run } = await import('${worker}'); process.stdout.write(JSON.stringify(await run({ ...${JSON.stringify(task)}, begun: new Int32Array(3), phase: new Int32Array(3) }).catch(String)));`;
   // In a child process, because traps are permanent, and must be set before the catalog is imported.
   const output = execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
-  expect(output).toContain(`ContractError: ${call} was called during a run: expected `);
+  expect(output).toContain(`${call} was called during a run: expected `);
   expect(output).toContain(CALLS[call]![1]);
   expect(output).toMatch(new RegExp(`${TICK}, at leaky-catalog.mjs:\\d+\\)`));
 });

@@ -15,9 +15,10 @@ export class HarnessError extends Error {
 /** Ctrl-C or SIGTERM has ended the command before it had a result. */
 export class InterruptedError extends Error {}
 
-/** Compares a name, because importing that class would load the engine for every command. */
+/** Compares names, because importing those classes would load the engine for every command. */
 export function isUsageError(error: unknown): error is Error {
-  return error instanceof UsageError || (error instanceof Error && error.name === 'ScenarioError');
+  if (error instanceof UsageError) return true;
+  return error instanceof Error && ['ContractError', 'ScenarioError'].includes(error.name);
 }
 
 export function isDivergenceError(error: unknown): error is Error {

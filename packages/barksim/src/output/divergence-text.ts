@@ -6,7 +6,7 @@ import { formatMicros, type Cause, type TraceLine } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
 const USUAL_CAUSES =
-  'The run depends on something other than the seed. Usual causes: a real clock, real randomness, or state that remains from an earlier run.';
+  'The run depends on something other than the seed. Usual causes: a module-level variable that keeps its value between runs, a real clock, or real randomness.';
 
 function suspectsText(suspects: readonly string[]): string {
   return suspects.length === 0 ? '' : ['Look at:', ...suspects.map((suspect) => `  ${suspect}`)].join('\n');

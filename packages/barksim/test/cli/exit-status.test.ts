@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../test-kit.ts';
 import { barksim, failureFilesIn, parsed } from '../support/run-barksim.ts';
 import { writeTinyProject } from '../support/tiny-project.ts';
 
@@ -96,6 +96,40 @@ describe('exit status 1', () => {
   });
 });
 
+describe('exit status 2', () => {
+  type Mistake = [handler: string, options: string, message: RegExp];
+
+  it.each<Mistake>([
+    ['return { ...state }', '', /returned an object, .* in place .* on 'tick', event 1 at [\d.]+s\)/],
+    ['return (async () => typo)()', '', /a handler returned a promise/],
+    ['state.counter = new (class Counter {})()', '', /state\.counter is a Counter: expected plain data/],
+    ['Date.now()', '', /Date\.now was called during a run/],
+    ["node.send(undefined, { type: 'ping' })", '', /message sent to undefined: expected a node id/],
+    ['node.send(0, undefined)', '', /the message is undefined: expected an object/],
+    ["node.send(0, { type: 'pign' })", '', /unknown message type 'pign', .*; did you mean ping\?/],
+    ['', 'invariants: []', /unknown option 'invariants'/],
+    ...[
+      'observer(() => ({ afterEvent: () => typo, save() {}, load() {} }))',
+      'observer(() => ({ afterEvent() {}, atTheEnd: () => typo, save() {}, load() {} }))',
+      "always({ name: 'holds', applies: () => typo }, () => true)",
+      "eventually({ name: 'holds', applies: () => typo }, () => true)",
+    ].map((check): Mistake => ['', `checks: [${check}]`, /crashed with ReferenceError: typo .*mistake\.sim\.mjs:\d+/]),
+  ])('for the mistake %s%s', async (handler, options, message) => {
+    writeProject({
+      'mistake.sim.mjs': `import { always, defineScenario, eventually, observer, program } from 'barksim';
+        const server = program({
+          start: (node) => ({ timer: node.after('1ms', 'tick') }),
+          timers: { tick(state, node) { ${handler} } },
+          on: { ping() {} },
+        });
+        export default defineScenario({ name: 'mistake', nodes: { server }, faults: [], ${options} });`,
+    });
+    const refused = { status: 2, stdout: '', stderr: expect.stringMatching(message) };
+    expect(await barksim(['run', 'mistake', '--strict'])).toMatchObject(refused);
+    expect(await barksim(['fuzz', 'mistake', '--seeds', '1'])).toMatchObject(refused);
+  });
+});
+
 describe('exit status 3', () => {
   it('if a seed cannot run', async () => {
     const run = await barksim(['run', 'odd/broken', '--json']);
@@ -123,7 +157,7 @@ describe('exit status 3', () => {
   it('if the run differs when the debugger repeats it; the message names the event', async () => {
     const { status, stderr } = await barksim(['debug', 'odd/drifting'], { input: 'step\n' });
     expect(status).toBe(3);
-    expect(stderr).toMatch(/^barksim: event \d+ .* `barksim fuzz --verify` for other causes\n$/);
+    expect(stderr).toMatch(/^barksim: event \d+ .* a module-level variable .* `barksim fuzz --verify` .*\n$/);
   });
 
   it('if two replays of a failure file differ', async () => {

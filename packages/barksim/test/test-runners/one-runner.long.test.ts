@@ -36,13 +36,15 @@ describe('fuzz and assertHolds', () => {
     expect(filesIn('.').filter((name) => name.endsWith('.small.json'))).toEqual([]);
   });
 
-  it('both refuse a call that only strict runs notice, and the printed command shows it again', async () => {
+  it('both refuse a call that only strict runs notice', async () => {
     writeScenario('process.env.HOME');
     const [campaign, test] = [await fuzz('--seeds', '3'), await assertHoldsInProject('case').catch(String)];
-    expect(campaign.status).toBe(3);
-    expect(campaign.stdout).toMatch(/^Harness error: seed (\S+) cannot run[^]* run case --seed \1 --strict\n/);
-    expect(campaign.stdout).not.toContain('no failures');
-    expect(test).toMatch(/case cannot run seed \S+: ContractError: .*process\.env/);
+    expect(campaign).toMatchObject({
+      status: 2,
+      stdout: '',
+      stderr: expect.stringMatching(/^barksim: .*process\.env/m),
+    });
+    expect(test).toMatch(/process\.env/);
   });
 });
 

@@ -24,7 +24,7 @@ import {
   type Scenario,
   type Tested,
 } from '@barksim/sim-core';
-import { callSite, deferFreezing, isRefusedChange, withGuards } from '@barksim/sim-core/internal';
+import { deferFreezing, describeCrash, isRefusedChange, OutsideError, withGuards } from '@barksim/sim-core/internal';
 import { BranchingSearch, branchOptions, RUNS_WITH_SAME_SEED } from '../branching/branching-search.ts';
 import { judgeBlindChecks } from '../obligations/extra-runs.ts';
 import { coverageOfWritten } from '../obligations/faults.ts';
@@ -103,7 +103,7 @@ export interface BrokenSeed {
   readonly isTimedOut?: true;
   /** The error may occur only in a strict run. */
   readonly needsStrict?: true;
-  /** An option or a check of the scenario is invalid. */
+  /** The scenario is invalid, or a program breaks the node contract. */
   readonly isUsageError?: true;
 }
 
@@ -436,11 +436,9 @@ function runChecked(
 function brokenSeed(seed: string, error: unknown): BrokenSeed {
   if (error instanceof SeedTimeoutError) return { seed, message: error.message, isEndless: true, isTimedOut: true };
   if (error instanceof ScenarioError) return { seed, message: error.message, isUsageError: true };
-  if (error instanceof ContractError) return { seed, message: describeError(error), needsStrict: true };
-  const place = error instanceof Error ? callSite(error.stack) : undefined;
-  const message = describeError(error) + (place === undefined ? '' : ` (at ${place})`);
-  if (!isRefusedChange(error)) return { seed, message };
-  return { seed, message: `${message}. Strict runs freeze messages and records, so change a copy`, needsStrict: true };
+  if (error instanceof OutsideError) return { seed, message: describeError(error), needsStrict: true };
+  if (error instanceof ContractError) return { seed, message: error.message, isUsageError: true, needsStrict: true };
+  return { seed, message: describeCrash(error), ...(isRefusedChange(error) && { needsStrict: true }) };
 }
 
 /** Describes an error without its stack. `barksim run` with the same seed prints the stack. */

@@ -3,6 +3,7 @@
  * server. Only the servers of barksim have one.
  */
 import { ContractError } from '@barksim/sim-core';
+import { OutsideError } from '@barksim/sim-core/internal';
 import { outsideOfGuests } from './current-guest.ts';
 import type { Guest } from './guest.ts';
 
@@ -30,7 +31,7 @@ export function asHarness<Result>(guest: Guest, body: () => Result): Result {
         // Another error would count as an exception of the node, which is a violation.
         throw error instanceof ContractError
           ? error
-          : new ContractError(`${guest.hostName}: ${error}`, { cause: error });
+          : new OutsideError(`${guest.hostName}: ${error}`, { cause: error });
       }
     }),
   );

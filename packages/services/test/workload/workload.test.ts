@@ -307,7 +307,7 @@ describe('defineScenario', () => {
     [{ workload, nodes: { test: nodes.store } }, 'a group is named test'],
     [
       { workload, nodes: { idle: program({ start: () => ({}) }) } },
-      "a scenario without a nodeProcess() has no option 'test': expected clients and eventually()",
+      'Options for services, such as `test`, need a nodeProcess()',
     ],
   ])('refuses mistake %#', (options, message) => {
     expect(() => scenarios.store('mistake', options as never)).toThrow(message);

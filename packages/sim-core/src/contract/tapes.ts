@@ -2,7 +2,7 @@
  * A node may run a real program outside of the simulation, such as a database server. Its tape has all replies of that
  * program. A failure keeps the tapes in its plan, and so replays where the program is not installed.
  */
-import { ContractError } from '../validation/contract-error.ts';
+import { OutsideError } from '../validation/contract-error.ts';
 
 /** It lasts for the whole run, across crashes of its node. */
 export interface Tape {
@@ -15,7 +15,7 @@ export interface Tape {
 }
 
 /** The run has left its tape, and the installed program does not give the replies that the tape has up to there. */
-export class StaleTapeError extends ContractError {
+export class StaleTapeError extends OutsideError {
   override readonly name = 'StaleTapeError';
   /** The cause is not in the code that has asked the program. */
   override readonly stack = `${this.name}: ${this.message}`;

@@ -5,6 +5,7 @@
 import type { Typed } from '../values/ids.ts';
 import type { AnyProgram } from '../contract/node-contract.ts';
 import { UnknownNameError } from '../validation/contract-error.ts';
+import { didYouMean } from '../validation/did-you-mean.ts';
 
 export class TypeCodes {
   readonly messageNames: readonly string[];
@@ -59,7 +60,6 @@ function codeOf(table: CodeTable, name: unknown): number | undefined {
 }
 
 function undeclared(what: string, value: Typed, declared: readonly string[]): never {
-  throw new UnknownNameError(
-    `unknown ${what} type '${value.type}': expected one of ${declared.join(', ')}; add new types to ${what}Types of the program`,
-  );
+  const hint = didYouMean(String(value.type), declared) || `: expected one of ${declared.join(', ')}`;
+  throw new UnknownNameError(`unknown ${what} type '${value.type}', which no program accepts${hint}`);
 }

@@ -69,8 +69,8 @@ export class Repetition {
     const shared = canCheckpoint ? findSharedChange(this.#createWorld(), events) : undefined;
     const advice =
       shared === undefined
-        ? `${IDENTITY_RULE}, or compare objects with ===. ` +
-          'Nodes may share an object: run with --strict to find it, or `barksim fuzz --verify` for other causes'
+        ? 'Look for a module-level variable that a handler changes, an object that nodes share, or objects compared ' +
+          'with ===. `barksim fuzz --verify` narrows it down'
         : `${shared}. ${IDENTITY_RULE}. Keep it in one place, and its index or id in the other`;
     return new DivergenceError(`${differing} differs when the run is repeated. ${advice}`);
   }

@@ -1,18 +1,20 @@
 /**
  * A node program, a scenario or a caller broke a rule of the engine, for example by reading a real clock during a run.
- * This is an error of the harness, not a violation.
+ * This is a usage error, not a violation.
  */
 export class ContractError extends Error {
   override readonly name: string = 'ContractError';
 }
 
 /** Something outside of the simulation has failed, such as a real server or the real disk. The scenario is not at fault. */
-export class OutsideError extends ContractError {}
+export class OutsideError extends ContractError {
+  override readonly name: string = 'OutsideError';
+}
 
 /** A name is not among the known ones. It becomes a ScenarioError, also if a handler has used the name. */
 export class UnknownNameError extends ContractError {}
 
-/** A handler has computed an invalid delay or receiver. After a fault, this is a violation like any other exception. */
+/** A handler has computed an invalid delay, receiver or message. After a fault, this is a violation. */
 export class InvalidValueError extends ContractError {}
 
 /** A value contains itself. After a fault, a bug may have caused that, so only that run is inconclusive. */

@@ -6,11 +6,11 @@ import { ContractError, UnknownNameError } from './contract-error.ts';
 export type OptionNames<Options> = Readonly<Record<keyof Options, true>>;
 
 /** Throws ContractError unless `options` is an object with known keys. `owner` is, for example, `nodeProcess()`. */
-export function checkOptionNames(options: unknown, known: object, owner: string): void {
+export function checkOptionNames(options: unknown, known: object, owner: string, remark = ''): void {
   const names = Object.keys(known);
   if (typeof options !== 'object' || options === null || Array.isArray(options))
     throw new ContractError(`invalid options of ${owner}: expected an object with some of ${names.join(', ')}`);
-  for (const name of Object.keys(options)) checkName(name, names, `option '${name}' of ${owner}`);
+  for (const name of Object.keys(options)) checkName(name, names, `option '${name}' of ${owner}`, remark);
 }
 
 /**

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
-import { isDivergenceError, isTimeoutError, UsageError } from '@barksim/project';
+import { isDivergenceError, isTimeoutError, isUsageError, UsageError } from '@barksim/project';
 import { callFromEventLoop, DivergenceError, NO_FAULTS, titleOf } from '@barksim/sim-core';
 import {
   describeError,
@@ -186,7 +186,7 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
     result = await runPlan(plan, files, early);
     if (result.broken?.isUsageError === true) throw usageErrorOf(plan, result.broken);
   } catch (error) {
-    if (error instanceof UsageError) throw error;
+    if (isUsageError(error)) throw error;
     if (isTimeoutError(error) || isDivergenceError(error)) {
       const message = `cannot replay the saved failures of ${scenario.name}: ${error.message}`;
       printProblem(terminal, message);

@@ -40,13 +40,17 @@ describe('barksim fuzz --verify', () => {
     expect(parsed(ended).nondeterministic).toMatchObject([{ seed: '0', dependence: 'the surroundings' }]);
   });
 
-  it.each([
-    ['a seed cannot run', 'odd/broken', /^RangeError: a cluster of size 0 \(at tiny\.sim\.mjs:\d+\)$/, 3, barksim],
-    ['a scenario uses a real file', 'writing', /^ContractError: .*writeFileSync.*expected node\.disk/, 3, spawnBarksim],
-    ['a seed never ends', 'odd/spinning', / 1 s of .*tiny\.sim\.mjs:\d+\)/, 4, barksim],
-  ])('stops if %s, and names the cause', async (_what, scenario, message, status, run) => {
+  it('refuses a scenario that uses a real file', async () => {
     writeProject({ 'writing.sim.mjs': WRITING });
-    const ended = await run(['fuzz', scenario, '--verify', '--workers', '1', '--seed-time', '1s', '--json']);
+    const ended = await spawnBarksim(['fuzz', 'writing', '--verify', '--workers', '1']);
+    expect(ended).toMatchObject({ status: 2, stderr: expect.stringMatching(/writeFileSync.*expected node\.disk/) });
+  });
+
+  it.each([
+    ['a seed cannot run', 'odd/broken', /^RangeError: a cluster of size 0 \(at tiny\.sim\.mjs:\d+\)$/, 3],
+    ['a seed never ends', 'odd/spinning', / 1 s of .*tiny\.sim\.mjs:\d+\)/, 4],
+  ])('stops if %s, and names the cause', async (_what, scenario, message, status) => {
+    const ended = await barksim(['fuzz', scenario, '--verify', '--workers', '1', '--seed-time', '1s', '--json']);
     expect(ended.status).toBe(status);
     expect(parsed(ended)).toMatchObject({
       endedBy: 'broken',

@@ -18,6 +18,6 @@ export default defineScenario({ name: 'shared', nodes: { n: [2, appender] }, fau
   expect(JSON.parse(readProjectFile(file)).story).toBeUndefined();
   expect(await barksim(['view', file, '--format', 'mermaid'])).toMatchObject({
     status: 3,
-    stderr: expect.stringMatching(/^barksim: .* Nodes may share an object: .*\n$/),
+    stderr: expect.stringMatching(/^barksim: .* an object that nodes share, .*\n$/),
   });
 });

@@ -8,6 +8,7 @@
  * so a change shortly after an object became shared can be missed.
  */
 import { deepFreeze, FROZEN } from '../../fingerprint/deep-freeze.ts';
+import { callSite } from '../../guards/call-site.ts';
 import type { NodeId, Typed } from '../../values/ids.ts';
 import { checkPlainData } from '../../plain-data/plain-data.ts';
 import { ContractError } from '../../validation/contract-error.ts';
@@ -153,6 +154,13 @@ export class AliasDetector {
 /** Whether the error comes from changing a frozen object. */
 export function isRefusedChange(error: unknown): boolean {
   return error instanceof TypeError && changesRefusedBy(error.message).length > 0;
+}
+
+/** Describes an exception outside of a handler, with its file and line. Adds advice if it changed a frozen object. */
+export function describeCrash(error: unknown): string {
+  const place = error instanceof Error ? callSite(error.stack) : undefined;
+  const text = String(error) + (place === undefined ? '' : ` (at ${place})`);
+  return isRefusedChange(error) ? `${text}. Strict runs freeze messages and records, so change a copy` : text;
 }
 
 type Accepts = (part: object) => boolean;
