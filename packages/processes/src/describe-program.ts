@@ -4,7 +4,7 @@ import path from 'node:path';
 import { checkName, ContractError, type OptionNames } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { builtinName } from './confinement/modules.ts';
-import { declareEnvFiles } from './env-files.ts';
+import { declareEnvFiles, listVisibleEnvFiles } from './env-files.ts';
 import type { AddonUse, GuestOptions, NodeSettings } from './guest/guest-options.ts';
 import { parseNodeOptions, splitNodeOptions } from './guest/node-options.ts';
 import { WORKING_DIRECTORY } from './guest/project.ts';
@@ -13,6 +13,7 @@ import { checkNodeVersion } from './node-internals/node-version.ts';
 import { checkPrivateParts } from './node-internals/private-parts.ts';
 import { checkOptionTypes, PROGRAM_OPTION_TYPES } from './option-types.ts';
 import type { Build } from './paths/build-overlay.ts';
+import { findIgnoredPart } from './paths/visibility.ts';
 import { absolutePathOf, findFile, packageDirectoryOf } from './program-files.ts';
 
 /** The nodes of a scenario. Their names are the host names of the simulated network. */
@@ -51,8 +52,8 @@ export interface ProgramOptions {
    */
   readonly nodeOptions?: readonly string[];
   /**
-   * Files such as `.env` that the process may read, relative to the package of the program. They are hidden by default,
-   * because they have secrets and differ between machines.
+   * Files and folders that the process may read although git ignores them, relative to the program's package. They are
+   * hidden by default, because a fresh checkout lacks them.
    */
   readonly visibleFiles?: readonly string[];
   /**
@@ -135,7 +136,8 @@ export function describeProgram(
   const packageDirectory = build?.packageDirectory ?? withoutGuards(() => workingPackageOf(absolute, base));
   for (const name of visibleFiles) findFile('visible file', name, packageDirectory);
   const absoluteEnvFiles = envFiles.map((name) => path.resolve(packageDirectory, name));
-  withoutGuards(() => declareEnvFiles(packageDirectory, absoluteEnvFiles));
+  withoutGuards(() => declareEnvFiles(packageDirectory, [...absoluteEnvFiles, ...listVisibleEnvFiles(packageDirectory)]));
+  const programFolder = withoutGuards(() => findIgnoredPart(absolute, packageDirectory)) ?? [];
   const replacements = withoutGuards(() => findReplacements(absolute, replace, patch));
   return (group, { names, groups }) => {
     const hosts = Object.fromEntries(Object.entries(groups).map(([name, ids]) => [name, ids.map((id) => names[id]!)]));
@@ -156,7 +158,7 @@ export function describeProgram(
       packageDirectory,
       build,
       isMounted: true,
-      visibleFiles: [...visibleFiles, ...envFiles].map((name) => path.posix.normalize(name)),
+      visibleFiles: visibleFiles.concat(envFiles, programFolder),
       nodeOptions,
       substituteFiles,
       addons,

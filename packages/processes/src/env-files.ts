@@ -1,10 +1,10 @@
 /** Finds the files with variables in a project, and tells the masker which of their values are private. */
-import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { declareOrigins } from '@barksim/wire';
 import { onProjectChange } from './current-project.ts';
 import { possibleVariables } from './env-syntax.ts';
+import { listGitFiles } from './paths/git-files.ts';
 import { findProjectRoot } from './paths/project-boundary.ts';
 
 const FOLDERS = ['', 'config', 'configs', 'env', 'envs', 'environment', 'environments', 'src', 'src/config', 'docker'];
@@ -31,6 +31,12 @@ export function listEnvFiles(directory: string): string[] {
     .sort((left, right) => left.length - right.length);
 }
 
+/** Returns the `.env` files at any depth that git doesn't ignore. Processes and builds can read them. */
+export function listVisibleEnvFiles(directory: string): string[] {
+  const names = listGitFiles(directory, '--cached', '--others', ':(glob)**/.env*') ?? [];
+  return [...names].map((name) => path.join(directory, name));
+}
+
 export function isTemplate(file: string): boolean {
   // It may be a link to `.env`.
   return isFile(file) && TEMPLATE.test(path.basename(fs.realpathSync(file)));
@@ -40,10 +46,8 @@ export function isTemplate(file: string): boolean {
 export function isShared(file: string): boolean {
   if (!isFile(file)) return false;
   if (isTemplate(file)) return true;
-  const { dir: cwd, base: name } = path.parse(fs.realpathSync(file));
-  // The settings of a repository can name a program as its monitor, which git would run.
-  const args = ['-c', 'core.fsmonitor=', 'ls-files', '--error-unmatch', name];
-  return FOR_DEVELOPMENT.test(name) && spawnSync('git', args, { cwd }).status === 0;
+  const { dir, base } = path.parse(fs.realpathSync(file));
+  return FOR_DEVELOPMENT.test(base) && listGitFiles(dir, '--', base)?.has(base) === true;
 }
 
 /** Declares the files of a directory, those above it in its repository, and `others`. Reads each of them only once. */

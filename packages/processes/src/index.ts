@@ -41,6 +41,7 @@ export { digestInputs } from './loader/input-digest.ts';
 export { foldersAboveOutputs, type Build, type BuildOutputs } from './paths/build-overlay.ts';
 export { findProjectRoot } from './paths/project-boundary.ts';
 export { noteInput, recordInputs, type RealInput } from './paths/real-inputs.ts';
+export { HIDDEN_SETTINGS, INSTALLED, Visibility } from './paths/visibility.ts';
 
 // Its events.
 export type * from './guest/guest-listener.ts';
@@ -54,7 +55,7 @@ export { Timeout } from './guest/guest-timers.ts';
 export { createInside } from './guest/inside-module.ts';
 export type { Life } from './guest/life.ts';
 export type { Machine } from './machine/machine.ts';
-export { HIDDEN_SETTINGS, WORKING_DIRECTORY, WORKSPACE } from './guest/project.ts';
+export { WORKING_DIRECTORY, WORKSPACE } from './guest/project.ts';
 export { addressOfNode, HostNames } from './guest/host-names.ts';
 export type { TcpConnection } from './tcp/tcp-connection.ts';
 

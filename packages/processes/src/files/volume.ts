@@ -8,7 +8,7 @@
  * The real files of `project.ts` lie below the disk. A process that changes one of them gets a copy on its disk.
  */
 import path from 'node:path';
-import { DiskError, REFUSED, type Cell, type Disk, type File } from '@barksim/sim-core';
+import { DiskError, type Cell, type Disk, type File } from '@barksim/sim-core';
 import { fileError } from '../errors/system-error.ts';
 import type { GuestMachine } from '../guest/guest-machine.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -126,8 +126,6 @@ export class Volume {
   readonly #shared: SharedFileState;
   /** The real files that the process has used. Their inodes are -1, -2 and so on. */
   readonly #packageFiles: string[];
-  /** The hidden files that the process has looked for. */
-  readonly #hinted = new Set<string>();
   /** The time of the real files and of the first directories. */
   readonly #installedMillis: number;
   readonly #firstTable: Table;
@@ -231,14 +229,7 @@ export class Volume {
     if (isRemoved(file, table)) return undefined;
     const known = this.#packageFiles.indexOf(file);
     if (known >= 0) return -1 - known;
-    if (this.#guest.project.has(file)) return -this.#packageFiles.push(file);
-    if (this.#guest.project.hides(file) && !this.#hinted.has(file)) {
-      this.#hinted.add(file);
-      const hint = `reading ${file} (name it in the option visibleFiles of nodeProcess)`;
-      this.#guest.note(() => `barksim refused ${hint}`);
-      this.#guest.probe.sometimes(REFUSED + hint);
-    }
-    return undefined;
+    return this.#guest.project.lookUp(file) ? -this.#packageFiles.push(file) : undefined;
   }
 
   /** Like `inodeOf`, but first copies a file of the project to the disk. Other real files stay read-only. */

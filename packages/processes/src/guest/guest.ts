@@ -17,6 +17,7 @@ import { inspect, stripVTControlCharacters } from 'node:util';
 import {
   checkArguments,
   copyDataAndBytes,
+  REFUSED,
   textAt,
   type Host,
   type NodeId,
@@ -146,7 +147,7 @@ export class Guest {
     this.changes = new OwnChanges(options.createDevice !== undefined);
     this.descriptors = mainThread?.descriptors ?? new Descriptors(this);
     this.umask = options.child?.parent.mainThread.umask ?? 0o022;
-    this.project = new Project(options);
+    this.project = new Project(options, (file) => this.#reportHidden(file));
     const findStall = (dateMicros: number | undefined): number =>
       this.isRunning ? (this.listener.stallMicros?.(dateMicros) ?? 0) : 0;
     this.clock = new GuestClock(host.clock, findStall, options.startDateMillis);
@@ -422,5 +423,11 @@ export class Guest {
 
   note(text: () => string, isDetail = false): void {
     if (!this.isDead) this.machine.host.probe.note(() => inOneLine(text()), isDetail);
+  }
+
+  #reportHidden(file: string): void {
+    const hint = `reading ${file} (not in git: if the program needs it, commit it or add it to visibleFiles)`;
+    this.note(() => `barksim refused ${hint}`);
+    this.probe.sometimes(REFUSED + hint);
   }
 }

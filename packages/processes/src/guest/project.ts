@@ -10,17 +10,13 @@ import { Mounts, type Mount } from '../paths/mounts.ts';
 import { isInside, toSimulatedPath } from '../paths/paths.ts';
 import { findProjectRoot } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
+import { HIDDEN_SETTINGS, INSTALLED, Visibility } from '../paths/visibility.ts';
 import { outsideOfGuests } from './current-guest.ts';
 
 /** The first working directory of a simulated process. */
 export const WORKING_DIRECTORY = '/app';
 export const WORKSPACE = '/workspace';
 
-/**
- * Settings of one machine, which may have secrets. Templates such as `.env.example` have none. `is_hidden` in the
- * supervisor of real servers has the same rule.
- */
-export const HIDDEN_SETTINGS = /(?:^|\/)(?:\.env(?!\.(?:example|sample|template)$)(?:\.[^/]*)?|\.envrc|\.npmrc)$/;
 /** Directories whose contents differ between checkouts of one commit. */
 const LOCAL_DIRECTORIES = /(?:^|\/)(?:\.git|\.barksim|barksim-failures)(?:\/|$)/;
 
@@ -29,7 +25,7 @@ export interface ProjectOptions {
   readonly packageDirectory: string;
   /** Shows the package in the working directory. Otherwise that is empty, and the package has its real path. */
   readonly isMounted?: boolean;
-  /** Files with settings that the process may see, relative to the package. */
+  /** Hidden files and folders that the process may see, relative to the package. */
   readonly visibleFiles?: readonly string[];
   readonly build?: Build | undefined;
 }
@@ -53,13 +49,18 @@ function mountsOf({ packageDirectory, build }: ProjectOptions): Mounts {
 /** The project of one life of a process. Real files are assumed not to change during that life. */
 export class Project {
   readonly #options: ProjectOptions;
+  readonly #onHidden: (file: string) => void;
+  readonly #reported = new Set<string>();
   readonly #statuses = new Map<string, fs.Stats | undefined>();
   readonly #targets = new Map<string, string>();
   /** Programs read a file in many parts. */
   #lastRead: { readonly file: string; readonly bytes: Uint8Array } | undefined = undefined;
+  #visibility: Visibility | undefined = undefined;
 
-  constructor(options: ProjectOptions) {
+  /** `onHidden` is called once for each hidden file that the process looks for. */
+  constructor(options: ProjectOptions, onHidden: (file: string) => void) {
     this.#options = options;
+    this.#onHidden = onHidden;
   }
 
   get #mounts(): Mounts {
@@ -113,22 +114,31 @@ export class Project {
     return this.#options.isMounted === true && isInside(file, WORKING_DIRECTORY);
   }
 
-  /** Whether the process sees a real file or directory at this path. */
-  has(file: string): boolean {
+  /** Whether the path leads to the project or to an installed package, even if there is no such file. */
+  covers(file: string): boolean {
     const real = toSimulatedPath(toProjectPath(this.toHost(file)));
-    const isVisible = isInside(real, this.#directory)
-      ? !this.#isLocal(real)
-      : `${file}/`.includes('/node_modules/') || this.#leadsToPackage(file);
-    return isVisible && this.#exists(file) && !this.#isLocal(this.#targetOf(file)) && !this.hides(file);
+    return isInside(real, this.#directory) ? !this.#isLocal(real) : INSTALLED.test(file) || this.#leadsToPackage(file);
   }
 
-  /** Whether a real file with settings exists at this path, but the scenario has not named it or a link to it. */
-  hides(file: string): boolean {
-    const real = toSimulatedPath(toProjectPath(this.toHost(file)));
-    if (!(isInside(real, this.#directory) || real.includes('/node_modules/')) || !this.#exists(file)) return false;
-    const names = [real, this.#targetOf(file)].map((each) => path.posix.relative(this.#directory, each));
-    if (names.some((name) => this.#options.visibleFiles?.includes(name) === true)) return false;
-    return names.some((name) => HIDDEN_SETTINGS.test(name) && !name.includes('node_modules/'));
+  /** Whether the process sees a real file or directory at this path. */
+  has(file: string): boolean {
+    return this.#exists(file) && !this.#hides(file);
+  }
+
+  /** Like `has`, but reports a hidden file. */
+  lookUp(file: string): boolean {
+    if (this.has(file)) return true;
+    if (this.#exists(file)) this.#report(file);
+    return false;
+  }
+
+  /** Reports a hidden module of the package. One that was loaded by its package name may import its hidden neighbors. */
+  mayImport(file: string, importer: string): boolean {
+    const isHidden = (each: string): boolean =>
+      this.isWritable(each) && !INSTALLED.test(each) && this.#hidesHostFile(this.toHost(each));
+    if (!isHidden(file) || isHidden(importer)) return true;
+    this.#report(file);
+    return false;
   }
 
   /** Returns the names of the real files that the process sees in a directory. */
@@ -146,6 +156,29 @@ export class Project {
     return host;
   }
 
+  #hides(file: string): boolean {
+    const target = this.#targetOf(file);
+    // An installed package may be a link into the workspace, where git ignores its build.
+    if (INSTALLED.test(file)) return HIDDEN_SETTINGS.test(target) && this.#hidesHostFile(target);
+    return this.#hidesHostFile(this.toHost(file)) || this.#hidesHostFile(target);
+  }
+
+  #hidesHostFile(host: string): boolean {
+    const isBuilt = toProjectPath(host) !== host;
+    return !isBuilt && outsideOfGuests(() => (this.#visibility ??= this.#createVisibility()).hides(toSimulatedPath(host)));
+  }
+
+  #createVisibility(): Visibility {
+    const folders = this.#mounts.all.map(([real]) => real);
+    const declared = (this.#options.visibleFiles ?? []).map((name) => path.posix.resolve(this.#directory, name));
+    return new Visibility(folders, declared);
+  }
+
+  #report(file: string): void {
+    if (!this.#reported.has(file)) this.#onHidden(file);
+    this.#reported.add(file);
+  }
+
   #leadsToPackage(file: string): boolean {
     if (this.#options.isMounted !== true) return isInside(this.#directory, file);
     return file === WORKSPACE && this.#mounts.all.length > 1;
@@ -160,13 +193,13 @@ export class Project {
     if (!this.#targets.has(file))
       this.#targets.set(
         file,
-        toSimulatedPath(toProjectPath(outsideOfGuests(() => fs.realpathSync.native(this.#toInput('target', file))))),
+        toSimulatedPath(outsideOfGuests(() => fs.realpathSync.native(this.#toInput('target', file)))),
       );
     return this.#targets.get(file)!;
   }
 
   #exists(file: string): boolean {
-    return this.statusOf(file) !== undefined;
+    return this.covers(file) && this.statusOf(file) !== undefined && !this.#isLocal(toProjectPath(this.#targetOf(file)));
   }
 }
 

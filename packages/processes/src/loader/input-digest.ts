@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
+import { standingOf } from '../paths/git-files.ts';
 import type { RealInput } from '../paths/real-inputs.ts';
 import { compilerOptionsOf, isTypeScript } from './find-module.ts';
 import { readRealModule } from './module-files.ts';
@@ -26,11 +27,13 @@ function readOrError(input: RealInput): string | Uint8Array {
   }
 }
 
-function read([kind, file, importer]: RealInput): string | Uint8Array {
+function read([kind, file, origin]: RealInput): string | Uint8Array {
   switch (kind) {
     case 'import':
     case 'require':
-      return resolveModule(file, importer, kind) ?? '';
+      return resolveModule(file, origin, kind) ?? '';
+    case 'standing':
+      return standingOf(file, origin);
     case 'module': {
       const settings = [packageTypeOf(path.dirname(file)), isTypeScript(file) && compilerOptionsOf(file)];
       return JSON.stringify(settings, sortKeys) + readRealModule(file);

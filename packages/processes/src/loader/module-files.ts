@@ -93,7 +93,7 @@ export class ModuleFiles {
     const file = this.#find(toHostPackage(request.replace(DIRECTORY_END, '$&/')), importer, by);
     if (file !== undefined && by === 'import') this.#checkExactName(request, importer, file);
     if (file !== undefined) return file;
-    const isOutside = path.isAbsolute(request) && !this.#guest.project.has(path.dirname(request));
+    const isOutside = path.isAbsolute(request) && !this.#guest.project.covers(path.dirname(request));
     const reason = isOutside ? ': a simulated process sees no real files outside of its project' : '';
     const error = new Error(`Cannot find module '${specifier}' imported from ${importer}${reason}`);
     throw Object.assign(error, { code: by === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND' });
@@ -172,7 +172,8 @@ export class ModuleFiles {
             by,
           )
         : this.#search(project.toHost(targetOf(request, importer)), main, by);
-    return real === undefined ? undefined : this.#note(real);
+    if (real === undefined) return undefined;
+    return !PATH.test(request) || project.mayImport(project.toInside(real), importer) ? this.#note(real) : undefined;
   }
 
   /** Takes and returns real paths. */

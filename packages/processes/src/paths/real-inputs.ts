@@ -3,6 +3,7 @@
 /** All paths are real ones. `input-digest.ts` reads each kind again. */
 export type RealInput =
   | readonly [kind: 'module' | 'status' | 'stamp' | 'bytes' | 'names' | 'target', file: string]
+  | readonly [kind: 'standing', file: string, project: string]
   | readonly [kind: 'import' | 'require', request: string, importer: string];
 
 let collected: Map<string, RealInput> | undefined;

@@ -1,0 +1,59 @@
+/** Asks git about the files of a project. A thread asks each question once. Call these outside of guests. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path/posix';
+import { withoutGuards } from '@barksim/sim-core/internal';
+import { projectMap } from '../current-project.ts';
+import { toHostPath } from './paths.ts';
+
+/** A git hook gets these variables, and they are only right in its own directory. */
+const WITHOUT_HOOK_VARIABLES = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
+
+const listings = projectMap<string, ReadonlySet<string> | undefined>();
+const standings = projectMap<string, Standing>();
+
+/** Returns the output of `git ls-files`, relative to `directory`. Undefined if git fails or is not installed. */
+export function listGitFiles(directory: string, ...args: readonly string[]): ReadonlySet<string> | undefined {
+  const key = [directory, ...args].join('\0');
+  if (listings.has(key)) return listings.get(key);
+  // The settings of a repository can name a program as its monitor, which git would run.
+  const command = ['-c', 'core.fsmonitor=', 'ls-files', '-z', '--exclude-standard', '--exclude=node_modules', ...args];
+  const { status, stdout } = withoutGuards(() => {
+    const env = { ...process.env, ...WITHOUT_HOOK_VARIABLES };
+    return spawnSync('git', command, { cwd: toHostPath(directory), env, encoding: 'utf8', maxBuffer: Infinity });
+  });
+  listings.set(key, status === 0 ? new Set(stdout.split('\0').filter(Boolean)) : undefined);
+  return listings.get(key);
+}
+
+/** `ignored`: a fresh checkout would lack the file. `unknown`: there is no repository, or it ignores the whole project. */
+type Standing = 'kept' | 'ignored' | 'unknown';
+
+/** Takes the POSIX paths of a file, and of the project folder that contains it. */
+export function standingOf(file: string, project: string): Standing {
+  const key = `${file}\0${project}`;
+  if (!standings.has(key)) standings.set(key, findStanding(file, project));
+  return standings.get(key)!;
+}
+
+function findStanding(file: string, project: string): Standing {
+  if (file !== project && standingOf(path.dirname(file), project) === 'ignored') return 'ignored';
+  // A submodule has its own rules.
+  let top = file;
+  while (top !== project && (top === file || !fs.existsSync(toHostPath(`${top}/.git`)))) top = path.dirname(top);
+  // Unlike a list of the other files, this one stays right when `init` adds files.
+  const ignored = listGitFiles(top, '--others', '--ignored', '--directory');
+  if (ignored === undefined || ignored.has('./')) return 'unknown';
+  const name = path.relative(top, file);
+  return ignored.has(name) || ignored.has(`${name}/`) || isEmptyFolder(file) ? 'ignored' : 'kept';
+}
+
+/** Git doesn't store folders without files. */
+function isEmptyFolder(file: string): boolean {
+  const host = toHostPath(file);
+  try {
+    return fs.lstatSync(host).isDirectory() && fs.readdirSync(host).every((name) => isEmptyFolder(`${file}/${name}`));
+  } catch {
+    return false;
+  }
+}
