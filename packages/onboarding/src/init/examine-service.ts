@@ -1,7 +1,7 @@
 /** Works out the scenario of a service, and says how far it gets. */
 import path from 'node:path';
 import { ProjectCopy } from '@barksim/servers/internal';
-import type { Gap } from '@barksim/sim-core';
+import { REFUSED, type Gap } from '@barksim/sim-core';
 import { isSuccess, isWriteRoute } from '@barksim/wire';
 import { findPrisma } from '../prisma/find-prisma.ts';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
@@ -199,7 +199,11 @@ function lacksTables({ draft, dryRun, schemaErrors = [] }: Attempt): boolean {
 
 function listWarnings({ report }: DryRun): string[] {
   const warnings = (report?.remarks ?? []).filter(({ kind }) => kind === 'warning');
-  return warnings.map(({ title, seen }) => `Look into the warning ${title}\n${seen}`);
+  const refusals = Object.keys(report?.coverage ?? {}).filter((name) => name.startsWith(REFUSED));
+  return [
+    ...refusals.map((name) => `barksim refused ${name.slice(REFUSED.length)}.`),
+    ...warnings.map(({ title, seen }) => `Look into the warning ${title}\n${seen}`),
+  ];
 }
 
 function workloadOf({ draft, dryRun }: Attempt): Workload {
