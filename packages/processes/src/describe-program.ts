@@ -136,7 +136,9 @@ export function describeProgram(
   const packageDirectory = build?.packageDirectory ?? withoutGuards(() => workingPackageOf(absolute, base));
   for (const name of visibleFiles) findFile('visible file', name, packageDirectory);
   const absoluteEnvFiles = envFiles.map((name) => path.resolve(packageDirectory, name));
-  withoutGuards(() => declareEnvFiles(packageDirectory, [...absoluteEnvFiles, ...listVisibleEnvFiles(packageDirectory)]));
+  withoutGuards(() =>
+    declareEnvFiles(packageDirectory, [...absoluteEnvFiles, ...listVisibleEnvFiles(packageDirectory)]),
+  );
   const programFolder = withoutGuards(() => findIgnoredPart(absolute, packageDirectory)) ?? [];
   const replacements = withoutGuards(() => findReplacements(absolute, replace, patch));
   return (group, { names, groups }) => {

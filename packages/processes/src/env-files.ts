@@ -6,6 +6,7 @@ import { onProjectChange } from './current-project.ts';
 import { possibleVariables } from './env-syntax.ts';
 import { listGitFiles } from './paths/git-files.ts';
 import { findProjectRoot } from './paths/project-boundary.ts';
+import { HIDDEN_SETTINGS } from './paths/visibility.ts';
 
 const FOLDERS = ['', 'config', 'configs', 'env', 'envs', 'environment', 'environments', 'src', 'src/config', 'docker'];
 const ENV_FILE = /^\.env|^env[._-]|\.env(?:\.|$)/;
@@ -34,7 +35,7 @@ export function listEnvFiles(directory: string): string[] {
 /** Returns the `.env` files at any depth that git doesn't ignore. Processes and builds can read them. */
 export function listVisibleEnvFiles(directory: string): string[] {
   const names = listGitFiles(directory, '--cached', '--others', ':(glob)**/.env*') ?? [];
-  return [...names].map((name) => path.join(directory, name));
+  return [...names].filter((name) => HIDDEN_SETTINGS.test(name)).map((name) => path.join(directory, name));
 }
 
 export function isTemplate(file: string): boolean {

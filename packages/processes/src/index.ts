@@ -55,7 +55,7 @@ export { Timeout } from './guest/guest-timers.ts';
 export { createInside } from './guest/inside-module.ts';
 export type { Life } from './guest/life.ts';
 export type { Machine } from './machine/machine.ts';
-export { WORKING_DIRECTORY, WORKSPACE } from './guest/project.ts';
+export { HIDDEN_FILE, WORKING_DIRECTORY, WORKSPACE } from './guest/project.ts';
 export { addressOfNode, HostNames } from './guest/host-names.ts';
 export type { TcpConnection } from './tcp/tcp-connection.ts';
 

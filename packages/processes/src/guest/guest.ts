@@ -17,7 +17,6 @@ import { inspect, stripVTControlCharacters } from 'node:util';
 import {
   checkArguments,
   copyDataAndBytes,
-  REFUSED,
   textAt,
   type Host,
   type NodeId,
@@ -45,7 +44,7 @@ import { GuestTimers } from './guest-timers.ts';
 import { Jitter } from './jitter.ts';
 import { ProcessEnded } from './process-ended.ts';
 import { createProcess, type GuestProcess } from './process/process-object.ts';
-import { Project, WORKING_DIRECTORY } from './project.ts';
+import { HIDDEN_FILE, Project, WORKING_DIRECTORY } from './project.ts';
 import { ThreadPool } from './thread-pool.ts';
 import { TopLevelCalls } from './top-level-calls.ts';
 
@@ -426,8 +425,8 @@ export class Guest {
   }
 
   #reportHidden(file: string): void {
-    const hint = `reading ${file} (not in git: if the program needs it, commit it or add it to visibleFiles)`;
-    this.note(() => `barksim refused ${hint}`);
-    this.probe.sometimes(REFUSED + hint);
+    const hint = `${file} (not in git: if the program needs it, commit it or add it to visibleFiles)`;
+    this.note(() => `barksim refused reading ${hint}`);
+    this.probe.sometimes(HIDDEN_FILE + hint);
   }
 }

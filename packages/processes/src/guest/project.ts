@@ -4,18 +4,21 @@
  */
 import fs from 'node:fs';
 import path from 'node:path';
+import { REFUSED } from '@barksim/sim-core';
 import { projectMap } from '../current-project.ts';
 import { overlayOf, toProjectPath, type Build } from '../paths/build-overlay.ts';
 import { Mounts, type Mount } from '../paths/mounts.ts';
 import { isInside, toSimulatedPath } from '../paths/paths.ts';
 import { findProjectRoot } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
-import { HIDDEN_SETTINGS, INSTALLED, Visibility } from '../paths/visibility.ts';
+import { INSTALLED, Visibility } from '../paths/visibility.ts';
 import { outsideOfGuests } from './current-guest.ts';
 
 /** The first working directory of a simulated process. */
 export const WORKING_DIRECTORY = '/app';
 export const WORKSPACE = '/workspace';
+/** The prefix of the coverage that names a hidden file which a process has looked for. */
+export const HIDDEN_FILE = `${REFUSED}reading `;
 
 /** Directories whose contents differ between checkouts of one commit. */
 const LOCAL_DIRECTORIES = /(?:^|\/)(?:\.git|\.barksim|barksim-failures)(?:\/|$)/;
@@ -132,7 +135,7 @@ export class Project {
     return false;
   }
 
-  /** Reports a hidden module of the package. One that was loaded by its package name may import its hidden neighbors. */
+  /** Reports a hidden module. A hidden importer was loaded by its package name, and may import its neighbors. */
   mayImport(file: string, importer: string): boolean {
     const isHidden = (each: string): boolean =>
       this.isWritable(each) && !INSTALLED.test(each) && this.#hidesHostFile(this.toHost(each));
@@ -159,17 +162,23 @@ export class Project {
   #hides(file: string): boolean {
     const target = this.#targetOf(file);
     // An installed package may be a link into the workspace, where git ignores its build.
-    if (INSTALLED.test(file)) return HIDDEN_SETTINGS.test(target) && this.#hidesHostFile(target);
+    if (INSTALLED.test(file))
+      return !INSTALLED.test(target) && outsideOfGuests(() => this.#createVisibility(NO_MOUNTS).hides(target));
     return this.#hidesHostFile(this.toHost(file)) || this.#hidesHostFile(target);
   }
 
   #hidesHostFile(host: string): boolean {
     const isBuilt = toProjectPath(host) !== host;
-    return !isBuilt && outsideOfGuests(() => (this.#visibility ??= this.#createVisibility()).hides(toSimulatedPath(host)));
+    if (isBuilt) return false;
+    return outsideOfGuests(() => {
+      this.#visibility ??= this.#createVisibility(this.#mounts);
+      return this.#visibility.hides(toSimulatedPath(host));
+    });
   }
 
-  #createVisibility(): Visibility {
-    const folders = this.#mounts.all.map(([real]) => real);
+  /** Git decides only inside the mounts. */
+  #createVisibility(mounts: Mounts): Visibility {
+    const folders = mounts.all.map(([real]) => real);
     const declared = (this.#options.visibleFiles ?? []).map((name) => path.posix.resolve(this.#directory, name));
     return new Visibility(folders, declared);
   }
@@ -199,7 +208,9 @@ export class Project {
   }
 
   #exists(file: string): boolean {
-    return this.covers(file) && this.statusOf(file) !== undefined && !this.#isLocal(toProjectPath(this.#targetOf(file)));
+    return (
+      this.covers(file) && this.statusOf(file) !== undefined && !this.#isLocal(toProjectPath(this.#targetOf(file)))
+    );
   }
 }
 

@@ -26,7 +26,7 @@ export function listGitFiles(directory: string, ...args: readonly string[]): Rea
   return listings.get(key);
 }
 
-/** `ignored`: a fresh checkout would lack the file. `unknown`: there is no repository, or it ignores the whole project. */
+/** `ignored`: a fresh checkout lacks the file. `unknown`: there is no repository, or it ignores the whole project. */
 type Standing = 'kept' | 'ignored' | 'unknown';
 
 /** Takes the POSIX paths of a file, and of the project folder that contains it. */

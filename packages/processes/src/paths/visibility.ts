@@ -1,4 +1,4 @@
-/** Decides which real files a process or a build sees: those that a fresh checkout would have, and the declared ones. */
+/** Decides which real files a process or a build sees: those of a fresh checkout, and the declared ones. */
 import fs from 'node:fs';
 import path from 'node:path/posix';
 import { standingOf } from './git-files.ts';
@@ -35,7 +35,8 @@ export class Visibility {
 
   /** Does not follow symbolic links. */
   hides(file: string): boolean {
-    if (INSTALLED.test(file) || [...this.#folders, ...this.#declared].some((each) => isInside(each, file))) return false;
+    if (INSTALLED.test(file) || [...this.#folders, ...this.#declared].some((each) => isInside(each, file)))
+      return false;
     const project = this.#folders.find((folder) => isInside(file, folder));
     if (project === undefined) return this.#isLocal(file);
     noteInput('standing', file, project);

@@ -236,7 +236,7 @@ it('takes the place of the addon of sqlite3', async () => {
   ]);
 });
 
-describe('the project', () => {
+describe('a project without git', () => {
   const files = {
     'main.cjs': `
       const fs = require('node:fs');
@@ -248,7 +248,7 @@ describe('the project', () => {
 
   it('hides local files, with one hint for settings', async () => {
     expect(await simulate(writeProject(files))).toEqual([
-      'barksim refused reading /app/.env (name it in the option visibleFiles of nodeProcess)',
+      'barksim refused reading /app/.env (not in git: if the program needs it, commit it or add it to visibleFiles)',
       'main.cjs,package.json false false',
     ]);
   });
@@ -259,7 +259,9 @@ describe('the project', () => {
     for (const [name, target] of Object.entries({ settings: '.env', head: '.git/HEAD', copy: 'main.cjs' }))
       fs.symlinkSync(target, path.join(path.dirname(program), name));
     expect(await simulate(program)).toEqual(['copy,main.cjs,package.json']);
-    expect(await simulate(program, { visibleFiles: ['settings'] })).toEqual(['copy,main.cjs,package.json,settings']);
+    expect(await simulate(program, { visibleFiles: ['settings'] })).toEqual([
+      '.env,copy,main.cjs,package.json,settings',
+    ]);
   });
 
   it('has files that are one day old', async () => {

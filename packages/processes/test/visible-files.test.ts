@@ -1,0 +1,104 @@
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { maskText, resetOrigins } from '@barksim/wire';
+import { workingDirectory, writeProject } from '../../../test-kit.ts';
+import { announceProjectChange } from '../src/current-project.ts';
+import { digestInputs, recordInputs, Visibility } from '../src/index.ts';
+import { runPrograms } from './support/run-programs.ts';
+import { testProcess, type TestProcessOptions } from './support/test-process.ts';
+
+const LIST = "console.log(require('fs').readdirSync('.', { recursive: true }).sort().join(' '));";
+
+const placeOf = (name: string): string => path.join(workingDirectory(), name);
+const git = (...args: string[]): void => void execFileSync('git', args, { cwd: workingDirectory(), stdio: 'pipe' });
+
+/** Writes the package `api` of a larger repository. */
+function writePackage(files: Record<string, string>): void {
+  for (const [name, text] of Object.entries({ 'package.json': '{}', ...files }))
+    writeProject({ [`api/${name}`]: text });
+}
+
+async function simulate(options?: TestProcessOptions, program = 'main.cjs'): Promise<readonly string[]> {
+  const { output } = await runPrograms({ main: testProcess(placeOf(`api/${program}`), options) });
+  return output['main']!.map((line) => line.replace(/ \(.*:\d+\)$/, ''));
+}
+
+beforeEach(() => {
+  git('init', '--quiet');
+  writeProject({ '.gitignore': 'local*\ndist\n.env' });
+});
+
+it('a process sees tracked and new files, but no ignored file, link to one, or empty folder', async () => {
+  writePackage({ 'main.cjs': LIST, '.env': '', 'local.txt': '', 'keys/local.pem': '', '../local.json': '' });
+  git('add', '--force', 'api/.env');
+  fs.mkdirSync(placeOf('api/uploads'));
+  fs.symlinkSync('../local.json', placeOf('api/link'));
+  expect(await simulate()).toEqual(['.env main.cjs package.json']);
+});
+
+it('the values of a tracked .env stay masked, in any folder', async () => {
+  onTestFinished(resetOrigins);
+  writePackage({ 'main.cjs': LIST, '.env': 'COLOR=teal-of-top', 'a/b/.env': 'SHADE=teal-of-folder' });
+  git('add', '--force', 'api');
+  await simulate();
+  expect(maskText('teal-of-top teal-of-folder')).not.toContain('teal');
+});
+
+it('a hidden file or module is named once', async () => {
+  const main = `for (const read of [() => require('fs').readFileSync('local.txt'), () => require('./local')])
+    for (let i = 0; i < 2; i += 1) try { read(); } catch (error) { if (i > 0) console.log(error.code); }`;
+  writePackage({ 'main.cjs': main, 'local.txt': '', 'local.json': '{}' });
+  expect(await simulate()).toEqual([
+    expect.stringContaining('refused reading /app/local.txt'),
+    'ENOENT',
+    expect.stringContaining('refused reading /app/local.json'),
+    'MODULE_NOT_FOUND',
+  ]);
+});
+
+it("a process sees its program's folder and the declared files, without their neighbors", async () => {
+  writePackage({ 'dist/a/main.cjs': LIST, 'dist/b': '', 'dist/.env': '', 'local/a': '', 'local/b': '' });
+  expect(await simulate({ visibleFiles: ['local/a'] }, 'dist/a/main.cjs')).toEqual([
+    'dist dist/a dist/a/main.cjs dist/b local local/a package.json',
+  ]);
+});
+
+it('a workspace package loads from its ignored build', async () => {
+  writePackage({
+    'main.cjs': "require('lib/dist/a');",
+    'lib/dist/a.js': "require('./b');",
+    'lib/dist/b.js': "console.log('loaded');",
+  });
+  fs.mkdirSync(placeOf('api/node_modules'));
+  fs.symlinkSync('../lib', placeOf('api/node_modules/lib'));
+  expect(await simulate()).toEqual(['loaded']);
+});
+
+it('a submodule has its own rules', async () => {
+  writePackage({ 'main.cjs': LIST, 'sub/.gitignore': 'own', 'sub/own': '', 'sub/local': '' });
+  git('init', '--quiet', '--separate-git-dir', '.git/sub', 'api/sub');
+  git('update-index', '--add', '--cacheinfo', `160000,${'1'.repeat(40)},api/sub`);
+  expect(await simulate()).toEqual(['main.cjs package.json sub sub/.gitignore sub/local']);
+});
+
+it.each(['api', '*'])('a package that git ignores with %s lacks only its settings', async (pattern) => {
+  writePackage({ 'main.cjs': LIST, '.env': '', local: '', '../.gitignore': pattern });
+  expect(await simulate()).toEqual(['local main.cjs package.json']);
+});
+
+it('a cached run does not outlive a change of .gitignore', () => {
+  writeProject({ local: '' });
+  const [, inputs] = recordInputs(() => new Visibility([workingDirectory()], []).hides(placeOf('local')));
+  const before = digestInputs(inputs);
+  writeProject({ '.gitignore': '' });
+  announceProjectChange();
+  expect(digestInputs(inputs)).not.toBe(before);
+});
+
+it('a module in a missing folder of a package is only missing', async () => {
+  const addon = '/app/node_modules/a/build/Release/a.node';
+  writePackage({ 'main.cjs': `try { require('${addon}'); } catch (error) { console.log(error.message); }` });
+  expect(await simulate()).toEqual([`Cannot find module '${addon}' imported from /app/main.cjs`]);
+});
