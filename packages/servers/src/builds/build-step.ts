@@ -7,10 +7,7 @@ export interface BuildStep {
   readonly command?: string;
   /** Its variables. From your shell, it gets only `PATH` and `HOME`. */
   readonly env?: Readonly<Record<string, string>>;
-  /**
-   * The files and directories that it reads. It runs again only if one of them changes, or a lock file. Default: the whole
-   * repository, without tests, scenarios and hidden folders.
-   */
+  /** Files and directories that it reads although they are hidden by default, such as those that git ignores. */
   readonly inputs?: readonly string[];
   /** The directory in which it runs, such as `apps/web`. That of the first step is also the one of the process. */
   readonly cwd?: string;

@@ -37,8 +37,8 @@ const KEPT_MILLIS = 24 * 3_600_000;
 
 /**
  * Returns a value for the option `build` of `nodeProcess`. Each step runs once, outside of the simulation, in a copy of the
- * project that has the outputs of the earlier steps. It gets no network, and no `.env`. Needs Linux. Throws ScenarioError if
- * a step is invalid.
+ * project that has the outputs of the earlier steps. It gets no network, and no file that git ignores. Needs Linux.
+ * Throws ScenarioError if a step is invalid.
  *
  * @example
  * import { nodeProcess } from 'barksim';
@@ -73,7 +73,7 @@ function checkStep(step: BuildStep, base: string): void {
   check(isText(command ?? Object.keys(sql)[0]), 'step', "an object such as { command: 'npm run build' }");
   check(isStrings(env), '`env`', "strings by name, such as { PORT: '3000' }");
   check(command !== undefined || (step.env ?? step.inputs) === undefined, 'step', 'a `command` for `env` and `inputs`');
-  check(isTexts(inputs) && inputs.length > 0, '`inputs`', "a list of files and directories, such as ['migrations']");
+  check(isTexts(inputs) && inputs.length > 0, '`inputs`', "a list of files and directories, such as ['generated']");
   check(isText(cwd), '`cwd`', "a directory, such as 'apps/web'");
   for (const name of [...inputs, cwd, ...Object.values(sql).flat()]) findFile('input of the build:', name, base);
 }

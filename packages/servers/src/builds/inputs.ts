@@ -1,8 +1,8 @@
-/** Decides which files of a project a build gets, and which of them make it run again. */
+/** Decides which files of a project a build sees. Its copy and its cache key have the same ones. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { findCache, HIDDEN_SETTINGS, ignoringErrors } from '@barksim/processes';
+import { findCache, HIDDEN_SETTINGS, ignoringErrors, INSTALLED, Visibility } from '@barksim/processes';
 import { foldersAbove, isOfSqlite, listNames, withWorkspace } from '../confinement/project-copy.ts';
 import type { PlacedStep } from './build-step.ts';
 
@@ -14,47 +14,65 @@ const LOCK_FILES = [
   'bun.lock',
   ...['.package-lock.json', '.pnpm/lock.yaml', '.yarn-integrity'].map((name) => `node_modules/${name}`),
 ];
-const FRAMEWORK_OUTPUT = /\/\.(?:next|nuxt|output|svelte-kit)$/;
-/** Frameworks have sources in a few hidden folders. */
-const HIDDEN_FOLDER = /\/\.(?!(?:server|client|config|well-known)$)[^/]+$/;
-const NO_SOURCE = /\/node_modules$|\.(?:sim|test|spec)\.[cm]?[jt]sx?$|\.(?:log|tsbuildinfo)$/;
-/** Tests and their output, beside a `package.json`. Deeper down, such a name may be a route. */
-const OF_TESTS = /\/(?:sim|barksim-failures|coverage|test-results|playwright-report|[^/]+\.(?:txt|out))$/;
+const TOOL_OUTPUT = /\/\.(?:next|nuxt|output|svelte-kit)$|\.(?:log|tsbuildinfo)$/;
+/** barksim writes to these, beside a `package.json`. Deeper down, such a name may be a route. */
+const OWN_FOLDER = /\/(?:sim|\.barksim|barksim-failures|\.github)$/;
+const SCENARIO = /\.sim\.[cm]?[jt]s$/;
 /** A larger file counts by its size and time. */
 const MAX_HASHED_BYTES = 4 << 20;
 
-/** Whether a file is the state of one checkout: its settings, its data, or an earlier build. A build must not depend on it. */
-export function isLocalState(file: string): boolean {
-  const isSettings = HIDDEN_SETTINGS.test(file) && !file.endsWith('.npmrc');
-  return isSettings || FRAMEWORK_OUTPUT.test(file) || file === path.dirname(findCache('builds')) || isOfSqlite(file);
+/** Returns a function that says whether a file or folder is hidden from the step. */
+export function hiddenFrom({ cwd, inputs = [] }: PlacedStep): (file: string) => boolean {
+  const visibility = new Visibility(foldersOf(cwd), inputs, isLocalState);
+  const isNamed = (file: string): boolean => [cwd, ...inputs].some((each) => `${each}/`.startsWith(`${file}/`));
+  return (file) => (isOwnFile(file) && !isNamed(file)) || visibility.hides(file);
 }
 
-export function digestSources({ command, inputs, cwd, databases }: PlacedStep): string {
-  const folders = withWorkspace(cwd);
-  const repository = [cwd, ...foldersAbove(cwd)].find((folder) => fs.existsSync(path.join(folder, '.git')));
-  const ofCommand = inputs ?? (command === undefined ? [] : [folders.at(-1)!, repository ?? cwd]);
-  const locks = folders.flatMap((folder) => LOCK_FILES.map((name) => path.join(folder, name)));
+/** Returns the step's directory, workspace and repository, the innermost first. */
+function foldersOf(cwd: string): string[] {
+  const above = [cwd, ...foldersAbove(cwd)];
+  const repository = above.find((folder) => fs.existsSync(path.join(folder, '.git')));
+  const folders = [...withWorkspace(cwd), repository];
+  return above.filter((folder) => folders.includes(folder));
+}
+
+/** A build doesn't see barksim's own files, so that a new scenario or failure file doesn't repeat it. */
+function isOwnFile(file: string): boolean {
+  if (INSTALLED.test(file)) return false;
+  if (SCENARIO.test(file) || file === path.dirname(findCache('builds'))) return true;
+  return OWN_FOLDER.test(file) && fs.existsSync(path.join(file, '../package.json'));
+}
+
+/** Whether a file looks like the settings, the data or an earlier build of one checkout. */
+function isLocalState(file: string): boolean {
+  return HIDDEN_SETTINGS.test(file) || TOOL_OUTPUT.test(file) || isOfSqlite(file);
+}
+
+export function digestSources(step: PlacedStep): string {
+  const { command, inputs = [], cwd, databases } = step;
+  const isHidden = hiddenFrom(step);
   const hash = createHash('sha256');
   const visited = new Set<string>();
-  const add = (file: string): void => {
-    const [status, real] = [fs.statSync(file), fs.realpathSync(file)];
-    if (status.isFile())
-      hash
-        .update(`${file} ${status.size} `)
-        .update(status.size > MAX_HASHED_BYTES ? String(status.mtimeMs) : fs.readFileSync(file));
-    if (!status.isDirectory() || visited.has(real)) return;
-    visited.add(real);
-    for (const name of listNames(file).sort())
-      ignoringErrors(() => void (isSource(path.join(file, name)) && add(path.join(file, name))));
-  };
-  // The build cannot read a missing or forbidden file either.
-  for (const file of [...ofCommand, ...databases.flatMap(({ sources }) => sources), ...locks])
-    ignoringErrors(() => add(file));
+  const add = (file: string, omits: (file: string) => boolean): void =>
+    // The build cannot read a missing or forbidden file either.
+    ignoringErrors(() => {
+      const real = fs.realpathSync(file);
+      if (omits(file) || (real !== file && omits(real))) return;
+      if (real !== file) hash.update(`${file} ${real} `);
+      if (visited.has(real)) return;
+      visited.add(real);
+      const status = fs.statSync(real);
+      if (status.isFile())
+        hash
+          .update(`${real} ${status.size} `)
+          .update(status.size > MAX_HASHED_BYTES ? String(status.mtimeMs) : fs.readFileSync(real));
+      if (!status.isDirectory()) return;
+      for (const name of listNames(real).sort())
+        if (name !== 'node_modules' && name !== '.git') add(path.join(real, name), omits);
+    });
+  // barksim reads the SQL files itself, and the lock files stand for the installed packages.
+  const locks = withWorkspace(cwd).flatMap((folder) => LOCK_FILES.map((name) => path.join(folder, name)));
+  for (const file of [...databases.flatMap(({ sources }) => sources), ...locks]) add(file, isOfSqlite);
+  if (command !== undefined) for (const file of [...foldersOf(cwd), ...inputs]) add(file, isHidden);
   return hash.digest('hex');
-}
-
-function isSource(file: string): boolean {
-  if (HIDDEN_FOLDER.test(file) && fs.statSync(file).isDirectory()) return false;
-  if (OF_TESTS.test(file) && fs.existsSync(path.join(file, '../package.json'))) return false;
-  return !NO_SOURCE.test(file) && !isLocalState(file);
 }

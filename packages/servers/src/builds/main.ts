@@ -5,7 +5,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { json } from 'node:stream/consumers';
 import { createDatabase } from '@barksim/processes';
-import { declareEnvFiles } from '@barksim/processes/env-files';
+import { declareEnvFiles, listVisibleEnvFiles } from '@barksim/processes/env-files';
 import { maskText } from '@barksim/wire';
 import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
 import { ProjectCopy, withWorkspace } from '../confinement/project-copy.ts';
@@ -13,7 +13,7 @@ import { describeOutput } from '../images/command-output.ts';
 import { listSqlFiles, extractSql } from '../images/sql-files.ts';
 import { isRunning } from '../supervised/server-directory.ts';
 import type { BuildJob } from './build-step.ts';
-import { isLocalState } from './inputs.ts';
+import { hiddenFrom } from './inputs.ts';
 import { findActions, prepareNext, removeLeftovers, withStableIds } from './next.ts';
 import { readOutputs, restoreOutputs, storeOutputs, watchChanges } from './outputs.ts';
 import { describeProgress, describeStart, findLastSeconds, saveDuration } from './progress.ts';
@@ -36,9 +36,9 @@ async function build(job: BuildJob): Promise<void> {
   const { step, root, packageDirectory, earlier } = job;
   const lastSeconds = findLastSeconds(job);
   if (step.command !== undefined) console.error(describeStart(step.command, lastSeconds));
-  for (const directory of [packageDirectory, step.cwd]) declareEnvFiles(directory);
-  const omits = (file: string): boolean => step.inputs?.includes(file) !== true && isLocalState(file);
-  const copy = ProjectCopy.forCommand('any', [packageDirectory, step.cwd].flatMap(withWorkspace), omits);
+  const folders = [packageDirectory, step.cwd].flatMap(withWorkspace);
+  for (const folder of folders) declareEnvFiles(folder, listVisibleEnvFiles(folder));
+  const copy = ProjectCopy.forCommand('any', folders, hiddenFrom(step));
   process.once('exit', () => copy.remove());
   const app = copy.pathOf(packageDirectory);
   copy.addEnvFiles(step.cwd);
@@ -93,10 +93,10 @@ async function runCommand(copy: ProjectCopy, { step }: BuildJob, lastSeconds?: n
     silentSeconds >= MAX_SILENT_SECONDS
       ? `has been silent for ${silentSeconds} s, but does not end`
       : `has failed with ${signal ?? `exit status ${status}`}`;
-  const shown = describeOutput(output);
-  throw new Error(
-    `\`${step.command}\` ${outcome}. A build has no network, no database server and no .env file.${shown}`,
-  );
+  const limits =
+    'A build has no network and no database server. ' +
+    'It sees `sim` and the files that git ignores only if `inputs` names them.';
+  throw new Error(`\`${step.command}\` ${outcome}. ${limits}${describeOutput(output)}`);
 }
 
 /** The bundler may put shared code into this module, so importing it must start nothing. */

@@ -29,7 +29,7 @@ export function findLastSeconds(job: BuildJob): number | undefined {
 
 export function describeStart(command: string, lastSeconds: number | undefined): string {
   const duration = lastSeconds === undefined ? '' : `, which took ${lastSeconds} s last time`;
-  return `Running \`${command}\`${duration}. barksim caches its files until its options or inputs change.`;
+  return `Running \`${command}\`${duration}. barksim caches its files until its options or your files change.`;
 }
 
 export function describeProgress(lastSeconds = 0): string {

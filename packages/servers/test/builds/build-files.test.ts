@@ -1,11 +1,12 @@
 /** The inputs and outputs of a build. No command runs. */
+import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryFolder, workingDirectory, writeProject } from '../../../../test-kit.ts';
 import type { BuildJob, PlacedStep } from '../../src/builds/build-step.ts';
-import { digestSources } from '../../src/builds/inputs.ts';
+import { digestSources, hiddenFrom } from '../../src/builds/inputs.ts';
 import { findActions, prepareNext, withStableIds } from '../../src/builds/next.ts';
 import { linkProject, readOutputs, restoreOutputs, storeOutputs, watchChanges } from '../../src/builds/outputs.ts';
 import { describeProgress, describeStart, findLastSeconds, saveDuration } from '../../src/builds/progress.ts';
@@ -29,35 +30,35 @@ function copyProject(): { copy: ProjectCopy; app: string } {
 }
 
 describe('a build', () => {
-  function dependsOn(name: string, fields?: Partial<PlacedStep>): boolean {
-    const digests = ['one', 'two'].map((text) => {
-      writeProject({ 'package.json': {}, [name]: name.endsWith('.db') ? SQLITE + text : text });
-      return digestSources(jobOf(fields).step);
+  /** Returns the files that are in the build's copy, and those that its cache key depends on. */
+  function sortOut(names: readonly string[], fields?: Partial<PlacedStep>): { seen: string[]; hashed: string[] } {
+    const { step, root } = jobOf(fields);
+    for (const name of names) writeProject({ 'package.json': {}, [name]: name.endsWith('.db') ? SQLITE : '' });
+    const copy = ProjectCopy.forCommand('any', [root], hiddenFrom(step));
+    onTestFinished(() => copy.remove());
+    const hashed = names.filter((name) => {
+      const before = digestSources(step);
+      fs.appendFileSync(path.join(root, name), 'more');
+      return digestSources(step) !== before;
     });
-    return digests[0] !== digests[1];
+    return { seen: names.filter((name) => fs.existsSync(path.join(copy.pathOf(root), name))), hashed };
   }
 
-  it.each(['src/main.ts', '.npmrc', '.server/a.ts', 'app/coverage/page.ts', 'node_modules/.package-lock.json'])(
-    'depends on %s',
-    (name) => {
-      expect(dependsOn(name)).toBe(true);
-    },
-  );
+  const sources = ['limit.txt', 'a.test.ts', '.server/a.ts', 'app/sim/page.ts', 'node_modules/.package-lock.json'];
+  const ofBarksim = ['sim/failures/a.json', 'a.sim.ts'];
 
-  it.each(['.env', '.idea/a', '.next/a.js', 'a.test.ts', 'sim/a.ts', 'notes.txt', 'data.db', 'node_modules/a/a.js'])(
-    'does not depend on %s',
-    (name) => {
-      expect(dependsOn(name)).toBe(false);
-    },
-  );
+  it('sees and depends on its inputs, and on the files that git does not ignore', () => {
+    execFileSync('git', ['init', '--quiet'], { cwd: workingDirectory() });
+    writeProject({ '.gitignore': 'local\n!.env' });
+    const visible = [...sources, '.env', 'data.db', 'local/named/a'];
+    const inputs = [path.join(workingDirectory(), 'local/named')];
+    const names = [...visible, ...ofBarksim, 'local/other', 'local/named/.env'];
+    expect(sortOut(names, { inputs })).toEqual({ seen: visible, hashed: visible });
+  });
 
-  it('with inputs depends only on those, and on the lock file', () => {
-    const inputs = [path.join(workingDirectory(), 'db')];
-    expect(['db/a.sql', 'yarn.lock', 'main.ts'].map((name) => dependsOn(name, { inputs }))).toEqual([
-      true,
-      true,
-      false,
-    ]);
+  it('without git lacks settings, databases and earlier outputs', () => {
+    const names = [...sources, ...ofBarksim, '.env', '.next/a.js', 'data.db', 'a.log'];
+    expect(sortOut(names)).toEqual({ seen: sources, hashed: sources });
   });
 
   it('has the new and changed files as its outputs, without caches', () => {

@@ -31,19 +31,19 @@ async function run(): Promise<string> {
   return [fs.readFileSync(path.join(workingDirectory(), 'build.log'), 'utf8'), ...notes].join(' ');
 }
 
-it('shows outputs among the sources, and builds again only for a change of an input', async () => {
-  writeBuild('src/main.ts', { command: 'mkdir src/made && cp word.txt src/made/word.ts', inputs: ['word.txt'] });
+it('shows outputs among the sources, and builds again only for a change of a file that it sees', async () => {
+  writeBuild('src/main.ts', { command: 'mkdir src/made && cp word.txt src/made/word.ts' });
   writeProject({
     'tsconfig.json': { compilerOptions: { paths: { '@/*': ['./src/*'] } } },
     'word.txt': "export const word = 'first';",
     'src/main.ts': "import { word } from '@/made/word'; console.log(`the word is ${word}`);",
   });
   expect(await run()).toMatch(/Running.*the word is first.*\(src\/main.ts:1\)/);
-  writeProject({ 'src/new.ts': "console.log('a new file');", 'src/main.ts': "import './new'; import './made/word';" });
-  expect(await run()).toMatch(/^(?!.*Running).*a new file/);
-  writeProject({ 'word.txt': "console.log('second');" });
+  writeProject({ 'sim/new.ts': '' });
+  expect(await run()).toMatch(/^(?!.*Running).*the word is first/);
+  writeProject({ 'word.txt': "export const word = 'second';" });
   expect(await run()).toMatch(/Running.*took \d+ s last time.*second/);
-  expect(filesIn('src')).toEqual(['main.ts', 'new.ts']);
+  expect(filesIn('src')).toEqual(['main.ts']);
 });
 
 it('gives a build no .env, no old output, and no way to change the project', async () => {
