@@ -1,7 +1,8 @@
 /** Works out the scenario of a service, and says how far it gets. */
 import path from 'node:path';
+import { HIDDEN_FILE } from '@barksim/processes';
 import { ProjectCopy } from '@barksim/servers/internal';
-import { REFUSED, type Gap } from '@barksim/sim-core';
+import type { Gap } from '@barksim/sim-core';
 import { isSuccess, isWriteRoute } from '@barksim/wire';
 import { findPrisma } from '../prisma/find-prisma.ts';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
@@ -199,9 +200,9 @@ function lacksTables({ draft, dryRun, schemaErrors = [] }: Attempt): boolean {
 
 function listWarnings({ report }: DryRun): string[] {
   const warnings = (report?.remarks ?? []).filter(({ kind }) => kind === 'warning');
-  const refusals = Object.keys(report?.coverage ?? {}).filter((name) => name.startsWith(REFUSED));
+  const hidden = Object.keys(report?.coverage ?? {}).filter((name) => name.startsWith(HIDDEN_FILE));
   return [
-    ...refusals.map((name) => `barksim refused ${name.slice(REFUSED.length)}.`),
+    ...hidden.map((name) => `barksim refused reading ${name.slice(HIDDEN_FILE.length)}.`),
     ...warnings.map(({ title, seen }) => `Look into the warning ${title}\n${seen}`),
   ];
 }

@@ -1,5 +1,4 @@
 /** Finds the commands that make the code of a service: the client of Prisma, and the server of a framework. */
-import path from 'node:path';
 import type { Prisma } from '../prisma/find-prisma.ts';
 import { relativePath, type Package } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
@@ -10,8 +9,6 @@ import type { Framework } from './frameworks.ts';
 export interface CodeBuild {
   /** The user has to allow them. */
   readonly commands: readonly ProjectCommand[];
-  /** Absolute paths. Undefined for the whole project. */
-  readonly inputs?: readonly string[];
   /** The variables with which it has succeeded. Those that later dry runs add would repeat it. */
   readonly env?: Variables;
 }
@@ -20,10 +17,7 @@ export interface CodeBuild {
 export function findBuilds(service: Package, framework?: Framework, prisma?: Prisma): CodeBuild[] {
   const first = prisma === undefined ? [] : [generateCommand(prisma)];
   const buildOf = (...later: ProjectCommand[]): CodeBuild => ({ commands: [...first, ...later] });
-  if (framework === undefined)
-    return prisma === undefined
-      ? []
-      : [{ ...buildOf(), inputs: prisma.files.map((file) => path.join(prisma.owner.directory, file)) }];
+  if (framework === undefined) return prisma === undefined ? [] : [buildOf()];
   const line = framework.buildLine(service);
   const script = scriptCommand(service, 'build');
   const doesMore = script.scripts.some(([, text]) => !line.includes(text));

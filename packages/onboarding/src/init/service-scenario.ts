@@ -202,15 +202,15 @@ function serviceLines(draft: Draft, given: TextOptions): string[] {
 function buildLines({ base, service, build, sqlite }: Draft): string[] {
   const relative = (file: string): string => relativePath(base, path.resolve(sqlite?.base ?? '', file));
   const cwd = relative(service.directory) || undefined;
-  const linesOf = (commands: readonly ProjectCommand[] | undefined, inputs: readonly string[] = []): string[] =>
-    optionLines({ command: commands && joinCommands(service, commands), cwd, inputs: inputs.map(relative) });
+  const linesOf = (commands: readonly ProjectCommand[] | undefined): string[] =>
+    optionLines({ command: commands && joinCommands(service, commands), cwd });
   const { migrate, commands, file } = sqlite ?? {};
   const sql = [sqlite?.sql ?? migrate?.sql ?? []].flat().map(relative);
   const steps = [
-    ...only(build, [...linesOf(build?.commands, build?.inputs), 'env: buildEnv,']),
+    ...only(build, [...linesOf(build?.commands), 'env: buildEnv,']),
     ...only(sqlite, [
       ...optionLines({ sql: sql[0] && { [relative(file!)]: sql } }),
-      ...linesOf(commands, migrate?.inputs),
+      ...linesOf(commands),
       ...only(migrate, 'env,'),
     ]),
   ];

@@ -12,8 +12,6 @@ export interface Prisma extends Datasource {
   readonly version: string;
   /** The file with the data source, relative to `owner`. */
   readonly schema: string;
-  /** All files of the schema and the configuration, relative to `owner`. */
-  readonly files: readonly string[];
   readonly hasMigrations: boolean;
   /** The folder of migrations or else the schema, relative to `owner`. Undefined if only the native engine can read that. */
   readonly tables: string | undefined;
@@ -59,7 +57,6 @@ function readPrisma(owner: Package): Prisma | undefined {
     owner,
     version,
     schema,
-    files: [...schemas, ...configs],
     hasMigrations: migration !== undefined,
     tables: migration === undefined ? translatable : path.posix.join(migration, '../..'),
     seed: /^[^/\n]*\bseed:\s*(['"`])(.*?)\1/m.exec(config)?.[2] ?? settings?.['seed'],
