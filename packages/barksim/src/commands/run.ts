@@ -22,6 +22,7 @@ import { checkOutDirectory, saveFailure } from '../output/out-directory.ts';
 import { withRunProgress } from '../output/progress.ts';
 import { describeOtherViolations, describeRun } from '../output/run-text.ts';
 import { print, printError, printJson, type Terminal } from '../output/terminal.ts';
+import { describeRefusals } from '../output/tested-text.ts';
 import { TraceFile } from '../output/trace-file.ts';
 import { describeUnexpected, unexpectedProperties } from '../output/unexpected-text.ts';
 import { defineCommand } from '../cli/command.ts';
@@ -181,6 +182,7 @@ function printOutcome(terminal: Terminal, plan: RunPlan, outcome: RunOutcome): v
   const describe = payloadDescriberOf(scenario, failure);
   print(terminal, describeFailure(failure, reproduce, { ...terminal, events: shownEvents, describe }));
   for (const text of describeOtherViolations(terminal, report.violations.slice(1))) print(terminal, `\n${text}`);
+  for (const text of describeRefusals(report.coverage)) print(terminal, `\n${text}`);
   const unexpected = describeUnexpected(terminal, bugOf(scenario, options.bug), report.violations);
   if (unexpected !== '') print(terminal, unexpected);
 }

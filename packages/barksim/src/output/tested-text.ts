@@ -43,8 +43,7 @@ export function describeTested({ style, width }: Terminal, result: Result, shows
     ...(waivers.length === 0 ? [] : [`waived: ${printable(waivers.join(', '))}`]),
     ...describeNames('checks that have not run', '', idleChecks),
     ...describeRecoveries(coverage),
-    // A program that catches a refusal runs without the feature that needs the call.
-    ...describeNames('not simulated, and refused', REFUSED, coverage),
+    ...describeRefusals(coverage),
     ...describeNames('timers that fire too late for any outage', UNREACHED_TIMER, coverage),
     ...describeNames('routes that nothing has exercised', '', unexercised),
     ...describeAllowedErrors(coverage),
@@ -142,6 +141,11 @@ function describeRecoveries(coverage: Counts): string[] {
 function describeNames(title: string, prefix: string, coverage: Counts): string[] {
   const names = Object.keys(coverage).flatMap((name) => (name.startsWith(prefix) ? [name.slice(prefix.length)] : []));
   return names.length === 0 ? [] : [`${title}: ${printable(names.join(', '))}`];
+}
+
+/** A program that catches a refusal runs without the call or the hidden file, which may also explain a failure. */
+export function describeRefusals(coverage: Counts): string[] {
+  return describeNames('not simulated, and refused', REFUSED, coverage);
 }
 
 /** Returns a line for each uncaught error after which a process has only restarted. */

@@ -24,6 +24,7 @@ import {
   describeGaps,
   describeIncomplete,
   describeMissingTrials,
+  describeRefusals,
   describeSerialRuns,
   describeTested,
 } from '../../output/tested-text.ts';
@@ -69,7 +70,9 @@ function whatWasTested(terminal: Terminal, report: CampaignReport): string[] {
   const hasFailed = result.failures.length > 0 || result.nondeterministic.length > 0;
   const isMissing = uncovered.length > 0 && !hasFailed && result.endedBy !== 'first-run';
   return [
-    hasFailed && !showsDetails ? '' : describeTested(terminal, { ...result, waivers: report.waivers }, showsDetails),
+    hasFailed && !showsDetails
+      ? describeRefusals(result.coverage).join()
+      : describeTested(terminal, { ...result, waivers: report.waivers }, showsDetails),
     describeSerialRuns(terminal, result.tested),
     ...(showsDetails ? details(terminal, result) : []),
     isMissing ? wrapped(`Not covered: ${uncovered.join(', ')}`, terminal.width, '', '  ') : '',
