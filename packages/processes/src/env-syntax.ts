@@ -24,6 +24,12 @@ export function possibleVariables(texts: readonly string[], others: readonly str
   return [...found.values()];
 }
 
+/** Replaces references such as `${PORT:-80}`. The variables of this process take no part. */
+export function expandVariables(variables: Variables): Variables {
+  const scope = new Map(Object.entries(variables));
+  return Object.fromEntries(Array.from(scope, ([name, text]) => [name, expand(text, scope, [name])]));
+}
+
 function readingsOf(text: string): Variables[] {
   const words = Array.from(text.matchAll(WORD_WITH_HASH), ([, name, value]) => [name, value]);
   return [parse(text), parseEnv(text) as Variables, Object.fromEntries(words)];

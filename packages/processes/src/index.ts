@@ -37,6 +37,7 @@ export type { AddonUse } from './guest/guest-options.ts';
 export { parseNodeOptions } from './guest/node-options.ts';
 
 // Its inputs from the real machine.
+export { expandVariables } from './env-syntax.ts';
 export { digestInputs } from './loader/input-digest.ts';
 export { foldersAboveOutputs, type Build, type BuildOutputs } from './paths/build-overlay.ts';
 export { findProjectRoot } from './paths/project-boundary.ts';

@@ -1,9 +1,9 @@
 /** Reads the variables that a repository gives its service, from templates and compose files. None comes from `.env`. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { expandVariables } from '@barksim/processes';
 import { isShared, isTemplate, listEnvFiles } from '@barksim/processes/env-files';
 import { parse } from 'dotenv';
-import { expand } from 'dotenv-expand';
 import { directoriesAbove, findFiles, isFile, readYaml } from './packages.ts';
 
 export type Variables = Readonly<Record<string, string>>;
@@ -34,10 +34,10 @@ export function readSettings(directory: string): Settings {
   const given: Variables = Object.assign({}, ...templates.map(readEnvFile));
   const services = directories.flatMap(listComposeFiles).flatMap(readCompose);
   const own = findOwnService(services, directory);
-  const composed = own === undefined ? {} : environmentOf(own, expanded(given));
+  const composed = own === undefined ? {} : environmentOf(own, expandVariables(given));
   const filled = Object.entries(given).filter(([name, value]) => value !== '' || !(name in composed));
   return {
-    env: expanded({ ...composed, ...Object.fromEntries(filled) }),
+    env: expandVariables({ ...composed, ...Object.fromEntries(filled) }),
     files: [...templates, ...(Object.keys(composed).length > 0 ? [own!.file] : [])],
     initialSql: services.map(initialSqlOf).find((files) => files.length > 0) ?? [],
   };
@@ -46,7 +46,7 @@ export function readSettings(directory: string): Settings {
 /** Returns the variables of `.env.test` in a package and above it. A near file ranks above a far one. */
 export function readTestSettings(directory: string): Variables {
   const files = directoriesAbove(directory).map((each) => path.join(each, '.env.test'));
-  return expanded(Object.assign({}, ...files.filter(isFile).reverse().map(readEnvFile)));
+  return expandVariables(Object.assign({}, ...files.filter(isFile).reverse().map(readEnvFile)));
 }
 
 /** Returns the text of each template such as `config.example.json` that nobody has copied yet, with the name of the copy. */
@@ -82,11 +82,6 @@ function readEnvFile(file: string): Variables {
   return parse(fs.readFileSync(file));
 }
 
-/** Replaces references such as `${PORT:-80}`. The variables of this process take no part. */
-function expanded(variables: Variables): Variables {
-  return expand({ parsed: { ...variables }, processEnv: {} }).parsed ?? {};
-}
-
 type PlacedService = ComposeService & { readonly file: string; readonly name: string };
 
 function readCompose(file: string): PlacedService[] {
@@ -114,7 +109,7 @@ function environmentOf({ file, environment, env_file: envFiles }: PlacedService,
     : Object.entries(environment ?? {});
   // Only compose has the form `${NAME:?message}`.
   const resolve = (value: unknown): string =>
-    expanded({ ...given, '.': String(value ?? '').replaceAll(/:?\?[^${}]*}/g, '}') })['.']!;
+    expandVariables({ ...given, '.': String(value ?? '').replaceAll(/:?\?[^${}]*}/g, '}') })['.']!;
   const own = entries.map(([name, value]) => [name, resolve(value)]).filter(([, value]) => value !== '');
   return Object.assign({}, ...files.filter(isShared).map(readEnvFile), Object.fromEntries(own));
 }

@@ -15,6 +15,11 @@ it("prefers a package's variables to those of its repository", () => {
   expect(readTestSettings(path.join(root, 'api'))).toEqual({ C: 'near', D: 'near' });
 });
 
+it('expands a reference to a password with `$&`', () => {
+  const root = projectWith({ '.env.example': 'PASSWORD=pa$&ss\nAPI_URL=http://app:${PASSWORD}@localhost/' });
+  expect(readSettings(root).env['API_URL']).toBe('http://app:pa$&ss@localhost/');
+});
+
 it.each([
   ['.env.example', { '.env.a.example': 'A=postgres', '.env.example': 'A=1' }],
   ['.env.b.example', { '.env.a.example': 'A=mysql', '.env.b.example': 'A=postgres' }],
