@@ -6,9 +6,7 @@ services:
     command: npm start --workspace api
     ports: ['4000:4000']
     depends_on: [postgres]
-    environment:
-      PORT: 4000
-      DATABASE_URL: postgres://teams:example@postgres:5432/teams
+    env_file: .env.example
   postgres:
     image: postgres:17
     environment:

@@ -6,7 +6,7 @@ export interface Terminal {
   readonly width: number;
   /** The command that started barksim, such as `npx barksim`. */
   readonly commandName: string;
-  /** Whether a person can answer `confirm`. */
+  /** Whether a person can answer `ask` and `confirm`. */
   readonly canAsk: boolean;
   /** The input and the outputs of a recorded command. */
   readonly stdio: StdioOptions;
@@ -16,6 +16,8 @@ export interface Terminal {
   printRows(rows: readonly (readonly string[])[]): void;
   /** Prints to standard error. */
   printProgress(text: string): void;
+  /** Returns the line that the user types. */
+  ask(question: string): Promise<string>;
   /** Returns whether the answer is yes. */
   confirm(question: string): Promise<boolean>;
 }

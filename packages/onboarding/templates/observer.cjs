@@ -72,7 +72,7 @@ function watchConnection(socket, ...args) {
 function watchDatabase(socket, address) {
   before(socket, 'write', (_socket, data) => {
     const text = Buffer.from(data).toString('latin1');
-    if (/create table/i.test(text)) report('tables', isListening ? 'late' : 'server');
+    if (isListening && /create table/i.test(text)) report('lateTables', address);
     if (text === POSTGRES_TLS_REQUEST) report('tlsRequests', address);
     const login = readPostgresLogin(text) ?? readMysqlLogin(text) ?? readMongoLogin(text);
     if (login !== undefined) report('logins', { ...address, ...login });
@@ -101,28 +101,18 @@ function readMongoLogin(text) {
   return database && { database: database === 'admin' ? undefined : database };
 }
 
-function watchSqlite(client) {
-  try {
-    const { prototype } = require(client).Database ?? require(client);
-    for (const method of ['prepare', 'exec', 'run', 'all'].filter((name) => name in prototype))
-      before(prototype, method, (_database, sql) => /create table/i.test(sql) && report('tables', 'sqlite'));
-  } catch {
-    // The project does not depend on this client.
-  }
-}
-
 /** The error of better-sqlite3 does not name the folder that it misses. */
 function watchFolders() {
   const { existsSync } = fs;
   before(fs, 'existsSync', (_fs, folder) => {
     const isMissing = !existsSync(folder) && !String(folder).includes('node_modules');
-    if (isMissing && callers()[0] === 'better-sqlite3') report('databaseFolders', folder);
+    if (isMissing && callers()[0] === 'better-sqlite3') report('missingFiles', folder);
   });
 }
 
-/** A service often ignores that a secret of Docker is missing, and fails later. */
-function watchSecret(_fs, file) {
-  if (String(file).startsWith('/run/secrets/')) report('secrets', String(file));
+/** A service often ignores that a file is missing, and fails later. */
+function watchFile(_fs, file) {
+  if (typeof file !== 'number' && !fs.existsSync(file) && callers()[0] === '') report('missingFiles', String(file));
 }
 
 /** Express 5 does not keep the path at which a router is mounted. A layer may have a wrapper of the router. */
@@ -193,10 +183,9 @@ async function tryRoutes(server) {
 }
 
 watchVariables();
-before(fs, 'readFileSync', watchSecret);
-before(fs.promises, 'readFile', watchSecret);
+before(fs, 'readFileSync', watchFile);
+before(fs.promises, 'readFile', watchFile);
 watchFolders();
-for (const client of ['better-sqlite3', 'sqlite3']) watchSqlite(client);
 before(net.Socket.prototype, 'connect', watchConnection);
 if ('BARKSIM_ROUTES' in process.env) {
   for (const route of JSON.parse(process.env.BARKSIM_ROUTES)) routes.add(route);

@@ -18,6 +18,8 @@ import {
 } from './support/hostile-project.ts';
 import { at, read } from './support/project-folder.ts';
 
+const data = 'npm run migrate && npm run seed';
+
 beforeEach((context) => {
   needPostgres(context);
   createHostileProject();
@@ -31,28 +33,26 @@ function record(command: readonly string[]): Promise<Ended> {
   return expectNoChange(() => runRecord(command, IN_API));
 }
 
-it('shows the scripts, and without a terminal neither runs them nor puts them into the scenario', async () => {
-  const { stdout, stderr } = await init();
+it('shows the scripts, and without a terminal neither runs them nor writes a scenario', async () => {
+  const { stdout, stderr } = await init({ data });
   expect(stderr).toContain('premigrate: sh damage.sh\n  migrate: node --env-file=.env migrate.js || rm -rf uploads');
   expect(stderr).toContain('seed: rm -rf uploads && node migrate.js');
-  expect(stdout).toContain('relation "notes" does not exist');
-  expect(stdout).toMatch(/did not run `npm run migrate`, `npm run seed`.*init --yes/);
-  expect(read(SCENARIO)).not.toContain('npm run');
+  expect(stdout).toMatch(/did not run `npm run migrate && npm run seed`.*--yes/);
+  expect(fs.existsSync(at(SCENARIO))).toBe(false);
 });
 
 it('runs only what the user allows, and asks again only about a script that has changed', async () => {
   writeScripts({ migrate: 'node migrate.js', seed: 'rm -rf uploads' });
-  const { stdout } = await init({}, new FakeTerminal([true, false]));
-  expect(stdout).toContain('did not run `npm run seed`.');
+  await init({}, new FakeTerminal(['npm run migrate', true]));
   expect(read(SCENARIO)).toContain("command: 'npm run migrate',");
-  expect((await init()).stdout).toContain('did not run `npm run seed`, because');
+  expect((await init()).stdout).not.toContain('did not run');
   writeScripts({ migrate: 'node migrate.js; true' });
   expect((await init()).stdout).toContain('did not run `npm run migrate`, because');
 });
 
 it('runs whole scripts that change nothing, in `init` and at a later miss of the cache', async () => {
   missCache();
-  const { stdout } = await init({ isYes: true });
+  const { stdout } = await init({ isYes: true, data });
   expect(stdout).toContain('The tables come from `npm run migrate && npm run seed`');
   // The service now starts only if the migration runs again.
   for (const file of ['repo/api/migrate.js', 'repo/api/server.js'])
@@ -65,7 +65,7 @@ it('runs whole scripts that change nothing, in `init` and at a later miss of the
 it('lets `psql` commands in an SQL file change nothing', async () => {
   writeScripts({});
   writeProject({ 'repo/api/migrations/1.sql': `create table notes ();\n\\! sh damage.sh\n-- ${workingDirectory()}` });
-  expect((await init()).stdout).toContain('The tables come from migrations.');
+  expect((await init({ data: 'migrations' })).stdout).toContain('The tables come from migrations.');
 });
 
 it('runs no piece of a script for SQLite', async () => {
@@ -76,8 +76,8 @@ it('runs no piece of a script for SQLite', async () => {
     },
     'repo/api/server.js': "throw new Error('no such table');",
   });
-  await init({ isYes: true });
-  expect(read(SCENARIO)).not.toContain('migrate.js');
+  await init({ isYes: true, data: 'npm run migrate' });
+  expect(read(SCENARIO)).not.toContain('node migrate.js');
 });
 
 it('records in a copy that has the databases, also those behind links, without the missing recording', async () => {

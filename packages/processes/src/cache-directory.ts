@@ -33,7 +33,7 @@ const LEAST_FILE_BYTES = 1 << 20;
 /** The names that barksim gives to its files. The suffix marks one that a process is writing. */
 const OWN_NAMES = {
   servers: /^[a-z][\w-]*-[\da-f]{16}\.(?:bin|image)(\.\d+-\d+)?$/,
-  profiles: /^(?:profile|survey|longer-run)-[\da-f]{16}\.json(\.\d+-\d+)?$/,
+  profiles: /^(?:profile|survey|longer-run|start)-[\da-f]{16}\.json(\.\d+-\d+)?$/,
   modules: /^module-[\da-f]{64}\.bin(\.\d+-\d+)?$/,
 };
 /** After this time, the process that was writing a file must have been killed. */

@@ -15,16 +15,17 @@ export function forOnboarding(terminal: Terminal): OnboardingTerminal {
     print: (text) => print(terminal, text),
     printRows: (rows) => print(terminal, alignedRows(rows)),
     printProgress: (text) => printError(terminal, text),
-    confirm: (question) => confirm(terminal, question),
+    ask: (question) => ask(terminal, question),
+    confirm: async (question) => /^y(?:es)?$/i.test(await ask(terminal, `${question} [y/N]`)),
   };
 }
 
-/** The end of the input means no. The terminal stays in line mode, so Ctrl-C ends the program. */
-async function confirm({ input, errors }: Terminal, question: string): Promise<boolean> {
-  if (input.readableEnded) return false;
-  errors.write(`${question} [y/N] `);
+/** The end of the input is an empty answer. The terminal stays in line mode, so Ctrl-C ends the program. */
+async function ask({ input, errors }: Terminal, question: string): Promise<string> {
+  if (input.readableEnded) return '';
+  errors.write(`${question} `);
   const reader = readline.createInterface({ input });
   const [answer = ''] = await Promise.race([once(reader, 'line'), once(reader, 'close')]);
   reader.close();
-  return /^y(?:es)?$/i.test(answer.trim());
+  return answer.trim();
 }

@@ -9,18 +9,19 @@ export const initCommand: Command = defineCommand({
   options: {
     example: { type: 'boolean', describe: 'Write a small example, instead of a scenario for your service' },
     cluster: { type: 'string', describe: 'Write a scenario for a cluster of this Linux program' },
-    yes: { type: 'boolean', describe: 'Run the scripts that init shows, without asking' },
+    data: { type: 'string', describe: "What creates your tables: a command, SQL files, 'copy URL' or none" },
+    yes: { type: 'boolean', describe: 'Run the scripts and save the copy that init shows' },
     devcontainer: { type: 'boolean', describe: 'Write only a dev container file, with PostgreSQL and Redis' },
   },
   examples: [
-    ['barksim init --yes', 'Run your migrations without a question, as in CI'],
+    ["barksim init --yes --data 'npm run migrate'", 'Run your migrations without a question'],
     ['barksim init --cluster ./kv', 'Test a replicated store in any language'],
     ['barksim init --devcontainer', 'Prepare for real servers on macOS or Windows'],
   ],
-  async execute({ project, terminal }, { cluster, devcontainer, example, yes }) {
-    if ([cluster !== undefined, devcontainer, example].filter(Boolean).length > 1)
-      throw new UsageError('expected only one of --cluster, --devcontainer and --example');
-    const options = { cluster, wantsContainer: devcontainer, wantsExample: example, isYes: yes };
+  async execute({ project, terminal }, { cluster, data, devcontainer, example, yes }) {
+    if ([cluster !== undefined, data !== undefined, devcontainer, example].filter(Boolean).length > 1)
+      throw new UsageError('expected only one of --cluster, --data, --devcontainer and --example');
+    const options = { cluster, data, wantsContainer: devcontainer, wantsExample: example, isYes: yes };
     return EXIT[await init(project, forOnboarding(terminal), options)];
   },
 });

@@ -85,7 +85,10 @@ describe('a usage error prints one line', () => {
     [['debug', '--install-extension=no-such-editor'], /^cannot run no-such-editor: pass --install-extension=COMMAND/],
     [['view', 'FILE', '--out', 'a.svg'], /^--out a\.svg would get an HTML page/],
     [['view', 'a.json', '--seed-time', '1s'], /^--seed-time cannot be used with a page/],
-    [['init', '--example', '--cluster', 'kv'], /^expected only one of --cluster, --devcontainer and --example$/],
+    [
+      ['init', '--example', '--cluster', 'kv'],
+      /^expected only one of --cluster, --data, --devcontainer and --example$/,
+    ],
     [['record'], /^missing command; usage: `barksim record/],
     [['run', 'absent.js'], /^cannot load absent\.js: no such file$/],
     [['run', 'a.js', 'b.js', '--nodes', '100'], /^--nodes is only for --maelstrom$/],

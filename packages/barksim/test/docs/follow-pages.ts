@@ -133,7 +133,8 @@ async function run(line: string, input = '', nodeOptions: readonly string[] = []
   if (/^npm (install|init) /.test(line)) return { status: 0, output: '' };
   if (line === 'go build') return buildGo();
   if (/^(node|kill) /.test(line)) return runInShell(line);
-  const [runner, program, ...args] = line.replace(/ +#.*/, '').split(' ') as [string, string, ...string[]];
+  const words = Array.from(line.replace(/ +#.*/, '').matchAll(/'(.*?)'|\S+/g), ([word, quoted]) => quoted ?? word);
+  const [runner, program, ...args] = words as [string, string, ...string[]];
   expect(runner, `${line}: a page can run only npx, npm install, npm init, go build, node and kill`).toBe('npx');
   const env = { PATH: process.env['PATH'], NO_COLOR: '1', ...testBudget() };
   const options = { cwd: workingDirectory(), env, input, encoding: 'utf8' } as const;

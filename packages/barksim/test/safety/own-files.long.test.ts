@@ -49,7 +49,9 @@ async function until(condition: () => boolean): Promise<void> {
 
 it('leaves nothing behind if `init` is killed during a dry run', async () => {
   missCache();
-  expect(await spawnInApi(['init', '--yes'], killAt('Running'))).toMatchObject({ signal: 'SIGKILL' });
+  expect(await spawnInApi(['init', '--yes', '--data', 'npm run migrate'], killAt('Running'))).toMatchObject({
+    signal: 'SIGKILL',
+  });
   expect(filesIn('repo/api')).not.toContain('sim');
 });
 

@@ -2,6 +2,8 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { printable } from '@barksim/debugger';
+import type { Package } from '../repository/packages.ts';
+import { scriptsRunBy } from '../repository/scripts.ts';
 import type { Terminal } from '../terminal.ts';
 
 export interface ProjectCommand {
@@ -11,6 +13,13 @@ export interface ProjectCommand {
   readonly directory: string;
   /** The name and the text of each script that it runs. */
   readonly scripts: readonly (readonly [name: string, text: string])[];
+}
+
+export function projectCommand(owner: Package, line: string): ProjectCommand {
+  // The line calls scripts just as a script would.
+  const names = scriptsRunBy({ ...owner, scripts: { ...owner.scripts, [line]: line } }, line);
+  const scripts = names.filter((name) => name !== line).map((name) => [name, owner.scripts[name]!] as const);
+  return { line, directory: owner.directory, scripts };
 }
 
 /** Returns a word that changes with the scripts of a command. A scenario lists those that the user has allowed. */
@@ -50,6 +59,10 @@ export class Consent {
     return areAllowed;
   }
 
+  async confirms(question: string): Promise<boolean> {
+    return this.#isYes || (this.#terminal.canAsk && this.#terminal.confirm(question));
+  }
+
   /** Returns the lines of the commands that have been refused since the last call. */
   takeRefused(): string[] {
     const lines = [...this.#refused];
@@ -66,7 +79,7 @@ export class Consent {
       ...scripts.map(([name, text]) => `  ${name}: ${text}`),
     ];
     this.#terminal.printProgress(lines.map((each) => printable(each)).join('\n'));
-    const isAllowed = this.#isYes || (this.#terminal.canAsk && (await this.#terminal.confirm('Run it?')));
+    const isAllowed = await this.confirms('Run it?');
     if (!isAllowed) this.#refused.add(line);
     return isAllowed;
   }

@@ -1,15 +1,12 @@
 /** The scenario of a service as data: what the repository says at first, and what each dry run adds. */
 import { isIP } from 'node:net';
-import path from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
 import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
 import type { ProjectCopy } from '@barksim/servers/internal';
 import { ENGINE_OPTION } from '../prisma/engine-packages.ts';
 import type { Prisma } from '../prisma/find-prisma.ts';
 import type { Package } from '../repository/packages.ts';
-import { readConfigTemplates, type Variables } from '../repository/settings.ts';
+import type { Variables } from '../repository/settings.ts';
 import type { CodeBuild } from './find-build.ts';
-import type { Schema } from './find-schema.ts';
 import {
   databasesOf,
   expectKinds,
@@ -22,18 +19,11 @@ import {
   type Address,
   type Server,
 } from './find-servers.ts';
-import { isEssential, nextValue, sampleValue, withoutPlaceholders } from './sample-values.ts';
+import { isEssential, sampleValue, withoutPlaceholders } from './sample-values.ts';
 import { isDatabase, kindOfVariable, SERVER_KINDS, SMTP, type DatabaseKind } from './server-kinds.ts';
 import type { StartCommand } from './start-command.ts';
-import {
-  findMissingTable,
-  hasServerErrors,
-  lacksModule,
-  listRateLimited,
-  type Connection,
-  type Login,
-  type DryRun,
-} from './dry-run.ts';
+import type { Schema } from './starting-data.ts';
+import type { Connection, DryRun, Login } from './dry-run.ts';
 
 export interface Draft {
   /** Absolute path of the project that gets the scenario. */
@@ -50,22 +40,12 @@ export interface Draft {
   readonly build?: CodeBuild;
   /** That of the main database. */
   readonly schema: Schema;
-  /** That of SQLite. `file` is the absolute path of the database, which only files of SQL need. Other paths start at `base`. */
-  readonly sqlite?: Schema & { readonly file: string | undefined; readonly base: string };
+  /** That of SQLite. Its paths start at `base`. */
+  readonly sqlite?: Schema & { readonly base: string };
   readonly stubs: readonly Address[];
-  /** The packages of rate limiters that get a substitute. */
-  readonly limiters?: readonly string[];
-  /** The texts of the files that the service misses, by path. That of a folder ends with a slash. */
-  readonly files?: Readonly<Record<string, string>>;
 }
 
-const VARIABLE_NAME =
-  /^(?!ERR_|\w*_ERROR$|FST_|E_|SQLITE_|MODULE_|BARKSIM_|PRISMA_|NEXT_(?!PUBLIC)|NODE_(?!ENV))(?:\w+_\w+|PORT|HOST|SECRET)$/;
-const CREDENTIAL = /SECRET(?!.*_FILE$)|(?:KEY|TOKEN|_ID|_SID|REGION)$/;
-/** Each exports a function that returns a middleware. */
-const RATE_LIMITERS = ['express-rate-limit', 'hono-rate-limiter', 'koa-ratelimit'];
 const WEB_PORTS = [80, 443];
-const MISSING_ENV_FILE = /(?:ENOENT|find|found|missing)\b.*\W\.env\b|\W\.env\b.*(?:not|missing)/i;
 
 export function firstDraft(
   place: Pick<Draft, 'base' | 'copy' | 'service' | 'prisma'>,
@@ -116,10 +96,7 @@ function withPrismaUrl(env: Variables, prisma: Prisma | undefined, main: Databas
 /** Returns the draft with what the dry run has shown to be missing. Returns an equal one if it has shown nothing. */
 export function amend(draft: Draft, dryRun: DryRun): Draft {
   const connected = withLogins(
-    dryRun.connections.reduce(
-      (each, connection) => withConnection(each, connection, dryRun),
-      withLimiters(draft, dryRun),
-    ),
+    dryRun.connections.reduce((each, connection) => withConnection(each, connection, dryRun), draft),
     dryRun,
   );
   // A service that logs in has defaults for its database. Variables would lead it somewhere else.
@@ -133,49 +110,7 @@ export function amend(draft: Draft, dryRun: DryRun): Draft {
     isEssential(name, lacksLogin ? main.kind : undefined) ||
     (hasRandomPort && name.endsWith('PORT')) ||
     (hasIdleMail && SMTP.pattern.test(name) && name.endsWith('_PORT'));
-  const amended = withFiles(withSamples(connected, dryRun.unset.filter(isNeeded)), [
-    ...dryRun.databaseFolders.map((folder): [string, string] => [`${folder}/`, '']),
-    ...dryRun.secrets.map((file): [string, string] => [file, secretOf(file, draft.env)]),
-  ]);
-  // A missing server or table explains a failure without any variable.
-  const isExplained = dryRun.connections.some(lackingFor) || findMissingTable(dryRun) !== undefined;
-  if (isExplained || differs(draft, amended)) return amended;
-  // A framework loads the code of its routes only once it listens, and survives their errors.
-  if (dryRun.hasBooted)
-    return draft.start.framework && hasServerErrors(dryRun) ? withNamedVariables(amended, dryRun) : amended;
-  return listRemedies(amended, dryRun).find((each) => differs(amended, each)) ?? amended;
-}
-
-/** `substitutes` does not reach the bundle of a framework. */
-function withLimiters(draft: Draft, dryRun: DryRun): Draft {
-  const limiters = RATE_LIMITERS.filter((name) => name in draft.service.packages);
-  const mayHelp = limiters.length > 0 && draft.start.framework === undefined && listRateLimited(dryRun).length > 0;
-  return mayHelp ? { ...draft, limiters } : draft;
-}
-
-/** Makes up the missing variables that the output names. If it names none, replaces the made-up ones that it names. */
-export function withNamedVariables(draft: Draft, dryRun: DryRun): Draft {
-  const { env, givenEnv } = draft;
-  const named = listNamedVariables(draft, dryRun);
-  const open = [
-    named.filter((name) => !env[name]),
-    dryRun.unset.filter((name) => env[name] === '' && CREDENTIAL.test(name)),
-  ].find(({ length }) => length > 0);
-  const madeUp = named.filter((name) => env[name] !== givenEnv[name]);
-  return open === undefined ? withNextValues(draft, madeUp, dryRun.output.join('\n')) : withSamples(draft, open);
-}
-
-function listNamedVariables({ env }: Draft, dryRun: DryRun): string[] {
-  const isVariable = (word: string): boolean => word in env || dryRun.unset.includes(word) || VARIABLE_NAME.test(word);
-  // The code frame of a missing module may show variables that are right.
-  const isSuspect = (word: string): boolean => isVariable(word) && !(lacksModule(dryRun) && env[word]);
-  return (stripVTControlCharacters(dryRun.output.join('\n')).match(/\b[A-Z][A-Z\d_]+\b/g) ?? []).filter(isSuspect);
-}
-
-/** Returns the value that a variable with the name of the file has, or would get. */
-function secretOf(file: string, env: Variables): string {
-  const name = path.posix.parse(file).name.toUpperCase().replaceAll('-', '_');
-  return env[name] || sampleValue(name, env);
+  return withSamples(connected, dryRun.unset.filter(isNeeded));
 }
 
 export function schemaOf({ schema, sqlite }: Draft): Schema {
@@ -189,60 +124,8 @@ export function differs(left: Draft, right: Draft): boolean {
   return textOf(left) !== textOf(right);
 }
 
-/** Returns changes that may help a service which has not started, the most specific first. */
-function listRemedies(draft: Draft, dryRun: DryRun): Draft[] {
-  const { output, unset } = dryRun;
-  const { env } = draft;
-  const text = stripVTControlCharacters(output.join('\n'));
-  const all = Object.keys(env);
-  const named = listNamedVariables(draft, dryRun);
-  const empty = all.filter((name) => env[name] === '');
-  const suspects = [
-    named,
-    unset.filter((name) => name === 'NODE_ENV'),
-    unset.filter((name) => /\bport\b/i.test(text) && name.endsWith('PORT')),
-    [...unset, ...empty].filter((name) => CREDENTIAL.test(name)),
-    unset.filter((name) => empty.includes(name)),
-  ];
-  const isMadeUp = (name: string): boolean => env[name] !== draft.givenEnv[name];
-  const sampled = suspects.map((names) => withSamples(draft, names));
-  return [
-    withFiles(draft, readConfigTemplates(draft.service.directory)),
-    withFiles(draft, missingFilesIn(text)),
-    ...sampled,
-    withNextValues(draft, named.filter(isMadeUp), text),
-  ];
-}
-
-/** Replaces made-up values about which the service still complains. */
-function withNextValues(draft: Draft, names: readonly string[], output: string): Draft {
-  const values = names.map((name) => {
-    const [complaint] = output.slice(output.lastIndexOf(name) + name.length).split(/[A-Z]_[A-Z]/);
-    return [name, nextValue(draft.env[name]!, complaint!) ?? draft.env[name]];
-  });
-  return { ...draft, env: { ...draft.env, ...Object.fromEntries(values) } };
-}
-
-/** Returns stand-ins for the files that errors name: empty settings, a key, or else the folder in which to create one. */
-function missingFilesIn(output: string): [string, string][] {
-  const named = [...output.matchAll(/ENOENT: [\w ]+, (\w+) '([^']+)'/g)].map(
-    ([, call, file = '']): [string, string] => {
-      const { dir, base } = path.posix.parse(file);
-      if (/\.env\b/.test(base)) return [file, ''];
-      if (/\.(?:pem|key|pub)$/.test(base))
-        return [file, sampleValue(/pub/i.test(base) ? 'PUBLIC_KEY' : 'PRIVATE_KEY', {})];
-      return [`${call === 'scandir' ? file : dir || '.'}/`, ''];
-    },
-  );
-  return named.length === 0 && MISSING_ENV_FILE.test(output) ? [['.env', '']] : named;
-}
-
-function withFiles(draft: Draft, entries: readonly [string, string][]): Draft {
-  return entries.length === 0 ? draft : { ...draft, files: { ...draft.files, ...Object.fromEntries(entries) } };
-}
-
 /** Leaves each variable that has a value as it is. */
-export function withSamples(draft: Draft, names: readonly string[]): Draft {
+function withSamples(draft: Draft, names: readonly string[]): Draft {
   const samples = names
     .filter((name) => !draft.env[name])
     .map((name) => [name, sampleValue(name, draft.env, mainDatabaseOf(draft.servers)?.kind)]);

@@ -33,12 +33,10 @@ interface Observations {
   readonly logins: Login[];
   /** The servers of PostgreSQL that the service has asked for TLS. */
   readonly tlsRequests: Address[];
-  /** Where the service creates tables. `late`: in a server, while it already listens. */
-  readonly tables: ('server' | 'late' | 'sqlite')[];
-  /** The missing folders in which the service wants to open a database of SQLite. */
-  readonly databaseFolders: string[];
-  /** The files in `/run/secrets` that the service reads. */
-  readonly secrets: string[];
+  /** The servers in which the service creates tables while it already listens. */
+  readonly lateTables: Address[];
+  /** The files that the service tried to read, but didn't find. */
+  readonly missingFiles: string[];
   readonly ports: number[];
   /** The routes of Express, Fastify or a framework, such as `GET /orders/:id`. */
   readonly routes: string[];
@@ -99,11 +97,9 @@ export async function tryFile(base: string, file: string): Promise<DryRun> {
   }
 }
 
-/** Returns the error of the database, if the service has printed that a table is missing. */
-export function findMissingTable({ output }: DryRun): string | undefined {
-  return /(?:relation|table) \S+ does not exist|Table \S+ doesn't exist|no such table(?:: [\w.]+)?/.exec(
-    output.join('\n'),
-  )?.[0];
+/** Whether the service has printed that a table is missing. */
+export function lacksTables({ output }: DryRun): boolean {
+  return /(?:relation|table) \S+ does not exist|Table \S+ doesn't exist|no such table/.test(output.join('\n'));
 }
 
 export function hasServerErrors({ responses, report }: DryRun): boolean {
@@ -143,9 +139,8 @@ function observationsIn(coverage: object): Observations {
     connections: [],
     logins: [],
     tlsRequests: [],
-    tables: [],
-    databaseFolders: [],
-    secrets: [],
+    lateTables: [],
+    missingFiles: [],
     ports: [],
     routes: [],
     requests: [],

@@ -9,15 +9,17 @@ import { findFiles, relativePath, type Package } from '../repository/packages.ts
 import { readSettings } from '../repository/settings.ts';
 import type { Consent } from './consent.ts';
 import { firstDraft, lackingFor } from './draft.ts';
-import { findMissingTable, hasServerErrors, lacksModule, listRateLimited, tryFile, type DryRun } from './dry-run.ts';
-import { findSchemas } from './find-schema.ts';
+import { hasServerErrors, lacksModule, lacksTables, listRateLimited, tryFile, type DryRun } from './dry-run.ts';
+import { EarlierStart } from './earlier-start.ts';
 import { describeLacking, mainDatabaseOf, systemPackagesOf } from './find-servers.ts';
+import { describeMissedFiles, describeMissedVariables } from './missed.ts';
 import { signed, type Files } from './project-files.ts';
 import { findPrefix, findRecording } from './recording.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
 import { findStartCommands, isBuild } from './start-command.ts';
-import { complete, describeSchema, tryService, usedDatabaseOf, type Attempt } from './try-service.ts';
+import type { Schema } from './starting-data.ts';
+import { complete, describeSchema, tryService, type Attempt } from './try-service.ts';
 
 export interface Finding {
   /** The name of the scenario. */
@@ -37,8 +39,6 @@ export interface Finding {
   readonly systemPackages: readonly SystemPackage[];
 }
 
-const MAX_START_COMMANDS = 3;
-const SHOWN_ERROR_LINES = 4;
 const MAX_STEPS = 12;
 const DOCUMENTATION = /\b(?:swagger|openapi|documentation|docs)\b/;
 const OPEN_API = /(?:(?:openapi|swagger)\.(?:json|ya?ml)|(?:api|docs|swagger|documentation)[/-]json)$/;
@@ -48,6 +48,9 @@ export interface Examination {
   readonly service: Package;
   /** The absolute path of the scenario. */
   readonly file: string;
+  /** The text that the file has before this `init`, or an empty string. */
+  readonly earlierText: string;
+  readonly schema: Schema;
   readonly consent: Consent;
   /** Gets the progress. */
   readonly tell: (text: string) => void;
@@ -61,43 +64,40 @@ export async function examineService(examination: Examination): Promise<Finding 
 
 async function examineWith(
   copy: ProjectCopy,
-  { project, service, file, consent, tell }: Examination,
+  { project, service, file, earlierText, schema, consent, tell }: Examination,
 ): Promise<Finding | undefined> {
   for (const sentence of describeLacking(service)) tell(sentence);
   const settings = readSettings(service.directory);
-  const starts = findStartCommands(service).slice(0, MAX_START_COMMANDS);
+  const starts = findStartCommands(service).filter((start, at) => at === 0 || isBuild(start));
   const drafts = starts.map((start) =>
     firstDraft({ base: project.directory, copy, service, prisma: findPrisma(service) }, start, settings.env),
   );
-  const boot = await tryService(
-    drafts,
-    (database) => findSchemas(service, project, settings.initialSql, database),
-    consent,
-    tell,
-  );
+  const earlier = new EarlierStart(drafts[0]!, schema.answer);
+  const recalled = findRecording(project.directory) && earlier.recall(earlierText);
+  const boot = recalled ?? (await tryService(drafts, schema, consent, tell));
   if (boot === undefined) return undefined;
   const { attempt, workload } = await tryWorkload(boot, tell);
   const { draft, dryRun } = attempt;
-  const state = stateOf(dryRun, lacksTables(attempt));
+  const state = stateOf(dryRun);
   const openPoints = listOpenPoints(attempt, workload);
   const isIncomplete = state !== 'tested' || workload.waivers.length > 0;
   const sources = settings.files.map((each) => path.relative('', each)).join(' and ');
+  const text = signed(scenarioText(draft, { workload, openPoints }));
+  earlier.save(text, boot);
+  const hasFailed = !dryRun.hasBooted || state === 'failing' || (hasServerErrors(dryRun) && isIncomplete);
+  const template = path.relative('', settings.files.at(-1) ?? path.join(service.directory, '.env.example'));
+  const missed = [
+    ...describeMissedVariables(draft, dryRun, template),
+    ...describeMissedFiles(dryRun, service.directory),
+  ];
   return {
     name: dryRun.report?.scenario ?? 'service',
     state,
-    files: { [file]: signed(scenarioText(draft, { workload, openPoints })), ...supportFiles(draft) },
+    files: { [file]: text, ...supportFiles(draft) },
     facts: [...(sources === '' ? [] : [`The variables come from ${sources}.`]), ...listFacts(attempt, workload)],
     // A migration can read `.env`, so its output stays out of the scenario.
-    openPoints: [
-      ...openPoints,
-      ...describeSchemaErrors(attempt),
-      ...describeWaivers(workload),
-      ...listWarnings(dryRun),
-    ],
-    output:
-      !dryRun.hasBooted || state === 'failing' || (hasServerErrors(dryRun) && isIncomplete) || dryRun.gaps.length > 0
-        ? dryRun.output
-        : [],
+    openPoints: [...openPoints, ...(hasFailed ? missed : []), ...describeWaivers(workload), ...listWarnings(dryRun)],
+    output: hasFailed || dryRun.gaps.length > 0 ? dryRun.output : [],
     systemPackages: systemPackagesOf(
       service,
       draft.servers.map(({ kind }) => kind),
@@ -113,11 +113,11 @@ async function tryWorkload(
   const mayWrite = boot.dryRun.hasBooted && (first.recording !== undefined || !first.needsRecording);
   if (!mayWrite) return { attempt: boot, workload: first };
   tell('Trying the workload without faults.');
-  const tried = { ...boot, ...(await complete(boot.draft, first)) };
+  const tried = await complete(boot.draft, first);
   const workload = { ...first, waivers: findWaivers(tried.dryRun) };
   if (workload.waivers.length === 0) return { attempt: tried, workload };
   tell('Trying it again, without the parts that never succeed.');
-  return { attempt: { ...tried, ...(await complete(tried.draft, workload)) }, workload };
+  return { attempt: await complete(tried.draft, workload), workload };
 }
 
 /**
@@ -162,18 +162,31 @@ function describeGap({ rule, subject, text }: Gap): string {
 }
 
 /** Tries a scenario that the user has edited. */
-export async function examineScenario({ project, service, file }: Examination): Promise<Finding> {
+export async function examineScenario({ project, service, file, earlierText }: Examination): Promise<Finding> {
   const dryRun = await tryFile(project.directory, file);
-  const state = stateOf(dryRun, findMissingTable(dryRun) !== undefined);
+  const state = stateOf(dryRun);
   return {
     name: dryRun.report?.scenario ?? 'service',
     state,
     files: {},
     facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
-    openPoints: [...adviseOnTls(dryRun), ...describeGaps(dryRun), ...listWarnings(dryRun)],
+    openPoints: [
+      ...(state === 'tested'
+        ? []
+        : [...adviseOnPort(dryRun, earlierText), ...describeMissedFiles(dryRun, service.directory)]),
+      ...adviseOnTls(dryRun),
+      ...describeGaps(dryRun),
+      ...listWarnings(dryRun),
+    ],
     output: state === 'tested' ? [] : dryRun.output,
     systemPackages: systemPackagesOf(service),
   };
+}
+
+function adviseOnPort({ ports }: DryRun, scenario: string): string[] {
+  const [, expected] = /\bservice: nodeProcess.*?\bready: (\d+)/s.exec(scenario) ?? [];
+  if (expected === undefined || ports.length === 0 || ports.includes(Number(expected))) return [];
+  return [`The service listens on port ${ports[0]}. Replace each ${expected} in the scenario with that.`];
 }
 
 function adviseOnTls({ output, lacksWrites }: DryRun): string[] {
@@ -181,21 +194,12 @@ function adviseOnTls({ output, lacksWrites }: DryRun): string[] {
   return ['The service seems to demand TLS. Let a variable turn that off, or give `tls: true` to a postgresServer.'];
 }
 
-function stateOf(dryRun: DryRun, isEmpty: boolean): Finding['state'] {
+function stateOf(dryRun: DryRun): Finding['state'] {
   if (dryRun.report === undefined) return 'broken';
   if (!dryRun.hasBooted) return 'stopped';
   if (dryRun.report.verdict === 'violation') return 'failing';
   if (!dryRun.lacksWrites && dryRun.gaps.length === 0) return 'tested';
-  return isEmpty ? 'empty' : 'unused';
-}
-
-function lacksTables({ draft, dryRun, schemaErrors = [] }: Attempt): boolean {
-  // A framework runs the code of a route only on demand, and that may create the tables.
-  const mayCreateLater = schemaErrors.length === 0 && findMissingTable(dryRun) === undefined && draft.start.framework;
-  if (dryRun.tables.length > 0 || mayCreateLater) return false;
-  const database = usedDatabaseOf(draft);
-  const needsTables = database === undefined ? schemaErrors.length > 0 : database.rowsOption === 'sql';
-  return findMissingTable(dryRun) !== undefined || (needsTables && describeSchema(draft) === undefined);
+  return lacksTables(dryRun) ? 'empty' : 'unused';
 }
 
 function listWarnings({ report }: DryRun): string[] {
@@ -229,7 +233,7 @@ function workloadOf({ draft, dryRun }: Attempt): Workload {
   const recording = findRecording(base);
   return {
     port,
-    startsLate: dryRun.tables.includes('late'),
+    startsLate: dryRun.lateTables.length > 0,
     recording,
     prefix: recording === undefined ? '' : findPrefix(recording, dryRun.routes),
     openApi: working.find((route) => OPEN_API.test(route))?.split(' ')[1] ?? files[0],
@@ -241,15 +245,13 @@ function workloadOf({ draft, dryRun }: Attempt): Workload {
 }
 
 function listFacts({ draft, dryRun }: Attempt, { port, recording, routes, prefix }: Workload): string[] {
-  const { env, givenEnv, files, limiters } = draft;
+  const { env, givenEnv } = draft;
   const madeUp = Object.keys(env).filter((name) => env[name] !== givenEnv[name]);
   const source = describeSchema(draft);
   const failing = dryRun.responses.find(({ status }) => status >= 500);
   const steps = recording === undefined ? routes.join(', ') : `the recorded requests${prefix && `, below ${prefix}`}`;
   return [
     madeUp.length > 0 && `\`init\` has made up values for ${madeUp.join(', ')}.`,
-    files !== undefined && `The simulated disk gets ${Object.keys(files).join(', ')}.`,
-    limiters !== undefined && `Requests got status 429, so the scenario turns off ${limiters.join(', ')}.`,
     source !== undefined && dryRun.report !== undefined && `The tables come from ${source}.`,
     dryRun.hasBooted && `The service listens on port ${port}.`,
     failing !== undefined && `${failing.route} gets status ${failing.status}.`,
@@ -257,51 +259,30 @@ function listFacts({ draft, dryRun }: Attempt, { port, recording, routes, prefix
   ].filter((fact) => fact !== false);
 }
 
-function describeSchemaErrors({ draft, schemaErrors = [] }: Attempt): readonly string[] {
-  if (describeSchema(draft) === undefined) return schemaErrors;
-  return schemaErrors.slice(0, 1).map((error) => {
-    const [title, ...output] = error.split('\n');
-    const start = output.findIndex((line) => /error/i.test(line));
-    const shown = output.slice(start < 0 ? -SHOWN_ERROR_LINES : start).slice(0, SHOWN_ERROR_LINES);
-    return [
-      `If tables or rows are missing, put this command and its variables into the scenario. \`init\` has left it out: ${title}`,
-      ...shown,
-    ].join('\n');
-  });
-}
-
-function listOpenPoints(attempt: Attempt, { port }: Workload): string[] {
-  const { draft, dryRun } = attempt;
+function listOpenPoints({ draft, dryRun }: Attempt, { port }: Workload): string[] {
   const lacking = dryRun.connections.flatMap((connection) => lackingFor(connection) ?? []);
   const database = mainDatabaseOf(draft.servers)?.kind;
   const rowsFile = findRecording(draft.base)?.rows.sql;
-  const lacksSchema = database?.rowsOption === 'sql' && Object.keys(draft.schema).length === 0;
-  const lacksSqliteTables = usedDatabaseOf(draft) === undefined && lacksTables(attempt);
-  const isUnexplained = (attempt.schemaErrors ?? []).length === 0 && dryRun.tables.length === 0;
+  const lacksSchema = database?.rowsOption === 'sql' && describeSchema(draft) === undefined;
   const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|generate)$/.test(name));
   const points = [
     ...lacking.map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
+    dryRun.report === undefined && 'The scenario cannot run yet. `barksim run service` shows its error.',
     dryRun.report === undefined &&
-      'The scenario cannot run yet. `barksim run service` shows its error. Its variables are at the top of its file.',
+      describeSchema(draft) !== undefined &&
+      'If something else creates your tables, name it with `barksim init --data`.',
     dryRun.report !== undefined &&
       !dryRun.hasBooted &&
       `The service does not get as far as listening on a port, so ${port} is a guess. \`barksim run service\` shows its output.`,
     dryRun.responses.length > 0 &&
       dryRun.responses.every(({ status }) => status >= 500) &&
-      !lacksTables(attempt) &&
+      !lacksTables(dryRun) &&
       'Each request that `init` has tried gets status 5xx. Look into that before you record.',
     ...(database === undefined ? [] : adviseOnTls(dryRun)),
     isBuild(draft.start) && `The scenario runs ${draft.start.file}. Build it before each test, also in CI.`,
-    dryRun.secrets.length > 0 &&
-      'The files in /run/secrets exist only in the simulation. For `barksim record`, supply these secrets yourself.',
     lacksModule(dryRun) &&
       `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
-    lacksSchema &&
-      isUnexplained &&
-      `The database starts empty. Unless the service creates its tables, set \`migrate\` or \`sql\` of ${database.create}. If it does, and your tests insert rows directly, make the service the \`command\` of \`migrate\`, with \`stopAfter\`, before you record.`,
-    lacksSqliteTables &&
-      isUnexplained &&
-      "SQLite has no tables. Give the service the command that creates them, as in `build: cachedBuild({ command: 'npm run migrate' })`.",
+    lacksTables(dryRun) && "A table is missing. Say what creates it, as in `barksim init --data 'npm run migrate'`.",
     ...draft.stubs.map(
       (stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`,
     ),

@@ -1,9 +1,10 @@
 /** Finds the commands that make the code of a service: the client of Prisma, and the server of a framework. */
+import { quote } from 'shell-quote';
 import type { Prisma } from '../prisma/find-prisma.ts';
 import { relativePath, type Package } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
-import type { ProjectCommand } from './consent.ts';
-import { generateCommand, quoted, scriptCommand, toolCommand } from './find-schema.ts';
+import { isAtLeast } from '../repository/versions.ts';
+import { projectCommand, type ProjectCommand } from './consent.ts';
 import type { Framework } from './frameworks.ts';
 
 export interface CodeBuild {
@@ -19,9 +20,9 @@ export function findBuilds(service: Package, framework?: Framework, prisma?: Pri
   const buildOf = (...later: ProjectCommand[]): CodeBuild => ({ commands: [...first, ...later] });
   if (framework === undefined) return prisma === undefined ? [] : [buildOf()];
   const line = framework.buildLine(service);
-  const script = scriptCommand(service, 'build');
+  const script = projectCommand(service, 'npm run build');
   const doesMore = script.scripts.some(([, text]) => !line.includes(text));
-  return [buildOf(toolCommand(service, line)), ...(doesMore ? [buildOf(script)] : [])];
+  return [buildOf(projectCommand(service, line)), ...(doesMore ? [buildOf(script)] : [])];
 }
 
 /** Returns one line for the folder of the service. */
@@ -29,4 +30,15 @@ export function joinCommands(service: Package, commands: readonly ProjectCommand
   const inFolder = ({ line, directory }: ProjectCommand): string =>
     directory === service.directory ? line : `(cd ${quoted(relativePath(service.directory, directory))} && ${line})`;
   return commands.map(inFolder).join(' && ');
+}
+
+/** `generate` would download the engine for migrations, which it does not use. */
+export function generateCommand({ owner, version, isConfigured, schema }: Prisma): ProjectCommand {
+  const engine = isAtLeast(version, '5') ? 'SCHEMA' : 'MIGRATION';
+  const option = isConfigured ? '' : ` --schema ${quoted(schema)}`;
+  return projectCommand(owner, `PRISMA_${engine}_ENGINE_BINARY=/bin/true prisma generate${option}`);
+}
+
+export function quoted(word: string): string {
+  return /^[\w@:=./-]+$/.test(word) ? word : quote([word]);
 }

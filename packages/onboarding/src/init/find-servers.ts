@@ -114,8 +114,12 @@ export function hasSqliteClient(service: Package): boolean {
   return dependenciesOf(service).some((name) => /sqlite|libsql/.test(name));
 }
 
+export function hasDatabaseClient(service: Package): boolean {
+  return serverKindsOf(service).some(isDatabase) || hasSqliteClient(service) || importsNodeSqlite(service);
+}
+
 /** No dependency shows this client. */
-export function importsNodeSqlite({ directory }: Package): boolean {
+function importsNodeSqlite({ directory }: Package): boolean {
   return findFiles(directory, '**/*.{js,cjs,mjs,ts,cts,mts}').some((file) =>
     fs.readFileSync(path.join(directory, file), 'utf8').includes('node:sqlite'),
   );

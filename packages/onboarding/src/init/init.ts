@@ -17,14 +17,15 @@ import { isFile, nearestWith, relativePath, type Package } from '../repository/p
 import { callsDocker } from '../repository/scripts.ts';
 import { Consent } from './consent.ts';
 import type { Finding } from './examine-service.ts';
-import { systemPackagesOf } from './find-servers.ts';
+import { hasDatabaseClient, systemPackagesOf } from './find-servers.ts';
 import type { TestedScenario } from './first-test.ts';
 import { signed, stateOf, writeFiles, type Files } from './project-files.ts';
 import { findRecording, linesToAdd, RECORDED_REQUESTS } from './recording.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { findServices } from './start-command.ts';
+import { askForData, readAnswer, recallAnswer, type Schema } from './starting-data.ts';
 import { readTemplate } from './templates.ts';
-import { commandLine, examineProject, isEmpty, type UserProject } from './user-project.ts';
+import { commandLine, examineProject, isEmpty, type Context, type UserProject } from './user-project.ts';
 import { workflowOf } from './workflow.ts';
 
 /** A command to try next, and what it does. */
@@ -37,6 +38,7 @@ const MAX_LINE_LENGTH = 1_500;
 const OUTER_FRAMES = /((?: at [^:]+:\d+\)?){2})(?: at [^:]+:\d+\)?)+/g;
 /** GitHub reads workflows only at the top of the repository. */
 const WORKFLOW = '.github/workflows/barksim.yml';
+const FOR_SCHEMA = 'set up the database from a temporary copy of your project';
 const VERDICTS = {
   broken: 'Not tested: the scenario cannot run.',
   stopped: 'Not tested: the service does not start.',
@@ -51,14 +53,10 @@ export interface InitOptions {
   readonly wantsContainer?: boolean | undefined;
   /** Writes only a scenario for a cluster of this Linux program. */
   readonly cluster?: string | undefined;
-  /** Runs the scripts of the project without asking. */
+  /** Says what creates the tables and first rows, so that `init` doesn't ask. */
+  readonly data?: string | undefined;
+  /** Runs the scripts of the project, and saves a copy of a database, without asking. */
   readonly isYes?: boolean | undefined;
-}
-
-interface Context {
-  readonly terminal: Terminal;
-  readonly project: UserProject;
-  readonly consent: Consent;
 }
 
 /** Does the work of `barksim init`. Rejects with UsageError if the project doesn't allow it. */
@@ -68,7 +66,7 @@ export function init(project: Project, terminal: Terminal, options: InitOptions 
     const context = { terminal, project: await examineProject(project), consent: new Consent(terminal, isYes) };
     if (cluster !== undefined) return initCluster(context, cluster);
     if (wantsContainer) return initContainer(context);
-    return wantsExample ? initExample(context) : initWhatIsMissing(context);
+    return wantsExample ? initExample(context) : initWhatIsMissing(context, options.data);
   });
 }
 
@@ -106,15 +104,21 @@ function initCluster({ terminal, project }: Context, program: string): Outcome {
   return 'pass';
 }
 
-async function initWhatIsMissing(context: Context): Promise<Outcome> {
+async function initWhatIsMissing(context: Context, data: string | undefined): Promise<Outcome> {
   const { project } = context;
   const files = findScenarioFiles(await findLayout(project.directory));
   // A file in TypeScript outside of `src` would change the layout of the project's build.
   const usual = path.join(project.directory, 'sim/service.sim.mjs');
   const earlier = files.find((file) => file === usual || stateOf(file) !== 'foreign');
+  const writesService =
+    earlier === undefined ? files.length === 0 && !isEmpty(project) : stateOf(earlier) === 'unedited';
+  if (data !== undefined && !writesService)
+    throw new UsageError(
+      '--data is only for a service scenario that `init` writes. In your own or an edited one, set `migrate` or `sql`',
+    );
   if (earlier === undefined && files.length > 0) return initWorkflow(context, files);
   if (earlier === undefined && isEmpty(project)) return initExample(context);
-  return initService(context, earlier ?? usual);
+  return initService(context, earlier ?? usual, data);
 }
 
 async function initWorkflow(context: Context, files: readonly string[]): Promise<Outcome> {
@@ -146,7 +150,7 @@ function initExample(context: Context): Promise<Outcome> {
   });
 }
 
-async function initService(context: Context, file: string): Promise<Outcome> {
+async function initService(context: Context, file: string, data: string | undefined): Promise<Outcome> {
   const { terminal, project, consent } = context;
   const [service, ...others] = findServices(project);
   const isEdited = ['edited', 'foreign'].includes(stateOf(file));
@@ -164,9 +168,12 @@ async function initService(context: Context, file: string): Promise<Outcome> {
     tell(`There are more services in ${folders.join(', ')}. To test one, run \`init\` in its folder.`);
   if (!isEdited && !checkPrisma(context, service!)) return 'inconclusive';
   const { examineScenario, examineService } = await import('./examine-service.ts');
-  if (stateOf(file) === 'unedited') consent.recall(fs.readFileSync(file, 'utf8'));
+  const earlierText = isFile(file) ? fs.readFileSync(file, 'utf8') : '';
+  if (!isEdited) consent.recall(earlierText);
+  const schema = isEdited ? {} : await chooseData(context, service!, data?.trim() ?? recallAnswer(earlierText));
   const examine = isEdited ? examineScenario : examineService;
-  const finding = await examine({ project, service: service ?? project, file, consent, tell });
+  const finding =
+    schema && (await examine({ project, service: service ?? project, file, earlierText, schema, consent, tell }));
   if (finding !== undefined) printFinding(terminal, finding);
   printRefusals(context);
   if (finding === undefined) return 'inconclusive';
@@ -186,6 +193,25 @@ async function initService(context: Context, file: string): Promise<Outcome> {
       'searches longer, and shows what was tested',
     ],
   });
+}
+
+/** Returns undefined if the user gives no answer, or doesn't allow what it needs. */
+async function chooseData(context: Context, service: Package, given: string | undefined): Promise<Schema | undefined> {
+  const { terminal, project, consent } = context;
+  if (given === undefined && !hasDatabaseClient(service)) return {};
+  const typed = given ?? (await askForData(terminal, service, project));
+  const [, source] = /^copy(?: +|$)(.*)/.exec(typed) ?? [];
+  const { copyDatabase } = await import('./copy-database.ts');
+  const answer = source === undefined ? typed : await copyDatabase(context, service, source);
+  if (!answer) {
+    const line = barksimLine(project, "init --yes --data 'ANSWER'");
+    const advice =
+      source === undefined ? `Answer with \`${line}\`.` : 'To save the copy without a question, add --yes.';
+    printParagraph(terminal, `Not tested: \`init\` needs your tables and first rows. ${advice}`);
+    return undefined;
+  }
+  const schema = readAnswer(answer, service, project.directory);
+  return (await consent.allows(schema.commands ?? [], FOR_SCHEMA)) ? schema : undefined;
 }
 
 /** Returns false, and says why, if the service has a client of Prisma that cannot run yet. */
@@ -214,7 +240,7 @@ function printFinding(terminal: Terminal, { facts, openPoints, output }: Finding
   if (facts.length > 0) printParagraph(terminal, facts.join(' '));
   const lines = [...new Set(output.map((text) => text.replace(OUTER_FRAMES, '$1')))]
     .slice(-OUTPUT_LINES)
-    .flatMap((text) => text.slice(0, MAX_LINE_LENGTH).split('\n'));
+    .flatMap((text) => text.split('\n').map((line) => line.slice(0, MAX_LINE_LENGTH)));
   if (lines.length > 0)
     terminal.print(`\nThe dry run ends with:\n${lines.map((line) => `  ${printable(line)}`).join('\n')}`);
   for (const point of openPoints) printParagraph(terminal, `To do: ${point}`);
@@ -226,7 +252,7 @@ function printRefusals({ terminal, project, consent }: Context): void {
   if (lines.length === 0) return;
   const advice = terminal.canAsk
     ? `. If you change your mind, run \`${barksimLine(project, 'init')}\` again.`
-    : `, because it has no terminal in which to ask you. To allow that, run \`${barksimLine(project, 'init --yes')}\`.`;
+    : ', because it has no terminal in which to ask you. To allow that, add --yes.';
   printParagraph(terminal, `\`init\` did not run ${lines.join(', ')}${advice}`);
 }
 

@@ -1,18 +1,18 @@
 /** Makes up values for variables that a template leaves open. The user reads them in the scenario. */
-import { generateKeyPairSync, type KeyPairKeyObjectResult } from 'node:crypto';
+import { createHash, generateKeyPairSync, type KeyPairKeyObjectResult } from 'node:crypto';
 import type { Variables } from '../repository/settings.ts';
 import { DIALECT, expectServer } from './find-servers.ts';
 import { isDatabase, kindOfVariable, POSTGRES, SERVER_KINDS, type DatabaseKind } from './server-kinds.ts';
 
-/** It has 32 characters, which many libraries demand. */
-const SECRET = '0123456789abcdef'.repeat(2);
+/** Stands for a secret that differs for each variable. */
+const SECRET = '<secret>';
+/** Many libraries demand this length. */
+const SECRET_LENGTH = 32;
 const PLACEHOLDER =
   /<[\w -]+>|\[[A-Za-z][\w -]*]|\{\{[\w .-]+}}|\{\w+}|(?:^|:\/\/)your[\w -]*$|^x{3,}$|^\.\.\.$|\*{3}|^(?:change|replace)[_ -]?(?:me|this|with)/i;
 
-/** Values of each usual type, for a variable whose name has misled. */
-const OF_EACH_TYPE = ['10', 'false', 'http://localhost:3000', 'barksim@example.com', '1h', SECRET.repeat(2)];
-
-let keyPair: KeyPairKeyObjectResult | undefined;
+/** By the start of their variables' names. */
+const keyPairs = new Map<string, KeyPairKeyObjectResult>();
 
 /** By the name of a variable. The first match counts. */
 const SAMPLES: readonly (readonly [RegExp, string])[] = [
@@ -60,9 +60,10 @@ function serverValue(name: string, env: Variables, main: DatabaseKind): string |
 
 /** Returns one half of a pair of RSA keys, if the name asks for one. */
 function keyValue(name: string): string | undefined {
-  const [, half, encoding] = /(PRIVATE|PUBLIC)_KEY(_B(?:ASE)?64)?$/.exec(name) ?? [];
+  const [, prefix = '', half, encoding] = /(.*)(PRIVATE|PUBLIC)_KEY(_B(?:ASE)?64)?$/.exec(name) ?? [];
   if (half === undefined) return undefined;
-  keyPair ??= generateKeyPairSync('rsa', { modulusLength: 2048 });
+  const keyPair = keyPairs.get(prefix) ?? generateKeyPairSync('rsa', { modulusLength: 2048 });
+  keyPairs.set(prefix, keyPair);
   const text =
     half === 'PRIVATE'
       ? keyPair.privateKey.export({ type: 'pkcs8', format: 'pem' })
@@ -70,19 +71,13 @@ function keyValue(name: string): string | undefined {
   return Buffer.from(text).toString(encoding === undefined ? 'utf8' : 'base64');
 }
 
-/** Returns the value to try after a service has refused one with this complaint, or undefined if none is left. */
-export function nextValue(refused: string, complaint: string): string | undefined {
-  const [, choice] =
-    /(?:one of(?: the following values)?|in choices|enum value\. Expected)\W+([\w-]+)/.exec(complaint) ?? [];
-  return choice ?? OF_EACH_TYPE[OF_EACH_TYPE.indexOf(refused) + 1];
-}
-
 export function sampleValue(name: string, env: Variables, main: DatabaseKind = POSTGRES): string {
   const others = { ...env, [name]: '' };
+  const secret = createHash('sha256').update(name).digest('hex').slice(0, SECRET_LENGTH);
   return (
     serverValue(name, others, main) ??
     keyValue(name) ??
-    SAMPLES.find(([pattern]) => pattern.test(name))?.[1] ??
+    SAMPLES.find(([pattern]) => pattern.test(name))?.[1].replace(SECRET, secret) ??
     'barksim'
   );
 }

@@ -4,7 +4,7 @@ import { inspect } from 'node:util';
 import { printable, wrapped } from '@barksim/debugger';
 import type { Gap } from '@barksim/sim-core';
 import { relativePath } from '../repository/packages.ts';
-import { readTemplate, type Template } from './templates.ts';
+import { readTemplate } from './templates.ts';
 import { checksumOf, type ProjectCommand } from './consent.ts';
 import { schemaOf, type Draft } from './draft.ts';
 import { joinCommands } from './find-build.ts';
@@ -13,7 +13,8 @@ import { listFileRoutes } from './frameworks.ts';
 import type { Files } from './project-files.ts';
 import { RECORDED_REQUESTS, type Recording } from './recording.ts';
 import { SMTP } from './server-kinds.ts';
-import { findUnbuiltSiblings, importPathOf, type StartCommand } from './start-command.ts';
+import { findUnbuiltSiblings, type StartCommand } from './start-command.ts';
+import { ANSWER_MARK } from './starting-data.ts';
 
 export interface Workload {
   readonly port: number;
@@ -32,22 +33,21 @@ export interface Workload {
   readonly waivers: readonly Gap[];
 }
 
-const CREATE_FILES = 'sim/create-files.cjs';
-const NO_RATE_LIMIT = 'sim/no-rate-limit.cjs';
 const COMMENT_WIDTH = 116;
 
 export interface TextOptions {
   /** Without a workload, the scenario only starts the service, for a dry run. */
   readonly workload?: Workload | undefined;
   readonly openPoints?: readonly string[];
-  /** Returns the path by which the service imports a support file. Default: its place in the package. */
-  readonly placeOf?: (file: string) => string;
+  /** The program of a dry run, if that is a copy of the file that starts a framework. */
+  readonly program?: string | undefined;
 }
 
 export function scenarioText(draft: Draft, options: TextOptions): string {
   const { workload, openPoints = [] } = options;
   const { env, servers, build, sqlite } = draft;
-  const allowed = [...(build?.commands ?? []), ...(schemaOf(draft).commands ?? [])];
+  const { answer, commands = [] } = schemaOf(draft);
+  const allowed = [...(build?.commands ?? []), ...commands];
   const buildEnv = build && (build.env ?? env);
   const names = [
     'defineScenario',
@@ -62,6 +62,7 @@ export function scenarioText(draft: Draft, options: TextOptions): string {
       allowed[0],
       `// \`barksim init\` asks again if the scripts that you have allowed change. (${[...new Set(allowed.map(checksumOf))].join(' ')})`,
     ),
+    ...only(answer, ANSWER_MARK + answer),
     `import { ${names.join(', ')} } from 'barksim';`,
     ...only(creators[0], `import { ${creators.join(', ')} } from 'barksim/servers';`),
     '',
@@ -73,7 +74,6 @@ export function scenarioText(draft: Draft, options: TextOptions): string {
       draft,
       Object.entries(env).filter(([name, value]) => value !== buildEnv?.[name]),
     ),
-    ...only(draft.files, `  BARKSIM_FILES: JSON.stringify(${literal(draft.files)}), // for ${CREATE_FILES}`),
     '};',
     '',
     'export default defineScenario({',
@@ -105,26 +105,17 @@ function variableLines({ givenEnv }: Draft, entries: readonly [string, string][]
 
 /** Returns the other files that the scenario names. */
 export function supportFiles(draft: Draft): Files {
-  const programs = programFilesOf(draft).map(([file, text]) => [path.join(draft.service.directory, file), text]);
-  return { ...stubFiles(draft), ...Object.fromEntries(programs) };
+  const starter = starterOf(draft.start);
+  return { ...stubFiles(draft), ...(starter && { [path.join(draft.service.directory, draft.start.file)]: starter }) };
 }
 
 export function stubFiles({ base, stubs }: Draft): Files {
   return Object.fromEntries(stubs.map((stub) => [path.join(base, stubFileOf(stub)), readTemplate('stub.mjs')]));
 }
 
-/** Returns the paths in the package, and the texts, of the support files that the service runs. */
-export function programFilesOf({ files, limiters, start }: Draft): [string, string][] {
-  const starter = starterOf(start);
-  return [
-    ...only<[string, string]>(files, [CREATE_FILES, readTemplate('create-files.cjs')]),
-    ...only<[string, string]>(limiters, [NO_RATE_LIMIT, readTemplate('no-rate-limit.cjs')]),
-    ...(starter === undefined ? [] : [[start.file, readTemplate(starter)] as [string, string]]),
-  ];
-}
-
-function starterOf({ file, framework }: StartCommand): Template | undefined {
-  return file === framework?.server[0] ? framework.template : undefined;
+/** Returns the text of the file that starts a framework, if it needs one. */
+export function starterOf({ file, framework }: StartCommand): string | undefined {
+  return file === framework?.server[0] ? framework.template && readTemplate(framework.template) : undefined;
 }
 
 export function stubFileOf(stub: Address): string {
@@ -176,23 +167,16 @@ function stubLines({ stubs }: Draft): string[] {
   return [...new Set(lines)];
 }
 
-function serviceLines(draft: Draft, given: TextOptions): string[] {
-  const { base, service, start, limiters = [] } = draft;
-  const { workload, placeOf = (file) => importPathOf(service, start, file) } = given;
-  const noLimit = given.placeOf?.(NO_RATE_LIMIT) ?? relativePath(base, path.join(service.directory, NO_RATE_LIMIT));
+function serviceLines(draft: Draft, { workload, program }: TextOptions): string[] {
+  const { base, service, start } = draft;
   const options = optionLines({
     args: start.args,
-    nodeOptions: [...only(draft.files, '--require', placeOf(CREATE_FILES)), ...start.nodeOptions],
-    substitutes: {
-      ...findUnbuiltSiblings(service, base),
-      ...Object.fromEntries(limiters.map((name) => [name, noLimit])),
-    },
+    nodeOptions: start.nodeOptions,
+    substitutes: findUnbuiltSiblings(service, base),
     waitFor: addressesOf(draft).map(({ node, port }) => `${node}:${port}`),
     ready: workload?.port,
   });
-  const file =
-    (starterOf(start) && given.placeOf?.(start.file)) ??
-    `./${relativePath(base, path.join(service.directory, start.file))}`;
+  const file = program ?? `./${relativePath(base, path.join(service.directory, start.file))}`;
   const routes = start.framework === undefined ? [] : ['GET /', ...listFileRoutes(service, start.framework)];
   const env = workload === undefined ? `env: { ...env, BARKSIM_ROUTES: ${literal(JSON.stringify(routes))} },` : 'env,';
   return [`service: nodeProcess(${literal(file)}, {`, ...indented([env, ...buildLines(draft), ...options]), '}),'];

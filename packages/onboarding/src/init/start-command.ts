@@ -196,13 +196,6 @@ function findBuild(directory: string, source: string): string | undefined {
   )[0];
 }
 
-/** Returns the path by which the program imports a file of its package. A build with a `package.json` runs in its folder. */
-export function importPathOf({ directory }: Package, start: StartCommand, file: string): string {
-  const [folder] = start.file.split('/');
-  if (!isBuild(start) || !isFile(path.join(directory, folder!, 'package.json'))) return `./${file}`;
-  return path.posix.relative(folder!, file).replace(/^(?!\.\.\/)/, './');
-}
-
 export function isBuild({ file }: Pick<StartCommand, 'file'>): boolean {
   return OUTPUT_FOLDERS.some((folder) => file.startsWith(`${folder}/`));
 }

@@ -7,9 +7,8 @@ const TEMPLATES = new URL('../../templates/', import.meta.url);
 export type Template =
   | 'cluster.sim.mjs'
   | `counter.sim.${'ts' | 'js'}`
-  | 'create-files.cjs'
   | 'devcontainer.json'
-  | 'no-rate-limit.cjs'
+  | 'dump-mongo.cjs'
   | 'observer.cjs'
   | 'start-next.cjs'
   | 'start-sveltekit.mjs'

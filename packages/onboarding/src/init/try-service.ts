@@ -1,64 +1,50 @@
-/** Starts a service in simulations, and completes its draft until it runs, or until nothing more can be learned. */
+/** Starts a service in simulations, and completes its draft with the servers and secrets that it asks for. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { UsageError } from '@barksim/project';
 import { isFile } from '../repository/packages.ts';
 import { readTemplate } from './templates.ts';
 import type { Consent } from './consent.ts';
-import { amend, differs, schemaOf, withNamedVariables, withSamples, type Draft } from './draft.ts';
+import { amend, differs, schemaOf, type Draft } from './draft.ts';
 import { findBuilds } from './find-build.ts';
-import { variablesOf, type Schema } from './find-schema.ts';
-import { hasSqliteClient, importsNodeSqlite, mainDatabaseOf } from './find-servers.ts';
+import { hasDatabaseClient, hasSqliteClient, mainDatabaseOf } from './find-servers.ts';
 import type { DatabaseKind } from './server-kinds.ts';
-import { programFilesOf, scenarioText, stubFiles, type Workload } from './service-scenario.ts';
-import { isBuild } from './start-command.ts';
+import { scenarioText, starterOf, stubFiles, type Workload } from './service-scenario.ts';
+import type { Schema } from './starting-data.ts';
 import { lacksModule, tryFile, type DryRun } from './dry-run.ts';
 
 export interface Attempt {
   readonly draft: Draft;
   readonly dryRun: DryRun;
-  /** The errors of the schemas that could not be created. */
-  readonly schemaErrors?: readonly string[];
 }
 
-/** Without a database server, the schemas are for SQLite. */
-type FindSchemas = (database?: DatabaseKind) => readonly Schema[];
-
-/** A service may name only one missing variable at each start. */
+/** A service may ask for only one more server or secret at each start. */
 const MAX_DRY_RUNS = 20;
-const MAX_BUILDS = 5;
 const OBSERVER = 'observer.cjs';
 /** In the copy of the service's package. Outside of its own package, a process sees only folders of this name. */
 const PRELOADS = '.barksim-dry-run/node_modules';
-const FOR_SCHEMA = 'set up the database from a temporary copy of your project';
 const FOR_BUILD = 'build the service in a temporary copy of your project';
 /** Node.js loads each path only once. */
 let dryRunCount = 0;
 
-/**
- * Returns the first of the drafts that boots, or else how far the first one gets, or its build if it lacks a module. Returns
- * undefined if the user allows no build.
- */
+/** Tries a later draft only if the one before lacks a module. Returns undefined if the user allows no build. */
 export async function tryService(
   drafts: readonly Draft[],
-  findSchemas: FindSchemas,
+  schema: Schema,
   consent: Consent,
   tell: (text: string) => void,
 ): Promise<Attempt | undefined> {
-  const attempts: Attempt[] = [];
+  let bare: Attempt | undefined;
   for (const draft of drafts) {
     const { file, framework } = draft.start;
     const name =
       file === framework?.server[0] ? framework.name : path.relative('', path.join(draft.service.directory, file));
     tell(`Starting ${name} in a simulation.`);
-    // A migration needs the variables and the login that these dry runs find.
-    const bare = await addBuild(draft, consent);
-    if (bare === undefined) continue;
-    const attempt = await avoidStubs(await addSchema(bare, withSchemas(bare, findSchemas), consent));
-    if (attempt.dryRun.hasBooted) return attempt;
-    attempts.push(attempt);
+    bare = await addBuild(draft, consent);
+    if (bare === undefined || !lacksModule(bare.dryRun)) break;
   }
-  const built = attempts.find(({ draft }) => isBuild(draft.start));
-  return built !== undefined && lacksModule(attempts[0]!.dryRun) ? built : attempts[0];
+  // A migration needs the variables and the login that these dry runs have found.
+  return bare && addSchema(bare, schema);
 }
 
 /** Returns the attempt of the first build that succeeds, or else of the first one. */
@@ -67,7 +53,7 @@ async function addBuild(draft: Draft, consent: Consent): Promise<Attempt | undef
   let failed: Attempt | undefined;
   for (const build of findBuilds(service, start.framework, prisma)) {
     if (!(await consent.allows(build.commands, FOR_BUILD))) break;
-    const attempt = await complete({ ...(failed?.draft ?? draft), build });
+    const attempt = await complete({ ...draft, build });
     if (attempt.dryRun.report !== undefined) return attempt;
     failed ??= attempt;
   }
@@ -77,31 +63,23 @@ async function addBuild(draft: Draft, consent: Consent): Promise<Attempt | undef
   return unbuilt.dryRun.hasBooted ? unbuilt : (failed ?? unbuilt);
 }
 
-/** A service that does not start with the empty reply of a stub may not call that host in its mode for tests. */
-async function avoidStubs(attempt: Attempt): Promise<Attempt> {
-  const { draft, dryRun } = attempt;
-  if (dryRun.hasBooted || draft.stubs.length === 0 || draft.givenEnv['NODE_ENV']) return attempt;
-  const forTests = await complete({ ...draft, stubs: [], env: { ...draft.env, NODE_ENV: 'test' } });
-  return forTests.dryRun.hasBooted ? { ...attempt, ...forTests } : attempt;
-}
-
 /** Returns undefined for a service that prefers SQLite. */
-export function usedDatabaseOf({ servers, service }: Draft): DatabaseKind | undefined {
+function usedDatabaseOf({ servers, service }: Draft): DatabaseKind | undefined {
   const main = mainDatabaseOf(servers);
   return main?.isCalled === true || !hasSqliteClient(service) ? main?.kind : undefined;
 }
 
-/** Returns a draft for each schema that suits the database of the service. */
-function withSchemas({ draft, dryRun }: Attempt, findSchemas: FindSchemas): Draft[] {
-  const database = usedDatabaseOf(draft);
-  if (database !== undefined) return findSchemas(database).map((schema) => ({ ...draft, schema }));
-  const usesSqlite = hasSqliteClient(draft.service) || importsNodeSqlite(draft.service);
-  if (!usesSqlite || dryRun.tables.includes('sqlite') || lacksModule(dryRun)) return [];
+/** Gives the schema to the database of the service. Throws UsageError if that is unknown. */
+function withSchema(draft: Draft, schema: Schema): Draft {
+  if (schema.file === undefined && usedDatabaseOf(draft) !== undefined) return { ...draft, schema };
+  if (!hasDatabaseClient(draft.service))
+    throw new UsageError('`init` finds no database that the service uses: expected --data none');
   const moved = withSqliteInProject(draft);
-  const file = findSqliteFile(moved);
-  return findSchemas()
-    .filter(({ sql, migrate }) => file !== undefined || (sql ?? migrate?.sql) === undefined)
-    .map((schema) => ({ ...moved, sqlite: { ...schema, file, base: draft.base } }));
+  const file = schema.file ?? findSqliteFile(moved);
+  const sql = schema.sql?.join(' ') ?? schema.migrate?.sql;
+  if (file === undefined && sql !== undefined)
+    throw new UsageError(`no variable has the path of the SQLite database: add it, as in --data '${sql} into app.db'`);
+  return { ...moved, sqlite: { ...schema, file, base: draft.base } };
 }
 
 /** The settings of a container name a volume, such as `/data`. A migration can write only to its copy of the project. */
@@ -127,21 +105,14 @@ function findSqliteFile(draft: Draft): string | undefined {
   return address && path.resolve(folder, address.replaceAll(/^file:|\?.*/g, ''));
 }
 
-/** Only this function gives a schema to a draft, so a scenario has no command that the user has not allowed. */
-async function addSchema(bare: Attempt, drafts: readonly Draft[], consent: Consent): Promise<Attempt> {
-  const schemaErrors: string[] = [];
-  for (const draft of drafts) {
-    if (!(await consent.allows(schemaOf(draft).commands ?? [], FOR_SCHEMA))) continue;
-    if (bare.dryRun.report === undefined) return { ...bare, draft };
-    const attempt = await trySchema(draft);
-    if (attempt.dryRun.hasBooted) return { ...attempt, schemaErrors };
-    const error = attempt.dryRun.report === undefined ? attempt.dryRun.output.at(-1) : undefined;
-    // A service that creates its tables at its start may fail if they exist.
-    if (error === undefined) return bare.dryRun.hasBooted ? bare : { ...attempt, schemaErrors };
-    // Several commands may run the same tool.
-    if (!schemaErrors.some((each) => each.endsWith(error.split('\n').at(-1)!))) schemaErrors.push(error);
-  }
-  return { ...bare, schemaErrors };
+async function addSchema(bare: Attempt, schema: Schema): Promise<Attempt> {
+  if ((schema.migrate ?? schema.sql) === undefined) return { ...bare, draft: { ...bare.draft, schema } };
+  const draft = withSchema(bare.draft, schema);
+  if (bare.dryRun.report === undefined) return { ...bare, draft };
+  const attempt = await complete(draft);
+  if (attempt.dryRun.report !== undefined) return attempt;
+  // The user repairs the migration in a scenario that has the right port.
+  return { ...attempt, dryRun: { ...attempt.dryRun, ports: bare.dryRun.ports } };
 }
 
 /** Returns the files and the command that create the tables, if there are any. */
@@ -152,15 +123,6 @@ export function describeSchema(draft: Draft): string | undefined {
   return `${migrate.sql}, and their rows from \`${commands!.at(-1)!.line}\``;
 }
 
-/** Repeats a failed migration with the variables that only it reads, such as the password of the first user. */
-async function trySchema(draft: Draft): Promise<Attempt> {
-  const attempt = await complete(draft);
-  const [schema, { env, base }] = [schemaOf(draft), draft];
-  if (attempt.dryRun.report !== undefined || schema.migrate === undefined) return attempt;
-  const missing = variablesOf(schema.migrate, base).filter((name) => !env[name]);
-  return missing.length === 0 ? attempt : complete(withSamples(draft, missing));
-}
-
 /** Repeats a dry run while it shows something that the draft lacks. Without a workload, it requests the routes. */
 export async function complete(first: Draft, workload?: Workload): Promise<Attempt> {
   let draft = first;
@@ -169,10 +131,9 @@ export async function complete(first: Draft, workload?: Workload): Promise<Attem
     const dryRun = await observe(draft, workload);
     // A made-up value has done harm.
     if (booted !== undefined && !dryRun.hasBooted) return booted;
-    const isUnbuilt = draft.build !== undefined && draft.build.env === undefined;
-    if (dryRun.report === undefined && !(isUnbuilt && count < MAX_BUILDS)) return { draft, dryRun };
-    if (dryRun.report !== undefined && isUnbuilt) draft = { ...draft, build: { ...draft.build!, env: draft.env } };
-    const amended = (dryRun.report === undefined ? withNamedVariables : amend)(draft, dryRun);
+    if (dryRun.report === undefined) return { draft, dryRun };
+    if (draft.build !== undefined) draft = { ...draft, build: { env: draft.env, ...draft.build } };
+    const amended = amend(draft, dryRun);
     if (!differs(draft, amended)) return { draft: amended, dryRun };
     if (count === MAX_DRY_RUNS) return { draft, dryRun };
     if (dryRun.hasBooted) booted = { draft, dryRun };
@@ -186,15 +147,15 @@ function observe(draft: Draft, workload: Workload | undefined): Promise<DryRun> 
   const base = copy.pathOf(draft.base);
   const placeOf = (file: string): string => path.join(copy.pathOf(service.directory), PRELOADS, file);
   copy.add(placeOf(OBSERVER), readTemplate(OBSERVER));
-  for (const [file, text] of programFilesOf(draft)) {
-    const edited = path.join(service.directory, file);
-    copy.add(placeOf(file), isFile(edited) ? fs.readFileSync(edited, 'utf8') : text);
-  }
+  const starter = starterOf(draft.start);
+  const program = starter && placeOf(draft.start.file);
+  const edited = path.join(service.directory, draft.start.file);
+  if (program) copy.add(program, isFile(edited) ? fs.readFileSync(edited, 'utf8') : starter);
   const start = { ...draft.start, nodeOptions: ['--require', placeOf(OBSERVER), ...draft.start.nodeOptions] };
   const moved = { ...draft, base, start };
   for (const [file, text] of Object.entries(stubFiles(moved))) copy.add(file, text);
   dryRunCount += 1;
   const file = path.join(base, `.barksim-dry-run-${dryRunCount}.sim.mjs`);
-  copy.add(file, scenarioText(moved, { workload, placeOf }));
+  copy.add(file, scenarioText(moved, { workload, program }));
   return tryFile(base, file);
 }

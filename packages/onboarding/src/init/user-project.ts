@@ -5,6 +5,15 @@ import { detect, getUserAgent, resolveCommand, type Agent } from 'package-manage
 import type { Project } from '@barksim/project';
 import { findFiles, nearestWith, readPackage, type Package } from '../repository/packages.ts';
 import { commandsOf } from '../repository/scripts.ts';
+import type { Terminal } from '../terminal.ts';
+import type { Consent } from './consent.ts';
+
+/** What each part of `init` works with. */
+export interface Context {
+  readonly terminal: Terminal;
+  readonly project: UserProject;
+  readonly consent: Consent;
+}
 
 /** The nearest package. Without a `package.json`, the working directory. */
 export interface UserProject extends Package {

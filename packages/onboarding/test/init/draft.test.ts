@@ -1,13 +1,13 @@
 /** What `init` assumes before the first dry run, and what it learns from each one. */
 import { describe, expect, it } from 'vitest';
-import { amend, differs, withNamedVariables, type Draft } from '../../src/init/draft.ts';
+import { amend, differs, type Draft } from '../../src/init/draft.ts';
 import type { Connection, DryRun } from '../../src/init/dry-run.ts';
 import { findFramework } from '../../src/init/frameworks.ts';
 import type { Variables } from '../../src/repository/settings.ts';
-import { dependingOn, draftOf, dryRunWith, prismaFiles, reportWith, stopped } from '../support/drafts.ts';
+import { dependingOn, draftOf, dryRunWith, prismaFiles, stopped } from '../support/drafts.ts';
 import { packageWith } from '../support/project-folder.ts';
 
-const SECRET = '0123456789abcdef0123456789abcdef';
+const SECRET = expect.stringMatching(/^[\da-f]{32}$/);
 const DATABASE_URL = 'postgres://postgres:postgres@localhost:5432/postgres';
 const POSTGRES = { host: 'localhost', port: 5432 };
 
@@ -150,33 +150,7 @@ describe('a variable', () => {
       { JWT_SECRET: SECRET },
     ],
     ['replaces a random port', { unset: ['PORT', 'NAME'], ports: [60_000] }, { PORT: '3000' }],
-    [
-      'comes first if the error names it',
-      { ...stopped('FATAL ERR_CONFIG: no SHOP_NAME'), unset: ['NODE_ENV'] },
-      { SHOP_NAME: 'barksim' },
-    ],
-    [
-      'may have a one-word name, if the service has read it',
-      { ...stopped('no REGION'), unset: ['NODE_ENV', 'REGION'] },
-      { REGION: 'us-east-1' },
-    ],
-    [
-      'is NODE_ENV, if the error names none',
-      { ...stopped('bad port'), unset: ['PORT', 'NODE_ENV'] },
-      { NODE_ENV: 'development' },
-    ],
-    [
-      'is the port, if the error mentions one',
-      { ...stopped('bad port'), unset: ['PORT', 'BANK_KEY'] },
-      { PORT: '3000' },
-    ],
-    [
-      'is a credential, after any other error',
-      { ...stopped('failed'), unset: ['PORT', 'BANK_KEY'] },
-      { BANK_KEY: SECRET },
-    ],
-    ['is not blamed for a missing table', stopped('SHOP_NAME: no such table'), {}],
-    ['is not blamed for a missing server', { ...stopped('SHOP_NAME'), connections: [to('queue', 5672)] }, {}],
+    ['never comes from an error', { ...stopped('no SHOP_NAME'), unset: ['SHOP_NAME'] }, {}],
   ])('that is made up %s', (_claim, seen, env) => {
     expect(amend(draftOf(dependingOn()), dryRunWith(seen)).env).toEqual(env);
   });
@@ -187,58 +161,4 @@ describe('a variable', () => {
     expect(amend(draft, dryRunWith({ unset })).env).toEqual({ SMTP_PORT: '1025' });
     expect(amend(draft, dryRunWith({ unset, connections: [to('localhost', 1025)] })).env).toEqual({});
   });
-
-  it.each([amend, withNamedVariables])('gets another value in $name only if its value was made up', (change) => {
-    const draft = {
-      ...draftOf(dependingOn(), { OWN_KIND: 'a' }),
-      env: { OWN_KIND: 'a', JOB_COUNT: 'b', DISK_KIND: 'c' },
-    };
-    const complaint = stopped('OWN_KIND is wrong; JOB_COUNT is wrong; DISK_KIND must be one of [ssd, hdd]');
-    expect(change(draft, dryRunWith(complaint)).env).toEqual({ OWN_KIND: 'a', JOB_COUNT: '10', DISK_KIND: 'ssd' });
-    expect(change(draft, dryRunWith(stopped('JOB_COUNT: Cannot find module'))).env).toEqual(draft.env);
-  });
-
-  it.each([amend, withNamedVariables])('that is empty gets a value in $name if it is a credential', (change) => {
-    const draft = draftOf(dependingOn(), { BANK_KEY: '', TITLE: '' });
-    expect(change(draft, dryRunWith({ ...stopped('failed'), unset: ['BANK_KEY', 'TITLE'] })).env).toEqual({
-      BANK_KEY: SECRET,
-      TITLE: '',
-    });
-  });
-
-  it.each([
-    [499, {}],
-    [500, { SHOP_NAME: 'barksim' }],
-  ])('that a route names with status %i adds %j, only for a framework', (status, env) => {
-    const dryRun = dryRunWith({ output: ['no SHOP_NAME'], responses: [{ route: 'GET /', port: 4000, status }] });
-    expect(amend(frameworkDraft(['next']), dryRun).env).toEqual(env);
-    expect(amend(draftOf(dependingOn()), dryRun).env).toEqual({});
-  });
-});
-
-it.each<[Partial<DryRun>, object | undefined]>([
-  [stopped('failed'), undefined],
-  [stopped('could not find a .env file'), { '.env': '' }],
-  [stopped("ENOENT: no such file, open 'config/.env.local'"), { 'config/.env.local': '' }],
-  [stopped("ENOENT: no such file, open 'logs/today.log'"), { 'logs/': '' }],
-  [stopped("ENOENT: no such file, scandir 'data/uploads'"), { 'data/uploads/': '' }],
-  [stopped("ENOENT: no such file, open 'jwt.pub'"), { 'jwt.pub': expect.stringContaining('BEGIN PUBLIC KEY') }],
-  [{ databaseFolders: ['data'] }, { 'data/': '' }],
-  [
-    { secrets: ['/run/secrets/own-key', '/run/secrets/key'] },
-    { '/run/secrets/own-key': 'mine', '/run/secrets/key': SECRET },
-  ],
-])('adds the files that are missing after %j', (seen, files) => {
-  expect(amend(draftOf(dependingOn(), { OWN_KEY: 'mine' }), dryRunWith(seen)).files).toEqual(files);
-});
-
-it.each([
-  [['koa-ratelimit'], { 200: 1, 429: 5 }, ['koa-ratelimit']],
-  [['koa-ratelimit'], { 401: 5, 429: 1 }, undefined],
-  [['koa-ratelimit', 'next'], { 429: 5 }, undefined],
-  [['own-limiter'], { 429: 5 }, undefined],
-])('with %j and the statuses %j, replaces the rate limiters %j', (packages, statuses, limiters) => {
-  const report = reportWith({ tested: { steps: { pay: { responses: { 'POST /pay': statuses } } } } });
-  const gaps = [{ rule: 'steps/succeed' as const, subject: 'pay', text: '' }];
-  expect(amend(frameworkDraft(packages), dryRunWith({ report, gaps })).limiters).toEqual(limiters);
 });

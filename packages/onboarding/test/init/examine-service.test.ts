@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
 import { filesIn, writeProject } from '../../../../test-kit.ts';
 import * as dryRuns from '../../src/init/dry-run.ts';
+import type { InitOptions } from '../../src/init/init.ts';
 import { runInit, type Ended } from '../support/commands.ts';
 import { dryRunWith, prismaFiles, reportWith, stopped } from '../support/drafts.ts';
 import { read } from '../support/project-folder.ts';
@@ -33,12 +34,12 @@ function recordingOf(...paths: string[]): Files {
 }
 
 /** `seen` is the result of each dry run, or returns it for the text of a scenario. */
-function init(files: Files, seen: Seen | ((scenario: string) => Seen), isYes = true): Promise<Ended> {
+function init(files: Files, seen: Seen | ((scenario: string) => Seen), options: InitOptions = {}): Promise<Ended> {
   writeProject({ ...manifest([]), 'server.js': '', ...files });
   vi.spyOn(dryRuns, 'tryFile').mockImplementation(async (_base, file) =>
     dryRunWith(typeof seen === 'function' ? seen(fs.readFileSync(file, 'utf8')) : seen),
   );
-  return runInit({ isYes });
+  return runInit({ isYes: true, ...options });
 }
 
 describe('the report', () => {
@@ -58,7 +59,7 @@ describe('the report', () => {
   const nodes = { service: { service: { requests: { bank: {} } } } };
   const unreplayed = { unreplayed: true };
 
-  const CASES: Record<string, [Files, Seen | ((scenario: string) => Seen)]> = {
+  const CASES: Record<string, [Files, Seen | ((scenario: string) => Seen), data?: string]> = {
     'a write succeeds': [{ '.env.example': 'A=1\nJWT_SECRET=' }, { ...WRITES, output: ['ready'], report: warned }],
     'writes need a login': [
       manifest([], { test: 'jest' }),
@@ -74,23 +75,26 @@ describe('the report', () => {
     'the scenario cannot run': [{}, broken('no compiler')],
     'the service calls other hosts': [
       manifest(['amqplib']),
-      { secrets: ['/run/secrets/key'], connections: [443, 5672].map((port) => ({ host: 'bank', port, packages: [] })) },
+      { connections: [443, 5672].map((port) => ({ host: 'bank', port, packages: [] })) },
     ],
-    'PostgreSQL has no schema': [{ ...manifest(['pg']), ...recordingOf('/orders'), 'sim/service.sql': '' }, {}],
-    'the service creates its tables, and demands TLS': [
-      manifest(['pg']),
-      { tables: ['server'], output: ['does not support SSL'] },
+    'PostgreSQL has no schema': [{ ...manifest(['pg']), ...recordingOf('/orders'), 'sim/service.sql': '' }, {}, 'none'],
+    'the service creates its tables, and demands TLS': [manifest(['pg']), { output: ['does not support SSL'] }, 'none'],
+    'MongoDB needs no schema': [manifest(['mongodb']), {}, 'none'],
+    'SQLite has no tables': [manifest(['sqlite3']), { output: ['no such table: orders'] }, 'none'],
+    'nobody says where the data comes from': [
+      { ...manifest(['pg'], { migrate: 'a', lint: 'b' }), 'db/tables.sql': '' },
+      {},
     ],
-    'MongoDB needs no schema': [manifest(['mongodb']), {}],
-    'SQLite has no tables': [manifest(['sqlite3']), { output: ['no such table: orders'] }],
-    'each migration fails alike': [
-      manifest(['pg'], { migrate: 'a', 'db:push': 'b' }),
-      (text) => (text.includes('npm run') ? broken('it failed\nno tool') : {}),
+    'the migration fails': [
+      manifest(['pg'], { migrate: 'a' }),
+      (text) => (text.includes('npm run') ? broken('it failed\nno ADMIN_EMAIL') : {}),
+      'npm run migrate',
     ],
-    'only the seed script fails': [
-      manifest(['pg'], { migrate: 'a', seed: 'b' }),
-      (text) => (text.includes('run seed') ? broken('it failed\nseeding\nError: 1\n2\n3\n4\n5') : {}),
+    'variables and files are missing': [
+      { '.env.sample': 'DISK_KIND=tape' },
+      { ...stopped('no BANK_URL, bad DISK_KIND'), unset: ['TITLE'], missingFiles: ['keys/jwt.pem'] },
     ],
+    'an edited scenario has the wrong port': [{ [SCENARIO]: "service: nodeProcess('a', { ready: 3000 })" }, {}],
     'half of the recorded routes fail, and a host is unknown': [
       recordingOf('/orders'),
       (text) => ({
@@ -134,8 +138,8 @@ describe('the report', () => {
     'Prisma lacks its adapter': [prismaFiles('6.19.0', 'mysql'), {}],
   };
 
-  it.each(Object.entries(CASES))('says what to do if %s', async (name, [files, seen]) => {
-    const { outcome, stdout, stderr } = await init(files, seen);
+  it.each(Object.entries(CASES))('says what to do if %s', async (name, [files, seen, data]) => {
+    const { outcome, stdout, stderr } = await init(files, seen, { data });
     const file = `golden/reports/${name.toLowerCase().replaceAll(/\W+/g, '-')}.txt`;
     await expect(`${stderr}${stdout}\nOutcome: ${outcome}\n`).toMatchFileSnapshot(file);
     expect(filesIn('sim').includes('service.test.js')).toBe(outcome === 'pass');
@@ -173,24 +177,11 @@ describe('the search for a scenario that starts', () => {
   const NUXT = manifest(['nuxt'], { start: 'nuxt start', build: 'codegen && nuxt build' });
 
   it.each([
-    ['no license', {}, 'dist/server.js'],
-    ['no license', stopped('no license'), 'server.js'],
+    ['no license', {}, 'server.js'],
     ['Cannot find module', stopped('no license'), 'dist/server.js'],
   ])('after "%s" from the source and %j from its build, chooses %s', async (error, ofBuild, file) => {
     await init({ 'dist/server.js': '' }, (text) => (text.includes('dist/server.js') ? ofBuild : stopped(error)));
     expect(read(SCENARIO)).toContain(`nodeProcess('./${file}'`);
-  });
-
-  it.each([
-    ['', true, true],
-    ['', false, false],
-    ['NODE_ENV=development', true, false],
-  ])('with the template "%s" and a stub call (%s), tries NODE_ENV=test: %s', async (template, isCalling, isTried) => {
-    const connections = isCalling ? [{ host: 'bank', port: 443, packages: [] }] : [];
-    await init({ '.env.example': template }, (text) =>
-      text.includes("'test'") ? {} : { ...stopped('failed'), connections },
-    );
-    expect(read(SCENARIO).includes("NODE_ENV: 'test'")).toBe(isTried);
   });
 
   it('takes back a made-up value that stops the service', async () => {
@@ -199,12 +190,12 @@ describe('the search for a scenario that starts', () => {
   });
 
   it.each([
-    ['a service', {}, stopped, 20],
-    ['a build', manifest(['nuxt'], { start: 'nuxt start' }), broken, 5],
-  ])('ends if %s always asks for another variable', async (_what, files, fail, limit) => {
+    ['a service', {}, stopped],
+    ['a build', manifest(['nuxt'], { start: 'nuxt start' }), broken],
+  ])('ends after one try if %s lacks a variable', async (_what, files, fail) => {
     let count = 0;
     await init(files, () => fail(`no SETTING_${(count += 1)}`));
-    expect(count).toBe(limit);
+    expect(count).toBe(1);
   });
 
   it("runs the build script if the framework's own command fails", async () => {
@@ -214,30 +205,44 @@ describe('the search for a scenario that starts', () => {
   });
 
   it('gives a build only the variables that it needs, so that later ones do not repeat it', async () => {
-    await init(NUXT, (text) => (text.includes('SHOP_NAME') ? { unset: ['JWT_SECRET'] } : broken('no SHOP_NAME')));
-    expect(read(SCENARIO)).toMatch(/SHOP_NAME.*\n};\nconst env = {\n +\.\.\.buildEnv,\n +JWT_SECRET.*\n};/);
+    await init({ ...NUXT, '.env.example': 'SHOP_NAME=a' }, { unset: ['JWT_SECRET'] });
+    expect(read(SCENARIO)).toMatch(/SHOP_NAME[^}]*};\nconst env = {\n +\.\.\.buildEnv,\n +JWT_SECRET.*\n};/);
   });
 
-  it('leaves out a migration after which the service no longer starts', async () => {
-    await init(manifest(['pg'], { migrate: 'a' }), (text) => (text.includes('npm run') ? stopped('it exists') : {}));
-    expect(read(SCENARIO)).not.toContain('npm run');
+  it('tries only the workload after a recording, unless a source has changed', async () => {
+    const files = manifest(['pg'], { migrate: 'a' });
+    const seen = vi.fn<() => Seen>(() => ({
+      unset: ['JWT_SECRET'],
+      connections: [{ host: 'pg', port: 5432, packages: [] }],
+    }));
+    await init(files, seen, { data: 'npm run migrate' });
+    seen.mockClear();
+    await init({ ...files, ...recordingOf('/orders') }, seen);
+    expect(seen).toHaveBeenCalledTimes(1);
+    const recalled = read(SCENARIO);
+    seen.mockClear();
+    await init({ ...files, 'server.js': '// changed' }, seen);
+    expect(seen).toHaveBeenCalledTimes(4);
+    expect(read(SCENARIO)).toBe(recalled);
   });
 
-  it('repeats a migration with the variables that its files read', async () => {
-    const files = { ...manifest(['pg'], { migrate: 'a' }), 'migrate.js': 'add(process.env.ADMIN_EMAIL);' };
-    const { stdout } = await init(files, (text) =>
-      text.includes('npm run') && !text.includes('ADMIN_EMAIL') ? broken('failed') : {},
-    );
-    expect(stdout).toContain('made up values for ADMIN_EMAIL. The tables come from `npm run migrate`.');
+  it.each([
+    ['finds no database', {}],
+    ['only for a service scenario', { [SCENARIO]: '' }],
+    ["--data 'a.sql into app.db'", manifest(['sqlite3'])],
+  ])('refuses data that it cannot use: %s', async (message, files) => {
+    await expect(init({ ...files, 'a.sql': '' }, {}, { data: 'a.sql' })).rejects.toThrow(message);
   });
 
   it('runs a migration only once the user has allowed it, and remembers that', async () => {
     const files = manifest(['pg'], { migrate: 'a' });
-    expect((await init(files, {}, false)).stdout).toContain('did not run `npm run migrate`, because');
-    for (const isYes of [true, false]) expect((await init(files, {}, isYes)).stdout).toContain('The tables come from');
+    const data = 'npm run migrate';
+    expect((await init(files, {}, { data, isYes: false })).stdout).toContain('did not run `npm run migrate`, because');
+    for (const options of [{ data }, { isYes: false }])
+      expect((await init(files, {}, options)).stdout).toContain('The tables come from');
   });
 
-  it.each<[string, string[], Seen, string | undefined]>([
+  it.each<[string, string[], Seen, string]>([
     ['go to SQLite, inside the project', ['sqlite3'], {}, "sql: { 'app.db': ['migrations'] }"],
     ['go to SQLite if PostgreSQL is idle', ['sqlite3', 'pg'], {}, "sql: { 'app.db': ['migrations'] }"],
     [
@@ -246,10 +251,10 @@ describe('the search for a scenario that starts', () => {
       { connections: [{ host: 'db', port: 5432, packages: [] }] },
       "sql: ['migrations'] }",
     ],
-    ['are left to a service that creates its SQLite tables', ['sqlite3'], { tables: ['sqlite'] }, undefined],
-    ['are left out without a database', [], {}, undefined],
-  ])('finds SQL files, which %s', async (_claim, packages, seen, option) => {
-    await init({ ...manifest(packages), '.env.example': 'FILE=/data/app.db', 'migrations/1.sql': '' }, seen);
+  ])('takes SQL files, which %s', async (_claim, packages, seen, option) => {
+    await init({ ...manifest(packages), '.env.example': 'FILE=/data/app.db', 'migrations/1.sql': '' }, seen, {
+      data: 'migrations',
+    });
     expect(/sql: .*}/.exec(read(SCENARIO))?.[0]).toBe(option);
   });
 
@@ -259,7 +264,9 @@ describe('the search for a scenario that starts', () => {
       ...prismaFiles('7.1.0', 'sqlite'),
       'prisma/migrations/1/migration.sql': '',
     };
-    expect((await init(files, {})).stdout).toContain('from prisma/migrations, and their rows from `npm run seed`.');
+    expect((await init(files, {}, { data: 'prisma/migrations && npm run seed' })).stdout).toContain(
+      'from prisma/migrations, and their rows from `npm run seed`.',
+    );
     await expect(read(SCENARIO)).toMatchFileSnapshot('golden/prisma.txt');
   });
 });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import {
   expectKinds,
   expectServer,
-  importsNodeSqlite,
+  hasDatabaseClient,
   mainDatabaseOf,
   nodeNameOf,
 } from '../../src/init/find-servers.ts';
@@ -49,5 +49,5 @@ it.each([
   ['src/db.ts', true],
   ['node_modules/orm/index.js', false],
 ])('counts an import of node:sqlite in %s: %s', (file, counts) => {
-  expect(importsNodeSqlite(packageWith({}, 'main.js', { [file]: "import 'node:sqlite';" }))).toBe(counts);
+  expect(hasDatabaseClient(packageWith({}, 'main.js', { [file]: "import 'node:sqlite';" }))).toBe(counts);
 });

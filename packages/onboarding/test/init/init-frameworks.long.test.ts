@@ -50,10 +50,10 @@ function findBuild(): Promise<BuildOutputs> {
 }
 
 /** Returns the one build that all three commands use. */
-async function onboard(name: string): Promise<BuildOutputs> {
+async function onboard(name: string, data: string): Promise<BuildOutputs> {
   install(name);
   const before = [filesIn('.'), filesIn('node_modules')];
-  expect(await runInit({ isYes: true })).toMatchObject({
+  expect(await runInit({ isYes: true, data })).toMatchObject({
     outcome: 'inconclusive',
     stdout: expect.stringContaining('The service listens'),
   });
@@ -70,7 +70,7 @@ async function onboard(name: string): Promise<BuildOutputs> {
 
 // If the order of trials changes, `barksim fuzz service` in the onboarded app names the one that fails.
 it('finds a race in a recorded Next.js server action with Prisma 7, by an id that fits every build', async () => {
-  const build = await onboard('next');
+  const build = await onboard('next', 'prisma/migrations');
   expect(read('sim/service.har')).toContain(createHash('sha1').update('app/actions.js:countVisit').digest('hex'));
   if (IS_NIGHTLY) {
     fs.appendFileSync(at('app/actions.js'), '// changed');
@@ -83,7 +83,7 @@ it('finds a race in a recorded Next.js server action with Prisma 7, by an id tha
 });
 
 it('finds a race in a Prisma 5 transaction under Nuxt, with TLS and without migrations', async () => {
-  await onboard('nuxt');
+  await onboard('nuxt', 'prisma/schema.prisma');
   expect(await runScenario('trial-0')).toMatchObject({
     verdict: 'violation',
     text: expect.stringContaining('POST /api/links twice at once'),
@@ -91,10 +91,10 @@ it('finds a race in a Prisma 5 transaction under Nuxt, with TLS and without migr
 });
 
 it.for([
-  ['react-router', 'Prisma 6 and its seed script'],
-  ['sveltekit', 'drizzle-kit'],
-] as const)('passes a correct %s form, on SQLite with %s', async ([name]) => {
-  await onboard(name);
+  ['react-router', 'Prisma 6 and its seed script', 'prisma/migrations && node prisma/seed.js'],
+  ['sveltekit', 'drizzle-kit', 'npm run db:push'],
+] as const)('passes a correct %s form, on SQLite with %s', async ([name, , data]) => {
+  await onboard(name, data);
   const { verdict, text, remarks } = await runScenario('trial-0');
   expect({ verdict, text }).toEqual({ verdict: 'pass', text: '' });
   expect(remarks.filter(({ kind }) => kind === 'warning')).toEqual([]);

@@ -20,8 +20,8 @@ function writeService(code: string, packages: string[] = [], scripts: object = {
 }
 
 /** Returns the output in one line. */
-async function init(expected: Outcome): Promise<string> {
-  const { outcome, stdout } = await runInit({ isYes: true });
+async function init(expected: Outcome, data?: string): Promise<string> {
+  const { outcome, stdout } = await runInit({ isYes: true, data });
   expect({ outcome, stdout }).toEqual({ outcome: expected, stdout });
   return stdout.replaceAll(/\s+/g, ' ');
 }
@@ -42,11 +42,9 @@ it('writes no example into a project that has code, but no service', async () =>
 });
 
 it('supplies the variables and the hosts that a service asks for, without its secrets', SLOW, async () => {
-  writeService(`process.loadEnvFile();
-    if (process.env.NODE_ENV === 'production') process.exit(1);
-    if (!{ ...process.env }.BANK_KEY) throw new Error('BANK_KEY is required');
+  writeService(`process.env.JWT_SECRET.trim();
     fetch('https://api.bank.example/rates').then(() => { ${LISTEN} });`);
-  writeProject({ '.env': 'BANK_KEY=real-secret' });
+  writeProject({ '.env': 'JWT_SECRET=real-secret' });
   expect(await init('inconclusive')).toContain('listens on port 4000');
   expect(read(SCENARIO)).not.toContain('real-secret');
   expect(filesIn('sim/stubs')).toEqual(['api.bank.example.mjs']);
@@ -71,15 +69,14 @@ it('passes a workload that only reads once the scenario declares that', SLOW, as
   await init('pass');
 });
 
-it('makes up keys, folders and values that a service accepts', SLOW, async () => {
-  writeService(`const { env } = process;
-    require('./config');
-    require('node:fs').writeFileSync('logs/today.log', '');
-    require('node:crypto').createPrivateKey(env.JWT_PRIVATE_KEY);
-    if (env.STORAGE_KIND !== 'disk') throw new Error('"STORAGE_KIND" must be one of [disk, s3]');
-    if (!(env.WORKER_COUNT > 0)) throw new Error('WORKER_COUNT is no number');
+it('names the variables and files that a service misses, and starts it after those edits', SLOW, async () => {
+  writeService(`try { require('node:fs').readFileSync(__dirname + '/rates.csv'); } catch {}
+    if (!{ ...process.env }.BANK_URL) throw new Error('BANK_URL is required');
     ${LISTEN}`);
-  writeProject({ 'config.example.json': {} });
+  const output = await init('inconclusive');
+  expect(output).toContain('Set them in .env.example, for example: BANK_URL=http://localhost:3000');
+  expect(output).toContain("didn't find rates.csv");
+  writeProject({ '.env.example': 'BANK_URL=http://localhost:3000' });
   expect(await init('inconclusive')).toContain('listens on port 4000');
 });
 
@@ -93,7 +90,7 @@ it('migrates SQLite only in a copy, even beside a PostgreSQL client', SLOW, asyn
     'server.js': `if (!require('node:fs').existsSync('data.db')) throw new Error('no such table'); ${LISTEN}`,
     'migrate.js': "require('node:fs').writeFileSync('data.db', '');",
   });
-  expect(await init('inconclusive')).toContain('listens on port 4000');
+  expect(await init('inconclusive', 'npm run migrate')).toContain('listens on port 4000');
   expect(filesIn('.')).not.toContain('data.db');
 });
 
@@ -103,7 +100,7 @@ it('migrates a service that has no dependency for SQLite', SLOW, async () => {
     migrate: 'node --env-file=.env.dev migrate.js',
   });
   writeProject({ 'migrate.js': "require('node:fs').writeFileSync('data.db', '');" });
-  expect(await init('inconclusive')).toContain('The tables come from `npm run migrate`');
+  expect(await init('inconclusive', 'npm run migrate')).toContain('The tables come from `npm run migrate`');
 });
 
 it("moves the SQLite of a container's volume into the project", SLOW, async () => {
@@ -111,26 +108,8 @@ it("moves the SQLite of a container's volume into the project", SLOW, async () =
     `const open = () => require('node:sqlite'); require('node:fs').statSync(process.env.DB_FILE); ${LISTEN}`,
   );
   writeProject({ '.env.example': 'DB_FILE=/data/app.db', 'migrations/1.sql': 'create table notes (id)' });
-  expect(await init('inconclusive')).toContain('listens on port 4000');
+  expect(await init('inconclusive', 'migrations')).toContain('listens on port 4000');
   expect(read(SCENARIO)).toContain("DB_FILE: './app.db', // in place of '/data/app.db'");
-});
-
-it.for([
-  ['express-rate-limit', 'pass', /turns off express-rate-limit/],
-  ['own-limiter', 'inconclusive', /To do: POST \S+ POST \S+ got status 429(?!.*To do)/],
-] as const)('says once that %s refuses all steps', SLOW, async ([name, outcome, message]) => {
-  writeService(
-    `const reply = (_, response) => response.json({});
-    require('express')().use(require('${name}')()).post('/a', reply).post('/b', reply).listen(4000);`,
-    ['express'],
-  );
-  writeProject({
-    'package.json': { dependencies: { express: '*', [name]: '*' }, scripts: { start: 'node server.js' } },
-    [`node_modules/${name}/index.js`]:
-      'let count = 0; module.exports = () => (_, response, next) => (++count > 6 ? response.sendStatus(429) : next());',
-  });
-  expect(await init(outcome)).toMatch(message);
-  expect((await runScenario('no-faults')).verdict).toBe(outcome);
 });
 
 it('names a server that barksim lacks', SLOW, async () => {
@@ -203,7 +182,7 @@ it.for([
     'DB_HOST=pg\nDB_USER=shop\nADMIN_EMAIL=ann',
   ],
   ['the code', "{ port: 6543, user: 'shop', database: 'orders' }", 'ADMIN_EMAIL=ann'],
-  ['no file', '{ connectionString: process.env.DATABASE_URL }', ''],
+  ['no file', '{ connectionString: process.env.DATABASE_URL }', 'ADMIN_EMAIL=ann'],
 ] as const)('migrates a database whose address is in %s', SLOW, async ([, options, template], context) => {
   needPostgres(context);
   const pool = `const pool = new (require('pg').Pool)(${options});`;
@@ -212,7 +191,7 @@ it.for([
     '.env.example': template,
     'migrate.js': `process.env.ADMIN_EMAIL.trim(); ${pool} pool.query('create table notes ()').then(() => pool.end());`,
   });
-  expect(await init('inconclusive')).toContain(
+  expect(await init('inconclusive', 'npm run migrate')).toContain(
     'The tables come from `npm run migrate`. The service listens on port 4000',
   );
 });
@@ -225,7 +204,7 @@ it('migrates the MySQL that the code logs in to, although it also depends on pg'
     migrate: 'node migrate.js',
   });
   writeProject({ 'migrate.js': `${pool} pool.query('create table notes (id int)').then(() => pool.end());` });
-  expect(await init('inconclusive')).toContain(
+  expect(await init('inconclusive', 'npm run migrate')).toContain(
     'The tables come from `npm run migrate`. The service listens on port 4000',
   );
   expect(read(SCENARIO)).not.toMatch(/postgresServer|secret/);
@@ -238,16 +217,15 @@ it('tests a service on MongoDB without a schema, and installs the server in its 
     require('express')().post('/notes', async (_, response) => response.json(await notes.insertOne({}))).listen(4000);`,
     ['mongodb', 'express'],
   );
-  await init('pass');
+  await init('pass', 'none');
   expect(read(SCENARIO).match(/\S+ mongoServer\(.*/g)).toEqual(["mongo: mongoServer({ database: 'shop' }),"]);
   expect(read('.github/workflows/barksim.yml')).toContain('-p ~/.barksim/mongodb mongodb');
 });
 
-it('makes up Docker secrets, and tells the service the port of its mail server', SLOW, async () => {
+it('tells the service the port of its mail server', SLOW, async () => {
   writeProject({
     'package.json': { dependencies: { nodemailer: '*' } },
-    'server.js': `try { require('node:fs').readFileSync('/run/secrets/key'); } catch { process.exit(1); }
-      console.log(process.env.SMTP_PORT ?? 587); ${LISTEN}`,
+    'server.js': `console.log(process.env.SMTP_PORT ?? 587); ${LISTEN}`,
   });
   expect(await init('inconclusive')).toContain('listens on port 4000');
   expect(read(SCENARIO)).toContain("SMTP_PORT: '1025'");
@@ -259,18 +237,11 @@ it('tries the build of a source that does not start', SLOW, async () => {
   expect(await init('inconclusive')).toMatch(/listens on port 4000.*The scenario runs build\/server.js/);
 });
 
-it('tries the mode for tests if the reply of a stub stops the service', SLOW, async () => {
-  writeService(`if (process.env.NODE_ENV === 'test') { ${LISTEN} } else require('nodemailer');`);
-  writeProject({ 'node_modules/nodemailer/index.js': "require('node:net').connect(80, 'accounts.example').end();" });
-  expect(await init('inconclusive')).toContain('listens on port 4000');
-  expect(read(SCENARIO)).not.toContain('smtpServer');
-});
-
-it('shows the error of each migration, and asks for no recording', SLOW, async (context) => {
+it('shows the error of the migration, and asks for no recording', SLOW, async (context) => {
   needPostgres(context);
-  writeService(LISTEN, ['pg'], { migrate: 'echo first; exit 1', 'db:push': 'echo second; exit 1' });
-  const { stdout } = await runInit({ isYes: true });
-  expect(stdout).toMatch(/\| first[^]*\| second[^]*Not tested: the database lacks its tables/);
+  writeService(LISTEN, ['pg'], { migrate: 'echo first; exit 1' });
+  const { stdout } = await runInit({ isYes: true, data: 'npm run migrate' });
+  expect(stdout).toMatch(/\| first[^]*Not tested: the scenario cannot run/);
 });
 
 it('waives a recorded route that never succeeds, unless most of them fail', SLOW, async () => {
@@ -292,7 +263,7 @@ it('waives a recorded route that never succeeds, unless most of them fail', SLOW
 it('keeps the values of the template, even one that the service refuses', SLOW, async () => {
   writeService(`if (process.env.JWT_SECRET.length < 32) throw new Error('JWT_SECRET is too short'); ${LISTEN}`, ['pg']);
   writeProject({ '.env.example': 'DB_CLIENT=better-sqlite3\nJWT_SECRET=short' });
-  expect(await init('inconclusive')).toContain('JWT_SECRET is too short');
+  expect(await init('inconclusive', 'none')).toContain('JWT_SECRET is too short');
   expect(read(SCENARIO)).toContain("DB_CLIENT: 'better-sqlite3',\n  JWT_SECRET: 'short',\n");
   expect(read(SCENARIO)).not.toContain('postgresServer');
 });

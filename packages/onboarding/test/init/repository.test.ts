@@ -2,7 +2,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findSchemas } from '../../src/init/find-schema.ts';
 import { expectKinds, expectServer } from '../../src/init/find-servers.ts';
 import { withoutPlaceholders } from '../../src/init/sample-values.ts';
 import { MONGO, MYSQL, POSTGRES } from '../../src/init/server-kinds.ts';
@@ -19,18 +18,10 @@ describe('the settings', () => {
     },
   );
 
-  it('come from a compose file, which ranks below the template', () => {
-    const api = { build: '.', environment: ['A=compose', 'B=${A:?needed}', 'C=3'] };
-    const folder = projectWith({ '.env.example': 'A=1\nC=', 'compose.yaml': { services: { api } } });
-    expect(readSettings(folder).env).toEqual({ A: '1', B: '1', C: '3' });
-  });
-
   it('never come from the files of one developer', () => {
-    const api = { build: '.', env_file: ['.env', '.env.development'] };
     const folder = projectWith({
       '.env': 'A=secret',
       '.env.development': 'B=secret',
-      'compose.yaml': { services: { api } },
     });
     if (process.platform !== 'win32') fs.symlinkSync('.env', path.join(folder, '.env.example'));
     expect(readSettings(folder).env).toEqual({});
@@ -94,67 +85,8 @@ it.each([
   expect(findStartCommands(service)[0]).toMatchObject(command);
 });
 
-it.each([
-  [{ 'migration:revert': 'a', 'migration:run': 'b', seed: 'c' }, 'npm run migration:run && npm run seed'],
-  [{ orm: 'env-cmd ts-node cli.js', 'db:migrate': 'npm run orm -- up' }, 'npm run db:migrate'],
-  [{ migrateDown: 'a', migrateToLatest: 'node dist/up.js', build: 'tsc' }, 'npm run build && npm run migrateToLatest'],
-  [{ migrate: 'node --env-file=.env up.js || rm -rf backups' }, 'npm run migrate'],
-  [{ migrate$HOME: 'a' }, 'npm run migrate\\$HOME'],
-  [{ 'migration:generate': 'a' }, 'prisma/migrations'],
-])('finds the schema among the scripts %j', (scripts, source) => {
-  const service = packageWith({ scripts }, 'prisma/migrations/1/migration.sql');
-  const [schema] = findSchemas(service, service, []);
-  expect(schema?.migrate?.command ?? schema?.sql?.[0]).toBe(source);
-});
-
-it.each([
-  [{ knex: '3' }, ['seeds/roles.js'], 'knex migrate:latest && knex seed:run'],
-  [{ typeorm: '0.3' }, ['migrations/1.js', 'data-source.js'], 'migration:run -d data-source.js'],
-  [{}, ['flyway/sql/V1__start.sql'], 'flyway/sql'],
-])('finds the schema without a script, from %j and %j', (dependencies, files, source) => {
-  const service = packageWith({ dependencies }, ...files);
-  const [schema] = findSchemas(service, service, []);
-  expect(schema?.migrate?.command ?? schema?.sql?.[0]).toContain(source);
-});
-
-it.each([
-  ['drizzle/1.sql', 'npm run db:migrate'],
-  ['schema.ts', 'npm run db:push'],
-])('chooses a script of Drizzle beside %s', (file, command) => {
-  const scripts = { 'db:migrate': 'a', 'db:push': 'b' };
-  const service = packageWith({ scripts, dependencies: { 'drizzle-kit': '*' } }, file);
-  expect(findSchemas(service, service, [])[0]!.migrate!.command).toBe(command);
-});
-
-it('lists the hooks of a script, and the scripts that it calls', () => {
-  const scripts = { premigrate: 'a', migrate: 'yarn orm up', orm: 'run-s db:*', 'db:a': 'b', postorm: 'c', lint: 'd' };
-  const service = packageWith({ scripts });
-  const [command] = findSchemas(service, service, [])[0]!.commands!;
-  expect(command!.scripts.map(([name]) => name)).toEqual(['premigrate', 'migrate', 'orm', 'postorm', 'db:a']);
-});
-
-it('gives MongoDB its own seeds, even without a migration, and no SQL files', () => {
-  const service = packageWith({ scripts: { seed: 'a', 'seed:mongo': 'b' } }, 'migrations/1.sql');
-  expect(findSchemas(service, service, [], MONGO)).toMatchObject([{ migrate: { command: 'npm run seed:mongo' } }]);
-});
-
-it('orders the changes of Sqitch by its plan, and takes no file without a table for a schema', () => {
-  const service = packageWith({}, 'db/deploy/appschema.sql', 'db/deploy/accounts.sql', {
-    'db/sqitch.plan': '%project=shop\n\nappschema 2026\n@v1 2026\naccounts [appschema] 2026\n',
-  });
-  expect(findSchemas(service, service, [])).toEqual([{ sql: ['db/deploy/appschema.sql', 'db/deploy/accounts.sql'] }]);
-});
-
 it('does not take a build for another service', () => {
   const manifest = { scripts: { start: 'node server.js' } };
   const project = packageWith(manifest, 'server.ts', 'build/server.js', { 'build/package.json': manifest });
   expect(findServices(project)).toHaveLength(1);
-});
-
-it.each([
-  ["SELECT pg_catalog.set_config('search_path', '', false);", false],
-  ['create table orders ();', true],
-])('takes a schema beside the migrations for their input, unless it is a dump: %s', (text, isInput) => {
-  const service = packageWith({ scripts: { migrate: 'dbmate up' } }, 'db/migrations/1.sql', { 'db/schema.sql': text });
-  expect(findSchemas(service, service, [])[0]!.migrate!.inputs.includes('db/schema.sql')).toBe(isInput);
 });

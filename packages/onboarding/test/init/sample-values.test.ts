@@ -1,6 +1,6 @@
 import { createPublicKey } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { isEssential, nextValue, sampleValue, withoutPlaceholders } from '../../src/init/sample-values.ts';
+import { isEssential, sampleValue, withoutPlaceholders } from '../../src/init/sample-values.ts';
 import { MONGO, MYSQL, POSTGRES } from '../../src/init/server-kinds.ts';
 
 it.each([
@@ -39,12 +39,8 @@ it('makes up both halves of one key pair', () => {
   expect(createPublicKey(privateKey).export({ type: 'spki', format: 'pem' })).toBe(sampleValue('JWT_PUBLIC_KEY', {}));
 });
 
-it.each([
-  ['barksim', '10'],
-  ['10', 'false'],
-  ['0123456789abcdef'.repeat(4), undefined],
-])('follows the refused value %s with %s', (refused, next) => {
-  expect(nextValue(refused, 'is invalid')).toBe(next);
+it.each(['SECRET', 'PRIVATE_KEY'])('makes up another %s for each variable', (end) => {
+  expect(sampleValue(`ACCESS_${end}`, {})).not.toBe(sampleValue(`REFRESH_${end}`, {}));
 });
 
 it.each([

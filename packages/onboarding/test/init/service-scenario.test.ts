@@ -33,7 +33,7 @@ it('has a step for each route of a plain service', async () => {
   expect(supportFilesOf(draft)).toEqual([]);
 });
 
-it('has the servers, stubs, files and waivers of a recorded service', async () => {
+it('has the servers, stubs and waivers of a recorded service', async () => {
   const settings = { DATABASE_URL: 'postgres://ann@pg:6543/shop', BANK_KEY: '<key>', JWT_SECRET: '' };
   const draft = {
     ...draftOf(dependingOn('pg', 'redis', 'nodemailer'), settings, { args: ['--quiet'] }),
@@ -43,8 +43,6 @@ it('has the servers, stubs, files and waivers of a recorded service', async () =
       { host: 'bank.example', port: 443 },
       { host: 'localhost', port: 9000 },
     ],
-    limiters: ['koa-ratelimit'],
-    files: { 'logs/': '' },
   };
   const waivers = [{ rule: 'steps/succeed' as const, subject: 'POST /gifts', text: 'It never succeeds.' }];
   const workload = {
@@ -58,12 +56,7 @@ it('has the servers, stubs, files and waivers of a recorded service', async () =
   await expect(scenarioText(draft, { workload, openPoints: ['Fill in the stubs.'] })).toMatchFileSnapshot(
     'golden/recorded.txt',
   );
-  expect(supportFilesOf(draft)).toEqual([
-    'sim/stubs/bank.example.mjs',
-    'sim/stubs/port-9000.mjs',
-    'sim/create-files.cjs',
-    'sim/no-rate-limit.cjs',
-  ]);
+  expect(supportFilesOf(draft)).toEqual(['sim/stubs/bank.example.mjs', 'sim/stubs/port-9000.mjs']);
 });
 
 it('builds a framework, and only starts it in a dry run', async () => {
@@ -73,7 +66,7 @@ it('builds a framework, and only starts it in a dry run', async () => {
     ...draftOf(service, {}, { framework, file: 'sim/start-next.cjs' }),
     build: findBuilds(service, framework)[0]!,
   };
-  await expect(scenarioText(draft, { placeOf: (file) => `/copy/${file}` })).toMatchFileSnapshot('golden/dry-run.txt');
+  await expect(scenarioText(draft, { program: '/copy/sim/start-next.cjs' })).toMatchFileSnapshot('golden/dry-run.txt');
   expect(scenarioText(draft, { workload: WORKLOAD })).toContain("fetch('http://localhost:4000/orders')");
   expect(supportFilesOf(draft)).toEqual(['sim/start-next.cjs']);
 });

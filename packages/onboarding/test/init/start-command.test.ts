@@ -2,7 +2,7 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { findBuilds, joinCommands } from '../../src/init/find-build.ts';
 import { findFramework, listFileRoutes } from '../../src/init/frameworks.ts';
-import { findServices, findStartCommands, findUnbuiltSiblings, importPathOf } from '../../src/init/start-command.ts';
+import { findServices, findStartCommands, findUnbuiltSiblings } from '../../src/init/start-command.ts';
 import type { Package } from '../../src/repository/packages.ts';
 import { packageWith } from '../support/project-folder.ts';
 
@@ -129,15 +129,6 @@ it.each([
     'shared/dist/built.js',
   );
   expect(findUnbuiltSiblings(service, service.directory)).toEqual(sources);
-});
-
-it.each([
-  ['src/main.js', './sim/a.cjs'],
-  ['dist/main.js', './sim/a.cjs'],
-  ['build/main.js', '../sim/a.cjs'],
-])('lets %s preload %s', (file, expected) => {
-  const service = packageWith({}, 'build/package.json', 'src/package.json');
-  expect(importPathOf(service, { file, env: {}, args: [], nodeOptions: [] }, 'sim/a.cjs')).toBe(expected);
 });
 
 it.each([

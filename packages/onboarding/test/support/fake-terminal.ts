@@ -8,10 +8,10 @@ export class FakeTerminal implements Terminal {
   stdio: Terminal['stdio'] = 'ignore';
   stdout = '';
   stderr = '';
-  readonly #answers: boolean[];
+  readonly #answers: (boolean | string)[];
 
   /** Without `answers`, nobody can be asked. */
-  constructor(answers?: readonly boolean[]) {
+  constructor(answers?: readonly (boolean | string)[]) {
     this.canAsk = answers !== undefined;
     this.#answers = [...(answers ?? [])];
   }
@@ -29,7 +29,11 @@ export class FakeTerminal implements Terminal {
   }
 
   async confirm(question: string): Promise<boolean> {
+    return (await this.ask(question)) === 'true';
+  }
+
+  async ask(question: string): Promise<string> {
     if (this.#answers.length === 0) throw new Error(`unexpected question: ${question}`);
-    return this.#answers.shift()!;
+    return String(this.#answers.shift());
   }
 }

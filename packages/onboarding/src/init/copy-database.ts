@@ -1,0 +1,100 @@
+/** Saves a copy of the user's development database in the project. The database is only read. */
+import { spawnSync } from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+import { unescape } from 'node:querystring';
+import { printable, wrapped } from '@barksim/debugger';
+import { declareEnvFiles } from '@barksim/processes/env-files';
+import { UsageError } from '@barksim/project';
+import { createServerDirectory, removeTree } from '@barksim/servers/internal';
+import { maskPrivateValues, maskText } from '@barksim/wire';
+import { isFile, type Package } from '../repository/packages.ts';
+import { stateOf, writeFiles } from './project-files.ts';
+import { MONGO, MYSQL, POSTGRES } from './server-kinds.ts';
+import { readTemplate } from './templates.ts';
+import type { Context } from './user-project.ts';
+
+const MAX_MEGABYTES = 20;
+
+/** Returns the path of the copy in the project, or undefined if the user doesn't want to save it. */
+export async function copyDatabase(context: Context, service: Package, source: string): Promise<string | undefined> {
+  const { terminal, project, consent } = context;
+  const isMongo = MONGO.pattern.test(URL.parse(source)?.protocol ?? '');
+  const name = isMongo ? 'sim/data.json' : 'sim/data.sql';
+  const file = path.join(project.directory, name);
+  if (stateOf(file) !== 'missing') throw new UsageError(`${name} exists: delete it, or use it with --data ${name}`);
+  declareEnvFiles(service.directory);
+  const text = maskPrivateValues(isMongo ? dumpMongo(source, service) : dumpSql(source, project));
+  const tables = isMongo ? Object.entries<object[]>(JSON.parse(text)) : [...rowsByTable(text)];
+  terminal.print('The copy has these tables, each shown with its row count and first row:');
+  for (const [table, rows] of tables) {
+    const first = typeof rows[0] === 'object' ? JSON.stringify(rows[0]) : (rows[0] ?? '');
+    terminal.print(printable(`  ${table}  ${rows.length}  ${maskText(first)}`).slice(0, terminal.width));
+  }
+  terminal.print(wrapped('It may have passwords and personal data, so read it before you commit it.', terminal.width));
+  if (!(await consent.confirms(`Save it as ${name}?`))) return undefined;
+  writeFiles(terminal, { [file]: text });
+  return name;
+}
+
+function rowsByTable(sql: string): Map<string, string[]> {
+  const tables = new Map<string, string[]>();
+  const statements = /^(?:CREATE TABLE(?: IF NOT EXISTS)?|INSERT INTO) ([^\s(]+)(?:.*? VALUES\s?(.*))?/gm;
+  for (const [, name, row] of sql.matchAll(statements)) {
+    const table = name!.replaceAll(/["`]/g, '');
+    if (!tables.has(table)) tables.set(table, []);
+    if (row !== undefined) tables.get(table)!.push(row);
+  }
+  return tables;
+}
+
+function dumpSql(source: string, { directory }: Package): string {
+  if (isFile(path.resolve(directory, source))) return dumpSqlite(path.resolve(directory, source));
+  const url = URL.parse(source);
+  if (url !== null && POSTGRES.pattern.test(url.protocol)) return dumpPostgres(url);
+  if (url !== null && MYSQL.pattern.test(url.protocol)) return dumpMysql(url);
+  throw new UsageError('cannot copy the database: expected a PostgreSQL, MySQL or MongoDB URL, or a SQLite file');
+}
+
+function dumpPostgres(url: URL): string {
+  const env = url.password === '' ? {} : { PGPASSWORD: unescape(url.password) };
+  // Other users can see the arguments of a process.
+  url.password = '';
+  const omitted = ['--no-owner', '--no-privileges', '--no-tablespaces', '--no-subscriptions'];
+  return outputOf('pg_dump', [...omitted, '--inserts', '--encoding=UTF8', url.href], env);
+}
+
+function dumpMysql({ hostname, port, username, password, pathname }: URL): string {
+  const login = ['--protocol=tcp', `--host=${hostname}`, `--port=${port || 3306}`, `--user=${unescape(username)}`];
+  const options = ['--single-transaction', '--no-tablespaces', '--skip-extended-insert', '--hex-blob'];
+  return outputOf('mysqldump', [...login, ...options, unescape(pathname.slice(1))], { MYSQL_PWD: unescape(password) });
+}
+
+function dumpMongo(url: string, { directory }: Package): string {
+  return outputOf(process.execPath, ['-e', readTemplate('dump-mongo.cjs'), directory], { MONGO_URL: url });
+}
+
+/** Even a read-only connection creates files beside a database with a write-ahead log, so this opens a copy. */
+function dumpSqlite(file: string): string {
+  const copy = path.join(createServerDirectory(), 'copy');
+  try {
+    for (const end of ['', '-wal', '-journal']) if (isFile(file + end)) fs.copyFileSync(file + end, copy + end);
+    // Migration tools keep their state in this number, and a dump leaves it out.
+    const version = "select 'PRAGMA user_version = ' || user_version || ';' from pragma_user_version";
+    return outputOf('sqlite3', ['-list', '-noheader', copy, '.dump', version]);
+  } finally {
+    removeTree(path.dirname(copy));
+  }
+}
+
+function outputOf(program: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): string {
+  const options = { env: { ...process.env, ...env }, encoding: 'utf8', maxBuffer: MAX_MEGABYTES << 20 } as const;
+  const { status, stdout, stderr, error } = spawnSync(program, args, options);
+  if (status === 0 && error === undefined) return stdout;
+  const reasons: Record<string, string> = {
+    ENOENT: `${program} is not on the PATH. Install it`,
+    ENOBUFS: `it has more than ${MAX_MEGABYTES} MB. Answer with a command or SQL files`,
+  };
+  const { code = '', message = stderr.trim() } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
+  throw new UsageError(`cannot copy the database: ${reasons[code] ?? maskText(message)}`);
+}

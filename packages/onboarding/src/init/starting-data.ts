@@ -1,0 +1,110 @@
+/** Asks what creates the tables and first rows of a service, and turns the answer into options of its scenario. */
+import fs from 'node:fs';
+import path from 'node:path';
+import { printable } from '@barksim/debugger';
+import { UsageError } from '@barksim/project';
+import type { Migration } from '@barksim/servers';
+import { findPrisma } from '../prisma/find-prisma.ts';
+import { findFiles, readPackage, relativePath, withSiblings, type Package } from '../repository/packages.ts';
+import { commandsIn } from '../repository/scripts.ts';
+import type { Terminal } from '../terminal.ts';
+import { projectCommand, type ProjectCommand } from './consent.ts';
+import { generateCommand, joinCommands, quoted } from './find-build.ts';
+
+/** `migrate` and `sql` are options of a database server. For SQLite, they become a step of the build. */
+export interface Schema {
+  /** Undefined if the user was not asked. */
+  readonly answer?: string;
+  readonly migrate?: Migration;
+  readonly sql?: readonly string[];
+  /** The commands of `migrate`, which the user has to allow. */
+  readonly commands?: readonly ProjectCommand[];
+  /** The absolute path of the SQLite database that gets the SQL files. */
+  readonly file?: string | undefined;
+}
+
+/** Starts the line of a scenario that keeps the answer. */
+export const ANSWER_MARK = '// Tables and first rows (change them with `barksim init --data`): ';
+
+const QUESTION = `What creates your tables and first rows?
+  a command                  npm run migrate && npm run seed
+  SQL files or folders       db/schema.sql db/seeds
+  your development database  copy postgres://localhost/shop (or a MySQL or MongoDB URL, or a SQLite file)
+  the service itself         none`;
+const ABOUT_DATA = /migrat|seed|schema|fixture|database|sql|db\b/i;
+const MAX_SQL_PATHS = 5;
+const SCHEMA_FILES = [
+  '**/{migration,migrations,seed,seeds,seeders,drizzle,schema}/**',
+  '**/prisma/**/*.{prisma,json,csv}',
+  '**/{migrat,seed,schema,knexfile}*.*',
+];
+const NO_SOURCES = '!**/{dist,build,coverage,generated,sim,test,tests,docs}/**';
+
+export function recallAnswer(scenario: string): string | undefined {
+  return scenario.split(`\n${ANSWER_MARK}`)[1]?.split(/\r?\n/)[0];
+}
+
+/** Returns an empty string if nobody answers. */
+export async function askForData(terminal: Terminal, service: Package, project: Package): Promise<string> {
+  const candidates = listCandidates(service, project).map((line) => `  ${printable(line)}`);
+  terminal.printProgress([QUESTION, ...(candidates.length > 0 ? ['Your project has:'] : []), ...candidates].join('\n'));
+  return terminal.canAsk ? terminal.ask('Answer:') : '';
+}
+
+/** Returns answers that may fit. `init` only shows them. */
+function listCandidates(service: Package, project: Package): string[] {
+  const pathOf = ({ directory }: Package, file = ''): string =>
+    relativePath(project.directory, path.join(directory, file));
+  const lineOf = (owner: Package, line: string): string => (pathOf(owner) ? `cd ${pathOf(owner)} && ${line}` : line);
+  const scripts = [...withSiblings(service), project].flatMap((owner) =>
+    Object.entries(owner.scripts)
+      .filter((entry) => ABOUT_DATA.test(entry.join(' ')))
+      .map(([name]) => lineOf(owner, `npm run ${quoted(name)}`)),
+  );
+  const prisma = findPrisma(service);
+  if (prisma?.tables !== undefined) {
+    const seed = prisma.seed === undefined ? '' : ` && ${lineOf(prisma.owner, prisma.seed.replaceAll(/\S+/g, quoted))}`;
+    return [`${pathOf(prisma.owner, prisma.tables)}${seed}  (needs no Prisma engine)`, ...new Set(scripts)];
+  }
+  const files = new Set(findFiles(project.directory, ['**/*.sql', NO_SOURCES]).map(schemaFolderOf));
+  return [...new Set(scripts), ...[...files].slice(0, MAX_SQL_PATHS)];
+}
+
+/** Reads `none`, `FILES [into DATABASE]`, `COMMAND`, or both with `&&`. Throws UsageError if a file is missing. */
+export function readAnswer(answer: string, service: Package, base: string): Schema {
+  if (/[\n\r\u2028\u2029]/.test(answer)) throw new UsageError('invalid --data: expected one line');
+  if (answer === 'none') return { answer };
+  const [first = '', line] = answer.split(/ *&& *(.*)/);
+  const [names = '', database] = first.split(' into ');
+  const sql = names.split(/ +/);
+  const isData = (name: string): boolean =>
+    /\.(?:sql|json|prisma)$/.test(name) || fs.existsSync(`${path.resolve(base, name)}/`);
+  if (!sql.every(isData)) return { answer, ...migrationOf(answer, service, base) };
+  const missing = sql.find((name) => !fs.existsSync(path.resolve(base, name)));
+  if (missing !== undefined) throw new UsageError(`cannot find ${missing}: expected a path that starts at ${base}`);
+  const file = database && path.resolve(base, database);
+  if (!line) return { answer, sql, file };
+  if (sql.length > 1) throw new UsageError(`cannot run ${names} before a command: expected one file or folder`);
+  const { migrate, commands } = migrationOf(line, service, base);
+  return { answer, migrate: { sql: names, ...migrate }, commands, file };
+}
+
+function migrationOf(text: string, service: Package, base: string): Required<Pick<Schema, 'migrate' | 'commands'>> {
+  const [, cwd = '', line = text] = /^cd ([\w@./-]+) *&& *(.+)/.exec(text) ?? [];
+  const owner = readPackage(path.resolve(base, cwd));
+  const prisma = findPrisma(service);
+  const commands = [...(prisma === undefined ? [] : [generateCommand(prisma)]), projectCommand(owner, line)];
+  const named = commandsIn(owner, line)
+    .flatMap(({ words }) => words)
+    .filter((word) => /\.(?:[cm]?[jt]s|sql|sh)$/.test(word));
+  const places = findFiles(owner.directory, ['package.json', ...named, ...SCHEMA_FILES, NO_SOURCES]).map(
+    schemaFolderOf,
+  );
+  const inputs = [...new Set(places.map((place) => path.posix.join(cwd, place)))];
+  return { migrate: { command: joinCommands(owner, commands), ...(cwd !== '' && { cwd }), inputs }, commands };
+}
+
+/** Returns the file itself if it is in no such folder. */
+function schemaFolderOf(file: string): string {
+  return file.replace(/(?<=(?:^|\/)(?:migrations?|seeds?|seeders|drizzle|schema))\/.*/, '');
+}
