@@ -34,8 +34,11 @@ export function listEnvFiles(directory: string): string[] {
 
 /** Returns the `.env` files at any depth that git doesn't ignore. Processes and builds can read them. */
 export function listVisibleEnvFiles(directory: string): string[] {
-  const names = listGitFiles(directory, '--cached', '--others', ':(glob)**/.env*') ?? [];
-  return [...names].filter((name) => HIDDEN_SETTINGS.test(name)).map((name) => path.join(directory, name));
+  // Git cannot list new files and the files of submodules in one call.
+  const names = ['--others', '--recurse-submodules'].flatMap((option) =>
+    Array.from(listGitFiles(directory, option, ':(glob)**/.env*') ?? []),
+  );
+  return names.filter((name) => HIDDEN_SETTINGS.test(name)).map((name) => path.join(directory, name));
 }
 
 export function isTemplate(file: string): boolean {

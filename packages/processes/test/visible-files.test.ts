@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { beforeEach, expect, it, onTestFinished } from 'vitest';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { maskText, resetOrigins } from '@barksim/wire';
 import { workingDirectory, writeProject } from '../../../test-kit.ts';
 import { announceProjectChange } from '../src/current-project.ts';
@@ -44,6 +44,26 @@ it('the values of a tracked .env stay masked, in any folder', async () => {
   git('add', '--force', 'api');
   await simulate();
   expect(maskText('teal-of-top teal-of-folder')).not.toContain('teal');
+});
+
+it("the values of a submodule's .env stay masked", async () => {
+  onTestFinished(resetOrigins);
+  writePackage({ 'main.cjs': LIST, 'sub/.env': 'COLOR=teal-of-module' });
+  git('init', '--quiet', 'api/sub');
+  git('-C', 'api/sub', 'add', '.env');
+  git('-C', 'api/sub', '-c', 'user.name=a', '-c', 'user.email=a@example.com', 'commit', '--no-gpg-sign', '-m', 'a');
+  git('submodule', 'add', './api/sub', 'api/sub');
+  expect(await simulate()).toEqual(['main.cjs package.json sub sub/.env']);
+  expect(maskText('teal-of-module')).not.toContain('teal');
+});
+
+it('a repository that git refuses is an error', async () => {
+  onTestFinished(() => void vi.unstubAllEnvs());
+  writePackage({ 'main.cjs': LIST });
+  vi.stubEnv('GIT_TEST_ASSUME_DIFFERENT_OWNER', '1');
+  // The machine's own settings may trust every repository.
+  vi.stubEnv('GIT_CONFIG_PARAMETERS', "'safe.directory='");
+  await expect(simulate()).rejects.toThrow('run: git config --global --add safe.directory');
 });
 
 it('a hidden file or module is named once', async () => {

@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path/posix';
+import { ContractError } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { projectMap } from '../current-project.ts';
 import { toHostPath } from './paths.ts';
@@ -12,16 +13,25 @@ const WITHOUT_HOOK_VARIABLES = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, G
 const listings = projectMap<string, ReadonlySet<string> | undefined>();
 const standings = projectMap<string, Standing>();
 
-/** Returns the output of `git ls-files`, relative to `directory`. Undefined if git fails or is not installed. */
+/**
+ * Returns the output of `git ls-files`, relative to `directory`. Undefined if git fails or is not installed. Throws
+ * ContractError if git refuses another user's repository, as it often does in a CI container.
+ */
 export function listGitFiles(directory: string, ...args: readonly string[]): ReadonlySet<string> | undefined {
   const key = [directory, ...args].join('\0');
   if (listings.has(key)) return listings.get(key);
   // The settings of a repository can name a program as its monitor, which git would run.
   const command = ['-c', 'core.fsmonitor=', 'ls-files', '-z', '--exclude-standard', '--exclude=node_modules', ...args];
-  const { status, stdout } = withoutGuards(() => {
+  const { status, stdout, stderr } = withoutGuards(() => {
     const env = { ...process.env, ...WITHOUT_HOOK_VARIABLES };
     return spawnSync('git', command, { cwd: toHostPath(directory), env, encoding: 'utf8', maxBuffer: Infinity });
   });
+  // The exit status is the same as without a repository. Git prints this command in every language.
+  const [remedy] = /git config .*safe\.directory.*/.exec(stderr) ?? [];
+  if (remedy !== undefined)
+    throw new ContractError(
+      `git cannot list your project's files, because another user owns the repository. If you trust it, run: ${remedy}`,
+    );
   listings.set(key, status === 0 ? new Set(stdout.split('\0').filter(Boolean)) : undefined);
   return listings.get(key);
 }
