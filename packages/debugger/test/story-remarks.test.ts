@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { TimelineEvent, TraceLine } from '@barksim/sim-core';
 import { MessageFates } from '../src/model/message-fates.ts';
 import { describeSilence } from '../src/story/remarks/describe-silence.ts';
+import { describeReply } from '../src/story/sentences/tell-calls.ts';
 
 const first = { type: 'first' };
 const second = { type: 'second' };
@@ -58,4 +59,9 @@ describe('remarks of a story', () => {
       'b has received 3 messages such as first from a since #4, and has sent none back',
     ]);
   });
+});
+
+it('gives the size of a binary reply once', () => {
+  const end = { outcome: '20 bytes', reply: { body: '(20 bytes, not text)' } };
+  expect(describeReply({ end } as never, [])).toBe('(20 bytes, not text)');
 });

@@ -13,6 +13,7 @@ import { describeFault } from './fault-text.ts';
 import { describeLostWrites } from './lost-writes.ts';
 import { PLAIN, type Palette, type Style } from './palette.ts';
 import { inOneLine, payloadInOneLine, textInOneLine } from './values.ts';
+import { wrapped } from './wrapped.ts';
 
 export interface LineStyle {
   readonly palette: Palette;
@@ -28,6 +29,8 @@ const GAP = '  ';
 const DETAIL_INDENT = '       ';
 /** Minimum number of characters of a payload, even if the line then exceeds the width. */
 const MIN_PAYLOAD_WIDTH = 24;
+/** A note may fill about this many lines, because its end often says what to do. */
+const NOTE_LINES = 3;
 
 /** Such as `#4711  12.000345s  n2 <- n3  AppendEntries  { term: 3 }`. */
 export function describeEvent(line: TraceLine, style: LineStyle): string {
@@ -49,7 +52,7 @@ export function describeTraceLine(
   return printable(describeAfter('', line, { palette: PLAIN, width: Infinity, nodeNames, describe }));
 }
 
-/** Aligns the indexes and times of the events, and cuts each line to the width. */
+/** Aligns the indexes and times of the events, and cuts each line to the width. Wraps long notes. */
 export function formatTraceLines(
   lines: readonly TraceLine[],
   {
@@ -67,8 +70,10 @@ export function formatTraceLines(
     const position = `${GAP}${index}${GAP}${formatMicros(line.atMicros).padStart(timeWidth)}${GAP}`;
     const margin = isEvent ? position : ' '.repeat(position.length) + GAP;
     const whole = describeTraceLine(line, nodeNames, describe);
-    const room = width - margin.length;
+    const isWrapped = line.kind === 'note' && margin.length + whole.length > width;
+    const room = (width - margin.length) * (isWrapped ? NOTE_LINES : 1);
     const text = whole.length <= room ? whole : `${whole.slice(0, Math.max(0, room - 3))}...`;
+    if (isWrapped) return style.faint(wrapped(text, width, margin, margin + GAP));
     if (line.kind === 'violation') return margin + style.bad(text);
     return isEvent ? style.faint(margin) + text : style.faint(margin + text);
   });

@@ -59,7 +59,7 @@ function readMessages({ emit }: PayloadConnection): (bytes: string) => void {
 
 function describeRequest(frame: Frame): ShownRequest {
   const body = describeFrame(frame);
-  return { title: `sends ${body}`, request: { body } };
+  return { title: `frame ${body}`, request: { body } };
 }
 
 function describeFrame({ first, mask, payload }: Frame): string {

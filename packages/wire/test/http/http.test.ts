@@ -77,7 +77,7 @@ it.each([1, Infinity])('reads the frames of a WebSocket after the upgrade, in pi
   expect(linesOf(steps, { pieceBytes }).slice(1)).toEqual([
     'reply GET /orders/7 -> 101 Switching Protocols',
     'push hello',
-    'data to peer: sends hi',
+    'data to peer: frame hi',
     'push the end of the WebSocket: connection closed',
   ]);
 });

@@ -95,7 +95,7 @@ export function describeReply({ end }: RunCall, wanted: readonly string[]): stri
   if (status === '') return '';
   // Express sends the name of a status as its body.
   if (body === '' || body === statusPhrase || wordsOf(reply!.body) === outcome) return outcome;
-  return body.startsWith(outcome) ? body : `${outcome} ${body}`;
+  return body.startsWith(outcome) || body.startsWith(`(${outcome}`) ? body : `${outcome} ${body}`;
 }
 
 function describeWait({ node, orphaned, call, isIdle }: CallFact, waitedMicros: Micros): string {
