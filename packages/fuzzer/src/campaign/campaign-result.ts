@@ -12,7 +12,8 @@ import {
 import { FaultCounter, type FaultTallies } from '../seeds/fault-tally.ts';
 import { FingerprintSum } from '../seeds/fingerprint-sum.ts';
 import { addRemarks, type CountedRemark } from '../seeds/remark-tally.ts';
-import type { BatchResult, BrokenSeed, UndecidedSeed } from '../seeds/run-batch.ts';
+import type { BrokenSeed } from '../seeds/broken-seed.ts';
+import type { BatchResult, UndecidedSeed } from '../seeds/run-batch.ts';
 import type { NondeterministicSeed } from '../verify/verifier.ts';
 
 /**

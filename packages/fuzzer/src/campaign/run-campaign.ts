@@ -13,11 +13,12 @@ import { performance } from 'node:perf_hooks';
 import { callFromEventLoop, NO_FAULTS, type Gap, type NamedGroup, type Scenario } from '@barksim/sim-core';
 import { divergenceWithoutDetails } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
+import { rejectBrokenSeed } from '../seeds/broken-seed.ts';
 import type { ColdRun } from '../seeds/cold-run.ts';
 import { examineFailure } from '../seeds/examine-failure.ts';
 import { withCampaignGaps } from './campaign-gaps.ts';
 import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
-import { bails, rejectBrokenSeed, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
+import { bails, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
 import {
   checkSeeds,
   groupsOfShard,

@@ -16,7 +16,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { BranchingSearch, branchOptions, hasHarm } from '../branching/branching-search.ts';
-import { describeError } from '../seeds/run-batch.ts';
+import { describeError } from '../seeds/broken-seed.ts';
 import { runStoppable } from '../seeds/stoppable.ts';
 import { readOwnTime, SEED_LIMIT_MILLIS, SeedTimeoutError } from '../seeds/time-limit.ts';
 import { asDrawn } from '../shrink/simpler-triggers.ts';

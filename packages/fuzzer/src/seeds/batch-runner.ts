@@ -1,7 +1,8 @@
 /** Runs batches of seeds, in this thread or in worker threads. Both give the same results. */
 import { Tinypool } from 'tinypool';
 import { callFromEventLoop, type Scenario } from '@barksim/sim-core';
-import { runBatch, type BatchResult, type BatchTask, type BrokenSeed, type RunInBatch } from './run-batch.ts';
+import type { BrokenSeed } from './broken-seed.ts';
+import { runBatch, type BatchResult, type BatchTask, type RunInBatch } from './run-batch.ts';
 import { LostThreadError, runWatched } from './seed-watch.ts';
 import { StartWatch } from './start-watch.ts';
 import { SECOND_RUN_MILLIS, type RunToLimit } from './stoppable.ts';

@@ -3,12 +3,10 @@
  */
 import { performance } from 'node:perf_hooks';
 import {
-  ContractError,
   CountSum,
   NO_FAULTS,
   NOTHING_TESTED,
   runSeed,
-  ScenarioError,
   severityOf,
   titleOf,
   type Severity,
@@ -24,19 +22,19 @@ import {
   type Scenario,
   type Tested,
 } from '@barksim/sim-core';
-import { deferFreezing, describeCrash, isRefusedChange, OutsideError, withGuards } from '@barksim/sim-core/internal';
+import { deferFreezing, withGuards } from '@barksim/sim-core/internal';
 import { BranchingSearch, branchOptions, RUNS_WITH_SAME_SEED } from '../branching/branching-search.ts';
 import { judgeBlindChecks } from '../obligations/extra-runs.ts';
 import { coverageOfWritten } from '../obligations/faults.ts';
 import { findGapsWithoutFaults } from '../obligations/first-run.ts';
 import type { SeedOptions } from '../seed-options.ts';
+import { brokenSeed, describeError, type BrokenSeed } from './broken-seed.ts';
 import { coldRunOf, findColdMismatch, type ColdRun } from './cold-run.ts';
 import { firstRunOf, type FirstRun } from './examine-failure.ts';
 import { FaultCounter, type FaultTallies } from './fault-tally.ts';
 import { FingerprintSum } from './fingerprint-sum.ts';
 import { addRemarks, remarksOf, type CountedRemark } from './remark-tally.ts';
 import { hasCostlyRuns, sampledEventsOf } from './seed-sequence.ts';
-import { SeedTimeoutError } from './time-limit.ts';
 import { findMismatches } from './verify-batch.ts';
 
 /**
@@ -91,25 +89,6 @@ export interface UndecidedSeed {
   readonly seed: string;
   /** Descriptions of the checks that were inconclusive. */
   readonly reasons: readonly string[];
-}
-
-/** A seed that cannot run, because the harness or the scenario threw an error, or because the run did not end. */
-export interface BrokenSeed {
-  readonly seed: string;
-  readonly message: string;
-  /** The run exceeded its time limit or the heap. */
-  readonly isEndless?: true;
-  /** The run exceeded its time limit, so the seed is undecided. */
-  readonly isTimedOut?: true;
-  /** The error may occur only in a strict run. */
-  readonly needsStrict?: true;
-  /** The scenario is invalid, or a program breaks the node contract. */
-  readonly isUsageError?: true;
-}
-
-/** Throws if `broken` is defined. */
-export function rejectBrokenSeed({ name }: Scenario, broken: BrokenSeed | undefined): void {
-  if (broken !== undefined) throw new Error(`cannot run ${name}, seed ${broken.seed}: ${broken.message}`);
 }
 
 export interface BatchResult {
@@ -431,19 +410,6 @@ function runChecked(
       !report.violations.some(({ property, eventIndex }) => own.property === property && own.eventIndex === eventIndex),
   );
   return { report, judged: differs ? strict : report, isMismatch };
-}
-
-function brokenSeed(seed: string, error: unknown): BrokenSeed {
-  if (error instanceof SeedTimeoutError) return { seed, message: error.message, isEndless: true, isTimedOut: true };
-  if (error instanceof ScenarioError) return { seed, message: error.message, isUsageError: true };
-  if (error instanceof OutsideError) return { seed, message: describeError(error), needsStrict: true };
-  if (error instanceof ContractError) return { seed, message: error.message, isUsageError: true, needsStrict: true };
-  return { seed, message: describeCrash(error), ...(isRefusedChange(error) && { needsStrict: true }) };
-}
-
-/** Describes an error without its stack. `barksim run` with the same seed prints the stack. */
-export function describeError(error: unknown): string {
-  return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
 }
 
 /** Whether these seeds end a campaign that has the option `bail`. */

@@ -1,0 +1,36 @@
+/** Turns the error that ends a seed into plain data, which a worker thread can send. */
+import { ContractError, ScenarioError, type Scenario } from '@barksim/sim-core';
+import { describeCrash, isRefusedChange, OutsideError } from '@barksim/sim-core/internal';
+import { SeedTimeoutError } from './time-limit.ts';
+
+/** A seed that cannot run, because the harness or the scenario threw an error, or because the run did not end. */
+export interface BrokenSeed {
+  readonly seed: string;
+  readonly message: string;
+  /** The run exceeded its time limit or the heap. */
+  readonly isEndless?: true;
+  /** The run exceeded its time limit, so the seed is undecided. */
+  readonly isTimedOut?: true;
+  /** The error may occur only in a strict run. */
+  readonly needsStrict?: true;
+  /** The scenario is invalid, or a program breaks the node contract. */
+  readonly isUsageError?: true;
+}
+
+/** Throws if `broken` is defined. */
+export function rejectBrokenSeed({ name }: Scenario, broken: BrokenSeed | undefined): void {
+  if (broken !== undefined) throw new Error(`cannot run ${name}, seed ${broken.seed}: ${broken.message}`);
+}
+
+export function brokenSeed(seed: string, error: unknown): BrokenSeed {
+  if (error instanceof SeedTimeoutError) return { seed, message: error.message, isEndless: true, isTimedOut: true };
+  if (error instanceof ScenarioError) return { seed, message: error.message, isUsageError: true };
+  if (error instanceof OutsideError) return { seed, message: describeError(error), needsStrict: true };
+  if (error instanceof ContractError) return { seed, message: error.message, isUsageError: true, needsStrict: true };
+  return { seed, message: describeCrash(error), ...(isRefusedChange(error) && { needsStrict: true }) };
+}
+
+/** Describes an error without its stack. `barksim run` with the same seed prints the stack. */
+export function describeError(error: unknown): string {
+  return error instanceof Error ? `${error.name}: ${error.message}` : String(error);
+}
