@@ -1,7 +1,7 @@
 /** `barksim init --data 'copy …'`. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { beforeEach, expect, it } from 'vitest';
-import { filesIn, skipEvenInCi, SLOW, writeProject } from '../../../../test-kit.ts';
+import { filesIn, skipForMissing, SLOW, writeProject } from '../../../../test-kit.ts';
 import { runInit } from '../support/commands.ts';
 import { FakeTerminal } from '../support/fake-terminal.ts';
 import { expectNoChange } from '../support/hostile-project.ts';
@@ -10,7 +10,8 @@ import { at, read } from '../support/project-folder.ts';
 const KEY = 'k8Jq2mZx7Lw4Rt9v';
 
 beforeEach((context) => {
-  if (spawnSync('sqlite3', ['-version']).status !== 0) skipEvenInCi(context, 'sqlite3', 'install it');
+  if (spawnSync('sqlite3', ['-version']).status !== 0)
+    skipForMissing(context, 'sqlite3', 'run `npm run install-test-tools`');
   writeProject({
     'package.json': { dependencies: { 'better-sqlite3': '*' }, scripts: { start: 'node server.js' } },
     'server.js': `if (!require('node:fs').readFileSync(process.env.DB_FILE).includes('ann')) process.exit(1);
