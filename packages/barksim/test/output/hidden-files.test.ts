@@ -16,5 +16,7 @@ it.each([
   inShell('git init');
   const { status, stdout } = await barksim(command.split(' '));
   expect(stdout).toContain(text);
+  expect(stdout).not.toMatch(/refused reading.*To do: barksim refused reading/s);
+  expect(stdout).toMatch(/barksim refused reading[^)]+visibleFiles\)/);
   expect(status).toBe(expectedStatus);
 });

@@ -239,6 +239,7 @@ function checkPrisma({ terminal, project }: Context, service: Package): boolean 
 function printFinding(terminal: Terminal, { facts, openPoints, output }: Finding): void {
   if (facts.length > 0) printParagraph(terminal, facts.join(' '));
   const lines = [...new Set(output.map((text) => text.replace(OUTER_FRAMES, '$1')))]
+    .filter((text) => !openPoints.includes(`${text}.`))
     .slice(-OUTPUT_LINES)
     .flatMap((text) => text.split('\n').map((line) => line.slice(0, MAX_LINE_LENGTH)));
   if (lines.length > 0)

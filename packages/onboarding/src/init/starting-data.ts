@@ -73,6 +73,8 @@ function listCandidates(service: Package, project: Package): string[] {
 /** Reads `none`, `FILES [into DATABASE]`, `COMMAND`, or both with `&&`. Throws UsageError if a file is missing. */
 export function readAnswer(answer: string, service: Package, base: string): Schema {
   if (/[\n\r\u2028\u2029]/.test(answer)) throw new UsageError('invalid --data: expected one line');
+  // As a command, the URL would be saved in the scenario with its password.
+  if (/^[\w+]+:\/\//.test(answer)) throw new UsageError("a URL is not a command: expected --data 'copy URL'");
   if (answer === 'none') return { answer };
   const [first = '', line] = answer.split(/ *&& *(.*)/);
   const [names = '', database] = first.split(' into ');

@@ -19,6 +19,7 @@ it.each([
 it.each([
   ['b.sql', 'cannot find b.sql'],
   ['a.sql a.sql && b', 'expected one file or folder'],
+  ['postgres://ann:secret@localhost/shop', "expected --data 'copy URL'"],
   ['a\nb', 'expected one line'],
 ])('refuses the answer %j', (answer, message) => {
   const service = packageWith({}, 'a.sql');
