@@ -14,12 +14,13 @@ const listings = projectMap<string, ReadonlySet<string> | undefined>();
 const standings = projectMap<string, Standing>();
 
 /**
- * Returns the output of `git ls-files`, relative to `directory`. Undefined if git fails or is not installed. Throws
- * ContractError if git refuses another user's repository, as it often does in a CI container.
+ * Returns the output of `git ls-files`, relative to `directory`. Undefined without a repository, or if git fails.
+ * Throws ContractError if git refuses another user's repository, as it often does in a CI container.
  */
 export function listGitFiles(directory: string, ...args: readonly string[]): ReadonlySet<string> | undefined {
   const key = [directory, ...args].join('\0');
   if (listings.has(key)) return listings.get(key);
+  if (!isInRepository(directory)) return undefined;
   // The settings of a repository can name a program as its monitor, which git would run.
   const command = ['-c', 'core.fsmonitor=', 'ls-files', '-z', '--exclude-standard', '--exclude=node_modules', ...args];
   const { status, stdout, stderr } = withoutGuards(() => {
@@ -34,6 +35,11 @@ export function listGitFiles(directory: string, ...args: readonly string[]): Rea
     );
   listings.set(key, status === 0 ? new Set(stdout.split('\0').filter(Boolean)) : undefined);
   return listings.get(key);
+}
+
+function isInRepository(directory: string): boolean {
+  const parent = path.dirname(directory);
+  return fs.existsSync(toHostPath(path.join(directory, '.git'))) || (parent !== directory && isInRepository(parent));
 }
 
 /** `ignored`: a fresh checkout lacks the file. `unknown`: there is no repository, or it ignores the whole project. */
