@@ -14,6 +14,8 @@ const OTHER_FORMAT = /\.(?:[cm]?[jt]sx?|json|ya?ml|md)$/;
 const TEMPLATE = /(?:^|[._-])(?:examples?|sample|template|dist|defaults?|tm?pl)(?:$|[._-])/i;
 /** Such files are shared only if git has them, because they may have the secrets of one developer. */
 const FOR_DEVELOPMENT = /(?:^|[._-])(?:dev|development|test|testing|ci|docker)(?:$|[._-])/;
+/** The credentials in `.npmrc`, without the registry before their names. */
+const NPM_CREDENTIAL = /\b_(?:authToken|auth|password)[ \t]*=.*/g;
 
 /** The directories and files that have been read. */
 const declared = new Set<string>();
@@ -32,11 +34,11 @@ export function listEnvFiles(directory: string): string[] {
     .sort((left, right) => left.length - right.length);
 }
 
-/** Returns the `.env` files at any depth that git doesn't ignore. Processes and builds can read them. */
+/** Returns the settings files at any depth that git doesn't ignore. Processes and builds can read them. */
 export function listVisibleEnvFiles(directory: string): string[] {
   // Git cannot list new files and the files of submodules in one call.
   const names = ['--others', '--recurse-submodules'].flatMap((option) =>
-    Array.from(listGitFiles(directory, option, ':(glob)**/.env*') ?? []),
+    Array.from(listGitFiles(directory, option, ':(glob)**/.env*', ':(glob)**/.npmrc') ?? []),
   );
   return names.filter((name) => HIDDEN_SETTINGS.test(name)).map((name) => path.join(directory, name));
 }
@@ -57,12 +59,13 @@ export function isShared(file: string): boolean {
 /** Declares the files of a directory, those above it in its repository, and `others`. Reads each of them only once. */
 export function declareEnvFiles(directory: string, others: readonly string[] = []): void {
   const directories = declared.has(directory) ? [] : directoriesUpToRoot(directory).filter(isNew);
-  const files = [...directories.flatMap(listEnvFiles), ...others].filter(isNew);
+  const npmFiles = directories.map((each) => path.join(each, '.npmrc'));
+  const files = [...directories.flatMap(listEnvFiles), ...npmFiles, ...others].filter(isNew);
   if (directories.length + files.length === 0) return;
   const shared = files.filter(isShared);
-  const templates = shared.map(readText);
+  const templates = shared.flatMap(readTexts);
   declareOrigins({
-    privateFiles: possibleVariables(files.filter((file) => !shared.includes(file)).map(readText), templates),
+    privateFiles: possibleVariables(files.filter((file) => !shared.includes(file)).flatMap(readTexts), templates),
     templates: possibleVariables(templates),
     names: directories,
   });
@@ -79,8 +82,10 @@ function directoriesUpToRoot(directory: string): string[] {
 }
 
 /** No program of this user can leak a file that barksim cannot read. */
-function readText(file: string): string {
-  return orElse('', () => fs.readFileSync(file, 'utf8'));
+function readTexts(file: string): string[] {
+  const text = orElse('', () => fs.readFileSync(file, 'utf8'));
+  // Several registries use the same name, so each credential is a text of its own.
+  return path.basename(file) === '.npmrc' ? (text.match(NPM_CREDENTIAL) ?? []) : [text];
 }
 
 function isFile(file: string): boolean {

@@ -7,7 +7,7 @@ import { printable, wrapped } from '@barksim/debugger';
 import { declareEnvFiles } from '@barksim/processes/env-files';
 import { UsageError } from '@barksim/project';
 import { createServerDirectory, removeTree } from '@barksim/servers/internal';
-import { maskPrivateValues, maskText } from '@barksim/wire';
+import { maskPrivateValues, maskText, privateValues } from '@barksim/wire';
 import { isFile, type Package } from '../repository/packages.ts';
 import { stateOf, writeFiles } from './project-files.ts';
 import { MONGO, MYSQL, POSTGRES } from './server-kinds.ts';
@@ -24,17 +24,36 @@ export async function copyDatabase(context: Context, service: Package, source: s
   const file = path.join(project.directory, name);
   if (stateOf(file) !== 'missing') throw new UsageError(`${name} exists: delete it, or use it with --data ${name}`);
   declareEnvFiles(service.directory);
-  const text = maskPrivateValues(isMongo ? dumpMongo(source, service) : dumpSql(source, project));
+  const dump = isMongo ? dumpMongo(source, service) : dumpSql(source, project);
+  const text = maskPrivateValues(dump);
   const tables = isMongo ? Object.entries<object[]>(JSON.parse(text)) : [...rowsByTable(text)];
-  terminal.print('The copy has these tables, each shown with its row count and first row:');
+  // Without a terminal, the output may end up in a CI log.
+  const showsRows = terminal.canAsk;
+  terminal.print(`The copy has these tables, each shown with its row count${showsRows ? ' and first row' : ''}:`);
   for (const [table, rows] of tables) {
     const first = typeof rows[0] === 'object' ? JSON.stringify(rows[0]) : (rows[0] ?? '');
-    terminal.print(printable(`  ${table}  ${rows.length}  ${maskText(first)}`).slice(0, terminal.width));
+    const preview = showsRows ? `  ${maskText(first)}` : '';
+    terminal.print(printable(`  ${table}  ${rows.length}${preview}`).slice(0, terminal.width));
   }
+  if (text !== dump) terminal.print(wrapped(printable(describeMasks(dump, text)), terminal.width));
   terminal.print(wrapped('It may have passwords and personal data, so read it before you commit it.', terminal.width));
   if (!(await consent.confirms(`Save it as ${name}?`))) return undefined;
   writeFiles(terminal, { [file]: text });
   return name;
+}
+
+function describeMasks(dump: string, masked: string): string {
+  const { known, secrets } = privateValues();
+  const found = known.find(dump, 'whole').filter(({ span }) => dump.slice(...span) !== masked.slice(...span));
+  // A part of a value, such as the password in a URL, doesn't know its variable.
+  const names = found.map(
+    ({ secret }) =>
+      secret.variable ?? secrets.find(({ value }) => value.includes(secret.value))?.variable ?? 'a private variable',
+  );
+  return (
+    `Asterisks replace the values of ${[...new Set(names)].join(', ')} in the copy, which can break names and rows. ` +
+    'If a value is no secret, add it to .env.example and copy again.'
+  );
 }
 
 function rowsByTable(sql: string): Map<string, string[]> {
@@ -57,9 +76,14 @@ function dumpSql(source: string, { directory }: Package): string {
 }
 
 function dumpPostgres(url: URL): string {
-  const env = url.password === '' ? {} : { PGPASSWORD: unescape(url.password) };
+  // `searchParams` would turn spaces into plus signs, which libpq takes literally.
+  const parameters = url.search.slice(1).split('&');
+  const isPassword = (parameter: string): boolean => parameter.startsWith('password=');
+  const password = parameters.findLast(isPassword)?.replace('password=', '') ?? url.password;
+  const env = password === '' ? {} : { PGPASSWORD: unescape(password) };
   // Other users can see the arguments of a process.
   url.password = '';
+  url.search = parameters.filter((parameter) => !isPassword(parameter)).join('&');
   const omitted = ['--no-owner', '--no-privileges', '--no-tablespaces', '--no-subscriptions'];
   return outputOf('pg_dump', [...omitted, '--inserts', '--encoding=UTF8', url.href], env);
 }

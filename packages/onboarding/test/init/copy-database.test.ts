@@ -1,6 +1,7 @@
 /** `barksim init --data 'copy …'`. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { beforeEach, expect, it } from 'vitest';
+import fs from 'node:fs';
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { filesIn, skipForMissing, SLOW, writeProject } from '../../../../test-kit.ts';
 import { runInit } from '../support/commands.ts';
 import { FakeTerminal } from '../support/fake-terminal.ts';
@@ -28,6 +29,24 @@ it('shows the copy, and saves nothing unless the user agrees', async () => {
   expect(stdout).toContain("users  1  ('ann',");
   expect(stdout).not.toContain(KEY);
   expect(filesIn('.')).not.toContain('sim');
+});
+
+it('shows no rows without a terminal, and names the masked variables', async () => {
+  const { stdout } = await runInit({ data: 'copy dev.db' });
+  expect(stdout).toContain('users  1\nAsterisks replace the values of API_KEY in');
+});
+
+it("masks each registry's token in .npmrc", async () => {
+  writeProject({ '.env': '', '.npmrc': `//a.example/:_authToken=${KEY}\n//b.example/:_authToken=other` });
+  expect((await runInit({ data: 'copy dev.db' })).stdout).toContain('the values of _authToken in');
+});
+
+it("keeps the password out of pg_dump's arguments", async () => {
+  fs.writeFileSync(at('pg_dump'), '#!/bin/sh\necho "$* with $PGPASSWORD" >&2; exit 1', { mode: 0o755 });
+  vi.stubEnv('PATH', `${at('.')}:${process.env['PATH']}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const data = 'copy postgres://db/shop?password=a%26+&options=b%20c';
+  await expect(runInit({ data })).rejects.toThrow('postgres://db/shop?options=b%20c with a&+');
 });
 
 it('starts the service from a copy without private values, and never replaces that', SLOW, async () => {

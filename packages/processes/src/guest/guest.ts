@@ -425,7 +425,7 @@ export class Guest {
   }
 
   #reportHidden(file: string): void {
-    const hint = `${file} (not in git: if the program needs it, commit it or add it to visibleFiles)`;
+    const hint = `${file} (not in git: if the program needs it, add it to visibleFiles)`;
     this.note(() => `barksim refused reading ${hint}`);
     this.probe.sometimes(HIDDEN_FILE + hint);
   }

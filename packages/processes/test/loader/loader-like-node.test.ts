@@ -248,7 +248,7 @@ describe('a project without git', () => {
 
   it('hides local files, with one hint for settings', async () => {
     expect(await simulate(writeProject(files))).toEqual([
-      'barksim refused reading /app/.env (not in git: if the program needs it, commit it or add it to visibleFiles)',
+      'barksim refused reading /app/.env (not in git: if the program needs it, add it to visibleFiles)',
       'main.cjs,package.json false false',
     ]);
   });
