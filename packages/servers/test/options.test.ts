@@ -24,7 +24,7 @@ describe('postgresServer', () => {
       "invalid `sql` of postgresServer(): expected paths, such as 'db/schema.sql'",
     ],
     [{ sql: 'missing.sql' }, /SQL file.*missing\.sql/],
-    [{ migrate: 'prisma migrate deploy' }, 'invalid `migrate` of postgresServer(): expected a command and the files'],
+    [{ migrate: 'prisma migrate deploy' }, 'invalid `migrate` of postgresServer(): expected a command'],
     [{ always: { paid: () => true } }, 'invalid `always` of postgresServer(): expected queries by name'],
     [{ settings: { Listen_Addresses: '*' } }, 'the setting listen_addresses cannot be changed'],
     [{ settings: { 'data-directory': '/var/lib/postgresql' } }, 'the setting data_directory cannot be changed'],

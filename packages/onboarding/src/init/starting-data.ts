@@ -6,7 +6,6 @@ import { UsageError } from '@barksim/project';
 import type { Migration } from '@barksim/servers';
 import { findPrisma } from '../prisma/find-prisma.ts';
 import { findFiles, readPackage, relativePath, withSiblings, type Package } from '../repository/packages.ts';
-import { commandsIn } from '../repository/scripts.ts';
 import type { Terminal } from '../terminal.ts';
 import { projectCommand, type ProjectCommand } from './consent.ts';
 import { generateCommand, joinCommands, quoted } from './find-build.ts';
@@ -33,11 +32,6 @@ const QUESTION = `What creates your tables and first rows?
   the service itself         none`;
 const ABOUT_DATA = /migrat|seed|schema|fixture|database|sql|db\b/i;
 const MAX_SQL_PATHS = 5;
-const SCHEMA_FILES = [
-  '**/{migration,migrations,seed,seeds,seeders,drizzle,schema}/**',
-  '**/prisma/**/*.{prisma,json,csv}',
-  '**/{migrat,seed,schema,knexfile}*.*',
-];
 const NO_SOURCES = '!**/{dist,build,coverage,generated,sim,test,tests,docs}/**';
 
 export function recallAnswer(scenario: string): string | undefined {
@@ -96,14 +90,7 @@ function migrationOf(text: string, service: Package, base: string): Required<Pic
   const owner = readPackage(path.resolve(base, cwd));
   const prisma = findPrisma(service);
   const commands = [...(prisma === undefined ? [] : [generateCommand(prisma)]), projectCommand(owner, line)];
-  const named = commandsIn(owner, line)
-    .flatMap(({ words }) => words)
-    .filter((word) => /\.(?:[cm]?[jt]s|sql|sh)$/.test(word));
-  const places = findFiles(owner.directory, ['package.json', ...named, ...SCHEMA_FILES, NO_SOURCES]).map(
-    schemaFolderOf,
-  );
-  const inputs = [...new Set(places.map((place) => path.posix.join(cwd, place)))];
-  return { migrate: { command: joinCommands(owner, commands), ...(cwd !== '' && { cwd }), inputs }, commands };
+  return { migrate: { command: joinCommands(owner, commands), ...(cwd !== '' && { cwd }) }, commands };
 }
 
 /** Returns the file itself if it is in no such folder. */

@@ -9,8 +9,8 @@ it.each([
   ['a.sql db/migrations', { sql: ['a.sql', 'db/migrations'] }],
   ['a.sql into app.db', { sql: ['a.sql'], file: expect.stringMatching(/app\.db$/) }],
   ['a.sql && b && c', { migrate: { sql: 'a.sql', command: 'b && c' } }],
-  ['psql -f a.sql', { migrate: { command: 'psql -f a.sql', inputs: ['a.sql', 'package.json', 'db/migrations'] } }],
-  ['cd db && npm run up', { migrate: { command: 'npm run up', cwd: 'db', inputs: ['db/migrations'] } }],
+  ['psql -f a.sql', { migrate: { command: 'psql -f a.sql' } }],
+  ['cd db && npm run up', { migrate: { command: 'npm run up', cwd: 'db' } }],
 ])('reads the answer %s', (answer, schema) => {
   const service = packageWith({}, 'a.sql', 'db/migrations/1.sql');
   expect(readAnswer(answer, service, service.directory)).toMatchObject(schema);

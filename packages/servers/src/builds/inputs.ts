@@ -1,4 +1,4 @@
-/** Decides which files of a project a build sees. Its copy and its cache key have the same ones. */
+/** Decides which files of a project a build or a migration sees. Its copy and its cache key have the same ones. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -21,19 +21,21 @@ const SCENARIO = /\.sim\.[cm]?[jt]s$/;
 /** A larger file counts by its size and time. */
 const MAX_HASHED_BYTES = 4 << 20;
 
+/** A migration also sees `base`, the package of its scenario. */
+export type Sources = Pick<PlacedStep, 'cwd' | 'inputs'> & { readonly base?: string };
+
 /** Returns a function that says whether a file or folder is hidden from the step. */
-export function hiddenFrom({ cwd, inputs = [] }: PlacedStep): (file: string) => boolean {
-  const visibility = new Visibility(foldersOf(cwd), inputs, isLocalState);
+export function hiddenFrom({ cwd, base, inputs = [] }: Sources): (file: string) => boolean {
+  const visibility = new Visibility(foldersOf(cwd, base), inputs, isLocalState);
   const isNamed = (file: string): boolean => [cwd, ...inputs].some((each) => `${each}/`.startsWith(`${file}/`));
   return (file) => (isOwnFile(file) && !isNamed(file)) || visibility.hides(file);
 }
 
-/** Returns the step's directory, workspace and repository, the innermost first. */
-function foldersOf(cwd: string): string[] {
-  const above = [cwd, ...foldersAbove(cwd)];
-  const repository = above.find((folder) => fs.existsSync(path.join(folder, '.git')));
-  const folders = [...withWorkspace(cwd), repository];
-  return above.filter((folder) => folders.includes(folder));
+/** Returns the step's directories, workspace and repository, the innermost first. */
+function foldersOf(cwd: string, base = cwd): string[] {
+  const repository = [base, ...foldersAbove(base)].find((folder) => fs.existsSync(path.join(folder, '.git')));
+  const folders = new Set([...withWorkspace(cwd), ...withWorkspace(base), repository ?? base]);
+  return [...folders].sort((left, right) => right.length - left.length);
 }
 
 /** A build doesn't see barksim's own files, so that a new scenario or failure file doesn't repeat it. */
@@ -48,8 +50,9 @@ function isLocalState(file: string): boolean {
   return HIDDEN_SETTINGS.test(file) || TOOL_OUTPUT.test(file) || isOfSqlite(file);
 }
 
-export function digestSources(step: PlacedStep): string {
-  const { command, inputs = [], cwd, databases } = step;
+/** Hashes relative paths, so that another checkout has the same digest. */
+export function digestSources(step: PlacedStep & Sources): string {
+  const { command, inputs = [], cwd, base, databases } = step;
   const isHidden = hiddenFrom(step);
   const hash = createHash('sha256');
   const visited = new Set<string>();
@@ -58,21 +61,21 @@ export function digestSources(step: PlacedStep): string {
     ignoringErrors(() => {
       const real = fs.realpathSync(file);
       if (omits(file) || (real !== file && omits(real))) return;
-      if (real !== file) hash.update(`${file} ${real} `);
+      if (real !== file) hash.update(`${path.relative(cwd, file)} ${path.relative(cwd, real)} `);
       if (visited.has(real)) return;
       visited.add(real);
       const status = fs.statSync(real);
       if (status.isFile())
         hash
-          .update(`${real} ${status.size} `)
+          .update(`${path.relative(cwd, real)} ${status.size} `)
           .update(status.size > MAX_HASHED_BYTES ? String(status.mtimeMs) : fs.readFileSync(real));
       if (!status.isDirectory()) return;
       for (const name of listNames(real).sort())
         if (name !== 'node_modules' && name !== '.git') add(path.join(real, name), omits);
     });
   // barksim reads the SQL files itself, and the lock files stand for the installed packages.
-  const locks = withWorkspace(cwd).flatMap((folder) => LOCK_FILES.map((name) => path.join(folder, name)));
+  const locks = foldersOf(cwd, base).flatMap((folder) => LOCK_FILES.map((name) => path.join(folder, name)));
   for (const file of [...databases.flatMap(({ sources }) => sources), ...locks]) add(file, isOfSqlite);
-  if (command !== undefined) for (const file of [...foldersOf(cwd), ...inputs]) add(file, isHidden);
+  if (command !== undefined) for (const file of [...foldersOf(cwd, base), ...inputs]) add(file, isHidden);
   return hash.digest('hex');
 }

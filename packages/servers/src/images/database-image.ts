@@ -9,6 +9,7 @@ import { declareEnvFiles } from '@barksim/processes/env-files';
 import { digestOf } from '@barksim/processes';
 import { ScenarioError } from '@barksim/sim-core';
 import { announcePreparation } from '@barksim/sim-core/internal';
+import { digestSources, type Sources } from '../builds/inputs.ts';
 import { cached } from '../supervised/cache.ts';
 import { nameOfImage, packImage, unpackImage, type Image } from '../supervised/image.ts';
 import { findInstallation, type Installation, type Product } from '../supervised/installation.ts';
@@ -28,7 +29,7 @@ export interface ImageRecipe {
   readonly port: number;
   /** For the steps, such as `DATABASE_URL`. They name the host 127.0.0.1 and `MIGRATION_PORT`. */
   readonly variables: Readonly<Record<string, string>>;
-  /** The files on which the image depends, besides the inputs of `migrate`. */
+  /** The files on which the image depends, besides those that `migrate` sees. */
   readonly files: Iterable<string>;
   /** Plain data on which the image depends, besides `DatabaseOptions`. The builder's `MigrationProtocol` gets it. */
   readonly data?: unknown;
@@ -43,7 +44,7 @@ export interface ImageRecipe {
 export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, base: string): ServerSetup {
   const { product, port, variables, data } = recipe;
   const { version, binary, user, database, migrate, settings } = options;
-  const inputs = [...(migrate?.inputs ?? []), ...recipe.files].flatMap((each) => listFiles(base, each));
+  const inputs = [...recipe.files].flatMap((each) => listFiles(base, each));
   const contents = inputs.map((file) => [
     file,
     fs.readFileSync(path.resolve(base, file), 'latin1').replaceAll('\r\n', '\n'),
@@ -52,19 +53,22 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
   for (const directory of envDirectories) declareEnvFiles(directory);
   const command = migrate && [migrate.command, migrate.stopAfter, migrate.env, migrate.cwd, migrate.sql];
   const digest = digestOf(product.name, version, binary, port, user, database, command, settings, contents, data);
+  const findServer = (): Installation =>
+    findInstallation(product, { ...options, ...(binary && { binary: path.resolve(base, binary) }) });
+  let sources: string | undefined;
+  const digestOnce = (): string | undefined =>
+    (sources ??= migrate && digestSources({ ...sourcesOf(migrate, base), command: '', env: {}, databases: [] }));
   return {
     digest,
+    sources: migrate !== undefined && succeeds(findServer) ? digestOnce() : undefined,
     prepare() {
-      const installation = findInstallation(product, {
-        ...options,
-        ...(binary && { binary: path.resolve(base, binary) }),
-      });
+      const installation = findServer();
       const launch = recipe.launchOf(installation);
       const name = (...parts: unknown[]): string => nameOfImage(product.programs[0]!, installation, parts);
-      const packed = cached(name(digest, launch.args), () => {
+      const packed = cached(name(digest, launch.args, digestOnce()), () => {
         announcePreparation(`building the image of ${installation.name}, once for these options`);
         const emptyImage = cached(name(), () => packImage(recipe.initialize(installation)));
-        const steps = recipe.listSteps(installation, migrate === undefined ? [] : [stepOf(migrate)]);
+        const steps = recipe.listSteps(installation, migrate === undefined ? [] : [stepOf(migrate, base)]);
         const job = { launch, emptyImage, directory: base, envDirectories, port, variables, data, steps };
         return runMigration(recipe.builder, job);
       });
@@ -81,8 +85,25 @@ function listEnvDirectories(base: string, migrate: Migration | undefined): strin
   return [...new Set(names.map((name) => path.resolve(base, name)))];
 }
 
-function stepOf({ command, cwd, env, stopAfter }: Migration): MigrationStep {
-  return { name: `\`${command}\``, args: ['/bin/sh', '-c', command], cwd, env, isOfUser: true, stopAfter };
+function succeeds(action: () => unknown): boolean {
+  try {
+    action();
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+function sourcesOf({ cwd = '.', inputs }: Migration, directory: string): Sources {
+  const base = fs.realpathSync(directory);
+  const place = (name: string): string => path.resolve(base, name);
+  return { base, cwd: fs.realpathSync(place(cwd)), inputs: inputs?.map(place) };
+}
+
+function stepOf(migrate: Migration, base: string): MigrationStep {
+  const { command, env, stopAfter } = migrate;
+  const sources = sourcesOf(migrate, base);
+  return { name: `\`${command}\``, args: ['/bin/sh', '-c', command], env, sources, stopAfter };
 }
 
 /** Returns the packed image. A migration command is asynchronous, so it runs beside the server in another process. */

@@ -34,8 +34,8 @@ export type SqlChecks = Readonly<Record<string, string>>;
 export interface Migration {
   /** For the shell, such as `knex migrate:latest`. It gets `DATABASE_URL`, and the variables of the database's own client. */
   readonly command: string;
-  /** The files and directories that it reads, such as `['migrations']`. It runs again only if one of them changes. */
-  readonly inputs: readonly string[];
+  /** Files and directories that it reads although they are hidden by default, such as those that git ignores. */
+  readonly inputs?: readonly string[];
   /** More variables, usually those of the service. Every host name leads to this server, at its `port`. */
   readonly env?: Readonly<Record<string, string>>;
   /** The directory in which it runs, such as `packages/db`. `inputs` are not relative to it. */
@@ -77,10 +77,10 @@ export const DATABASE_OPTIONS: OptionTypes<DatabaseOptions> = {
   migrate: [
     (value) =>
       isText(value?.command) &&
-      isTexts(value.inputs) &&
-      value.inputs.length > 0 &&
+      isTexts(value.inputs ?? []) &&
+      value.inputs?.length !== 0 &&
       [value.stopAfter, value.sql].every((text) => isText(text ?? 'none')),
-    "a command and the files that it reads, such as { command: 'knex migrate:latest', inputs: ['migrations'] }",
+    "a command and any hidden files that it reads, such as { command: 'node dist/migrate.js', inputs: ['dist'] }",
   ],
   settings: [isRecord, 'values by name, such as { max_connections: 20 }'],
 };

@@ -9,9 +9,10 @@ import net from 'node:net';
 import path from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import v8 from 'node:v8';
-import { declareEnvFiles } from '@barksim/processes/env-files';
+import { declareEnvFiles, listVisibleEnvFiles } from '@barksim/processes/env-files';
 import { MILLISECOND } from '@barksim/sim-core';
 import { maskText } from '@barksim/wire';
+import { hiddenFrom, type Sources } from '../builds/inputs.ts';
 import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
 import { ProjectCopy } from '../confinement/project-copy.ts';
 import { LiveServer } from '../live/live-server.ts';
@@ -46,14 +47,12 @@ export interface MigrationStep {
   readonly name: string;
   /** The program and its arguments. */
   readonly args: readonly string[];
-  /** Relative to the directory of the job. */
-  readonly cwd?: string | undefined;
   /** They replace the default variables. */
   readonly env?: Readonly<Record<string, string>> | undefined;
   /** Its standard input. Default: none. */
   readonly input?: string | Uint8Array;
-  /** A command of the user runs in a copy of the project, and may take long enough for a line of progress. */
-  readonly isOfUser?: boolean;
+  /** A command of the user runs in a copy of these files, and may take long enough for a line of progress. */
+  readonly sources?: Sources;
   /** It has succeeded once it prints this text, and is then killed. */
   readonly stopAfter?: string | undefined;
 }
@@ -80,6 +79,7 @@ const NOTICE_SECONDS = 20;
 /** The exit status of a shell that does not find a program. */
 const NOT_FOUND = 127;
 const ONLY_COPY = ' It can write only to $TMPDIR, and to a copy of the project without its installed packages.';
+const ONLY_VISIBLE = ' It sees `sim` and the files that git ignores only if `migrate.inputs` names them.';
 
 /** The whole program that builds an image. It reads its job from the standard input, and writes its result to a pipe. */
 export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promise<void> {
@@ -87,7 +87,7 @@ export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promi
   const parent = process.ppid;
   setInterval(() => process.ppid === parent || process.exit(1), PARENT_CHECK_MILLIS).unref();
   const job = v8.deserialize(await buffer(process.stdin)) as MigrationJob<Data>;
-  for (const directory of job.envDirectories) declareEnvFiles(directory);
+  for (const directory of job.envDirectories) declareEnvFiles(directory, listVisibleEnvFiles(directory));
   const result = await migrate(job, protocol).then(
     (image): MigrationResult => ({ image }),
     (error: Error): MigrationResult => ({
@@ -118,9 +118,9 @@ async function migrate<Data>(job: MigrationJob<Data>, protocol: MigrationProtoco
 
 async function runConfined(step: MigrationStep, job: MigrationJob, target: Target): Promise<void> {
   const { directory } = target.server;
-  const original = path.resolve(job.directory, step.cwd ?? '.');
-  const isOfUser = step.isOfUser === true;
-  const copy = isOfUser ? ProjectCopy.forCommand('migration', [original, job.directory]) : undefined;
+  const original = step.sources?.cwd ?? path.resolve(job.directory);
+  const isOfUser = step.sources !== undefined;
+  const copy = step.sources && ProjectCopy.forCommand('migration', [original, job.directory], hiddenFrom(step.sources));
   try {
     copy?.addEnvFiles(original);
     const cwd = copy?.pathOf(original) ?? original;
@@ -144,13 +144,13 @@ function environmentOf({ variables }: MigrationJob, directory: string): NodeJS.P
 }
 
 async function runStep(
-  { name, args: [program, ...args], input, isOfUser, stopAfter }: MigrationStep,
+  { name, args: [program, ...args], input, sources, stopAfter }: MigrationStep,
   { server, listener, follow, decrypt = (client, serve) => serve(client) }: Target,
   options: { readonly cwd: string; readonly env: NodeJS.ProcessEnv },
 ): Promise<void> {
   const until = stopAfter === undefined ? '' : ` until it prints ${JSON.stringify(stopAfter)}`;
-  if (isOfUser === true)
-    tell(`Running ${name}${until}. barksim caches the database until its options or input files change.`);
+  if (sources !== undefined)
+    tell(`Running ${name}${until}. barksim caches the database until its options or your files change.`);
   const child = spawn(program!, args, options);
   // A command that fails does not read all of it.
   child.stdin.on('error', () => {}).end(input);
@@ -199,7 +199,8 @@ async function runStep(
   const outcome = status === 0 || isDone() ? 'has ended' : `has failed with ${signal ?? `exit status ${status}`}`;
   const advice = hasConnected || status === NOT_FOUND ? '' : ` without connecting to the database. ${adviseOn(output)}`;
   const limit = /EACCES: |Permission denied/.test(output) ? ONLY_COPY : '';
-  throw new Error(`${name} ${outcome}${advice}.${limit}${details}`);
+  const hidden = sources !== undefined && /ENOENT|MODULE_NOT_FOUND|No such file/.test(output) ? ONLY_VISIBLE : '';
+  throw new Error(`${name} ${outcome}${advice}.${limit}${hidden}${details}`);
 }
 
 function tell(text: string): void {

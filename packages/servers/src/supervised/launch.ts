@@ -50,6 +50,8 @@ export interface PreparedServer {
 export interface ServerSetup {
   /** A digest of the options and files that decide its replies. It needs no installed server. */
   readonly digest: string;
+  /** A digest of the files that its migration sees. Undefined without an installed server, so that tapes still play. */
+  readonly sources?: string | undefined;
   /** The folder whose files count as a part of the program, if it reads them. */
   readonly project?: string;
   /** Finds the program, and builds the image unless the cache has it. Throws ScenarioError if that fails. */

@@ -23,6 +23,7 @@ interface Entry {
 /** A tape in a failure file, as compressed JSON. Of each request, it has only a hash. */
 interface SavedTape {
   readonly digest: string;
+  readonly sources?: string | undefined;
   /** Such as `PostgreSQL 16.4`. */
   readonly server: string | undefined;
   readonly files?: FileHashes | undefined;
@@ -57,6 +58,7 @@ export class ServerTape implements Tape {
   readonly #prepare: () => PreparedServer;
   /** Of the setup, with the additions of the node. */
   readonly #digest: string;
+  readonly #sources: string | undefined;
   readonly #node: string;
   /** Of `instances`. */
   readonly #key: string;
@@ -81,14 +83,15 @@ export class ServerTape implements Tape {
     this.#prepare = () => addNodeLaunch(setup.prepare(), additions);
     this.#digest = `${setup.digest} ${additions.digest ?? shortHash(JSON.stringify(additions))}`;
     this.#node = node;
-    this.#key = `${this.#digest} ${node}`;
+    this.#key = `${this.#digest} ${setup.sources} ${node}`;
     if (!runLogs.has(run)) runLogs.set(run, { entries: [], tapes: new Set(), isLive: false });
     this.#run = runLogs.get(run)!;
     this.#run.tapes.add(this);
     const tape = saved === undefined ? undefined : withoutGuards(() => decode(saved, node));
     const [project, files] = [(this.#project = setup.project), (this.#savedFiles = tape?.files)];
     const isStale = project !== undefined && files !== undefined && withoutGuards(() => hasChangedFile(project, files));
-    this.#saved = tape?.digest === this.#digest && !isStale ? tape.entries : [];
+    this.#sources = setup.sources ?? tape?.sources;
+    this.#saved = tape?.digest === this.#digest && tape.sources === this.#sources && !isStale ? tape.entries : [];
     this.#server = tape?.server;
   }
 
@@ -123,7 +126,13 @@ export class ServerTape implements Tape {
 
   save(): string {
     const entries = this.#entries.map(({ request, reply }) => [hashOf(request), reply] as const);
-    const saved: SavedTape = { digest: this.#digest, server: this.#server, files: this.#hashFiles(), entries };
+    const saved: SavedTape = {
+      digest: this.#digest,
+      sources: this.#sources,
+      server: this.#server,
+      files: this.#hashFiles(),
+      entries,
+    };
     return zlib.gzipSync(JSON.stringify(saved)).toString('base64');
   }
 
@@ -283,9 +292,9 @@ function decode(text: string, node: string): SavedTape {
   );
 }
 
-function hasShapeOfTape({ digest, server = '', files = {}, entries }: SavedTape): boolean {
+function hasShapeOfTape({ digest, sources = '', server = '', files = {}, entries }: SavedTape): boolean {
   return (
-    [digest, server, ...Object.values(files)].every((each) => typeof each === 'string') &&
+    [digest, sources, server, ...Object.values(files)].every((each) => typeof each === 'string') &&
     entries.every(([hash, reply]) => typeof hash === 'string' && hasShapeOfReply(reply))
   );
 }

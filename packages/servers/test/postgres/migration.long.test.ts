@@ -1,4 +1,5 @@
 /** The errors of migration commands. `npm run test:applications` runs the commands of real tools. */
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -7,6 +8,7 @@ import { beforeEach, expect, it, onTestFinished } from 'vitest';
 import { nodeProcess } from '@barksim/services';
 import { maskText } from '@barksim/wire';
 import { postgresServer } from '../../src/index.ts';
+import { describePostgres } from '../../src/postgres/setup.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { printedBy, scenarioOf, writeFiles } from './run-sql.ts';
 
@@ -58,7 +60,7 @@ it('masks the values of a file .env that only the migration reads, in its error 
     writeFiles({ '.env': 'COLOR=mauve-of-cwd' }),
     writeFiles({ '.env': 'HUE=ochre-of-input', schema: '' }),
   ];
-  const migrate = { command: `cat .env ${beside}/.env; exit 1`, cwd, inputs: [`${beside}/schema`] };
+  const migrate = { command: `cat .env ${beside}/.env; exit 1`, cwd, inputs: [`${cwd}/.env`, `${beside}/schema`] };
   expect(() => scenarioOf('', { nodes: { db: postgresServer({ migrate }) } }).prepare!()).toThrow(
     /COLOR=\*{12}HUE=\*{14}/,
   );
@@ -141,4 +143,19 @@ it('lets a command change only a copy of its folder', () => {
   const db = postgresServer({ migrate: { command, inputs: [cwd], cwd } });
   expect(() => scenarioOf('', { nodes: { db } }).prepare!()).toThrow(/\| reset[^]*Permission denied/);
   expect([fs.readdirSync(cwd), fs.readFileSync(path.join(cwd, 'data'), 'utf8')]).toEqual([['data'], 'rows']);
+});
+
+it('runs a command again after a change of any file that it sees, and hides what git ignores', () => {
+  const base = writeFiles({
+    '.gitignore': 'local.cjs',
+    'local.cjs': '',
+    'model.cjs': '',
+    'migrate.cjs': `require('./model.cjs');
+      new (require('pg').Client)(process.env.DATABASE_URL).connect().then(() => process.exit());`,
+  });
+  execFileSync('git', ['init', '--quiet', base]);
+  const prepare = () => describePostgres({ migrate: { command: 'node migrate.cjs' } }, base).prepare();
+  prepare();
+  fs.writeFileSync(path.join(base, 'model.cjs'), "require('./local.cjs');");
+  expect(prepare).toThrow('only if `migrate.inputs` names them');
 });

@@ -41,6 +41,13 @@ it.each([
   expect([tape.listOutputs().filter(Boolean), tape.hasAskedProgram]).toEqual([replies, hasAsked]);
 });
 
+it("ignores a tape after a change of the migration's files, unless the server is missing", () => {
+  const setup = appending();
+  const saved = play({ ...setup, sources: 'old' }, 'a').save();
+  const tapes = ['old', 'new', undefined].map((sources) => play({ ...setup, sources }, 'a', saved));
+  expect(tapes.map((tape) => tape.hasAskedProgram)).toEqual([false, true, false]);
+});
+
 it('ignores the tape of another setup', () => {
   expect(play(appending(), 'a', play(appending(), 'a').save()).hasAskedProgram).toBe(true);
 });
