@@ -4,6 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { findCache, HIDDEN_SETTINGS, ignoringErrors, INSTALLED, Visibility } from '@barksim/processes';
 import { foldersAbove, isOfSqlite, listNames, withWorkspace } from '../confinement/project-copy.ts';
+import { listFiles } from '../images/sql-files.ts';
 import type { PlacedStep } from './build-step.ts';
 
 /** Those in `node_modules` say what is really installed. */
@@ -75,7 +76,8 @@ export function digestSources(step: PlacedStep & Sources): string {
     });
   // barksim reads the SQL files itself, and the lock files stand for the installed packages.
   const locks = foldersOf(cwd, base).flatMap((folder) => LOCK_FILES.map((name) => path.join(folder, name)));
-  for (const file of [...databases.flatMap(({ sources }) => sources), ...locks]) add(file, isOfSqlite);
+  const sqlFiles = databases.flatMap(({ sources }) => sources).flatMap((source) => listFiles(cwd, source));
+  for (const file of [...sqlFiles, ...locks]) add(file, isOfSqlite);
   if (command !== undefined) for (const file of [...foldersOf(cwd, base), ...inputs]) add(file, isHidden);
   return hash.digest('hex');
 }

@@ -1,6 +1,7 @@
 /** Finds the files of a schema, in the order in which migration tools run them, and without what undoes a migration. */
 import fs from 'node:fs';
 import path from 'node:path';
+import { toSimulatedPath, Visibility } from '@barksim/processes';
 import { ScenarioError } from '@barksim/sim-core';
 import { findEngineManifest, translateSchema } from '../prisma/schema-sql.ts';
 import type { SqlOptions } from './database-options.ts';
@@ -22,13 +23,22 @@ const DOWN_FOLDER = /(?:^|\/)(?:downs?|downgrades?|revert|rollbacks?|undo)\//i;
 const FLYWAY_NAME = /^(?:V(\d+(?:[._]\d+)*)|R)__/;
 const INCLUDE = /^\s*\\i(?:nclude)?(r|_relative)?\s+'?([^'\s;]+)/gm;
 
-/** Returns the paths with slashes, which are the same on every system. `V2` comes before `V10`. */
+/**
+ * Returns the paths with slashes, which are the same on every system. `V2` comes before `V10`. Leaves out what git
+ * ignores in a folder, unless it ignores the whole folder.
+ */
 export function listFiles(base: string, name: string): string[] {
-  if (!fs.statSync(path.resolve(base, name)).isDirectory()) return [name];
-  const names = fs
-    .readdirSync(path.resolve(base, name))
-    .filter((each) => each !== 'node_modules' && !each.startsWith('.'));
-  return names.sort(compareWithNumbers).flatMap((each) => listFiles(base, path.posix.join(name, each)));
+  const placeOf = (file: string): string => toSimulatedPath(path.resolve(base, file));
+  const visibility = new Visibility([placeOf(name)], []);
+  const list = (file: string): string[] => {
+    if (visibility.hides(placeOf(file))) return [];
+    if (!fs.statSync(path.resolve(base, file)).isDirectory()) return [file];
+    const names = fs
+      .readdirSync(path.resolve(base, file))
+      .filter((each) => each !== 'node_modules' && !each.startsWith('.'));
+    return names.sort(compareWithNumbers).flatMap((each) => list(path.posix.join(file, each)));
+  };
+  return list(name);
 }
 
 function compareWithNumbers(left: string, right: string): number {

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -71,4 +72,14 @@ it('runs a named file whatever its name is, but refuses a folder without SQL', (
 it('finds includes from the project for \\i, and from their file for \\ir', () => {
   const folder = writeFiles({ 'db/main.sql': '\\i a.sql\n\\ir b.sql\n\\i gone.sql', 'a.sql': '', 'db/b.sql': '' });
   expect([...withIncludes(folder, ['db/main.sql'])]).toEqual(['db/main.sql', 'a.sql', 'db/b.sql']);
+});
+
+it.each([
+  ['db', 'db/1.sql'],
+  ['db/local.sql', 'db/local.sql'],
+  ['dist/db', 'dist/db/1.sql'],
+])('runs what git ignores only if it is named: %s', (name, file) => {
+  const folder = writeFiles({ '.gitignore': 'local*\ndist', 'db/1.sql': '', 'db/local.sql': '', 'dist/db/1.sql': '' });
+  execFileSync('git', ['init', '--quiet', folder]);
+  expect(listSqlFiles(folder, name)).toEqual([file]);
 });
