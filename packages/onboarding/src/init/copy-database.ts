@@ -120,5 +120,5 @@ function outputOf(program: string, args: readonly string[], env: NodeJS.ProcessE
     ENOBUFS: `it has more than ${MAX_MEGABYTES} MB. Answer with a command or SQL files`,
   };
   const { code = '', message = stderr.trim() } = (error ?? {}) as Partial<NodeJS.ErrnoException>;
-  throw new UsageError(`cannot copy the database: ${reasons[code] ?? maskText(message)}`);
+  throw new UsageError(`cannot copy the database: ${reasons[code] ?? maskText(message).replaceAll(/\s+/g, ' ')}`);
 }

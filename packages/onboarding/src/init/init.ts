@@ -112,6 +112,7 @@ async function initWhatIsMissing(context: Context, data: string | undefined): Pr
   const earlier = files.find((file) => file === usual || stateOf(file) !== 'foreign');
   const writesService =
     earlier === undefined ? files.length === 0 && !isEmpty(project) : stateOf(earlier) === 'unedited';
+  if (data?.trim() === '') throw new UsageError("--data is empty: expected a command, SQL files, 'copy URL' or none");
   if (data !== undefined && !writesService)
     throw new UsageError(
       '--data is only for a service scenario that `init` writes. In your own or an edited one, set `migrate` or `sql`',
@@ -197,9 +198,23 @@ async function initService(context: Context, file: string, data: string | undefi
 
 /** Returns undefined if the user gives no answer, or doesn't allow what it needs. */
 async function chooseData(context: Context, service: Package, given: string | undefined): Promise<Schema | undefined> {
+  const { terminal, project } = context;
+  if (given !== undefined) return followAnswer(context, service, given);
+  if (!hasDatabaseClient(service)) return {};
+  let typed = await askForData(terminal, service, project);
+  for (;;) {
+    try {
+      return await followAnswer(context, service, typed);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      terminal.printProgress(wrapped(printable(error.message), terminal.width));
+      typed = await terminal.ask('Answer:');
+    }
+  }
+}
+
+async function followAnswer(context: Context, service: Package, typed: string): Promise<Schema | undefined> {
   const { terminal, project, consent } = context;
-  if (given === undefined && !hasDatabaseClient(service)) return {};
-  const typed = given ?? (await askForData(terminal, service, project));
   const [, source] = /^copy(?: +|$)(.*)/.exec(typed) ?? [];
   const { copyDatabase } = await import('./copy-database.ts');
   const answer = source === undefined ? typed : await copyDatabase(context, service, source);

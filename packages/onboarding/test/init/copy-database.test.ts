@@ -41,8 +41,8 @@ it("masks each registry's token in .npmrc", async () => {
   expect((await runInit({ data: 'copy dev.db' })).stdout).toContain('the values of _authToken in');
 });
 
-it("keeps the password out of pg_dump's arguments", async () => {
-  fs.writeFileSync(at('pg_dump'), '#!/bin/sh\necho "$* with $PGPASSWORD" >&2; exit 1', { mode: 0o755 });
+it("keeps the password out of pg_dump's arguments, and shows its error in one line", async () => {
+  fs.writeFileSync(at('pg_dump'), '#!/bin/sh\necho "$*\n\twith $PGPASSWORD" >&2; exit 1', { mode: 0o755 });
   vi.stubEnv('PATH', `${at('.')}:${process.env['PATH']}`);
   onTestFinished(() => void vi.unstubAllEnvs());
   const data = 'copy postgres://db/shop?password=a%26+&options=b%20c';
@@ -56,7 +56,14 @@ it('starts the service from a copy without private values, and never replaces th
   await expect(runInit(options)).rejects.toThrow('sim/data.sql exists');
 });
 
+it('asks again after a wrong answer, until the answer is empty', async () => {
+  const { stdout, stderr } = await runInit({}, new FakeTerminal(['typo.sql', 'copy typo.db', '']));
+  expect(stderr).toMatch(/cannot find typo\.sql.*\ncannot copy the database/);
+  expect(stdout).toContain('Not tested');
+});
+
 it.each([
+  ['', '--data is empty'],
   ['copy', 'expected a PostgreSQL, MySQL or MongoDB URL'],
   ['copy server.js', 'not a database'],
 ])('refuses `%s`', async (data, message) => {
