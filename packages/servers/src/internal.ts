@@ -1,5 +1,5 @@
 /** For the command line: temporary servers, confined commands, and `--maelstrom`. Not public. */
-export { digestSources } from './builds/inputs.ts';
+export { digestSources } from './images/inputs.ts';
 export { findActions, withStableIds, type ServerActions } from './builds/next.ts';
 export { restoreOutputs } from './builds/outputs.ts';
 export { confineCommand } from './confinement/confine-command.ts';

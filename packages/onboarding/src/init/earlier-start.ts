@@ -13,7 +13,7 @@ export class EarlierStart {
 
   /** A start counts only for the same sources, variables and answer. */
   constructor(first: Draft, answer: string | undefined) {
-    const sources = digestSources({ command: '', env: {}, inputs: [], cwd: first.base, databases: [] });
+    const sources = digestSources({ command: '', inputs: [], cwd: first.base, databases: [] });
     this.#first = first;
     this.#digest = digestOf(first.base, sources, first.givenEnv, answer);
   }

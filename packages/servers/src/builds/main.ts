@@ -13,7 +13,7 @@ import { describeOutput } from '../images/command-output.ts';
 import { listSqlFiles, extractSql } from '../images/sql-files.ts';
 import { isRunning } from '../supervised/server-directory.ts';
 import type { BuildJob } from './build-step.ts';
-import { hiddenFrom } from './inputs.ts';
+import { hiddenFrom } from '../images/inputs.ts';
 import { findActions, prepareNext, removeLeftovers, withStableIds } from './next.ts';
 import { readOutputs, restoreOutputs, storeOutputs, watchChanges } from './outputs.ts';
 import { describeProgress, describeStart, findLastSeconds, saveDuration } from './progress.ts';

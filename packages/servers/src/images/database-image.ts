@@ -9,7 +9,7 @@ import { declareEnvFiles } from '@barksim/processes/env-files';
 import { digestOf } from '@barksim/processes';
 import { ScenarioError } from '@barksim/sim-core';
 import { announcePreparation } from '@barksim/sim-core/internal';
-import { digestSources, type Sources } from '../builds/inputs.ts';
+import { digestSources, type Sources } from './inputs.ts';
 import { cached } from '../supervised/cache.ts';
 import { nameOfImage, packImage, unpackImage, type Image } from '../supervised/image.ts';
 import { findInstallation, type Installation, type Product } from '../supervised/installation.ts';
@@ -57,7 +57,7 @@ export function describeDatabase(recipe: ImageRecipe, options: DatabaseOptions, 
     findInstallation(product, { ...options, ...(binary && { binary: path.resolve(base, binary) }) });
   let sources: string | undefined;
   const digestOnce = (): string | undefined =>
-    (sources ??= migrate && digestSources({ ...sourcesOf(migrate, base), command: '', env: {}, databases: [] }));
+    (sources ??= migrate && digestSources({ ...sourcesOf(migrate, base), command: '', databases: [] }));
   return {
     digest,
     sources: migrate !== undefined && succeeds(findServer) ? digestOnce() : undefined,

@@ -12,7 +12,7 @@ import v8 from 'node:v8';
 import { declareEnvFiles, listVisibleEnvFiles } from '@barksim/processes/env-files';
 import { MILLISECOND } from '@barksim/sim-core';
 import { maskText } from '@barksim/wire';
-import { hiddenFrom, type Sources } from '../builds/inputs.ts';
+import { hiddenFrom, type Sources } from './inputs.ts';
 import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
 import { ProjectCopy } from '../confinement/project-copy.ts';
 import { LiveServer } from '../live/live-server.ts';

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryFolder, workingDirectory, writeProject } from '../../../../test-kit.ts';
 import type { BuildJob, PlacedStep } from '../../src/builds/build-step.ts';
-import { digestSources, hiddenFrom } from '../../src/builds/inputs.ts';
+import { digestSources, hiddenFrom } from '../../src/images/inputs.ts';
 import { findActions, prepareNext, withStableIds } from '../../src/builds/next.ts';
 import { linkProject, readOutputs, restoreOutputs, storeOutputs, watchChanges } from '../../src/builds/outputs.ts';
 import { describeProgress, describeStart, findLastSeconds, saveDuration } from '../../src/builds/progress.ts';

@@ -4,8 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { findCache, HIDDEN_SETTINGS, ignoringErrors, INSTALLED, Visibility } from '@barksim/processes';
 import { foldersAbove, isOfSqlite, listNames, withWorkspace } from '../confinement/project-copy.ts';
-import { listFiles } from '../images/sql-files.ts';
-import type { PlacedStep } from './build-step.ts';
+import { listFiles } from './sql-files.ts';
 
 /** Those in `node_modules` say what is really installed. */
 const LOCK_FILES = [
@@ -22,8 +21,18 @@ const SCENARIO = /\.sim\.[cm]?[jt]s$/;
 /** A larger file counts by its size and time. */
 const MAX_HASHED_BYTES = 4 << 20;
 
-/** A migration also sees `base`, the package of its scenario. */
-export type Sources = Pick<PlacedStep, 'cwd' | 'inputs'> & { readonly base?: string };
+/** Where a command runs, and the hidden files that it needs. All paths are absolute. */
+export interface Sources {
+  readonly cwd: string;
+  readonly inputs: readonly string[] | undefined;
+  /** The package of the scenario, which a migration sees too. */
+  readonly base?: string;
+}
+
+interface Step extends Sources {
+  readonly command: string | undefined;
+  readonly databases: readonly { readonly sources: readonly string[] }[];
+}
 
 /** Returns a function that says whether a file or folder is hidden from the step. */
 export function hiddenFrom({ cwd, base, inputs = [] }: Sources): (file: string) => boolean {
@@ -52,7 +61,7 @@ function isLocalState(file: string): boolean {
 }
 
 /** Hashes relative paths, so that another checkout has the same digest. */
-export function digestSources(step: PlacedStep & Sources): string {
+export function digestSources(step: Step): string {
   const { command, inputs = [], cwd, base, databases } = step;
   const isHidden = hiddenFrom(step);
   const hash = createHash('sha256');
