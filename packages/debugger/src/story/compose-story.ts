@@ -132,7 +132,8 @@ function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[
 /** A program's own words may explain what no chain reaches. If few follow the first fault, returns them and the faults. */
 function findFewNotes({ facts, steps, blackBoxes }: Causes): Fact[] {
   const faults = facts.filter(isFault);
-  const output = facts.filter((fact) => fact.kind === 'output' && isRemark(fact) && !blackBoxes.includes(fact.node));
+  const printed = facts.filter((fact) => fact.kind === 'output' && isRemark(fact) && !blackBoxes.includes(fact.node));
+  const output = [...groupRepeats(printed)].flatMap(([line, equal]) => (equal.length === 1 ? line : []));
   const noted = steps?.all.filter(({ sentences }) => sentences.some(({ isNote }) => isNote)) ?? [];
   const notes = [...output, ...noted].filter(({ at }) => at.order > (faults[0]?.at.order ?? Infinity));
   return notes.length > 0 && notes.length + faults.length <= MAX_NOTES ? [...faults, ...notes] : [];

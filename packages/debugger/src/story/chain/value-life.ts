@@ -27,7 +27,6 @@ import { carries, isIdentifier, sends, valuesBegunBy, wordsIn } from '../facts/v
 
 /** Smaller numbers, such as indexes and terms, are all over a state. */
 const MIN_NUMBER = 1_000;
-
 /** A story shows the copies of a value on this many nodes. */
 const MAX_COPIES = 3;
 const MAX_VALUES = 2;
