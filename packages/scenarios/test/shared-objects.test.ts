@@ -3,7 +3,7 @@ import { always, defineScenario, program } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
 import { failureOf, runSeed } from '@barksim/sim-core';
 
-it('the story of a plain run in which nodes share an object points to --strict', () => {
+it('the story of a plain run in which nodes share an object names that as a cause', () => {
   const shared = { count: 0 };
   const counter = program({
     start(node) {
@@ -16,5 +16,5 @@ it('the story of a plain run in which nodes share an object points to --strict',
   const checks = [always('is small', ({ n }) => n[0].state.shared.count < 9)];
   const scenario = defineScenario({ name: 'shared', nodes: { n: [2, counter] }, faults: [], checks });
   const { story } = withStory(scenario, failureOf(scenario, runSeed(scenario, '0'))!);
-  expect(story!.lines).toMatchObject([{ text: expect.stringContaining('share an object: run with --strict') }]);
+  expect(story!.lines).toMatchObject([{ text: expect.stringContaining('an object that nodes share') }]);
 });
