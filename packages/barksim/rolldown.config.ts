@@ -246,13 +246,13 @@ const SHARED_CHUNKS = [
   // Every command masks its output. Otherwise it would load `authoring` for that, and with it the engine.
   { name: 'masks', test: /wire.dist.masks/ },
   { name: 'project-paths', test: /processes.dist.(current-project|paths.(paths|project-boundary))\.js$/ },
-  { name: 'errors', test: /project.dist.(usage|harness)-error\.js$/ },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
   // A page and the debugger parse the chunks with the built-in nodes to add stops, so those have little else.
   { name: 'raft-nodes', test: /barkfs-nodes.dist.raft/ },
   { name: 'built-in-nodes', test: /barkfs-nodes.dist|scenarios.dist.\w+.zoo./ },
   { name: 'files', test: /fuzzer.dist.*\b(atomic-file|file-errors|make-directory)\.js$/ },
+  { name: 'terminal-text', test: /debugger.dist.rendering.(printable|wrapped)\.js$/ },
   { name: 'batches', test: /fuzzer.dist.seeds.(run-batch|stoppable)\.js$/ },
   { name: 'shrinker', test: /fuzzer.dist.shrink.shrink-failure\.js$/ },
 ];
