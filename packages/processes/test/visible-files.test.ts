@@ -63,7 +63,12 @@ it('a repository that git refuses is an error', async () => {
   vi.stubEnv('GIT_TEST_ASSUME_DIFFERENT_OWNER', '1');
   // The machine's own settings may trust every repository.
   vi.stubEnv('GIT_CONFIG_PARAMETERS', "'safe.directory='");
-  await expect(simulate()).rejects.toThrow('run: git config --global --add safe.directory');
+  await expect(simulate()).rejects.toThrow('git config --global --add safe.directory');
+});
+
+it('a damaged repository is an error', async () => {
+  writePackage({ 'main.cjs': LIST, '../.git/index': 'damaged' });
+  await expect(simulate()).rejects.toThrow("git cannot list your project's files");
 });
 
 it('a hidden file or module is named once', async () => {

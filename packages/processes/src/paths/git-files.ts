@@ -1,5 +1,5 @@
 /** Asks git about the files of a project. A thread asks each question once. Call these outside of guests. */
-import { spawnSync } from 'node:child_process';
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path/posix';
 import { ContractError } from '@barksim/sim-core';
@@ -14,32 +14,41 @@ const listings = projectMap<string, ReadonlySet<string> | undefined>();
 const standings = projectMap<string, Standing>();
 
 /**
- * Returns the output of `git ls-files`, relative to `directory`. Undefined without a repository, or if git fails.
- * Throws ContractError if git refuses another user's repository, as it often does in a CI container.
+ * Returns the output of `git ls-files`, relative to `directory`. Undefined without git or a repository.
+ * Throws ContractError if git cannot read the repository, such as another user's in a CI container.
  */
 export function listGitFiles(directory: string, ...args: readonly string[]): ReadonlySet<string> | undefined {
   const key = [directory, ...args].join('\0');
   if (listings.has(key)) return listings.get(key);
-  if (!isInRepository(directory)) return undefined;
-  // The settings of a repository can name a program as its monitor, which git would run.
-  const command = ['-c', 'core.fsmonitor=', 'ls-files', '-z', '--exclude-standard', '--exclude=node_modules', ...args];
-  const { status, stdout, stderr } = withoutGuards(() => {
-    const env = { ...process.env, ...WITHOUT_HOOK_VARIABLES };
-    return spawnSync('git', command, { cwd: toHostPath(directory), env, encoding: 'utf8', maxBuffer: Infinity });
-  });
-  // The exit status is the same as without a repository. Git prints this command in every language.
-  const [remedy] = /git config .*safe\.directory.*/.exec(stderr) ?? [];
-  if (remedy !== undefined)
-    throw new ContractError(
-      `git cannot list your project's files, because another user owns the repository. If you trust it, run: ${remedy}`,
-    );
+  if (findRepository(directory) === undefined) return undefined;
+  const { status, stdout } = runListing(directory, args);
+  if (status !== 0) checkRepository(directory);
   listings.set(key, status === 0 ? new Set(stdout.split('\0').filter(Boolean)) : undefined);
   return listings.get(key);
 }
 
-function isInRepository(directory: string): boolean {
+function runListing(directory: string, args: readonly string[]): SpawnSyncReturns<string> {
+  // The settings of a repository can name a program as its monitor, which git would run.
+  const command = ['-c', 'core.fsmonitor=', 'ls-files', '-z', '--exclude-standard', '--exclude=node_modules', ...args];
+  return withoutGuards(() => {
+    const env = { ...process.env, ...WITHOUT_HOOK_VARIABLES };
+    return spawnSync('git', command, { cwd: toHostPath(directory), env, encoding: 'utf8', maxBuffer: Infinity });
+  });
+}
+
+/** Some options fail inside an ignored folder. A plain listing fails only if git cannot read the repository. */
+function checkRepository(directory: string): void {
+  const { status, error, stderr } = runListing(directory, []);
+  if (status === 0 || error !== undefined) return;
+  throw new ContractError(`git cannot list your project's files: ${stderr.trim().replaceAll(/\s+/g, ' ')}`);
+}
+
+/** Returns the top of the nearest repository. In a submodule or a worktree, `.git` is a file. */
+export function findRepository(directory: string): string | undefined {
+  const git = toHostPath(path.join(directory, '.git'));
+  if (fs.existsSync(git) && (fs.statSync(git).isFile() || fs.existsSync(`${git}/objects`))) return directory;
   const parent = path.dirname(directory);
-  return fs.existsSync(toHostPath(path.join(directory, '.git'))) || (parent !== directory && isInRepository(parent));
+  return parent === directory ? undefined : findRepository(parent);
 }
 
 /** `ignored`: a fresh checkout lacks the file. `unknown`: there is no repository, or it ignores the whole project. */
