@@ -7,6 +7,13 @@ import { ContractError, listCallers } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { overlayOf, type Build } from './paths/build-overlay.ts';
 
+const OWN_PACKAGES = withoutGuards(() => path.dirname(packageDirectoryOf(fileURLToPath(import.meta.url))));
+
+/** Whether a file is barksim's compiled code. That counts as installed, even in barksim's own repository. */
+export function isBarksimBuild(file: string): boolean {
+  return /^[\w-]+[/\\](?:dist|bundle)(?:[/\\]|$)/.test(path.relative(OWN_PACKAGES, file));
+}
+
 /** Returns the directory that the paths in the current call of `callee` are relative to: the package of its caller. */
 export function baseDirectoryOf(callee: Function): string {
   const [caller] = filesAmong(listCallers(callee));

@@ -90,16 +90,22 @@ it("a process sees its program's folder and the declared files, without their ne
   ]);
 });
 
-it('a workspace package loads from its ignored build', async () => {
-  writePackage({
-    'main.cjs': "require('lib/dist/a');",
-    'lib/dist/a.js': "require('./b');",
-    'lib/dist/b.js': "console.log('loaded');",
-  });
-  fs.mkdirSync(placeOf('api/node_modules'));
-  fs.symlinkSync('../lib', placeOf('api/node_modules/lib'));
-  expect(await simulate()).toEqual(['loaded']);
-});
+it.each(['#built', 'lib/dist/a', '../lib/dist/a'])(
+  'the ignored module %s loads only if it is declared',
+  async (name) => {
+    writePackage({
+      'package.json': '{ "imports": { "#built": "./dist/a.js" } }',
+      'main.cjs': `try { require('${name}'); } catch (error) { console.log(error.code); }`,
+      'dist/a.js': "console.log('loaded');",
+      '../lib/dist/a.js': "require('./b');",
+      '../lib/dist/b.js': "console.log('loaded');",
+    });
+    fs.mkdirSync(placeOf('api/node_modules'));
+    fs.symlinkSync('../../lib', placeOf('api/node_modules/lib'));
+    expect(await simulate()).toEqual([expect.stringMatching(/refused reading \S+dist\/a.js/), 'MODULE_NOT_FOUND']);
+    expect(await simulate({ visibleFiles: ['dist', '../lib/dist'] })).toEqual(['loaded']);
+  },
+);
 
 it('a submodule has its own rules', async () => {
   writePackage({ 'main.cjs': LIST, 'sub/.gitignore': 'own', 'sub/own': '', 'sub/local': '' });

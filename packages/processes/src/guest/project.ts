@@ -7,11 +7,13 @@ import path from 'node:path';
 import { REFUSED } from '@barksim/sim-core';
 import { projectMap } from '../current-project.ts';
 import { overlayOf, toProjectPath, type Build } from '../paths/build-overlay.ts';
+import { standingOf } from '../paths/git-files.ts';
 import { Mounts, type Mount } from '../paths/mounts.ts';
 import { isInside, toSimulatedPath } from '../paths/paths.ts';
 import { findProjectRoot } from '../paths/project-boundary.ts';
 import { noteInput } from '../paths/real-inputs.ts';
 import { INSTALLED, Visibility } from '../paths/visibility.ts';
+import { isBarksimBuild } from '../program-files.ts';
 import { outsideOfGuests } from './current-guest.ts';
 
 /** The first working directory of a simulated process. */
@@ -135,11 +137,9 @@ export class Project {
     return false;
   }
 
-  /** Reports a hidden module. A hidden importer was loaded by its package name, and may import its neighbors. */
+  /** Reports a hidden module. A hidden importer is a substitute that the scenario names, and may import its neighbors. */
   mayImport(file: string, importer: string): boolean {
-    const isHidden = (each: string): boolean =>
-      this.isWritable(each) && !INSTALLED.test(each) && this.#hidesHostFile(this.toHost(each));
-    if (!isHidden(file) || isHidden(importer)) return true;
+    if (!this.#hidesModule(file) || this.#hidesModule(importer)) return true;
     this.#report(file);
     return false;
   }
@@ -161,24 +161,31 @@ export class Project {
 
   #hides(file: string): boolean {
     const target = this.#targetOf(file);
-    // An installed package may be a link into the workspace, where git ignores its build.
-    if (INSTALLED.test(file))
-      return !INSTALLED.test(target) && outsideOfGuests(() => this.#createVisibility(NO_MOUNTS).hides(target));
+    // An installed package may be a link into the workspace.
+    if (INSTALLED.test(file)) return this.#hidesModule(this.toInside(target));
     return this.#hidesHostFile(this.toHost(file)) || this.#hidesHostFile(target);
+  }
+
+  #hidesModule(file: string): boolean {
+    if (INSTALLED.test(file)) return false;
+    const host = this.toHost(file);
+    return !isBarksimBuild(host) && this.#hidesHostFile(host);
   }
 
   #hidesHostFile(host: string): boolean {
     const isBuilt = toProjectPath(host) !== host;
     if (isBuilt) return false;
     return outsideOfGuests(() => {
-      this.#visibility ??= this.#createVisibility(this.#mounts);
+      this.#visibility ??= this.#createVisibility();
       return this.#visibility.hides(toSimulatedPath(host));
     });
   }
 
-  /** Git decides only inside the mounts. */
-  #createVisibility(mounts: Mounts): Visibility {
-    const folders = mounts.all.map(([real]) => real);
+  /** Git decides only inside the mounts, and only if it keeps the package. */
+  #createVisibility(): Visibility {
+    const mounted = this.#mounts.all.map(([real]) => real);
+    const isUnknown = mounted.length > 1 && standingOf(this.#directory, this.#directory) === 'unknown';
+    const folders = isUnknown ? [this.#directory] : mounted;
     const declared = (this.#options.visibleFiles ?? []).map((name) => path.posix.resolve(this.#directory, name));
     return new Visibility(folders, declared);
   }

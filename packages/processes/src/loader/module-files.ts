@@ -173,7 +173,7 @@ export class ModuleFiles {
           )
         : this.#search(project.toHost(targetOf(request, importer)), main, by);
     if (real === undefined) return undefined;
-    return !PATH.test(request) || project.mayImport(project.toInside(real), importer) ? this.#note(real) : undefined;
+    return project.mayImport(project.toInside(real), importer) ? this.#note(real) : undefined;
   }
 
   /** Takes and returns real paths. */
