@@ -32,7 +32,7 @@ export interface ExtendingProgram extends PlacedProgram {
    * Runs once for each scenario, and only for its first program with this method. It checks the names of the options, with
    * `checkOptionNamesWith`. If there are added ones, `defineScenario` is still on the stack.
    */
-  extend(scenario: ExtendedScenario): ScenarioExtension;
+  extend(scenario: ExtendedScenario, programs: readonly unknown[]): ScenarioExtension;
 }
 
 /** A scenario, as its extension sees it. The methods may be called once `extend` has returned. */
@@ -94,7 +94,7 @@ export interface Driver extends DriverNode {
 export function extend(groups: Groups, scenario: ExtendedScenario): ScenarioExtension | undefined {
   const program = findExtending(groups);
   if (program === undefined) checkOptionNamesWith(scenario.options);
-  return program?.extend(scenario);
+  return program?.extend(scenario, programsIn(groups));
 }
 
 /** Call this for each run. One sample decides the extension, and without it services would run without their rules. */

@@ -12,9 +12,11 @@ import { findReplacements } from './loader/replacements.ts';
 import { checkNodeVersion } from './node-internals/node-version.ts';
 import { checkPrivateParts } from './node-internals/private-parts.ts';
 import { checkOptionTypes, PROGRAM_OPTION_TYPES } from './option-types.ts';
-import type { Build } from './paths/build-overlay.ts';
-import { findIgnoredPart } from './paths/visibility.ts';
-import { absolutePathOf, findFile, packageDirectoryOf } from './program-files.ts';
+import { overlayOf, type Build } from './paths/build-overlay.ts';
+import { standingOf } from './paths/git-files.ts';
+import { isInside, toSimulatedPath } from './paths/paths.ts';
+import { findIgnoredPart, INSTALLED } from './paths/visibility.ts';
+import { absolutePathOf, findFile, isBarksimBuild, packageDirectoryOf } from './program-files.ts';
 
 /** The nodes of a scenario. Their names are the host names of the simulated network. */
 export interface ProcessCluster {
@@ -133,7 +135,7 @@ export function describeProgram(
       return [builtinName(name) ?? name, withoutGuards(() => fs.realpathSync(substitute))];
     }),
   );
-  const packageDirectory = build?.packageDirectory ?? withoutGuards(() => workingPackageOf(absolute, base));
+  const packageDirectory = workingPackageOf(absolute, options, base);
   for (const name of visibleFiles) findFile('visible file', name, packageDirectory);
   const absoluteEnvFiles = envFiles.map((name) => path.resolve(packageDirectory, name));
   withoutGuards(() =>
@@ -174,6 +176,38 @@ export function describeProgram(
   };
 }
 
+/** Returns the absolute paths of `visibleFiles`. */
+export function visibleFilesOf(file: string | URL, options: ProgramOptions, base: string): string[] {
+  const directory = workingPackageOf(absolutePathOf(file, base), options, base);
+  return (options.visibleFiles ?? []).map((name) => path.resolve(directory, name));
+}
+
+/**
+ * Runs the build, unless it is cached. Throws ContractError if the program is missing even then, or if a fresh checkout
+ * has the file `caller` that names the program, but not the program.
+ */
+export function prepareProgram(file: string | URL, options: ProgramOptions, base: string, caller = base): void {
+  const program = absolutePathOf(file, base);
+  const content = options.build === undefined ? program : overlayOf(options.build.prepare()).toContent(program);
+  if (content !== program && withoutGuards(() => fs.existsSync(content))) return;
+  findFile('program file', file, base);
+  const place = toSimulatedPath(program);
+  const isDeclared = visibleFilesOf(file, options, base).some((each) => isInside(place, toSimulatedPath(each)));
+  if (isDeclared || INSTALLED.test(place) || isBarksimBuild(program)) return;
+  const directory = workingPackageOf(program, options, base);
+  withoutGuards(() => {
+    // A build may have its own `package.json`.
+    const isIgnored = [directory, base].some((each) => findIgnoredPart(program, each) !== undefined);
+    if (!isIgnored || !caller.startsWith(base)) return;
+    if (standingOf(toSimulatedPath(caller), toSimulatedPath(base)) !== 'kept') return;
+    throw new ContractError(
+      `git ignores the program ${String(file)}, so it may be stale here and missing in CI. Run its source, or add ` +
+        "`build: cachedBuild({ command: 'npm run build' })`. If you build it before each test, add " +
+        `\`visibleFiles: ['${findIgnoredPart(program, directory) ?? '.'}']\``,
+    );
+  });
+}
+
 function checkServers(servers: readonly string[], names: readonly string[]): readonly string[] {
   if (!Array.isArray(servers) || !servers.every((server) => /^[^:]+:\d+$/.test(server)))
     throw new ContractError(`invalid waitFor ${JSON.stringify(servers)}: expected a list such as ['server:80']`);
@@ -183,7 +217,8 @@ function checkServers(servers: readonly string[], names: readonly string[]): rea
 }
 
 /** Returns the package that a program sees as its working directory. An installed command runs in the user's, as with `npx`. */
-function workingPackageOf(file: string, base: string): string {
+function workingPackageOf(file: string, { build }: ProgramOptions, base: string): string {
+  if (build !== undefined) return build.packageDirectory;
   const isUsers = (directory: string): boolean => !directory.split(path.sep).includes('node_modules');
-  return [packageDirectoryOf(file), base].find(isUsers) ?? process.cwd();
+  return withoutGuards(() => [packageDirectoryOf(file), base].find(isUsers) ?? process.cwd());
 }

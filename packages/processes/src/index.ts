@@ -4,21 +4,16 @@
 export {
   checkRuntime,
   describeProgram,
+  prepareProgram,
   PROGRAM_OPTION_NAMES,
+  visibleFilesOf,
   type Environment,
   type ProcessCluster,
   type ProcessContext,
   type ProgramOptions,
 } from './describe-program.ts';
 export { checkOptionTypes, type OptionTypes } from './option-types.ts';
-export {
-  baseDirectoryOf,
-  checkInstalled,
-  filesAmong,
-  findFile,
-  packageDirectoryOf,
-  prepareBuild,
-} from './program-files.ts';
+export { baseDirectoryOf, checkInstalled, filesAmong, findFile, packageDirectoryOf } from './program-files.ts';
 export {
   createProcessProgram,
   emitInProcess,
@@ -43,7 +38,7 @@ export { foldersAboveOutputs, type Build, type BuildOutputs } from './paths/buil
 export { toSimulatedPath } from './paths/paths.ts';
 export { findProjectRoot } from './paths/project-boundary.ts';
 export { noteInput, recordInputs, type RealInput } from './paths/real-inputs.ts';
-export { HIDDEN_SETTINGS, INSTALLED, Visibility } from './paths/visibility.ts';
+export { findIgnoredPart, HIDDEN_SETTINGS, INSTALLED, Visibility } from './paths/visibility.ts';
 
 // Its events.
 export type * from './guest/guest-listener.ts';

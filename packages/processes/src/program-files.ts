@@ -5,7 +5,6 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ContractError, listCallers } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
-import { overlayOf, type Build } from './paths/build-overlay.ts';
 
 const OWN_PACKAGES = withoutGuards(() => path.dirname(packageDirectoryOf(fileURLToPath(import.meta.url))));
 
@@ -29,13 +28,6 @@ export function findFile(what: string, file: string | URL, base: string): string
   const absolute = absolutePathOf(file, base);
   if (withoutGuards(() => fs.existsSync(absolute))) return absolute;
   throw new ContractError(`unknown ${what} ${String(file)}: expected a path relative to ${base}`);
-}
-
-/** Runs the build, unless it is cached. Throws ContractError if the program file is missing even then. */
-export function prepareBuild(build: Build, program: string | URL, base: string): void {
-  const overlay = overlayOf(build.prepare());
-  const isBuilt = withoutGuards(() => fs.existsSync(overlay.toContent(absolutePathOf(program, base))));
-  if (!isBuilt) findFile('program file', program, base);
 }
 
 /** Returns the path of a package or of a file in it, as seen from the file `importer`. */

@@ -6,10 +6,12 @@ import {
   checkOptionTypes,
   checkRuntime,
   describeProgram,
+  filesAmong,
   findFile,
   MESSAGE_TYPES,
   packageDirectoryOf,
-  prepareBuild,
+  prepareProgram,
+  visibleFilesOf,
   PROGRAM_OPTION_NAMES,
   type Device,
   type GuestOptions,
@@ -23,6 +25,7 @@ import {
   checkName,
   checkOptionNames,
   ContractError,
+  listCallers,
   rememberCaller,
   ScenarioError,
   type Narrator,
@@ -173,11 +176,15 @@ function describeFile(callee: Function, file: string | URL, options: ProcessOpti
   const locate = rememberCaller(callee);
   const base = baseDirectoryOf(callee);
   const createOptions = checkArguments(locate, () => describeProcess(file, options, base));
+  const [caller] = filesAmong(listCallers(callee));
   const described = Object.assign(createNodeProcess(createOptions, locate), {
     ready: readReady(options.ready),
     sidecars: options.sidecars,
-    prepare: () => checkArguments(locate, () => options.build && prepareBuild(options.build, file, base)),
+    prepare: () => checkArguments(locate, () => prepareProgram(file, options, base, caller)),
+    visibleFiles: visibleFilesOf(file, options, base),
   });
+  // A build waits until its scenario runs.
+  if (options.build === undefined) described.prepare();
   optionsByProcess.set(described, createOptions);
   return described;
 }
@@ -227,10 +234,13 @@ function createNodeProcess(createOptions: CreateOptions, locate: () => string | 
     messageTypes: MESSAGE_TYPES,
     narrator: processNarrator,
     endRules: END_RULES,
-    extend: (scenario) =>
-      extendScenario(scenario, (definition) =>
-        createTester(definition, (main, env) => describeProcess(main, { env }, packageDirectoryOf(main))),
-      ),
+    extend(scenario, programs) {
+      // The scenario's own functions see the files that any of its processes declares.
+      const visibleFiles = programs.flatMap((each) => (each as ProcessOptions | undefined)?.visibleFiles ?? []);
+      return extendScenario(scenario, (definition) =>
+        createTester(definition, (main, env) => describeProcess(main, { env, visibleFiles }, packageDirectoryOf(main))),
+      );
+    },
     createProgram(group, cluster, rules) {
       const { isReadyMade = false, isStub = false } = this;
       const isOn: RunRules['isOn'] = (rule, subject) =>

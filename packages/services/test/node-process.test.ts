@@ -6,7 +6,7 @@ import vm from 'node:vm';
 import { defineScenario, program } from '@barksim/authoring';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { afterAll, expect, it } from 'vitest';
-import { SLOW } from '../../../test-kit.ts';
+import { SLOW, workingDirectory, writeProject } from '../../../test-kit.ts';
 import { nodeProcess, type NodeProcess } from '../src/index.ts';
 
 const project = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-project-'));
@@ -46,6 +46,19 @@ it('runs the command of an installed package in the project, as npx does', async
   });
   const { coverage } = await callFromEventLoop(() => runSeed(tool, '1'));
   expect(coverage).toHaveProperty('from the project');
+});
+
+it.each([
+  ['dist', {}],
+  ['.', { 'dist/package.json': {} }],
+])("refuses an ignored program until visibleFiles has '%s'", (name, files) => {
+  writeProject({ 'package.json': {}, '.gitignore': 'dist', 'dist/main.js': '', ...files });
+  spawnSync('git', ['init', workingDirectory()]);
+  const define = vm.runInThisContext("(nodeProcess, options) => nodeProcess('dist/main.js', options)", {
+    filename: path.join(workingDirectory(), 'shop.sim.js'),
+  });
+  expect(() => define(nodeProcess)).toThrow(`visibleFiles: ['${name}']`);
+  expect(() => define(nodeProcess, { visibleFiles: [name] })).not.toThrow();
 });
 
 it.each([

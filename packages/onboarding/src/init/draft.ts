@@ -21,7 +21,7 @@ import {
 } from './find-servers.ts';
 import { isEssential, sampleValue, withoutPlaceholders } from './sample-values.ts';
 import { isDatabase, kindOfVariable, SERVER_KINDS, SMTP, type DatabaseKind } from './server-kinds.ts';
-import type { StartCommand } from './start-command.ts';
+import { findIgnoredBuild, type StartCommand } from './start-command.ts';
 import type { Schema } from './starting-data.ts';
 import type { Connection, DryRun, Login } from './dry-run.ts';
 
@@ -111,6 +111,11 @@ export function amend(draft: Draft, dryRun: DryRun): Draft {
     (hasRandomPort && name.endsWith('PORT')) ||
     (hasIdleMail && SMTP.pattern.test(name) && name.endsWith('_PORT'));
   return withSamples(connected, dryRun.unset.filter(isNeeded));
+}
+
+/** Returns the program's ignored folder, if `init` knows no command that builds it. */
+export function findManualBuild({ service, start }: Draft): string | undefined {
+  return start.framework || 'build' in service.scripts ? undefined : findIgnoredBuild(service.directory, start.file);
 }
 
 export function schemaOf({ schema, sqlite }: Draft): Schema {

@@ -8,7 +8,7 @@ import { findPrisma } from '../prisma/find-prisma.ts';
 import { findFiles, relativePath, type Package } from '../repository/packages.ts';
 import { readSettings } from '../repository/settings.ts';
 import type { Consent } from './consent.ts';
-import { firstDraft, lackingFor } from './draft.ts';
+import { findManualBuild, firstDraft, lackingFor } from './draft.ts';
 import { hasServerErrors, lacksModule, lacksTables, listRateLimited, tryFile, type DryRun } from './dry-run.ts';
 import { EarlierStart } from './earlier-start.ts';
 import { describeLacking, mainDatabaseOf, systemPackagesOf } from './find-servers.ts';
@@ -265,6 +265,7 @@ function listOpenPoints({ draft, dryRun }: Attempt, { port }: Workload): string[
   const rowsFile = findRecording(draft.base)?.rows.sql;
   const lacksSchema = database?.rowsOption === 'sql' && describeSchema(draft) === undefined;
   const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|generate)$/.test(name));
+  const needsManualBuild = findManualBuild(draft) !== undefined || (isBuild(draft.start) && draft.build === undefined);
   const points = [
     ...lacking.map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
     dryRun.report === undefined && 'The scenario cannot run yet. `barksim run service` shows its error.',
@@ -279,7 +280,7 @@ function listOpenPoints({ draft, dryRun }: Attempt, { port }: Workload): string[
       !lacksTables(dryRun) &&
       'Each request that `init` has tried gets status 5xx. Look into that before you record.',
     ...(database === undefined ? [] : adviseOnTls(dryRun)),
-    isBuild(draft.start) && `The scenario runs ${draft.start.file}. Build it before each test, also in CI.`,
+    needsManualBuild && `The scenario runs ${draft.start.file}. Build it before each test, also in CI.`,
     lacksModule(dryRun) &&
       `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
     lacksTables(dryRun) && "A table is missing. Say what creates it, as in `barksim init --data 'npm run migrate'`.",

@@ -1,4 +1,4 @@
-/** Finds the commands that make the code of a service: the client of Prisma, and the server of a framework. */
+/** Finds the commands that make the code of a service: Prisma's client, a framework's server, or a bundle. */
 import { quote } from 'shell-quote';
 import type { Prisma } from '../prisma/find-prisma.ts';
 import { relativePath, type Package } from '../repository/packages.ts';
@@ -15,12 +15,13 @@ export interface CodeBuild {
 }
 
 /** Returns the builds to try, in order. Returns none for a service that runs from its sources. */
-export function findBuilds(service: Package, framework?: Framework, prisma?: Prisma): CodeBuild[] {
+export function findBuilds(service: Package, framework?: Framework, prisma?: Prisma, needsScript = false): CodeBuild[] {
   const first = prisma === undefined ? [] : [generateCommand(prisma)];
   const buildOf = (...later: ProjectCommand[]): CodeBuild => ({ commands: [...first, ...later] });
+  const script = projectCommand(service, 'npm run build');
+  if (framework === undefined && needsScript) return [buildOf(script)];
   if (framework === undefined) return prisma === undefined ? [] : [buildOf()];
   const line = framework.buildLine(service);
-  const script = projectCommand(service, 'npm run build');
   const doesMore = script.scripts.some(([, text]) => !line.includes(text));
   return [buildOf(projectCommand(service, line)), ...(doesMore ? [buildOf(script)] : [])];
 }

@@ -6,7 +6,7 @@ import type { Gap } from '@barksim/sim-core';
 import { relativePath } from '../repository/packages.ts';
 import { readTemplate } from './templates.ts';
 import { checksumOf, type ProjectCommand } from './consent.ts';
-import { schemaOf, type Draft } from './draft.ts';
+import { findManualBuild, schemaOf, type Draft } from './draft.ts';
 import { joinCommands } from './find-build.ts';
 import { isLocal, mainDatabaseOf, nodeNameOf, type Address, type Server } from './find-servers.ts';
 import { listFileRoutes } from './frameworks.ts';
@@ -172,6 +172,7 @@ function serviceLines(draft: Draft, { workload, program }: TextOptions): string[
   const options = optionLines({
     args: start.args,
     nodeOptions: start.nodeOptions,
+    visibleFiles: [findManualBuild(draft) ?? []].flat(),
     substitutes: findUnbuiltSiblings(service, base),
     waitFor: addressesOf(draft).map(({ node, port }) => `${node}:${port}`),
     ready: workload?.port,

@@ -1,5 +1,6 @@
 /** Finds the services of a project, and how each starts: from its scripts, its main file, or the usual names of files. */
 import path from 'node:path';
+import { findIgnoredPart } from '@barksim/processes';
 import {
   findMembers,
   isFile,
@@ -200,7 +201,12 @@ export function isBuild({ file }: Pick<StartCommand, 'file'>): boolean {
   return OUTPUT_FOLDERS.some((folder) => file.startsWith(`${folder}/`));
 }
 
-/** Returns the sources of the entries of sibling packages that are not built, by module name. They are relative to `base`. */
+/** Returns the part of a program's path that git ignores, such as `dist`. Installed programs have none. */
+export function findIgnoredBuild(directory: string, file: string): string | undefined {
+  return file.startsWith('node_modules/') ? undefined : findIgnoredPart(path.join(directory, file), directory);
+}
+
+/** Returns the sources of the sibling packages' entries that a fresh checkout lacks, by name and relative to `base`. */
 export function findUnbuiltSiblings(service: Package, base: string): Variables {
   const entries = withSiblings(service)
     .slice(1)
@@ -208,8 +214,9 @@ export function findUnbuiltSiblings(service: Package, base: string): Variables {
       const hasSubpaths = Object.keys(Object(exports))[0]?.startsWith('.') === true;
       return Object.entries(hasSubpaths ? (exports as object) : { '.': exports }).flatMap(([subpath, target]) => {
         const file = exportedFile(target);
-        const source =
-          file === undefined || isFile(path.join(directory, file)) ? undefined : findSource(directory, file);
+        if (file === undefined) return [];
+        const isKept = isFile(path.join(directory, file)) && findIgnoredBuild(directory, file) === undefined;
+        const source = isKept ? undefined : findSource(directory, file);
         return source === undefined
           ? []
           : [[name + subpath.slice(1), relativePath(base, path.join(directory, source))]];

@@ -10,6 +10,7 @@ import { findBuilds } from './find-build.ts';
 import { hasDatabaseClient, hasSqliteClient, mainDatabaseOf } from './find-servers.ts';
 import type { DatabaseKind } from './server-kinds.ts';
 import { scenarioText, starterOf, stubFiles, type Workload } from './service-scenario.ts';
+import { findIgnoredBuild } from './start-command.ts';
 import type { Schema } from './starting-data.ts';
 import { lacksModule, tryFile, type DryRun } from './dry-run.ts';
 
@@ -50,14 +51,15 @@ export async function tryService(
 /** Returns the attempt of the first build that succeeds, or else of the first one. */
 async function addBuild(draft: Draft, consent: Consent): Promise<Attempt | undefined> {
   const { service, start, prisma } = draft;
+  const needsScript = 'build' in service.scripts && findIgnoredBuild(service.directory, start.file) !== undefined;
   let failed: Attempt | undefined;
-  for (const build of findBuilds(service, start.framework, prisma)) {
+  for (const build of findBuilds(service, start.framework, prisma, needsScript)) {
     if (!(await consent.allows(build.commands, FOR_BUILD))) break;
     const attempt = await complete({ ...draft, build });
     if (attempt.dryRun.report !== undefined) return attempt;
     failed ??= attempt;
   }
-  if (start.framework !== undefined) return failed;
+  if (start.framework !== undefined || needsScript) return failed;
   // The user may have generated the client of Prisma.
   const unbuilt = await complete(draft);
   return unbuilt.dryRun.hasBooted ? unbuilt : (failed ?? unbuilt);

@@ -8,7 +8,7 @@ import { commandsOf } from '../repository/scripts.ts';
 import type { Terminal } from '../terminal.ts';
 import type { Consent } from './consent.ts';
 
-/** What each part of `init` works with. */
+/** The terminal, the project and the user's consent, which all steps of `init` share. */
 export interface Context {
   readonly terminal: Terminal;
   readonly project: UserProject;
