@@ -21,6 +21,7 @@ import {
   describeGaps,
   describeIncomplete,
   describeMissingTrials,
+  describeRefusals,
   describeSerialRuns,
 } from '../output/tested-text.ts';
 import { runCampaignWithoutStories } from '../runs/runs.ts';
@@ -94,11 +95,15 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
     const progress = showsProgress ? describeProgress(result.seedsRun - 1, choice.seeds.count) : '';
     const how =
       result.endedBy === 'first-run' ? describeFirstRun(result) : `fails with seed ${failure.seed}${progress}`;
+    const refusals = describeRefusals(result.coverage);
     const also = describeOtherViolations(
       OUTPUT,
       others.map(({ violation }) => violation),
     );
-    throw new SimulationError([await describeFailingSeed(test, failure, how), ...also].join('\n\n'), cause);
+    throw new SimulationError(
+      [await describeFailingSeed(test, failure, how), ...also, ...refusals].join('\n\n'),
+      cause,
+    );
   },
   timeout({ scenario, result, howToRepeat }) {
     const { seed, message } = result.broken!;
@@ -107,7 +112,7 @@ const CONCLUSIONS: Readonly<Record<CampaignVerdict, (test: FinishedTest) => Prom
     );
   },
   untested({ result, howToRepeat }) {
-    const gaps = describeGaps(OUTPUT, result.gaps);
+    const gaps = [describeGaps(OUTPUT, result.gaps), ...describeRefusals(result.coverage)].join('\n\n');
     throw new SimulationError(
       result.endedBy === 'first-run'
         ? `${result.scenario} ${describeFirstRun(result)}\n\n${gaps}\n\nReplay: ${howToRepeat(NO_FAULTS)}`
@@ -157,6 +162,7 @@ function checkExpectations({ scenario, options, choice, result }: FinishedTest):
   }
   const notes = [
     ...[describeSerialRuns(OUTPUT, result.tested)].filter((text) => text !== ''),
+    ...describeRefusals(result.coverage),
     ...describeUnknownSteps(OUTPUT, result.tested),
     ...describeRemarks(OUTPUT, result.remarks, findUnseen(scenario, result)),
   ];

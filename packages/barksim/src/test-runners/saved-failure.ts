@@ -3,6 +3,7 @@ import { describeFailure, PLAIN } from '@barksim/debugger';
 import { callWithin, describeError, findSavedFailures, SEED_LIMIT_MILLIS } from '@barksim/fuzzer';
 import { callFromEventLoop } from '@barksim/sim-core';
 import { describeDivergence } from '../output/divergence-text.ts';
+import { describeRefusals } from '../output/tested-text.ts';
 import type { Limiter } from '../runs/replay-and-search.ts';
 import { replaySavedFile } from '../runs/replay-saved-file.ts';
 import { describeTrace } from '../runs/runs.ts';
@@ -37,5 +38,6 @@ export async function checkSavedFailure(test: SimulationTest, file: string): Pro
   const description = describeFailure(found, howToRepeat(found.seed), { width: TEXT_WIDTH });
   const debug = similar === undefined ? debugLine(scenario, file) : saveFailure(test, found);
   const message = `${scenario.name} still fails in the run of ${file}\n\n${description}\n${debug}`;
-  throw new SimulationError(message, (similar ?? replay.report).exception);
+  const refusals = describeRefusals(replay.report.coverage);
+  throw new SimulationError([message, ...refusals].join('\n\n'), (similar ?? replay.report).exception);
 }

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
-import { writeProject } from '../../../../test-kit.ts';
-import { barksim, inShell } from '../support/run-barksim.ts';
+import { linkPackages, writeProject } from '../../../../test-kit.ts';
+import { assertHoldsInProject, barksim, inShell } from '../support/run-barksim.ts';
 
 it.each([
   ['run app=server.js --seed no-faults', 1, 'refused: reading /app/signing.txt'],
   ['fuzz app=server.js --seeds 1 --workers 1', 1, 'refused: reading /app/signing.txt'],
+  ['fuzz app=server.js --seeds 1 --workers 1 --reporter junit', 1, 'refused: reading /app/signing.txt'],
   ['init --yes', 4, 'To do: barksim refused reading /app/signing.txt'],
 ])('`%s` names an ignored file that the service needs', async (command, expectedStatus, text) => {
   writeProject({
@@ -19,4 +20,24 @@ it.each([
   expect(stdout).not.toMatch(/refused reading.*To do: barksim refused reading/s);
   expect(stdout).toMatch(/barksim refused reading[^)]+visibleFiles\)/);
   expect(status).toBe(expectedStatus);
+});
+
+it("a test names an ignored file that the scenario's functions need, unless a process declares it", async () => {
+  writeProject({
+    'package.json': {},
+    'server.js': "require('http').createServer((request, response) => response.end()).listen(80);",
+    '.gitignore': '*.txt',
+    'declared.txt': '',
+    'hidden.txt': '',
+    'sim/app.sim.mjs': `import fs from 'node:fs';
+      import { defineScenario, nodeProcess } from 'barksim';
+      export default defineScenario({
+        name: 'app',
+        nodes: { app: nodeProcess('server.js', { visibleFiles: ['declared.txt'] }) },
+        workload: { read: async () => ['declared.txt', 'hidden.txt'].map((name) => fs.readFileSync(name)) },
+      });`,
+  });
+  linkPackages(['barksim']);
+  inShell('git init');
+  await expect(assertHoldsInProject('app', { shrink: false })).rejects.toThrow('refused: reading /app/hidden.txt');
 });

@@ -9,6 +9,7 @@ import { maskPrivateValues } from '@barksim/wire';
 import type { CampaignReport, CampaignReporter } from '../../output/campaign-report.ts';
 import { describeCommit } from '../../output/commit-text.ts';
 import { printError, type Terminal } from '../../output/terminal.ts';
+import { describeRefusals } from '../../output/tested-text.ts';
 import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import { describeTotals } from './campaign-text.ts';
 
@@ -25,7 +26,7 @@ export const githubReporter: CampaignReporter = {
       .slice(0, MAX_ANNOTATIONS)
       .map(({ name, summary, story = [], command }) => {
         const reproduce = command === undefined ? [] : [`Reproduce: ${command}`];
-        const lines = [summary, ...story, ...commit, ...reproduce];
+        const lines = [summary, ...story, ...describeRefusals(report.result.coverage), ...commit, ...reproduce];
         return annotation(`${report.result.scenario}: ${name}`, lines.join('\n'));
       })
       .join('\n');
@@ -55,7 +56,8 @@ function writeSummary(terminal: Terminal, markdown: string): void {
 /** Uses HTML elements, because text in them needs no escaping for Markdown. */
 function summaryOf(terminal: Terminal, report: CampaignReport, findings: readonly CampaignFinding[]): string {
   const uncovered = report.uncovered.length === 0 ? [] : [`Not covered: ${report.uncovered.join(', ')}`];
-  const figures = [describeTotals({ ...terminal, style: PLAIN }, report), ...uncovered].join('\n');
+  const refusals = describeRefusals(report.result.coverage);
+  const figures = [describeTotals({ ...terminal, style: PLAIN }, report), ...refusals, ...uncovered].join('\n');
   const sections = findings.map(({ name, summary, details, command }) => {
     const title = `<b>${escapeMarkup(name)}</b>: ${escapeMarkup(summary)}`;
     const folded = `<details><summary>${title}</summary>\n\n${preformatted(details)}\n\n</details>`;

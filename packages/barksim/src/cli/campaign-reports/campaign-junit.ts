@@ -4,14 +4,15 @@
  */
 import { escapeMarkup, PLAIN } from '@barksim/debugger';
 import type { CampaignReporter } from '../../output/campaign-report.ts';
+import { describeRefusals } from '../../output/tested-text.ts';
 import { findingsOf, type CampaignFinding } from './campaign-findings.ts';
 import { describeTotals } from './campaign-text.ts';
 
 export const junitReporter: CampaignReporter = {
   isDocument: true,
   report(report, terminal) {
-    const { scenario, wallMillis } = report.result;
-    const output = describeTotals({ ...terminal, style: PLAIN }, report);
+    const { scenario, wallMillis, coverage } = report.result;
+    const output = [describeTotals({ ...terminal, style: PLAIN }, report), ...describeRefusals(coverage)].join('\n');
     return testSuites(scenario, findingsOf(terminal, report), output, wallMillis);
   },
   reportError: (scenario, message) =>
