@@ -9,6 +9,8 @@ import { toHostPath } from './paths.ts';
 
 /** A git hook gets these variables, and they are only right in its own directory. */
 const WITHOUT_HOOK_VARIABLES = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
+/** Unlike a list of the other files, this one stays right when `init` adds files. */
+const ONLY_IGNORED = ['--others', '--ignored', '--directory'];
 
 const listings = projectMap<string, ReadonlySet<string> | undefined>();
 const standings = projectMap<string, Standing>();
@@ -51,6 +53,11 @@ export function findRepository(directory: string): string | undefined {
   return parent === directory ? undefined : findRepository(parent);
 }
 
+/** Returns the absolute paths of the ignored files and folders, without those of submodules. */
+export function listIgnored(directory: string): string[] {
+  return Array.from(listGitFiles(directory, ...ONLY_IGNORED) ?? [], (name) => path.resolve(directory, name));
+}
+
 /** `ignored`: a fresh checkout lacks the file. `unknown`: there is no repository, or it ignores the whole project. */
 type Standing = 'kept' | 'ignored' | 'unknown';
 
@@ -66,8 +73,7 @@ function findStanding(file: string, project: string): Standing {
   // A submodule has its own rules.
   let top = file;
   while (top !== project && (top === file || !fs.existsSync(toHostPath(`${top}/.git`)))) top = path.dirname(top);
-  // Unlike a list of the other files, this one stays right when `init` adds files.
-  const ignored = listGitFiles(top, '--others', '--ignored', '--directory');
+  const ignored = listGitFiles(top, ...ONLY_IGNORED);
   if (ignored === undefined || ignored.has('./')) return 'unknown';
   const name = path.relative(top, file);
   return ignored.has(name) || ignored.has(`${name}/`) || isEmptyFolder(file) ? 'ignored' : 'kept';

@@ -10,10 +10,10 @@ import { maskText } from '@barksim/wire';
 import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
 import { ProjectCopy, withWorkspace } from '../confinement/project-copy.ts';
 import { describeOutput } from '../images/command-output.ts';
+import { describeHidden, hiddenFrom } from '../images/inputs.ts';
 import { listSqlFiles, extractSql } from '../images/sql-files.ts';
 import { isRunning } from '../supervised/server-directory.ts';
 import type { BuildJob } from './build-step.ts';
-import { hiddenFrom } from '../images/inputs.ts';
 import { findActions, prepareNext, removeLeftovers, withStableIds } from './next.ts';
 import { readOutputs, restoreOutputs, storeOutputs, watchChanges } from './outputs.ts';
 import { describeProgress, describeStart, findLastSeconds, saveDuration } from './progress.ts';
@@ -93,9 +93,7 @@ async function runCommand(copy: ProjectCopy, { step }: BuildJob, lastSeconds?: n
     silentSeconds >= MAX_SILENT_SECONDS
       ? `has been silent for ${silentSeconds} s, but does not end`
       : `has failed with ${signal ?? `exit status ${status}`}`;
-  const limits =
-    'A build has no network and no database server. ' +
-    'It sees `sim` and the files that git ignores only if `inputs` names them.';
+  const limits = `A build has no network and no database server.${describeHidden(step, 'inputs')}`;
   throw new Error(`\`${step.command}\` ${outcome}. ${limits}${describeOutput(output)}`);
 }
 

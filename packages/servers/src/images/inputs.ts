@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { findCache, HIDDEN_SETTINGS, ignoringErrors, INSTALLED, Visibility } from '@barksim/processes';
+import { findCache, HIDDEN_SETTINGS, ignoringErrors, INSTALLED, listIgnored, Visibility } from '@barksim/processes';
 import { foldersAbove, isOfSqlite, listNames, withWorkspace } from '../confinement/project-copy.ts';
 import { listFiles } from './sql-files.ts';
 
@@ -20,6 +20,7 @@ const OWN_FOLDER = /\/(?:sim|\.barksim|barksim-failures|\.github)$/;
 const SCENARIO = /\.sim\.[cm]?[jt]s$/;
 /** A larger file counts by its size and time. */
 const MAX_HASHED_BYTES = 4 << 20;
+const SHOWN_FILES = 12;
 
 /** Where a command runs, and the hidden files that it needs. All paths are absolute. */
 export interface Sources {
@@ -39,6 +40,19 @@ export function hiddenFrom({ cwd, base, inputs = [] }: Sources): (file: string) 
   const visibility = new Visibility(foldersOf(cwd, base), inputs, isLocalState);
   const isNamed = (file: string): boolean => [cwd, ...inputs].some((each) => `${each}/`.startsWith(`${file}/`));
   return (file) => (isOwnFile(file) && !isNamed(file)) || visibility.hides(file);
+}
+
+/** Explains what a failed step could not see. `option` is the name of its `inputs` in the scenario. */
+export function describeHidden(sources: Sources, option: string): string {
+  const { cwd, base = cwd } = sources;
+  const isHidden = hiddenFrom(sources);
+  // Builds and settings are at the top of their packages.
+  const isNotable = (file: string): boolean => fs.existsSync(path.join(file, '../package.json')) && !isOwnFile(file);
+  const ignored = listIgnored(withWorkspace(cwd).at(-1)!).filter((file) => isNotable(file) && isHidden(file));
+  const rule = ` It sees \`sim\` and the files that git ignores only if \`${option}\` names them.`;
+  if (ignored.length === 0) return rule;
+  const names = ignored.slice(0, SHOWN_FILES).map((file) => path.relative(base, file));
+  return `${rule} These include ${names.join(', ')}. If it needs another package's build, name that or build it first.`;
 }
 
 /** Returns the step's directories, workspace and repository, the innermost first. */

@@ -12,9 +12,9 @@ import v8 from 'node:v8';
 import { declareEnvFiles, listVisibleEnvFiles } from '@barksim/processes/env-files';
 import { MILLISECOND } from '@barksim/sim-core';
 import { maskText } from '@barksim/wire';
-import { hiddenFrom, type Sources } from './inputs.ts';
+import { describeHidden, hiddenFrom, type Sources } from './inputs.ts';
 import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
-import { ProjectCopy } from '../confinement/project-copy.ts';
+import { ProjectCopy, withWorkspace } from '../confinement/project-copy.ts';
 import { LiveServer } from '../live/live-server.ts';
 import { packImage, unpackImage } from '../supervised/image.ts';
 import type { Launch } from '../supervised/launch.ts';
@@ -79,7 +79,6 @@ const NOTICE_SECONDS = 20;
 /** The exit status of a shell that does not find a program. */
 const NOT_FOUND = 127;
 const ONLY_COPY = ' It can write only to $TMPDIR, and to a copy of the project without its installed packages.';
-const ONLY_VISIBLE = ' It sees `sim` and the files that git ignores only if `migrate.inputs` names them.';
 
 /** The whole program that builds an image. It reads its job from the standard input, and writes its result to a pipe. */
 export async function buildImage<Data>(protocol: MigrationProtocol<Data>): Promise<void> {
@@ -120,7 +119,8 @@ async function runConfined(step: MigrationStep, job: MigrationJob, target: Targe
   const { directory } = target.server;
   const original = step.sources?.cwd ?? path.resolve(job.directory);
   const isOfUser = step.sources !== undefined;
-  const copy = step.sources && ProjectCopy.forCommand('migration', [original, job.directory], hiddenFrom(step.sources));
+  const folders = [original, job.directory].flatMap(withWorkspace);
+  const copy = step.sources && ProjectCopy.forCommand('migration', folders, hiddenFrom(step.sources));
   try {
     copy?.addEnvFiles(original);
     const cwd = copy?.pathOf(original) ?? original;
@@ -199,7 +199,8 @@ async function runStep(
   const outcome = status === 0 || isDone() ? 'has ended' : `has failed with ${signal ?? `exit status ${status}`}`;
   const advice = hasConnected || status === NOT_FOUND ? '' : ` without connecting to the database. ${adviseOn(output)}`;
   const limit = /EACCES: |Permission denied/.test(output) ? ONLY_COPY : '';
-  const hidden = sources !== undefined && /ENOENT|MODULE_NOT_FOUND|No such file/.test(output) ? ONLY_VISIBLE : '';
+  const lacksFile = sources !== undefined && /ENOENT|MODULE_NOT_FOUND|Cannot find module|No such file/.test(output);
+  const hidden = lacksFile ? describeHidden(sources, 'migrate.inputs') : '';
   throw new Error(`${name} ${outcome}${advice}.${limit}${hidden}${details}`);
 }
 
