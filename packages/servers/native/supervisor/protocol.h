@@ -1,12 +1,14 @@
 /*
  * The protocol between barksim and the supervisor. src/supervised/ is the other end.
  *
- *   supervisor [--patience MILLIS] [--trace FILE] [--streams CONNECTION] DIRECTORY PROGRAM ARGUMENTS...
+ *   supervisor [--patience MILLIS] [--trace FILE] [--streams CONNECTION] [--hide PATH]... [--show PATH]...
+ *              DIRECTORY PROGRAM ARGUMENTS...
  *
  * DIRECTORY/data is the server's /data and its working directory. DIRECTORY/machine belongs to the supervisor. The
  * server gets the environment, the standard output and the standard error of the supervisor. PROGRAM is an absolute
  * path. `--trace` appends a line for each call to FILE. `--patience` is for RECORD_SPINS, and 20,000 by default.
  * With `--streams`, the standard input and output of the server are pipes, which barksim sees as that connection.
+ * `--hide` hides a real file or folder. `--show` reveals a settings file such as `.env`, which is hidden by default.
  *
  * A variable such as LD_PRELOAD would change the supervisor too. It is passed with SERVER_PREFIX before its name.
  *

@@ -12,7 +12,7 @@ import { checkArguments, rememberCaller, ScenarioError, type OptionNames } from 
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { findAccessProblem, type Installation } from '../supervised/installation.ts';
 import type { Launch, NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
-import { hashOfFile, isFile, isProjectFile } from '../supervised/project-files.ts';
+import { hashOfFile, isFile, isProjectFile, openRepository } from '../supervised/project-files.ts';
 import { SDK_ENVIRONMENT } from './sdk-assertions.ts';
 
 export interface LinuxProgramOptions {
@@ -65,6 +65,7 @@ export function describeProgram(
   const constants = Object.entries(options).filter(([, value]) => typeof value !== 'function');
   checkOptionTypes({ ...Object.fromEntries(constants), command }, OPTION_TYPES);
   const ownFile = command.includes('/') && !path.isAbsolute(command) ? findFile('program', command, base) : undefined;
+  const repository = withoutGuards(() => openRepository(base));
   return () => ({
     // A change of a program of the project invalidates its tapes.
     digest: digestOf('linux', access.port, ownFile === undefined ? identify(command, base) : hashOfFile(ownFile)),
@@ -75,6 +76,7 @@ export function describeProgram(
         args: [],
         env: SDK_ENVIRONMENT,
         showsOutput: true,
+        repository,
         ...access,
       },
       image: new Map(),

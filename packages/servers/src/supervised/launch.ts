@@ -27,6 +27,8 @@ export interface Launch {
   readonly showsOutput?: boolean;
   /** Whether it has the connection `STANDARD_STREAMS`. It then prints only to its standard error. */
   readonly hasStreams?: boolean;
+  /** The top of the user's repository, in which git decides what the program sees. */
+  readonly repository?: string | undefined;
 }
 
 /** The additions of one node to the launch and the image of its group. */

@@ -1,13 +1,35 @@
-/** The files of the project that a program has read, such as its modules. Its tape holds only while they stay the same. */
+/** The project's files that a program sees, and those that it has read. Its tape holds while these stay the same. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { HIDDEN_SETTINGS } from '@barksim/processes';
+import { findRepository, HIDDEN_SETTINGS, INSTALLED, isInside, listIgnored, standingOf } from '@barksim/processes';
+import { declareEnvFiles, listVisibleEnvFiles } from '@barksim/processes/env-files';
+import type { Launch } from './launch.ts';
 
 /** By relative path. */
 export type FileHashes = Readonly<Record<string, string>>;
 
 const MAX_BYTES = 1 << 28;
+
+/** Returns the repository of a package that git keeps, and masks the values of the settings files in it. */
+export function openRepository(base: string): string | undefined {
+  const real = fs.realpathSync(base);
+  const repository = standingOf(real, real) === 'kept' ? findRepository(real) : undefined;
+  if (repository !== undefined) declareEnvFiles(real, listVisibleEnvFiles(repository));
+  return repository;
+}
+
+/** Returns the ignored files and folders, except those that the command, an argument or a variable leads into. */
+export function listHiddenFiles({ repository, installation, args, env = {} }: Launch): string[] {
+  if (repository === undefined) return [];
+  const words = [installation.binary, ...args, ...Object.values(env)];
+  // A word may have several paths, as a class path or a shell command does.
+  const parts = words.flatMap((word = '') => [word, ...word.split(/[\s:=,;'"*]/)]);
+  const named = parts.filter((part) => path.isAbsolute(part)).flatMap((part) => [part, path.dirname(part)]);
+  const real = named.filter((file) => fs.existsSync(file)).map((file) => fs.realpathSync(file));
+  const isNamed = (file: string): boolean => [...named, ...real].some((each) => isInside(each, file));
+  return listIgnored(repository).filter((file) => !INSTALLED.test(file) && !isNamed(file));
+}
 
 export function hashProjectFiles(project: string, files: Iterable<string>): FileHashes {
   const entries = [...files].sort().map((file) => [path.relative(project, file), hashIfReadable(project, file)]);
@@ -24,7 +46,8 @@ export function hasChangedFile(project: string, hashes: FileHashes): boolean {
 /** A failure file may name any path. The files of `/proc` have no size, and reading some of them blocks. */
 function hashIfReadable(project: string, file: string): string | undefined {
   try {
-    if (!isProjectFile(project, file) || HIDDEN_SETTINGS.test(file)) return undefined;
+    if (!isProjectFile(project, file)) return undefined;
+    if (HIDDEN_SETTINGS.test(file) && standingOf(file, path.dirname(file)) !== 'kept') return undefined;
     const { size } = fs.statSync(file);
     return size === 0 || size > MAX_BYTES ? String(size) : hashOfFile(file);
   } catch {

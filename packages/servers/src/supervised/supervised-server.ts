@@ -6,15 +6,18 @@ import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { noteInput } from '@barksim/processes';
+import { isInside, noteInput } from '@barksim/processes';
+import { listVisibleEnvFiles } from '@barksim/processes/env-files';
 import { LastOutput } from '@barksim/services/internal';
 import { ScenarioError } from '@barksim/sim-core';
+import { announcePreparation } from '@barksim/sim-core/internal';
 import { Framer } from '@barksim/wire';
 import { captureImage, restoreImage, type Image } from './image.ts';
 import { GrowingFile } from './growing-file.ts';
 import { REPORT_FILE, STANDARD_STREAMS, type Launch } from './launch.ts';
 import { findLostFiles, listDataFiles } from './lost-files.ts';
 import { findSupervisor } from './native.ts';
+import { listHiddenFiles } from './project-files.ts';
 import {
   createServerDirectory,
   fullTemporaryFolder,
@@ -39,6 +42,8 @@ import {
 const REPLIES = 'replies';
 const SHOWN_LOG_LINES = 25;
 
+const announced = new Set<string>();
+
 export class SupervisedServer {
   readonly directory: string;
   /** False after an error, and if a request was cut off because its run was terminated. */
@@ -49,6 +54,8 @@ export class SupervisedServer {
   readonly readFiles = new Set<string>();
   readonly #name: string;
   readonly #image: Image;
+  readonly #repository: string | undefined;
+  readonly #hiddenFiles: ReadonlySet<string>;
   readonly #showsOutput: boolean;
   readonly #output = new GrowingFile();
   readonly #reports = new GrowingFile();
@@ -64,6 +71,8 @@ export class SupervisedServer {
   /** Starts the supervisor, with these options of its own. The server itself starts with the request `boot`. */
   constructor(launch: Launch, image: Image, options: readonly string[] = []) {
     const supervisor = findSupervisor();
+    this.#repository = launch.repository;
+    this.#hiddenFiles = new Set(listHiddenFiles(launch));
     this.directory = createServerDirectory();
     this.#name = launch.installation.name;
     this.#image = image;
@@ -73,12 +82,17 @@ export class SupervisedServer {
         restoreImage(this.#data, image);
         furnish(this.directory, supervisor);
         const streams = launch.hasStreams === true ? ['--streams', String(STANDARD_STREAMS)] : [];
-        return startSupervisor(this.directory, launch, [...options, ...streams]);
+        return startSupervisor(this.directory, launch, [...options, ...streams, ...this.#visibilityOptions]);
       });
     } catch (error) {
       fs.rmSync(this.directory, { recursive: true, force: true });
       throw error;
     }
+  }
+
+  get #visibilityOptions(): string[] {
+    const shown = this.#repository === undefined ? [] : listVisibleEnvFiles(this.#repository);
+    return [...[...this.#hiddenFiles].map((file) => ['--hide', file]), ...shown.map((file) => ['--show', file])].flat();
   }
 
   get #data(): string {
@@ -174,6 +188,9 @@ export class SupervisedServer {
   /** A cached profile holds only while these files stay the same. */
   #noteRead({ value, bytes }: SupervisorRecord): void {
     const file = Buffer.from(bytes, 'latin1').toString();
+    const repository = this.#repository;
+    if (repository !== undefined && isInside(file, repository)) noteInput('standing', file, repository);
+    if (this.#hiddenFiles.has(file)) return announceHidden(file);
     noteInput(value === 1 ? 'names' : 'stamp', file);
     this.readFiles.add(file);
   }
@@ -224,6 +241,13 @@ export class SupervisedServer {
     for (const line of end.trim().split('\n')) output.add(line);
     return output.list().join('\n');
   };
+}
+
+/** No reply names a hidden file, because replies must be the same in a checkout that lacks it. */
+function announceHidden(file: string): void {
+  if (announced.has(file)) return;
+  announced.add(file);
+  announcePreparation(`hiding ${file} (not in git: if the program needs it, name it in an argument or in \`env\`)`);
 }
 
 function forbidden(what: string): ScenarioError {

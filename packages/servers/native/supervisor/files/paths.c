@@ -1,6 +1,7 @@
 #include "files/paths.h"
 
 #include <dirent.h>
+#include <search.h>
 
 #include "core/tracee.h"
 #include "disk/disk.h"
@@ -50,6 +51,10 @@ char real_directory[PATH_MAX];
 
 /* The real folders that MOUNTS would hide, but that the command needs. */
 static struct mount *exposed;
+
+/* Search trees with the paths of the options `--hide` and `--show`. */
+static void *hidden_paths;
+static void *shown_paths;
 
 /* ---- Areas ---- */
 
@@ -102,9 +107,17 @@ bool set_up_paths(const char *directory, char **command) {
   return realpath(directory, real_directory) != NULL;
 }
 
-/* The rule is that of HIDDEN_SETTINGS in the package `processes`. A test compares the two. */
+static int compare_paths(const void *left, const void *right) { return strcmp(left, right); }
+
+void hide_path(const char *real) { tsearch(real, &hidden_paths, compare_paths); }
+
+void show_path(const char *real) { tsearch(real, &shown_paths, compare_paths); }
+
+/* Where no option decides, the rule is that of HIDDEN_SETTINGS in the package `processes`. A test compares the two. */
 bool is_hidden(const char *virtual, mode_t mode) {
   static const char *const TEMPLATES[] = {".env.example", ".env.sample", ".env.template"};
+  if (tfind(virtual, &hidden_paths, compare_paths) != NULL) return true;
+  if (tfind(virtual, &shown_paths, compare_paths) != NULL) return false;
   const char *name = strrchr(virtual, '/');
   if (name == NULL || S_ISDIR(mode) || strstr(virtual, "/node_modules/") != NULL) return false;
   name += 1;
@@ -205,7 +218,7 @@ static long look_at(struct path *path) {
   path->exists = lstat(path->real, &path->status) == 0;
   if (!path->exists && errno != ENOENT) return -errno;
   if (path->exists && path->area == AREA_HOST && is_hidden(path->virtual, path->status.st_mode)) path->exists = false;
-  else if (path->area == AREA_HOST && !(path->exists && S_ISDIR(path->status.st_mode)))
+  if (path->area == AREA_HOST && !(path->exists && S_ISDIR(path->status.st_mode)))
     reply_with(RECORD_READS, 0, path->real, strlen(path->real));
   const char *fd = path->exists && !path->is_mount ? inside("/proc/self/fd", path->virtual) : NULL;
   path->file = fd != NULL && file_of_type(atoi(fd + 1), &DISK_FILE) == NULL ? file_of(atoi(fd + 1)) : NULL;

@@ -56,7 +56,11 @@ long read_descriptor_path(int fd, char text[PATH_MAX]);
 /* Turns a real path into the one that the server sees. */
 void make_virtual(char text[PATH_MAX]);
 
-/* Whether a file of the real machine has settings such as those of `.env`. It does not exist for the server. */
+/* The options `--hide` and `--show` of protocol.h. They keep the pointer. */
+void hide_path(const char *real);
+void show_path(const char *real);
+
+/* Whether a file of the real machine does not exist for the server, such as `.env`. */
 bool is_hidden(const char *virtual, mode_t mode);
 
 bool is_writable(enum area area);
