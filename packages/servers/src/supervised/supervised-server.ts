@@ -6,7 +6,7 @@ import { spawn, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { isInside, noteInput } from '@barksim/processes';
+import { HIDDEN_SETTINGS, isInside, noteInput } from '@barksim/processes';
 import { listVisibleEnvFiles } from '@barksim/processes/env-files';
 import { LastOutput } from '@barksim/services/internal';
 import { ScenarioError } from '@barksim/sim-core';
@@ -41,8 +41,6 @@ import {
 
 const REPLIES = 'replies';
 const SHOWN_LOG_LINES = 25;
-
-const announced = new Set<string>();
 
 export class SupervisedServer {
   readonly directory: string;
@@ -245,9 +243,8 @@ export class SupervisedServer {
 
 /** No reply names a hidden file, because replies must be the same in a checkout that lacks it. */
 function announceHidden(file: string): void {
-  if (announced.has(file)) return;
-  announced.add(file);
-  announcePreparation(`hiding ${file} (not in git: if the program needs it, name it in an argument or in \`env\`)`);
+  const remedy = HIDDEN_SETTINGS.test(file) ? 'set its variables in `env`' : 'add its absolute path to `args` or `env`';
+  announcePreparation(`hiding ${file} (not in git: if the program needs it, ${remedy})`);
 }
 
 function forbidden(what: string): ScenarioError {

@@ -3,11 +3,12 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { HIDDEN_SETTINGS } from '@barksim/processes';
-import { sized, temporaryFolder } from '../../../../test-kit.ts';
+import { sized, temporaryFolder, workingDirectory, writeProject } from '../../../../test-kit.ts';
 import { giveToServer } from '../../src/supervised/server-directory.ts';
-import { encodeRequest } from '../../src/supervised/supervisor-messages.ts';
+import { SupervisedServer } from '../../src/supervised/supervised-server.ts';
+import { encodeRequest, NO_CLOCK } from '../../src/supervised/supervisor-messages.ts';
 import { listServerProcesses, type ServerProcess } from '../server-processes.ts';
 import { superviseCase, useProgram } from './run-case.ts';
 import type { SupervisedCase } from './supervised-case.ts';
@@ -66,6 +67,31 @@ it('hides the files with settings that a Node.js process does not see, on every 
     'link',
   ]);
   expect(superviseCase('/bin/sh', ['-c', 'echo own > .env; cat .env']).run()).toBe('own\n');
+});
+
+it('lets git decide in a repository, and shows the ignored folder that an argument leads into', () => {
+  writeProject({
+    '.gitignore': 'local\ntarget',
+    '.env': 'A=1\n',
+    'local/a': 'hidden',
+    'target/a': '',
+    'target/b': 'built\n',
+  });
+  const repository = workingDirectory();
+  fs.chmodSync(repository, 0o755);
+  execFileSync('git', ['init', '--quiet', repository]);
+  const script = 'cd "${0%/*}/.."; cat .env local/a target/b 2> /dev/null; ls';
+  const installation = { name: 'sh', major: 0, binary: '/bin/sh', identity: '' };
+  const launch = {
+    installation,
+    args: ['-c', script, `${repository}/target/a`],
+    port: 0,
+    showsOutput: true,
+    repository,
+  };
+  const server = new SupervisedServer(launch, new Map());
+  onTestFinished(() => server.close());
+  expect(server.exchange({ operation: 'boot', ...NO_CLOCK }).printed).toBe('A=1\nbuilt\ntarget\n');
 });
 
 it('marks a file as changed once the server can store into it, so that the next run restores it', () => {
