@@ -61,7 +61,7 @@ export class ProjectCopy {
     }
   }
 
-  /** Returns a copy in which the installed tools of the project work. */
+  /** Returns a copy of these folders and their workspaces, in which the installed tools work. */
   static forCommand(
     purpose: keyof typeof NEEDS_OWN_PACKAGES,
     folders: readonly string[],
@@ -71,7 +71,7 @@ export class ProjectCopy {
     const hasPackages = all
       .flatMap((folder) => ['node_modules', 'node_modules/.pnpm'].flatMap((name) => listNames(path.join(folder, name))))
       .some((name) => NEEDS_OWN_PACKAGES[purpose].includes(name.split('@')[0]!));
-    return hasPackages ? new ProjectCopy(all, { packages: 'copied', omits }) : new ProjectCopy(folders, { omits });
+    return new ProjectCopy(all, hasPackages ? { packages: 'copied', omits } : { omits });
   }
 
   /** Returns the place in the copy of an existing file or folder. */

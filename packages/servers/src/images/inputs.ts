@@ -2,8 +2,16 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { findCache, HIDDEN_SETTINGS, ignoringErrors, INSTALLED, listIgnored, Visibility } from '@barksim/processes';
-import { foldersAbove, isOfSqlite, listNames, withWorkspace } from '../confinement/project-copy.ts';
+import {
+  findCache,
+  findRepository,
+  HIDDEN_SETTINGS,
+  ignoringErrors,
+  INSTALLED,
+  listIgnored,
+  Visibility,
+} from '@barksim/processes';
+import { isOfSqlite, listNames, withWorkspace } from '../confinement/project-copy.ts';
 import { listFiles } from './sql-files.ts';
 
 /** Those in `node_modules` say what is really installed. */
@@ -44,21 +52,19 @@ export function hiddenFrom({ cwd, base, inputs = [] }: Sources): (file: string) 
 
 /** Explains what a failed step could not see. `option` is the name of its `inputs` in the scenario. */
 export function describeHidden(sources: Sources, option: string): string {
-  const { cwd, base = cwd } = sources;
   const isHidden = hiddenFrom(sources);
   // Builds and settings are at the top of their packages.
   const isNotable = (file: string): boolean => fs.existsSync(path.join(file, '../package.json')) && !isOwnFile(file);
-  const ignored = listIgnored(withWorkspace(cwd).at(-1)!).filter((file) => isNotable(file) && isHidden(file));
+  const ignored = listIgnored(withWorkspace(sources.cwd).at(-1)!).filter((file) => isNotable(file) && isHidden(file));
   const rule = ` It sees \`sim\` and the files that git ignores only if \`${option}\` names them.`;
   if (ignored.length === 0) return rule;
-  const names = ignored.slice(0, SHOWN_FILES).map((file) => path.relative(base, file));
+  const names = ignored.slice(0, SHOWN_FILES).map((file) => path.relative('', file));
   return `${rule} These include ${names.join(', ')}. If it needs another package's build, name that or build it first.`;
 }
 
 /** Returns the step's directories, workspace and repository, the innermost first. */
 function foldersOf(cwd: string, base = cwd): string[] {
-  const repository = [base, ...foldersAbove(base)].find((folder) => fs.existsSync(path.join(folder, '.git')));
-  const folders = new Set([...withWorkspace(cwd), ...withWorkspace(base), repository ?? base]);
+  const folders = new Set([...withWorkspace(cwd), ...withWorkspace(base), findRepository(base) ?? base]);
   return [...folders].sort((left, right) => right.length - left.length);
 }
 

@@ -14,7 +14,7 @@ import { MILLISECOND } from '@barksim/sim-core';
 import { maskText } from '@barksim/wire';
 import { describeHidden, hiddenFrom, type Sources } from './inputs.ts';
 import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
-import { ProjectCopy, withWorkspace } from '../confinement/project-copy.ts';
+import { ProjectCopy } from '../confinement/project-copy.ts';
 import { LiveServer } from '../live/live-server.ts';
 import { packImage, unpackImage } from '../supervised/image.ts';
 import type { Launch } from '../supervised/launch.ts';
@@ -119,8 +119,7 @@ async function runConfined(step: MigrationStep, job: MigrationJob, target: Targe
   const { directory } = target.server;
   const original = step.sources?.cwd ?? path.resolve(job.directory);
   const isOfUser = step.sources !== undefined;
-  const folders = [original, job.directory].flatMap(withWorkspace);
-  const copy = step.sources && ProjectCopy.forCommand('migration', folders, hiddenFrom(step.sources));
+  const copy = step.sources && ProjectCopy.forCommand('migration', [original, job.directory], hiddenFrom(step.sources));
   try {
     copy?.addEnvFiles(original);
     const cwd = copy?.pathOf(original) ?? original;

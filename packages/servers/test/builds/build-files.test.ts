@@ -6,7 +6,7 @@ import path from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { temporaryFolder, workingDirectory, writeProject } from '../../../../test-kit.ts';
 import type { BuildJob, PlacedStep } from '../../src/builds/build-step.ts';
-import { digestSources, hiddenFrom } from '../../src/images/inputs.ts';
+import { describeHidden, digestSources, hiddenFrom } from '../../src/images/inputs.ts';
 import { findActions, prepareNext, withStableIds } from '../../src/builds/next.ts';
 import { linkProject, readOutputs, restoreOutputs, storeOutputs, watchChanges } from '../../src/builds/outputs.ts';
 import { describeProgress, describeStart, findLastSeconds, saveDuration } from '../../src/builds/progress.ts';
@@ -137,4 +137,20 @@ describe('Next.js', () => {
     expect(read(app, 'node_modules/next/font/absent.js')).toContain('exports["Open_Sans"]');
     expect(read(app, 'node_modules/next/dist/build/generate-build-id.js')).toContain("() => 'barksim'");
   });
+});
+
+it("hides a sibling package's ignored build, and names it after a failure", () => {
+  writeProject({
+    'package.json': { workspaces: ['api', 'lib'] },
+    '.gitignore': 'dist',
+    'api/package.json': {},
+    'lib/package.json': {},
+    'lib/dist/a.js': '',
+  });
+  execFileSync('git', ['init', '--quiet', workingDirectory()]);
+  const sources = { cwd: path.join(workingDirectory(), 'api'), inputs: [] };
+  const copy = ProjectCopy.forCommand('migration', [sources.cwd], hiddenFrom(sources));
+  onTestFinished(() => copy.remove());
+  expect(fs.readdirSync(path.join(copy.pathOf(sources.cwd), '../lib'))).toEqual(['package.json']);
+  expect(describeHidden(sources, 'inputs')).toContain('lib/dist');
 });
