@@ -177,14 +177,15 @@ function describeFile(callee: Function, file: string | URL, options: ProcessOpti
   const base = baseDirectoryOf(callee);
   const createOptions = checkArguments(locate, () => describeProcess(file, options, base));
   const [caller] = filesAmong(listCallers(callee));
+  const prepare = (): void => checkArguments(locate, () => prepareProgram(file, options, base, caller));
+  // A build waits until its scenario runs.
+  if (options.build === undefined) prepare();
   const described = Object.assign(createNodeProcess(createOptions, locate), {
     ready: readReady(options.ready),
     sidecars: options.sidecars,
-    prepare: () => checkArguments(locate, () => prepareProgram(file, options, base, caller)),
+    prepare: () => options.build && prepare(),
     visibleFiles: visibleFilesOf(file, options, base),
   });
-  // A build waits until its scenario runs.
-  if (options.build === undefined) described.prepare();
   optionsByProcess.set(described, createOptions);
   return described;
 }

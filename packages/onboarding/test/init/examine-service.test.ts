@@ -1,7 +1,8 @@
 /** What `init` tries and reports, with scripted dry runs. `init-service.test.ts` has real ones. */
+import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
-import { filesIn, writeProject } from '../../../../test-kit.ts';
+import { filesIn, workingDirectory, writeProject } from '../../../../test-kit.ts';
 import * as dryRuns from '../../src/init/dry-run.ts';
 import type { InitOptions } from '../../src/init/init.ts';
 import { runInit, type Ended } from '../support/commands.ts';
@@ -182,6 +183,16 @@ describe('the search for a scenario that starts', () => {
   ])('after "%s" from the source and %j from its build, chooses %s', async (error, ofBuild, file) => {
     await init({ 'dist/server.js': '' }, (text) => (text.includes('dist/server.js') ? ofBuild : stopped(error)));
     expect(read(SCENARIO)).toContain(`nodeProcess('./${file}'`);
+  });
+
+  it.each([
+    [{ build: 'bundle' }, "command: 'npm run build'"],
+    [{}, "visibleFiles: ['dist']"],
+  ])('gives an ignored program with the scripts %j the option %s', async (scripts, option) => {
+    execFileSync('git', ['init', '--quiet', workingDirectory()]);
+    const files = { 'package.json': { scripts: { start: 'node dist/all.js', ...scripts } }, '.gitignore': 'dist' };
+    await init({ ...files, 'dist/all.js': '' }, () => ({}));
+    expect(read(SCENARIO)).toContain(option);
   });
 
   it('takes back a made-up value that stops the service', async () => {
