@@ -4,7 +4,7 @@ import path from 'node:path';
 import { declareOrigins } from '@barksim/wire';
 import { onProjectChange } from './current-project.ts';
 import { possibleVariables } from './env-syntax.ts';
-import { listGitFiles } from './paths/git-files.ts';
+import { findRepository, listGitFiles } from './paths/git-files.ts';
 import { findProjectRoot } from './paths/project-boundary.ts';
 import { HIDDEN_SETTINGS } from './paths/visibility.ts';
 
@@ -34,13 +34,14 @@ export function listEnvFiles(directory: string): string[] {
     .sort((left, right) => left.length - right.length);
 }
 
-/** Returns the settings files at any depth that git doesn't ignore. Processes and builds can read them. */
+/** Returns the settings files of the whole repository that git doesn't ignore. Processes and builds can read them. */
 export function listVisibleEnvFiles(directory: string): string[] {
+  const top = findRepository(directory) ?? directory;
   // Git cannot list new files and the files of submodules in one call.
   const names = ['--others', '--recurse-submodules'].flatMap((option) =>
-    Array.from(listGitFiles(directory, option, ':(glob)**/.env*', ':(glob)**/.npmrc') ?? []),
+    Array.from(listGitFiles(top, option, ':(glob)**/.env*', ':(glob)**/.npmrc') ?? []),
   );
-  return names.filter((name) => HIDDEN_SETTINGS.test(name)).map((name) => path.join(directory, name));
+  return names.filter((name) => HIDDEN_SETTINGS.test(name)).map((name) => path.join(top, name));
 }
 
 export function isTemplate(file: string): boolean {

@@ -40,8 +40,8 @@ it('a process sees tracked and new files, but no ignored file, link to one, or e
 
 it('the values of a tracked .env stay masked, in any folder', async () => {
   onTestFinished(resetOrigins);
-  writePackage({ 'main.cjs': LIST, '.env': 'COLOR=teal-of-top', 'a/b/.env': 'SHADE=teal-of-folder' });
-  git('add', '--force', 'api');
+  writePackage({ 'main.cjs': LIST, '.env': 'COLOR=teal-of-top', '../a/b/.env': 'SHADE=teal-of-folder' });
+  git('add', '--force', '.');
   await simulate();
   expect(maskText('teal-of-top teal-of-folder')).not.toContain('teal');
 });
