@@ -198,7 +198,7 @@ export function prepareProgram(file: string | URL, options: ProgramOptions, base
   withoutGuards(() => {
     // A build may have its own `package.json`.
     const isIgnored = [directory, base].some((each) => findIgnoredPart(program, each) !== undefined);
-    if (!isIgnored || !caller.startsWith(base)) return;
+    if (!isIgnored || !isInside(toSimulatedPath(caller), toSimulatedPath(base))) return;
     if (standingOf(toSimulatedPath(caller), toSimulatedPath(base)) !== 'kept') return;
     throw new ContractError(
       `git ignores the program ${String(file)}, so it may be stale here and missing in CI. Run its source, or add ` +

@@ -137,7 +137,7 @@ export class Project {
     return false;
   }
 
-  /** Reports a hidden module. A hidden importer is a substitute that the scenario names, and may import its neighbors. */
+  /** Reports a hidden module. A hidden importer is a substitute, and may import its neighbors. */
   mayImport(file: string, importer: string): boolean {
     if (!this.#hidesModule(file) || this.#hidesModule(importer)) return true;
     this.#report(file);
