@@ -326,7 +326,7 @@ it('folds the repeated faults of a shrunk run, and only counts the unrelated one
   const faults = [1, 2, 3, 4, 5, 6].map((n) => fault(n, 'pause', n));
   const facts = [...faults, ...others(100)];
   expect(storyOf('wrong', facts).filter((line) => line.includes('Fault'))).toEqual([
-    '#1 Fault: queue pauses until 1.000000s [again 5 times until 0.180000s]',
+    '#1 Fault: queue pauses until 1.000000s [5 more times, last at 0.180000s]',
   ]);
   const story = storyOf('wrong', facts, { isShrunk: false });
   expect(story.filter((line) => /fault/i.test(line))).toEqual([

@@ -54,9 +54,9 @@ describe('remarks of a story', () => {
   it('say who gets messages without sending any back, and who is silent', () => {
     const requests = [4, 5, 6].map((index) => event(index, arrival(first)));
     const events = [event(1, { node: 'b' }, [{ from: 'b', to: 'a', data: second }]), ...requests];
-    expect(describeSilence(events, ['a', 'b'], 20_000)).toEqual([
-      'a has sent nothing',
-      'b has received 3 messages such as first from a since #4, and has sent none back',
+    expect(describeSilence(events, ['a', 'b'], { eventIndex: 9, atMicros: 20_000 })).toMatchObject([
+      { eventIndex: 9, text: 'a has sent nothing' },
+      { eventIndex: 4, text: 'From here on, b receives 3 messages such as first from a, and sends none back' },
     ]);
   });
 });

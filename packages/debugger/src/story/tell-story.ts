@@ -99,14 +99,15 @@ export function tellStory(model: RunModel, options: StoryOptions = {}): ToldStor
   // A service's crash has a line in the story, and a client that has finished needs none.
   const involved = nodes.names.filter((name) => (steps.isFullyTold(name) ? named.has(name) : isUp(name)));
   const members = involved.filter((name) => steps.isFullyTold(name) && isUp(name));
-  const silence = steps.isStandstill ? describeSilence(events, members, atMicros) : [];
+  const silence = steps.isStandstill ? describeSilence(events, members, { eventIndex, atMicros }) : [];
   const states = involved.map((name) => ({ name, text: isUp(name) ? narration.describeNode(name, values) : 'down' }));
   const problems = ending.mask([...nodes.narratorProblems.values()].slice(0, 1));
   const all = [
     ...describeInterventions(timeline.plan.interventions ?? [], events),
     ...(ending.faults.length === 0 ? [] : describeHealing(events)),
     ...lines,
-    ...[...silence, ...problems].map((text) => ({ eventIndex, atMicros, text })),
+    ...silence,
+    ...problems.map((text) => ({ eventIndex, atMicros, text })),
   ].sort((a, b) => a.eventIndex - b.eventIndex);
   const story: LinkedStory = {
     lines: all.map(toStoryLine),

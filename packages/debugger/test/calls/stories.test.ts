@@ -206,7 +206,7 @@ describe("a cluster's story", () => {
         "#10 app calls db: PUT /key7 -> 200",
         "#11 db: applied key7",
         "#20 Fault: db is killed, and stays down until 3.000000s",
-        "#31 db: no leader [similar lines: again 2 times until 8.000000s]",
+        "#31 db: no leader [similar lines: 2 more times, last at 8.000000s]",
         "#100 app calls db: GET /all -> 200",
       ]
     `);
@@ -218,7 +218,7 @@ describe("a cluster's story", () => {
     expect(storyOf({ calls, trace, violation: { seen: 'key7 is lost' } })).toMatchInlineSnapshot(`
       [
         "#10 app calls db: PUT /key7 -> 200",
-        "#20 Fault: db pauses until 2.500000s [again 2 times until 6.000000s]",
+        "#20 Fault: db pauses until 2.500000s [2 more times, last at 6.000000s]",
         "#100 app calls db: GET /all -> 200",
       ]
     `);

@@ -216,5 +216,5 @@ it('a story shows a lost datagram at its step, and counts repeats for each sende
   const { story } = await callFromEventLoop(() => withStory(scenario, failureOf(scenario, runSeed(scenario, '1'))!));
   const text = story!.lines.map((line) => line.text).join('\n');
   expect(text).toMatch(/n1 runs a timer.*"item11".*\[lost: udp to n3/);
-  expect(new Set(text.match(/\d+ times like this/g))).toEqual(new Set(['3 times like this']));
+  expect(new Set(text.match(/\d+ such events/g))).toEqual(new Set(['3 such events']));
 });

@@ -108,6 +108,7 @@ export function followWrites(steps: Steps): Life | undefined {
   // A node may drop a value that isn't confirmed yet.
   const losses = ends.filter(isLoss).filter(({ step }) => step.change.hasBooted || step.at.eventIndex > origin);
   const [loss] = successors.flatMap(({ node }) => losses.filter(({ step }) => step.node === node));
+  const lostCopies = onePerNode(lives[0]!.filter(isLoss));
   return {
     trails: [
       ...confirmations.map((step) => ({ ...essential(step), role })),
@@ -115,11 +116,7 @@ export function followWrites(steps: Steps): Life | undefined {
       ...[...stores, ...rivals].map((move) => ({ ...trailOf(steps, move), distance: values.indexOf(move.value) })),
       ...route,
       ...confirmations.flatMap((each) => answers.flatMap((answer) => findCounterparts(steps, each, answer, values[0]))),
-      ...onePerNode(lives[0]!.filter(isLoss)).map(({ step, path }) => ({
-        facts: [step],
-        path,
-        origin: step.at.eventIndex,
-      })),
+      ...lostCopies.map(({ step, path }) => ({ facts: [step], path, origin: step.at.eventIndex })),
       ...context.map((trail) => ({ ...trail, distance: 1, origin })),
     ],
     culprit: (revivals[0] ?? loss)?.step,

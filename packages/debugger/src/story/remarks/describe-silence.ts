@@ -1,5 +1,5 @@
 /** Describes who has sent nothing for a long time. Explains why a deadline has passed. */
-import type { Micros, TimelineEvent, TraceLine } from '@barksim/sim-core';
+import type { StoryLine, TimelineEvent, TraceLine } from '@barksim/sim-core';
 import { listIn } from '../../model/message-fates.ts';
 
 const MAX_LINES = 3;
@@ -12,8 +12,8 @@ const MIN_SHARE = 0.25;
 export function describeSilence(
   events: readonly TimelineEvent[],
   nodes: readonly string[],
-  endMicros: Micros,
-): string[] {
+  end: Omit<StoryLine, 'text'>,
+): StoryLine[] {
   // The messages that a node has received since it last sent something to their sender.
   const unanswered = new Map<string, TraceLine[]>();
   const lastSent = new Map<string, TimelineEvent>();
@@ -31,24 +31,25 @@ export function describeSilence(
   const startMicros = events[0]?.atMicros ?? 0;
   const silent = nodes.filter((node) => {
     const sentAt = lastSent.get(node)?.atMicros ?? startMicros;
-    const isLong = endMicros - sentAt > MIN_SHARE * (endMicros - startMicros);
+    const isLong = end.atMicros - sentAt > MIN_SHARE * (end.atMicros - startMicros);
     return isLong && !repeated.some((message) => message.node === node);
   });
   return [
     ...silent.map((node) => {
       const sent = lastSent.get(node);
-      return `${node} has sent nothing${sent === undefined ? '' : ` since #${sent.index}`}`;
+      return { ...end, text: `${node} has sent nothing${sent === undefined ? '' : ` since #${sent.index}`}` };
     }),
     ...describeUnanswered(repeated),
   ].slice(0, MAX_LINES);
 }
 
-/** Returns a sentence for each receiver. */
-function describeUnanswered(unanswered: readonly TraceLine[]): string[] {
+/** Returns a line for each receiver, at the first message that it leaves unanswered. */
+function describeUnanswered(unanswered: readonly TraceLine[]): StoryLine[] {
   return [...new Set(unanswered.map(({ node }) => node))].map((receiver) => {
     const received = unanswered.filter(({ node }) => node === receiver);
     const senders = [...new Set(received.map(({ from }) => from))].join(', ');
-    const { type, i: first } = received[0]!;
-    return `${receiver} has received ${received.length} messages such as ${type} from ${senders} since #${first}, and has sent none back`;
+    const { type, i: eventIndex, atMicros } = received.toSorted((a, b) => a.i - b.i)[0]!;
+    const messages = `${received.length} messages such as ${type} from ${senders}`;
+    return { eventIndex, atMicros, text: `From here on, ${receiver} receives ${messages}, and sends none back` };
   });
 }

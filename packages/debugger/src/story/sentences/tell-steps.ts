@@ -22,7 +22,7 @@ export function tellStep(step: StepFact, trails: readonly Trail[], steps: Steps)
   const roles = trails.toReversed().flatMap(({ role }) => (role ? `${role.action} ${describeValue(role.value)}` : []));
   const remarks = [
     ...steps.narration.ending.mask([...new Set(roles)]),
-    ...(isLoop ? [`${earlier.length} times like this since #${earlier[0]!.at.eventIndex}`] : []),
+    ...(isLoop ? [`${earlier.length} such events since #${earlier[0]!.at.eventIndex}`] : []),
     ...(broken === undefined ? [] : [`breaks the rule ${broken.rule}`]),
   ];
   const sentences = describeStep(step, trails, steps);
@@ -40,7 +40,7 @@ function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): r
   const { fates, texts, clients, ending } = steps.narration;
   // A process's sentences already have the changes of its exposed values.
   if (accesses === undefined && sentences.length > 0) return sentences;
-  const sent = fates.sentBy(index).filter(({ line }) => line.from === node && line.to !== node);
+  const sent = fates.sentBy(index).filter(({ line }) => line.from === node);
   const awaited = trails.flatMap(({ message }) => (message?.arrivals.length === 0 && message.drop ? message : []));
   const lost = [...steps.lossesOf(step), ...awaited];
   const delivered = sent.filter((message) => !lost.includes(message));

@@ -151,10 +151,10 @@ export class Teller {
     const next = equal.findIndex((each, index) => index > place && told.includes(each));
     const later = equal.slice(place + 1, next === -1 ? undefined : next);
     const isFirstTold = !equal.slice(0, place).some((each) => told.includes(each));
-    const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
+    const times = place === 1 ? 'once' : `${place} times`;
     const [start, end] = [equal[0]!, later.at(-1) ?? fact].map((each) => formatMicros(this.#whenOf(each).atMicros));
-    const repeats = isFirstTold && place > 0 ? [`also ${times(place)} before, since ${start}`] : [];
-    if (later.length > 0) repeats.push(`again ${later.length === 1 ? 'at' : `${times(later.length)} until`} ${end}`);
+    const repeats = isFirstTold && place > 0 ? [`also ${times} before, since ${start}`] : [];
+    if (later.length > 0) repeats.push(`${later.length === 1 ? 'again' : `${later.length} more times, last`} at ${end}`);
     return 'pattern' in fact && repeats.length > 0 ? [`similar lines: ${repeats.join(', and ')}`] : repeats;
   }
 
