@@ -64,6 +64,12 @@ it('a Set of voters gets names if each new one is the sender', () => {
   expect(tell({ voters: new Set() }, steps)).toBe('voters [n2] → [n2, n1]');
 });
 
+it('a list of any name gets names if it only ever gains senders', () => {
+  const first: Step = [{ heard: [1] }, 'n1'];
+  expect(tell({ heard: [] }, [first, [{ heard: [1, 2] }, 'n2']])).toBe('heard [n1] → [n1, n2]');
+  expect(tell({ heard: [] }, [first, [{ heard: [1, 2] }, 'n3']])).toBe('heard [1] → [1, 2]');
+});
+
 it('a shift of a long array is one change', () => {
   const queue = Array.from({ length: 500 }, (_, id) => ({ id }));
   expect(tell({ queue }, [[{ queue: structuredClone(queue.slice(1)) }]])).toBe('queue loses {id: 0} at index 0');

@@ -154,6 +154,8 @@ export class NodeIds {
 function isAlwaysSender(slot: string, { numbers, links }: Evidence): boolean {
   if (links === undefined || links.size === 0) return false;
   if (NODES_WORD.test(slot)) return true;
+  // A list that only ever gains senders, each of them once, collects a quorum.
+  if (slot.endsWith('[]') && numbers.size > 1 && links.size > 1) return true;
   // A counter follows senders that take turns.
   const isCounter = [...numbers].every((id, at, all) => at === 0 || Math.abs(id - all[at - 1]!) === 1);
   return !isCounter && numbers.size >= BEYOND_CHANCE.senders && numbers.size ** links.size >= BEYOND_CHANCE.odds;

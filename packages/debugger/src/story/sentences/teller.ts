@@ -154,7 +154,8 @@ export class Teller {
     const times = place === 1 ? 'once' : `${place} times`;
     const [start, end] = [equal[0]!, later.at(-1) ?? fact].map((each) => formatMicros(this.#whenOf(each).atMicros));
     const repeats = isFirstTold && place > 0 ? [`also ${times} before, since ${start}`] : [];
-    if (later.length > 0) repeats.push(`${later.length === 1 ? 'again' : `${later.length} more times, last`} at ${end}`);
+    if (later.length > 0)
+      repeats.push(`${later.length === 1 ? 'again' : `${later.length} more times, last`} at ${end}`);
     return 'pattern' in fact && repeats.length > 0 ? [`similar lines: ${repeats.join(', and ')}`] : repeats;
   }
 
