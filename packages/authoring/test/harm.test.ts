@@ -138,9 +138,7 @@ describe('a run that checks only harm', () => {
     );
     expect(runSeed(scenarioWith(brittle), '0', { onlyHarm: true })).toMatchObject({
       verdict: 'inconclusive',
-      inconclusive: [
-        expect.stringMatching(/^early: the run could not go on after this broken rule: .*Error: confused/),
-      ],
+      inconclusive: ['early: the run could not go on after this broken rule: Error: confused'],
       coverage: { 'ignored/early': 1 },
     });
   });

@@ -8,7 +8,6 @@ import { onProjectChange } from '@barksim/processes/current-project';
 import { declareEnvFiles } from '@barksim/processes/env-files';
 import { ScenarioError, trapModules } from '@barksim/sim-core';
 import { rereadEnvironment } from '@barksim/wire';
-import { HarnessError } from './harness-error.ts';
 import { UsageError } from './usage-error.ts';
 
 /** Undefined in Node.js 20. */
@@ -60,13 +59,13 @@ export async function importUserModule(file: string, directory: string): Promise
 /** Time to print an error. */
 const EXIT_DELAY_MILLIS = 1_000;
 
-/** Rejects with HarnessError if the file does not load. Then ends the process, which the file may keep running. */
+/** Rejects with UsageError if the file does not load. Then ends the process, which the file may keep running. */
 function withinLimit<Module>(loading: Promise<Module>, file: string): Promise<Module> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => {
       const advice = 'Look for a top-level await in it, and in the files that it imports';
       const cause = `it has not loaded after ${SEED_LIMIT_MILLIS / 1_000} s. ${advice}`;
-      reject(new HarnessError(`cannot load ${path.relative('', file)}`, cause, {}));
+      reject(new UsageError(`cannot load ${path.relative('', file)}: ${cause}`));
       setTimeout(() => process.exit(), EXIT_DELAY_MILLIS).unref();
     }, SEED_LIMIT_MILLIS);
     void loading.then(resolve, reject).finally(() => clearTimeout(timer));

@@ -7,7 +7,6 @@ export { WorldSource } from './run/build-world.ts';
 export { limitRuns } from './engine/heartbeat.ts';
 export { MAX_WAITING_WORK, waitingWorkOf } from './engine/overtime.ts';
 export { describeCrash, isRefusedChange } from './engine/handlers/alias-detector.ts';
-export { framesOf } from './guards/call-site.ts';
 export { endTerminatedRun } from './engine/handlers/moment.ts';
 export { areGuardsInstalled, withGuards, withoutGuards } from './guards/guards.ts';
 export { deferFreezing } from './fingerprint/deep-freeze.ts';

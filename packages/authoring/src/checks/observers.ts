@@ -12,7 +12,6 @@ import {
   type Reporter,
   type WorldView,
 } from '@barksim/sim-core';
-import { describeCrash, withoutGuards } from '@barksim/sim-core/internal';
 import { defineCheck, type Check, type Locate } from './check.ts';
 
 /** Creates the observer of a run. `plan` has the settings and the faults. */
@@ -119,33 +118,23 @@ class ObserverPair implements Observer {
   }
 
   afterEvent(node: NodeId): void {
-    try {
-      refuseText(this.first.afterEvent(node));
-      refuseText(this.second.afterEvent(node));
-    } catch (error) {
-      throw asUsageError(error);
-    }
+    refuseText(this.first.afterEvent(node));
+    refuseText(this.second.afterEvent(node));
   }
 
   afterAbort(node: NodeId): void {
-    callCheck(() => {
-      refuseText(this.first.afterAbort?.(node));
-      refuseText(this.second.afterAbort?.(node));
-    });
+    refuseText(this.first.afterAbort?.(node));
+    refuseText(this.second.afterAbort?.(node));
   }
 
   onBoot(node: NodeId): void {
-    callCheck(() => {
-      refuseText(this.first.onBoot?.(node));
-      refuseText(this.second.onBoot?.(node));
-    });
+    refuseText(this.first.onBoot?.(node));
+    refuseText(this.second.onBoot?.(node));
   }
 
   atTheEnd(): void {
-    callCheck(() => {
-      refuseText(this.first.atTheEnd?.());
-      refuseText(this.second.atTheEnd?.());
-    });
+    refuseText(this.first.atTheEnd?.());
+    refuseText(this.second.atTheEnd?.());
   }
 
   countChecks(): Readonly<Record<string, number>> {
@@ -154,38 +143,20 @@ class ObserverPair implements Observer {
   }
 
   save(): unknown {
-    return callCheck(() => [this.first.save(), this.second.save()]);
+    return [this.first.save(), this.second.save()];
   }
 
   load([first, second]: readonly unknown[]): void {
-    callCheck(() => this.first.load(first));
-    callCheck(() => this.second.load(second));
+    this.first.load(first);
+    this.second.load(second);
   }
 }
 
 class MessageObserverPair extends ObserverPair {
   onSend(from: NodeId, to: NodeId, message: unknown): void {
-    try {
-      refuseText(this.first.onSend?.(from, to, message));
-      refuseText(this.second.onSend?.(from, to, message));
-    } catch (error) {
-      throw asUsageError(error);
-    }
+    refuseText(this.first.onSend?.(from, to, message));
+    refuseText(this.second.onSend?.(from, to, message));
   }
-}
-
-/** Calls a part of a check, and turns its exception into a usage error. The hot path does so without a closure. */
-export function callCheck<Result>(call: () => Result): Result {
-  try {
-    return call();
-  } catch (error) {
-    throw asUsageError(error);
-  }
-}
-
-function asUsageError(error: unknown): ContractError {
-  if (error instanceof ContractError) return error;
-  return new ContractError(`a check crashed with ${withoutGuards(() => describeCrash(error))}`);
 }
 
 /** The condition of `always` reports in this way, so the mistake is likely. */

@@ -11,7 +11,7 @@ import {
 } from '@barksim/sim-core';
 import type { NodeView } from '../node-view.ts';
 import { defineCheck, type Check, type CheckedRun, type Checker } from './check.ts';
-import { callCheck, checkHarms, ignoreEvent } from './observers.ts';
+import { checkHarms, ignoreEvent } from './observers.ts';
 import type { Finding, Moment, Property, RunFacts } from './property.ts';
 
 /** A history is checked again once it has grown by this factor, so all early checks cost about five whole ones. */
@@ -46,7 +46,7 @@ function deadlineOf(property: Property, { cluster, facts }: CheckedRun): Deadlin
     expected,
     ...(about && { about }),
     ...(patience && { patience }),
-    applies: (view) => callCheck(() => property.applies?.(momentOf(view), facts)) ?? true,
+    applies: (view) => property.applies?.(momentOf(view), facts) ?? true,
     check: (view) => property.check(cluster.view(view), momentOf(view), facts)?.seen,
   };
 }

@@ -97,6 +97,13 @@ describe('exit status 1', () => {
 });
 
 describe('exit status 2', () => {
+  it.each(['run', 'fuzz', 'debug'])("if the scenario's own build() throws in `%s`", async (command) => {
+    expect(await barksim([command, 'odd/throwing'])).toMatchObject({
+      status: 2,
+      stderr: expect.stringMatching(/^barksim: RangeError: a cluster of size 0 \(at tiny\.sim\.mjs:\d+\)\n$/),
+    });
+  });
+
   type Mistake = [handler: string, options: string, message: RegExp];
 
   it.each<Mistake>([
@@ -113,7 +120,7 @@ describe('exit status 2', () => {
       'observer(() => ({ afterEvent() {}, atTheEnd: () => typo, save() {}, load() {} }))',
       "always({ name: 'holds', applies: () => typo }, () => true)",
       "eventually({ name: 'holds', applies: () => typo }, () => true)",
-    ].map((check): Mistake => ['', `checks: [${check}]`, /crashed with ReferenceError: typo .*mistake\.sim\.mjs:\d+/]),
+    ].map((check): Mistake => ['', `checks: [${check}]`, /ReferenceError: typo .*mistake\.sim\.mjs:\d+/]),
   ])('for the mistake %s%s', async (handler, options, message) => {
     writeProject({
       'mistake.sim.mjs': `import { always, defineScenario, eventually, observer, program } from 'barksim';
@@ -131,6 +138,17 @@ describe('exit status 2', () => {
 });
 
 describe('exit status 3', () => {
+  it.each(['run', 'fuzz'])("if barksim's own code crashes in a check of `%s`", async (command) => {
+    writeProject({
+      'crash.sim.mjs': `import { defineScenario, observer, program } from 'barksim';
+        // nameOf crashes without a node, and no line of this file is on its stack.
+        const check = observer((view) => ({ afterEvent() {}, atTheEnd: view.nameOf, save() {}, load() {} }));
+        const server = program({ start: () => ({}) });
+        export default defineScenario({ name: 'crash', nodes: { server }, faults: [], checks: [check] });`,
+    });
+    expect((await barksim([command, 'crash'])).status).toBe(3);
+  });
+
   it('if a seed cannot run', async () => {
     const run = await barksim(['run', 'odd/broken', '--json']);
     expect(run.status).toBe(3);

@@ -69,8 +69,14 @@ export const drifting = withChangedNodes('odd/drifting', (node) => ({
 const offsetMinutes = Math.abs(new Date(0).getTimezoneOffset());
 export const local = withChangedNodes('odd/local', () => ({ clock: { driftPpm: 100 * offsetMinutes } }));
 
-export const broken = withChangedNodes('odd/broken', () => {
+export const throwing = withChangedNodes('odd/throwing', () => {
   throw new RangeError('a cluster of size 0');
+});
+
+/** Stands in for a crash of barksim, whose stack has none of the user's lines. */
+export const broken = withChangedNodes('odd/broken', () => {
+  const error = new RangeError('a cluster of size 0');
+  throw Object.assign(error, { stack: error.stack?.replaceAll(/\n.*tiny\.sim.*/g, '') });
 });
 
 /** @type {typeof ticks} */

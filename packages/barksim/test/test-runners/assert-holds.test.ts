@@ -103,11 +103,8 @@ Debug:  npx barksim debug ${file}`.trim(),
     const build = (): never => {
       throw new RangeError('a cluster of size 0');
     };
-    const { message, stack } = await errorOf({ ...dice(), build });
-    expect(message).toMatch(
-      /^dice cannot run seed no-faults: RangeError: a cluster of size 0 \(at .*\)\n\nReplay: .* BARKSIM_SEED=no-faults$/,
-    );
-    expect(stack).toMatch(/\n\s+at \S*build \(.*assert-holds\.test\.ts:\d+:\d+\)/);
+    const { message } = await errorOf({ ...dice(), build });
+    expect(message).toMatch(/^RangeError: a cluster of size 0 \(at assert-holds\.test\.ts:\d+\)$/);
   });
 
   it('names the seed in which the scenario turns out to be invalid', async () => {

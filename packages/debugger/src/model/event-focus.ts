@@ -1,18 +1,10 @@
 /** Names the code that a node runs in an event: its handler, and the line of an exception. */
 import { NO_EXCEPTION, type Focus, type SourcePlace } from '@barksim/sim-core';
-import { findBuiltInSource } from '@barksim/sim-core/built-in-sources';
-import { framesOf } from '@barksim/sim-core/internal';
+import { findBuiltInSource, listFrames } from '@barksim/sim-core/built-in-sources';
 import { findSteps } from './find-calls.ts';
 import type { Narration } from './narration.ts';
 import type { ReplayedEvent } from './replayed-events.ts';
 import type { RunModel } from './run-model.ts';
-
-/** The file or URL of a stack frame, without a query, and its line. */
-const POSITION = /(?:\(|at (?:async )?)((?:file:\/\/|\/|[A-Z]:\\).*?)(?:\?[^:]*)?:(\d+):\d+\)?$/;
-/** The frames below these have started the run. */
-const ENGINE_ENTRY = /^\s+at World\.(?:step|bootAll) /;
-/** The path of one of barksim's own files, relative to the folder with its packages. */
-const PACKAGE_CODE = /^[\w-]+[\\/](?:src|dist|bundle)[\\/]/;
 
 export function focusOn(model: RunModel, narration: Narration, eventIndex: number, node: string): Focus {
   const { violation, exception } = model.timeline;
@@ -55,17 +47,10 @@ function nameHandledCall({ activity }: RunModel, eventIndex: number, node: strin
 
 /** Returns the innermost line of the stack that belongs to the user or to a built-in node. A browser finds none. */
 export function placeOfException(exception: unknown): SourcePlace | undefined {
-  if (import.meta.dirname === undefined || !(exception instanceof Error)) return undefined;
-  const path = process.getBuiltinModule('node:path');
-  const packages = import.meta.dirname.replace(/[^\\/]+[\\/](?:bundle|\w+[\\/]model)$/, '');
-  for (const frame of framesOf(exception.stack)) {
-    const [, location, line] = POSITION.exec(frame) ?? [];
-    if (location === undefined) continue;
-    const file = location.startsWith('file:') ? process.getBuiltinModule('node:url').fileURLToPath(location) : location;
-    const isBarksim = file.startsWith(packages) && PACKAGE_CODE.test(file.slice(packages.length));
-    if (isBarksim && ENGINE_ENTRY.test(frame)) break;
-    const own = isBarksim || file.includes('node_modules') ? findBuiltInSource(file) : file;
-    if (own !== undefined) return { file: path.relative('', own).replaceAll(path.sep, '/'), line: Number(line) };
+  for (const { file, line, isOfUser } of listFrames(exception)) {
+    const path = process.getBuiltinModule('node:path');
+    const own = isOfUser ? file : findBuiltInSource(file);
+    if (own !== undefined) return { file: path.relative('', own).replaceAll(path.sep, '/'), line };
   }
   return undefined;
 }

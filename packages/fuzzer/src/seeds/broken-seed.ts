@@ -1,5 +1,6 @@
 /** Turns the error that ends a seed into plain data, which a worker thread can send. */
 import { ContractError, ScenarioError, type Scenario } from '@barksim/sim-core';
+import { findMistake } from '@barksim/sim-core/built-in-sources';
 import { describeCrash, isRefusedChange, OutsideError } from '@barksim/sim-core/internal';
 import { SeedTimeoutError } from './time-limit.ts';
 
@@ -13,7 +14,7 @@ export interface BrokenSeed {
   readonly isTimedOut?: true;
   /** The error may occur only in a strict run. */
   readonly needsStrict?: true;
-  /** The scenario is invalid, or a program breaks the node contract. */
+  /** The scenario is invalid or throws, or a program breaks the node contract. */
   readonly isUsageError?: true;
 }
 
@@ -27,7 +28,12 @@ export function brokenSeed(seed: string, error: unknown): BrokenSeed {
   if (error instanceof ScenarioError) return { seed, message: error.message, isUsageError: true };
   if (error instanceof OutsideError) return { seed, message: describeError(error), needsStrict: true };
   if (error instanceof ContractError) return { seed, message: error.message, isUsageError: true, needsStrict: true };
-  return { seed, message: describeCrash(error), ...(isRefusedChange(error) && { needsStrict: true }) };
+  return {
+    seed,
+    message: describeCrash(error),
+    ...(findMistake(error) !== undefined && { isUsageError: true }),
+    ...(isRefusedChange(error) && { needsStrict: true }),
+  };
 }
 
 /** Describes an error without its stack. `barksim run` with the same seed prints the stack. */

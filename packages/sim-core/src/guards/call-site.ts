@@ -11,7 +11,7 @@ import { withoutGuards } from './guards.ts';
 /** Frames of the engine's guards, and of Node.js. */
 const PLATFORM = /guards\/(guards|traps|promise-watch)\.[jt]s|[( ]node:|<anonymous>\)?$|at Array\./;
 
-export function framesOf(stack: string | undefined): string[] {
+function framesOf(stack: string | undefined): string[] {
   return (stack ?? '').split('\n').filter((line) => /^\s+at /.test(line) && !PLATFORM.test(line));
 }
 

@@ -47,7 +47,7 @@ describe('barksim fuzz --verify', () => {
   });
 
   it.each([
-    ['a seed cannot run', 'odd/broken', /^RangeError: a cluster of size 0 \(at tiny\.sim\.mjs:\d+\)$/, 3],
+    ['a seed cannot run', 'odd/broken', /^RangeError: a cluster of size 0 \(at \S+:\d+\)$/, 3],
     ['a seed never ends', 'odd/spinning', / 1 s of .*tiny\.sim\.mjs:\d+\)/, 4],
   ])('stops if %s, and names the cause', async (_what, scenario, message, status) => {
     const ended = await barksim(['fuzz', scenario, '--verify', '--workers', '1', '--seed-time', '1s', '--json']);
