@@ -156,19 +156,40 @@ export function compileProgram(
   };
 }
 
-/** Refuses an object, which may be meant as the new state. Arrow functions often return a timer id or a count. */
+/** Refuses a promise or a new state. Arrow functions return other values by accident, such as what they assign. */
 function checkResult(result: unknown, state: unknown): void {
   if (typeof result !== 'object' || result === null || result === state) return;
   const isPromise = 'then' in result && typeof result.then === 'function';
+  if (!isPromise && !isNewState(result, Object(state))) return;
   // Otherwise its rejection ends the process before this error is shown.
   if (isPromise) withoutGuards(() => void (result as PromiseLike<unknown>).then(undefined, () => {}));
   const error = new ContractError(
     isPromise
       ? 'a handler returned a promise: expected it to finish before it returns, without async or await'
-      : 'a handler returned an object, which would be ignored: expected it to change the state in place and return nothing',
+      : 'a handler returned a new state, which would be ignored: expected it to change the state in place and return nothing',
   );
   // The handler has returned, so the stack would point at barksim.
   throw Object.assign(error, { stack: String(error) });
+}
+
+/** Whether the result has all of the state's fields, or no others, and the handler hasn't stored it in the state. */
+function isNewState(result: object, state: object): boolean {
+  const { toString } = Object.prototype;
+  if (toString.call(result) !== toString.call(state)) return false;
+  if (!hasFieldsOf(result, state) && !hasFieldsOf(state, result)) return false;
+  const parts = new Set([state]);
+  for (const part of parts) {
+    const values = part instanceof Map || part instanceof Set ? part.values() : Object.values(part);
+    for (const value of values) {
+      if (value === result) return false;
+      if (typeof value === 'object' && value !== null && !ArrayBuffer.isView(value)) parts.add(value);
+    }
+  }
+  return true;
+}
+
+function hasFieldsOf(owner: object, other: object): boolean {
+  return Object.keys(other).every((key) => key in owner);
 }
 
 function checkReceivers(to: readonly NodeId[]): readonly NodeId[] {

@@ -218,6 +218,21 @@ describe('a mistake in a scenario is one clear error', () => {
     expect(hintsFor('20us')).toEqual([]);
   });
 
+  it('for a handler that returns a new state, but not for one that returns another object', () => {
+    function runWith(tick: (state: any) => unknown): void {
+      const ticker = program({
+        start: (node) => ({ timer: node.after('1ms', 'tick'), term: 0, votes: new Map(), queue: [{ id: 1 }] }),
+        timers: { tick },
+      });
+      runSeed(defineScenario({ name: 'ticker', nodes: { ticker }, faults: [] }), '0', { strict: true });
+    }
+    expect(() => runWith((state) => ({ ...state, leader: 1 }))).toThrow('returned a new state');
+    expect(() => runWith(() => ({ term: 1 }))).toThrow('returned a new state');
+    runWith((state) => (state.queue[0] = { term: 1 }));
+    runWith((state) => state.votes.set(1, true));
+    runWith((state) => state.queue.shift());
+  });
+
   it('for a message without a handler', () => {
     const message = run(() => withStart((node) => node.send(node.find('other'), { type: 'ping' })));
     expect(message).toMatch(/sent 'ping' to other, which has no handler for it.*add 'ping' to `on` of other/);

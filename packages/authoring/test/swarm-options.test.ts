@@ -252,7 +252,7 @@ it('a table of handlers can call other nodes over a network that loses messages'
       return { calls, attempts: 0 };
     },
     on: { pong: (state, { number }, _from, node) => (state.attempts = endCall(state.calls, number, node)!.attempts) },
-    timers: { call: (state, node, { number }: CallTimer) => void onCallTimer(state.calls, number, node) },
+    timers: { call: (state, node, { number }: CallTimer) => onCallTimer(state.calls, number, node) },
   });
   const scenario = defineScenario({
     name: 'call',
