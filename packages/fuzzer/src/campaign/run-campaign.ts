@@ -20,6 +20,7 @@ import { withCampaignGaps } from './campaign-gaps.ts';
 import { InlineRunner, PoolRunner, runLanes, type BatchRunner, type WorkerOptions } from '../seeds/batch-runner.ts';
 import { bails, type BatchResult, type BatchTask, type ViolatingSeed } from '../seeds/run-batch.ts';
 import {
+  bySeed,
   checkSeeds,
   groupsOfShard,
   hasCostlyRuns,
@@ -113,11 +114,6 @@ export async function runCampaign(options: CampaignOptions, describeTrace?: Desc
   return options.isShard === true ? result : withCampaignGaps(options.scenario, result);
 }
 
-/** Gives the same order as merging shards does. */
-function numberedLast(left: { readonly seed: string }, right: { readonly seed: string }): number {
-  return Number(/^\d/.test(left.seed)) - Number(/^\d/.test(right.seed));
-}
-
 class Campaign {
   readonly #options: CampaignOptions;
   readonly #runner: BatchRunner;
@@ -172,7 +168,7 @@ class Campaign {
     }
     await this.#compareInChildProcess();
     const { failures, undecided, nondeterministic } = this.#totals;
-    for (const seeds of [failures, undecided, nondeterministic]) seeds.sort(numberedLast);
+    for (const seeds of [failures, undecided, nondeterministic]) seeds.sort(bySeed);
     return this.#totals.result(this.#options.scenario.name, this.#endedBy ?? 'seeds', this.#wallMillis());
   }
 
