@@ -1,17 +1,17 @@
 /** The obligations of the steps of a workload, of its recorded routes, and of its writes. `StepWatch` counts their facts. */
-import { describeOutcomes, type Obligation, type RunReport } from '@barksim/sim-core';
+import { describeOutcomes, isRuleOn, type Obligation, type RunReport, type Scenario } from '@barksim/sim-core';
 import { isWriteRoute } from '@barksim/wire';
 import { NO_REPLY, TEST_NODE, type StepActivity } from '../workload/planned-steps.ts';
 
 const SHOWN_ROUTES = 3;
 
-export function listSteps(report: RunReport): Obligation[] {
+export function listSteps(report: RunReport, _runAgain: unknown, scenario: Scenario): Obligation[] {
   const recorded = recordedNamesIn(report);
   const written = Object.entries(report.tested.steps ?? {}).filter(([step]) => !recorded.has(step));
   return written.map(([step, activity]) => ({
     rule: 'steps/succeed',
     subject: step,
-    missing: describeUntested(step, activity, report),
+    missing: describeUntested(step, activity, report, scenario),
     isIsolated: activity.failing !== undefined,
     // The output of the test has the errors of its steps, but not their replies.
     nodes: activity.failing === undefined ? [TEST_NODE] : [],
@@ -50,7 +50,12 @@ function recordedNamesIn({ plan }: RunReport): Set<string> {
   return new Set(plan.workload?.steps.flatMap(({ name, request }) => (request === undefined ? [] : [name])));
 }
 
-function describeUntested(step: string, activity: StepActivity, { inconclusive }: RunReport): string | undefined {
+function describeUntested(
+  step: string,
+  activity: StepActivity,
+  { inconclusive }: RunReport,
+  { disabledRules }: Scenario,
+): string | undefined {
   const { outcomes = {}, errors = {}, effects, failing = {}, unreplayed } = activity;
   if (unreplayed !== undefined) return Object.keys(unreplayed).join(' ');
   // The test process has then seen that no fault or crash explains the error.
@@ -58,13 +63,14 @@ function describeUntested(step: string, activity: StepActivity, { inconclusive }
     return `The step '${step}' fails without any fault (${describeOutcomes(errors)}). If it may, catch the error in the step.`;
   if (outcomes['ok'] === undefined) return `The step '${step}' never succeeds (${describeOutcomes(outcomes)}).`;
   if (effects?.sends === 0) return `The step '${step}' does nothing: it sends no request, and makes no call.`;
-  const routes = Object.entries(failing).map(([route, gists]) => {
-    const [gist] = Object.keys(gists);
+  const unwaived = Object.keys(failing).filter((route) => isRuleOn(disabledRules, 'steps/succeed', route));
+  const routes = unwaived.map((route) => {
+    const [gist] = Object.keys(failing[route]!);
     const reply = gist === '' ? '' : ` Its last reply has "${gist}".`;
     return `${route}, which never succeeds (${statusesOf(activity, route)}).${reply}`;
   });
   if (routes.length === 0) return describeStalled(step, activity);
-  const advice = 'If the step tests a refusal, add one that succeeds on that route. An id in a path needs a digit.';
+  const advice = `If you test a refusal on purpose, waive only its route, as in 'steps/succeed:${unwaived[0]}'.`;
   return `The step '${step}' requests ${routes.join(' It also requests ')} ${advice}`;
 }
 

@@ -11,6 +11,9 @@ const WITHOUT_SUBJECT: readonly Rule[] = [
   'trials/run',
 ];
 
+/** Such as `GET shop/users/bob`. A recorded route has no host, and is the name of a step. */
+const ROUTE_WITH_HOST = /^[A-Z]+ [^/]+\//;
+
 /** The names that a scenario declares. */
 interface Declared {
   readonly steps: readonly string[];
@@ -23,6 +26,7 @@ export function readSubject(rule: Rule, subject: string, { steps, findGroups }: 
   if (/^(?:process|database)\//.test(rule)) return asGroup(subject);
   // The host may be outside of the scenario.
   if (rule === 'requests/succeed') return asGroup(subject.split(' to ')[0]!);
+  if (rule === 'steps/succeed' && ROUTE_WITH_HOST.test(subject)) return undefined;
   if (rule === 'steps/succeed' || rule === 'writes/succeed') return { sort: 'step', name: subject, known: steps };
   return WITHOUT_SUBJECT.includes(rule) ? { sort: 'subject', name: subject, known: [] } : undefined;
 }

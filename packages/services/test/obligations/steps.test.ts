@@ -27,6 +27,7 @@ const UNTESTED = [
   ['a rate limit never ends', scenarios.limited, 'POST board/notes gets no real answer any more'],
   ['its database never changes', scenarios.unchanged, 'No step changes any data in board. POST board/search gets'],
   ['a step succeeds only when it reads', scenarios.mixed, 'POST board/notes, which never succeeds (status 401)'],
+  ['only one of two failing routes is waived', scenarios.partlyWaived, "'use' requests POST board/nots, which"],
   ['a step hides that it gets no reply', scenarios.dropped, 'POST board/drop, which never succeeds (no reply)'],
   ['only a stub gets a write, and not its database', scenarios.onlyStub, 'No step changes any data in board.'],
 ] as const;
@@ -36,6 +37,7 @@ const TESTED = [
   ['a form redirects after it has changed a file', scenarios.formInFile],
   ['a step checks a refusal on a route that works', scenarios.guarded],
   ['a step that is always refused is waived', scenarios.waived],
+  ['the route of a deliberate 404 is waived', scenarios.waivedRoute],
   ['a route fails during a written fault without an end', scenarios.lastingOutage],
   ['a step only connects, and reads', scenarios.listening],
   ['a rate limit ends', scenarios.throttled],
