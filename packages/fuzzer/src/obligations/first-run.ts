@@ -2,6 +2,7 @@
 import {
   isEmptyRun,
   NO_FAULTS,
+  runSeed,
   type Gap,
   type Obligation,
   type RunObligations,
@@ -23,9 +24,16 @@ type RunAgain = Parameters<RunObligations>[1];
 /** Returns the reasons why this run, which has no violation, has tested too little. */
 export function findRunGaps(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
   const skipped = findUnmet(scenario, completeRuns(report.tested));
+  if (skipped.length > 0) return skipped.map(gapOf);
+  if (report.seed === NO_FAULTS || report.faultsFired.length === 0)
+    return findGapsWithoutFaults(scenario, report, runAgain);
+  const requests = scenario.extension?.obligations?.ofRunWithFaults?.(report) ?? [];
+  const unmet = findUnmet(scenario, [...requests, anyOperationSucceeds(report.tested)]);
+  if (unmet.length === 0) return [];
   // With faults, a single run may well have no successful request.
-  if (skipped.length > 0 || (report.seed !== NO_FAULTS && report.faultsFired.length > 0)) return skipped.map(gapOf);
-  return findGapsWithoutFaults(scenario, report, runAgain);
+  const first = runSeed(scenario, NO_FAULTS);
+  if (first.verdict === 'violation') return unmet.map(gapOf);
+  return findGapsWithoutFaults(scenario, first, (options) => runSeed(scenario, NO_FAULTS, options));
 }
 
 /** The run has neither faults nor a violation. A campaign goes on after one that is cut short. */

@@ -28,5 +28,6 @@ export const SERVICE_OBLIGATIONS: Obligations = {
     findBrokenRoutes,
     findUnusedServer,
   ],
+  ofRunWithFaults: findFailedRequests,
   ofCampaign: (tested) => [...findIdleGroups(tested), ...finalCheckReads(tested)],
 };

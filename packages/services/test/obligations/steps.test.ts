@@ -59,6 +59,14 @@ it('names each misspelled route of a step that also succeeds, and runs the seeds
   expect(result.gaps).toMatchObject([{ text: expect.stringMatching(/POST board\/nots, .* POST board\/serch, /) }]);
 });
 
+it('a run with faults is not tested if no request succeeds without them either', SLOW, async () => {
+  const scenario = scenarios.refusedWithFaults;
+  const report = await callFromEventLoop(() => runSeed(scenario, '0'));
+  expect(report.faultsFired).not.toEqual([]);
+  const gaps = await callFromEventLoop(() => findRunGaps(scenario, report, (more) => runSeed(scenario, '0', more)));
+  expect(gaps).toMatchObject([{ text: expect.stringContaining('status 401') }]);
+});
+
 it('warns of a write that changes no data, beside one that does', SLOW, async () => {
   const { gaps, warnings } = await firstRun(scenarios.searching);
   expect([gaps, warnings]).toEqual([[], ['writes/succeed: the step search changes no data']]);

@@ -326,6 +326,8 @@ export type RunPlan = (scenario: Scenario, plan: Plan) => RunReport;
 export interface Obligations {
   /** Judge the run without faults. The first source with a gap decides, because later ones would repeat its consequences. */
   readonly ofFirstRun: readonly RunObligations[];
+  /** Judges a single run with faults. They may explain a gap, so the run without faults then decides. */
+  ofRunWithFaults?(report: RunReport): readonly Obligation[];
   /** Judges the counts of all runs of a campaign. */
   ofCampaign(tested: Tested): readonly Obligation[];
 }
