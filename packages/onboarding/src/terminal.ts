@@ -22,5 +22,5 @@ export interface Terminal {
   confirm(question: string): Promise<boolean>;
 }
 
-/** `inconclusive`: nothing was tested or recorded. `violation`: the service fails even without faults. */
-export type Outcome = 'pass' | 'violation' | 'inconclusive';
+/** `inconclusive`: nothing was tested or recorded. `violation`: it fails without faults. `usage`: an invalid scenario. */
+export type Outcome = 'pass' | 'violation' | 'inconclusive' | 'usage';

@@ -1,6 +1,7 @@
 /** Runs the text of a scenario once without faults, and returns what its service has done. */
+import { outlineOf } from '@barksim/authoring/internal';
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
-import { loadScenarioFile } from '@barksim/project';
+import { isUsageError, loadScenarioFile } from '@barksim/project';
 import {
   callFromEventLoop,
   NO_FAULTS,
@@ -11,7 +12,7 @@ import {
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core';
-import { hasWritten } from '@barksim/services/internal';
+import { hasWritten, type NodeProcess } from '@barksim/services/internal';
 import type { Address } from './find-servers.ts';
 
 export interface Connection extends Address {
@@ -51,6 +52,9 @@ export interface DryRun extends Observations {
   readonly output: readonly string[];
   /** Undefined if the scenario cannot run, for example because its migration fails. */
   readonly report: RunReport | undefined;
+  /** Whether it cannot run because of a usage error. */
+  readonly isInvalid?: boolean;
+  readonly ready?: NodeProcess['ready'];
   /** Says what a workload has left untested. */
   readonly gaps: readonly Gap[];
   /** Whether no write has succeeded, in a scenario that has not disabled the rule `writes/succeed`. */
@@ -76,30 +80,26 @@ export async function tryFile(base: string, file: string): Promise<DryRun> {
     const gaps = hasWorkload && report.verdict !== 'violation' ? await findGaps(scenario, report) : [];
     output.push(...report.violations.map(({ seen }) => seen).filter((seen) => !output.includes(seen)));
     const lacksWrites = !hasWritten(report) && !scenario.disabledRules?.includes('writes/succeed');
-    return {
-      ...observed,
-      ports: [...observed.ports, ...ports],
-      hasBooted,
-      output,
-      report,
-      gaps,
-      lacksWrites,
-    };
+    const { ready } = (outlineOf(scenario)?.cluster.programs['service'] ?? {}) as Partial<NodeProcess>;
+    return { ...observed, ports: [...observed.ports, ...ports], ready, hasBooted, output, report, gaps, lacksWrites };
   } catch (error) {
     return {
       ...observationsIn({}),
       hasBooted: false,
       output: [...output, error instanceof ScenarioError ? error.message : describeError(error)],
       report: undefined,
+      isInvalid: isUsageError(error),
       gaps: [],
       lacksWrites: true,
     };
   }
 }
 
-/** Whether the service has printed that a table is missing. */
-export function lacksTables({ output }: DryRun): boolean {
-  return /(?:relation|table) \S+ does not exist|Table \S+ doesn't exist|no such table/.test(output.join('\n'));
+/** Guesses from the service's output what its database lacks. This only chooses the advice. */
+export function findSchemaGap({ output }: DryRun): 'column' | 'table' | undefined {
+  const text = output.join('\n');
+  if (/column .+ does not exist|(?:Unknown|no such|has no) column/.test(text)) return 'column';
+  return /(?:relation|table) \S+ does(?: not|n't) exist|no such table/i.test(text) ? 'table' : undefined;
 }
 
 export function hasServerErrors({ responses, report }: DryRun): boolean {

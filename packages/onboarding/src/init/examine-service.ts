@@ -9,7 +9,7 @@ import { findFiles, relativePath, type Package } from '../repository/packages.ts
 import { readSettings } from '../repository/settings.ts';
 import type { Consent } from './consent.ts';
 import { findManualBuild, firstDraft, lackingFor } from './draft.ts';
-import { hasServerErrors, lacksModule, lacksTables, listRateLimited, tryFile, type DryRun } from './dry-run.ts';
+import { findSchemaGap, hasServerErrors, lacksModule, listRateLimited, tryFile, type DryRun } from './dry-run.ts';
 import { EarlierStart } from './earlier-start.ts';
 import { describeLacking, mainDatabaseOf, systemPackagesOf } from './find-servers.ts';
 import { describeMissedFiles, describeMissedVariables } from './missed.ts';
@@ -25,10 +25,10 @@ export interface Finding {
   /** The name of the scenario. */
   readonly name: string;
   /**
-   * `broken`: the scenario cannot run. `stopped`: the service does not start. `empty`: its database lacks tables.
-   * `unused`: the workload has gaps. `failing`: it violates a rule without any fault.
+   * `invalid`: a usage error stops the scenario. `broken`: another error does. `stopped`: the service does not start.
+   * `empty`: a table or column is missing. `unused`: the workload has gaps. `failing`: a rule fails without any fault.
    */
-  readonly state: 'broken' | 'stopped' | 'empty' | 'unused' | 'failing' | 'tested';
+  readonly state: 'invalid' | 'broken' | 'stopped' | 'empty' | 'unused' | 'failing' | 'tested';
   readonly files: Files;
   /** Sentences about what was found. */
   readonly facts: readonly string[];
@@ -162,7 +162,7 @@ function describeGap({ rule, subject, text }: Gap): string {
 }
 
 /** Tries a scenario that the user has edited. */
-export async function examineScenario({ project, service, file, earlierText }: Examination): Promise<Finding> {
+export async function examineScenario({ project, service, file }: Examination): Promise<Finding> {
   const dryRun = await tryFile(project.directory, file);
   const state = stateOf(dryRun);
   return {
@@ -171,9 +171,7 @@ export async function examineScenario({ project, service, file, earlierText }: E
     files: {},
     facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
     openPoints: [
-      ...(state === 'tested'
-        ? []
-        : [...adviseOnPort(dryRun, earlierText), ...describeMissedFiles(dryRun, service.directory)]),
+      ...(state === 'tested' ? [] : [...adviseOnPort(dryRun), ...describeMissedFiles(dryRun, service.directory)]),
       ...adviseOnTls(dryRun),
       ...describeGaps(dryRun),
       ...listWarnings(dryRun),
@@ -183,10 +181,9 @@ export async function examineScenario({ project, service, file, earlierText }: E
   };
 }
 
-function adviseOnPort({ ports }: DryRun, scenario: string): string[] {
-  const [, expected] = /\bservice: nodeProcess.*?\bready: (\d+)/s.exec(scenario) ?? [];
-  if (expected === undefined || ports.length === 0 || ports.includes(Number(expected))) return [];
-  return [`The service listens on port ${ports[0]}. Replace each ${expected} in the scenario with that.`];
+function adviseOnPort({ ports, ready }: DryRun): string[] {
+  if (ready === undefined || ports.length === 0 || ports.includes(ready.port)) return [];
+  return [`The service listens on port ${ports[0]}. Replace each ${ready.port} in the scenario with that.`];
 }
 
 function adviseOnTls({ output, lacksWrites }: DryRun): string[] {
@@ -195,11 +192,11 @@ function adviseOnTls({ output, lacksWrites }: DryRun): string[] {
 }
 
 function stateOf(dryRun: DryRun): Finding['state'] {
-  if (dryRun.report === undefined) return 'broken';
+  if (dryRun.report === undefined) return dryRun.isInvalid ? 'invalid' : 'broken';
   if (!dryRun.hasBooted) return 'stopped';
   if (dryRun.report.verdict === 'violation') return 'failing';
   if (!dryRun.lacksWrites && dryRun.gaps.length === 0) return 'tested';
-  return lacksTables(dryRun) ? 'empty' : 'unused';
+  return findSchemaGap(dryRun) === undefined ? 'unused' : 'empty';
 }
 
 function listWarnings({ report }: DryRun): string[] {
@@ -266,6 +263,7 @@ function listOpenPoints({ draft, dryRun }: Attempt, { port }: Workload): string[
   const lacksSchema = database?.rowsOption === 'sql' && describeSchema(draft) === undefined;
   const builds = Object.keys(draft.service.scripts).filter((name) => /^(?:build|generate)$/.test(name));
   const needsManualBuild = findManualBuild(draft) !== undefined || (isBuild(draft.start) && draft.build === undefined);
+  const missing = findSchemaGap(dryRun);
   const points = [
     ...lacking.map(({ name, remedy }) => `The service needs ${name}, which barksim cannot run. ${remedy}.`),
     dryRun.report === undefined && 'The scenario cannot run yet. `barksim run service` shows its error.',
@@ -277,13 +275,13 @@ function listOpenPoints({ draft, dryRun }: Attempt, { port }: Workload): string[
       `The service does not get as far as listening on a port, so ${port} is a guess. \`barksim run service\` shows its output.`,
     dryRun.responses.length > 0 &&
       dryRun.responses.every(({ status }) => status >= 500) &&
-      !lacksTables(dryRun) &&
+      missing === undefined &&
       'Each request that `init` has tried gets status 5xx. Look into that before you record.',
     ...(database === undefined ? [] : adviseOnTls(dryRun)),
     needsManualBuild && `The scenario runs ${draft.start.file}. Build it before each test, also in CI.`,
     lacksModule(dryRun) &&
       `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
-    lacksTables(dryRun) && "A table is missing. Say what creates it, as in `barksim init --data 'npm run migrate'`.",
+    missing !== undefined && `A ${missing} is missing. Say what creates it with \`barksim init --data\`.`,
     ...draft.stubs.map(
       (stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`,
     ),

@@ -40,9 +40,10 @@ const OUTER_FRAMES = /((?: at [^:]+:\d+\)?){2})(?: at [^:]+:\d+\)?)+/g;
 const WORKFLOW = '.github/workflows/barksim.yml';
 const FOR_SCHEMA = 'set up the database from a temporary copy of your project';
 const VERDICTS = {
+  invalid: 'Not tested: the scenario cannot run until you fix that error.',
   broken: 'Not tested: the scenario cannot run.',
   stopped: 'Not tested: the service does not start.',
-  empty: 'Not tested: the database lacks its tables. Create them before you record.',
+  empty: 'Not tested: the database schema is incomplete. Complete it before you record.',
   failing: 'The service fails even without faults.',
 };
 
@@ -290,6 +291,7 @@ function stopUntested(
   }
   printParagraph(terminal, VERDICTS[state]);
   printHints(terminal, project, [[barksimLine(project, `run ${name} --seed no-faults`), 'shows what happens'], again]);
+  if (state === 'invalid') return 'usage';
   return state === 'failing' ? 'violation' : 'inconclusive';
 }
 

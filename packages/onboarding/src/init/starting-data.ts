@@ -22,8 +22,8 @@ export interface Schema {
   readonly file?: string | undefined;
 }
 
-/** Starts the line of a scenario that keeps the answer. */
-export const ANSWER_MARK = '// Tables and first rows (change them with `barksim init --data`): ';
+/** Starts a scenario's directive with the answer. An export would be lost whenever the scenario doesn't load. */
+export const ANSWER_MARK = '// @barksim-init --data ';
 
 const QUESTION = `What creates your tables and first rows?
   a command                  npm run migrate && npm run seed

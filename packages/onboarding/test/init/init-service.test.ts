@@ -240,7 +240,8 @@ it('tries the build of a source that does not start', SLOW, async () => {
 it('shows the error of the migration, and asks for no recording', SLOW, async (context) => {
   needPostgres(context);
   writeService(LISTEN, ['pg'], { migrate: 'echo first; exit 1' });
-  const { stdout } = await runInit({ isYes: true, data: 'npm run migrate' });
+  const { outcome, stdout } = await runInit({ isYes: true, data: 'npm run migrate' });
+  expect(outcome).toBe('usage');
   expect(stdout).toMatch(/\| first[^]*Not tested: the scenario cannot run/);
 });
 
