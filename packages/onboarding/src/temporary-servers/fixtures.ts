@@ -15,6 +15,8 @@ export interface RowWrite extends WriteOrigin {
   readonly before: string | null;
   /** Null for a delete. */
   readonly after: string | null;
+  /** Only PostgreSQL logs it. */
+  readonly transaction?: number;
 }
 
 /** Why a write is not among the fixtures. */
@@ -34,10 +36,6 @@ export interface Fixtures {
 }
 
 type Row = Readonly<Record<'table' | 'after', string>>;
-
-export function changeMillisOf(writes: readonly RowWrite[]): number[] {
-  return writes.filter(({ before, after }) => before !== after).map(({ atMillis }) => atMillis);
-}
 
 /** Returns each inserted row once, with its last values, and the updates of rows that these writes have not inserted. */
 export function applyUpdates(writes: readonly RowWrite[]): { rows: Row[]; omitted: OmittedWrite[] } {

@@ -18,8 +18,10 @@ export interface Table {
 }
 
 export const CREATE_LOG = `create database barksim_log;
+  create table barksim_log.committed (at_millis double) engine = InnoDB;
   create table barksim_log.writes (session bigint, at_millis double, name blob, old_row longblob, new_row longblob) engine = MyISAM`;
 
+const NOW_MILLIS = 'unix_timestamp(sysdate(6)) * 1000';
 const OF_CLIENTS = "not in ('mysql', 'sys', 'information_schema', 'performance_schema', 'barksim_log')";
 const LIST_COLUMNS = `select table_schema, table_name, column_name, data_type from information_schema.columns
   where table_schema ${OF_CLIENTS} and coalesce(generation_expression, '') = '' order by ordinal_position`;
@@ -64,9 +66,11 @@ function triggerOf({ database, name, columns }: Table, event: string): [name: st
   };
   // The handler lets a write succeed whose batch has just dropped a column.
   const definition = `after ${event} on ${quoteName(database)}.${quoteName(name)} for each row begin
+    declare old_row, new_row longblob;
     declare continue handler for sqlexception begin end;
-    insert into barksim_log.writes values (connection_id(), unix_timestamp(sysdate(6)) * 1000,
-      ${quoteText(name)}, ${event === 'insert' ? 'null' : rowOf('old')}, ${event === 'delete' ? 'null' : rowOf('new')});
+    set old_row = ${event === 'insert' ? 'null' : rowOf('old')}, new_row = ${event === 'delete' ? 'null' : rowOf('new')};
+    insert into barksim_log.writes values (connection_id(), ${NOW_MILLIS}, ${quoteText(name)}, old_row, new_row);
+    if not (old_row <=> new_row) then insert into barksim_log.committed values (${NOW_MILLIS}); end if;
   end`;
   return [[database, `barksim_${digestOf(definition)}`].map(quoteName).join('.'), definition];
 }

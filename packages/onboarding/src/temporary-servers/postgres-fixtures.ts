@@ -13,6 +13,8 @@ export const LOG_WRITES: string = `
 create function pg_catalog.barksim_log_write() returns trigger language plpgsql set timezone = 'UTC' as $$ begin
   raise log '${MARK}%', json_build_object(
     'session', pg_backend_pid(),
+    -- The newest id is that of the innermost savepoint, which may be rolled back alone.
+    'transaction', (select max(transactionid::text::bigint) from pg_locks where pid = pg_backend_pid()),
     'atMillis', extract(epoch from clock_timestamp()) * 1000,
     'table', format('%I.%I', tg_table_schema, tg_table_name),
     'before', to_jsonb(old)::text,
@@ -112,6 +114,13 @@ export async function readWrites(logFile: string, pids: ReadonlyMap<number, numb
     if (pids.has(session)) writes.push({ ...write, pid: pids.get(session) });
   }
   return writes;
+}
+
+/** Returns SQL whose result is a JSON list with the times of the committed changes. */
+export function selectChangeMillis(writes: readonly RowWrite[]): string {
+  const changes = writes.filter(({ before, after }) => before !== after);
+  return `select to_json(array(select item->'atMillis' from json_array_elements(${quoteText(JSON.stringify(changes))}) item
+    where pg_xact_status((item->>'transaction')::xid8) = 'committed'))`;
 }
 
 /** `run` executes SQL in a migrated database, and returns its last value. The result has only the rows that this database accepts. */

@@ -22,7 +22,9 @@ export class TemporaryMongo implements TemporaryServer {
   readonly #monitor: MongoMonitor;
   readonly #databases: Set<string>;
   readonly #writes: (WriteOrigin & { readonly write: BsonDocument })[] = [];
-  readonly #changeMillis: number[] = [];
+  readonly #changes: { readonly atMillis: number; readonly transaction: string | undefined }[] = [];
+  /** A write outside of any transaction needs no commit. */
+  readonly #committed = new Set<string | undefined>([undefined]);
 
   private constructor(prepared: PreparedServer, server: LiveServer, setup: LiveDatabaseSetup) {
     this.#prepared = prepared;
@@ -41,7 +43,9 @@ export class TemporaryMongo implements TemporaryServer {
 
   serve(client: net.Socket, pid: number): void {
     const note = (command: MongoCommand, reply: BsonDocument = {}): void => {
-      if (hasChangedData(command, reply)) this.#changeMillis.push(wallMillis());
+      const { role, transaction } = command;
+      if (hasChangedData(command, reply)) this.#changes.push({ atMillis: wallMillis(), transaction });
+      if (role === 'commit' && reply['ok'] !== 0) this.#committed.add(transaction);
       for (const write of writesOf(command, reply)) this.#writes.push({ pid, atMillis: wallMillis(), write });
     };
     const conversation = new MongoConversation({
@@ -61,7 +65,7 @@ export class TemporaryMongo implements TemporaryServer {
   }
 
   async listChangeMillis(): Promise<number[]> {
-    return this.#changeMillis;
+    return this.#changes.filter(({ transaction }) => this.#committed.has(transaction)).map(({ atMillis }) => atMillis);
   }
 
   check(): void {

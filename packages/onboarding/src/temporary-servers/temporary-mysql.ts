@@ -10,7 +10,7 @@ import {
   type LiveServer,
   type PreparedServer,
 } from '@barksim/servers/internal';
-import { changeMillisOf, type Fixtures, type IsDirect } from './fixtures.ts';
+import type { Fixtures, IsDirect } from './fixtures.ts';
 import { CREATE_LOG, exportFixtures, listTables, readWrites, watchTables } from './mysql-fixtures.ts';
 import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
 
@@ -73,7 +73,7 @@ export class TemporaryMysql implements TemporaryServer {
   }
 
   async listChangeMillis(): Promise<number[]> {
-    return changeMillisOf(readWrites(this.#administrator, this.#pids));
+    return this.#administrator.run('select at_millis from barksim_log.committed').flat().map(Number);
   }
 
   check(): void {

@@ -12,8 +12,8 @@ import {
 } from '@barksim/servers/internal';
 import type { SqlBatch } from '@barksim/wire';
 import { encodeLogin, encodeMessage, PostgresConversation } from '@barksim/wire/postgres';
-import { changeMillisOf, type Fixtures, type IsDirect } from './fixtures.ts';
-import { exportFixtures, LOG_WRITES, readWrites } from './postgres-fixtures.ts';
+import type { Fixtures, IsDirect } from './fixtures.ts';
+import { exportFixtures, LOG_WRITES, readWrites, selectChangeMillis } from './postgres-fixtures.ts';
 import { runLive, startLive, type TemporaryServer } from './temporary-server.ts';
 
 /** A copy of the scenario's database, with the log of writes. */
@@ -65,7 +65,8 @@ export class TemporaryPostgres implements TemporaryServer {
   }
 
   async listChangeMillis(): Promise<number[]> {
-    return changeMillisOf(await readWrites(path.join(this.#server.directory, 'log'), this.#pids));
+    const writes = await readWrites(path.join(this.#server.directory, 'log'), this.#pids);
+    return JSON.parse(run(this.#server, ADMINISTRATION, selectChangeMillis(writes))!);
   }
 
   check(): void {

@@ -8,7 +8,7 @@ export interface TemporaryServer {
   serve(client: net.Socket, pid: number): void;
   /** Only databases have it. Returns the rows of the writes that `isDirect` accepts. */
   fixtures?(isDirect: IsDirect): Promise<Fixtures>;
-  /** Only servers that store data have it. Returns the wall-clock times at which clients have changed that data. */
+  /** Only servers that store data have it. Returns the wall-clock times of the changes that clients have committed. */
   listChangeMillis?(): Promise<readonly number[]>;
   /** Throws the error with which the server has failed, if it has. */
   check?(): void;

@@ -41,10 +41,11 @@ it('saves the rows that tests write to their own MySQL database, so that they lo
     await db.query('insert into customers set id = 1; create table extra (a int)');
     await db.query('insert into extra values (1)');
     app.post('/clear', async (_, response) => response.json(await db.query('delete from orders')));
-    for (const path of ['/login', '/clear', '/clear']) await post(path);
+    app.post('/undo', async (_, response) => response.json(await db.query('begin; delete from orders; rollback')));
+    for (const path of ['/login', '/undo', '/clear', '/clear']) await post(path);
     await db.end();`);
   for (const line of [
-    '4 requests, with 2 successful writes',
+    '5 requests, with 2 successful writes',
     '2 rows',
     'customers: an earlier row',
     'orders: a foreign key',
@@ -83,11 +84,16 @@ it('saves the documents that tests write to their own MongoDB database, and resp
     const { upsertedId } = await customers.updateOne({ name: 'bob' }, { $inc: { visits: 1 } }, { upsert: true });
     console.log('id ' + upsertedId);
     app.post('/clear', async (_, response) => response.json(await customers.deleteMany()));
-    for (const path of ['/login', '/clear', '/clear']) await post(path);
+    app.post('/end/:how', ({ params }, response) => client.withSession(async (session) => {
+      session.startTransaction();
+      await customers.insertOne({ name: 'eve' }, { session });
+      response.json(await session[params.how]());
+    }));
+    for (const path of ['/login', '/end/abortTransaction', '/end/commitTransaction', '/clear', '/clear']) await post(path);
     await client.close();`);
   for (const line of [
     '["migrated"]',
-    '4 requests, with 2 successful writes',
+    '6 requests, with 3 successful writes',
     '2 documents',
     'customers: an earlier row',
     '2 writes to customers: the tests changed',

@@ -77,15 +77,17 @@ describe('barksim record', () => {
     expect(stdout).toMatch(/with 0 successful writes.*If your tests mock the database/s);
   });
 
-  it('counts a write only if it changes a row', async () => {
+  it('counts a write only if it commits a changed row', async () => {
     writeScenario(DATABASE);
     const { stdout } = await record(`
       import { app } from './shop.mjs';
       app.post('/sql', async ({ body }, response) => response.json((await pool.query(body[0])).rows));
       await post('/orders');
       for (const sql of ['select 1', 'update orders set id = id', 'delete from orders', 'delete from orders'])
-        await post('/sql', [sql]);`);
-    expect(stdout).toContain('5 requests, with 2 successful writes.');
+        await post('/sql', [sql]);
+      for (const end of ['rollback', 'rollback to a; commit', 'commit'])
+        await post('/sql', ['begin; savepoint a; insert into orders default values; ' + end]);`);
+    expect(stdout).toContain('8 requests, with 3 successful writes.');
   });
 
   it('saves mails, and starts Redis', async (context) => {
