@@ -4,6 +4,8 @@
 export const EVENTS_VARIABLE = 'BARKSIM_RECORD';
 /** The environment variable with the scenario's value for `NODE_ENV`. */
 export const NODE_ENV_VARIABLE = 'BARKSIM_RECORD_NODE_ENV';
+/** The environment variable with the path of the project's copy. */
+export const COPY_VARIABLE = 'BARKSIM_RECORD_COPY';
 
 export interface Header {
   readonly name: string;
@@ -28,6 +30,7 @@ export type RecorderEvent =
   | RequestStart
   | { readonly kind: 'request-body' | 'response-body'; readonly id: string; readonly base64: string }
   | { readonly kind: 'response'; readonly id: string; readonly status: number; readonly headers: readonly Header[] }
+  | { readonly kind: 'changed-files'; readonly id: string; readonly files: readonly string[] }
   /** A process opens a connection. `caller` is the handler for which it does so, if any. */
   | {
       readonly kind: 'connect';

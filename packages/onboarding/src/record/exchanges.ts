@@ -8,6 +8,7 @@ export interface Exchange extends Timed<RequestStart> {
   readonly clientPid: number | undefined;
   readonly bodies: Readonly<Record<'request-body' | 'response-body', Buffer[]>>;
   readonly response: Timed<{ readonly status: number; readonly headers: readonly Header[] }>;
+  changedFiles?: readonly string[];
 }
 
 export interface Traffic {
@@ -66,6 +67,8 @@ function joinEvents(events: readonly Timed<RecorderEvent>[]): {
       exchanges.set(event.id, { ...event, clientPid, bodies: { 'request-body': [], 'response-body': [] } });
     } else if (event.kind === 'response') {
       exchanges.get(event.id)!.response = event;
+    } else if (event.kind === 'changed-files') {
+      exchanges.get(event.id)!.changedFiles = event.files;
     } else {
       exchanges.get(event.id)!.bodies[event.kind].push(Buffer.from(event.base64, 'base64'));
     }

@@ -138,14 +138,14 @@ function report(
 function adviseOn(session: Session, { commandName }: Terminal): string[] {
   const next = `Read the recording before you commit it. To use it, run \`${commandName} init\`.`;
   if (!session.exchanges.some(isAcceptedWrite)) return [NO_WRITES];
-  return countWrites(session) === 0 ? [NO_CHANGES, next] : [next];
+  return session.changing?.some(isAcceptedWrite) === false ? [NO_CHANGES, next] : [next];
 }
 
 /** Returns the lines that say what the files have. */
 function save(session: Session, mask: CredentialMask, files: Files): string[] {
   const { exchanges, mails, fixtures, actions } = session;
   const { option = 'sql', text: rows = '', rowCount = 0 } = fixtures ?? {};
-  const writeCount = countWrites(session);
+  const writeCount = session.changing?.filter(isAcceptedWrite).length;
   const writes = writeCount === undefined ? '' : `, with ${counted(writeCount, 'successful write')}`;
   const lines = [`Wrote ${path.relative('', files.har)}: ${counted(exchanges.length, 'request')}${writes}.`];
   // The user may have edited one meanwhile.
@@ -165,14 +165,6 @@ function save(session: Session, mask: CredentialMask, files: Files): string[] {
   return mask.count === 0
     ? lines
     : [...lines, `Masked ${counted(mask.count, 'value')} that came from .env, the shell or a client.`];
-}
-
-/** Counts the accepted writes during which data has changed. Returns undefined if barksim cannot see the data. */
-function countWrites({ exchanges, changeMillis }: Session): number | undefined {
-  if (changeMillis === undefined) return undefined;
-  const hasChangedData = ({ atMillis, response }: Exchange): boolean =>
-    changeMillis.some((millis) => atMillis <= millis && millis <= response.atMillis);
-  return exchanges.filter(isAcceptedWrite).filter(hasChangedData).length;
 }
 
 function isAcceptedWrite(exchange: Exchange): boolean {

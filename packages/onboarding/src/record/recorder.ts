@@ -10,7 +10,8 @@ import http, { type IncomingMessage, type ServerResponse } from 'node:http';
 import https from 'node:https';
 import net from 'node:net';
 import { threadId } from 'node:worker_threads';
-import { EVENTS_VARIABLE, NODE_ENV_VARIABLE, type Header, type RecorderEvent } from './events.ts';
+import { watchFiles } from '@barksim/servers/file-changes';
+import { COPY_VARIABLE, EVENTS_VARIABLE, NODE_ENV_VARIABLE, type Header, type RecorderEvent } from './events.ts';
 
 /** These runners set `NODE_ENV=test` unless it has a value, and services rely on that. */
 const SETS_NODE_ENV = /\/(jest|vitest|ava)(\.[cm]?js)?$/;
@@ -20,6 +21,7 @@ const { writeSync } = fs;
 const monotonicNanos = process.hrtime.bigint;
 
 const descriptor = fs.openSync(process.env[EVENTS_VARIABLE] ?? '/dev/null', 'a');
+const copy = process.env[COPY_VARIABLE] ?? '';
 const handling = new AsyncLocalStorage<{ readonly handler: string; readonly response: ServerResponse }>();
 const ids = new WeakMap<object, string>();
 let idCount = 0;
@@ -71,10 +73,10 @@ function watchRequest(request: IncomingMessage, response: ServerResponse, handle
     return proceed();
   });
   wrap(request, 'emit', (proceed) => handling.run({ handler, response }, proceed));
-  watchResponse(response, id);
+  watchResponse(response, id, method === 'GET' ? undefined : watchFiles(copy));
 }
 
-function watchResponse(response: ServerResponse, id: string): void {
+function watchResponse(response: ServerResponse, id: string, listChanges?: () => string[]): void {
   let hasEnded = false;
   wrap(response, 'write', (proceed, args) => {
     if (!hasEnded) tellBody('response-body', id, args);
@@ -84,6 +86,7 @@ function watchResponse(response: ServerResponse, id: string): void {
     if (hasEnded) return proceed();
     hasEnded = true;
     tellBody('response-body', id, args);
+    if (listChanges !== undefined) tell({ kind: 'changed-files', id, files: listChanges() });
     // A client may kill the service as soon as it has the response, so the event comes first.
     const { socket } = response;
     const release = socket === null ? undefined : holdOutput(socket);

@@ -26,7 +26,7 @@ export const NO_WRITES =
   "A scenario doesn't pass without a successful write. Record again, with a login if your service needs one.";
 
 export const NO_CHANGES =
-  "No successful write changed data in the scenario's database servers before its response. If your tests mock the database, record your start script instead.";
+  'No successful write committed a change before its response. If your tests mock the database or roll back, record your start script instead.';
 
 const ONLY_COPY = 'It ran in a temporary copy of your project, and could only write there and to $TMPDIR.';
 

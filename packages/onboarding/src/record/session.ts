@@ -3,8 +3,10 @@ import type { StdioOptions } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { stampFiles } from '@barksim/servers/file-changes';
 import {
   findActions,
+  isOfSqlite,
   ProjectCopy,
   restoreOutputs,
   withWorkspace,
@@ -15,8 +17,8 @@ import type { Fixtures } from '../temporary-servers/fixtures.ts';
 import { startTemporaryServer } from '../temporary-servers/start-server.ts';
 import { TemporaryNetwork, type ConfinedCommand } from '../temporary-servers/temporary-network.ts';
 import type { TemporaryServer } from '../temporary-servers/temporary-server.ts';
-import { EVENTS_VARIABLE, NODE_ENV_VARIABLE } from './events.ts';
-import { isDirectWrite, readTraffic, type Traffic } from './exchanges.ts';
+import { COPY_VARIABLE, EVENTS_VARIABLE, NODE_ENV_VARIABLE } from './events.ts';
+import { isDirectWrite, readTraffic, type Exchange, type Traffic } from './exchanges.ts';
 import { withActionName, withoutIncidental } from './frameworks.ts';
 import type { SentMail } from './har.ts';
 import { runCommand } from './run-command.ts';
@@ -39,8 +41,8 @@ export interface Session extends Traffic {
   readonly mails: readonly SentMail[];
   /** Undefined without a database, or without requests. */
   readonly fixtures: Fixtures | undefined;
-  /** The wall-clock times at which data has changed. Undefined if no temporary server stores data. */
-  readonly changeMillis: readonly number[] | undefined;
+  /** The requests during which data has changed. Undefined if the service seems to keep its data in memory. */
+  readonly changing: readonly Exchange[] | undefined;
   readonly actions: ServerActions;
   readonly refusedPorts: readonly number[];
 }
@@ -72,16 +74,25 @@ export async function recordSession(options: SessionOptions, interruption: Abort
     const traffic = readTraffic(eventsFile, Number(options.settings['PORT']) || undefined);
     const actions = findActions(copy.pathOf(options.directory));
     const exchanges = withoutIncidental(traffic.exchanges).map((each) => withActionName(each, actions));
-    const changes = await Promise.all(servers.flatMap((server) => server.listChangeMillis?.() ?? []));
-    const changeMillis = changes.length === 0 ? undefined : changes.flat();
+    const changing = await listChanging(exchanges, servers, copy);
     const database = servers.find((server) => server.fixtures !== undefined);
     const fixtures =
       exchanges.length === 0 ? undefined : await database?.fixtures?.((write) => isDirectWrite(exchanges, write));
-    return { ...traffic, exchanges, actions, end, mails, fixtures, changeMillis, refusedPorts: network.refusedPorts };
+    return { ...traffic, exchanges, actions, end, mails, fixtures, changing, refusedPorts: network.refusedPorts };
   } finally {
     copy?.remove();
     network.close();
   }
+}
+
+/** Beside a database, other files don't count, because they may be logs. */
+async function listChanging(exchanges: Exchange[], servers: TemporaryServer[], copy: ProjectCopy) {
+  const changeMillis = await Promise.all(servers.flatMap((server) => server.listChangeMillis?.() ?? []));
+  const hasDatabase = changeMillis.length > 0 || [...stampFiles(copy.directory).keys()].some(isOfSqlite);
+  const hasChangedData = ({ atMillis, response, changedFiles = [] }: Exchange): boolean =>
+    changedFiles.some((file) => !hasDatabase || isOfSqlite(file)) ||
+    changeMillis.some((times) => times.some((millis) => atMillis <= millis && millis <= response.atMillis));
+  return hasDatabase || exchanges.some(hasChangedData) ? exchanges.filter(hasChangedData) : undefined;
 }
 
 function describeCommand(
@@ -94,6 +105,7 @@ function describeCommand(
   const env = {
     ...settings,
     [EVENTS_VARIABLE]: eventsFile,
+    [COPY_VARIABLE]: copy.directory,
     [NODE_ENV_VARIABLE]: settings['NODE_ENV'],
     // The temporary servers have no valid certificate, and no real host is in reach.
     NODE_TLS_REJECT_UNAUTHORIZED: '0',

@@ -87,6 +87,28 @@ describe('barksim record', () => {
     expect(read('sim/service.har')).toContain('masked-JWT_SECRET-signature');
   });
 
+  it('counts the writes that change a file', SLOW, async () => {
+    const { stdout } = await record(`
+      import fs from 'node:fs';
+      import { app } from './shop.mjs';
+      app.post('/save', (request, response) => response.json(fs.writeFileSync('notes.json', '[]')));
+      for (const path of ['/save', '/login']) await post(path);`);
+    expect(stdout).toContain('2 requests, with 1 successful write.');
+  });
+
+  it.each(['delete', 'wal'])("counts SQLite's commits in the journal mode %s, and not a log", SLOW, async (mode) => {
+    const { stdout } = await record(`
+      import fs from 'node:fs';
+      import { DatabaseSync } from 'node:sqlite';
+      import { app } from './shop.mjs';
+      const db = new DatabaseSync('data');
+      db.exec('pragma journal_mode = ${mode}; create table notes (text)');
+      app.post('/sql', ({ body: [sql] }, response) => response.json([db.exec(sql), fs.appendFileSync('log', sql)]));
+      const insert = 'insert into notes values (zeroblob(9000))';
+      for (const sql of [insert, 'select * from notes', 'begin;' + insert + '; rollback']) await post('/sql', [sql]);`);
+    expect(stdout).toContain('3 requests, with 1 successful write.');
+  });
+
   it('accepts a recording whose writes only redirect', SLOW, async () => {
     const { stdout } = await record(`
       import { app } from './shop.mjs';
