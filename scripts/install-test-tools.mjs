@@ -38,6 +38,7 @@ const TOOLS = [
     packages: ['mariadb-server-core', 'mariadb-client-core'],
     isPresent: () => ['mariadbd', 'mysqld'].some((program) => hasVersion(program, /Ver /)),
   },
+  { name: 'mysqldump', packages: ['mariadb-client'], isPresent: () => hasVersion('mysqldump', /\d/) },
   { name: 'SQLite', packages: ['sqlite3'], isPresent: () => hasVersion('sqlite3', /^3\./) },
   { name: 'Python', packages: ['python3'], isPresent: () => hasVersion('/usr/bin/python3', /Python 3/) },
   { name: 'etcd', packages: ['etcd-server'], isPresent: () => hasVersion('etcd', /Version: 3\./) },
