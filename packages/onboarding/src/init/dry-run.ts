@@ -1,5 +1,4 @@
 /** Runs the text of a scenario once without faults, and returns what its service has done. */
-import { outlineOf } from '@barksim/authoring/internal';
 import { describeError, findRunGaps, runPrepared } from '@barksim/fuzzer';
 import { isUsageError, loadScenarioFile } from '@barksim/project';
 import {
@@ -12,7 +11,7 @@ import {
   type Scenario,
   type TraceLine,
 } from '@barksim/sim-core';
-import { hasWritten, type NodeProcess } from '@barksim/services/internal';
+import { hasWritten } from '@barksim/services/internal';
 import type { Address } from './find-servers.ts';
 
 export interface Connection extends Address {
@@ -54,7 +53,6 @@ export interface DryRun extends Observations {
   readonly report: RunReport | undefined;
   /** Whether it cannot run because of a usage error. */
   readonly isInvalid?: boolean;
-  readonly ready?: NodeProcess['ready'];
   /** Says what a workload has left untested. */
   readonly gaps: readonly Gap[];
   /** Whether no write has succeeded, in a scenario that has not disabled the rule `writes/succeed`. */
@@ -80,8 +78,7 @@ export async function tryFile(base: string, file: string): Promise<DryRun> {
     const gaps = hasWorkload && report.verdict !== 'violation' ? await findGaps(scenario, report) : [];
     output.push(...report.violations.map(({ seen }) => seen).filter((seen) => !output.includes(seen)));
     const lacksWrites = !hasWritten(report) && !scenario.disabledRules?.includes('writes/succeed');
-    const { ready } = (outlineOf(scenario)?.cluster.programs['service'] ?? {}) as Partial<NodeProcess>;
-    return { ...observed, ports: [...observed.ports, ...ports], ready, hasBooted, output, report, gaps, lacksWrites };
+    return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps, lacksWrites };
   } catch (error) {
     return {
       ...observationsIn({}),

@@ -171,7 +171,7 @@ export async function examineScenario({ project, service, file }: Examination): 
     files: {},
     facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
     openPoints: [
-      ...(state === 'tested' ? [] : [...adviseOnPort(dryRun), ...describeMissedFiles(dryRun, service.directory)]),
+      ...(state === 'tested' ? [] : describeMissedFiles(dryRun, service.directory)),
       ...adviseOnTls(dryRun),
       ...describeGaps(dryRun),
       ...listWarnings(dryRun),
@@ -179,11 +179,6 @@ export async function examineScenario({ project, service, file }: Examination): 
     output: state === 'tested' ? [] : dryRun.output,
     systemPackages: systemPackagesOf(service),
   };
-}
-
-function adviseOnPort({ ports, ready }: DryRun): string[] {
-  if (ready === undefined || ports.length === 0 || ports.includes(ready.port)) return [];
-  return [`The service listens on port ${ports[0]}. Replace each ${ready.port} in the scenario with that.`];
 }
 
 function adviseOnTls({ output, lacksWrites }: DryRun): string[] {

@@ -95,7 +95,6 @@ describe('the report', () => {
       { '.env.sample': 'DISK_KIND=tape' },
       { ...stopped('no BANK_URL, bad DISK_KIND'), unset: ['TITLE'], missingFiles: ['keys/jwt.pem'] },
     ],
-    'an edited scenario has the wrong port': [{ [SCENARIO]: '' }, { ready: { port: 3000 } }],
     'a column is missing': [{}, { output: ['column "total" of relation "orders" does not exist'] }],
     'half of the recorded routes fail, and a host is unknown': [
       recordingOf('/orders'),
