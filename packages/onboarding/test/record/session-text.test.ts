@@ -11,7 +11,7 @@ const SESSION: Session = {
   unanswered: [],
   mails: [],
   fixtures: undefined,
-  changeMillis: undefined,
+  changing: undefined,
   actions: new Map(),
   refusedPorts: [],
 };
