@@ -220,6 +220,7 @@ describe('a campaign', () => {
     expect(result.broken).toEqual({
       seed: String(result.seedsRun),
       message: expect.stringMatching(/^RangeError: cluster of size 0 \(at \S+:\d+\)$/),
+      isUsageError: true,
     });
   });
 

@@ -137,9 +137,8 @@ describe('a step', () => {
     [{ failing: { [ROUTE]: { denied: 1 } } }, 'Its last reply has "denied".'],
     [{ stalled: { [ROUTE]: 1 } }, 'PUT shop/a gets no real answer any more'],
   ])('with %j has the gap: %s', (activity, text) => {
-    expect(
-      gapsIn(listSteps(reportOf({ tested: { steps: { add: { outcomes: { ok: 1 }, responses, ...activity } } } }))),
-    ).toEqual(gapWith(text));
+    const report = reportOf({ tested: { steps: { add: { outcomes: { ok: 1 }, responses, ...activity } } } });
+    expect(gapsIn(listSteps(report, undefined, {} as Scenario))).toEqual(gapWith(text));
   });
 
   it.each([
