@@ -80,15 +80,9 @@ export async function tryFile(base: string, file: string): Promise<DryRun> {
     const lacksWrites = !hasWritten(report) && !scenario.disabledRules?.includes('writes/succeed');
     return { ...observed, ports: [...observed.ports, ...ports], hasBooted, output, report, gaps, lacksWrites };
   } catch (error) {
-    return {
-      ...observationsIn({}),
-      hasBooted: false,
-      output: [...output, error instanceof ScenarioError ? error.message : describeError(error)],
-      report: undefined,
-      isInvalid: isUsageError(error),
-      gaps: [],
-      lacksWrites: true,
-    };
+    output.push(error instanceof ScenarioError ? error.message : describeError(error));
+    const failed = { hasBooted: false, report: undefined, gaps: [], lacksWrites: true };
+    return { ...observationsIn({}), ...failed, output, isInvalid: isUsageError(error) };
   }
 }
 
