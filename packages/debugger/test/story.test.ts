@@ -80,12 +80,12 @@ const forgetful: Scenario = {
   }),
 };
 
-function relayWith(narrator: Narrator): Scenario {
+function narratedBy(narrator: Narrator, scenario = relay): Scenario {
   const build: Scenario['build'] = (plan, bug) => {
-    const spec = relay.build(plan, bug);
+    const spec = scenario.build(plan, bug);
     return { ...spec, nodes: spec.nodes.map((node) => ({ ...node, narrator })) };
   };
-  return { ...relay, build };
+  return { ...scenario, build };
 }
 
 describe('the story of a failure', () => {
@@ -142,7 +142,7 @@ describe('the story of a failure', () => {
       event: ({ node, lines }) =>
         lines.some(({ kind }) => kind === 'drop') ? [{ text: `${node} tries in vain`, importance: 3 }] : [],
     };
-    expect(storyOf(relayWith(narrator))).toContainEqual(
+    expect(storyOf(narratedBy(narrator))).toContainEqual(
       expect.stringContaining('n3 tries in vain [lost: rumor {text: "n3-10"} to n1]'),
     );
   });
@@ -155,9 +155,18 @@ describe('the story of a failure', () => {
           : [],
       node: ({ rumors }) => `knows ${rumors.length} rumors`,
     };
-    const story = storyOf(relayWith(narrator));
+    const story = storyOf(narratedBy(narrator));
     expect(story).toContain('#198 n2 learns rumor 20');
     expect(story).toContain('n2: knows 20 rumors');
+  });
+
+  it('leaves out the events of importance 0, unless they have an operation', () => {
+    const narrator: Narrator = {
+      event: ({ node, hasBooted }) => (hasBooted ? [] : [{ text: `${node} is busy`, importance: 0 }]),
+    };
+    const story = storyOf(narratedBy(narrator, forgetful)).join();
+    expect(story).toContain('client: read -> 0');
+    expect(story).not.toMatch(/server (is busy|handles)/);
   });
 
   it('is the same if a state contains itself', () => {
@@ -177,7 +186,7 @@ describe('the story of a failure', () => {
     [{ node: () => 7 }, /node\(\) for n\d returns 7. It must return a string/],
     [{ message: () => 7 }, /message\(\) for n\d returns 7/],
   ])('says once why the narrator %o fails, and has the plain lines', (narrator, problem) => {
-    const story = storyOf(relayWith(narrator));
+    const story = storyOf(narratedBy(narrator));
     expect(story.filter((line) => line.includes('narrator'))).toEqual([expect.stringMatching(problem)]);
     expect(story).toContainEqual(expect.stringContaining('#198 n2 handles rumor'));
   });

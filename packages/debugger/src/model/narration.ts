@@ -82,6 +82,12 @@ export class Narration {
     return this.#byEvent.get(eventIndex) ?? [];
   }
 
+  /** Whether all that is said about an event comes from a narrator that gives it no importance. */
+  isDismissed(eventIndex: number): boolean {
+    const sentences = this.sentencesIn(eventIndex);
+    return sentences.length > 0 && sentences.every(({ isNarrated, importance }) => isNarrated && importance === 0);
+  }
+
   #tell(event: ReplayedEvent): NodeSentence[] {
     const { index: eventIndex, atMicros } = event;
     const nodes = this.#nodes;

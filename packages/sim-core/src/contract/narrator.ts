@@ -100,8 +100,8 @@ export interface Sentence {
   /** Starts with the name of the node, and ends without a period: `n3 votes for n1 in term 2`. */
   readonly text: string;
   /**
-   * 3: a turning point, such as an election, which `--notes` prints. 2: explains one. 1: routine. 0: only for short
-   * stories.
+   * 3: a turning point, such as an election, which `--notes` prints. 2: explains one. 1: routine. 0: left out of
+   * stories, unless the event also has a restart, a note, an operation or the violation.
    */
   readonly importance: 0 | 1 | 2 | 3;
 }

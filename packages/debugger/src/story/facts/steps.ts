@@ -86,6 +86,7 @@ export class Steps {
       return false;
     // If the history is wrong, only the operations of the violation matter, and their handlers' lines have the requests.
     if (this.returns.length > 0 && this.isClient(header.node!)) return !this.returns.includes(index);
+    if (this.narration.isDismissed(index)) return true;
     if (accesses === undefined) return kinds.length === 0;
     return (header.kind === 'sync' || header.kind === 'release') && accesses.notified.length === 0;
   }

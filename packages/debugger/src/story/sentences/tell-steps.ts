@@ -27,10 +27,7 @@ export function tellStep(step: StepFact, trails: readonly Trail[], steps: Steps)
   ];
   const sentences = describeStep(step, trails, steps);
   const [main] = sentences.toSorted((a, b) => (b.importance ?? 0) - (a.importance ?? 0));
-  return sentences.map((sentence) => ({
-    ...(sentence === main ? remarks.reduce(withRemark, sentence) : sentence),
-    at,
-  }));
+  return sentences.map((each) => ({ ...(each === main ? remarks.reduce(withRemark, each) : each), at }));
 }
 
 /** Uses the words of narrators, notes and operations. Without any, lists what the handler has changed and sent. */
@@ -53,7 +50,8 @@ function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): r
   if (first !== undefined) {
     // A narrator says itself what matters. An operation names its request.
     const isSaid = first.isNarrated === true || sentences.some(({ startOf }) => startOf !== undefined);
-    return [{ ...first, remarks: [...ending.mask(list('sends', isSaid ? [] : delivered)), ...remarks] }, ...rest];
+    const notable = delivered.filter(({ line }) => !isSaid && !steps.model.nodes.isRoutine(line));
+    return [{ ...first, remarks: [...ending.mask(list('sends', notable)), ...remarks] }, ...rest];
   }
   const hasOwnState = accesses !== undefined || ownState(change.after) !== change.after;
   // A narrator tells what matters about a client. The rest is its bookkeeping.
