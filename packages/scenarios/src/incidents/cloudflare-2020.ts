@@ -17,8 +17,9 @@ const withoutPreVote: RaftProgram = {
 };
 
 const narrator: Narrator<RaftState> = {
-  isRoutine: () => true,
   event({ node, before, after: { role, currentTerm } }) {
+    if (role === 'candidate' && currentTerm > before.currentTerm)
+      return [{ text: `${node} hears from no leader, and starts election ${currentTerm}`, importance: 2 }];
     if ((before.role === 'leader') === (role === 'leader')) return [];
     const text =
       role === 'leader' ? `wins election ${currentTerm}` : `hears of election ${currentTerm}, and steps down`;

@@ -59,14 +59,27 @@ const REPORTS: readonly (readonly [Scenario, title: string, source: string])[] =
   [etcd2025, 'An old reply lets etcd serve a stale read', 'https://github.com/etcd-io/etcd/issues/20418'],
 ];
 
-/** The programs' notes describe their events. Lost messages are left out. */
-const NOTES_ONLY: Narrator = { event: () => [], isRoutine: () => true };
+/** Keeps stories to the programs' notes and the sentences of a node's own narrator. */
+function briefNarrator(own: Narrator = {}): Narrator {
+  return {
+    isRoutine: () => true,
+    message: ({ type }) => type,
+    event(event) {
+      const { node, header, lines, hasBooted } = event;
+      const sentences = own.event?.(event) ?? [];
+      if (sentences.length > 0 || hasBooted || lines.some(({ kind }) => kind === 'note')) return sentences;
+      const { kind, type = kind, from } = header;
+      const action = kind === 'message' ? `receives ${type} from ${from}` : `handles ${type}`;
+      return [{ text: `${node} ${action}`, importance: 0 }];
+    },
+  };
+}
 
 export const incidentScenarios: readonly Scenario[] = REPORTS.map(([scenario]) => ({
   ...scenario,
   build(plan, bug) {
     const world = scenario.build(plan, bug);
-    return { ...world, nodes: world.nodes.map((node) => ({ narrator: NOTES_ONLY, ...node })) };
+    return { ...world, nodes: world.nodes.map((node) => ({ ...node, narrator: briefNarrator(node.narrator) })) };
   },
 }));
 
