@@ -23,8 +23,6 @@ export function raftNarrator(kit: KitOptions, own: Narrator = {}): Narrator {
         return view ? describeMessage(view, message.type) : (own.message?.(message) ?? message.type);
       },
     }),
-    // Most datagrams are heartbeats, and Raft repeats the others.
-    isRoutine: (message) => message.type === 'udp' || own.isRoutine?.(message) === true,
     node(state, names) {
       const view = viewOf(state);
       if (!view) return own.node?.(state, names) ?? 'starting';
