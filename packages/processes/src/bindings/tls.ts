@@ -29,13 +29,16 @@ const SECURE_SOCKET: Readonly<Record<string, unknown>> = {
   authorizationError: null,
   alpnProtocol: null,
   getCipher: () => ({ name: 'TLS_AES_256_GCM_SHA384', standardName: 'TLS_AES_256_GCM_SHA384', version: 'TLSv1.3' }),
+  getEphemeralKeyInfo: () => ({}),
   getPeerCertificate: () => ({}),
   getProtocol: () => 'TLSv1.3',
   getSession: () => undefined,
+  getTLSTicket: () => undefined,
   isSessionReused: () => false,
   setServername() {},
   disableRenegotiation() {},
   ...refused('a TLS socket', 'exportKeyingMaterial getFinished getPeerFinished renegotiate'),
+  ...refused('a TLS socket', 'enableTrace getSharedSigalgs setKeyCert setMaxSendFragment setSession'),
 };
 
 /** The certificates of secure contexts. */

@@ -9,7 +9,15 @@ export function imitate(replacement: Function, original: unknown): Function {
   const result = 'prototype' in original && !('prototype' in replacement) ? allowingNew(replacement) : replacement;
   for (const key of ['name', 'length'] as const)
     if (result[key] !== original[key]) defineProperty(result, key, { value: original[key] });
+  showOverrides(replacement, original);
   return result;
+}
+
+/** Node.js assigns most methods, so `for...in` finds them. An override in a class would hide them from mixins. */
+function showOverrides({ prototype }: Function, original: Function): void {
+  if (prototype === undefined || prototype === original.prototype) return;
+  for (const key in original.prototype)
+    if (getOwnPropertyDescriptor(prototype, key)) defineProperty(prototype, key, { enumerable: true });
 }
 
 /** Most of Node's functions allow `new`, unlike arrow functions and methods. Programs write `new http.createServer()`. */

@@ -38,6 +38,7 @@ export function createConsole(guest: Guest): globalThis.Console {
     },
     Console,
     // As in Node.js without an inspector.
+    createTask: (_name: string) => ({ run: (task: () => unknown) => task() }),
     profile() {},
     profileEnd() {},
     timeStamp() {},

@@ -5,6 +5,7 @@ import { isBuiltin } from 'node:module';
 import type net from 'node:net';
 import path from 'node:path';
 import stream from 'node:stream';
+import tty from 'node:tty';
 import url from 'node:url';
 import util from 'node:util';
 import { createDgram } from '../bindings/dgram.ts';
@@ -106,7 +107,7 @@ export class BuiltinModules {
       timers: () => TIMER_FUNCTIONS,
       'timers/promises': () => TIMER_FUNCTIONS.promises,
       tls: () => createTls(get('net')),
-      tty: () => createTty(get('net')),
+      tty: () => createTty(get('net'), guest),
       url: createUrl,
       util: () => createUtil(guest),
       v8: createV8,
@@ -185,11 +186,21 @@ function createUtil(guest: Guest): object {
 }
 
 /** The output of a simulated process is not a terminal. */
-function createTty({ Socket }: typeof net): object {
+function createTty({ Socket }: typeof net, { process }: Guest): object {
   class Terminal extends Socket {
     constructor() {
       super();
       notSimulated('opening a terminal')();
+    }
+
+    // Color libraries call these two on the prototype.
+    getColorDepth(env: object = process.env): number {
+      return tty.WriteStream.prototype.getColorDepth(env);
+    }
+
+    hasColors(count: number | object = 16, env: object = process.env): boolean {
+      const { hasColors } = tty.WriteStream.prototype;
+      return typeof count === 'object' ? hasColors(count) : hasColors(count, env);
     }
   }
   return { isatty: () => false, ReadStream: Terminal, WriteStream: Terminal };

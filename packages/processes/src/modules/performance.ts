@@ -30,7 +30,7 @@ const REFUSED_ENTRY_TYPES: ReadonlySet<string> = new Set(['dns', 'http', 'http2'
 type Observe = (list: object, observer: PerformanceObserver) => void;
 
 /** A simulated process starts in no time. */
-const NODE_TIMING = Object.freeze({
+const NODE_TIMING = {
   name: 'node',
   entryType: 'node',
   startTime: 0,
@@ -42,7 +42,7 @@ const NODE_TIMING = Object.freeze({
   loopStart: 0,
   loopExit: -1,
   idleTime: 0,
-});
+};
 
 /** Returns `performance`, and the class that observes it. */
 export function createPerformance(guest: Guest): {
@@ -51,11 +51,12 @@ export function createPerformance(guest: Guest): {
 } {
   const timeOrigin = guest.clock.wallMicros() / 1_000;
   const now = (): number => guest.clock.uptimeMicros / 1_000;
+  const nodeTiming = toEntry(NODE_TIMING);
   let entries: readonly Entry[] = [];
   const observers = new Set<(entry: Entry) => void>();
 
   const add = (fields: Entry): Entry => {
-    const entry = Object.defineProperty({ ...fields }, 'toJSON', { value: () => fields });
+    const entry = toEntry(fields);
     // Only observers get the calls of functions.
     if (entry.entryType !== 'function') entries = [...entries, entry];
     for (const observe of observers) observe(entry);
@@ -108,8 +109,8 @@ export function createPerformance(guest: Guest): {
       return { idle, active: 0, utilization: 0 };
     },
     markResourceTiming() {},
-    nodeTiming: NODE_TIMING,
-    toJSON: () => ({ nodeTiming: NODE_TIMING, timeOrigin }),
+    nodeTiming,
+    toJSON: () => ({ nodeTiming, timeOrigin }),
   };
 
   class PerformanceObserver {
@@ -160,6 +161,11 @@ export function createPerformance(guest: Guest): {
     performance: Object.create(performance, Object.getOwnPropertyDescriptors(functions)) as Performance,
     PerformanceObserver: PerformanceObserver as never,
   };
+}
+
+function toEntry<Fields extends object>(fields: Fields): Fields {
+  const toJSON = (): Fields => ({ ...fields });
+  return Object.defineProperty(toJSON(), 'toJSON', { value: toJSON, writable: true, configurable: true });
 }
 
 function readersOf(readAll: () => readonly Entry[]): object {

@@ -41,7 +41,7 @@ const KNOWN_DIFFERENCES = [
   // Later versions of Node.js have removed these.
   /\b(?:process\.assert|timers\.(?:active|enroll|unenroll)|Server\.prototype\.setOptions) missing$/,
   // Not simulated yet.
-  /\b(?:locks\.\w+|nodeTiming\.toJSON|MessagePort\.prototype\.dispatchEvent|console\.(?:context|createTask)) missing$/,
+  /\b(?:locks\.\w+|MessagePort\.prototype\.dispatchEvent|console\.context) missing$/,
   /^node:sqlite\.(?:(?:Database|Statement)\b\S*|\S+\.createModule) missing$/,
 ];
 

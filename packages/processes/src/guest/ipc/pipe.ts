@@ -55,5 +55,10 @@ export function writePipe(guest: Guest, pipe: Pipe): Writable {
       callback(error);
     },
   });
+  return withRefMethods(stream);
+}
+
+/** Adds `ref` and `unref` to a stream that never keeps its process running. */
+export function withRefMethods<Stream extends object>(stream: Stream): Stream {
   return Object.assign(stream, { ref: () => stream, unref: () => stream });
 }

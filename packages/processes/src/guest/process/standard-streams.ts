@@ -3,7 +3,7 @@ import process from 'node:process';
 import { Readable, Writable } from 'node:stream';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import type { Guest } from '../guest.ts';
-import { readPipe, type Pipe } from '../ipc/pipe.ts';
+import { readPipe, withRefMethods, type Pipe } from '../ipc/pipe.ts';
 
 export interface Output {
   put(bytes: Buffer): void;
@@ -38,7 +38,7 @@ export function readInput(guest: Guest, target: Uint8Array): number {
 
 export function createInput(guest: Guest): Readable {
   const [pipe] = stdioOf(guest);
-  return Object.assign(pipe === undefined ? Readable.from([]) : readPipe(guest, pipe), { fd: 0 });
+  return Object.assign(pipe === undefined ? withRefMethods(Readable.from([])) : readPipe(guest, pipe), { fd: 0 });
 }
 
 export function createOutput(guest: Guest, fd: 1 | 2): Writable {
@@ -51,5 +51,6 @@ export function createOutput(guest: Guest, fd: 1 | 2): Writable {
     if (typeof done === 'function') process.nextTick(done as () => void);
     return true;
   };
-  return Object.assign(new Writable({ decodeStrings: false, write }), { fd, isTTY: false, columns: 80, write });
+  const stream = withRefMethods(new Writable({ decodeStrings: false, write }));
+  return Object.assign(stream, { fd, isTTY: false, columns: 80, write });
 }
