@@ -1,6 +1,7 @@
 /** `barksim init` in projects that have a service. */
+import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { filesIn, linkPackages, SLOW, writeProject } from '../../../../test-kit.ts';
+import { filesIn, linkPackages, SLOW, workingDirectory, writeProject } from '../../../../test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needMongo, needMysql, needPostgres } from '../../../servers/test/installed-servers.ts';
 import type { Outcome } from '../../src/terminal.ts';
@@ -78,6 +79,14 @@ it('names the variables and files that a service misses, and starts it after tho
   expect(output).toContain("didn't find rates.csv");
   writeProject({ '.env.example': 'BANK_URL=http://localhost:3000' });
   expect(await init('inconclusive')).toContain('listens on port 4000');
+});
+
+it('starts a service with the .env that git tracks', SLOW, async () => {
+  writeService("process.loadEnvFile(); require('node:http').createServer().listen(process.env.PORT);");
+  writeProject({ '.env': 'PORT=5005' });
+  execFileSync('git', ['init', '--quiet'], { cwd: workingDirectory() });
+  execFileSync('git', ['add', '--force', '.env'], { cwd: workingDirectory() });
+  expect(await init('inconclusive')).toContain('listens on port 5005');
 });
 
 it('migrates SQLite only in a copy, even beside a PostgreSQL client', SLOW, async (context) => {
