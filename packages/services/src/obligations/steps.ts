@@ -5,17 +5,31 @@ import { NO_REPLY, TEST_NODE, type StepActivity } from '../workload/planned-step
 
 const SHOWN_ROUTES = 3;
 
-export function listSteps(report: RunReport, _runAgain: unknown, scenario: Scenario): Obligation[] {
+export function listSteps(report: RunReport, _runAgain: unknown, { disabledRules }: Scenario): Obligation[] {
   const recorded = recordedNamesIn(report);
   const written = Object.entries(report.tested.steps ?? {}).filter(([step]) => !recorded.has(step));
-  return written.map(([step, activity]) => ({
-    rule: 'steps/succeed',
-    subject: step,
-    missing: describeUntested(step, activity, report, scenario),
-    isIsolated: activity.failing !== undefined,
-    // The output of the test has the errors of its steps, but not their replies.
-    nodes: activity.failing === undefined ? [TEST_NODE] : [],
-  }));
+  return written.flatMap(([step, activity]) => {
+    if (!isRuleOn(disabledRules, 'steps/succeed', step)) return [];
+    const missing = describeUntested(step, activity, report);
+    const ofStep: Obligation = {
+      rule: 'steps/succeed',
+      subject: step,
+      missing: missing ?? describeStalled(step, activity),
+      isIsolated: activity.failing !== undefined,
+      // The output of the test has the errors of its steps, but not their replies.
+      nodes: activity.failing === undefined ? [TEST_NODE] : [],
+    };
+    return missing === undefined ? [...listFailingRoutes(step, activity), ofStep] : [ofStep];
+  });
+}
+
+function listFailingRoutes(step: string, activity: StepActivity): Obligation[] {
+  return Object.entries(activity.failing ?? {}).map(([route, gists]) => {
+    const [gist] = Object.keys(gists);
+    const reply = gist === '' ? '' : ` Its last reply has "${gist}".`;
+    const missing = `The step '${step}' requests ${route}, which never succeeds (${statusesOf(activity, route)}).`;
+    return { rule: 'steps/succeed', subject: route, missing: missing + reply, isIsolated: true };
+  });
 }
 
 export function listRecordedRoutes(report: RunReport): Obligation[] {
@@ -50,32 +64,20 @@ function recordedNamesIn({ plan }: RunReport): Set<string> {
   return new Set(plan.workload?.steps.flatMap(({ name, request }) => (request === undefined ? [] : [name])));
 }
 
-function describeUntested(
-  step: string,
-  activity: StepActivity,
-  { inconclusive }: RunReport,
-  { disabledRules }: Scenario,
-): string | undefined {
-  const { outcomes = {}, errors = {}, effects, failing = {}, unreplayed } = activity;
+function describeUntested(step: string, activity: StepActivity, { inconclusive }: RunReport): string | undefined {
+  const { outcomes = {}, errors = {}, effects, unreplayed } = activity;
   if (unreplayed !== undefined) return Object.keys(unreplayed).join(' ');
   // The test process has then seen that no fault or crash explains the error.
   if (outcomes['unknown'] !== undefined && inconclusive.length > 0)
     return `The step '${step}' fails without any fault (${describeOutcomes(errors)}). If it may, catch the error in the step.`;
   if (outcomes['ok'] === undefined) return `The step '${step}' never succeeds (${describeOutcomes(outcomes)}).`;
   if (effects?.sends === 0) return `The step '${step}' does nothing: it sends no request, and makes no call.`;
-  const unwaived = Object.keys(failing).filter((route) => isRuleOn(disabledRules, 'steps/succeed', route));
-  const routes = unwaived.map((route) => {
-    const [gist] = Object.keys(failing[route]!);
-    const reply = gist === '' ? '' : ` Its last reply has "${gist}".`;
-    return `${route}, which never succeeds (${statusesOf(activity, route)}).${reply}`;
-  });
-  if (routes.length === 0) return describeStalled(step, activity);
-  const advice = `If you test a refusal on purpose, waive only its route, as in 'steps/succeed:${unwaived[0]}'.`;
-  return `The step '${step}' requests ${routes.join(' It also requests ')} ${advice}`;
+  return undefined;
 }
 
 function describeStalled(step: string, activity: StepActivity): string | undefined {
-  const [route] = Object.keys(activity.stalled ?? {});
+  // A route that has never worked has its own obligation.
+  const route = Object.keys(activity.stalled ?? {}).find((each) => activity.failing?.[each] === undefined);
   if (route === undefined) return undefined;
   const counts = describeOutcomes(activity.responses![route]!);
   return `The step '${step}' stops working, although no fault is in effect: ${route} gets no real answer any more, even after a long wait (${counts}). Repair the service, or raise its rate limit in the scenario.`;

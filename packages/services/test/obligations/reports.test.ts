@@ -133,8 +133,9 @@ describe('a step', () => {
     [{ outcomes: { ok: 1, unknown: 1 } }, undefined],
     [{ outcomes: { skipped: 2 } }, 'never succeeds (skipped: 2).'],
     [{ effects: { sends: 0 } }, 'does nothing'],
-    [{ failing: { [ROUTE]: { '': 1 } } }, 'never succeeds (status 401). If'],
+    [{ failing: { [ROUTE]: { '': 1 } } }, 'never succeeds (status 401).'],
     [{ failing: { [ROUTE]: { denied: 1 } } }, 'Its last reply has "denied".'],
+    [{ failing: { [ROUTE]: { busy: 1 } }, stalled: { [ROUTE]: 1 } }, 'which never succeeds'],
     [{ stalled: { [ROUTE]: 1 } }, 'PUT shop/a gets no real answer any more'],
   ])('with %j has the gap: %s', (activity, text) => {
     const report = reportOf({ tested: { steps: { add: { outcomes: { ok: 1 }, responses, ...activity } } } });

@@ -56,7 +56,7 @@ it.each(TESTED)('a workload is tested if %s', SLOW, async (_what, scenario) => {
 it('names each misspelled route of a step that also succeeds, and runs the seeds anyway', async () => {
   const result = await runCampaign({ scenario: scenarios.misspelled, seeds: firstSeeds(2), checksSample: false });
   expect([verdictOf(result), result.seedsRun]).toEqual(['untested', 2]);
-  expect(result.gaps).toMatchObject([{ text: expect.stringMatching(/POST board\/nots, .* POST board\/serch, /) }]);
+  expect(result.gaps).toMatchObject([{ subject: 'POST board/nots' }, { subject: 'POST board/serch' }]);
 });
 
 it('a run with faults is not tested if no request succeeds without them either', SLOW, async () => {
