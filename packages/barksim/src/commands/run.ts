@@ -6,6 +6,8 @@ import {
   findDivergence,
   findRunGaps,
   firstRunOf,
+  runSeedWithin,
+  SEED_LIMIT_MILLIS,
   type Divergence,
   type SeedOptions,
 } from '@barksim/fuzzer';
@@ -129,7 +131,7 @@ async function run(terminal: Terminal, plan: RunPlan): Promise<ExitStatus> {
   const wallMillis = Math.round(performance.now() - startedAt);
   const outcome = await withRunProgress(terminal, 'running again', () =>
     callFromEventLoop(() => examine(terminal, plan, report, wallMillis)),
-  );
+  ).catch(asHarnessError(`cannot examine ${scenario.name}, seed ${seed}`, identity(plan)));
   const saved = report.codeCoverage && saveCodeCoverage(scenario.name, report.codeCoverage);
   if (isJson) printJson(terminal, { ...asJson(plan, outcome), codeCoverage: saved });
   else printOutcome(terminal, plan, outcome);
@@ -165,8 +167,9 @@ function examine(terminal: Terminal, plan: RunPlan, report: RunReport, wallMilli
   return { report, wallMillis, gaps: [], failure, file: failure && saveFailure(terminal, out, failure), divergence };
 }
 
-function gapsOf({ scenario, seed, options }: RunPlan, report: RunReport): Gap[] {
-  return findRunGaps(scenario, report, (more) => runSeed(scenario, seed, { ...options, ...more }));
+function gapsOf({ scenario, seed, options, limitMillis = SEED_LIMIT_MILLIS }: RunPlan, report: RunReport): Gap[] {
+  const run = runSeedWithin(limitMillis);
+  return findRunGaps(scenario, report, (more) => runSeed(scenario, seed, { ...options, ...more }), run);
 }
 
 function verdictOfRun({ report, gaps }: RunOutcome): Verdict {

@@ -21,8 +21,13 @@ const OUTPUT_LINES = 5;
 /** Runs the same seed again, with these options in addition. */
 type RunAgain = Parameters<RunObligations>[1];
 
-/** Returns the reasons why this run, which has no violation, has tested too little. */
-export function findRunGaps(scenario: Scenario, report: RunReport, runAgain: RunAgain): Gap[] {
+/** Returns the reasons why this run, which has no violation, has tested too little. `run` runs another seed. */
+export function findRunGaps(
+  scenario: Scenario,
+  report: RunReport,
+  runAgain: RunAgain,
+  run: typeof runSeed = runSeed,
+): Gap[] {
   const skipped = findUnmet(scenario, completeRuns(report.tested));
   if (skipped.length > 0) return skipped.map(gapOf);
   if (report.seed === NO_FAULTS || report.faultsFired.length === 0)
@@ -31,8 +36,9 @@ export function findRunGaps(scenario: Scenario, report: RunReport, runAgain: Run
   const unmet = findUnmet(scenario, [...requests, anyOperationSucceeds(report.tested)]);
   if (unmet.length === 0) return [];
   // With faults, a single run may well have no successful request.
-  const first = runSeed(scenario, NO_FAULTS);
-  if (first.verdict === 'violation') return unmet.map(gapOf);
+  const first = run(scenario, NO_FAULTS);
+  if (first.verdict === 'violation')
+    return unmet.map((each) => gapOf({ ...each, missing: `${each.missing} The seed ${NO_FAULTS} has a violation.` }));
   return findGapsWithoutFaults(scenario, first, (options) => runSeed(scenario, NO_FAULTS, options));
 }
 
