@@ -3,6 +3,7 @@
 import { Console } from 'node:console';
 import path from 'node:path';
 import { projectOfProcess } from '@barksim/project';
+import { findMistake } from '@barksim/sim-core/built-in-sources';
 import { runCommandLine } from './command-line.ts';
 import { EXIT } from './exit-status.ts';
 import { createTerminal, printHarnessError } from './output/terminal.ts';
@@ -25,8 +26,9 @@ const terminal = createTerminal(process, process.env, commandName());
 
 // By default, Node.js exits with 1, which would report a violation.
 process.on('uncaughtException', (error) => {
-  printHarnessError(terminal, 'internal error', error);
-  process.exit(EXIT.harness);
+  const isMistake = findMistake(error) !== undefined;
+  printHarnessError(terminal, isMistake ? 'uncaught error in your code' : 'internal error', error);
+  process.exit(isMistake ? EXIT.usage : EXIT.harness);
 });
 
 // A module can keep a reference to a real clock when it loads. Strict runs set the traps before the scenarios load.

@@ -78,7 +78,7 @@ export function printProblem(terminal: Terminal, message: string): void {
   printError(terminal, `barksim: ${lines.join('\n')}`);
 }
 
-/** Prints an internal error, with its stack trace. Returns the error as text. */
+/** Prints an unexpected error, with its stack trace. Returns the error as text. */
 export function printHarnessError(terminal: Terminal, what: string, error: unknown): string {
   const message = String(error);
   printProblem(terminal, `${what}: ${message}`);

@@ -105,13 +105,13 @@ describe.skipIf(process.platform === 'win32')('on a full disk', () => {
 });
 
 describe('an uncaught error', () => {
-  it('gives exit status 3, not 1', async () => {
+  it("in the user's code gives exit status 2, not 1", async () => {
     fs.writeFileSync(
       path.join(workingDirectory(), 'late.mjs'),
       "process.once('beforeExit', () => { throw new RangeError('too late'); });",
     );
     const { status, stderr } = await spawnBarksim(['list'], { env: { NODE_OPTIONS: '--import=./late.mjs' } });
-    expect(status).toBe(3);
-    expect(stderr).toMatch(/^barksim: internal error: RangeError: too late\n/);
+    expect(status).toBe(2);
+    expect(stderr).toMatch(/^barksim: uncaught error in your code: RangeError: too late\n/);
   });
 });
