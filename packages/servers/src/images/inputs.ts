@@ -58,7 +58,7 @@ export function describeHidden(sources: Sources, option: string): string {
   const ignored = listIgnored(withWorkspace(sources.cwd).at(-1)!).filter((file) => isNotable(file) && isHidden(file));
   const rule = ` It sees \`sim\` and the files that git ignores only if \`${option}\` names them.`;
   if (ignored.length === 0) return rule;
-  const names = ignored.slice(0, SHOWN_FILES).map((file) => path.relative('', file));
+  const names = ignored.slice(0, SHOWN_FILES).map((file) => path.relative(sources.base ?? '', file));
   return `${rule} These include ${names.join(', ')}. If it needs another package's build, name that or build it first.`;
 }
 
