@@ -52,7 +52,7 @@ function describeMasks(dump: string, masked: string): string {
   );
   return (
     `Asterisks replace the values of ${[...new Set(names)].join(', ')} in the copy, which can break names and rows. ` +
-    'If a value is no secret, add it to .env.example and copy again.'
+    "If a value isn't a secret, add it to .env.example and copy again."
   );
 }
 

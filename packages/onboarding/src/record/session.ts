@@ -9,7 +9,6 @@ import {
   isOfSqlite,
   ProjectCopy,
   restoreOutputs,
-  withWorkspace,
   type Mail,
   type ServerActions,
 } from '@barksim/servers/internal';
@@ -63,7 +62,7 @@ export async function recordSession(options: SessionOptions, interruption: Abort
       servers.push(server);
     }
     const outputs = options.build?.prepare();
-    copy = ProjectCopy.forCommand('any', [options.directory, process.cwd()].flatMap(withWorkspace));
+    copy = ProjectCopy.forCommand('any', [options.directory, process.cwd()]);
     if (outputs !== undefined) restoreOutputs(copy, outputs, options.directory);
     copy.addEnvFiles(options.directory);
     interruption.throwIfAborted();
@@ -85,7 +84,7 @@ export async function recordSession(options: SessionOptions, interruption: Abort
   }
 }
 
-/** Beside a database, other files don't count, because they may be logs. */
+/** Returns `Session.changing`. If there is a database, other files don't count, because they may be logs. */
 async function listChanging(exchanges: Exchange[], servers: TemporaryServer[], copy: ProjectCopy) {
   const changeMillis = await Promise.all(servers.flatMap((server) => server.listChangeMillis?.() ?? []));
   const hasDatabase = changeMillis.length > 0 || [...stampFiles(copy.directory).keys()].some(isOfSqlite);

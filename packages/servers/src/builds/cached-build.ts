@@ -22,9 +22,9 @@ import {
 } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { isRecord, isText, isTexts } from '../images/database-options.ts';
+import { digestSources } from '../images/inputs.ts';
 import { openCache } from '../supervised/cache.ts';
 import type { BuildJob, BuildStep, PlacedStep } from './build-step.ts';
-import { digestSources } from '../images/inputs.ts';
 import { linkProject, readOutputs, removeOutputs } from './outputs.ts';
 
 const STEP_NAMES: OptionNames<BuildStep> = { command: true, env: true, inputs: true, cwd: true, sql: true };

@@ -12,7 +12,6 @@ import v8 from 'node:v8';
 import { declareEnvFiles, listVisibleEnvFiles } from '@barksim/processes/env-files';
 import { MILLISECOND } from '@barksim/sim-core';
 import { maskText } from '@barksim/wire';
-import { describeHidden, hiddenFrom, type Sources } from './inputs.ts';
 import { confineCommand, killTree, searchPathOf } from '../confinement/confine-command.ts';
 import { ProjectCopy } from '../confinement/project-copy.ts';
 import { LiveServer } from '../live/live-server.ts';
@@ -21,6 +20,7 @@ import type { Launch } from '../supervised/launch.ts';
 import { inheritedVariables } from '../supervised/server-directory.ts';
 import { ServerError } from '../supervised/server-error.ts';
 import { describeOutput, describeWait } from './command-output.ts';
+import { describeHidden, hiddenFrom, type Sources } from './inputs.ts';
 import type { ExplainFailure, MigrationProtocol } from './migration-protocol.ts';
 
 export interface MigrationJob<Data = unknown> {

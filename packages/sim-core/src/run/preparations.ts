@@ -7,7 +7,7 @@ const CHANNEL = 'barksim/preparations';
 const announced = new Set<string>();
 let listener: ((text: string) => void) | undefined;
 
-/** Call this before slow work, or for a notice that is no part of a run. `text` is such as `building an image`. */
+/** Call this before slow work, or for a notice that isn't part of a run. Example: `building an image`. */
 export function announcePreparation(text: string): void {
   withoutGuards(() => {
     // A message would reach this thread only after the work.
