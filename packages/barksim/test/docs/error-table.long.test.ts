@@ -22,8 +22,8 @@ const ROWS = Array.from(PAGE.matchAll(ROW), ({ groups }) => groups as Record<'er
 
 const FILES = {
   'package.json': JSON.stringify({ scripts: { build: 'echo > generated.cjs' } }),
-  '.gitignore': 'node_modules\n.env.local',
-  '.env.local': 'PORT=80',
+  '.gitignore': 'node_modules\nconfig.local.json',
+  'config.local.json': '{}',
   'migrations/1.sql': 'create table notes (title text);',
   'node_modules/thumbnails/index.js': "require('./addon.node').resize();",
   'node_modules/thumbnails/addon.node': '',
@@ -44,7 +44,7 @@ function usingPostgres(login: string, sql = "'select 1'"): Mistake {
 
 const MISTAKES: Readonly<Record<string, Mistake>> = {
   'API_KEY is not set': { start: "if (!process.env.API_KEY) throw new Error('API_KEY is not set');" },
-  'barksim refused reading': { start: "require('fs').readFileSync('.env.local');" },
+  'barksim refused reading': { start: "require('fs').readFileSync('config.local.json');" },
   'Cannot find module': { start: "require('./generated.cjs');" },
   'native addon': { start: "require('thumbnails');" },
   'ENOTFOUND cache': { start: "handle = () => require('net').connect(6379, 'cache').end('PING\\r\\n').resume();" },
