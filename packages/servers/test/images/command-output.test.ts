@@ -16,6 +16,7 @@ it.each([
   ['{"level":50,"err":{"message":"no \\"item\\"","stack":"at a"},"msg":"failed"}', 'failed: no "item"'],
   ['{"level":"error","message":"failed","file":"2.sql"}', 'failed {"file":"2.sql"}'],
   ['{"event":"failed"}', '{"event":"failed"}'],
+  ["{ SENDER: [ 'Required' ] }", "{ SENDER: [ 'Required' ] }"],
   ['Error: no item', 'Error: no item'],
 ])('shows the error %s without the routine lines around it', (line, shown) => {
   const routine = '{"level":30,"msg":"runs"}\n{"event":"step"}\n'.repeat(20);
