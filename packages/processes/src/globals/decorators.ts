@@ -11,8 +11,13 @@ export const DECORATOR_HELPERS = {
   ): unknown {
     const isMember = key !== undefined;
     let result = isMember && given === null ? Object.getOwnPropertyDescriptor(target, key) : isMember ? given : target;
-    for (const decorator of decorators.toReversed())
-      result = ((isMember ? decorator?.(target, key, result) : decorator?.(result)) ?? result) as object;
+    // Like the code of tsc, prefers the function of `reflect-metadata`. Decorators find their file by its stack frame.
+    const reflect = Reflect as { decorate?: (...args: unknown[]) => object };
+    if (reflect.decorate !== undefined)
+      result = reflect.decorate(decorators, target, key, isMember ? result : undefined);
+    else
+      for (const decorator of decorators.toReversed())
+        result = ((isMember ? decorator?.(target, key, result) : decorator?.(result)) ?? result) as object;
     if (isMember && result) Object.defineProperty(target, key, result);
     return result;
   },
@@ -20,7 +25,7 @@ export const DECORATOR_HELPERS = {
   decorateParam:
     (index: number, decorator: Decorator): Decorator =>
     (target, key) =>
-      decorator(target, key, index),
+      void decorator(target, key, index),
 
   /** The package `reflect-metadata` adds this function. */
   decorateMetadata: (key: string, value: unknown): Decorator | undefined =>

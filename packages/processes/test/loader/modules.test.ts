@@ -182,6 +182,17 @@ it('supports decorators', async () => {
   expect(output['main']).toEqual(['42 a name,,set,number,class,']);
 });
 
+it("applies decorators through Reflect.decorate, and ignores a parameter decorator's result", async () => {
+  const main = `
+    Reflect.decorate = ([decorator], target, key, descriptor) => {
+      console.log(key, decorator(target, key));
+      return descriptor;
+    };
+    const mark = () => 1;
+    class Order { pay(@mark amount: number) {} }`;
+  expect((await runPrograms({ main })).output['main']).toEqual(['pay undefined']);
+});
+
 it('gives decorators the types that tsc emits for imported enums and nullable types', async () => {
   const main = `
     import { Color, Level, Mixed, Shop } from './types.ts';
