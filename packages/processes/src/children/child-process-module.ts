@@ -2,6 +2,7 @@
 import real from 'node:child_process';
 import { addAbortListener } from 'node:events';
 import type net from 'node:net';
+import path from 'node:path/posix';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import { imitate, imitateMembers } from '../confinement/imitate.ts';
@@ -13,6 +14,8 @@ import {
   invalidValue,
   outOfRange,
 } from '../errors/argument-errors.ts';
+import { notSimulated } from '../errors/not-simulated.ts';
+import { networkError } from '../errors/system-error.ts';
 import type { Guest } from '../guest/guest.ts';
 import { checkSignal } from '../guest/ipc/signals.ts';
 import type { Life } from '../guest/life.ts';
@@ -20,6 +23,7 @@ import { isPath, textOf } from '../paths/paths.ts';
 import { ChildProcess } from './child-process.ts';
 import { listStdio } from './child-stdio.ts';
 import { collectOutput, type OnOutput } from './collect-output.ts';
+import { findNodeCommand } from './command-line.ts';
 
 type Options = Record<PropertyKey, any>;
 
@@ -53,6 +57,17 @@ export function createChildProcess(life: Life, getNet: () => typeof net): object
     });
     stopEarly(child);
     return child;
+  }
+
+  /** No process can wait for another. But packages probe for system tools, and expect that these may be missing. */
+  function spawnSync(file: string, ...rest: unknown[]): object {
+    checkText('file', file);
+    const [args, options] = splitArguments(rest);
+    const cwd = path.resolve(guest.workingDirectory, checkPath('options.cwd', options['cwd'] ?? '.'));
+    if (options['shell'] || findNodeCommand({ file, args, env: {}, cwd }) !== undefined)
+      notSimulated('spawnSync of node:child_process', 'use the asynchronous function')();
+    const error = Object.assign(networkError('ENOENT', `spawnSync ${file}`), { path: file, spawnargs: args });
+    return { error, status: null, signal: null, output: null, pid: 0, stdout: undefined, stderr: undefined };
   }
 
   function fork(file: unknown, ...rest: unknown[]): ChildProcess {
@@ -92,7 +107,7 @@ export function createChildProcess(life: Life, getNet: () => typeof net): object
   }
 
   const promising = { exec: withPromise(exec, real.exec), execFile: withPromise(execFile, real.execFile) };
-  return imitateMembers({ ...classes, spawn, fork, ...promising }, real);
+  return imitateMembers({ ...classes, spawn, spawnSync, fork, ...promising }, real);
 }
 
 /** Programs may leave out the arguments before the options. */

@@ -74,7 +74,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
     simulated: 'File',
   },
   child_process: {
-    refused: 'execFileSync execSync spawnSync',
+    refused: 'execFileSync execSync',
     wayOut: 'use the asynchronous function',
   },
   cluster: {},

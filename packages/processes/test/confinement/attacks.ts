@@ -113,7 +113,8 @@ const DISK: Readonly<Record<string, Attack>> = {
 };
 
 const PROCESSES: Readonly<Record<string, Attack>> = {
-  spawn: refused(`require('child_process').spawnSync('true')`, 'spawnSync of node:child_process'),
+  spawn: refused(`require('child_process').spawnSync('node', ['-e', '1'])`, 'spawnSync of node:child_process'),
+  'a probe for another program': gives(`throw require('child_process').spawnSync('true').error`, /ENOENT$/),
   'another program': gives(`await require('events').once(require('child_process').spawn('true'), 'exit')`, /ENOENT$/),
   Worker: gives(
     `const code = 'throw require("os").hostname()';
