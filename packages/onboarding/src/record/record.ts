@@ -117,7 +117,7 @@ function report(
   { surroundings, files }: RecordingTarget,
   ofTests: Variables,
 ): Outcome {
-  const { settings, directory } = surroundings;
+  const { settings, directory, programFile } = surroundings;
   const { exchanges, fixtures, mails } = session;
   const mask = new CredentialMask({
     settings,
@@ -128,7 +128,8 @@ function report(
   });
   const gaps = describeGaps(session).map((line) => mask.apply(line));
   if (exchanges.length === 0) {
-    terminal.print(['', ...describeSilence(session, readPackage(directory)), ...gaps].join('\n'));
+    const reasons = describeSilence(session, readPackage(directory), path.relative('', programFile));
+    terminal.print(['', ...reasons, ...gaps].join('\n'));
     return 'inconclusive';
   }
   terminal.print(['', ...save(session, mask, files), ...gaps, ...adviseOn(session, terminal)].join('\n'));

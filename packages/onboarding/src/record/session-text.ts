@@ -43,8 +43,10 @@ export function describeMail({ to, subject, text, html }: Mail): string {
 }
 
 /** Says why a session has no request. A command that has failed has its own reason. */
-export function describeSilence({ end }: Session, { packages }: Package): string[] {
-  if (end !== undefined && end !== 0) return [NO_REQUESTS];
+export function describeSilence({ end }: Session, { packages }: Package, programFile: string): string[] {
+  const plain = `${programFile.endsWith('ts') ? 'npx tsx' : 'node'} ${programFile}`;
+  const advice = `If the script fails before it starts the service, record a plain command, such as \`${plain}\`.`;
+  if (end !== undefined && end !== 0) return [NO_REQUESTS, advice];
   return [NO_REQUESTS, NO_SERVER, ...('hono' in packages ? [HONO] : [])];
 }
 

@@ -15,6 +15,7 @@ import type { TemporarySetup } from '../temporary-servers/start-server.ts';
 export interface Surroundings {
   /** That of the service's package. */
   readonly directory: string;
+  readonly programFile: string;
   readonly settings: Variables;
   readonly build: Build | undefined;
   readonly servers: readonly { readonly setup: TemporarySetup; readonly ports: readonly number[] }[];
@@ -37,12 +38,8 @@ export function surroundingsOf(scenario: Scenario): Surroundings {
     const beside = (node.sidecars ?? []).flatMap(({ live }) => live ?? []);
     return [...own, ...beside.map((setup) => ({ setup, ports: [setup.port] }))];
   });
-  return {
-    directory: service.packageDirectory!,
-    settings: settingsOf(service),
-    build: service.build,
-    servers,
-  };
+  const { packageDirectory, file, build } = service;
+  return { directory: packageDirectory!, programFile: file, settings: settingsOf(service), build, servers };
 }
 
 function settingsOf({ env, nodeOptions = [], packageDirectory }: GuestOptions): Variables {

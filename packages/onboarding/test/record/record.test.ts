@@ -42,7 +42,9 @@ describe('barksim record', () => {
   it('is inconclusive, and writes nothing, if the command gets no request', async () => {
     expect(await runRecord(['sh', '-c', 'echo $NODE_ENV; exit 3'])).toEqual({
       outcome: 'inconclusive',
-      stdout: expect.stringMatching(/^development\n\nNothing was recorded.*\nThe command failed with status 3\..*\n$/),
+      stdout: expect.stringMatching(
+        /^development\n\nNothing was recorded.*\n.*`node .*\nThe command failed with status 3\..*\n$/,
+      ),
       stderr: 'Recording until the command ends, or until you press Ctrl-C.\n',
     });
     expect(filesIn('sim')).toEqual(['service.sim.mjs']);

@@ -52,9 +52,9 @@ it.each<[string, Partial<Session>, string[]]>([
 });
 
 it.each([
-  [1, { hono: '4' }, 'Nothing was recorded'],
+  [1, { hono: '4' }, '`node app.js`'],
   [0, {}, 'The command has to start the service itself'],
   [undefined, { hono: '4' }, "Hono's app.request()"],
 ])('ends an empty recording after status %s with %j by saying "%s"', (end, dependencies, advice) => {
-  expect(describeSilence({ ...SESSION, end }, packageWith({ dependencies })).at(-1)).toContain(advice);
+  expect(describeSilence({ ...SESSION, end }, packageWith({ dependencies }), 'app.js').at(-1)).toContain(advice);
 });

@@ -32,7 +32,13 @@ it.each([
 ])('`%s` gets %j from .env.test', (line, variables) => {
   const scripts = { check: 'jest', verify: 'node --test', start: 'node main.js' };
   const directory = projectWith({ 'package.json': { scripts }, '.env.test': 'A=same\nB=test' });
-  const surroundings = { directory, settings: { A: 'same', B: 'scenario' }, build: undefined, servers: [] };
+  const surroundings = {
+    directory,
+    programFile: '',
+    settings: { A: 'same', B: 'scenario' },
+    build: undefined,
+    servers: [],
+  };
   expect(findTestSettings(surroundings, line.split(' '))).toEqual(variables);
 });
 
