@@ -43,8 +43,19 @@ function before(owner, method, watch) {
   };
 }
 
+/** A framework may replace `process.env` with a copy. */
 function watchVariables() {
-  process.env = new Proxy(process.env, {
+  let watched = withWatchedReads(process.env);
+  Object.defineProperty(process, 'env', {
+    get: () => watched,
+    set(env) {
+      watched = withWatchedReads(env);
+    },
+  });
+}
+
+function withWatchedReads(variables) {
+  return new Proxy(variables, {
     set: (env, name, value) => Reflect.set(env, name, value),
     get(env, name) {
       // barksim reads TZ from outside of the process.
@@ -175,6 +186,8 @@ async function tryRoutes(server) {
   for (const app of server.listeners('request')) addExpressRoutes(app.lazyrouter ? app._router : app.router, '');
   for (const route of routes) report('routes', route);
   report('ports', port);
+  // The service has loaded its own env files by now. It may read these only after a login, which needs a recording.
+  for (const name of require('./essential-variables.json')) if (!process.env[name]) report('unset', name);
   const plain = [...routes].filter((route) => /^\w+ [\w/.-]+$/.test(route)).slice(0, MAX_ROUTES);
   for (const route of plain.length > 0 ? plain : ['GET /', 'GET /health']) {
     report('requests', route);

@@ -12,12 +12,12 @@ import { findManualBuild, firstDraft, lackingFor } from './draft.ts';
 import { findSchemaGap, hasServerErrors, lacksModule, listRateLimited, tryFile, type DryRun } from './dry-run.ts';
 import { EarlierStart } from './earlier-start.ts';
 import { describeLacking, mainDatabaseOf, systemPackagesOf } from './find-servers.ts';
-import { describeMissedFiles, describeMissedVariables } from './missed.ts';
+import { describeMissedFiles, describeMissedVariables, describeOmittedVariables } from './missed.ts';
 import { signed, type Files } from './project-files.ts';
 import { findPrefix, findRecording } from './recording.ts';
 import type { SystemPackage } from './server-kinds.ts';
 import { scenarioText, stubFileOf, supportFiles, type Workload } from './service-scenario.ts';
-import { findStartCommands, isBuild } from './start-command.ts';
+import { findStartCommand, isBuild } from './start-command.ts';
 import type { Schema } from './starting-data.ts';
 import { complete, describeSchema, tryService, type Attempt } from './try-service.ts';
 
@@ -68,13 +68,11 @@ async function examineWith(
 ): Promise<Finding | undefined> {
   for (const sentence of describeLacking(service)) tell(sentence);
   const settings = readSettings(service.directory);
-  const starts = findStartCommands(service).filter((start, at) => at === 0 || isBuild(start));
-  const drafts = starts.map((start) =>
-    firstDraft({ base: project.directory, copy, service, prisma: findPrisma(service) }, start, settings.env),
-  );
-  const earlier = new EarlierStart(drafts[0]!, schema.answer);
+  const place = { base: project.directory, copy, service, prisma: findPrisma(service) };
+  const first = firstDraft(place, findStartCommand(service)!, settings.env);
+  const earlier = new EarlierStart(first, schema.answer);
   const recalled = findRecording(project.directory) && earlier.recall(earlierText);
-  const boot = recalled ?? (await tryService(drafts, schema, consent, tell));
+  const boot = recalled ?? (await tryService(first, schema, consent, tell));
   if (boot === undefined) return undefined;
   const { attempt, workload } = await tryWorkload(boot, tell);
   const { draft, dryRun } = attempt;
@@ -86,6 +84,7 @@ async function examineWith(
   earlier.save(text, boot);
   const hasFailed = !dryRun.hasBooted || state === 'failing' || (hasServerErrors(dryRun) && isIncomplete);
   const template = path.relative('', settings.files.at(-1) ?? path.join(service.directory, '.env.example'));
+  const kinds = draft.servers.map(({ kind }) => kind);
   const missed = [
     ...describeMissedVariables(draft, dryRun, template),
     ...describeMissedFiles(dryRun, service.directory),
@@ -98,10 +97,7 @@ async function examineWith(
     // A migration can read `.env`, so its output stays out of the scenario.
     openPoints: [...openPoints, ...(hasFailed ? missed : []), ...describeWaivers(workload), ...listWarnings(dryRun)],
     output: hasFailed || dryRun.gaps.length > 0 ? dryRun.output : [],
-    systemPackages: systemPackagesOf(
-      service,
-      draft.servers.map(({ kind }) => kind),
-    ),
+    systemPackages: systemPackagesOf(service, kinds),
   };
 }
 
@@ -162,7 +158,7 @@ function describeGap({ rule, subject, text }: Gap): string {
 }
 
 /** Tries a scenario that the user has edited. */
-export async function examineScenario({ project, service, file }: Examination): Promise<Finding> {
+export async function examineScenario({ project, service, file, earlierText }: Examination): Promise<Finding> {
   const dryRun = await tryFile(project.directory, file);
   const state = stateOf(dryRun);
   return {
@@ -171,6 +167,7 @@ export async function examineScenario({ project, service, file }: Examination): 
     files: {},
     facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
     openPoints: [
+      ...(state === 'tested' ? [] : describeOmittedVariables(dryRun, service.directory, earlierText)),
       ...(state === 'tested' ? [] : describeMissedFiles(dryRun, service.directory)),
       ...adviseOnTls(dryRun),
       ...describeGaps(dryRun),
@@ -275,7 +272,7 @@ function listOpenPoints({ draft, dryRun }: Attempt, { port }: Workload): string[
     ...(database === undefined ? [] : adviseOnTls(dryRun)),
     needsManualBuild && `The scenario runs ${draft.start.file}. Build it before each test, also in CI.`,
     lacksModule(dryRun) &&
-      `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}.`,
+      `A module is missing. Install the dependencies${builds.map((name) => `, and run the script "${name}"`).join('')}. If only a build resolves it, name the built file in \`nodeProcess\`.`,
     missing !== undefined && `A ${missing} is missing. Say what creates it with \`barksim init --data\`.`,
     ...draft.stubs.map(
       (stub) => `The service calls ${stub.host}:${stub.port}. Fill in its replies in ${stubFileOf(stub)}.`,

@@ -1,10 +1,8 @@
 /** The servers that a service may need: how `init` recognizes them, and where the settings expect them. */
-import fs from 'node:fs';
-import path from 'node:path';
 import { unescape } from 'node:querystring';
 import { DRIVERS } from '../prisma/engine-packages.ts';
 import { findPrisma } from '../prisma/find-prisma.ts';
-import { findFiles, withSiblings, type Package } from '../repository/packages.ts';
+import { readSources, withSiblings, type Package } from '../repository/packages.ts';
 import type { Variables } from '../repository/settings.ts';
 import {
   isDatabase,
@@ -115,14 +113,9 @@ export function hasSqliteClient(service: Package): boolean {
 }
 
 export function hasDatabaseClient(service: Package): boolean {
-  return serverKindsOf(service).some(isDatabase) || hasSqliteClient(service) || importsNodeSqlite(service);
-}
-
-/** No dependency shows this client. */
-function importsNodeSqlite({ directory }: Package): boolean {
-  return findFiles(directory, '**/*.{js,cjs,mjs,ts,cts,mts}').some((file) =>
-    fs.readFileSync(path.join(directory, file), 'utf8').includes('node:sqlite'),
-  );
+  if (serverKindsOf(service).some(isDatabase) || hasSqliteClient(service)) return true;
+  // No dependency shows this client.
+  return readSources(service.directory).some((text) => text.includes('node:sqlite'));
 }
 
 export function systemPackagesOf(

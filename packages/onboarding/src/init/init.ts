@@ -369,14 +369,8 @@ async function workflowFile(
   maxSeeds = Infinity,
 ): Promise<Files> {
   const repository = repositoryOf(project);
-  return {
-    [path.join(repository, WORKFLOW)]: await workflowOf(project, {
-      repository,
-      names,
-      systemPackages,
-      maxSeeds,
-    }),
-  };
+  const text = await workflowOf(project, { repository, names, systemPackages, maxSeeds });
+  return { [path.join(repository, WORKFLOW)]: text };
 }
 
 function barksimLine(project: UserProject, args: string): string {

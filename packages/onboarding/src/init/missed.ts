@@ -2,26 +2,24 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { readSources } from '../repository/packages.ts';
+import { listVariablesInCode } from '../repository/settings.ts';
 import type { Draft } from './draft.ts';
 import type { DryRun } from './dry-run.ts';
 import { mainDatabaseOf } from './find-servers.ts';
 import { sampleValue } from './sample-values.ts';
 
-const VARIABLE_NAME =
-  /^(?!ERR_|\w*_ERROR$|FST_|E_|SQLITE_|MODULE_|BARKSIM_|PRISMA_|NEXT_(?!PUBLIC)|NODE_(?!ENV))(?:\w+_\w+|PORT|HOST|SECRET)$/;
+const VARIABLE_NAME = /^(?!ERR_|\w*_ERROR$)(?:\w+_\w+|PORT|HOST|SECRET)$/;
+/** A command's output, as an error of barksim quotes it. */
+const QUOTED_LINE = /^ {2}\| .*/gm;
 const MAX_SAMPLE_LENGTH = 80;
 /** Starts the path of a file in the service's package, as a simulated process sees it. */
 const PACKAGE_FOLDER = /^(?:(?:file:\/\/)?\/app|\.)\//;
 
 /** `template` is the file from which the next `init` takes the variables. */
-export function describeMissedVariables(
-  { env, servers }: Draft,
-  { output, unset }: DryRun,
-  template: string,
-): string[] {
-  // The observer doesn't see a validator that reads a copy of `process.env`.
-  const words = new Set(stripVTControlCharacters(output.join('\n')).match(/\b[A-Z][A-Z\d_]+\b/g));
-  const named = [...words].filter((word) => word in env || unset.includes(word) || VARIABLE_NAME.test(word));
+export function describeMissedVariables({ env, servers, service }: Draft, dryRun: DryRun, template: string): string[] {
+  const { unset } = dryRun;
+  const named = listNamedVariables(dryRun, service.directory, [...Object.keys(env), ...unset]);
   const lineOf = (name: string): string => {
     const sample = sampleValue(name, env, mainDatabaseOf(servers)?.kind);
     // The next `init` fills in a placeholder.
@@ -37,6 +35,22 @@ export function describeMissedVariables(
     others.length > 0 &&
       `The service read ${others.join(', ')}, and found no value. Set those that it needs in ${template}.`,
   ].filter((point) => point !== false);
+}
+
+/** An edited scenario runs without the observer, so only the sources say what its service reads. */
+export function describeOmittedVariables(dryRun: DryRun, directory: string, scenario: string): string[] {
+  const names = new Set([...listNamedVariables(dryRun, directory, []), ...listVariablesInCode(directory)]);
+  const omitted = [...names].filter((name) => !scenario.split(/\W+/).includes(name)).join(', ');
+  return omitted ? [`Your code uses ${omitted}. Set those that the service lacks in the scenario's \`env\`.`] : [];
+}
+
+/** The observer doesn't see a validator that reads a copy of `process.env`, but its error names the variable. */
+function listNamedVariables({ output, report }: DryRun, directory: string, known: readonly string[]): string[] {
+  const wordsIn = (texts: readonly string[]): Set<string> => new Set(texts.join('\n').match(/\b[A-Z][A-Z\d_]+\b/g));
+  const printed = report === undefined ? output.flatMap((text) => text.match(QUOTED_LINE) ?? []) : output;
+  const inCode = wordsIn(readSources(directory).filter((text) => /env/i.test(text)));
+  const isVariable = (word: string): boolean => known.includes(word) || (inCode.has(word) && VARIABLE_NAME.test(word));
+  return [...wordsIn(printed.map(stripVTControlCharacters))].filter(isVariable);
 }
 
 /** Leaves out the files that the package in `directory` has. Those are hidden, and the run reports them itself. */

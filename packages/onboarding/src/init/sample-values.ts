@@ -20,7 +20,6 @@ const SAMPLES: readonly (readonly [RegExp, string])[] = [
   [/LOG.*LEVEL$/, 'info'],
   [/SALT$|ROUNDS?$/, '4'],
   [/SSL|TLS|SECURE$|ENABLE|DISABLE|DEBUG|LOGGING$/, 'false'],
-  [/SYNC(?:HRONIZE)?$/, 'true'],
   [/^REDIS_(?:DB|DATABASE)$|_MIN$/, '0'],
   [/^TZ$|TIME_?ZONE$/, 'UTC'],
   [/EXPIR.*(?:MINUTES|HOURS|DAYS)$/, '30'],
@@ -32,8 +31,6 @@ const SAMPLES: readonly (readonly [RegExp, string])[] = [
   [/PORT$/, '3000'],
   [/(?:HOST|HOSTNAME|DOMAIN)$/, 'localhost'],
   [/(?:EMAIL|FROM)$/, 'barksim@example.com'],
-  // Twilio checks the prefix.
-  [/ACCOUNT_SID$/, `AC${SECRET}`],
   [/REGION$/, 'us-east-1'],
 ];
 

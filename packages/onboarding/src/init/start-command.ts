@@ -58,7 +58,7 @@ export function findServices(project: Package): Package[] {
     each.directory.startsWith(project.directory + path.sep),
   );
   const hasFramework = ({ packages }: Package): boolean => Object.keys(packages).some((name) => FRAMEWORKS.test(name));
-  const hasStart = (each: Package): boolean => commandsInScripts(each).length > 0 || frameworkStarts(each).length > 0;
+  const hasStart = (each: Package): boolean => commandsInScripts(each).length > 0 || frameworkStart(each) !== undefined;
   const score = (each: Package): number =>
     2 * Number(hasFramework(each)) +
     2 * Number(hasStart(each)) +
@@ -66,28 +66,21 @@ export function findServices(project: Package): Package[] {
     Number(each === project || /api|server|backend/.test(path.basename(each.directory)));
   const candidates = [project, ...members.filter((each) => hasFramework(each) || hasStart(each))];
   return candidates
-    .filter((each) => findStartCommands(each).length > 0)
+    .filter((each) => findStartCommand(each) !== undefined)
     .sort((left, right) => score(right) - score(left));
 }
 
-/** Returns the ways to start a package, with one for each file. A source comes before its build, which may be stale. */
-export function findStartCommands(owner: Package): StartCommand[] {
-  const ofFramework = frameworkStarts(owner);
-  const withFiles = (command: StartCommand): StartCommand[] =>
-    [findSource(owner.directory, command.file), findProgram(owner.directory, command.file)].flatMap((file) =>
-      file === undefined ? [] : [withTranspiler(owner, { ...command, file })],
-    );
-  const scripted = commandsInScripts(owner).flatMap(withFiles);
-  // A service may have the framework for another purpose, such as previews of its mails.
-  if (ofFramework.length > 0) return isFrameworkInScripts(owner) || scripted.length === 0 ? ofFramework : scripted;
+/** Prefers a source to its build, which may be stale. */
+export function findStartCommand(owner: Package): StartCommand | undefined {
+  const withFile = (command: StartCommand): StartCommand[] => {
+    const file = findSource(owner.directory, command.file) ?? findProgram(owner.directory, command.file);
+    return file === undefined ? [] : [withTranspiler(owner, { ...command, file })];
+  };
+  const [scripted] = commandsInScripts(owner).flatMap(withFile);
   const plain = [owner.main ?? [], USUAL_FILES].flat().map((file) => ({ file, env: {}, args: [], nodeOptions: [] }));
-  const named = scripted.length > 0 ? scripted : plain.flatMap(withFiles);
-  const built = named.map((command) => ({
-    ...command,
-    file: findBuild(owner.directory, command.file) ?? command.file,
-  }));
-  const all = [...named, ...built];
-  return all.filter(({ file }, at) => all.findIndex((each) => each.file === file) === at);
+  // A service may have the framework for another purpose, such as previews of its mails.
+  if (scripted !== undefined && !isFrameworkInScripts(owner)) return scripted;
+  return frameworkStart(owner) ?? scripted ?? plain.flatMap(withFile)[0];
 }
 
 function isFrameworkInScripts(owner: Package): boolean {
@@ -98,10 +91,10 @@ function isFrameworkInScripts(owner: Package): boolean {
 }
 
 /** A project may wrap the build in a server of its own, which its script `start` then runs. */
-function frameworkStarts(owner: Package): StartCommand[] {
+function frameworkStart(owner: Package): StartCommand | undefined {
   const framework = findFramework(owner);
   // A library of components has the framework too.
-  if (framework === undefined || !START_SCRIPTS.some((name) => name in owner.scripts)) return [];
+  if (framework === undefined || !START_SCRIPTS.some((name) => name in owner.scripts)) return undefined;
   const [file, ...args] = framework.server;
   const last = commandsOf(owner, 'start').at(-1);
   const own = last && readCommand(owner, last);
@@ -113,11 +106,8 @@ function frameworkStarts(owner: Package): StartCommand[] {
     env: {},
     nodeOptions: [],
   };
-  return [...(isWrapper ? [{ ...own!, file: source }] : []), usual].map((start) => ({
-    ...start,
-    env: { ...start.env, NODE_ENV: 'production' },
-    framework,
-  }));
+  const start = isWrapper ? { ...own!, file: source } : usual;
+  return { ...start, env: { ...start.env, NODE_ENV: 'production' }, framework };
 }
 
 /** barksim takes the place of tsx, which accepts the same mix of `import` and `require` as the other transpilers. */
@@ -187,14 +177,6 @@ function findSource(directory: string, built: string): string | undefined {
   return (
     findProgram(directory, file.replace(BUILD_FOLDER, 'src/')) ?? findProgram(directory, file.replace(BUILD_FOLDER, ''))
   );
-}
-
-/** Returns the file that a build has made of a source. */
-function findBuild(directory: string, source: string): string | undefined {
-  const names = [source, source.replace(/^src\//, '')];
-  return OUTPUT_FOLDERS.flatMap((folder) =>
-    names.flatMap((name) => findProgram(directory, `${folder}/${name}`) ?? []),
-  )[0];
 }
 
 export function isBuild({ file }: Pick<StartCommand, 'file'>): boolean {

@@ -3,16 +3,18 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { UsageError } from '@barksim/project';
 import { isFile } from '../repository/packages.ts';
+import { listVariablesInCode } from '../repository/settings.ts';
 import { readTemplate } from './templates.ts';
 import type { Consent } from './consent.ts';
-import { amend, differs, schemaOf, type Draft } from './draft.ts';
+import { amend, differs, schemaOf, withRefusedDatabase, type Draft } from './draft.ts';
 import { findBuilds } from './find-build.ts';
 import { hasDatabaseClient, hasSqliteClient, mainDatabaseOf } from './find-servers.ts';
+import { isEssential } from './sample-values.ts';
 import type { DatabaseKind } from './server-kinds.ts';
 import { scenarioText, starterOf, stubFiles, type Workload } from './service-scenario.ts';
 import { findIgnoredBuild } from './start-command.ts';
 import type { Schema } from './starting-data.ts';
-import { lacksModule, tryFile, type DryRun } from './dry-run.ts';
+import { tryFile, type DryRun } from './dry-run.ts';
 
 export interface Attempt {
   readonly draft: Draft;
@@ -28,22 +30,17 @@ const FOR_BUILD = 'build the service in a temporary copy of your project';
 /** Node.js loads each path only once. */
 let dryRunCount = 0;
 
-/** Tries a later draft only if the one before lacks a module. Returns undefined if the user allows no build. */
+/** Returns undefined if the user allows no build. */
 export async function tryService(
-  drafts: readonly Draft[],
+  draft: Draft,
   schema: Schema,
   consent: Consent,
   tell: (text: string) => void,
 ): Promise<Attempt | undefined> {
-  let bare: Attempt | undefined;
-  for (const draft of drafts) {
-    const { file, framework } = draft.start;
-    const name =
-      file === framework?.server[0] ? framework.name : path.relative('', path.join(draft.service.directory, file));
-    tell(`Starting ${name} in a simulation.`);
-    bare = await addBuild(draft, consent);
-    if (bare === undefined || !lacksModule(bare.dryRun)) break;
-  }
+  const { file, framework } = draft.start;
+  const shownFile = path.relative('', path.join(draft.service.directory, file));
+  tell(`Starting ${file === framework?.server[0] ? framework.name : shownFile} in a simulation.`);
+  const bare = await addBuild(draft, consent);
   // A migration needs the variables and the login that these dry runs have found.
   return bare && addSchema(bare, schema);
 }
@@ -111,7 +108,9 @@ async function addSchema(bare: Attempt, schema: Schema): Promise<Attempt> {
   if ((schema.migrate ?? schema.sql) === undefined) return { ...bare, draft: { ...bare.draft, schema } };
   const draft = withSchema(bare.draft, schema);
   if (bare.dryRun.report === undefined) return { ...bare, draft };
-  const attempt = await complete(draft);
+  const first = await complete(draft);
+  const renamed = bare.dryRun.logins.length === 0 && withRefusedDatabase(first.draft, first.dryRun);
+  const attempt = renamed ? await complete(renamed) : first;
   if (attempt.dryRun.report !== undefined) return attempt;
   // The user repairs the migration in a scenario that has the right port.
   return { ...attempt, dryRun: { ...attempt.dryRun, ports: bare.dryRun.ports } };
@@ -149,6 +148,8 @@ function observe(draft: Draft, workload: Workload | undefined): Promise<DryRun> 
   const base = copy.pathOf(draft.base);
   const placeOf = (file: string): string => path.join(copy.pathOf(service.directory), PRELOADS, file);
   copy.add(placeOf(OBSERVER), readTemplate(OBSERVER));
+  const essential = listVariablesInCode(service.directory).filter((name) => isEssential(name, undefined));
+  copy.add(placeOf('essential-variables.json'), JSON.stringify(essential));
   const starter = starterOf(draft.start);
   const program = starter && placeOf(draft.start.file);
   const edited = path.join(service.directory, draft.start.file);

@@ -94,6 +94,12 @@ export function findFiles(cwd: string, patterns: string | readonly string[]): st
   return files.sort().sort((left, right) => left.length - right.length);
 }
 
+/** Returns the text of each source file in a package. */
+export function readSources(directory: string): string[] {
+  const files = findFiles(directory, ['**/*.{js,cjs,mjs,ts,cts,mts}', `!{sim,${OUTPUT_FOLDERS.join()}}/**`]);
+  return files.map((file) => fs.readFileSync(path.join(directory, file), 'utf8'));
+}
+
 export function isFile(file: string): boolean {
   return fs.existsSync(file) && fs.statSync(file).isFile();
 }

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { expandVariables } from '@barksim/processes';
 import { isShared, isTemplate, listEnvFiles } from '@barksim/processes/env-files';
 import { parse } from 'dotenv';
-import { directoriesAbove, isFile } from './packages.ts';
+import { directoriesAbove, isFile, readSources } from './packages.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 
@@ -28,6 +28,11 @@ export function readSettings(directory: string): Settings {
 export function readTestSettings(directory: string): Variables {
   const files = directoriesAbove(directory).map((each) => path.join(each, '.env.test'));
   return expandVariables(Object.assign({}, ...files.filter(isFile).reverse().map(readEnvFile)));
+}
+
+/** Returns each NAME that a package's sources write as `env.NAME` or `env['NAME']`. */
+export function listVariablesInCode(directory: string): string[] {
+  return [...new Set(readSources(directory).flatMap((text) => text.match(/(?<=\benv(?:\.|\[['"]))[A-Z]\w+/g) ?? []))];
 }
 
 function ranked(files: readonly string[]): string[] {

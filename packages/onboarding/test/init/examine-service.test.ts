@@ -87,13 +87,13 @@ describe('the report', () => {
       {},
     ],
     'the migration fails': [
-      manifest(['pg'], { migrate: 'a' }),
-      (text) => (text.includes('npm run') ? broken('it failed\nno ADMIN_EMAIL') : {}),
+      { ...manifest(['pg'], { migrate: 'a' }), 'seed.js': 'env.ADMIN_EMAIL, env.DATABASE_URL' },
+      (text) => (text.includes('npm run') ? broken('it must use DATABASE_URL\n  | no ADMIN_EMAIL') : {}),
       'npm run migrate',
     ],
     'variables and files are missing': [
-      { '.env.sample': 'DISK_KIND=tape' },
-      { ...stopped('no BANK_URL, bad DISK_KIND'), unset: ['TITLE'], missingFiles: ['keys/jwt.pem'] },
+      { '.env.sample': 'DISK_KIND=tape', 'server.js': 'check(env, { BANK_URL: url })' },
+      { ...stopped('no BANK_URL, bad DISK_KIND, SELECT TABLE_NAME'), unset: ['TITLE'], missingFiles: ['keys/jwt.pem'] },
     ],
     'a column is missing': [{}, { output: ['column "total" of relation "orders" does not exist'] }],
     'half of the recorded routes fail, and a host is unknown': [
@@ -122,6 +122,10 @@ describe('the report', () => {
         output: ['limited'],
         report: reportWith({ tested: { steps: { 'POST /gifts': { responses: { any: { 429: 1 } } } } } }),
       },
+    ],
+    'an edited scenario lacks a variable': [
+      { [SCENARIO]: "env: { TITLE: 'a' }", 'server.js': "process.env.TITLE, process.env['CIPHER_KEY']" },
+      stopped('TypeError'),
     ],
     'an edited scenario passes': [
       { [SCENARIO]: '// sim/service.har', ...recordingOf('/orders') },
@@ -178,11 +182,12 @@ describe('the search for a scenario that starts', () => {
   const NUXT = manifest(['nuxt'], { start: 'nuxt start', build: 'codegen && nuxt build' });
 
   it.each([
-    ['no license', {}, 'server.js'],
-    ['Cannot find module', stopped('no license'), 'dist/server.js'],
-  ])('after "%s" from the source and %j from its build, chooses %s', async (error, ofBuild, file) => {
-    await init({ 'dist/server.js': '' }, (text) => (text.includes('dist/server.js') ? ofBuild : stopped(error)));
-    expect(read(SCENARIO)).toContain(`nodeProcess('./${file}'`);
+    ['pg', 'database "forms" does not exist'],
+    ['mysql2', "Unknown database 'forms'"],
+  ])('takes the database of %s from the migration, if the service does not log in', async (client, error) => {
+    const seen = (text: string): Seen => (text.includes('npm run') && !text.includes('forms') ? broken(error) : {});
+    await init(manifest([client], { migrate: 'a' }), seen, { data: 'npm run migrate' });
+    expect(read(SCENARIO)).toContain("database: 'forms'");
   });
 
   it.each([

@@ -240,10 +240,12 @@ it('tells the service the port of its mail server', SLOW, async () => {
   expect(read(SCENARIO)).toContain("SMTP_PORT: '1025'");
 });
 
-it('tries the build of a source that does not start', SLOW, async () => {
-  writeService("require('made-by-the-build');");
-  writeProject({ '.git/HEAD': '', 'build/package.json': {}, 'build/server.js': LISTEN });
-  expect(await init('inconclusive')).toMatch(/listens on port 4000.*The scenario runs build\/server.js/);
+it('makes up secrets that a service reads from a replaced process.env, or only after a login', SLOW, async () => {
+  writeService(`process.env = { ...process.env, COOKIE_SECRET: 'own' };
+    const { SESSION_SECRET } = process.env;
+    const logIn = () => [process.env.JWT_SECRET, process.env.COOKIE_SECRET];
+    ${LISTEN}`);
+  expect(await init('inconclusive')).toMatch(/made up values for (?:(?:JWT|SESSION)_SECRET[,.] ){2}The/);
 });
 
 it('shows the error of the migration, and asks for no recording', SLOW, async (context) => {

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { expectKinds, expectServer } from '../../src/init/find-servers.ts';
 import { withoutPlaceholders } from '../../src/init/sample-values.ts';
 import { MONGO, MYSQL, POSTGRES } from '../../src/init/server-kinds.ts';
-import { findServices, findStartCommands } from '../../src/init/start-command.ts';
+import { findServices, findStartCommand } from '../../src/init/start-command.ts';
 import { readSettings } from '../../src/repository/settings.ts';
 import { packageWith, projectWith } from '../support/project-folder.ts';
 
@@ -82,7 +82,7 @@ it.each([
 ])('finds the program of the script %s', (start, command) => {
   const scripts = { start, api: 'env-cmd node dist/src/api' };
   const service = packageWith({ scripts }, 'src/api.ts', 'src/main.ts', 'trace.js', 'bin/www');
-  expect(findStartCommands(service)[0]).toMatchObject(command);
+  expect(findStartCommand(service)).toMatchObject(command);
 });
 
 it('does not take a build for another service', () => {

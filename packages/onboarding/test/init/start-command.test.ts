@@ -2,12 +2,13 @@ import path from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { findBuilds, joinCommands } from '../../src/init/find-build.ts';
 import { findFramework, listFileRoutes } from '../../src/init/frameworks.ts';
-import { findServices, findStartCommands, findUnbuiltSiblings } from '../../src/init/start-command.ts';
+import { findServices, findStartCommand, findUnbuiltSiblings } from '../../src/init/start-command.ts';
 import type { Package } from '../../src/repository/packages.ts';
 import { packageWith } from '../support/project-folder.ts';
 
 function startLinesOf(service: Package): string[] {
-  return findStartCommands(service).map(({ nodeOptions, file, args }) => [...nodeOptions, file, ...args].join(' '));
+  const start = findStartCommand(service);
+  return start === undefined ? [] : [[...start.nodeOptions, start.file, ...start.args].join(' ')];
 }
 
 describe('a package with Next.js', () => {
@@ -24,11 +25,7 @@ describe('a package with Next.js', () => {
       { start: 'node api.js', mails: 'next dev' },
       ['api.js'],
     ],
-    [
-      'prefers its own server around the build',
-      { build: 'next build', start: 'node api.js' },
-      ['api.js', 'sim/start-next.cjs'],
-    ],
+    ['prefers its own server around the build', { build: 'next build', start: 'node api.js' }, ['api.js']],
     ['takes no build for such a server', { build: 'next build', start: 'node out/all.js' }, ['sim/start-next.cjs']],
     [
       'takes no hidden file for such a server',
@@ -60,11 +57,11 @@ describe('a package with Next.js', () => {
 });
 
 it.each<[string, string[], string[], string[]]>([
-  ['', [], ['index.js', 'src/server.ts'], ['src/server.ts', 'index.js']],
+  ['', [], ['index.js', 'src/server.ts'], ['src/server.ts']],
   ['node .', [], ['index.js', 'server.js'], ['index.js']],
   ['node missing.js', [], [], []],
   ['eslint api.js', [], ['api.js'], []],
-  ['tsx src/api.ts', ['tsx'], ['src/api.ts', 'dist/api.js'], ['src/api.ts', 'dist/api.js']],
+  ['tsx src/api.ts', ['tsx'], ['src/api.ts', 'dist/api.js'], ['src/api.ts']],
   ['babel-node api.js', ['@babel/node'], ['api.js'], ['--require tsx/cjs api.js']],
   ['node --import=./trace.js api.js', [], ['api.js', 'trace.js'], ['--import ./trace.js api.js']],
   ['node ace serve', [], ['ace.js', 'bin/server.ts'], ['bin/server.ts']],
