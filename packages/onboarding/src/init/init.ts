@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { inspect } from 'node:util';
 import { printable, wrapped } from '@barksim/debugger';
+import { findIgnoredPart } from '@barksim/processes';
 import {
   findLayout,
   findScenarioFiles,
@@ -38,6 +39,7 @@ const MAX_LINE_LENGTH = 1_500;
 const OUTER_FRAMES = /((?: at [^:]+:\d+\)?){2})(?: at [^:]+:\d+\)?)+/g;
 /** GitHub reads workflows only at the top of the repository. */
 const WORKFLOW = '.github/workflows/barksim.yml';
+const LOCK_FILES = ['package-lock.json', 'pnpm-lock.yaml', 'yarn.lock', 'bun.lock'];
 const FOR_SCHEMA = 'set up the database from a temporary copy of your project';
 const VERDICTS = {
   invalid: 'Not tested: the scenario cannot run until you fix that error.',
@@ -398,6 +400,9 @@ function warnAboutInstallation(terminal: Terminal, project: UserProject): void {
   const [, tarball] = /^file:(.*)/.exec(packages['barksim'] ?? '') ?? [];
   if (tarball !== undefined && !path.resolve(directory, tarball).startsWith(repositoryOf(project) + path.sep))
     terminal.print(`\nThe workflow cannot install ${tarball}. Copy it into the repository, and install it from there.`);
+  const needed = LOCK_FILES.concat(tarball ?? []).map((name) => path.resolve(directory, name));
+  for (const file of needed.filter((each) => isFile(each) && findIgnoredPart(each, directory) !== undefined))
+    terminal.print(`\nThe workflow needs ${path.relative('', file)}, which git ignores. Add it with \`git add -f\`.`);
   warnIfNoDependency(terminal, project);
 }
 

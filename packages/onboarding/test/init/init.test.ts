@@ -1,4 +1,5 @@
 /** `init` in projects without a service. */
+import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { runSeed } from '@barksim/sim-core';
@@ -100,6 +101,18 @@ describe('init', () => {
     const manifest = { devDependencies: { barksim: 'file:../barksim.tgz' }, scripts: { test: 'node --test' } };
     fs.writeFileSync(at('package.json'), JSON.stringify(manifest));
     expect((await runInit()).stdout).toContain('The workflow cannot install ../barksim.tgz.');
+  });
+
+  it('names the ignored files that the workflow needs for its installation', async () => {
+    execFileSync('git', ['init', '--quiet', at('.')]);
+    writeProject({
+      'package.json': { devDependencies: { barksim: 'file:barksim.tgz' } },
+      '.gitignore': '*.tgz\n*lock*',
+      'package-lock.json': {},
+      'barksim.tgz': '',
+    });
+    const { stdout } = await runInit({ wantsExample: true });
+    expect(stdout.match(/\S+(?=, which git ignores)/g)).toEqual(['package-lock.json', 'barksim.tgz']);
   });
 
   it('does not change existing files', async () => {
