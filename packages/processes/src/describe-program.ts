@@ -191,21 +191,39 @@ export function prepareProgram(file: string | URL, options: ProgramOptions, base
   const content = options.build === undefined ? program : overlayOf(options.build.prepare()).toContent(program);
   if (content !== program && withoutGuards(() => fs.existsSync(content))) return;
   findFile('program file', file, base);
-  const place = toSimulatedPath(program);
-  const isDeclared = visibleFilesOf(file, options, base).some((each) => isInside(place, toSimulatedPath(each)));
-  if (isDeclared || INSTALLED.test(place) || isBarksimBuild(program)) return;
-  const directory = workingPackageOf(program, options, base);
   withoutGuards(() => {
-    // A build may have its own `package.json`.
-    const isIgnored = [directory, base].some((each) => findIgnoredPart(program, each) !== undefined);
-    if (!isIgnored || !isInside(toSimulatedPath(caller), toSimulatedPath(base))) return;
-    if (standingOf(toSimulatedPath(caller), toSimulatedPath(base)) !== 'kept') return;
-    throw new ContractError(
-      `git ignores the program ${String(file)}, so it may be stale here and missing in CI. Run its source, or add ` +
-        "`build: cachedBuild({ command: 'npm run build' })`. If you build it before each test, add " +
-        `\`visibleFiles: ['${findIgnoredPart(program, directory) ?? '.'}']\``,
-    );
+    const scenarioFile = toSimulatedPath(caller);
+    if (!isInside(scenarioFile, toSimulatedPath(base))) return;
+    const declared = visibleFilesOf(file, options, base).flatMap((each) => [each, fs.realpathSync(each)]);
+    // Git may keep a link, but not its target.
+    for (const place of new Set([program, fs.realpathSync(program)])) {
+      // A build may have its own `package.json`.
+      const part = findUndeclaredPart(place, declared, [workingPackageOf(place, options, base), base]);
+      if (part === undefined || standingOf(scenarioFile, toSimulatedPath(base)) !== 'kept') continue;
+      const name = place === program ? String(file) : `${path.relative(base, place)} (the target of ${String(file)})`;
+      const folder = path.relative(workingPackageOf(program, options, base), part).replaceAll(path.sep, '/') || '.';
+      const remedy =
+        options.build === undefined
+          ? "Run its source, or add `build: cachedBuild({ command: 'npm run build' })`"
+          : `Your \`build\` doesn't create ${String(file)}: check its command, or name the file that it creates`;
+      throw new ContractError(
+        `git ignores the program ${name}, so it may be stale here and missing in CI. ${remedy}. ` +
+          `If you build it before each test, add \`visibleFiles: ['${folder}']\``,
+      );
+    }
   });
+}
+
+/** Returns the absolute path of the ignored folder or file that has the program, unless it is installed or declared. */
+function findUndeclaredPart(program: string, declared: string[], packages: string[]): string | undefined {
+  const place = toSimulatedPath(program);
+  const isDeclared = declared.some((each) => isInside(place, toSimulatedPath(each)));
+  if (isDeclared || INSTALLED.test(place) || isBarksimBuild(program)) return undefined;
+  for (const directory of packages) {
+    const part = findIgnoredPart(program, directory);
+    if (part !== undefined) return path.join(directory, part);
+  }
+  return undefined;
 }
 
 function checkServers(servers: readonly string[], names: readonly string[]): readonly string[] {

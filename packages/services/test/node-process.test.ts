@@ -61,6 +61,30 @@ it.each([
   expect(() => define(nodeProcess, { visibleFiles: [name] })).not.toThrow();
 });
 
+function defineBesideBuild(file: string): (options?: object) => { prepare(): void } {
+  writeProject({ 'package.json': {}, '.gitignore': 'dist', 'lib/package.json': {}, 'lib/dist/main.js': '' });
+  spawnSync('sh', ['-c', 'git init; ln -s lib/dist/main.js link.js; mkdir node_modules; ln -s ../lib node_modules'], {
+    cwd: workingDirectory(),
+  });
+  return vm.runInThisContext('(nodeProcess, file) => (options) => nodeProcess(file, options)', {
+    filename: path.join(workingDirectory(), 'shop.sim.js'),
+  })(nodeProcess, file);
+}
+
+it.each(['link.js', 'node_modules/lib/dist/main.js'])('refuses an ignored program behind the link %s', (file) => {
+  const define = defineBesideBuild(file);
+  expect(() => define()).toThrow("visibleFiles: ['lib/dist']");
+  expect(() => define({ visibleFiles: ['lib/dist'] })).not.toThrow();
+});
+
+it("says that a build doesn't create its ignored program", () => {
+  const define = defineBesideBuild('lib/dist/main.js');
+  const root = workingDirectory();
+  const outputs = { root, mirror: `${root}-mirror`, outputs: [], databases: [] };
+  const built = define({ build: { packageDirectory: root, prepare: () => outputs } });
+  expect(() => built.prepare()).toThrow("Your `build` doesn't create lib/dist/main.js");
+});
+
 it.each([
   [{ nodeOptions: '--require a' }, "invalid nodeOptions '--require a': expected a list"],
   [{ nodeOptions: ['--require a'] }, 'one string for each word'],
