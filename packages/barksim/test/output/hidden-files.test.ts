@@ -41,3 +41,28 @@ it("a test names an ignored file that the scenario's functions need, unless a pr
   inShell('git init');
   await expect(assertHoldsInProject('app', { shrink: false })).rejects.toThrow('refused: reading /app/hidden.txt');
 });
+
+it.each([
+  ["fs.existsSync('local.mjs');", 0, 'the scenario file reads /app/local.mjs, which is not in git'],
+  ["import '../local.mjs';", 2, "It can't see /app/local.mjs (not in git)"],
+])('names the ignored file of a scenario that starts with `%s`', async (line, expectedStatus, text) => {
+  writeProject({
+    'package.json': {},
+    'server.js': "require('http').createServer((request, response) => response.end()).listen(80);",
+    '.gitignore': 'local.mjs',
+    'local.mjs': '',
+    'sim/app.sim.mjs': `import fs from 'node:fs';
+      import { defineScenario, nodeProcess } from 'barksim';
+      ${line}
+      export default defineScenario({
+        name: 'app',
+        nodes: { app: nodeProcess('server.js') },
+        workload: { read: () => fetch('http://app') },
+      });`,
+  });
+  linkPackages(['barksim']);
+  inShell('git init');
+  const { status, stdout, stderr } = await barksim(['run', 'app', '--seed', 'no-faults']);
+  expect((stdout + stderr).replaceAll(/\s+/g, ' ')).toContain(text);
+  expect(status).toBe(expectedStatus);
+});

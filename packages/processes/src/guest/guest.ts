@@ -146,7 +146,7 @@ export class Guest {
     this.changes = new OwnChanges(options.createDevice !== undefined);
     this.descriptors = mainThread?.descriptors ?? new Descriptors(this);
     this.umask = options.child?.parent.mainThread.umask ?? 0o022;
-    this.project = new Project(options, (file) => this.#reportHidden(file));
+    this.project = new Project(options, (file, remedy) => this.#reportHidden(file, remedy));
     const findStall = (dateMicros: number | undefined): number =>
       this.isRunning ? (this.listener.stallMicros?.(dateMicros) ?? 0) : 0;
     this.clock = new GuestClock(host.clock, findStall, options.startDateMillis);
@@ -424,8 +424,8 @@ export class Guest {
     if (!this.isDead) this.machine.host.probe.note(() => inOneLine(text()), isDetail);
   }
 
-  #reportHidden(file: string): void {
-    const hint = `${file} (not in git: if the program needs it, add it to visibleFiles)`;
+  #reportHidden(file: string, remedy: string): void {
+    const hint = `${file} (not in git: if the program needs it, ${remedy})`;
     this.note(() => `barksim refused reading ${hint}`);
     this.probe.sometimes(HIDDEN_FILE + hint);
   }

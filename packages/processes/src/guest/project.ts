@@ -54,7 +54,7 @@ function mountsOf({ packageDirectory, build }: ProjectOptions): Mounts {
 /** The project of one life of a process. Real files are assumed not to change during that life. */
 export class Project {
   readonly #options: ProjectOptions;
-  readonly #onHidden: (file: string) => void;
+  readonly #onHidden: (file: string, remedy: string) => void;
   readonly #reported = new Set<string>();
   readonly #statuses = new Map<string, fs.Stats | undefined>();
   readonly #targets = new Map<string, string>();
@@ -63,7 +63,7 @@ export class Project {
   #visibility: Visibility | undefined = undefined;
 
   /** `onHidden` is called once for each hidden file that the process looks for. */
-  constructor(options: ProjectOptions, onHidden: (file: string) => void) {
+  constructor(options: ProjectOptions, onHidden: (file: string, remedy: string) => void) {
     this.#options = options;
     this.#onHidden = onHidden;
   }
@@ -95,6 +95,11 @@ export class Project {
   get builtDatabases(): string[] {
     const { root = '', databases = [] } = this.#options.build?.prepare() ?? {};
     return databases.map((name) => this.toInside(path.join(root, name)));
+  }
+
+  /** The hidden files that the process has looked for so far. */
+  get refusedFiles(): string[] {
+    return [...this.#reported];
   }
 
   /** Returns the status of the real file at this path, also of a hidden one. Undefined if there is none. */
@@ -133,14 +138,14 @@ export class Project {
   /** Like `has`, but reports a hidden file. */
   lookUp(file: string): boolean {
     if (this.has(file)) return true;
-    if (this.#exists(file)) this.#report(file);
+    if (this.#exists(file)) this.#report(file, 'add it to visibleFiles');
     return false;
   }
 
   /** Reports a hidden module. A hidden importer is a substitute, and may import its neighbors. */
   mayImport(file: string, importer: string): boolean {
     if (!this.#hidesModule(file) || this.#hidesModule(importer)) return true;
-    this.#report(file);
+    this.#report(file, 'create it with cachedBuild, or add it to visibleFiles');
     return false;
   }
 
@@ -190,8 +195,8 @@ export class Project {
     return new Visibility(folders, declared);
   }
 
-  #report(file: string): void {
-    if (!this.#reported.has(file)) this.#onHidden(file);
+  #report(file: string, remedy: string): void {
+    if (!this.#reported.has(file)) this.#onHidden(file, remedy);
     this.#reported.add(file);
   }
 

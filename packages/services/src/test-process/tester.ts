@@ -19,6 +19,9 @@ type DescribeProcess = (
   env: Readonly<Record<string, string>>,
 ) => (...args: Parameters<PlacedProgram['createProgram']>) => ServiceOptions;
 
+const HIDDEN_REMEDY =
+  'Use only files that git keeps, or add it to the `visibleFiles` of a process and create it in CI too';
+
 export function createTester(definition: TestDefinition, describeProcess: DescribeProcess): PlacedProgram {
   const createOptions = describeProcess(findTestModule(definition), definition.env);
   const recall = rememberRecordings();
@@ -65,13 +68,15 @@ function optionsOfLife(
   const unknown = new UnknownOutcomes();
   let run: TestRun | undefined;
   // Once the test runs, it reports its own errors.
-  const onFailure = ({ uncaught, exitCode }: Guest): void => {
+  const onFailure = ({ uncaught, exitCode, project }: Guest): void => {
     if (run !== undefined) return;
     const end = uncaught?.description ?? `exit code ${exitCode}`;
-    throw new ScenarioError(
-      `${RUNS_AGAIN}, but ends there with ${end}: expected a file that only defines things while it loads`,
-      definition.locate(),
-    );
+    const hidden = project.refusedFiles.join(', ');
+    const advice =
+      hidden === ''
+        ? ': expected a file that only defines things while it loads'
+        : `. It can't see ${hidden} (not in git). ${HIDDEN_REMEDY}`;
+    throw new ScenarioError(`${RUNS_AGAIN}, but ends there with ${end}${advice}`, definition.locate());
   };
   return {
     ...options,
@@ -88,9 +93,22 @@ function optionsOfLife(
       },
       onLoaded() {
         if (guest.options.child !== undefined) return;
+        warnOfHiddenFiles(guest);
         run = new TestRun(guest, plan, unknown, refuse);
         void run.run(module.findFunctions());
       },
     }),
   };
+}
+
+/** The module has seen these files when it defined the scenario. A library may read them without any effect on it. */
+function warnOfHiddenFiles({ project, probe }: Guest): void {
+  for (const file of project.refusedFiles)
+    probe.report({
+      rule: 'process/no-refused-call',
+      subject: `the scenario file reads ${file}, which is not in git`,
+      expected: 'a scenario is the same in each checkout',
+      seen: `barksim refuses this only inside the simulation. The scenario's options are computed outside, where the read succeeds, so a fresh checkout may get another verdict. ${HIDDEN_REMEDY}`,
+      isWarning: true,
+    });
 }
