@@ -23,6 +23,9 @@ import type { Terminal } from './terminal.ts';
 const MAX_LISTED_NODES = 5;
 const MAX_LISTED_GAPS = 3;
 
+/** Routes differ without end if their paths have random words. */
+const SHOWN_ROUTES = 10;
+
 /** The result of a run or of a campaign. */
 interface Result {
   readonly tested: Tested;
@@ -46,6 +49,7 @@ export function describeTested({ style, width }: Terminal, result: Result, shows
     ...describeRefusals(coverage),
     ...describeNames('timers that fire too late for any outage', UNREACHED_TIMER, coverage),
     ...describeNames('routes that nothing has exercised', '', unexercised),
+    ...describeMissingRoutes(tested, waivers),
     ...describeAllowedErrors(coverage),
   ];
   return [
@@ -55,6 +59,16 @@ export function describeTested({ style, width }: Terminal, result: Result, shows
       (text) => `\n${text}`,
     ),
   ].join('\n');
+}
+
+/** Names the routes that no run has found. `steps/succeed` judges only those that steps request without faults. */
+export function describeMissingRoutes({ routes = {} }: Tested, waivers: readonly string[] = []): string[] {
+  const isMissing = (route: string): boolean =>
+    routes[route]!.found === undefined && !waivers.includes(`steps/succeed:${route}`);
+  const missing = Object.keys(routes).filter(isMissing).sort();
+  if (missing.length === 0) return [];
+  const names = missing.slice(0, SHOWN_ROUTES).join(', ') + (missing.length > SHOWN_ROUTES ? ', …' : '');
+  return [`routes that got only status 404 or 405, and may be misspelled: ${printable(names)}`];
 }
 
 /** Returns boots and requests by node, the outcomes of steps, and how often each check ran. */

@@ -19,6 +19,7 @@ import { describeOtherViolations } from '../output/run-text.ts';
 import {
   describeFirstRun,
   describeGaps,
+  describeMissingRoutes,
   describeIncomplete,
   describeMissingTrials,
   describeRefusals,
@@ -163,6 +164,7 @@ function checkExpectations({ scenario, options, choice, result }: FinishedTest):
   const notes = [
     ...[describeSerialRuns(OUTPUT, result.tested)].filter((text) => text !== ''),
     ...describeRefusals(result.coverage),
+    ...describeMissingRoutes(result.tested, scenario.disabledRules),
     ...describeUnknownSteps(OUTPUT, result.tested),
     ...describeRemarks(OUTPUT, result.remarks, findUnseen(scenario, result)),
   ];

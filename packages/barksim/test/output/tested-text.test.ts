@@ -6,6 +6,7 @@ import {
   describeIncomplete,
   describeMissingTrials,
   describeSerialRuns,
+  describeMissingRoutes,
   describeTested,
 } from '../../src/output/tested-text.ts';
 import { failedSeed, gapOf, resultWith, terminalWith, testedWith } from '../support/made-up-results.ts';
@@ -143,4 +144,11 @@ it('a gap has the output of its nodes, and the name that disables it', () => {
         no port
       If this is intended, disable the rule "process/takes-part:shop"."
   `);
+});
+
+it('names a route that no run has found, unless it is waived', () => {
+  const routes = { 'GET a/ntoes': { missing: 2 }, 'GET a/*': { missing: 1, found: 1 }, 'GET a/bob': { missing: 1 } };
+  expect(describeMissingRoutes(testedWith({ routes }), ['steps/succeed:GET a/bob'])).toEqual([
+    'routes that got only status 404 or 405, and may be misspelled: GET a/ntoes',
+  ]);
 });

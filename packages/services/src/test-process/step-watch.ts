@@ -6,7 +6,8 @@
  * log or a rate limiter changes data then too. For the same reason, a redirect must change more than all reads and refusals do.
  */
 import type { Guest } from '@barksim/processes';
-import { isSuccess, isWriteRoute, type Call } from '@barksim/wire';
+import type { Tested } from '@barksim/sim-core';
+import { isSuccess, isWriteRoute, outcomeOfReply, type Call } from '@barksim/wire';
 import { prepareSnapshots } from '../serial-runs/snapshots/read-snapshot.ts';
 import { effectsOf } from '../watch/effects.ts';
 import { watchedOf } from '../watch/watched-process.ts';
@@ -15,6 +16,7 @@ import type { TesterOptions } from '../workload/test-contract.ts';
 import { changesBetween, hasValueOf, listDatabases, readData, type StoredData } from './stored-data.ts';
 
 const MAX_GIST_LENGTH = 160;
+const UNKNOWN_ROUTE_STATUSES = [404, 405];
 
 /** One call of a step. */
 interface Turn {
@@ -23,6 +25,17 @@ interface Turn {
   readonly effectsBefore: number;
   /** Undefined if a change would tell nothing new. */
   readonly dataBefore: StoredData | undefined;
+}
+
+/** Counts in every seed, because some requests follow only a fault. A single run can't tell a typo from missing data. */
+export function countRoutes(responses: readonly { route: string; status: number }[]): NonNullable<Tested['routes']> {
+  const routes: Record<string, { found?: number; missing?: number }> = {};
+  for (const { route, status } of responses) {
+    if (outcomeOfReply({ status }) === 'undecided') continue;
+    const counts = (routes[route] ??= {});
+    counts[UNKNOWN_ROUTE_STATUSES.includes(status) ? 'missing' : 'found'] = 1;
+  }
+  return routes;
 }
 
 export class StepWatch {

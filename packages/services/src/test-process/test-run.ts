@@ -42,7 +42,7 @@ import { LeakProbe } from './leak-probe.ts';
 import { PendingFetches } from './pending-fetches.ts';
 import { REFUSED, Replay } from './replay.ts';
 import { shortenMessage } from './shorten-message.ts';
-import { StepWatch } from './step-watch.ts';
+import { countRoutes, StepWatch } from './step-watch.ts';
 import type { UnknownOutcomes } from './unknown-outcomes.ts';
 
 /** The pause before a check is tried again: at least this, and a share of the time so far. */
@@ -174,6 +174,7 @@ export class TestRun {
       );
     await this.#sleep(faultsEndMicros + this.#delayMicros - this.#nowMicros);
     this.#watch?.finish();
+    guest.probe.count({ routes: countRoutes(this.#responses) });
     if (finalCheck !== undefined && isFailingOver(guest)) await this.#waitForFailover();
     this.#update({ checkingSinceMicros: this.#nowMicros, ...(finalCheck ? HANGING_CHECK : { problem: null }) });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));

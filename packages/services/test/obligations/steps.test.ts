@@ -75,3 +75,12 @@ it('warns of a write that changes no data, beside one that does', SLOW, async ()
 it('warns if each write is redirected, and no table has what it has sent', SLOW, async () => {
   expect((await firstRun(scenarios.onlySession)).warnings).toEqual(['writes/succeed: each write is redirected']);
 });
+
+it('counts the missing routes of the setup and of retries, in any seed', async () => {
+  const { tested } = await callFromEventLoop(() => runSeed(scenarios.misspelledElsewhere, '1'));
+  expect(tested.routes).toEqual({
+    'POST board/lgoin': { missing: 1 },
+    'POST board/nots': { missing: 1 },
+    'POST board/notes': { found: 1 },
+  });
+});
