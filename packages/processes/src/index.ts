@@ -35,7 +35,7 @@ export { parseNodeOptions } from './guest/node-options.ts';
 export { expandVariables } from './env-syntax.ts';
 export { digestInputs } from './loader/input-digest.ts';
 export { foldersAboveOutputs, type Build, type BuildOutputs } from './paths/build-overlay.ts';
-export { findRepository, listIgnored, standingOf } from './paths/git-files.ts';
+export { findRepository, listEmptyFolders, listIgnored, standingOf } from './paths/git-files.ts';
 export { isInside, toSimulatedPath } from './paths/paths.ts';
 export { findProjectRoot } from './paths/project-boundary.ts';
 export { noteInput, recordInputs, type RealInput } from './paths/real-inputs.ts';

@@ -58,6 +58,23 @@ export function listIgnored(directory: string): string[] {
   return Array.from(listGitFiles(directory, ...ONLY_IGNORED) ?? [], (name) => path.resolve(directory, name));
 }
 
+/** Returns the absolute paths of the outermost folders without files, except in ignored folders and submodules. */
+export function listEmptyFolders(directory: string): string[] {
+  const search = (folder: string): string[] => {
+    if (isEmptyFolder(folder)) return [folder];
+    if (standingOf(folder, directory) === 'ignored') return [];
+    try {
+      const entries = fs.readdirSync(toHostPath(folder), { withFileTypes: true });
+      return entries.flatMap((entry) => (entry.isDirectory() ? search(`${folder}/${entry.name}`) : []));
+    } catch {
+      // The folder is gone, or belongs to another user.
+      return [];
+    }
+  };
+  const untracked = [...(listGitFiles(directory, '--others', '--directory') ?? [])];
+  return untracked.filter((name) => name.endsWith('/')).flatMap((name) => search(path.resolve(directory, name)));
+}
+
 /** `ignored`: a fresh checkout lacks the file. `unknown`: there is no repository, or it ignores the whole project. */
 type Standing = 'kept' | 'ignored' | 'unknown';
 

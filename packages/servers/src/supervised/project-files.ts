@@ -2,7 +2,16 @@
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { findRepository, HIDDEN_SETTINGS, INSTALLED, isInside, listIgnored, standingOf } from '@barksim/processes';
+import {
+  findRepository,
+  HIDDEN_SETTINGS,
+  ignoringErrors,
+  INSTALLED,
+  isInside,
+  listEmptyFolders,
+  listIgnored,
+  standingOf,
+} from '@barksim/processes';
 import { declareEnvFiles, listVisibleEnvFiles } from '@barksim/processes/env-files';
 import type { Launch } from './launch.ts';
 
@@ -19,16 +28,19 @@ export function openRepository(base: string): string | undefined {
   return repository;
 }
 
-/** Returns the ignored files and folders, except those that the command, an argument or a variable leads into. */
-export function listHiddenFiles({ repository, installation, args, env = {} }: Launch): string[] {
-  if (repository === undefined) return [];
+/** Returns the files and folders that are not in git. The command, an argument or a variable leads into those shown. */
+export function listLocalFiles(launch: Launch): { hidden: string[]; shown: string[] } {
+  const { repository, installation, args, env = {} } = launch;
+  if (repository === undefined) return { hidden: [], shown: [] };
   const words = [installation.binary, ...args, ...Object.values(env)];
   // A word may have several paths, as a class path or a shell command does.
   const parts = words.flatMap((word = '') => [word, ...word.split(/[\s:=,;'"*]/)]);
   const named = parts.filter((part) => path.isAbsolute(part)).flatMap((part) => [part, path.dirname(part)]);
   const real = named.filter((file) => fs.existsSync(file)).map((file) => fs.realpathSync(file));
   const isNamed = (file: string): boolean => [...named, ...real].some((each) => isInside(each, file));
-  return listIgnored(repository).filter((file) => !INSTALLED.test(file) && !isNamed(file));
+  const all = [...listIgnored(repository), ...listEmptyFolders(repository), path.join(repository, '.git')];
+  const local = all.filter((file) => !INSTALLED.test(file));
+  return { hidden: local.filter((file) => !isNamed(file)), shown: local.filter(isNamed) };
 }
 
 export function hashProjectFiles(project: string, files: Iterable<string>): FileHashes {
@@ -61,6 +73,17 @@ export function isProjectFile(project: string, file: string): boolean {
 
 export function isFile(file: string): boolean {
   return fs.existsSync(file) && fs.statSync(file).isFile();
+}
+
+/** Whether a program finds its interpreter on the PATH. */
+export function isEnvScript(file: string): boolean {
+  const start = Buffer.alloc(32);
+  ignoringErrors(() => {
+    const descriptor = fs.openSync(file, 'r');
+    fs.readSync(descriptor, start);
+    fs.closeSync(descriptor);
+  });
+  return /^#!\s*\S*\/env\s/.test(start.toString());
 }
 
 export function hashOfFile(file: string): string {

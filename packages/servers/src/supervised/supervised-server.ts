@@ -17,7 +17,7 @@ import { GrowingFile } from './growing-file.ts';
 import { REPORT_FILE, STANDARD_STREAMS, type Launch } from './launch.ts';
 import { findLostFiles, listDataFiles } from './lost-files.ts';
 import { findSupervisor } from './native.ts';
-import { listHiddenFiles } from './project-files.ts';
+import { isEnvScript, listLocalFiles } from './project-files.ts';
 import {
   createServerDirectory,
   fullTemporaryFolder,
@@ -26,7 +26,7 @@ import {
   SERVER_ENVIRONMENT,
   SERVER_USER,
 } from './server-directory.ts';
-import { failureOf, summarizeInput, unstartable } from './server-error.ts';
+import { failureOf, isSignalCode, summarizeInput, unstartable } from './server-error.ts';
 import {
   addRecord,
   encodeRequest,
@@ -54,6 +54,7 @@ export class SupervisedServer {
   readonly #image: Image;
   readonly #repository: string | undefined;
   readonly #hiddenFiles: ReadonlySet<string>;
+  readonly #searchesDefaultPath: boolean;
   readonly #showsOutput: boolean;
   readonly #output = new GrowingFile();
   readonly #reports = new GrowingFile();
@@ -70,7 +71,11 @@ export class SupervisedServer {
   constructor(launch: Launch, image: Image, options: readonly string[] = []) {
     const supervisor = findSupervisor();
     this.#repository = launch.repository;
-    this.#hiddenFiles = new Set(listHiddenFiles(launch));
+    const { hidden, shown } = listLocalFiles(launch);
+    for (const file of shown)
+      announcePreparation(`using ${file} (not in git, so it may be stale: build it before each test, also in CI)`);
+    this.#hiddenFiles = new Set(hidden);
+    this.#searchesDefaultPath = launch.env?.['PATH'] === undefined && isEnvScript(launch.installation.binary);
     this.directory = createServerDirectory();
     this.#name = launch.installation.name;
     this.#image = image;
@@ -126,10 +131,20 @@ export class SupervisedServer {
       // The supervisor has ended. Its last record may say why.
     }
     const reply = this.#readReply();
+    if (this.#showsOutput && reply.exit !== undefined) this.#explainExit(reply.exit.code);
     if (lostFiles !== undefined) reply.lostFiles = lostFiles;
     if (request.restoresImage === true) inTemporaryFolder(() => restoreImage(this.#data, this.#image));
     this.isUsable = true;
     return reply;
+  }
+
+  /** Names what a failed program may have missed without asking for it. Python finds modules by listing folders. */
+  #explainExit(code: number): void {
+    if (code === 0 || isSignalCode(code)) return;
+    for (const file of this.#hiddenFiles) if (this.readFiles.has(path.dirname(file))) announceHidden(file);
+    if (!this.#searchesDefaultPath) return;
+    const remedy = 'if it needs a virtual environment or another interpreter, set PATH in `env`';
+    announcePreparation(`${this.#name} gets the PATH ${SERVER_ENVIRONMENT.PATH}, and not your shell's (${remedy})`);
   }
 
   /** At the first boot, the temporary files are those of another run. */

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { HIDDEN_SETTINGS } from '@barksim/processes';
+import { listenToPreparations } from '@barksim/sim-core/internal';
 import { sized, temporaryFolder, workingDirectory, writeProject } from '../../../../test-kit.ts';
 import { giveToServer } from '../../src/supervised/server-directory.ts';
 import { SupervisedServer } from '../../src/supervised/supervised-server.ts';
@@ -92,6 +93,24 @@ it('lets git decide in a repository, and shows the ignored folder that an argume
   const server = new SupervisedServer(launch, new Map());
   onTestFinished(() => server.close());
   expect(server.exchange({ operation: 'boot', ...NO_CLOCK }).printed).toBe('A=1\nbuilt\ntarget\n');
+});
+
+it('hides .git and empty folders, and says what a failed program has used and may have missed', () => {
+  writeProject({ '.gitignore': 'bin\ngenerated.py', 'src/main.py': '', 'src/generated.py': '', 'bin/start': '' });
+  const repository = workingDirectory();
+  const binary = `${repository}/bin/start`;
+  fs.writeFileSync(binary, `#!/usr/bin/env sh\ncd '${repository}'; ls -A; ls src; exit 1`);
+  for (const file of [repository, binary]) fs.chmodSync(file, 0o755);
+  for (const name of ['empty/inner', 'src/empty']) fs.mkdirSync(`${repository}/${name}`, { recursive: true });
+  execFileSync('git', ['init', '--quiet', repository]);
+  const notices: string[] = [];
+  onTestFinished(listenToPreparations((text) => notices.push(text)));
+  const installation = { name: 'start', major: 0, binary, identity: '' };
+  const server = new SupervisedServer({ installation, args: [], port: 0, showsOutput: true, repository }, new Map());
+  onTestFinished(() => server.close());
+  expect(server.exchange({ operation: 'boot', ...NO_CLOCK }).printed).toBe('.gitignore\nbin\nsrc\nmain.py\n');
+  for (const text of [`using ${repository}/bin (`, `hiding ${repository}/src/generated.py (`, 'set PATH in `env`'])
+    expect(notices).toContainEqual(expect.stringContaining(text));
 });
 
 it('marks a file as changed once the server can store into it, so that the next run restores it', () => {
