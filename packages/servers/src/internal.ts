@@ -2,7 +2,7 @@
 export { digestSources } from './images/inputs.ts';
 export { findActions, withStableIds, type ServerActions } from './builds/next.ts';
 export { restoreOutputs } from './builds/outputs.ts';
-export { confineCommand } from './confinement/confine-command.ts';
+export { confineCommand, throughShell } from './confinement/confine-command.ts';
 export { isOfSqlite, ProjectCopy, withWorkspace } from './confinement/project-copy.ts';
 export { LiveServer, wallMillis } from './live/live-server.ts';
 export type { LiveDatabaseSetup, LiveRedisSetup, LiveSetup } from './live/live-setup.ts';

@@ -109,10 +109,6 @@ function describeCommand(
     // The temporary servers have no valid certificate, and no real host is in reach.
     NODE_TLS_REJECT_UNAUTHORIZED: '0',
   };
-  return network.confine(command, {
-    copy,
-    cwd: process.cwd(),
-    env,
-    nodeOptions: `--require ${JSON.stringify(recorder)}`,
-  });
+  const nodeOptions = `--require ${JSON.stringify(recorder)}`;
+  return network.confine(command, { copy, cwd: process.cwd(), env, nodeOptions });
 }

@@ -8,6 +8,7 @@ import {
   createServerDirectory,
   inheritedVariables,
   removeTree,
+  throughShell,
   type ProjectCopy,
 } from '@barksim/servers/internal';
 import type { TemporaryServer } from './temporary-server.ts';
@@ -58,8 +59,7 @@ export class TemporaryNetwork {
     const { directory } = this;
     const own = { ...inheritedVariables(), ...env, PWD: copy.pathOf(cwd) };
     return {
-      // The shell loads the library also for a static program.
-      words: ['/bin/sh', '-c', 'exec "$@"', 'barksim', ...command],
+      words: throughShell(command, own),
       cwd: own.PWD,
       env: {
         ...confineCommand(own, { directory, project: cwd, writable: [copy.directory, directory], isOfUser: true }),

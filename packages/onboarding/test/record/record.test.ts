@@ -39,6 +39,10 @@ describe('barksim record', () => {
     await expect(runRecord(['true'])).rejects.toThrow(message);
   });
 
+  it.each(['nmp', './missing.sh', 'npm start'])('refuses the unknown command %s', async (program) => {
+    await expect(runRecord([program])).rejects.toThrow(`unknown command '${program}'`);
+  });
+
   it('is inconclusive, and writes nothing, if the command gets no request', async () => {
     expect(await runRecord(['sh', '-c', 'echo $NODE_ENV; exit 3'])).toEqual({
       outcome: 'inconclusive',

@@ -49,6 +49,17 @@ export function confineCommand(env: NodeJS.ProcessEnv, confinement: Confinement)
   };
 }
 
+/**
+ * Returns the words that run a command from the shell, which loads the library also for a static program. Throws
+ * ScenarioError if the shell can't find the program.
+ */
+export function throughShell(command: readonly string[], env: NodeJS.ProcessEnv): string[] {
+  const { status } = spawnSync('/bin/sh', ['-c', 'command -v -- "$0"', command[0]!], { cwd: env['PWD'], env });
+  if (status === 0) return ['/bin/sh', '-c', 'exec "$@"', 'barksim', ...command];
+  const expected = 'expected a program on the PATH or a path, with each argument as a word of its own';
+  throw new ScenarioError(`unknown command '${command[0]}': ${expected}`, undefined);
+}
+
 /** A path in LD_PRELOAD cannot contain spaces. */
 function preloading(directory: string, env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   if (!directory.includes(' ')) return { LD_PRELOAD: path.join(directory, LIBRARY) };
