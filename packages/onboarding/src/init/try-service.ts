@@ -46,20 +46,26 @@ export async function tryService(
 }
 
 /** Returns the attempt of the first build that succeeds, or else of the first one. */
-async function addBuild(draft: Draft, consent: Consent): Promise<Attempt | undefined> {
+async function addBuild(draft: Draft, consent: Consent, lacksOutput = false): Promise<Attempt | undefined> {
   const { service, start, prisma } = draft;
-  const needsScript = 'build' in service.scripts && findIgnoredBuild(service.directory, start.file) !== undefined;
+  const hasScript = 'build' in service.scripts && start.framework === undefined;
+  const needsScript = hasScript && (lacksOutput || findIgnoredBuild(service.directory, start.file) !== undefined);
+  // The script may create a module that the program imports.
+  const orWithScript = async (attempt: Attempt): Promise<Attempt> => {
+    const built = hasScript && !needsScript && lacksModule(attempt.dryRun) && (await addBuild(draft, consent, true));
+    return built && built.dryRun.report !== undefined && !lacksModule(built.dryRun) ? built : attempt;
+  };
   let failed: Attempt | undefined;
   for (const build of findBuilds(service, start.framework, prisma, needsScript)) {
     if (!(await consent.allows(build.commands, FOR_BUILD))) break;
     const attempt = await complete({ ...draft, build });
-    if (attempt.dryRun.report !== undefined) return attempt;
+    if (attempt.dryRun.report !== undefined) return orWithScript(attempt);
     failed ??= attempt;
   }
   if (start.framework !== undefined || needsScript) return failed;
   // The user may have generated the client of Prisma.
   const unbuilt = await complete(draft);
-  return unbuilt.dryRun.hasBooted ? unbuilt : (failed ?? unbuilt);
+  return unbuilt.dryRun.hasBooted ? unbuilt : (failed ?? orWithScript(unbuilt));
 }
 
 /** Returns undefined for a service that prefers SQLite. */
@@ -84,10 +90,8 @@ function withSchema(draft: Draft, schema: Schema): Draft {
 /** The settings of a container name a volume, such as `/data`. A migration can write only to its copy of the project. */
 function withSqliteInProject(draft: Draft): Draft {
   const address = findSqliteAddress(draft);
-  const entries = Object.entries(draft.env).map(([name, value]) => [
-    name,
-    value === address ? value.replace(/^(file:)?\/(?:[\w.-]*\/)*/, '$1./') : value,
-  ]);
+  const moved = address?.replace(/^(file:)?\/(?:[\w.-]*\/)*/, '$1./');
+  const entries = Object.entries(draft.env).map(([name, value]) => [name, value === address ? moved : value]);
   return { ...draft, env: Object.fromEntries(entries) };
 }
 

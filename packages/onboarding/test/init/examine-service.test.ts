@@ -190,6 +190,12 @@ describe('the search for a scenario that starts', () => {
     expect(read(SCENARIO)).toContain("database: 'forms'");
   });
 
+  it.each([true, false])('keeps the build script only if it creates a missing module: %s', async (helps) => {
+    const seen = (text: string): Seen => (helps && text.includes('cachedBuild') ? {} : stopped('Cannot find module'));
+    await init(manifest([], { build: 'codegen' }), seen);
+    expect(read(SCENARIO).includes("command: 'npm run build'")).toBe(helps);
+  });
+
   it.each([
     [{ build: 'bundle' }, "command: 'npm run build'"],
     [{}, "visibleFiles: ['dist']"],
