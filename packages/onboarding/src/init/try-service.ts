@@ -14,7 +14,7 @@ import type { DatabaseKind } from './server-kinds.ts';
 import { scenarioText, starterOf, stubFiles, type Workload } from './service-scenario.ts';
 import { findIgnoredBuild } from './start-command.ts';
 import type { Schema } from './starting-data.ts';
-import { tryFile, type DryRun } from './dry-run.ts';
+import { lacksModule, tryFile, type DryRun } from './dry-run.ts';
 
 export interface Attempt {
   readonly draft: Draft;
