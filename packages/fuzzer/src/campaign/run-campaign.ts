@@ -72,7 +72,7 @@ export interface CampaignOptions {
   readonly checksSample?: boolean;
   /** Runs every seed several times, and diagnoses mismatches. Needs `strict` in `run`. */
   readonly verify?: VerifyOptions;
-  /** Maximum number of failing seeds per title that run again. Further ones are only listed. Default: 200. */
+  /** Maximum number of failing seeds per title that keep their failure. Further ones are only listed. Default: 200. */
   readonly examinedPerTitle?: number;
   /**
    * If a seed cannot run, return the result with the reason in `broken`. By default, `runCampaign` throws, because an
@@ -364,6 +364,8 @@ class Campaign {
     }
     this.#examined.set(key, examined + 1);
     const { scenario, run = {} } = this.#options;
+    // Reports show only the first seed of a finding, and `replay` records the last events of the others.
+    if (examined > 0 && hasCostlyRuns(scenario)) return this.#report({ ...found, failure: failing.failure });
     const options = failing.isStrict ? { ...run, strict: true } : run;
     const { failure, divergence } = examineFailure(scenario, seed, options, failing);
     if (divergence !== undefined && !this.#hasMismatch(seed)) this.#totals.nondeterministic.push({ seed, divergence });

@@ -218,7 +218,7 @@ function runWithinLimit(scenario: Scenario, setup: CandidateSetup, candidate: Ca
 
 /** Runs a candidate without a time limit. */
 export function execute(scenario: Scenario, setup: CandidateSetup, { seed, plan, maxEvents }: Candidate): RunReport {
-  const options = { ...setup.options, maxEvents, ...optionsFor(scenario, setup.found, plan) };
+  const options = { ...setup.options, maxEvents, endsAtFocus: true, ...optionsFor(scenario, setup.found, plan) };
   // Plans that are drawn for harm reach it much more often than the seeds' own ones.
   if (plan === undefined && options.onlyHarm === true)
     options.plan = withGuards(() => learnAndDraw(scenario, seed, options));

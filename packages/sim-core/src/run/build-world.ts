@@ -28,18 +28,21 @@ export class WorldSource {
   readonly #interventions: Plan['interventions'];
   readonly #isPhaseForced: boolean;
   readonly #shortOvertime: RunOptions['shortOvertime'];
+  /** The title of the finding that ends the run. */
+  readonly #endsAt: string | undefined;
   readonly #learnedSecrets = new Set<string>();
 
   constructor(
     scenario: Scenario,
     seed: string,
-    options: Pick<RunOptions, 'plan' | 'focus' | 'bug' | 'untilMicros' | 'liveness' | 'onlyHarm' | 'shortOvertime'>,
+    options: Pick<RunOptions, 'plan' | 'focus' | 'bug' | 'untilMicros' | 'liveness' | 'onlyHarm' | 'shortOvertime' | 'endsAtFocus'>,
   ) {
     this.scenario = scenario;
     this.seed = seed;
     this.bug = options.bug;
     this.#isPhaseForced = options.liveness === true;
     this.#shortOvertime = options.shortOvertime;
+    this.#endsAt = options.endsAtFocus === true ? options.focus : options.shortOvertime?.violation.title;
     const { plan, built } = withGuards(() => {
       // A seed has the same plan with `onlyHarm`, so that its run goes on where it would have failed.
       const drawn = options.plan ?? learnAndDraw(scenario, seed, { liveness: this.#isPhaseForced });
@@ -75,7 +78,7 @@ export class WorldSource {
       createMask: this.scenario.createMask,
       learnedSecrets: this.#learnedSecrets,
       exchanges: { busyRoutes, disabledRules, endMicros: usualEndMicros(this.scenario, this.plan) },
-      findings: { accept, failOnWarnings, focus, severities, endsAt: this.#shortOvertime?.violation.title },
+      findings: { accept, failOnWarnings, focus, severities, endsAt: this.#endsAt },
     };
     const all = { ...options, ...fromPlan };
     const planned = { faults, triggers, rounds, kinds: faultKindsOf(this.scenario) };

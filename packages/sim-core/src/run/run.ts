@@ -33,6 +33,8 @@ export interface RunOptions {
   readonly plan?: Plan;
   /** Sets `focus` of the plan. */
   readonly focus?: string;
+  /** Ends the run as soon as a built-in rule reports the finding that `focus` names. */
+  readonly endsAtFocus?: boolean;
   /** Adds a liveness phase to the plan if it has none. */
   readonly liveness?: boolean;
   /** Goes on after a broken rule, and fails only for harm. A handler that throws still ends the run. */
