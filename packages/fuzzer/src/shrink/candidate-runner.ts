@@ -218,7 +218,9 @@ function runWithinLimit(scenario: Scenario, setup: CandidateSetup, candidate: Ca
 
 /** Runs a candidate without a time limit. */
 export function execute(scenario: Scenario, setup: CandidateSetup, { seed, plan, maxEvents }: Candidate): RunReport {
-  const options = { ...setup.options, maxEvents, endsAtFocus: true, ...optionsFor(scenario, setup.found, plan) };
+  // The original run sets the budget, so it runs to its end, like every candidate that passes.
+  const endsAtFocus = maxEvents < Infinity;
+  const options = { ...setup.options, maxEvents, endsAtFocus, ...optionsFor(scenario, setup.found, plan) };
   // Plans that are drawn for harm reach it much more often than the seeds' own ones.
   if (plan === undefined && options.onlyHarm === true)
     options.plan = withGuards(() => learnAndDraw(scenario, seed, options));

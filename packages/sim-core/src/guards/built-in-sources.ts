@@ -63,6 +63,8 @@ export function listFrames(exception: unknown): Frame[] {
  */
 export function findMistake(exception: unknown): string | undefined {
   if (exception instanceof Error && exception.name === 'OutsideError') return undefined;
+  // A string has no stack, but barksim never throws one.
+  if (typeof exception === 'string') return 'an unknown line: throw an Error to see it';
   const frame = listFrames(exception).find(({ isOfUser, isAwaiting }) => isOfUser && !isAwaiting);
   return frame && `${frame.file.split(/[\\/]/).at(-1)}:${frame.line}`;
 }

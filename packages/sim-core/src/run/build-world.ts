@@ -35,7 +35,10 @@ export class WorldSource {
   constructor(
     scenario: Scenario,
     seed: string,
-    options: Pick<RunOptions, 'plan' | 'focus' | 'bug' | 'untilMicros' | 'liveness' | 'onlyHarm' | 'shortOvertime' | 'endsAtFocus'>,
+    options: Pick<
+      RunOptions,
+      'plan' | 'focus' | 'bug' | 'untilMicros' | 'liveness' | 'onlyHarm' | 'shortOvertime' | 'endsAtFocus'
+    >,
   ) {
     this.scenario = scenario;
     this.seed = seed;

@@ -57,6 +57,8 @@ const DEFAULT_SEEDS = 1_000;
 const DEFAULT_SEEDS_OF_PROGRAMS = 100;
 const DEFAULT_VERIFY_EVERY = 64;
 const MAX_WORKERS = 256;
+/** With processes, shrinking one finding takes about as long as 20 seeds, and a new project has many findings. */
+const SHRUNK_COSTLY_FINDINGS = 3;
 
 const OPTIONS = {
   seeds: {
@@ -76,7 +78,7 @@ const OPTIONS = {
   shrink: {
     type: 'boolean',
     default: true,
-    describe: 'Find a smaller run for each finding, and look for harm behind a broken rule. --no-shrink saves time',
+    describe: 'Find smaller runs for the findings, and look for harm behind a broken rule. --no-shrink saves time',
   },
   ...RUN_OPTIONS,
   verify: { type: 'boolean', describe: 'Like --strict, but compare more runs, and find the cause if they differ' },
@@ -209,7 +211,8 @@ async function fuzz(catalog: Catalog, plan: FuzzPlan): Promise<ExitStatus> {
   if (!keepsPool) await plan.pool?.close();
   const recordings = args.out !== undefined && hasCostlyRuns(scenario) ? new Map<string, Recording>() : undefined;
   const explaining = { terminal, scenario, out, shrinks, recordings, pool, seedLimitMillis, signal };
-  const { failures, smallFiles } = await explainFirstFailures({ result, saved, files }, explaining);
+  const maxShrunk = hasCostlyRuns(scenario) && args.time === undefined ? SHRUNK_COSTLY_FINDINGS : Infinity;
+  const { failures, smallFiles } = await explainFirstFailures({ result, saved, files }, maxShrunk, explaining);
   const harm = shrinks && !signal.aborted ? await findHarm(result, failures, explaining) : undefined;
   await pool?.close();
   const campaign = {
@@ -351,10 +354,11 @@ function runPlan(plan: FuzzPlan, files: Map<string, string>, early: EarlyReport)
 
 /**
  * Replaces the first failure of each finding with one that has a story. Does not shrink the finding of a saved failure,
- * because that is small already.
+ * because that is small already. So the next campaign goes on with the findings beyond `maxShrunk`.
  */
 async function explainFirstFailures(
   { result, saved, files }: Pick<CampaignReport, 'result' | 'saved' | 'files'>,
+  maxShrunk: number,
   options: ExplainOptions,
 ): Promise<Pick<CampaignResult, 'failures'> & Pick<CampaignReport, 'smallFiles'>> {
   const failures = [...result.failures];
@@ -363,8 +367,17 @@ async function explainFirstFailures(
   for (const [first] of failuresByTitle(result)) {
     if (first.failure === undefined) continue;
     const key = keyOfFailure(first);
-    const shrinks = options.shrinks && !known.includes(first.title);
-    const { failure, smallFile } = await explainFailure(first.failure, files.get(key), { ...options, shrinks });
+    const file = files.get(key);
+    const needsShrinking = options.shrinks && !known.includes(first.title);
+    const shrinks = needsShrinking && smallFiles.size < maxShrunk;
+    if (needsShrinking && !shrinks && file !== undefined) {
+      const remedy = `To shrink "${first.title}" too: ${shrinkLine(options.terminal, file)}`;
+      printError(
+        options.terminal,
+        printable(`barksim: without --time, only ${maxShrunk} findings are shrunk. ${remedy}`),
+      );
+    }
+    const { failure, smallFile } = await explainFailure(first.failure, file, { ...options, shrinks });
     failures[failures.indexOf(first)] = { ...first, failure };
     if (smallFile !== undefined) smallFiles.set(key, smallFile);
   }

@@ -4,11 +4,11 @@ import { describeFailure } from '@barksim/debugger';
 import { readFailureFile, shrinkFailure } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
+import { filesIn, SLOW, workingDirectory } from '../../../../../test-kit.ts';
 import { shrinkAndSave } from '../../../src/commands/shrink.ts';
 import { shrinkFurtherLines } from '../../../src/output/command-lines.ts';
 import { createTerminal } from '../../../src/output/terminal.ts';
-import { barksim, parsed } from '../../support/run-barksim.ts';
+import { barksim, LIBRARY, parsed } from '../../support/run-barksim.ts';
 import { FAILING, readProjectFile, writeTinyProject } from '../../support/tiny-project.ts';
 
 beforeEach(writeTinyProject);
@@ -79,5 +79,26 @@ describe('fuzz', () => {
     expect((await barksim(['replay', first.file])).stdout).toContain('What happened');
     const [unshrunk] = parsed(await barksim([...campaign, '--no-shrink'])).failures;
     expect(unshrunk.smallFile).toBeNull();
+  });
+
+  it('shrinks three findings of processes, and the others in the next campaign', SLOW, async () => {
+    // Each node fails at its first restart.
+    const program = `import fs from 'node:fs';
+      fs.appendFileSync('boots', '.');
+      if (fs.readFileSync('boots').length === 2) process.exit(1);
+      setInterval(() => {}, 1_000);`;
+    fs.writeFileSync(path.join(workingDirectory(), 'exits.mjs'), program);
+    const scenario = `import { defineScenario, nodeProcess } from '${LIBRARY}';
+      const exits = () => nodeProcess('./exits.mjs');
+      const nodes = { a: exits(), b: exits(), c: exits(), d: exits() };
+      const rules = { disable: ['checks/exist', 'process/takes-part'] };
+      export default defineScenario({ name: 'exits', nodes, faults: ['kill'], rules });`;
+    fs.writeFileSync(path.join(workingDirectory(), 'exits.sim.mjs'), scenario);
+    const campaign = ['fuzz', 'exits.sim.mjs', '--seeds', '12'];
+    const listShrunk = (): string[] => filesIn('barksim-failures').filter((name) => name.endsWith('.small.json'));
+    expect((await barksim(campaign)).stderr).toContain('only 3 findings are shrunk');
+    expect(listShrunk()).toHaveLength(3);
+    await barksim(campaign);
+    expect(listShrunk()).toHaveLength(4);
   });
 });
