@@ -364,12 +364,14 @@ async function explainFirstFailures(
   const failures = [...result.failures];
   const smallFiles = new Map<string, string>();
   const known = saved.map(({ failure }) => failure && titleOf(failure.violation));
+  let attempts = 0;
   for (const [first] of failuresByTitle(result)) {
     if (first.failure === undefined) continue;
     const key = keyOfFailure(first);
     const file = files.get(key);
     const needsShrinking = options.shrinks && !known.includes(first.title);
-    const shrinks = needsShrinking && smallFiles.size < maxShrunk;
+    const shrinks = needsShrinking && attempts < maxShrunk;
+    if (shrinks) attempts += 1;
     if (needsShrinking && !shrinks && file !== undefined) {
       const remedy = `To shrink "${first.title}" too: ${shrinkLine(options.terminal, file)}`;
       printError(
