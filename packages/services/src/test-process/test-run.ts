@@ -174,7 +174,7 @@ export class TestRun {
       );
     await this.#sleep(faultsEndMicros + this.#delayMicros - this.#nowMicros);
     this.#watch?.finish();
-    guest.probe.count({ routes: countRoutes(this.#responses) });
+    guest.probe.count({ routes: countRoutes(guest.mask(this.#responses)) });
     if (finalCheck !== undefined && isFailingOver(guest)) await this.#waitForFailover();
     this.#update({ checkingSinceMicros: this.#nowMicros, ...(finalCheck ? HANGING_CHECK : { problem: null }) });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));

@@ -84,3 +84,8 @@ it('counts the missing routes of the setup and of retries, in any seed', async (
     'POST board/notes': { found: 1 },
   });
 });
+
+it('masks a secret in a counted route', async () => {
+  const { tested } = await callFromEventLoop(() => runSeed(scenarios.secretRoute, '1'));
+  expect(Object.keys(tested.routes!)).toEqual([expect.stringMatching(/^POST board\/(?!opensesame).{10}$/)]);
+});
