@@ -1,6 +1,6 @@
 /** The result of a campaign, and the interface of the formats that report it. */
 import { keyOfFailure, type CampaignFailure, type CampaignResult, type SeedOptions } from '@barksim/fuzzer';
-import { NO_FAULTS, rankOf, type Commit, type Failure, type PlantedBug } from '@barksim/sim-core';
+import { NO_FAULTS, rankOf, type Commit, type DisabledRule, type Failure, type PlantedBug } from '@barksim/sim-core';
 import type { CodeCoverageReport } from './code-coverage.ts';
 import { failingSeedLine, replayLine, runLine } from './command-lines.ts';
 import type { Terminal } from './terminal.ts';
@@ -50,7 +50,7 @@ export interface CampaignReport {
   /** Coverage that the scenario expects and the campaign did not reach. */
   readonly uncovered: readonly string[];
   /** The entries of `rules.disable`. */
-  readonly waivers: readonly string[];
+  readonly waivers: readonly DisabledRule[];
   /** The titles that the scenario accepts, and that no seed had. */
   readonly unseen: readonly string[];
   /** Undefined without `--coverage`. */

@@ -4,11 +4,13 @@ import { countFailedSeeds, isNamedSeed, outcomesOfOperations, verdictOf, type Ca
 import {
   ALLOWED_ERROR,
   describeOutcomes,
+  isRuleOn,
   RECOVERED,
   REFUSED,
   totalActivity,
   UNREACHED_TIMER,
   type Counts,
+  type DisabledRule,
   type Gap,
   type NodeActivity,
   type Tested,
@@ -31,7 +33,7 @@ interface Result {
   readonly tested: Tested;
   readonly coverage: Counts;
   /** The entries of `rules.disable`. */
-  readonly waivers?: readonly string[];
+  readonly waivers?: readonly DisabledRule[];
 }
 
 /** Returns the numbers of nodes, checks and faults, and what limits a pass. `showsTables` gives each node and check. */
@@ -62,9 +64,9 @@ export function describeTested({ style, width }: Terminal, result: Result, shows
 }
 
 /** Names the routes that no run has found. `steps/succeed` judges only those that steps request without faults. */
-export function describeMissingRoutes({ routes = {} }: Tested, waivers: readonly string[] = []): string[] {
+export function describeMissingRoutes({ routes = {} }: Tested, waivers?: readonly DisabledRule[]): string[] {
   const isMissing = (route: string): boolean =>
-    routes[route]!.found === undefined && !waivers.includes(`steps/succeed:${route}`);
+    routes[route]!.found === undefined && isRuleOn(waivers, 'steps/succeed', route);
   const missing = Object.keys(routes).filter(isMissing).sort();
   if (missing.length === 0) return [];
   const names = missing.slice(0, SHOWN_ROUTES).join(', ') + (missing.length > SHOWN_ROUTES ? ', …' : '');
