@@ -6,8 +6,8 @@ import { quoteLines } from '../supervised/server-error.ts';
 
 const SHOWN_LINES = 30;
 const LAST_LINES = 3;
-/** An object that `console.error` prints has no quote after its brace. */
-const JSON_LINE = /^\{".*\}$/;
+/** An object that `console.error` prints has no double quotes around its keys. */
+const JSON_LINE = /^\{\s*".*\}$/;
 const PROBLEM = /\berr|fail|fatal/i;
 
 /** Continues the message of an error. Leaves out routine lines of a JSON log, unless the output has nothing else. */

@@ -19,7 +19,7 @@ it.each([
   ["{ SENDER: [ 'Required' ] }", "{ SENDER: [ 'Required' ] }"],
   ['Error: no item', 'Error: no item'],
 ])('shows the error %s without the routine lines around it', (line, shown) => {
-  const routine = '{"level":30,"msg":"runs"}\n{"event":"step"}\n'.repeat(20);
+  const routine = '{"level":30,"msg":"runs"}\n{"event":"step"}\n{ "level": "info" }\n'.repeat(20);
   expect(describeOutput(`${routine}${line}\n${routine}`)).toBe(
     ` Its output, without the routine lines of its log:\n  | ${shown}`,
   );
