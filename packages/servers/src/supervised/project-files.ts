@@ -28,19 +28,23 @@ export function openRepository(base: string): string | undefined {
   return repository;
 }
 
-/** Returns the files and folders that are not in git. The command, an argument or a variable leads into those shown. */
-export function listLocalFiles(launch: Launch): { hidden: string[]; shown: string[] } {
+/**
+ * Returns the files and folders that are not in git. The command, an argument or a variable leads into those shown.
+ * `ignored` leaves out `.git` and the folders that are only empty.
+ */
+export function listLocalFiles(launch: Launch): { hidden: string[]; shown: string[]; ignored: string[] } {
   const { repository, installation, args, env = {} } = launch;
-  if (repository === undefined) return { hidden: [], shown: [] };
+  if (repository === undefined) return { hidden: [], shown: [], ignored: [] };
   const words = [installation.binary, ...args, ...Object.values(env)];
   // A word may have several paths, as a class path or a shell command does.
   const parts = words.flatMap((word = '') => [word, ...word.split(/[\s:=,;'"*]/)]);
   const named = parts.filter((part) => path.isAbsolute(part)).flatMap((part) => [part, path.dirname(part)]);
   const real = named.filter((file) => fs.existsSync(file)).map((file) => fs.realpathSync(file));
   const isNamed = (file: string): boolean => [...named, ...real].some((each) => isInside(each, file));
-  const all = [...listIgnored(repository), ...listEmptyFolders(repository), path.join(repository, '.git')];
+  const ignored = listIgnored(repository);
+  const all = [...ignored, ...listEmptyFolders(repository), path.join(repository, '.git')];
   const local = all.filter((file) => !INSTALLED.test(file));
-  return { hidden: local.filter((file) => !isNamed(file)), shown: local.filter(isNamed) };
+  return { hidden: local.filter((file) => !isNamed(file)), shown: local.filter(isNamed), ignored };
 }
 
 export function hashProjectFiles(project: string, files: Iterable<string>): FileHashes {

@@ -50,10 +50,13 @@ export class SupervisedServer {
   history = 0;
   /** The paths of the machine that the server has looked up since its last reset. */
   readonly readFiles = new Set<string>();
+  readonly #listedFolders = new Set<string>();
   readonly #name: string;
   readonly #image: Image;
   readonly #repository: string | undefined;
   readonly #hiddenFiles: ReadonlySet<string>;
+  /** The hidden files that git ignores. */
+  readonly #ignoredFiles: readonly string[];
   readonly #searchesDefaultPath: boolean;
   readonly #showsOutput: boolean;
   readonly #output = new GrowingFile();
@@ -71,10 +74,11 @@ export class SupervisedServer {
   constructor(launch: Launch, image: Image, options: readonly string[] = []) {
     const supervisor = findSupervisor();
     this.#repository = launch.repository;
-    const { hidden, shown } = listLocalFiles(launch);
-    for (const file of shown)
+    const { hidden, shown, ignored } = listLocalFiles(launch);
+    for (const file of shown.filter((each) => ignored.includes(each)))
       announcePreparation(`using ${file} (not in git, so it may be stale: build it before each test, also in CI)`);
     this.#hiddenFiles = new Set(hidden);
+    this.#ignoredFiles = ignored.filter((file) => this.#hiddenFiles.has(file));
     this.#searchesDefaultPath = launch.env?.['PATH'] === undefined && isEnvScript(launch.installation.binary);
     this.directory = createServerDirectory();
     this.#name = launch.installation.name;
@@ -105,6 +109,7 @@ export class SupervisedServer {
   /** Kills the server, and restores its data directory. */
   reset(): void {
     this.readFiles.clear();
+    this.#listedFolders.clear();
     this.#givenFiles = undefined;
     this.exchange({ operation: 'kill', restoresImage: true, ...NO_CLOCK });
   }
@@ -141,7 +146,7 @@ export class SupervisedServer {
   /** Names what a failed program may have missed without asking for it. Python finds modules by listing folders. */
   #explainExit(code: number): void {
     if (code === 0 || isSignalCode(code)) return;
-    for (const file of this.#hiddenFiles) if (this.readFiles.has(path.dirname(file))) announceHidden(file);
+    for (const file of this.#ignoredFiles) if (this.#listedFolders.has(path.dirname(file))) announceHidden(file);
     if (!this.#searchesDefaultPath) return;
     const remedy = 'if it needs a virtual environment or another interpreter, set PATH in `env`';
     announcePreparation(`${this.#name} gets the PATH ${SERVER_ENVIRONMENT.PATH}, and not your shell's (${remedy})`);
@@ -204,7 +209,9 @@ export class SupervisedServer {
     const repository = this.#repository;
     if (repository !== undefined && isInside(file, repository)) noteInput('standing', file, repository);
     if (this.#hiddenFiles.has(file)) return announceHidden(file);
-    noteInput(value === 1 ? 'names' : 'stamp', file);
+    const isListing = value === 1;
+    if (isListing) this.#listedFolders.add(file);
+    noteInput(isListing ? 'names' : 'stamp', file);
     this.readFiles.add(file);
   }
 
