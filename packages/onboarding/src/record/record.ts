@@ -71,7 +71,7 @@ export function record(project: Project, terminal: Terminal, options: RecordOpti
       },
       interruption,
     );
-    return report(terminal, session, target, ofTests);
+    return report(terminal, session, { ...target, command }, ofTests);
   });
 }
 
@@ -114,10 +114,10 @@ function rowsFilesOf({ sql, documents }: Files): string[] {
 function report(
   terminal: Terminal,
   session: Session,
-  { surroundings, files }: RecordingTarget,
+  { surroundings, files, command }: RecordingTarget & Pick<RecordOptions, 'command'>,
   ofTests: Variables,
 ): Outcome {
-  const { settings, directory, programFile } = surroundings;
+  const { settings, directory, program } = surroundings;
   const { exchanges, fixtures, mails } = session;
   const mask = new CredentialMask({
     settings,
@@ -128,7 +128,7 @@ function report(
   });
   const gaps = describeGaps(session).map((line) => mask.apply(line));
   if (exchanges.length === 0) {
-    const reasons = describeSilence(session, readPackage(directory), path.relative('', programFile));
+    const reasons = describeSilence(session, readPackage(directory), program, command).map((line) => mask.apply(line));
     terminal.print(['', ...reasons, ...gaps].join('\n'));
     return 'inconclusive';
   }

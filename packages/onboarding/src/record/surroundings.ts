@@ -15,7 +15,7 @@ import type { TemporarySetup } from '../temporary-servers/start-server.ts';
 export interface Surroundings {
   /** That of the service's package. */
   readonly directory: string;
-  readonly programFile: string;
+  readonly program: { readonly file: string; readonly args: readonly string[] };
   readonly settings: Variables;
   readonly build: Build | undefined;
   readonly servers: readonly { readonly setup: TemporarySetup; readonly ports: readonly number[] }[];
@@ -38,8 +38,8 @@ export function surroundingsOf(scenario: Scenario): Surroundings {
     const beside = (node.sidecars ?? []).flatMap(({ live }) => live ?? []);
     return [...own, ...beside.map((setup) => ({ setup, ports: [setup.port] }))];
   });
-  const { packageDirectory, file, build } = service;
-  return { directory: packageDirectory!, programFile: file, settings: settingsOf(service), build, servers };
+  const { packageDirectory, file, args, build } = service;
+  return { directory: packageDirectory!, program: { file, args }, settings: settingsOf(service), build, servers };
 }
 
 function settingsOf({ env, nodeOptions = [], packageDirectory }: GuestOptions): Variables {

@@ -1,9 +1,11 @@
+import path from 'node:path';
 import { expect, it } from 'vitest';
 import { describeGaps, describeMail, describeSilence } from '../../src/record/session-text.ts';
 import type { Session } from '../../src/record/session.ts';
 import { exchangeOf } from '../support/exchanges.ts';
 import { packageWith } from '../support/project-folder.ts';
 
+const PROGRAM = { file: path.resolve('app.ts'), args: ['serve'] };
 const SESSION: Session = {
   end: 0,
   exchanges: [],
@@ -52,9 +54,15 @@ it.each<[string, Partial<Session>, string[]]>([
 });
 
 it.each([
-  [1, { hono: '4' }, '`node app.js`'],
+  [1, { hono: '4' }, '`node app.ts serve`'],
+  [1, { tsx: '4' }, '`npx tsx app.ts serve`'],
   [0, {}, 'The command has to start the service itself'],
   [undefined, { hono: '4' }, "Hono's app.request()"],
 ])('ends an empty recording after status %s with %j by saying "%s"', (end, dependencies, advice) => {
-  expect(describeSilence({ ...SESSION, end }, packageWith({ dependencies }), 'app.js').at(-1)).toContain(advice);
+  const lines = describeSilence({ ...SESSION, end }, packageWith({ dependencies }), PROGRAM, ['npm', 'start']);
+  expect(lines.at(-1)).toContain(advice);
+});
+
+it('does not suggest the plain command that has just failed', () => {
+  expect(describeSilence({ ...SESSION, end: 1 }, packageWith({}), PROGRAM, ['node', './app.ts'])).toHaveLength(1);
 });

@@ -34,7 +34,7 @@ it.each([
   const directory = projectWith({ 'package.json': { scripts }, '.env.test': 'A=same\nB=test' });
   const surroundings = {
     directory,
-    programFile: '',
+    program: { file: '', args: [] },
     settings: { A: 'same', B: 'scenario' },
     build: undefined,
     servers: [],
