@@ -214,14 +214,6 @@ function withLogin(draft: Draft, server: Server<DatabaseKind>, dryRun: DryRun): 
   return withServer(draft, server, { ...server, ...Object.fromEntries(changes), ...(password && { user, password }) });
 }
 
-/** Takes the database's name from a migration's error, for a service that hasn't logged in yet. */
-export function withRefusedDatabase(draft: Draft, { output }: DryRun): Draft | undefined {
-  const [database] =
-    /(?<=database ")[\w-]+(?=" does not exist)|(?<=Unknown database ')[\w-]+/.exec(output.join()) ?? [];
-  const main = mainDatabaseOf(draft.servers);
-  return database && main ? withServer(draft, main, { ...main, database }) : undefined;
-}
-
 function withServer(draft: Draft, replaced: Server | undefined, server: Server): Draft {
   const { servers } = draft;
   return {

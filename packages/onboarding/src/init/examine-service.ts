@@ -78,11 +78,10 @@ async function examineWith(
   const { draft, dryRun } = attempt;
   const state = stateOf(dryRun);
   const openPoints = listOpenPoints(attempt, workload);
-  const isIncomplete = state !== 'tested' || workload.waivers.length > 0;
   const sources = settings.files.map((each) => path.relative('', each)).join(' and ');
   const text = signed(scenarioText(draft, { workload, openPoints }));
   earlier.save(text, boot);
-  const hasFailed = !dryRun.hasBooted || state === 'failing' || (hasServerErrors(dryRun) && isIncomplete);
+  const hasFailed = hasServiceFailed(dryRun, workload.waivers);
   const template = path.relative('', settings.files.at(-1) ?? path.join(service.directory, '.env.example'));
   const kinds = draft.servers.map(({ kind }) => kind);
   const missed = [
@@ -167,7 +166,7 @@ export async function examineScenario({ project, service, file, earlierText }: E
     files: {},
     facts: [`You have edited ${path.relative('', file)}, so \`init\` only tries it.`],
     openPoints: [
-      ...(state === 'tested' ? [] : describeOmittedVariables(dryRun, service.directory, earlierText)),
+      ...(hasServiceFailed(dryRun) ? describeOmittedVariables(dryRun, service.directory, earlierText) : []),
       ...(state === 'tested' ? [] : describeMissedFiles(dryRun, service.directory)),
       ...adviseOnTls(dryRun),
       ...describeGaps(dryRun),
@@ -189,6 +188,12 @@ function stateOf(dryRun: DryRun): Finding['state'] {
   if (dryRun.report.verdict === 'violation') return 'failing';
   if (!dryRun.lacksWrites && dryRun.gaps.length === 0) return 'tested';
   return findSchemaGap(dryRun) === undefined ? 'unused' : 'empty';
+}
+
+function hasServiceFailed(dryRun: DryRun, waivers: readonly Gap[] = []): boolean {
+  const state = stateOf(dryRun);
+  const isIncomplete = state !== 'tested' || waivers.length > 0;
+  return !dryRun.hasBooted || state === 'failing' || (hasServerErrors(dryRun) && isIncomplete);
 }
 
 function listWarnings({ report }: DryRun): string[] {

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { readSources } from '../repository/packages.ts';
+import { readPackage, readSources, withSiblings } from '../repository/packages.ts';
 import { listVariablesInCode } from '../repository/settings.ts';
 import type { Draft } from './draft.ts';
 import type { DryRun } from './dry-run.ts';
@@ -48,7 +48,8 @@ export function describeOmittedVariables(dryRun: DryRun, directory: string, scen
 function listNamedVariables({ output, report }: DryRun, directory: string, known: readonly string[]): string[] {
   const wordsIn = (texts: readonly string[]): Set<string> => new Set(texts.join('\n').match(/\b[A-Z][A-Z\d_]+\b/g));
   const printed = report === undefined ? output.flatMap((text) => text.match(QUOTED_LINE) ?? []) : output;
-  const inCode = wordsIn(readSources(directory).filter((text) => /env/i.test(text)));
+  const sources = withSiblings(readPackage(directory)).flatMap((each) => readSources(each.directory));
+  const inCode = wordsIn(sources.filter((text) => /env/i.test(text)));
   const isVariable = (word: string): boolean => known.includes(word) || (inCode.has(word) && VARIABLE_NAME.test(word));
   return [...wordsIn(printed.map(stripVTControlCharacters))].filter(isVariable);
 }

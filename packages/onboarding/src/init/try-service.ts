@@ -6,7 +6,7 @@ import { isFile } from '../repository/packages.ts';
 import { listVariablesInCode } from '../repository/settings.ts';
 import { readTemplate } from './templates.ts';
 import type { Consent } from './consent.ts';
-import { amend, differs, schemaOf, withRefusedDatabase, type Draft } from './draft.ts';
+import { amend, differs, schemaOf, type Draft } from './draft.ts';
 import { findBuilds } from './find-build.ts';
 import { hasDatabaseClient, hasSqliteClient, mainDatabaseOf } from './find-servers.ts';
 import { isEssential } from './sample-values.ts';
@@ -53,7 +53,9 @@ async function addBuild(draft: Draft, consent: Consent, lacksOutput = false): Pr
   // The script may create a module that the program imports.
   const orWithScript = async (attempt: Attempt): Promise<Attempt> => {
     const built = hasScript && !needsScript && lacksModule(attempt.dryRun) && (await addBuild(draft, consent, true));
-    return built && built.dryRun.report !== undefined && !lacksModule(built.dryRun) ? built : attempt;
+    if (!built) return attempt;
+    if (built.dryRun.report !== undefined) return lacksModule(built.dryRun) ? attempt : built;
+    return { ...built, dryRun: { ...built.dryRun, output: [...attempt.dryRun.output, ...built.dryRun.output] } };
   };
   let failed: Attempt | undefined;
   for (const build of findBuilds(service, start.framework, prisma, needsScript)) {
@@ -112,9 +114,7 @@ async function addSchema(bare: Attempt, schema: Schema): Promise<Attempt> {
   if ((schema.migrate ?? schema.sql) === undefined) return { ...bare, draft: { ...bare.draft, schema } };
   const draft = withSchema(bare.draft, schema);
   if (bare.dryRun.report === undefined) return { ...bare, draft };
-  const first = await complete(draft);
-  const renamed = bare.dryRun.logins.length === 0 && withRefusedDatabase(first.draft, first.dryRun);
-  const attempt = renamed ? await complete(renamed) : first;
+  const attempt = await complete(draft);
   if (attempt.dryRun.report !== undefined) return attempt;
   // The user repairs the migration in a scenario that has the right port.
   return { ...attempt, dryRun: { ...attempt.dryRun, ports: bare.dryRun.ports } };

@@ -3,6 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { globSync } from 'tinyglobby';
 import { parseDocument } from 'yaml';
+import { standingOf, toSimulatedPath } from '@barksim/processes';
 import { UsageError } from '@barksim/project';
 
 type Texts = Readonly<Record<string, string>>;
@@ -94,10 +95,12 @@ export function findFiles(cwd: string, patterns: string | readonly string[]): st
   return files.sort().sort((left, right) => left.length - right.length);
 }
 
-/** Returns the text of each source file in a package. */
+/** Returns the text of each source file in a package, except for scenarios and the files that git ignores. */
 export function readSources(directory: string): string[] {
-  const files = findFiles(directory, ['**/*.{js,cjs,mjs,ts,cts,mts}', `!{sim,${OUTPUT_FOLDERS.join()}}/**`]);
-  return files.map((file) => fs.readFileSync(path.join(directory, file), 'utf8'));
+  const project = toSimulatedPath(directory);
+  return findFiles(directory, ['**/*.{js,cjs,mjs,ts,cts,mts}', '!sim/**'])
+    .filter((file) => standingOf(path.posix.join(project, file), project) !== 'ignored')
+    .map((file) => fs.readFileSync(path.join(directory, file), 'utf8'));
 }
 
 export function isFile(file: string): boolean {

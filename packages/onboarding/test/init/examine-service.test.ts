@@ -181,13 +181,16 @@ describe('the workload', () => {
 describe('the search for a scenario that starts', () => {
   const NUXT = manifest(['nuxt'], { start: 'nuxt start', build: 'codegen && nuxt build' });
 
-  it.each([
-    ['pg', 'database "forms" does not exist'],
-    ['mysql2', "Unknown database 'forms'"],
-  ])('takes the database of %s from the migration, if the service does not log in', async (client, error) => {
-    const seen = (text: string): Seen => (text.includes('npm run') && !text.includes('forms') ? broken(error) : {});
-    await init(manifest([client], { migrate: 'a' }), seen, { data: 'npm run migrate' });
-    expect(read(SCENARIO)).toContain("database: 'forms'");
+  it('shows both the missing module and the output of a build script that fails', async () => {
+    const seen = (text: string): Seen =>
+      text.includes('cachedBuild') ? broken('no schema') : stopped('Cannot find module');
+    const { stdout } = await init(manifest([], { build: 'codegen' }), seen);
+    expect(stdout).toMatch(/Cannot find module\s+no schema/);
+  });
+
+  it("does not list an edited scenario's variables if its service is healthy", async () => {
+    const { stdout } = await init({ [SCENARIO]: '// edited', 'server.js': 'process.env.LOG_LEVEL' }, {});
+    expect(stdout).not.toContain('LOG_LEVEL');
   });
 
   it.each([true, false])('keeps the build script only if it creates a missing module: %s', async (helps) => {

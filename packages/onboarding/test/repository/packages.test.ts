@@ -1,6 +1,7 @@
+import { execFileSync } from 'node:child_process';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { findFiles, readPackage, withSiblings } from '../../src/repository/packages.ts';
+import { findFiles, readPackage, readSources, withSiblings } from '../../src/repository/packages.ts';
 import { installedVersion, isAtLeast } from '../../src/repository/versions.ts';
 import { projectWith } from '../support/project-folder.ts';
 
@@ -37,4 +38,10 @@ it.each([
   ['10.0.0', true],
 ])('version %s is at least 5.11.0: %s', (version, expected) => {
   expect(isAtLeast(version, '5.11.0')).toBe(expected);
+});
+
+it('lets git decide which files are sources', () => {
+  const root = projectWith({ '.gitignore': 'lib', 'lib/a.js': 'built', 'build/a.js': 'source' });
+  execFileSync('git', ['init', '--quiet', root]);
+  expect(readSources(root)).toEqual(['source']);
 });
