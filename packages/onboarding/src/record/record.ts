@@ -128,7 +128,9 @@ function report(
   });
   const gaps = describeGaps(session).map((line) => mask.apply(line));
   if (exchanges.length === 0) {
-    const reasons = describeSilence(session, readPackage(directory), program, command).map((line) => mask.apply(line));
+    const isPlain = command.some((word) => path.resolve(word) === program.file);
+    const untried = isPlain ? undefined : [path.relative('', program.file), ...program.args];
+    const reasons = describeSilence(session, readPackage(directory), untried).map((line) => mask.apply(line));
     terminal.print(['', ...reasons, ...gaps].join('\n'));
     return 'inconclusive';
   }

@@ -1,12 +1,10 @@
 /** Shows the mails of a recording, and tells what it lacks. */
-import path from 'node:path';
 import { printable } from '@barksim/debugger';
 import type { Mail } from '@barksim/servers/internal';
 import type { Package } from '../repository/packages.ts';
 import type { Omission } from '../temporary-servers/fixtures.ts';
 import type { RequestStart } from './events.ts';
 import type { Session } from './session.ts';
-import type { Surroundings } from './surroundings.ts';
 
 const OMISSIONS: Readonly<Record<Omission, string>> = {
   'no-table':
@@ -44,19 +42,13 @@ export function describeMail({ to, subject, text, html }: Mail): string {
   return [`Mail to ${to.join(', ')}: ${subject}`, ...shown].map(printable).join('\n  ');
 }
 
-/** Says why a session has no request. A command that has failed has its own reason. */
-export function describeSilence(
-  { end }: Session,
-  { packages }: Package,
-  { file, args }: Surroundings['program'],
-  command: readonly string[],
-): string[] {
+/** Says why a session has no request. `program` has the service's file and arguments, unless the command named it. */
+export function describeSilence({ end }: Session, { packages }: Package, program?: readonly string[]): string[] {
   if (end === undefined || end === 0) return [NO_REQUESTS, NO_SERVER, ...('hono' in packages ? [HONO] : [])];
-  if (command.some((word) => path.resolve(word) === file)) return [NO_REQUESTS];
-  const runner = file.endsWith('ts') && 'tsx' in packages ? 'npx tsx' : 'node';
-  const plain = [runner, path.relative('', file), ...args].join(' ');
-  const advice = `If the script fails before it starts the service, record a plain command, such as \`${plain}\`.`;
-  return [NO_REQUESTS, advice];
+  if (program === undefined) return [NO_REQUESTS];
+  const runner = program[0]!.endsWith('ts') && 'tsx' in packages ? 'npx tsx' : 'node';
+  const plain = `\`${runner} ${program.join(' ')}\``;
+  return [NO_REQUESTS, `If the script fails before it starts the service, record a plain command, such as ${plain}.`];
 }
 
 export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }: Session): string[] {

@@ -97,9 +97,8 @@ export function findFiles(cwd: string, patterns: string | readonly string[]): st
 
 /** Returns the text of each source file in a package, except for scenarios and the files that git ignores. */
 export function readSources(directory: string): string[] {
-  const project = toSimulatedPath(directory);
   return findFiles(directory, ['**/*.{js,cjs,mjs,ts,cts,mts}', '!sim/**'])
-    .filter((file) => standingOf(path.posix.join(project, file), project) !== 'ignored')
+    .filter((file) => standingOf(toSimulatedPath(path.join(directory, file)), toSimulatedPath(directory)) !== 'ignored')
     .map((file) => fs.readFileSync(path.join(directory, file), 'utf8'));
 }
 

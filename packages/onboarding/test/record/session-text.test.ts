@@ -1,11 +1,9 @@
-import path from 'node:path';
 import { expect, it } from 'vitest';
 import { describeGaps, describeMail, describeSilence } from '../../src/record/session-text.ts';
 import type { Session } from '../../src/record/session.ts';
 import { exchangeOf } from '../support/exchanges.ts';
 import { packageWith } from '../support/project-folder.ts';
 
-const PROGRAM = { file: path.resolve('app.ts'), args: ['serve'] };
 const SESSION: Session = {
   end: 0,
   exchanges: [],
@@ -59,10 +57,10 @@ it.each([
   [0, {}, 'The command has to start the service itself'],
   [undefined, { hono: '4' }, "Hono's app.request()"],
 ])('ends an empty recording after status %s with %j by saying "%s"', (end, dependencies, advice) => {
-  const lines = describeSilence({ ...SESSION, end }, packageWith({ dependencies }), PROGRAM, ['npm', 'start']);
+  const lines = describeSilence({ ...SESSION, end }, packageWith({ dependencies }), ['app.ts', 'serve']);
   expect(lines.at(-1)).toContain(advice);
 });
 
 it('does not suggest the plain command that has just failed', () => {
-  expect(describeSilence({ ...SESSION, end: 1 }, packageWith({}), PROGRAM, ['node', './app.ts'])).toHaveLength(1);
+  expect(describeSilence({ ...SESSION, end: 1 }, packageWith({}))).toHaveLength(1);
 });
