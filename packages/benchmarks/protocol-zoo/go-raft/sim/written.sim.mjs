@@ -60,5 +60,5 @@ export const commitsOldTerms = writtenRun('commits-old-terms', {
 export const voteNotSynced = writtenRun('vote-not-synced', {
   faults: [{ ...cutNode1From(NODE2), ...during(0, 6) }, crash(NODE3, 0.5, 0.55)],
   triggers: [{ when: 'prints:became the leader', nodes: [NODE1], fault: cutNode1From(NODE3), lastsMicros: 2 * SECOND }],
-  requests: ['1.75 PUT node2 a', '4.5 GET node1 a'],
+  requests: ['1.75 PUT node2 a', '4.5 GET node1 a', '5 PUT node1 b'],
 });
