@@ -248,6 +248,7 @@ const SHARED_CHUNKS = [
   { name: 'project-paths', test: /processes.dist.(current-project|paths.(paths|project-boundary))\.js$/ },
   { name: 'engine', test: /sim-core.dist.(?!testing)/ },
   { name: 'authoring', test: /authoring.dist/ },
+  { name: 'git-files', test: /processes.dist.(env-files|paths.(git-files|visibility))\.js$/ },
   // A page and the debugger parse the chunks with the built-in nodes to add stops, so those have little else.
   { name: 'raft-nodes', test: /barkfs-nodes.dist.raft/ },
   { name: 'built-in-nodes', test: /barkfs-nodes.dist|scenarios.dist.\w+.zoo./ },
