@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * `npm run test:applications`: runs the cases in `applications/` against the packed barksim. Its README has the options.
+ * `npm run test:applications`: runs the cases in `testing/applications/` against the packed barksim. Its README has the options.
  * The exit status is 1 if a case fails, 2 for bad input, and 3 if the setup fails.
  */
 import path from 'node:path';

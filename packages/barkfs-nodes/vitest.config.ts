@@ -1,1 +1,1 @@
-export { withCompiledSources as default } from '../../vitest.shared.ts';
+export { withCompiledSources as default } from '../../testing/vitest.shared.ts';

@@ -1,5 +1,5 @@
 import { mergeConfig } from 'vitest/config';
-import { inSharedProcesses } from '../../vitest.shared.ts';
+import { inSharedProcesses } from '../../testing/vitest.shared.ts';
 
 // `npm test` has just made the bundle.
 const globalSetup = process.env['BARKSIM_IS_BUILT'] === '1' ? [] : ['test/support/bundle.ts'];

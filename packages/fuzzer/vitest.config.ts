@@ -1,1 +1,1 @@
-export { inSharedProcesses as default } from '../../vitest.shared.ts';
+export { inSharedProcesses as default } from '../../testing/vitest.shared.ts';

@@ -2,14 +2,14 @@
 /** All cases, and the page that lists them. It has no results, because those would go out of date. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { databaseOf } from '../../applications/case.mjs';
-import { DATABASE_CLIENTS } from '../../applications/databases.mjs';
-import { PUBLISHED } from '../../applications/published.mjs';
-import { STACKS } from '../../applications/stacks.mjs';
+import { databaseOf } from '../../testing/applications/case.mjs';
+import { DATABASE_CLIENTS } from '../../testing/applications/databases.mjs';
+import { PUBLISHED } from '../../testing/applications/published.mjs';
+import { STACKS } from '../../testing/applications/stacks.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 import { APPLICATIONS } from './folders.mjs';
 
-/** @import { Case } from '../../applications/case.mjs' */
+/** @import { Case } from '../../testing/applications/case.mjs' */
 
 export const CASES = [...PUBLISHED, ...STACKS, ...DATABASE_CLIENTS];
 export const PAGE_FILE = path.join(WORKSPACE_ROOT, 'docs', 'reference', 'applications.md');
@@ -18,7 +18,7 @@ const SERVER_NAMES = { postgres: 'PostgreSQL', mysql: 'MariaDB or MySQL', mongo:
 const INTRODUCTION = `# Applications that run in the simulation
 
 Look up here whether a package that you use is tested with [\`nodeProcess\`](../guides/node-services.md). This page is
-generated from [the cases](../../applications/README.md). \`npm run test:applications -- NAME\` runs one, and prints what a
+generated from [the cases](../../testing/applications/README.md). \`npm run test:applications -- NAME\` runs one, and prints what a
 seed costs on your machine. \`npm run nightly\` runs them with new seeds.
 
 Each case is an unchanged service and a client that asks it about once a second, for 10 virtual seconds. It runs on

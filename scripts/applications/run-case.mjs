@@ -5,7 +5,7 @@ import { runControl } from './control.mjs';
 import { nameServer, withDatabase } from './database.mjs';
 import { prepareCase } from './folders.mjs';
 
-/** @import { Case } from '../../applications/case.mjs' */
+/** @import { Case } from '../../testing/applications/case.mjs' */
 
 const TIMEOUT_MILLIS_PER_SEED = 30_000;
 /** The runs that `measure.mjs` adds to the seeds. */

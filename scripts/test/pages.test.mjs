@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { skipForMissing } from '../../test-kit.ts';
+import { skipForMissing } from '../../testing/test-kit.ts';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 
 const REPOSITORY = 'https://github.com/barksim/barksim/blob/main/';

@@ -1,7 +1,7 @@
 /** Each kind of client asks one server, which is correct or has a bug. */
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN, sized, SLOW } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sized, SLOW } from '../../../testing/test-kit.ts';
 import type { TransactionStep } from '../src/clients/clients.ts';
 import type { ClientRequest } from '../src/clients/client-program.ts';
 import {

@@ -2,7 +2,7 @@ import { ContractError, learnAndDraw, MILLISECOND, runSeed, type RunReport, type
 import { listenToPreparations } from '@barksim/sim-core/internal';
 import { scriptNode } from '@barksim/sim-core/testing';
 import { describe, expect, it } from 'vitest';
-import { sized, SLOW } from '../../../test-kit.ts';
+import { sized, SLOW } from '../../../testing/test-kit.ts';
 import type { FaultChoice } from '../src/faults.ts';
 import { defineScenario, eventually, program, progress, type Node } from '../src/index.ts';
 import { storeScenario } from './support.ts';

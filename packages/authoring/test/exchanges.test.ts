@@ -1,6 +1,6 @@
 import { learnAndDraw, runSeed, SECOND, Timeline, type Fault, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../test-kit.ts';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { defineScenario, program, type Node } from '../src/index.ts';
 
 interface Sync {

@@ -8,7 +8,7 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { sized } from '../../../testing/test-kit.ts';
 import { ignoring } from '../src/http-error.ts';
 import { mapInParallel } from '../src/in-parallel.ts';
 import { isComplete, type ClusterStatus } from '../src/index.ts';

@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { emptyMetadata, takeCheckpoint } from 'barkfs/nodes';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { workingDirectory } from '../../../test-kit.ts';
+import { workingDirectory } from '../../../testing/test-kit.ts';
 import type { BarkfsClient } from '../src/client.ts';
 import { writeBackup } from '../src/cluster/backup-file.ts';
 import { withNewNode } from '../src/cluster/change-cluster.ts';

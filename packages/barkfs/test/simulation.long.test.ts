@@ -1,7 +1,7 @@
 /** The real servers in simulated processes. */
 import { runSeed } from 'barksim';
 import { expect, test } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { sized } from '../../../testing/test-kit.ts';
 import webdav from '../sim/webdav.sim.ts';
 
 const seeds = (count: number): string[] => Array.from({ length: count }, (_, at) => String(at));

@@ -3,7 +3,7 @@ import { scenarios } from '@barksim/scenarios';
 import { runSeed, type AnyProgram, type Scenario } from '@barksim/sim-core';
 import { messageFilterOf } from 'barkfs';
 import { expect, test } from 'vitest';
-import { IS_LONG_RUN, sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sized } from '../../../testing/test-kit.ts';
 
 const NAMES = IS_LONG_RUN ? /^barkfs\/(?!captured)/ : /^barkfs\/snapshots$/;
 

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { runSeed, type Scenario } from 'barksim';
 import { describe, expect, it } from 'vitest';
-import { IS_NIGHTLY } from '../../../test-kit.ts';
+import { IS_NIGHTLY } from '../../../testing/test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needPostgres, needRedis } from '../../servers/test/installed-servers.ts';
 import { readBugs, ZOO_DIRECTORY } from '../src/service-zoo/catalog.ts';

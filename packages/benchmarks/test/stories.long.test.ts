@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { Timeline } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../../../test-kit.ts';
+import { temporaryFolder } from '../../../testing/test-kit.ts';
 import { MISTAKES, type StateMachineRun } from '../src/stories/planted-runs.ts';
 import { explainRun, isWrong } from '../src/stories/wrong-events.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN, sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sized } from '../../../testing/test-kit.ts';
 import { ISOLATION_LEVELS, isolationLevels } from '../src/transactions/isolation-levels.ts';
 import { hasLevelByBruteForce } from './brute-force-isolation.ts';
 import { randomTransactions } from './random-transactions.ts';

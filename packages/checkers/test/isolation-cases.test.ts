@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { findOracle, skipEvenInCi } from '../../../test-kit.ts';
+import { findOracle, skipEvenInCi } from '../../../testing/test-kit.ts';
 import { isolationLevels } from '../src/transactions/isolation-levels.ts';
 import { readSessions } from '../src/readers/sessions.ts';
 

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { findOracle, skipForMissingOracle } from '../../../test-kit.ts';
+import { findOracle, skipForMissingOracle } from '../../../testing/test-kit.ts';
 import { checkFile } from '../src/index.ts';
 
 interface KnownHistory {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN, sampled, sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sampled, sized } from '../../../testing/test-kit.ts';
 import { checkReadWriteRegister } from '../src/transactions/check-anomalies.ts';
 import type { ConsistencyModel } from '../src/transactions/consistency-models.ts';
 import type { IsolationLevel } from '../src/transactions/isolation-levels.ts';

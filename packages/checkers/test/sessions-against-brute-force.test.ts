@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { sized } from '../../../testing/test-kit.ts';
 import { consistencyTable, register, type Operation } from '../src/index.ts';
 import { SESSION_MODELS } from '../src/sessions/consistency-table.ts';
 import { hasModelByBruteForce } from './brute-force-sessions.ts';

@@ -1,7 +1,7 @@
 /** Each demonstration shows its point with any seed. */
 import { runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { sized, SLOW } from '../../../test-kit.ts';
+import { sized, SLOW } from '../../../testing/test-kit.ts';
 import { compare, DEMONSTRATIONS } from '../src/demonstrations/index.ts';
 
 const SEEDS = Array.from({ length: sized(2, 5) }, (_, seed) => String(seed));

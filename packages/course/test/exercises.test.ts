@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { isUpdatingSnapshots, sampled, sized, temporaryFolder } from '../../../test-kit.ts';
+import { isUpdatingSnapshots, sampled, sized, temporaryFolder } from '../../../testing/test-kit.ts';
 import { loadAttempt, wrongSolutionsOf } from '../src/attempts.ts';
 import { LADDER, readExerciseFile, skeletonOf, solutionOf } from '../src/index.ts';
 

@@ -5,7 +5,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { runSeed } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { SLOW } from '../../../test-kit.ts';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { replayWithBreak } from '../src/index.ts';
 import { buildFolder, compile } from './support/compile.ts';
 import { relayScenario } from './support/relay-scenario.ts';

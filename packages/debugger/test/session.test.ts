@@ -2,7 +2,7 @@ import { PassThrough } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { failureOf, runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../test-kit.ts';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { startDebugSession, targetOfFailure, type DebugTarget } from '../src/index.ts';
 import { answerTo, runScript } from './support/debug-script.ts';
 import { relayScenario } from './support/relay-scenario.ts';

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryFolder } from '../../../test-kit.ts';
+import { temporaryFolder } from '../../../testing/test-kit.ts';
 import { writeAtomically } from '../src/failure/atomic-file.ts';
 
 const folder = temporaryFolder('atomic-');

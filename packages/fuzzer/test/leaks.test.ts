@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { defineScenario, observer, program } from '@barksim/authoring';
 import { failureOf, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../test-kit.ts';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { describeError, firstSeeds, replayFailure, runCampaign, shrinkFailure } from '../src/index.ts';
 import { diagnose } from '../src/verify/diagnose.ts';
 

@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { failureOf, runSeed, STATE_MACHINE, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { workingDirectory, writeProject } from '../../../test-kit.ts';
+import { workingDirectory, writeProject } from '../../../testing/test-kit.ts';
 import { writeFailureFile } from '../src/failure/failure-file.ts';
 import { refuseForeignText } from '../src/failure/foreign-text.ts';
 import { findSavedFailures, findUnshrunkFailures, groupSavedFailures } from '../src/failure/saved-failures.ts';

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { toPlainJson } from '@barksim/sim-core';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { SLOW } from '../../../test-kit.ts';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { keyOfFailure } from '../src/campaign/campaign-result.ts';
 import { mergeShards } from '../src/campaign/merge-shards.ts';
 import { runCampaign } from '../src/campaign/run-campaign.ts';

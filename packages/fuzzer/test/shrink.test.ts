@@ -10,7 +10,7 @@ import {
   type Scenario,
   type WorldView,
 } from '@barksim/sim-core';
-import { IS_LONG_RUN, SLOW } from '../../../test-kit.ts';
+import { IS_LONG_RUN, SLOW } from '../../../testing/test-kit.ts';
 import { replayFailure } from '../src/failure/replay-failure.ts';
 import { changePlan, type StartStage } from '../src/shrink/failing-run.ts';
 import { shrinkFailure, type ShrinkProgress } from '../src/shrink/shrink-failure.ts';

@@ -1,7 +1,7 @@
 /** Ordinary scenarios find the mistakes of stores that keep their data in files. */
 import { runSeed, type Scenario } from 'barksim';
 import { expect, it } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { sized } from '../../../testing/test-kit.ts';
 import { published as fastWriteAtomic } from '../entries/fast-write-atomic/entry.sim.ts';
 import * as stores from './stores/stores.sim.ts';
 

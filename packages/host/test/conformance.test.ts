@@ -13,7 +13,7 @@ import {
 import { ScriptedDisk } from '@barksim/sim-core/testing';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sized, SLOW } from '../../../test-kit.ts';
+import { sized, SLOW } from '../../../testing/test-kit.ts';
 import { formatNode } from '../src/index.ts';
 import { copyRot } from './copy-rot.ts';
 import { contentsOf, diskStep, runStep, type Contents, type DiskStep } from './disk-steps.ts';

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { AnyProgram } from '@barksim/sim-core';
 import fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
-import { SLOW } from '../../../test-kit.ts';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { decode } from '../src/encoding.ts';
 import { createAuthority, listen, parseAddress, readClusterFile, type Logger, type RealNode } from '../src/index.ts';
 import { frameOf, frameReader } from '../src/network/frames.ts';

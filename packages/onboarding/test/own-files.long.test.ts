@@ -1,7 +1,7 @@
 /** `init`, `record` and migrations change no file of the user, whatever the user's scripts do. */
 import fs from 'node:fs';
 import { beforeEach, expect, it } from 'vitest';
-import { workingDirectory, writeProject } from '../../../test-kit.ts';
+import { workingDirectory, writeProject } from '../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../servers/test/installed-servers.ts';
 import type { InitOptions } from '../src/init/init.ts';

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryFolder } from '../../../test-kit.ts';
+import { temporaryFolder } from '../../../testing/test-kit.ts';
 
 it('counts a file that passes, and reports one that fails only in the simulation', () => {
   const suite = temporaryFolder('suite-');

@@ -1,7 +1,7 @@
 /** Orders that vary with the seed. `like-node/event-loop` has the orders that must not vary. */
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
-import { SLOW } from '../../../test-kit.ts';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { runPrograms } from './support/run-programs.ts';
 
 /** Returns the lines that `main` prints in any of 16 seeds. */

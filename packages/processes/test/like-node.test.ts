@@ -10,7 +10,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { IS_LONG_RUN, sampled, sized } from '../../../test-kit.ts';
+import { IS_LONG_RUN, sampled, sized } from '../../../testing/test-kit.ts';
 import { testProcess } from './support/test-process.ts';
 import { runPrograms, type ProgramRun } from './support/run-programs.ts';
 

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { maskText, resetOrigins } from '@barksim/wire';
-import { workingDirectory, writeProject } from '../../../test-kit.ts';
+import { workingDirectory, writeProject } from '../../../testing/test-kit.ts';
 import { announceProjectChange } from '../src/current-project.ts';
 import { digestInputs, recordInputs, Visibility } from '../src/index.ts';
 import { runPrograms } from './support/run-programs.ts';

@@ -1,4 +1,4 @@
-import { testProject, withSourceMaps } from '../../../test-kit.ts';
+import { testProject, withSourceMaps } from '../../../testing/test-kit.ts';
 import type * as Sources from '../src/index.ts';
 
 /** The compiled package. In the sources, vitest would import the user's files itself, without the module hooks. */

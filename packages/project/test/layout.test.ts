@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { writeProject } from '../../../test-kit.ts';
+import { writeProject } from '../../../testing/test-kit.ts';
 import { checkConfig } from '../src/config.ts';
 import { compiled, inProject } from './in-project.ts';
 

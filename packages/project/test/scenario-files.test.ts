@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { writeProject } from '../../../test-kit.ts';
+import { writeProject } from '../../../testing/test-kit.ts';
 import { compiled, inProject } from './in-project.ts';
 
 const scenarioText = (name: string): string => `{ name: '${name}', draw() {}, build() {} }`;

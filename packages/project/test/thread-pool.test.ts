@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { testProject } from '../../../test-kit.ts';
+import { testProject } from '../../../testing/test-kit.ts';
 import { withinProject } from '../src/project.ts';
 
 it('gives the thread pool a job each second of a command, so that a lost wakeup cannot hang it', async () => {

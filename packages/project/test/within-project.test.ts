@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { testProject, workingDirectory, writeProject } from '../../../test-kit.ts';
+import { testProject, workingDirectory, writeProject } from '../../../testing/test-kit.ts';
 import { projectDirectory, projectMap } from '@barksim/processes/current-project';
 import { maskPrivateValues } from '@barksim/wire';
 import { compiled, inProject } from './in-project.ts';

@@ -11,7 +11,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { MILLISECOND, runSeed, SECOND, type RunReport, type Scenario } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { IS_LONG_RUN, IS_NIGHTLY, isUpdatingSnapshots, sized, SLOW } from '../../../test-kit.ts';
+import { IS_LONG_RUN, IS_NIGHTLY, isUpdatingSnapshots, sized, SLOW } from '../../../testing/test-kit.ts';
 import { findScenario, scenarios } from '../src/index.ts';
 import { mitScenarios } from './raft/mit/labs/index.ts';
 

@@ -1,6 +1,6 @@
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../test-kit.ts';
+import { sized } from '../../../testing/test-kit.ts';
 import { incidents } from '../src/index.ts';
 
 describe.each(incidents)('$id', ({ scenario, bug }) => {

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { runSeed, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { isUpdatingSnapshots, sampled, sized } from '../../../test-kit.ts';
+import { isUpdatingSnapshots, sampled, sized } from '../../../testing/test-kit.ts';
 import { findScenario, scenarios } from '../src/catalog.ts';
 import { knownBugsPage, type KnownSeed } from './known-bugs-page.ts';
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled, SLOW } from '../../../test-kit.ts';
+import { sampled, SLOW } from '../../../testing/test-kit.ts';
 import { scenarios } from '../src/catalog.ts';
 import { HARMLESS_BUGS } from './harmless-bugs.ts';
 import type { KnownHarms } from './known-bugs-page.ts';

@@ -2,7 +2,7 @@
 import { RunModel, tellTurningPoints } from '@barksim/debugger';
 import { runSeed, Timeline } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { sampled, SLOW } from '../../../test-kit.ts';
+import { sampled, SLOW } from '../../../testing/test-kit.ts';
 import { findScenario, scenarios } from '../src/catalog.ts';
 
 /** Returns the notes and turning points of seed 0. */

@@ -1,7 +1,7 @@
 /** The shrinker must not turn a correct run into a failing one. */
 import { runSeed, SeededStreams, targetsOf, type Plan, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized, SLOW } from '../../../test-kit.ts';
+import { sized, SLOW } from '../../../testing/test-kit.ts';
 import { scenarios } from '../src/catalog.ts';
 
 const SEED = '1';

@@ -1,7 +1,7 @@
 /** For tests that need a real server. `BARKSIM_POSTGRES` and `BARKSIM_REDIS` choose another version. */
 import type { TestContext } from 'vitest';
 import { ScenarioError } from '@barksim/sim-core';
-import { skipEvenInCi, skipForMissing } from '../../../test-kit.ts';
+import { skipEvenInCi, skipForMissing } from '../../../testing/test-kit.ts';
 import { ETCD } from '../src/clusters/etcd-server.ts';
 import { NATS } from '../src/clusters/nats-server.ts';
 import { MYSQL } from '../src/mysql/launch.ts';

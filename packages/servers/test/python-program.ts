@@ -1,7 +1,7 @@
 /** Python programs that tests run under the supervisor. */
 import fs from 'node:fs';
 import type { TestContext } from 'vitest';
-import { skipForMissing } from '../../../test-kit.ts';
+import { skipForMissing } from '../../../testing/test-kit.ts';
 
 const PYTHON = '/usr/bin/python3';
 

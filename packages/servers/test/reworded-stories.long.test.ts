@@ -14,7 +14,7 @@ import {
   type TraceLine,
 } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { temporaryFolder } from '../../../test-kit.ts';
+import { temporaryFolder } from '../../../testing/test-kit.ts';
 import { postgresServer } from '../src/index.ts';
 import { needPostgres } from './installed-servers.ts';
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess, type NodeProcess } from '@barksim/services';
 import { callFromEventLoop, runSeed, type Fault, type TraceLine } from '@barksim/sim-core';
-import { temporaryFolder } from '../../../test-kit.ts';
+import { temporaryFolder } from '../../../testing/test-kit.ts';
 
 /** Returns the lines that a program prints. It starts when the node `server` listens on the port. */
 export async function printedBy(

@@ -8,7 +8,13 @@ import { describeFailure, startDebugSession, withStory, type DebugTarget } from 
 import { replayFailure } from '@barksim/fuzzer';
 import { loadScenarioFile, withinProject } from '@barksim/project';
 import { callFromEventLoop, failureOf, runSeed, type Failure, type RunOptions, type Scenario } from '@barksim/sim-core';
-import { linkPackages, testProject, withSourceMaps, workingDirectory, writeProject } from '../../../test-kit.ts';
+import {
+  linkPackages,
+  testProject,
+  withSourceMaps,
+  workingDirectory,
+  writeProject,
+} from '../../../testing/test-kit.ts';
 
 const FILE = 'test.sim.mjs';
 const IMPORTS = `import { defineScenario } from '@barksim/authoring';

@@ -14,7 +14,7 @@ import {
   type Snapshot,
 } from '@barksim/services/internal';
 import { SECOND, type Fault } from '@barksim/sim-core';
-import { SLOW } from '../../../test-kit.ts';
+import { SLOW } from '../../../testing/test-kit.ts';
 import { redisServer, smtpServer } from '../src/index.ts';
 import { needPostgres, needRedis } from './installed-servers.ts';
 import { bank, run, scenarioOf, writeFiles } from './postgres/run-sql.ts';

@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { temporaryFolder } from '../../../test-kit.ts';
+import { temporaryFolder } from '../../../testing/test-kit.ts';
 
 /** Writes files into a new folder, and returns it. */
 export function writeFiles(files: Readonly<Record<string, string>>): string {

@@ -6,7 +6,7 @@ import vm from 'node:vm';
 import { defineScenario, program } from '@barksim/authoring';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { afterAll, expect, it } from 'vitest';
-import { SLOW, workingDirectory, writeProject } from '../../../test-kit.ts';
+import { SLOW, workingDirectory, writeProject } from '../../../testing/test-kit.ts';
 import { nodeProcess, type NodeProcess } from '../src/index.ts';
 
 const project = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-project-'));

@@ -4,7 +4,7 @@ import { describeFailure, withStory } from '@barksim/debugger';
 import { loadScenarioFile, withinProject } from '@barksim/project';
 import { callFromEventLoop, failureOf, runSeed } from '@barksim/sim-core';
 import { beforeEach, expect, it } from 'vitest';
-import { testProject } from '../../../test-kit.ts';
+import { testProject } from '../../../testing/test-kit.ts';
 import { copyRaft, edit, SCENARIO } from './support/async-raft.ts';
 
 const CRASH = { kind: 'crash', nodes: [0, 1, 2], at: 400_000, until: 410_000 };

@@ -3,7 +3,7 @@ import { always, defineScenario, linearizable, uniqueResults, type Check } from 
 import { register } from '@barksim/checkers';
 import { callFromEventLoop, runSeed, SECOND, type RunOptions, type RunReport } from '@barksim/sim-core';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { workingDirectory } from '../../../test-kit.ts';
+import { workingDirectory } from '../../../testing/test-kit.ts';
 import { findUnfinished } from '../src/obligations/processes.ts';
 import { processOf } from './support/run-programs.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sized, SLOW } from '../../../test-kit.ts';
+import { sized, SLOW } from '../../../testing/test-kit.ts';
 import { runSeed, type Fault } from '../src/index.ts';
 import { ringScenario } from './support/ring.ts';
 

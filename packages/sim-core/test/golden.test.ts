@@ -7,7 +7,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { isUpdatingSnapshots, SLOW } from '../../../test-kit.ts';
+import { isUpdatingSnapshots, SLOW } from '../../../testing/test-kit.ts';
 import { formatMicros, MILLISECOND, runSeed, type Fault, type Scenario, type TraceLine } from '../src/index.ts';
 import { gossipScenario } from './support/gossip.ts';
 import { ringScenario } from './support/ring.ts';

@@ -7,7 +7,7 @@ import { withStory } from '@barksim/debugger';
 import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, failureOf, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { skipForMissing, temporaryFolder } from '../../../test-kit.ts';
+import { skipForMissing, temporaryFolder } from '../../../testing/test-kit.ts';
 import { precomputeRun } from '../src/index.ts';
 
 const APP = `setInterval(() => console.log('working'), 10);

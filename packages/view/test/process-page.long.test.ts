@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import type { Focus } from '@barksim/sim-core';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeEach, describe, expect, it, type TestContext } from 'vitest';
-import { linkPackages, writeProject } from '../../../test-kit.ts';
+import { linkPackages, writeProject } from '../../../testing/test-kit.ts';
 import { closeBrowser, openPage, readContent } from './support/open-page.ts';
 import { failureOfSeed, writePage } from './support/write-page.ts';
 

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeEach, describe, expect, it } from 'vitest';
-import { linkPackages, writeProject } from '../../../test-kit.ts';
+import { linkPackages, writeProject } from '../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres, needRedis } from '../../servers/test/installed-servers.ts';
 import { closeBrowser, openPage, readContent } from './support/open-page.ts';

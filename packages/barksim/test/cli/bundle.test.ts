@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { SourceMap, type SourceMapping } from 'node:module';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { filesIn, SLOW, workingDirectory } from '../../../../testing/test-kit.ts';
 import { spawnBarksim } from '../support/run-barksim.ts';
 
 /** Returns the files that Node loads for a command. Its coverage report lists them. */

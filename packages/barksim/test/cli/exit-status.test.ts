@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import { barksim, failureFilesIn, parsed } from '../support/run-barksim.ts';
 import { writeTinyProject } from '../support/tiny-project.ts';
 

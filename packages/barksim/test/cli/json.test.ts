@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { sized, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { sized, SLOW, workingDirectory } from '../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../support/run-barksim.ts';
 import { FAILING, writeTinyProject } from '../support/tiny-project.ts';
 

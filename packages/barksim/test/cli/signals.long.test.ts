@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { filesIn, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { filesIn, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import { parsed, spawnBarksim, type Ended } from '../support/run-barksim.ts';
 import { FAILING, readProjectFile, saveFailure, writeTinyProject } from '../support/tiny-project.ts';
 

@@ -1,6 +1,6 @@
 /** Each command works in a process of its own. The tests of `init` and `record` start those two. */
 import { beforeEach, expect, it } from 'vitest';
-import { writeProject } from '../../../../test-kit.ts';
+import { writeProject } from '../../../../testing/test-kit.ts';
 import { barksim, parsed, spawnBarksim } from '../support/run-barksim.ts';
 import { FAILING, saveFailure, writeTinyProject } from '../support/tiny-project.ts';
 

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { filesIn, workingDirectory } from '../../../../test-kit.ts';
+import { filesIn, workingDirectory } from '../../../../testing/test-kit.ts';
 import { barksim, parsed, spawnBarksim } from '../support/run-barksim.ts';
 import { writeTinyProject } from '../support/tiny-project.ts';
 

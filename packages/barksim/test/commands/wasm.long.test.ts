@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import createWabt from 'wabt';
 import { expect, it } from 'vitest';
-import { workingDirectory } from '../../../../test-kit.ts';
+import { workingDirectory } from '../../../../testing/test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { barksim, failureFilesIn, parsed } from '../support/run-barksim.ts';
 

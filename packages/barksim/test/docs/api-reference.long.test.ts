@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
-import { workingDirectory } from '../../../../test-kit.ts';
+import { workingDirectory } from '../../../../testing/test-kit.ts';
 import { COUNTER } from '../support/counter-template.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { findDeclaration, readExports, type Declaration, type Export } from './api-declarations.ts';

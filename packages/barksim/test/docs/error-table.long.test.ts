@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import { linkPackages, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { linkPackages, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needPostgres, needRedis } from '../../../servers/test/installed-servers.ts';
 import { installPackages } from '../support/install-packages.ts';

@@ -31,7 +31,7 @@ import {
   skipForMissing,
   workingDirectory,
   writeProject,
-} from '../../../../test-kit.ts';
+} from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needEtcd, needPostgres } from '../../../servers/test/installed-servers.ts';
 import { findGo } from '../support/find-go.mjs';

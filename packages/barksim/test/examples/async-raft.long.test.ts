@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, it } from 'vitest';
-import { IS_NIGHTLY, sized, workingDirectory } from '../../../../test-kit.ts';
+import { IS_NIGHTLY, sized, workingDirectory } from '../../../../testing/test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { barksim } from '../support/run-barksim.ts';
 

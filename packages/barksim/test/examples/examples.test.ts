@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { beforeEach, expect, it } from 'vitest';
-import { IS_NIGHTLY, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { IS_NIGHTLY, SLOW, workingDirectory } from '../../../../testing/test-kit.ts';
 import { installPackages, VITEST_CONFIG } from '../support/install-packages.ts';
 import { barksim, failureFilesIn, parsed } from '../support/run-barksim.ts';
 import { typeErrors } from '../support/type-errors.ts';

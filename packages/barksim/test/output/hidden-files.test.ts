@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { linkPackages, writeProject } from '../../../../test-kit.ts';
+import { linkPackages, writeProject } from '../../../../testing/test-kit.ts';
 import { assertHoldsInProject, barksim, inShell } from '../support/run-barksim.ts';
 
 it.each([

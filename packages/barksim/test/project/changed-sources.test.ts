@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { FAILURE_FORMAT, formatVersionedFile } from '@barksim/sim-core';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { temporaryFolder } from '../../../../testing/test-kit.ts';
 import { findChangedSources } from '../../src/project/changed-sources.ts';
 
 it('names only the files that the scenario leads to', () => {

@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { withinProject } from '@barksim/project';
-import { skipForMissing, testProject, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { skipForMissing, testProject, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import { currentCommit } from '../../src/project/commit.ts';
 
 const git = (line: string): string =>

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { workingDirectory } from '../../../../test-kit.ts';
+import { workingDirectory } from '../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../support/run-barksim.ts';
 
 /** Reaches `caught` only if the error of the engine has the class that the scenario imports. */

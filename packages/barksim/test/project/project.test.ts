@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { filesIn, SLOW, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../support/run-barksim.ts';
 
 // The package does not have `"type": "module"`.

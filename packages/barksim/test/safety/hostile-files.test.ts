@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
-import { SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { SLOW, workingDirectory } from '../../../../testing/test-kit.ts';
 import { replayFailure, shrinkFailure } from '../../src/runs/runs.ts';
 import { barksim, type Ended } from '../support/run-barksim.ts';
 import { readProjectFile, saveFailure } from '../support/tiny-project.ts';

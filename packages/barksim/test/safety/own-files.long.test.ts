@@ -3,7 +3,7 @@ import type { ChildProcess } from 'node:child_process';
 import fs from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { beforeEach, expect, it } from 'vitest';
-import { filesIn, writeProject } from '../../../../test-kit.ts';
+import { filesIn, writeProject } from '../../../../testing/test-kit.ts';
 // oxlint-disable no-restricted-imports -- test support has no entry
 import {
   createHostileProject,

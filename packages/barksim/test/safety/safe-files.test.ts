@@ -4,7 +4,7 @@ import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { CAPTURE_FORMAT } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { filesIn, sized, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { filesIn, sized, SLOW, workingDirectory } from '../../../../testing/test-kit.ts';
 import { installPackages } from '../support/install-packages.ts';
 import { barksim, parsed, splitLikeShell } from '../support/run-barksim.ts';
 

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, it } from 'vitest';
-import { filesIn, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { filesIn, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
 import { installPackages } from '../support/install-packages.ts';

@@ -1,7 +1,7 @@
 /** Linux programs in the command line: `--maelstrom`. */
 import fs from 'node:fs';
 import { beforeEach, expect, it } from 'vitest';
-import { workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages run Python in the same way
 import { needPython } from '../../../servers/test/python-program.ts';
 import { barksim } from '../support/run-barksim.ts';

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import zlib from 'node:zlib';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { workingDirectory } from '../../../../test-kit.ts';
+import { workingDirectory } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry

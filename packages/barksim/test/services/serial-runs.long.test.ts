@@ -1,6 +1,6 @@
 /** Campaigns with trials on the command line: in shards, and in workers. */
 import { expect, it } from 'vitest';
-import { writeProject } from '../../../../test-kit.ts';
+import { writeProject } from '../../../../testing/test-kit.ts';
 import { barksim } from '../support/run-barksim.ts';
 
 const FILES = {

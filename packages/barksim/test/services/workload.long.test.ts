@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../test-kit.ts';
+import { workingDirectory } from '../../../../testing/test-kit.ts';
 import { installPackages, VITEST_CONFIG } from '../support/install-packages.ts';
 import { barksim } from '../support/run-barksim.ts';
 

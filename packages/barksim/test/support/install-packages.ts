@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { workingDirectory } from '../../../../test-kit.ts';
+import { workingDirectory } from '../../../../testing/test-kit.ts';
 import { MAIN } from './run-barksim.ts';
 
 const VITEST = fileURLToPath(new URL('..', import.meta.resolve('vitest')));

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { PassThrough, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { withinProject, type Project } from '@barksim/project';
-import { filesIn, testProject, withSourceMaps, workingDirectory } from '../../../../test-kit.ts';
+import { filesIn, testProject, withSourceMaps, workingDirectory } from '../../../../testing/test-kit.ts';
 import type * as CommandLine from '../../src/command-line.ts';
 import type * as Library from '../../src/index.ts';
 import { createTerminal } from '../../src/output/terminal.ts';

@@ -1,7 +1,7 @@
 /** A project with the scenarios of `tiny.sim.mjs`. Its failure files go to `barksim-failures`. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import { barksim, parsed } from './run-barksim.ts';
 
 /** A scenario and a bug with which every seed violates the check `counts ticks`. */

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { ScenarioError, type Host, type Scenario } from '@barksim/sim-core';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { assertHolds, type SimulationOptions } from '../../src/test-runners/assert-holds.ts';
 import { dice } from '../support/dice.ts';
 

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { withinProject } from '@barksim/project';
 import { describe, expect, it } from 'vitest';
-import { filesIn, testProject, workingDirectory } from '../../../../test-kit.ts';
+import { filesIn, testProject, workingDirectory } from '../../../../testing/test-kit.ts';
 import { assertHoldsInProject, barksim, LIBRARY, spawnBarksim, type Ended } from '../support/run-barksim.ts';
 
 function write(file: string, text: string): string {

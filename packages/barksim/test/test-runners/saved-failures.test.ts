@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { Host, Scenario } from '@barksim/sim-core';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { filesIn, SLOW, workingDirectory } from '../../../../test-kit.ts';
+import { filesIn, SLOW, workingDirectory } from '../../../../testing/test-kit.ts';
 import { assertHolds, type SimulationOptions } from '../../src/test-runners/assert-holds.ts';
 import { dice } from '../support/dice.ts';
 import { barksim, parsed } from '../support/run-barksim.ts';

@@ -1,6 +1,6 @@
 import { runSeed, type PlantedBug, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { runHunts, type Hunt } from '../../src/zoo/hunt.ts';
 
 const catalogUrl = new URL('../../../fuzzer/test/support/token-ring.mjs', import.meta.url).href;

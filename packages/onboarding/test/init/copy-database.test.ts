@@ -2,7 +2,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { filesIn, skipForMissing, SLOW, writeProject } from '../../../../test-kit.ts';
+import { filesIn, skipForMissing, SLOW, writeProject } from '../../../../testing/test-kit.ts';
 import { runInit } from '../support/commands.ts';
 import { FakeTerminal } from '../support/fake-terminal.ts';
 import { expectNoChange } from '../support/hostile-project.ts';

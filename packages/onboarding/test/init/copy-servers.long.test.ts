@@ -1,6 +1,6 @@
 /** Copies of real database servers. `record` provides the server, so the copy is made inside its command. */
 import { expect, it } from 'vitest';
-import { linkPackages } from '../../../../test-kit.ts';
+import { linkPackages } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needMongo, needMysql, needPostgres } from '../../../servers/test/installed-servers.ts';
 import { createProject, record, write, writeScenario } from '../support/shop-project.ts';

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
-import { filesIn, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { filesIn, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import * as dryRuns from '../../src/init/dry-run.ts';
 import type { InitOptions } from '../../src/init/init.ts';
 import { runInit, type Ended } from '../support/commands.ts';

@@ -1,4 +1,4 @@
-/** The whole path through the apps of `applications/repositories`: install, `init`, `record`, `init`. */
+/** The whole path through the apps of `testing/applications/repositories`: install, `init`, `record`, `init`. */
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -6,7 +6,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { BuildOutputs } from '@barksim/processes';
 import { beforeEach, expect, it } from 'vitest';
-import { filesIn, IS_NIGHTLY, skipForMissing, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { filesIn, IS_NIGHTLY, skipForMissing, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
 import { surroundingsOf } from '../../src/record/surroundings.ts';
@@ -14,7 +14,7 @@ import { isAtLeast } from '../../src/repository/versions.ts';
 import { runInit, runRecord, runScenario, withScenario } from '../support/commands.ts';
 import { at, read } from '../support/project-folder.ts';
 
-const APPS = fileURLToPath(new URL('../../../../applications/repositories', import.meta.url));
+const APPS = fileURLToPath(new URL('../../../../testing/applications/repositories', import.meta.url));
 
 beforeEach((context) => {
   needPostgres(context);

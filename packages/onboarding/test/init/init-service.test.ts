@@ -1,7 +1,7 @@
 /** `barksim init` in projects that have a service. */
 import { execFileSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { filesIn, linkPackages, SLOW, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { filesIn, linkPackages, SLOW, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line eslint/no-restricted-imports -- the tests of both packages skip in the same way
 import { needMongo, needMysql, needPostgres } from '../../../servers/test/installed-servers.ts';
 import type { Outcome } from '../../src/terminal.ts';

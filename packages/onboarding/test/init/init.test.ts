@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { filesIn, SLOW, writeProject } from '../../../../test-kit.ts';
+import { filesIn, SLOW, writeProject } from '../../../../testing/test-kit.ts';
 import { readTemplate } from '../../src/init/templates.ts';
 import { runInit, withScenario } from '../support/commands.ts';
 import { at, installVitest, read } from '../support/project-folder.ts';

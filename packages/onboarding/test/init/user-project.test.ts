@@ -1,7 +1,7 @@
 /** How the language, the package manager and the test runner of a project shape its files. */
 import { withinProject } from '@barksim/project';
 import { expect, it } from 'vitest';
-import { writeProject } from '../../../../test-kit.ts';
+import { writeProject } from '../../../../testing/test-kit.ts';
 import { Consent } from '../../src/init/consent.ts';
 import { firstTestOf } from '../../src/init/first-test.ts';
 import { placeTest } from '../../src/init/place-test.ts';

@@ -1,6 +1,6 @@
 /** `barksim record` with a temporary MySQL or MongoDB. */
 import { beforeEach, expect, it } from 'vitest';
-import { linkPackages } from '../../../../test-kit.ts';
+import { linkPackages } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needMongo, needMysql } from '../../../servers/test/installed-servers.ts';
 import { replaceFile } from '../../src/record/saved-files.ts';

@@ -1,6 +1,6 @@
 /** `record` with temporary servers and test runners. */
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { linkPackages } from '../../../../test-kit.ts';
+import { linkPackages } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres, needRedis } from '../../../servers/test/installed-servers.ts';
 import { runRecord } from '../support/commands.ts';

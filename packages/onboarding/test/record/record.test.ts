@@ -2,7 +2,7 @@ import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
 import net from 'node:net';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { filesIn, SLOW } from '../../../../test-kit.ts';
+import { filesIn, SLOW } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../../servers/test/installed-servers.ts';
 import { replaceFile } from '../../src/record/saved-files.ts';

@@ -1,6 +1,6 @@
 /** The variables and the servers that a recorded command gets. */
 import { expect, it } from 'vitest';
-import { writeProject } from '../../../../test-kit.ts';
+import { writeProject } from '../../../../testing/test-kit.ts';
 import { surroundingsOf, type Surroundings } from '../../src/record/surroundings.ts';
 import { findTestSettings, withTestSettings } from '../../src/record/test-settings.ts';
 import { withScenario } from '../support/commands.ts';

@@ -5,7 +5,7 @@ import { describeFailure, withStory } from '@barksim/debugger';
 import { examineFailure, findRunGaps, firstRunOf } from '@barksim/fuzzer';
 import { findLayout, loadScenarioFiles, registerTypeScriptHooks, withinProject, type Project } from '@barksim/project';
 import { callFromEventLoop, runSeed, type RunReport, type Scenario } from '@barksim/sim-core';
-import { temporaryFolder, testProject, withSourceMaps, workingDirectory } from '../../../../test-kit.ts';
+import { temporaryFolder, testProject, withSourceMaps, workingDirectory } from '../../../../testing/test-kit.ts';
 import { init, type InitOptions } from '../../src/init/init.ts';
 import { record } from '../../src/record/record.ts';
 import type { Outcome } from '../../src/terminal.ts';

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { linkPackages, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { linkPackages, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import { at } from './project-folder.ts';
 
 export const IN_API = { directory: 'repo/api' };

@@ -1,7 +1,7 @@
 /** The folder of a user's project. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { temporaryFolder, workingDirectory } from '../../../../test-kit.ts';
+import { temporaryFolder, workingDirectory } from '../../../../testing/test-kit.ts';
 import { readPackage, type Package } from '../../src/repository/packages.ts';
 
 /** Writes texts by relative path into a new folder, and returns it. An object becomes JSON. */

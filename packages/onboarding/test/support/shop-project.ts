@@ -1,6 +1,6 @@
 /** A project with the service of `shop.mjs`, in the working directory of a test. */
 import fs from 'node:fs';
-import { linkPackages, writeProject } from '../../../../test-kit.ts';
+import { linkPackages, writeProject } from '../../../../testing/test-kit.ts';
 import { runRecord, type Ended, type Place } from './commands.ts';
 import { read } from './project-folder.ts';
 

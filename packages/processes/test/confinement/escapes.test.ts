@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
 import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
-import { skipForMissing, SLOW } from '../../../../test-kit.ts';
+import { skipForMissing, SLOW } from '../../../../testing/test-kit.ts';
 import { toHostPath, toSimulatedPath } from '../../src/paths/paths.ts';
 import { runPrograms, scenarioOf } from '../support/run-programs.ts';
 import { ATTACKS, programOf } from './attacks.ts';

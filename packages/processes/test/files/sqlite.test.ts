@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SECOND, type Fault } from '@barksim/sim-core';
-import { sized } from '../../../../test-kit.ts';
+import { sized } from '../../../../testing/test-kit.ts';
 import { createDatabase } from '../../src/sqlite/create-database.ts';
 import { runPrograms } from '../support/run-programs.ts';
 

@@ -11,7 +11,7 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { temporaryFolder } from '../../../../testing/test-kit.ts';
 import { testProcess, type TestProcess, type TestProcessOptions } from './test-process.ts';
 
 export interface ProgramRun {

@@ -2,7 +2,7 @@
 import type { BarkfsOptions, ClientOperation } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, runSeed, SECOND, type Fault, type OperationRecord } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
 import type { ScriptStep } from '../../src/barkfs/workload/workload.ts';
 import { barkfsZoo } from '../../src/barkfs/zoo/index.ts';

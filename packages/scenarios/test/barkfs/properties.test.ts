@@ -6,7 +6,7 @@ import { wrapHost } from '@barksim/authoring/protocols';
 import type { BarkfsOptions, Errno } from '@barksim/barkfs-nodes/barkfs';
 import { MILLISECOND, MINUTE, runSeed, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../../../test-kit.ts';
+import { sampled } from '../../../../testing/test-kit.ts';
 import type { ProgramChanges } from '../../src/barkfs/programs.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
 import { findLostMutation } from '../../src/barkfs/properties/models/chunk-ledger.ts';

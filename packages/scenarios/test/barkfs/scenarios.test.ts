@@ -1,7 +1,7 @@
 import { runSeed, SECOND } from '@barksim/sim-core';
 import { loadWorld, saveWorld, WorldSource } from '@barksim/sim-core/internal';
 import { describe, expect, it } from 'vitest';
-import { IS_NIGHTLY, sized, SLOW } from '../../../../test-kit.ts';
+import { IS_NIGHTLY, sized, SLOW } from '../../../../testing/test-kit.ts';
 import { barkfsScenarios } from '../../src/barkfs/index.ts';
 import { REPLICATION_RESTORED } from '../../src/barkfs/properties/property-names.ts';
 import { barkfsSwarm } from '../../src/barkfs/swarm.ts';

@@ -2,7 +2,7 @@
 import { at, defineScenario } from '@barksim/authoring';
 import type { Fault, Micros, OperationRecord, RunReport, Scenario, WorldView } from '@barksim/sim-core';
 import { SECOND, runSeed } from '@barksim/sim-core';
-import { IS_LONG_RUN } from '../../../../test-kit.ts';
+import { IS_LONG_RUN } from '../../../../testing/test-kit.ts';
 import { barkfsChecks, barkfsCluster, barkfsNodes } from '../../src/barkfs/cluster.ts';
 import type { BarkfsPrograms } from '../../src/barkfs/programs.ts';
 import type { BarkfsSettings } from '../../src/barkfs/settings.ts';

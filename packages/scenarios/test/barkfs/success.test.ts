@@ -2,7 +2,7 @@
 import type { BarkfsMessage } from '@barksim/barkfs-nodes/barkfs';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../../test-kit.ts';
+import { sized } from '../../../../testing/test-kit.ts';
 import { makeBarkfsPrograms } from '../../src/barkfs/programs.ts';
 import { SUCCESS_AFTER_FAULTS, USABLE_AGAIN } from '../../src/barkfs/properties/property-names.ts';
 import { swarmWith } from './script-runs.ts';

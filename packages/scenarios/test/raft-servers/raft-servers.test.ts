@@ -2,7 +2,7 @@ import { defineScenario, eventually, linearizable, progress, type Check, type Sc
 import { keyValue } from '@barksim/checkers';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../../test-kit.ts';
+import { sized } from '../../../../testing/test-kit.ts';
 import { findDifference } from '../../src/raft-servers/difference.ts';
 import { raftServers, type DrawOperation, type Machine } from '../../src/raft-servers/index.ts';
 

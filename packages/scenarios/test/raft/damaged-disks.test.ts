@@ -1,7 +1,7 @@
 import type { Fault } from '@barksim/sim-core';
 import { MILLISECOND, runSeed, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import type { RaftSettings } from '../../src/raft/settings.ts';
 import { DEFAULT_RAFT_SETTINGS } from '../../src/raft/settings.ts';
 import { raftCrashStorm } from '../../src/raft/crash-storm.ts';

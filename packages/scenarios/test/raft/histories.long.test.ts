@@ -1,7 +1,7 @@
 import { checkKeyValueHistory, type KeyValueOperation } from '@barksim/checkers/internal';
 import { runSeed, type Observer, type Scenario, type WorldView } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../../test-kit.ts';
+import { sized } from '../../../../testing/test-kit.ts';
 import { raftCrashStorm } from '../../src/raft/crash-storm.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 

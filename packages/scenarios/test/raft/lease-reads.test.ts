@@ -1,6 +1,6 @@
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized, SLOW } from '../../../../test-kit.ts';
+import { sized, SLOW } from '../../../../testing/test-kit.ts';
 import { driftBoundPpm } from '../../src/raft/drift-bound.ts';
 import { makeRaftLeaseReads } from '../../src/raft/lease-reads.ts';
 

@@ -1,7 +1,7 @@
 import { correctRaftRules, makeRaftProgram, type RaftRules, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { type Fault, runSeed, type RunReport, type Scenario, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized, SLOW } from '../../../../test-kit.ts';
+import { sized, SLOW } from '../../../../testing/test-kit.ts';
 import { findScenario } from '../../src/index.ts';
 import { raftSteady } from '../../src/raft/steady.ts';
 import type { RaftSettings } from '../../src/raft/settings.ts';

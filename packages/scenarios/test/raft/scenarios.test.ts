@@ -1,6 +1,6 @@
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized, SLOW } from '../../../../test-kit.ts';
+import { sized, SLOW } from '../../../../testing/test-kit.ts';
 import { raftScenarios } from '../../src/raft/index.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 

@@ -1,6 +1,6 @@
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import * as propertyNames from '../../src/raft/properties/property-names.ts';
 import { serverKit } from '../../src/raft/cluster.ts';
 import { raftScenarios } from '../../src/raft/index.ts';

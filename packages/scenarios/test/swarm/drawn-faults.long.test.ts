@@ -9,7 +9,7 @@ import {
   type Plan,
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sized, SLOW } from '../../../../test-kit.ts';
+import { sized, SLOW } from '../../../../testing/test-kit.ts';
 import { barkfsSwarm } from '../../src/barkfs/swarm.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 

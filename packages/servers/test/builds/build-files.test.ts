@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryFolder, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { temporaryFolder, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import type { BuildJob, PlacedStep } from '../../src/builds/build-step.ts';
 import { describeHidden, digestSources, hiddenFrom } from '../../src/images/inputs.ts';
 import { findActions, prepareNext, withStableIds } from '../../src/builds/next.ts';

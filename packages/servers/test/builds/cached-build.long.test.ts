@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, type Scenario, type TraceLine } from '@barksim/sim-core';
-import { filesIn, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { filesIn, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { withScenario, writeScenario } from '../run-project.ts';
 

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess, type NodeProcess } from '@barksim/services';
 import { callFromEventLoop, runSeed, SECOND, type Fault, type TraceLine } from '@barksim/sim-core';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { temporaryFolder } from '../../../../testing/test-kit.ts';
 
 interface ClusterRun {
   /** The nodes `member1`, `member2` and so on. */

@@ -1,7 +1,7 @@
 /** Fuzzes replicated servers with the default faults. Only `cutOff` names a fault. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, type Scenario } from '@barksim/sim-core';
-import { sized } from '../../../../test-kit.ts';
+import { sized } from '../../../../testing/test-kit.ts';
 import { needPostgres, needRedis } from '../installed-servers.ts';
 import { cutOff, minReplicas, sentinel } from './sentinel.sim.ts';
 import { ownPromotion, promotion, staleRead, synchronousPromotion, synchronousRead } from './standby.sim.ts';

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import type { ReplicatedProgram } from '@barksim/services/internal';
 import { callFromEventLoop, runSeed, SECOND, type Scenario } from '@barksim/sim-core';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { etcdServer, natsServer, postgresServer, redisSentinel, redisServer } from '../../src/index.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { bank, client, run } from '../postgres/run-sql.ts';

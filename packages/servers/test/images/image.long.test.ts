@@ -1,6 +1,6 @@
 /** A seed must give the same run after its cache has been removed. */
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { temporaryFolder } from '../../../../testing/test-kit.ts';
 import { describeMongo } from '../../src/mongo/setup.ts';
 import { describeMysql } from '../../src/mysql/setup.ts';
 import { describePostgres } from '../../src/postgres/setup.ts';

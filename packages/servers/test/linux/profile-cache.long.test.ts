@@ -3,7 +3,7 @@ import path from 'node:path';
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { findCache } from '@barksim/processes';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
-import { workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import { needPython } from '../python-program.ts';
 import { withScenario, writeScenario } from '../run-project.ts';
 

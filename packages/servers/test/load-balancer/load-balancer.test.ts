@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { defineScenario } from '@barksim/authoring';
 import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, runSeed, SECOND, type Fault, type RunReport } from '@barksim/sim-core';
-import { sampled } from '../../../../test-kit.ts';
+import { sampled } from '../../../../testing/test-kit.ts';
 import { loadBalancer } from '../../src/index.ts';
 
 function run(fault: Fault, replace: Readonly<Record<string, string>> = {}): Promise<RunReport> {

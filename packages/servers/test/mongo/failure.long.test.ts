@@ -1,7 +1,7 @@
 /** A failure with the real MongoDB, in its report and in the debugger. */
 import { expect, it } from 'vitest';
 import { targetOfFailure } from '@barksim/debugger';
-import { writeProject } from '../../../../test-kit.ts';
+import { writeProject } from '../../../../testing/test-kit.ts';
 import { needMongo } from '../installed-servers.ts';
 import { debug, failureOfSeed, reportFromTapes, withScenario, writeScenario } from '../run-project.ts';
 

@@ -1,6 +1,6 @@
 /** The simulation neither hides an anomaly that InnoDB allows, nor adds one. */
 import { beforeEach, expect, it } from 'vitest';
-import { sized } from '../../../../test-kit.ts';
+import { sized } from '../../../../testing/test-kit.ts';
 import { needMysql } from '../installed-servers.ts';
 import { bank, printedBy } from './run-mysql.ts';
 

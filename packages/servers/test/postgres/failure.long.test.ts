@@ -4,7 +4,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { targetOfFailure } from '@barksim/debugger';
 import { replayFailure, withUsableTapes } from '@barksim/fuzzer';
 import { callFromEventLoop, type Failure } from '@barksim/sim-core';
-import { writeProject } from '../../../../test-kit.ts';
+import { writeProject } from '../../../../testing/test-kit.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { debug, failureOfSeed, withScenario, WITHOUT_SERVERS, writeScenario } from '../run-project.ts';
 

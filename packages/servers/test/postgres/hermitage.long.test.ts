@@ -1,6 +1,6 @@
 /** The simulation neither hides an anomaly that PostgreSQL allows, nor adds one. */
 import { beforeEach, expect, it } from 'vitest';
-import { sized } from '../../../../test-kit.ts';
+import { sized } from '../../../../testing/test-kit.ts';
 import { needPostgres } from '../installed-servers.ts';
 import { printedBy } from './run-sql.ts';
 

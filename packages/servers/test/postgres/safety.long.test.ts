@@ -10,7 +10,7 @@ import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { declareOrigins } from '@barksim/wire';
-import { IS_NIGHTLY, sized } from '../../../../test-kit.ts';
+import { IS_NIGHTLY, sized } from '../../../../testing/test-kit.ts';
 import { postgresServer } from '../../src/index.ts';
 import { copyLibrary } from '../../src/supervised/native.ts';
 import * as supervised from '../../src/supervised/supervised-server.ts';

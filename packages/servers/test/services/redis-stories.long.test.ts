@@ -9,7 +9,7 @@ import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, SECOND, Timeline, type Fault, type Scenario } from '@barksim/sim-core';
 import { WorldSource } from '@barksim/sim-core/internal';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { temporaryFolder } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { failsAfter, STAY, storyOf, USE_CLIENT } from '../../../services/test/support/tell-story.ts';
 import { needRedis } from '../installed-servers.ts';

@@ -3,7 +3,7 @@ import { withStory } from '@barksim/debugger';
 import { firstSeeds, runCampaign, verdictOf } from '@barksim/fuzzer';
 import { callFromEventLoop, failureOf, runSeed, type Scenario } from '@barksim/sim-core';
 import { beforeEach, expect, it } from 'vitest';
-import { sized } from '../../../../test-kit.ts';
+import { sized } from '../../../../testing/test-kit.ts';
 import { needRedis } from '../installed-servers.ts';
 import * as club from './serial-runs/club.sim.ts';
 import * as prices from './serial-runs/prices.sim.ts';

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { expect, it, type TestContext } from 'vitest';
 import { targetOfFailure } from '@barksim/debugger';
 import { callFromEventLoop, runSeed, SECOND, withoutTapes, type Failure, type Scenario } from '@barksim/sim-core';
-import { IS_NIGHTLY, isUpdatingSnapshots, writeProject } from '../../../../test-kit.ts';
+import { IS_NIGHTLY, isUpdatingSnapshots, writeProject } from '../../../../testing/test-kit.ts';
 import { needMongo, needMysql } from '../installed-servers.ts';
 import { debug, failureOfSeed, reportFromTapes, withScenario, writeScenario } from '../run-project.ts';
 

@@ -1,6 +1,6 @@
 /** The mail server, with nodemailer as its client. */
 import { expect, it } from 'vitest';
-import { sampled } from '../../../../test-kit.ts';
+import { sampled } from '../../../../testing/test-kit.ts';
 import { smtpServer } from '../../src/index.ts';
 import { printedBy } from '../run-client.ts';
 

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { temporaryFolder } from '../../../../testing/test-kit.ts';
 import { cached } from '../../src/supervised/cache.ts';
 
 let directory: string;

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import { SLOW, temporaryFolder } from '../../../../test-kit.ts';
+import { SLOW, temporaryFolder } from '../../../../testing/test-kit.ts';
 import { captureImage, restoreImage, type Image } from '../../src/supervised/image.ts';
 
 const IMAGE: Image = new Map<string, Uint8Array | Image>([

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { temporaryFolder } from '../../../../testing/test-kit.ts';
 import { GrowingFile } from '../../src/supervised/growing-file.ts';
 import * as native from '../../src/supervised/native.ts';
 import { createServerDirectory, inTemporaryFolder } from '../../src/supervised/server-directory.ts';

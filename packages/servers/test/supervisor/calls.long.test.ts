@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { sized, temporaryFolder } from '../../../../test-kit.ts';
+import { sized, temporaryFolder } from '../../../../testing/test-kit.ts';
 import * as native from '../../src/supervised/native.ts';
 import { superviseCase, useProgram } from './run-case.ts';
 

@@ -6,7 +6,7 @@ import { setTimeout } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { HIDDEN_SETTINGS } from '@barksim/processes';
 import { listenToPreparations } from '@barksim/sim-core/internal';
-import { sized, temporaryFolder, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { sized, temporaryFolder, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 import { giveToServer } from '../../src/supervised/server-directory.ts';
 import { SupervisedServer } from '../../src/supervised/supervised-server.ts';
 import { encodeRequest, NO_CLOCK } from '../../src/supervised/supervisor-messages.ts';

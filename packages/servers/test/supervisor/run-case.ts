@@ -3,7 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeEach, onTestFinished } from 'vitest';
-import { skipForMissing } from '../../../../test-kit.ts';
+import { skipForMissing } from '../../../../testing/test-kit.ts';
 import { createServerDirectory } from '../../src/supervised/server-directory.ts';
 import { SupervisedCase } from './supervised-case.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, type RunReport } from '@barksim/sim-core';
-import { sized } from '../../../../test-kit.ts';
+import { sized } from '../../../../testing/test-kit.ts';
 import { aedes } from './scenario.ts';
 
 const MAX_SEEDS = 100;

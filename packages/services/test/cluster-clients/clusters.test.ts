@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { firstSeeds, runCampaign } from '@barksim/fuzzer';
 import { httpKeyValue } from '@barksim/services';
 import { callFromEventLoop, NO_FAULTS, runSeed, SECOND, type Scenario } from '@barksim/sim-core';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { findClusterGroups, withMembers } from '../../src/obligations/members.ts';
 import * as scenarios from '../fixtures/clusters/store.sim.ts';
 

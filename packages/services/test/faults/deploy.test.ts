@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { always, defineScenario, eventually, group } from '@barksim/authoring';
 import { SECOND, type Fault } from '@barksim/sim-core';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { runsWith, violatedIn } from '../support/campaign.ts';
 import { processOf, runPrograms } from '../support/run-programs.ts';
 

@@ -1,7 +1,7 @@
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, DAY, runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { processOf, runPrograms } from '../support/run-programs.ts';
 
 describe('a run of 30 days', () => {

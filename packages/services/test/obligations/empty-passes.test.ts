@@ -9,7 +9,7 @@ import * as inside from '@barksim/processes/inside';
 import { nodeProcess, type ProcessOptions } from '@barksim/services';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { SLOW, temporaryFolder } from '../../../../test-kit.ts';
+import { SLOW, temporaryFolder } from '../../../../testing/test-kit.ts';
 
 const directory = temporaryFolder('empty-');
 

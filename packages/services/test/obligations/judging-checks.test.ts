@@ -4,7 +4,7 @@ import { always, at, defineScenario, program, type ScenarioOptions } from '@bark
 import { firstSeeds, runCampaign, verdictOf } from '@barksim/fuzzer';
 import { nodeProcess } from '@barksim/services';
 import { callFromEventLoop, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import * as scenarios from '../fixtures/workload/final-checks.sim.ts';
 
 const fuzz = (scenario: Scenario) => runCampaign({ scenario, seeds: firstSeeds(1), checksSample: false });

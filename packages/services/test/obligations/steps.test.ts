@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import { findRunGaps, firstSeeds, runCampaign, verdictOf } from '@barksim/fuzzer';
 import { callFromEventLoop, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
-import { sampled, SLOW } from '../../../../test-kit.ts';
+import { sampled, SLOW } from '../../../../testing/test-kit.ts';
 import * as scenarios from '../fixtures/steps/board.sim.ts';
 
 const firstRun = (scenario: Scenario) =>

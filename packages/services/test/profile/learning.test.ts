@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { noteInput } from '@barksim/processes';
 import { HOUR, kindOfLine, MILLISECOND, SECOND } from '@barksim/sim-core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { temporaryFolder } from '../../../../testing/test-kit.ts';
 import { isUsualLine, LineKinds } from '../../src/profile/line-kinds.ts';
 import { LongTimerWatch } from '../../src/profile/long-timers.ts';
 import { PortWatch } from '../../src/profile/ports.ts';

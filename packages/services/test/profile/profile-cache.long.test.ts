@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { filesIn, workingDirectory } from '../../../../test-kit.ts';
+import { filesIn, workingDirectory } from '../../../../testing/test-kit.ts';
 import { createProject, runInProject } from '../support/run-project.ts';
 
 const FILES = {

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import { SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { temporaryFolder } from '../../../../testing/test-kit.ts';
 import { explain } from '../../src/recorded-requests/explain.ts';
 import { freshValue, uniquenessOf } from '../../src/recorded-requests/fresh-values.ts';
 import { afterRecordings, namesToDraw } from '../../src/recorded-requests/plan-steps.ts';

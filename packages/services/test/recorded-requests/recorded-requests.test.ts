@@ -5,7 +5,7 @@ import { findRunGaps, shrinkFailure } from '@barksim/fuzzer';
 import { recordInputs } from '@barksim/processes';
 import { recordedRequests } from '@barksim/services';
 import { addCounts, callFromEventLoop, failureOf, NO_FAULTS, runSeed, type Scenario } from '@barksim/sim-core';
-import { sized, SLOW, temporaryFolder } from '../../../../test-kit.ts';
+import { sized, SLOW, temporaryFolder } from '../../../../testing/test-kit.ts';
 import { entry, har } from '../support/har.ts';
 
 const as = (token: string) => ({ headers: { Authorization: `Bearer ${token}` } });

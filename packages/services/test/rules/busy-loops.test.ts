@@ -2,7 +2,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { expect, it, onTestFinished } from 'vitest';
-import { IS_LONG_RUN, sampled, SLOW } from '../../../../test-kit.ts';
+import { IS_LONG_RUN, sampled, SLOW } from '../../../../testing/test-kit.ts';
 import { runPrograms, scenarioOf } from '../support/run-programs.ts';
 
 const LOOPS = [

@@ -1,7 +1,7 @@
 /** The rules about calls, responses and retries. */
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../../../test-kit.ts';
+import { sampled } from '../../../../testing/test-kit.ts';
 import { verdictOf } from '../support/check-programs.ts';
 
 const crashOf = (node: number): Fault[] => [{ kind: 'crash', nodes: [node], at: SECOND, until: 2 * SECOND }];

@@ -1,7 +1,7 @@
 /** The rule `process/no-leak` tells leaks from pools, caches and log files. */
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { sampled } from '../../../../test-kit.ts';
+import { sampled } from '../../../../testing/test-kit.ts';
 import { reportOf, verdictOf } from '../support/check-programs.ts';
 
 const ASKS = `await repeat(12, (at) => get('/' + at));`;

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto';
 import { adaptFailure, firstSeeds, replayFailure, runCampaign, verdictOf, type CampaignResult } from '@barksim/fuzzer';
 import { callFromEventLoop, failureOf, runSeed, type Failure, type Scenario } from '@barksim/sim-core';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import * as bank from '../fixtures/serial-runs/bank.sim.ts';
 
 const fuzz = (scenario: Scenario, seeds = 1) =>

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { workingDirectory } from '../../../../test-kit.ts';
+import { workingDirectory } from '../../../../testing/test-kit.ts';
 
 export const SCENARIO = 'sim/raft.sim.mjs';
 const PACKAGES = path.join(import.meta.dirname, '../../..');

@@ -11,7 +11,7 @@ import {
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { temporaryFolder } from '../../../../testing/test-kit.ts';
 import { nodeProcess, type NodeProcess, type ProcessOptions } from '../../src/index.ts';
 
 export interface ProgramRun {

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { loadScenarioFile, withinProject } from '@barksim/project';
 import { callFromEventLoop, runSeed, type RunReport } from '@barksim/sim-core';
-import { linkPackages, testProject, workingDirectory, writeProject } from '../../../../test-kit.ts';
+import { linkPackages, testProject, workingDirectory, writeProject } from '../../../../testing/test-kit.ts';
 
 export function createProject(files: Readonly<Record<string, string>>): void {
   writeProject(files);

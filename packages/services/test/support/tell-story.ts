@@ -6,7 +6,7 @@ import { withStory } from '@barksim/debugger';
 import { nodeProcess, type NodeProcess, type ProcessOptions } from '@barksim/services';
 import { callFromEventLoop, failureOf, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
 import { vi } from 'vitest';
-import { temporaryFolder } from '../../../../test-kit.ts';
+import { temporaryFolder } from '../../../../testing/test-kit.ts';
 
 /** A package that makes its calls when the line of its caller has left the stack. */
 const CLIENT = `import net from 'node:net';

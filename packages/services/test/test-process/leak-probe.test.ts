@@ -1,7 +1,7 @@
 /** After a failed request, the test goes on until `process/no-leak` can tell a leak from a pool. */
 import { expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, SECOND, type RunReport, type Scenario } from '@barksim/sim-core';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import * as scenarios from '../fixtures/leaks/shop.sim.ts';
 
 const run = (scenario: Scenario): Promise<RunReport> => callFromEventLoop(() => runSeed(scenario, '1'));

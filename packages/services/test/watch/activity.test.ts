@@ -25,7 +25,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 /* oxlint-disable no-restricted-imports -- test support has no entry */
 import { answerTo } from '../../../debugger/test/support/debug-script.ts';
 import { Editor } from '../../../debugger/test/support/editor.ts';

@@ -3,7 +3,7 @@ import { always, defineScenario, eventually, program, type Node } from '@barksim
 import { withStory } from '@barksim/debugger';
 import { callFromEventLoop, failureOf, runSeed, SECOND, type Scenario, type Story } from '@barksim/sim-core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { processOf } from '../support/run-programs.ts';
 import { failsAfter, STAY, storyOf, USE_CLIENT } from '../support/tell-story.ts';
 

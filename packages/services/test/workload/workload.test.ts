@@ -18,7 +18,7 @@ import {
   type Scenario,
 } from '@barksim/sim-core';
 import { MAX_WAITING_WORK } from '@barksim/sim-core/internal';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { runScript } from '../../../debugger/test/support/debug-script.ts';
 import * as scenarios from '../fixtures/workload/store.sim.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sized, SLOW } from '../../../../test-kit.ts';
+import { sized, SLOW } from '../../../../testing/test-kit.ts';
 import { DiskError, runSeed, type Fault, type Host, type RunOptions } from '../../src/index.ts';
 import { loadWorld, saveWorld, WorldSource, type World } from '../../src/internal.ts';
 import { fired, hostOf, note, notes, inbox, scenarioOf, worldOf } from '../support/inbox-worlds.ts';

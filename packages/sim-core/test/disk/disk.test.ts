@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import type { Disk } from '../../src/index.ts';
 import type { SimDisk } from '../../src/disk/sim-disk.ts';
 import { diskOfItsOwn } from '../support/disk-of-its-own.ts';

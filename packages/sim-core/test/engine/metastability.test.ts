@@ -3,7 +3,7 @@
  * processes the old requests. After a short slowdown, the server stays overloaded.
  */
 import { describe, expect, it } from 'vitest';
-import { sized, SLOW } from '../../../../test-kit.ts';
+import { sized, SLOW } from '../../../../testing/test-kit.ts';
 import { MILLISECOND, SECOND, type AnyProgram, type Fault, type Micros, type Scenario } from '../../src/index.ts';
 import { WorldSource } from '../../src/internal.ts';
 import { scenarioOf } from '../support/inbox-worlds.ts';

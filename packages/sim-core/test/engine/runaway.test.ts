@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { runSeed, Timeline, type Scenario } from '../../src/index.ts';
 import { inbox, scenarioOf } from '../support/inbox-worlds.ts';
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN } from '../../../../test-kit.ts';
+import { IS_LONG_RUN } from '../../../../testing/test-kit.ts';
 import { EventQueue, LAST_TIE } from '../../src/events/event-queue.ts';
 
 /** Reference implementation: searches a list for the smallest (time, tie, sequence). */

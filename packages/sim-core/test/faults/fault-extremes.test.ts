@@ -1,6 +1,6 @@
 /** Every valid fault can run, even with the minimum or maximum value in each field. */
 import { describe, expect, it } from 'vitest';
-import { sampled } from '../../../../test-kit.ts';
+import { sampled } from '../../../../testing/test-kit.ts';
 import { FAULT_DEFINITIONS, runSeed, type Fault, type FaultDefinition, type RunReport } from '../../src/index.ts';
 import { faultOf, LATEST, valuesOf, vulnerableRing } from '../support/field-values.ts';
 

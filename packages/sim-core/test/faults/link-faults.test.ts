@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { FAULT_DEFINITIONS, runSeed, type Fault, type LinkOptions, type TraceLine } from '../../src/index.ts';
 import type { World } from '../../src/internal.ts';
 import { hostOf, linksOf, note, notes, received, inbox, worldOf, type Setup } from '../support/inbox-worlds.ts';

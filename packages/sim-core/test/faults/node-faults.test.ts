@@ -1,6 +1,6 @@
 /** Runs with every process, clock and load fault are deterministic, with Immer and from checkpoints. */
 import { describe, expect, it } from 'vitest';
-import { sampled, sized, SLOW } from '../../../../test-kit.ts';
+import { sampled, sized, SLOW } from '../../../../testing/test-kit.ts';
 import { runSeed, type Fault, type Scenario, type WorldSpec } from '../../src/index.ts';
 import { loadWorld, saveWorld, WorldSource } from '../../src/internal.ts';
 import { ringProgram, ringScenario } from '../support/ring.ts';

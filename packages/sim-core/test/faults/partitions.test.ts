@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../../test-kit.ts';
+import { sized } from '../../../../testing/test-kit.ts';
 import type { Fault, NodeId, TraceLine } from '../../src/index.ts';
 import type { World } from '../../src/internal.ts';
 import { hostOf, note, notes, inbox, worldOf } from '../support/inbox-worlds.ts';

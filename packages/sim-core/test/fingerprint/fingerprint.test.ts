@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { Fingerprint } from '../../src/fingerprint/fingerprint.ts';
 
 type Event = readonly [time: number, kind: number, node: number, code: number];

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../../test-kit.ts';
+import { sized } from '../../../../testing/test-kit.ts';
 import { SeededStreams, type DelayShape } from '../../src/index.ts';
 import { drawDelay, exponentialQuantile, paretoQuantile } from '../../src/random/delay.ts';
 import { chiSquare, mean, quantile, rate } from '../support/statistics.ts';

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { uniformInt } from 'pure-rand/distribution/uniformInt';
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { SeededStreams } from '../../src/index.ts';
 import { chiSquare } from '../support/statistics.ts';
 

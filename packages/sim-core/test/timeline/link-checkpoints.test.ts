@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN, SLOW } from '../../../../test-kit.ts';
+import { IS_LONG_RUN, SLOW } from '../../../../testing/test-kit.ts';
 import { runSeed, Timeline, type Fault, type TraceLine } from '../../src/index.ts';
 import { loadWorld, saveWorld, WorldSource } from '../../src/internal.ts';
 import { linksOf } from '../support/inbox-worlds.ts';

@@ -1,6 +1,6 @@
 import { applyPatches, enablePatches } from 'immer';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { SLOW } from '../../../../test-kit.ts';
+import { SLOW } from '../../../../testing/test-kit.ts';
 import { ImmerRunner } from '../../src/engine/handlers/immer-runner.ts';
 import { World } from '../../src/engine/world.ts';
 import {

@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
 import type { TestContext } from 'vitest';
-import { skipForMissing } from '../../../../test-kit.ts';
+import { skipForMissing } from '../../../../testing/test-kit.ts';
 import { findBrowser } from './find-browser.mjs';
 
 /** With these features, Chromium starts two more renderers for each context, which doubles its cost. */

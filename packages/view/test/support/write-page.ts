@@ -5,7 +5,7 @@ import { nameRun, withStory } from '@barksim/debugger';
 import { loadScenarioFile, withinProject } from '@barksim/project';
 import { callFromEventLoop, failureOf, runSeed, withoutTapes, type Failure, type Scenario } from '@barksim/sim-core';
 import { build } from 'rolldown';
-import { temporaryFolder, testProject, withSourceMaps } from '../../../../test-kit.ts';
+import { temporaryFolder, testProject, withSourceMaps } from '../../../../testing/test-kit.ts';
 import { precomputeRun, renderPage } from '../../src/index.ts';
 
 const SHEETS = ['page', 'service/service', 'grids/grids'];

@@ -1,6 +1,6 @@
 /** A reader runs inside the simulator. An exception there would end a campaign, whatever the program does. */
 import { expect, it } from 'vitest';
-import { IS_LONG_RUN, sampled, sized } from '../../../../test-kit.ts';
+import { IS_LONG_RUN, sampled, sized } from '../../../../testing/test-kit.ts';
 import { CLOSED } from '../../src/calls/call.ts';
 import { namePacket, summarizePacket } from '../../src/detector.ts';
 import { encodeMessage as encodeMongo } from '../../src/mongo/messages.ts';

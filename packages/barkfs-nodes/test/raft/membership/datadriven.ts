@@ -1,7 +1,7 @@
 /** Reads and updates test files in the `datadriven` format of etcd and CockroachDB. */
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
-import { findOracle, skipForMissingOracle } from '../../../../../test-kit.ts';
+import { findOracle, skipForMissingOracle } from '../../../../../testing/test-kit.ts';
 
 /** Declares a test for each file in a folder of etcd. Each file gets a new `run`. */
 export function testFilesOfEtcd(name: string, createRun: () => (command: Command) => string): void {

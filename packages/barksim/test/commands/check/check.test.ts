@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
+import { workingDirectory } from '../../../../../testing/test-kit.ts';
 import { barksim } from '../../support/run-barksim.ts';
 
 /** A read returns 1 after a write of 2 has completed. */

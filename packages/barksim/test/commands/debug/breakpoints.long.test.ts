@@ -5,7 +5,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { beforeEach, expect, it } from 'vitest';
-import { filesIn, workingDirectory, writeProject } from '../../../../../test-kit.ts';
+import { filesIn, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, MAIN } from '../../support/run-barksim.ts';
 
 const CLIENT = fileURLToPath(new URL('breakpoint-client.mjs', import.meta.url));

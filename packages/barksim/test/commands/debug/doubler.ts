@@ -1,6 +1,6 @@
 /** A service in TypeScript and its test, to step through. */
 import { expect } from 'vitest';
-import { writeProject } from '../../../../../test-kit.ts';
+import { writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim } from '../../support/run-barksim.ts';
 
 const SERVER = `import { createServer } from 'node:http';

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { linkPackages, workingDirectory } from '../../../../../test-kit.ts';
+import { linkPackages, workingDirectory } from '../../../../../testing/test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
 import { barksim, failureFilesIn } from '../../support/run-barksim.ts';
 import { RealEditor } from './real-editor.ts';

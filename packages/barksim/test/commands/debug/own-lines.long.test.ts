@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, test } from 'vitest';
-import { linkPackages, workingDirectory, writeProject } from '../../../../../test-kit.ts';
+import { linkPackages, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { Editor } from '../../../../debugger/test/support/editor.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry

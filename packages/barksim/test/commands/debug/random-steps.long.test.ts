@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sized } from '../../../../../test-kit.ts';
+import { sized } from '../../../../../testing/test-kit.ts';
 import { debug, DOUBLER } from './doubler.ts';
 
 const SEQUENCES = sized(8, 100);

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium, type Locator, type Page } from 'playwright-core';
 import { expect, type TestContext } from 'vitest';
-import { skipEvenInCi, temporaryFolder, workingDirectory } from '../../../../../test-kit.ts';
+import { skipEvenInCi, temporaryFolder, workingDirectory } from '../../../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { findBrowser } from '../../../../view/test/support/find-browser.mjs';
 import { findCodeServer } from '../../support/find-code-server.mjs';

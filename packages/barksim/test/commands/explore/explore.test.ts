@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { writeProject } from '../../../../../test-kit.ts';
+import { writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 
 /** A single election takes a moment to search. */

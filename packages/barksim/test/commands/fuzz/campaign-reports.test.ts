@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { XMLParser, XMLValidator } from 'fast-xml-parser';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
+import { workingDirectory } from '../../../../../testing/test-kit.ts';
 import { githubReporter } from '../../../src/cli/campaign-reports/campaign-github.ts';
 import { junitReporter } from '../../../src/cli/campaign-reports/campaign-junit.ts';
 import { barksim } from '../../support/run-barksim.ts';

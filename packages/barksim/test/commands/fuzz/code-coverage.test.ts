@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
+import { SLOW, workingDirectory } from '../../../../../testing/test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
 import { assertHoldsInProject, barksim, parsed } from '../../support/run-barksim.ts';
 

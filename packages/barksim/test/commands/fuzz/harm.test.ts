@@ -1,6 +1,6 @@
 /** From a broken rule to its harm, on the command line. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../../test-kit.ts';
+import { SLOW } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 import { writeTinyProject } from '../../support/tiny-project.ts';
 

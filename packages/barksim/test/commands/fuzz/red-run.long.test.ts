@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
+import { workingDirectory } from '../../../../../testing/test-kit.ts';
 import { barksim, inShell, parsed, splitLikeShell } from '../../support/run-barksim.ts';
 import { readProjectFile } from '../../support/tiny-project.ts';
 

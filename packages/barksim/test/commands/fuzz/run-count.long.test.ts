@@ -1,6 +1,6 @@
 /** A run of a large service takes many seconds, so the time until a report depends on the number of runs. */
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest';
-import { writeProject } from '../../../../../test-kit.ts';
+import { writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, failureFilesIn } from '../../support/run-barksim.ts';
 
 const FILES = {

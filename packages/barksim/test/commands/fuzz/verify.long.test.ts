@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { writeProject } from '../../../../../test-kit.ts';
+import { writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed, spawnBarksim } from '../../support/run-barksim.ts';
 import { writeTinyProject } from '../../support/tiny-project.ts';
 

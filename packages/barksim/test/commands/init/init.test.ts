@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { PassThrough } from 'node:stream';
 import { expect, it } from 'vitest';
-import { filesIn, sized, SLOW, workingDirectory, writeProject } from '../../../../../test-kit.ts';
+import { filesIn, sized, SLOW, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
 import { forOnboarding } from '../../../src/cli/onboarding-terminal.ts';
 import { createTerminal, type Terminal } from '../../../src/output/terminal.ts';
 import { COUNTER } from '../../support/counter-template.ts';

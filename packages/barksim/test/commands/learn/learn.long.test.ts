@@ -4,7 +4,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { exercisePrograms, LADDER, readExerciseFile, solutionOf } from '@barksim/course';
 import { afterAll, beforeEach, expect, it } from 'vitest';
-import { sized, workingDirectory } from '../../../../../test-kit.ts';
+import { sized, workingDirectory } from '../../../../../testing/test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { closeBrowser, openPage } from '../../../../view/test/support/open-page.ts';

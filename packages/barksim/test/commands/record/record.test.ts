@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import { expect, it } from 'vitest';
-import { filesIn, SLOW, writeProject } from '../../../../../test-kit.ts';
+import { filesIn, SLOW, writeProject } from '../../../../../testing/test-kit.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { needPostgres } from '../../../../servers/test/installed-servers.ts';
 import { barksim, spawnBarksim } from '../../support/run-barksim.ts';

@@ -11,7 +11,7 @@ import {
   type WorldView,
 } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
+import { SLOW, workingDirectory } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 
 /** With the bug S5, a primary confirms a write before the last replica has it. */

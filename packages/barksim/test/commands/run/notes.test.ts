@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
+import { workingDirectory } from '../../../../../testing/test-kit.ts';
 import { barksim } from '../../support/run-barksim.ts';
 
 /** Returns the lines before the report. */

@@ -2,7 +2,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { SLOW, workingDirectory } from '../../../../../test-kit.ts';
+import { SLOW, workingDirectory } from '../../../../../testing/test-kit.ts';
 import { barksim, failureFilesIn, parsed } from '../../support/run-barksim.ts';
 
 const PROGRAMS: Readonly<Record<string, string>> = {

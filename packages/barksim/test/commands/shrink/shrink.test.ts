@@ -4,7 +4,7 @@ import { describeFailure } from '@barksim/debugger';
 import { readFailureFile, shrinkFailure } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
 import { beforeEach, describe, expect, it } from 'vitest';
-import { filesIn, SLOW, workingDirectory } from '../../../../../test-kit.ts';
+import { filesIn, SLOW, workingDirectory } from '../../../../../testing/test-kit.ts';
 import { shrinkAndSave } from '../../../src/commands/shrink.ts';
 import { shrinkFurtherLines } from '../../../src/output/command-lines.ts';
 import { createTerminal } from '../../../src/output/terminal.ts';

@@ -5,7 +5,7 @@ import { readFailureFile } from '@barksim/fuzzer';
 import { incidents, scenarios } from '@barksim/scenarios';
 import type { Page } from 'playwright-core';
 import { afterAll, expect, it } from 'vitest';
-import { workingDirectory } from '../../../../../test-kit.ts';
+import { workingDirectory } from '../../../../../testing/test-kit.ts';
 import { COUNTER } from '../../support/counter-template.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry
 import { closeBrowser, openPage } from '../../../../view/test/support/open-page.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { writeProject } from '../../../../../test-kit.ts';
+import { writeProject } from '../../../../../testing/test-kit.ts';
 import { installPackages } from '../../support/install-packages.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 import { readProjectFile } from '../../support/tiny-project.ts';

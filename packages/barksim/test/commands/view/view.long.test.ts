@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Page } from 'playwright-core';
 import { readFailureFile } from '@barksim/fuzzer';
 import { afterAll, beforeEach, describe, expect, it, vi, type TestContext } from 'vitest';
-import { temporaryFolder, workingDirectory, writeProject } from '../../../../../test-kit.ts';
+import { temporaryFolder, workingDirectory, writeProject } from '../../../../../testing/test-kit.ts';
 import type { Failure } from '@barksim/sim-core';
 import { COUNTER } from '../../support/counter-template.ts';
 // oxlint-disable-next-line no-restricted-imports -- test support has no entry

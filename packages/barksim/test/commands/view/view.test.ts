@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, it } from 'vitest';
-import { filesIn, writeProject } from '../../../../../test-kit.ts';
+import { filesIn, writeProject } from '../../../../../testing/test-kit.ts';
 import { barksim, parsed } from '../../support/run-barksim.ts';
 import { FAILING, readProjectFile, saveFailure, writeTinyProject } from '../../support/tiny-project.ts';
 

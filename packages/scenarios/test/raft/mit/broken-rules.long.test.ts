@@ -10,7 +10,7 @@ import {
 import type { Scenario } from '@barksim/sim-core';
 import { MILLISECOND, runSeed } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { sized } from '../../../../../test-kit.ts';
+import { sized } from '../../../../../testing/test-kit.ts';
 import { mitScenarios } from './labs/index.ts';
 import { AGREEMENT, LEADER, MESSAGE_BUDGET, STORAGE_BUDGET } from './labs/property-names.ts';
 import { afterBoot, changesSent, withHost, type RaftWrapper } from '../../../src/raft/zoo/wrappers.ts';

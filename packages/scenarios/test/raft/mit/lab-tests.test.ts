@@ -1,7 +1,7 @@
 /** Runs all lab tests with the correct Raft. */
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { sampled, sized } from '../../../../../test-kit.ts';
+import { sampled, sized } from '../../../../../testing/test-kit.ts';
 import { mitScenarios } from './labs/index.ts';
 
 /** The tests of MIT 6.5840, 2025. */

@@ -1,7 +1,7 @@
 /** Which real servers keep their acknowledged writes in a power loss. */
 import { describe, expect, it, type TestContext } from 'vitest';
 import { callFromEventLoop, MILLISECOND, SeededStreams, type Fault, type Plan, type Scenario } from '@barksim/sim-core';
-import { sized, skipEvenInCi } from '../../../../../test-kit.ts';
+import { sized, skipEvenInCi } from '../../../../../testing/test-kit.ts';
 import { needEtcd, needMongo, needMysql, needNats, needPostgres, needRedis } from '../../installed-servers.ts';
 import { run } from '../../postgres/run-sql.ts';
 import { etcd, jetStream, lazyRedis, mongo, mysql, postgres, redis, syncedJetStream } from './stores.sim.ts';

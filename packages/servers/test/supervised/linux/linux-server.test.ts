@@ -14,7 +14,7 @@ import {
   type Fault,
   type Scenario,
 } from '@barksim/sim-core';
-import { SLOW } from '../../../../../test-kit.ts';
+import { SLOW } from '../../../../../testing/test-kit.ts';
 import { linuxServer, type LinuxServerOptions } from '../../../src/index.ts';
 import { ServerLink } from '../../../src/supervised/server-link.ts';
 import { StandaloneServer } from '../../../src/supervised/standalone-server.ts';

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, type TestContext } from 'vitest';
-import { skipForMissing } from '../../../../../test-kit.ts';
+import { skipForMissing } from '../../../../../testing/test-kit.ts';
 
 /** `compile` builds `command` from `NAME.c` in this folder, or skips the test. */
 export function testProgram(name: string): { command: string; compile: (context: TestContext) => void } {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { IS_LONG_RUN } from '../../../../../test-kit.ts';
+import { IS_LONG_RUN } from '../../../../../testing/test-kit.ts';
 import { damagedBy, isWithinBudget } from '../../../src/engine/faults/fault-budget.ts';
 import {
   FAULT_DEFINITIONS,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { sized } from '../../../../../test-kit.ts';
+import { sized } from '../../../../../testing/test-kit.ts';
 import { ContractError, runSeed, type Fault, type TraceLine, type WorldView } from '../../../src/index.ts';
 import { ringScenario, withoutFoundRoles } from '../../support/ring.ts';
 

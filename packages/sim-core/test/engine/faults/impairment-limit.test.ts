@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../../test-kit.ts';
+import { SLOW } from '../../../../../testing/test-kit.ts';
 import {
   FAULT_DEFINITIONS,
   MILLISECOND,

@@ -1,6 +1,6 @@
 import { Immer, isDraft } from 'immer';
 import { describe, expect, it } from 'vitest';
-import { sized, SLOW } from '../../../../../test-kit.ts';
+import { sized, SLOW } from '../../../../../testing/test-kit.ts';
 import { runSeed, SECOND, type Fault, type RunOptions } from '../../../src/index.ts';
 import { undraft } from '../../../src/engine/handlers/immer-runner.ts';
 import { aliasingGossipProgram, gossipScenario } from '../../support/gossip.ts';

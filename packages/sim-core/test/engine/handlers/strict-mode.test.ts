@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../../test-kit.ts';
+import { SLOW } from '../../../../../testing/test-kit.ts';
 import { runSeed, NO_EXCEPTION, type AnyProgram, type Host, type RunReport } from '../../../src/index.ts';
 import { deepFreeze, deferFreezing } from '../../../src/fingerprint/deep-freeze.ts';
 import { inbox, scenarioOf } from '../../support/inbox-worlds.ts';

@@ -143,7 +143,7 @@ const ORACLE_FOLDERS = ['.barksim/oracles', '../shared/data'];
 
 /** Returns the path of a file or folder with test data of another project, or undefined if it is missing. */
 export function findOracle(name: string): string | undefined {
-  const places = ORACLE_FOLDERS.map((folder) => fileURLToPath(new URL(`${folder}/${name}`, import.meta.url)));
+  const places = ORACLE_FOLDERS.map((folder) => fileURLToPath(new URL(`../${folder}/${name}`, import.meta.url)));
   return places.find((place) => fs.existsSync(place));
 }
 
