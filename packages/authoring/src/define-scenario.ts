@@ -21,12 +21,12 @@ import { ALL_CHECKS, Definition, type Sample } from './definition.ts';
 import { drawPlan, drawWithoutFaults, withLiveness } from './plans/draw-plan.ts';
 import { checkExplorable, exploreScope } from './explore-scope.ts';
 import type { Cluster, Groups } from './groups.ts';
-import { REHEARSAL_SEED, rehearse, type RehearsalSetup } from './rehearsal.ts';
+import { PROFILING_SEED, runProfiling, type ProfilingSetup } from './profiling-run.ts';
 import { allowsBranches, roundScopeOf } from './plans/round-scope.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import { endFaultsEarlier, fewerNodes, startPhaseEarlier } from './simplifications.ts';
 
-const SHORT_REHEARSAL: Micros = 2 * SECOND;
+const SHORT_PROFILING_RUN: Micros = 2 * SECOND;
 
 /**
  * Returns a scenario for `simTest`, `assertHolds` and the command line. Throws ScenarioError if an option is invalid.
@@ -85,8 +85,10 @@ function describe(definition: Definition): Scenario {
       definition.learned = profile;
     },
     learn: (hasFaults = true) => learn(definition, scenario, hasFaults),
-    rehearse: () =>
-      callOptions(locate, () => (definition.extension?.rehearse ?? rehearse)(rehearsalSetup(definition, scenario))),
+    runProfiling: () =>
+      callOptions(locate, () =>
+        (definition.extension?.runProfiling ?? runProfiling)(profilingSetup(definition, scenario)),
+      ),
   };
   const scenario: Scenario = {
     name,
@@ -166,17 +168,17 @@ function describe(definition: Definition): Scenario {
 function learn(definition: Definition, scenario: Scenario, hasFaults: boolean): void {
   definition.sample();
   if (definition.driver === undefined && !(hasFaults && definition.faults.isDrawn)) return;
-  const find = definition.extension?.learn ?? rehearse;
-  definition.learned ??= callOptions(definition.locate, () => find(rehearsalSetup(definition, scenario)));
+  const find = definition.extension?.learn ?? runProfiling;
+  definition.learned ??= callOptions(definition.locate, () => find(profilingSetup(definition, scenario)));
 }
 
 /** State machines set their timers early. Programs take their time. */
-function rehearsalSetup(definition: Definition, scenario: Scenario): RehearsalSetup {
+function profilingSetup(definition: Definition, scenario: Scenario): ProfilingSetup {
   const isLong = definition.faults.learnsFromWholeRun || nodeKindsOf(scenario).some(({ reportsCalls }) => reportsCalls);
-  const streams = new SeededStreams(REHEARSAL_SEED);
+  const streams = new SeededStreams(PROFILING_SEED);
   const idle = { settings: definition.drawRun(streams).settings, faults: [] };
-  const plan = definition.driver?.addRehearsedWork(idle, streams) ?? idle;
-  const untilMicros = Math.min(isLong ? Infinity : SHORT_REHEARSAL, definition.durationOf(plan));
+  const plan = definition.driver?.addProfilingWork(idle, streams) ?? idle;
+  const untilMicros = Math.min(isLong ? Infinity : SHORT_PROFILING_RUN, definition.durationOf(plan));
   return { scenario, plan, cluster: definition.clusterFor(plan), untilMicros };
 }
 

@@ -23,7 +23,7 @@ import {
   type Groups,
   type PlacedProgram,
 } from './groups.ts';
-import type { RehearsalSetup } from './rehearsal.ts';
+import type { ProfilingSetup } from './profiling-run.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 import type { ActivityProfile } from './swarm/profile.ts';
 
@@ -56,11 +56,11 @@ export interface ScenarioExtension extends Extension, FaultExtension {
   check(cluster: Cluster, checks: CheckList): void;
   /** Returns the name in the subject of one of its rules. Undefined if only a run can show whether that exists. */
   readSubject(rule: Rule, subject: string, findGroups: (wanted: string) => readonly string[]): NamedSubject | undefined;
-  /** Runs the rehearsal, or takes its result from a cache. */
-  learn(setup: RehearsalSetup): ActivityProfile;
-  /** Runs the rehearsal again, once the scenario has its profile. */
-  rehearse(setup: RehearsalSetup): ActivityProfile;
-  /** Returns the fields in which a plan keeps what the rehearsal has shown. */
+  /** Runs the profiling run, or takes its result from a cache. */
+  learn(setup: ProfilingSetup): ActivityProfile;
+  /** Runs the profiling run again, once the scenario has its profile. */
+  runProfiling(setup: ProfilingSetup): ActivityProfile;
+  /** Returns the fields in which a plan keeps what the profiling run has shown. */
   usualBehavior(): Partial<Plan>;
 }
 
@@ -82,7 +82,7 @@ export interface Driver extends DriverNode {
   /** Adds the work whose times follow from the drawn faults. */
   addWorkForFaults(plan: Plan): Plan;
   /** Draws work that needs no profile. */
-  addRehearsedWork(plan: Plan, streams: RandomStreams): Plan;
+  addProfilingWork(plan: Plan, streams: RandomStreams): Plan;
   plannedEndOf(plan: Plan): Micros;
   /** Whether a built-in rule leaves out this group. */
   isExempt(rule: Rule, group: string | undefined): boolean;

@@ -323,7 +323,9 @@ export class FaultPlan {
     return this.draws('call-fault') && 'turn' in this.mixOf(seed, targets);
   }
 
-  /** The time that the faults of a run with failovers need. A rehearsal cannot see the timeouts of a real server. */
+  /**
+   * The time that the faults of a run with failovers need. A profiling run cannot see the timeouts of a real server.
+   */
   get failoverMicros(): Micros {
     return failoverMicrosFor(this.#timeouts);
   }

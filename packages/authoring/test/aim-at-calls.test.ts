@@ -1,11 +1,11 @@
 import { SECOND, SeededStreams, type CallFault } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { CallAimer, type AimOptions } from '../src/swarm/aim-at-calls.ts';
-import type { RehearsedCall } from '../src/swarm/profile.ts';
+import type { ProfiledCall } from '../src/swarm/profile.ts';
 
 /** Returns the faults of the first runs of a service that has 40 kinds of reads, and then 40 kinds of writes. */
 function drawRuns(work: number, count: number): CallFault[][] {
-  const calls = Array.from({ length: 80 }, (_, n): RehearsedCall => {
+  const calls = Array.from({ length: 80 }, (_, n): ProfiledCall => {
     const onlyReads = n < 40;
     const kind = `${onlyReads ? 'read' : 'write'} ${n}`;
     return { kind, onlyReads, medium: 'message', group: 'app', times: [SECOND], timeouts: [] };
@@ -33,7 +33,7 @@ it('every write fails once before a read does', () => {
   expect(failed.indexOf('read')).toBe(40);
 });
 
-const WRITE: RehearsedCall = {
+const WRITE: ProfiledCall = {
   kind: 'write',
   onlyReads: false,
   medium: 'message',
@@ -44,7 +44,7 @@ const WRITE: RehearsedCall = {
 };
 
 /** Returns the faults of each of the first 32 runs. */
-function runsWith(calls: Partial<RehearsedCall>[], changes: Partial<AimOptions> = {}): CallFault[][] {
+function runsWith(calls: Partial<ProfiledCall>[], changes: Partial<AimOptions> = {}): CallFault[][] {
   const aimer = new CallAimer({
     profile: { calls: calls.map((call) => ({ ...WRITE, ...call })), timeouts: [SECOND], work: 0, diskUsers: ['db'] },
     groups: { app: [0, 1], db: [2], cache: [3], test: [4] },

@@ -43,7 +43,7 @@ function faultsOf(scenario: Scenario, first: number, count: number): Fault[] {
 
 const aimedOf = (faults: readonly Fault[]): CallFault[] => faults.filter((fault) => fault.kind === 'call-fault');
 
-it('drawing a plan never starts the rehearsal', () => {
+it('drawing a plan never starts the profiling run', () => {
   const scenario = scenarioWith(['call-fault']);
   expect(() => scenario.draw(new SeededStreams('1'))).toThrow('expected a call of `learning.learn()`');
   scenario.learning!.learn();

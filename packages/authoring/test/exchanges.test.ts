@@ -59,7 +59,7 @@ describe('an exchange that never ends', () => {
     expect(world.firstViolation?.seen).toBe(run(scenario).violations[0]!.seen);
   });
 
-  it('is a warning if the settings of the rehearsal may differ', () => {
+  it('is a warning if the settings of the profiling run may differ', () => {
     const report = run(scenarioWith(echo, { settings: () => ({}) }));
     expect(report).toMatchObject({ violations: [], remarks: [{ kind: 'warning' }] });
   });

@@ -1,10 +1,20 @@
 import { expect, it } from 'vitest';
 import { Comparison } from '../src/real-servers/comparison.ts';
 
-it('the comparison of two runs names the tape that differs, even if the fingerprints are equal', () => {
+it('the comparison of two runs names the server recording that differs, even if the fingerprints are equal', () => {
   const comparison = new Comparison();
-  const add = (seed: number, tape: string) =>
-    comparison.add({ seed, digests: { fingerprint: 'f', 'tape of db': tape }, verdict: 'pass', virtualSeconds: 1 });
-  expect([add(1, 'a'), add(2, 'b'), add(2, 'c'), add(1, 'a')]).toEqual([undefined, undefined, ['tape of db'], []]);
+  const add = (seed: number, recording: string) =>
+    comparison.add({
+      seed,
+      digests: { fingerprint: 'f', 'server recording of db': recording },
+      verdict: 'pass',
+      virtualSeconds: 1,
+    });
+  expect([add(1, 'a'), add(2, 'b'), add(2, 'c'), add(1, 'a')]).toEqual([
+    undefined,
+    undefined,
+    ['server recording of db'],
+    [],
+  ]);
   expect(comparison.mismatches).toEqual([2]);
 });

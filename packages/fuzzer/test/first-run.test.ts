@@ -55,40 +55,40 @@ it('a check that never ran counts against the whole campaign, but not against a 
   expect(verdictOf(await runCampaign({ scenario, seeds: firstSeeds(3) }))).toBe('incomplete');
 });
 
-describe('a scenario that learns from a rehearsal', () => {
-  /** `lastsMicros` returns the duration of a rehearsal, given the number of earlier ones. */
-  function rehearsing(lastsMicros: (earlier: number) => number): { scenario: Scenario; countRehearsals(): number } {
+describe('a scenario that learns from a profiling run', () => {
+  /** `lastsMicros` returns the duration of a profiling run, given the number of earlier ones. */
+  function profiling(lastsMicros: (earlier: number) => number): { scenario: Scenario; countProfilingRuns(): number } {
     let count = 0;
     const learning: Learning = {
       profile: undefined,
-      learn: () => void (learning.profile ??= learning.rehearse()),
-      rehearse() {
+      learn: () => void (learning.profile ??= learning.runProfiling()),
+      runProfiling() {
         const { events, fingerprint } = runSeed(tokenRing, NO_FAULTS, { untilMicros: lastsMicros(count++) });
-        return { rehearsal: { events, fingerprint } };
+        return { profilingRun: { events, fingerprint } };
       },
     };
-    return { scenario: { ...tokenRing, learning }, countRehearsals: () => count };
+    return { scenario: { ...tokenRing, learning }, countProfilingRuns: () => count };
   }
 
   it('repeats it once in a campaign', async () => {
-    const { scenario, countRehearsals } = rehearsing(() => 50_000);
+    const { scenario, countProfilingRuns } = profiling(() => 50_000);
     expect(verdictOf(await runCampaign({ scenario, seeds: firstSeeds(5) }))).toBe('pass');
-    expect(countRehearsals()).toBe(2);
+    expect(countProfilingRuns()).toBe(2);
   });
 
   it('is nondeterministic if only its cold run differs', async () => {
-    const { scenario } = rehearsing((earlier) => (earlier === 0 ? 50_000 : 100_000));
+    const { scenario } = profiling((earlier) => (earlier === 0 ? 50_000 : 100_000));
     const { nondeterministic } = await runCampaign({ scenario, seeds: firstSeeds(5) });
     expect(nondeterministic).toMatchObject([
       { seed: NO_FAULTS, divergence: { between: ['a cold run', 'a warm run'] } },
     ]);
   });
 
-  it('gives its profile to other threads, which then draw without a rehearsal', () => {
-    const [first, other] = [rehearsing(() => 50_000), rehearsing(() => 50_000)];
+  it('gives its profile to other threads, which then draw without a profiling run', () => {
+    const [first, other] = [profiling(() => 50_000), profiling(() => 50_000)];
     const task = { seeds: ['1'], options: {}, bail: false };
     const { profile } = runBatch(first.scenario, task);
     runBatch(other.scenario, { ...task, profile: structuredClone(profile) });
-    expect([first.countRehearsals(), other.countRehearsals()]).toEqual([1, 0]);
+    expect([first.countProfilingRuns(), other.countProfilingRuns()]).toEqual([1, 0]);
   });
 });

@@ -47,14 +47,14 @@ describe('a replay', () => {
     expect(replayFailure(redrawn, failure).isSameRun).toBe(true);
   });
 
-  it('is nondeterministic if only its first run differs, which tries the tapes', () => {
+  it('is nondeterministic if only its first run differs, which tries the server recordings', () => {
     let builds = 0;
     const cold: Scenario = {
       ...tokenRing,
       build: (plan, bug) => tokenRing.build(plan, (builds += 1) === 1 ? undefined : bug),
     };
-    const taped = { ...failure, plan: { ...failure.plan, tapes: {} } };
-    expect(replayFailure(cold, taped)).toMatchObject({ outcome: 'nondeterministic', isSameRun: true });
+    const recorded = { ...failure, plan: { ...failure.plan, serverRecordings: {} } };
+    expect(replayFailure(cold, recorded)).toMatchObject({ outcome: 'nondeterministic', isSameRun: true });
   });
 
   it('is strict if the saved run was', () => {

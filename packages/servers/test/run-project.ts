@@ -56,7 +56,7 @@ export async function failureOfSeed(scenario: Scenario, seed = '1', options: Run
 }
 
 /** Reproduces a failure on a machine without servers, and returns its report on one line. */
-export function reportFromTapes(saved: Failure): Promise<string> {
+export function reportFromRecordings(saved: Failure): Promise<string> {
   return withScenario(async (scenario) => {
     const { outcome, failure } = await callFromEventLoop(() => replayFailure(scenario, saved));
     expect(outcome).toBe('reproduced');

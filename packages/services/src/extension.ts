@@ -1,5 +1,5 @@
 /** The parts that services add to a scenario, in one object. `defineScenario` and the engine know nothing else of them. */
-import type { ExtendedScenario, RehearsalSetup, ScenarioExtension } from '@barksim/authoring/internal';
+import type { ExtendedScenario, ProfilingSetup, ScenarioExtension } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { ServiceFaults } from './faults/aiming/service-faults.ts';
 import { SERVICE_FAULTS } from './faults/kinds/all.ts';
@@ -29,7 +29,7 @@ export function extendScenario(
 ): ScenarioExtension {
   const scenario = { ...extended, test: readTestDefinition(extended) };
   const steering = new ServiceFaults(scenario);
-  const complete = (setup: RehearsalSetup): ServiceSetup => ({
+  const complete = (setup: ProfilingSetup): ServiceSetup => ({
     ...setup,
     localhost: scenario.options.localhost ?? {},
     drawsFaults: scenario.faults.isDrawn,
@@ -63,7 +63,7 @@ export function extendScenario(
     },
     work: driver && STEPS,
     namedSeeds: scenario.test?.serialRuns && new SerialTrials(scenario),
-    rehearse: (setup) => relearnProfile(complete(setup), profileOf(scenario)),
+    runProfiling: (setup) => relearnProfile(complete(setup), profileOf(scenario)),
     learn: (setup) => findProfile(complete(setup)),
     usualBehavior: () => profileOf(scenario).usual,
   };

@@ -29,7 +29,7 @@ export type { DiskSave } from './disk/disk-save.ts';
 export type { ExternalFiles, ExternalSyncs } from './disk/external-files.ts';
 export { lookUp, type StatePath } from './timeline/state-path.ts';
 export { InvalidValueError, OutsideError, UnknownNameError } from './validation/contract-error.ts';
-export { StaleTapeError, type Tape } from './contract/tapes.ts';
+export { StaleRecordingError, type ServerRecording } from './contract/server-recordings.ts';
 export { execute } from './run/run-seed.ts';
 export { OpenRun } from './run/open-run.ts';
 export { Secrets } from './trace/secrets.ts';

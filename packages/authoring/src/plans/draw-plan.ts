@@ -76,7 +76,7 @@ function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults']): P
   return { ...plan, faults: [...plan.faults, ...waiting], faultsEndMicros: until };
 }
 
-/** The rehearsal stands for all runs only if they have the same settings. */
+/** The profiling run stands for all runs only if they have the same settings. */
 function usualBehavior(definition: Definition): Partial<Plan> {
   if (!definition.faults.isDrawn || (definition.options.settings ?? definition.faultOptions.draw) !== undefined)
     return {};

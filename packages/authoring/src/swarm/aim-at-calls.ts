@@ -1,6 +1,6 @@
 /**
- * Aims faults at the calls that a rehearsal has shown (Filibuster: Meiklejohn et al., SoCC 2021). The bugs of services have
- * windows of one round trip, which faults at random times seldom hit.
+ * Aims faults at the calls that a profiling run has shown (Filibuster: Meiklejohn et al., SoCC 2021). The bugs of
+ * services have windows of one round trip, which faults at random times seldom hit.
  *
  * An aim is a kind of call with one thing that can happen to it. Consecutive seeds work through all aims in rounds, a few
  * in each run. Every other round adds pairs: a second fault, on a call that follows the first.
@@ -21,7 +21,7 @@ import {
   type NodeId,
   type RandomStream,
 } from '@barksim/sim-core';
-import type { ActivityProfile, RehearsedCall } from './profile.ts';
+import type { ActivityProfile, ProfiledCall } from './profile.ts';
 
 /** A round takes about this many runs, unless that needs more aims in each run than the maximum. */
 const RUNS_OF_ROUND = 16;
@@ -82,7 +82,7 @@ export interface AimOptions {
 }
 
 interface Aim extends Variant {
-  readonly call: RehearsedCall;
+  readonly call: ProfiledCall;
 }
 
 /** When a fault counts calls. */
@@ -95,7 +95,7 @@ export class CallAimer {
   readonly #options: AimOptions;
   readonly #aims: readonly Aim[];
   /** The writes after whose replies the callee may lose power, most promising first. */
-  readonly #acknowledged: readonly RehearsedCall[];
+  readonly #acknowledged: readonly ProfiledCall[];
   readonly #maxAims: number;
 
   constructor(options: AimOptions) {
@@ -114,11 +114,11 @@ export class CallAimer {
   }
 
   /** A callee can lose a write if it has a disk, or passes writes on. A commit says most clearly that data is durable. */
-  #findAcknowledged(calls: readonly RehearsedCall[]): RehearsedCall[] {
+  #findAcknowledged(calls: readonly ProfiledCall[]): ProfiledCall[] {
     const { diskUsers } = this.#options.profile;
     const writes = calls.filter(({ onlyReads }) => !onlyReads);
-    const hasDisk = ({ calleeGroup }: RehearsedCall): boolean => diskUsers.includes(calleeGroup!);
-    const rank = (call: RehearsedCall): number => (call.isCommit === true ? 0 : hasDisk(call) ? 1 : 2);
+    const hasDisk = ({ calleeGroup }: ProfiledCall): boolean => diskUsers.includes(calleeGroup!);
+    const rank = (call: ProfiledCall): number => (call.isCommit === true ? 0 : hasDisk(call) ? 1 : 2);
     return writes
       .filter((call) => this.#calleesOf(call).length > 0)
       .filter((call) => hasDisk(call) || writes.some(({ group }) => group === call.calleeGroup))
@@ -172,17 +172,17 @@ export class CallAimer {
     return [repeated(random, { ...this.#draw(random, aim, { at, until: this.#options.endMicros }), occurrence: 1 })];
   }
 
-  #callersOf({ group }: RehearsedCall): readonly NodeId[] {
+  #callersOf({ group }: ProfiledCall): readonly NodeId[] {
     return this.#options.groups[group] ?? [];
   }
 
   /** Returns those that may be stopped. */
-  #calleesOf({ calleeGroup }: RehearsedCall): readonly NodeId[] {
+  #calleesOf({ calleeGroup }: ProfiledCall): readonly NodeId[] {
     const { groups, servers } = this.#options;
     return calleeGroup === undefined ? [] : (groups[calleeGroup] ?? []).filter((node) => servers.includes(node));
   }
 
-  #isPossible(call: RehearsedCall, action: CallAction): boolean {
+  #isPossible(call: ProfiledCall, action: CallAction): boolean {
     const { servers, stops } = this.#options;
     const isServer = servers.includes(this.#callersOf(call)[0]!);
     if (!canAffect(action, call)) return false;
@@ -201,7 +201,7 @@ export class CallAimer {
     const others = this.#options.profile.calls.filter((other) => other !== call && other.medium === call.medium);
     const nodes = this.#drawCallers(random, call, action);
     const callCount = Math.ceil((countIn(window, call) * nodes.length) / this.#callersOf(call).length);
-    // An effect needs time before the faults end, and the run may have fewer calls than the rehearsal.
+    // An effect needs time before the faults end, and the run may have fewer calls than the profiling run.
     const occurrence = Math.min(random.int(1, callCount || 1), random.int(1, callCount || 1));
     return {
       kind: 'call-fault',
@@ -215,8 +215,8 @@ export class CallAimer {
     };
   }
 
-  /** Retries, compensations and recoveries do not occur in the rehearsal. The engine finds them during the run. */
-  #drawSecond(random: RandomStream, call: RehearsedCall, { at, until }: CallFault): CallFault[] {
+  /** Retries, compensations and recoveries do not occur in the profiling run. The engine finds them during the run. */
+  #drawSecond(random: RandomStream, call: ProfiledCall, { at, until }: CallFault): CallFault[] {
     const action = random.pick(SECOND_ACTIONS);
     if (!this.#isPossible(call, action)) return [];
     const nodes = this.#drawCallers(random, call, action);
@@ -225,7 +225,7 @@ export class CallAimer {
     return [{ kind: 'call-fault', ...second, ...this.#drawDuration(random, call, action), at, until: until! }];
   }
 
-  #drawCallers(random: RandomStream, call: RehearsedCall, action: CallAction): readonly NodeId[] {
+  #drawCallers(random: RandomStream, call: ProfiledCall, action: CallAction): readonly NodeId[] {
     const callers = this.#callersOf(call);
     return stopsCaller(action) && this.#options.stopsKnownNodes ? [random.pick(callers)] : callers;
   }
@@ -235,7 +235,7 @@ export class CallAimer {
     return { durationMicros: random.int(Math.floor(endMicros / 3), endMicros) };
   }
 
-  #drawDuration(random: RandomStream, call: RehearsedCall, action: CallAction): Pick<CallFault, 'durationMicros'> {
+  #drawDuration(random: RandomStream, call: ProfiledCall, action: CallAction): Pick<CallFault, 'durationMicros'> {
     const { profile, endMicros } = this.#options;
     // A lease or a lock may expire without a timer.
     const anyTimeout = random.chance(750_000) ? random.pick(profile.timeouts) : random.int(SECOND, 4 * SECOND);
@@ -298,6 +298,6 @@ function rankOf({ call, actions, isEarly, failsNext }: Aim): number {
 }
 
 /** Faults start after the boot. */
-function countIn({ at, until }: Window, { times }: RehearsedCall): number {
+function countIn({ at, until }: Window, { times }: ProfiledCall): number {
   return times.filter((time) => time > at && time < until).length;
 }

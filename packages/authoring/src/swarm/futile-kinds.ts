@@ -1,4 +1,4 @@
-/** Finds the kinds of faults that cannot affect a scenario, because its rehearsal does not use what they break. */
+/** Finds the kinds of faults that cannot affect a scenario, because its profiling run does not use what they break. */
 import type { FaultDefinition, FaultKind, NodeId } from '@barksim/sim-core';
 import type { ActivityProfile } from './profile.ts';
 

@@ -9,7 +9,7 @@ export interface ActivityProfile extends Profile {
   /** The same for all timers. A protocol may notice a failure by a periodic one. */
   readonly timers: readonly Micros[];
   /** In the order of their first occurrence. */
-  readonly calls: readonly RehearsedCall[];
+  readonly calls: readonly ProfiledCall[];
   /** The groups of real servers, of processes that change files, and of state machines that touch their disks. */
   readonly diskUsers: readonly string[];
   readonly readsWallClock: boolean;
@@ -25,7 +25,7 @@ export interface ActivityProfile extends Profile {
 }
 
 /** The calls of one kind that the nodes of one group make. */
-export interface RehearsedCall extends Omit<Call, 'isRead' | 'callee'> {
+export interface ProfiledCall extends Omit<Call, 'isRead' | 'callee'> {
   /** Whether the first one is known to change nothing. */
   readonly onlyReads: boolean;
   readonly group: string;

@@ -7,7 +7,7 @@ import {
   readFailureFile,
   runStoppable,
   SEED_LIMIT_MILLIS,
-  withUsableTapes,
+  withUsableRecordings,
   type Stoppable,
 } from '@barksim/fuzzer';
 import { UsageError } from '@barksim/project';
@@ -30,26 +30,32 @@ export function isFailureFile(name: string): boolean {
 
 /**
  * Reads a failure file and finds its scenario. Throws UsageError if the file is invalid. `terminal` is told if
- * the run leaves its tapes.
+ * the run leaves its server recordings.
  */
 export async function readFailure(catalog: Catalog, file: string, terminal?: Terminal): Promise<FailureWithScenario> {
   const read = await readFailureToReplay(catalog, file);
-  const failure = await adaptTapes(read.scenario, read.failure);
-  if (terminal !== undefined && failure.plan.tapes !== read.failure.plan.tapes)
-    printError(terminal, 'barksim: this run departs from the tape in its file, so it uses the installed servers');
+  const failure = await adaptRecordings(read.scenario, read.failure);
+  if (terminal !== undefined && failure.plan.serverRecordings !== read.failure.plan.serverRecordings)
+    printError(
+      terminal,
+      'barksim: this run departs from the server recording in its file, so it uses the installed servers',
+    );
   return { ...read, failure };
 }
 
-/** Like `readFailure`, but runs nothing. A replay tries the tapes itself, so that none of its runs is hidden. */
+/**
+ * Like `readFailure`, but runs nothing. A replay tries the server recordings itself, so that none of its runs is
+ * hidden.
+ */
 export async function readFailureToReplay(catalog: Catalog, file: string): Promise<FailureWithScenario> {
   const { failure, ...found } = await readWithScenario(catalog, file);
   return { failure: adaptPlan(found.scenario, failure, file), ...found };
 }
 
-async function adaptTapes(scenario: Scenario, failure: Failure): Promise<Failure> {
-  if (failure.plan.tapes === undefined) return failure;
+async function adaptRecordings(scenario: Scenario, failure: Failure): Promise<Failure> {
+  if (failure.plan.serverRecordings === undefined) return failure;
   const ended = await callFromEventLoop(() =>
-    runStoppable(() => withUsableTapes(scenario, failure), SEED_LIMIT_MILLIS),
+    runStoppable(() => withUsableRecordings(scenario, failure), SEED_LIMIT_MILLIS),
   );
   return ended.end === 'done' ? ended.result : failure;
 }

@@ -55,13 +55,13 @@ export function saveFailure(terminal: Terminal, directory: string, failure: Fail
   }
 }
 
-/** Returns a warning if the file of a failure has credentials, or lacks its tapes because of one. */
+/** Returns a warning if the file of a failure has credentials, or lacks its server recordings because of one. */
 export function describeCredentials(
-  { tapesWithCredentials: nodes, withheldTapes }: Failure,
+  { recordingsWithCredentials: nodes, withheldRecordings }: Failure,
   file: string,
 ): string | undefined {
-  if (withheldTapes !== undefined) {
-    const problem = `${file} replays only with installed servers, because ${withheldTapes.join(' or ')} has sent a value of .env or a secret of the shell, which the file must not have`;
+  if (withheldRecordings !== undefined) {
+    const problem = `${file} replays only with installed servers, because ${withheldRecordings.join(' or ')} has sent a value of .env or a secret of the shell, which the file must not have`;
     return `${problem}. If it is a dummy value, add it to .env.example`;
   }
   if (nodes === undefined) return undefined;

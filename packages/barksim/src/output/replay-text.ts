@@ -54,10 +54,11 @@ function describeOtherCode(
 }
 
 /** Says why the failure ran more than once, if it did not simply repeat. */
-function describeRepeats({ hasDroppedTapes, isSameRun, outcome }: Replay): string {
-  const tapes = ' The run departs from the tape in its file, so it started again with the installed servers.';
+function describeRepeats({ hasDroppedRecordings, isSameRun, outcome }: Replay): string {
+  const serverRecordings =
+    ' The run departs from the server recording in its file, so it started again with the installed servers.';
   const twice = ' The fingerprint is not the saved one, so the file ran twice, with the same result.';
-  return (hasDroppedTapes ? tapes : '') + (isSameRun || outcome === 'nondeterministic' ? '' : twice);
+  return (hasDroppedRecordings ? serverRecordings : '') + (isSameRun || outcome === 'nondeterministic' ? '' : twice);
 }
 
 /** Names the interventions of the file that no longer affect anything, if there are any. */
@@ -130,7 +131,7 @@ export function replayAsJson(replayReport: ReplayReport, wallMillis: number): ob
     strict,
     coverage,
     unmatchedInterventions,
-    hasDroppedTapes: replay.hasDroppedTapes,
+    hasDroppedRecordings: replay.hasDroppedRecordings,
     otherSeed:
       other === undefined
         ? null

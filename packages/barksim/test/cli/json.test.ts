@@ -86,7 +86,7 @@ describe('--json prints only one object, on one line', () => {
       saved: { ...violations[0], fingerprint },
       fingerprint,
       violations,
-      hasDroppedTapes: false,
+      hasDroppedRecordings: false,
       otherSeed: null,
     });
   });

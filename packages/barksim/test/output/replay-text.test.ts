@@ -27,7 +27,7 @@ it.each([
   [/^Nondeterministic: .* differ\.$/, { outcome: 'nondeterministic', isSameRun: false }, {}],
   [/^Gone: paid does not fail any more, in the same run\.$/, { outcome: 'gone' }, {}],
   [/^Accepted: paid still occurs/, { outcome: 'gone' }, { remarks: [{ title: 'sent' }, { title: 'paid' }] }],
-  [/started again with the installed servers\.$/, { hasDroppedTapes: true }, {}],
+  [/started again with the installed servers\.$/, { hasDroppedRecordings: true }, {}],
   [/affected nothing: a, b, c\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c'] }],
   [/affected nothing: a, b, c and 1 more\.$/, {}, { unmatchedInterventions: ['a', 'b', 'c', 'd'] }],
 ])('a replay says %s', (text, replay, run) => {

@@ -161,8 +161,8 @@ it.each([
 });
 
 it.each([
-  [{ withheldTapes: ['db'] }, 'a.json replays only with installed servers, because db has sent'],
-  [{ tapesWithCredentials: ['db', 'cache'] }, 'a.json has a credential that db or cache has sent'],
+  [{ withheldRecordings: ['db'] }, 'a.json replays only with installed servers, because db has sent'],
+  [{ recordingsWithCredentials: ['db', 'cache'] }, 'a.json has a credential that db or cache has sent'],
 ])('a failure with %j gets a warning', (changes, text) => {
   expect(describeCredentials(failureWith(changes), 'a.json')).toContain(text);
 });

@@ -154,14 +154,14 @@ describe('a failure file', () => {
     expect(statusWithOnly('this machine forbids ptrace', ended)).toBe(2);
   });
 
-  it('with a credential in its tape causes one warning, and its page has no tape', async () => {
+  it('with a credential in its server recording causes one warning, and its page has no recording', async () => {
     const { stderr } = await barksim(['fuzz', 'login', '--seeds', '2', '--out', 'out']);
     expect(stderr.match(/has a credential that db has sent/g)).toHaveLength(1);
     const page = fs.readdirSync(inProject('out')).find((name) => name.endsWith('.html'));
     const [, packed] = /id="content">([^<]*)/.exec(fs.readFileSync(inProject(`out/${page}`), 'utf8'))!;
     const content = zlib.gunzipSync(Buffer.from(packed!, 'base64')).toString();
     expect(content).toContain('as password');
-    expect(content).not.toMatch(/"tapes"|0cc175b9c0f1/);
+    expect(content).not.toMatch(/"serverRecordings"|0cc175b9c0f1/);
   });
 
   it('with a text that the scenario does not draw is refused by every command, and by a test', async () => {
@@ -183,10 +183,10 @@ describe('a failure file', () => {
     const [, small] = await failuresOf('at-the-end');
     edit('bank.js', (text) => text.replace('query(sql)', 'query(sql.toUpperCase())'));
     expect(statusWithOnly('BARKSIM_POSTGRES is /none', await barksim(['replay', small], { env: NOTHING }))).toBe(2);
-    expect(await replay(small)).toMatchObject({ outcome: 'reproduced', hasDroppedTapes: true });
+    expect(await replay(small)).toMatchObject({ outcome: 'reproduced', hasDroppedRecordings: true });
     expect(await barksim(['view', small, '--out', 'page.html'])).toMatchObject({
       status: 0,
-      stderr: expect.stringContaining('this run departs from the tape'),
+      stderr: expect.stringContaining('this run departs from the server recording'),
     });
     expect((await barksim(['debug', small], { input: 'violation\nquery select 6 * 7\n' })).stdout).toMatch(/^42$/m);
   });

@@ -12,7 +12,7 @@ export interface Job {
 
 export interface SeedResult {
   readonly seed: number;
-  /** The fingerprint, and a hash of each tape. */
+  /** The fingerprint, and a hash of each server recording. */
   readonly digests: Readonly<Record<string, string>>;
   readonly verdict: RunReport['verdict'];
   readonly virtualSeconds: number;
@@ -46,16 +46,16 @@ async function measure(all: readonly number[], run: (seed: number) => Promise<un
 }
 
 async function runAndReport(seed: number): Promise<void> {
-  const report = await runSeed(scenario, String(seed), { savesTapes: true }).catch((cause: unknown) => {
+  const report = await runSeed(scenario, String(seed), { savesServerRecordings: true }).catch((cause: unknown) => {
     throw new Error(`seed ${seed} of ${scenario.name} cannot run`, { cause });
   });
-  const { fingerprint, tapes, verdict, simulatedMicros, remarks } = report;
+  const { fingerprint, serverRecordings, verdict, simulatedMicros, remarks } = report;
   const refusal = remarks.find(({ title }) => title.startsWith('process/no-refused-call:'));
   if (refusal !== undefined) throw new Error(`seed ${seed} of ${scenario.name} has the warning ${refusal.title}`);
-  if (tapes === undefined) throw new Error(`${scenario.name} has no real server`);
+  if (serverRecordings === undefined) throw new Error(`${scenario.name} has no real server`);
   const digests: Record<string, string> = { fingerprint };
-  for (const [node, tape] of Object.entries(tapes))
-    digests[`tape of ${node}`] = createHash('sha256').update(tape).digest('hex');
+  for (const [node, recording] of Object.entries(serverRecordings))
+    digests[`server recording of ${node}`] = createHash('sha256').update(recording).digest('hex');
   send({ type: 'result', seed, digests, verdict, virtualSeconds: simulatedMicros / SECOND });
 }
 

@@ -26,7 +26,7 @@ export class RunNodes {
   readonly names: readonly string[];
   /** See `NodeKind.isBlackBox`. */
   readonly blackBoxes: readonly string[];
-  /** Whether black boxes print this kind of line in any run. False if the scenario has no rehearsal. */
+  /** Whether black boxes print this kind of line in any run. False if the scenario has no profiling run. */
   readonly isUsualLine: (kind: string) => boolean;
   /** The first mistake that each node's narrator has made so far. */
   readonly narratorProblems = new Map<string, string>();

@@ -20,11 +20,11 @@ const LEAD_EVENTS = 50;
  * goes on and on the origins that it takes, so the run executes again unless the model has a recording that fits.
  */
 export function storyModelOf(model: RunModel, { foundIn }: Pick<Failure, 'foundIn'>): RunModel {
-  const { scenario, seed, tapes, bug = null, untilMicros } = model.timeline;
+  const { scenario, seed, serverRecordings, bug = null, untilMicros } = model.timeline;
   if (scenario.extension === undefined) return model;
   const recorded = model.recordedFailure(FREE_ORIGINS);
   if (recorded !== undefined) return recorded;
-  const plan = { ...model.timeline.plan, ...(tapes && { tapes }) };
+  const plan = { ...model.timeline.plan, ...(serverRecordings && { serverRecordings }) };
   const options = { bug, untilMicros };
   return modelForStory(scenario, { seed, plan, options, violation: model.violation!, ...(foundIn && { foundIn }) });
 }

@@ -9,14 +9,14 @@ import {
   runSeed,
   titleOf,
   usualEndMicros,
-  withoutTapes,
+  withoutServerRecordings,
   type Failure,
   type Rule,
   type RunOptions,
   type RunReport,
   type Scenario,
 } from '@barksim/sim-core';
-import { StaleTapeError } from '@barksim/sim-core/internal';
+import { StaleRecordingError } from '@barksim/sim-core/internal';
 import type { Divergence } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 
@@ -41,15 +41,15 @@ export interface Replay {
   readonly failure: Failure | undefined;
   /** Whether the fingerprint is the saved one. If not, the code or the file has changed. */
   readonly isSameRun: boolean;
-  /** Whether the run started again without its tapes, because it leaves them. */
-  readonly hasDroppedTapes: boolean;
+  /** Whether the run started again without its server recordings, because it leaves them. */
+  readonly hasDroppedRecordings: boolean;
   /** The difference between two replays. */
   readonly divergence: Divergence | undefined;
 }
 
 /**
- * Runs a saved failure again. It runs twice if it has tapes, or if the run is not the saved one. Both runs must then
- * be equal. `tracing` gets the lines of one run.
+ * Runs a saved failure again. It runs twice if it has server recordings, or if the run is not the saved one. Both runs
+ * must then be equal. `tracing` gets the lines of one run.
  */
 export function replayFailure(
   scenario: Scenario,
@@ -71,7 +71,12 @@ function replayAndCompare(scenario: Scenario, failure: Failure, tracing: RunOpti
   const isSameRun = report.fingerprint === failure.fingerprint;
   // After a change of the code or of the file, the seed may pass by itself.
   const replayed = found && { ...found, ...(isSameRun && originOf(failure)) };
-  const replay = { report, failure: replayed, isSameRun, hasDroppedTapes: usable.plan.tapes !== failure.plan.tapes };
+  const replay = {
+    report,
+    failure: replayed,
+    isSameRun,
+    hasDroppedRecordings: usable.plan.serverRecordings !== failure.plan.serverRecordings,
+  };
   const other = (earlier ?? (isSameRun ? failure : runSeed(scenario, failure.seed, options))).fingerprint;
   if (other !== report.fingerprint)
     return { ...replay, outcome: 'nondeterministic', divergence: findDivergence(scenario, failure.seed, options) };
@@ -98,34 +103,37 @@ function runWithLastEvents(scenario: Scenario, failure: Failure, tracing: RunOpt
 }
 
 /**
- * Returns the failure without its tapes if the run leaves them. The installed servers may be of another version, and could
- * then not go on from there. Runs the failure if it has tapes. Leaves other errors to the next run.
- * Renews a plan with a shared seed if its run has changed.
+ * Returns the failure without its server recordings if the run leaves them. The installed servers may be of another
+ * version, and could then not go on from there. Runs the failure if it has server recordings. Leaves other errors to
+ * the next run. Renews a plan with a shared seed if its run has changed.
  */
-export function withUsableTapes(scenario: Scenario, failure: Failure): Failure {
+export function withUsableRecordings(scenario: Scenario, failure: Failure): Failure {
   return makeUsable(scenario, failure).usable;
 }
 
 /** A plan with a shared seed has the results of other runs. They are outdated if its own run has changed. */
-function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof tryTapes> {
-  const tried = tryTapes(scenario, failure);
+function makeUsable(scenario: Scenario, failure: Failure): ReturnType<typeof tryRecordings> {
+  const tried = tryRecordings(scenario, failure);
   const { namedSeeds } = scenario.extension ?? {};
   if (namedSeeds === undefined || failure.plan.sharedSeed === undefined) return tried;
   const { fingerprint, violations } = tried.earlier ?? runSeed(scenario, failure.seed, replayOptions(tried.usable));
   if (fingerprint === failure.fingerprint && violations[0]?.seen === failure.violation.seen) return tried;
-  const plan = namedSeeds.renew(scenario, withoutTapes(failure.plan));
+  const plan = namedSeeds.renew(scenario, withoutServerRecordings(failure.plan));
   return { usable: { ...failure, plan, options: { ...failure.options, untilMicros: usualEndMicros(scenario, plan) } } };
 }
 
-/** Also returns the report of the run with tapes, if that has ended. */
-function tryTapes(scenario: Scenario, failure: Failure): { usable: Failure; earlier?: RunReport } {
-  if (failure.plan.tapes === undefined) return { usable: failure };
+/** Also returns the report of the run with server recordings, if that has ended. */
+function tryRecordings(scenario: Scenario, failure: Failure): { usable: Failure; earlier?: RunReport } {
+  if (failure.plan.serverRecordings === undefined) return { usable: failure };
   try {
     const earlier = runSeed(scenario, failure.seed, replayOptions(failure));
-    if (earlier.hasLeftTapes !== true) return { usable: failure, earlier };
-    return { usable: { ...failure, plan: withoutTapes(failure.plan) } };
+    if (earlier.hasLeftRecordings !== true) return { usable: failure, earlier };
+    return { usable: { ...failure, plan: withoutServerRecordings(failure.plan) } };
   } catch (error) {
-    return { usable: error instanceof StaleTapeError ? { ...failure, plan: withoutTapes(failure.plan) } : failure };
+    return {
+      usable:
+        error instanceof StaleRecordingError ? { ...failure, plan: withoutServerRecordings(failure.plan) } : failure,
+    };
   }
 }
 
@@ -184,7 +192,7 @@ export function runsAfterChange(scenario: Scenario, failure: Failure): ReplayRun
   if (failure.plan.sharedSeed !== undefined) return [];
   const saved = replayOptions(failure);
   const untilMicros = Math.max(failure.options.untilMicros, usualEndMicros(scenario, failure.plan));
-  const options = { ...saved, plan: withoutTapes(failure.plan), untilMicros };
+  const options = { ...saved, plan: withoutServerRecordings(failure.plan), untilMicros };
   const found = runAsFound(failure);
   // Depends on the failure, so that the files of other seeds do not replace those of another failure.
   const first = BigInt(`0x${failure.fingerprint.slice(0, 8)}`);

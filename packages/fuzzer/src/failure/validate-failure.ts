@@ -75,7 +75,7 @@ const planFields = {
   reseed: fields({ atMicros: count, seed: text }),
   inputs: listOf(fields({ node: text, atMicros: count, timer: anything })),
   schedule: listOf(listOf(anything)),
-  tapes: recordOf(text),
+  serverRecordings: recordOf(text),
 };
 
 /** Only the scenario knows the kinds that its extension adds. */
@@ -112,8 +112,8 @@ const failure = fields(
     commit: fields({ hash: commitHash, isDirty: trueOrFalse }),
     foundIn: fields({ events: count }, { maxEvents: count, isTimedOut: trueOrFalse, isInterrupted: trueOrFalse }),
     isCheckListed: trueOrFalse,
-    tapesWithCredentials: listOf(text),
-    withheldTapes: listOf(text),
+    recordingsWithCredentials: listOf(text),
+    withheldRecordings: listOf(text),
     starvation: anything,
     story,
   },

@@ -9,7 +9,7 @@ import {
   NO_EXCEPTION,
   NO_RUNAWAY,
   runSeed,
-  withoutTapes,
+  withoutServerRecordings,
   type Failure,
   type RunOptions,
   type RunReport,
@@ -82,7 +82,7 @@ export async function searchHarm(
   }
   // Triggers and rounds go on after the broken rule too.
   const goOn = ({ seed, plan }: Failure): Promise<RunReport> =>
-    callFromEventLoop(() => run(seed, { plan: withoutTapes(asDrawn(plan) ?? plan) }));
+    callFromEventLoop(() => run(seed, { plan: withoutServerRecordings(asDrawn(plan) ?? plan) }));
   const stopAtMillis = readOwnTime() + LIMIT_MILLIS;
   let runs = 0;
   try {

@@ -58,7 +58,7 @@ export interface BatchTask {
   /** Shared memory. Its only element becomes 1 once the campaign has ended, and the batch may then stop early. */
   readonly isCanceled?: Int32Array;
   readonly codeCoverage?: boolean;
-  /** Spares the thread a rehearsal. */
+  /** Spares the thread a profiling run. */
   readonly profile?: Profile | undefined;
   /** Runs a sample twice in strict mode, which does not count in the totals. */
   readonly sample?: {

@@ -114,9 +114,9 @@ export interface RunToLimit {
   readonly options: RunOptions;
 }
 
-/** Call this before the time limit of the run starts. A run with tapes needs no installed server. */
+/** Call this before the time limit of the run starts. A run with server recordings needs no installed server. */
 export function prepareRun({ scenario, options }: Omit<RunToLimit, 'seed'>): void {
-  if (options.plan?.tapes === undefined) scenario.prepare?.();
+  if (options.plan?.serverRecordings === undefined) scenario.prepare?.();
 }
 
 /** Calls `work`, which executes `run`. The time limit starts when the run is prepared. */

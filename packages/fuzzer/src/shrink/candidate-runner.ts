@@ -11,7 +11,7 @@ import {
   titleOf,
   titleOfFinding,
   usualEndMicros,
-  withoutTapes,
+  withoutServerRecordings,
   type Deadline,
   type EndRules,
   type Failure,
@@ -83,7 +83,7 @@ export class CandidateRunner {
   get setup(): CandidateSetup {
     const { plan, options, violation } = this.#failure;
     return {
-      found: { plan: withoutTapes(plan), options, violation },
+      found: { plan: withoutServerRecordings(plan), options, violation },
       options: this.#options,
       patienceMicros: this.#patiencesMicros[0],
       limitMillis: this.#limitMillis,
@@ -97,7 +97,7 @@ export class CandidateRunner {
    */
   runOriginal(): FailingRun | undefined {
     const { seed, plan, options } = this.#failure;
-    const original = { seed, plan: withoutTapes(plan), maxEvents: Infinity };
+    const original = { seed, plan: withoutServerRecordings(plan), maxEvents: Infinity };
     // A migration may take longer than the limit of a run.
     this.#scenario.prepare?.();
     const attempt = (): FailingRun | undefined => {
@@ -166,7 +166,7 @@ export class CandidateRunner {
     return lines;
   };
 
-  /** Returns no plans if the scenario cannot draw any. The first one needs a rehearsal, which may fail or hang. */
+  /** Returns no plans if the scenario cannot draw any. The first one needs a profiling run, which may fail or hang. */
   readonly draw = (count: number): readonly Plan[] => {
     const drawPlan = (_: unknown, seed: number): Plan => learnAndDraw(this.#scenario, String(seed));
     try {

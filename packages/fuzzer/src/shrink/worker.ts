@@ -9,7 +9,7 @@ import { isSmallEnough, type Candidate } from './failing-run.ts';
 export interface CandidateTask {
   readonly catalogUrl: string;
   readonly scenario: string;
-  /** Spares the thread a rehearsal. */
+  /** Spares the thread a profiling run. */
   readonly profile: Profile | undefined;
   readonly setup: CandidateSetup;
   readonly candidates: readonly Candidate[];

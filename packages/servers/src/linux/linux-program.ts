@@ -67,7 +67,7 @@ export function describeProgram(
   const ownFile = command.includes('/') && !path.isAbsolute(command) ? findFile('program', command, base) : undefined;
   const repository = withoutGuards(() => openRepository(base));
   return () => ({
-    // A change of a program of the project invalidates its tapes.
+    // A change of a program of the project invalidates its server recordings.
     digest: digestOf('linux', access.port, ownFile === undefined ? identify(command, base) : hashOfFile(ownFile)),
     project: base,
     prepare: () => ({

@@ -15,7 +15,7 @@ import { EVENTS_PER_BOOT } from '../relay/relay.ts';
 import { ServerDisk } from '../supervised/server-disk.ts';
 import { quoteLines, unstartable } from '../supervised/server-error.ts';
 import { ServerLink } from '../supervised/server-link.ts';
-import { ServerTape } from '../supervised/server-tape.ts';
+import { SupervisedRecording } from '../supervised/server-recording.ts';
 import type { ServerExit, ServerReply } from '../supervised/supervisor-messages.ts';
 import { describeBody, programNarrator, PROTOCOL_CHECK, shorten, type Body, type Envelope } from './protocol.ts';
 
@@ -94,8 +94,8 @@ class Life {
     this.#name = place.name;
     this.#nodeNames = nodeNames;
     this.#clients = place.hosts['c']!;
-    const tape = ServerTape.open(this.#probe, setup, place);
-    const disk = new ServerDisk((request) => withoutGuards(() => tape.exchange(request)), this.#probe);
+    const recording = SupervisedRecording.open(this.#probe, setup, place);
+    const disk = new ServerDisk((request) => withoutGuards(() => recording.exchange(request)), this.#probe);
     this.#link = new ServerLink({
       exchange: (request) => this.#noteLog(disk.exchange(request)),
       readClock: () => ({

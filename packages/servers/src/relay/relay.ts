@@ -14,7 +14,7 @@ import type { Endpoint, RelayAction, RelayInput } from '../supervised/relay-cont
 import { ServerDisk } from '../supervised/server-disk.ts';
 import { onlyLoopback, startFailureOf } from '../supervised/server-error.ts';
 import { ServerLink, type Receiver } from '../supervised/server-link.ts';
-import { ServerTape } from '../supervised/server-tape.ts';
+import { SupervisedRecording } from '../supervised/server-recording.ts';
 import type { ServerClock, ServerExit, ServerReply, ServerRequest } from '../supervised/supervisor-messages.ts';
 import { JOIN_PAUSE_MICROS, JoinRetries } from './join-retries.ts';
 import type { CreateProtocol, Protocol, Session } from './protocol.ts';
@@ -32,7 +32,7 @@ const SILENCE_PER_SLACK = 8;
 /** A server may open its port at one address after the other. */
 const NEXT_ADDRESS_MICROS: Micros = 2 * SECOND;
 
-const lastRelays = new WeakMap<ServerTape, Relay>();
+const lastRelays = new WeakMap<SupervisedRecording, Relay>();
 
 /** A simulated socket that has a connection of the server. */
 interface Socket {
@@ -47,7 +47,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly moments = new MomentLog();
   readonly #host: DeviceHost;
   readonly #port: number;
-  readonly #tape: ServerTape;
+  readonly #recording: SupervisedRecording;
   readonly #threads: ThreadFaults;
   readonly #link: ServerLink;
   readonly #isFirstLife: boolean;
@@ -87,7 +87,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   constructor(host: DeviceHost, setup: ServerSetup, port: number, createProtocol: CreateProtocol<P>) {
     this.#host = host;
     this.#port = port;
-    this.#tape = ServerTape.open(host.probe, setup, host.place);
+    this.#recording = SupervisedRecording.open(host.probe, setup, host.place);
     const disk = new ServerDisk((request) => this.#askServer(request), host.probe);
     this.#bootSeed = host.random.next() >>> 0;
     const streams = new SeededStreams(String(this.#bootSeed));
@@ -100,14 +100,14 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
       identity: { name: host.name, addresses: host.listAddresses() },
       port,
     });
-    const previous = lastRelays.get(this.#tape);
+    const previous = lastRelays.get(this.#recording);
     this.#isFirstLife = previous === undefined;
     this.#hasListenedBefore = previous !== undefined && previous.missingPort === undefined;
-    this.protocol = createProtocol(this.#link, host, previous?.protocol, this.#tape.run);
+    this.protocol = createProtocol(this.#link, host, previous?.protocol, this.#recording.run);
     const { startDelayMicros = 0 } = this.protocol;
     if (previous !== undefined) this.#bootMicros = previous.#bootMicros;
     else if (startDelayMicros > 0) this.#bootMicros = host.monotonicMicros() + startDelayMicros;
-    lastRelays.set(this.#tape, this);
+    lastRelays.set(this.#recording, this);
   }
 
   /** The main port, unless the server has listened on it in this run. */
@@ -135,7 +135,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   /** Queries the server as it is now, without any effect on the run. */
   query(text: string): string[] {
-    return this.#tape.branch((exchange) => this.protocol.query!(this.#link.branch(exchange), text));
+    return this.#recording.branch((exchange) => this.protocol.query!(this.#link.branch(exchange), text));
   }
 
   readTables(variant: IdVariant): Tables | string {
@@ -282,7 +282,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   }
 
   get #serverName(): string {
-    return `${this.#host.name}: ${this.#tape.serverName}`;
+    return `${this.#host.name}: ${this.#recording.serverName}`;
   }
 
   /** Reports keep the last writes of a process, and only the start of each. */
@@ -414,7 +414,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   /** The request has the effects of all faults by now. */
   #askServer(request: ServerRequest): ServerReply {
-    const reply = this.#tape.exchange(request);
+    const reply = this.#recording.exchange(request);
     this.moments.noteRequest(request.monotonicMicros, reply.hasSynced && request.syncMicros);
     return reply;
   }

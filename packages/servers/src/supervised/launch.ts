@@ -37,7 +37,7 @@ export interface NodeLaunch {
   readonly env?: Environment;
   /** Texts by relative path. They are written before the first boot of a run. */
   readonly files?: Readonly<Record<string, string>>;
-  /** Stands for the other fields in a tape. Set it if they have paths that differ between machines. */
+  /** Stands for the other fields in a server recording. Set it if they have paths that differ between machines. */
   readonly digest?: string;
 }
 
@@ -52,7 +52,10 @@ export interface PreparedServer {
 export interface ServerSetup {
   /** A digest of the options and files that decide its replies. It needs no installed server. */
   readonly digest: string;
-  /** A digest of the files that its migration sees. Undefined without an installed server, so that tapes still play. */
+  /**
+   * A digest of the files that its migration sees. Undefined without an installed server, so that server recordings
+   * still play.
+   */
   readonly sources?: string | undefined;
   /** The folder whose files count as a part of the program, if it reads them. */
   readonly project?: string;

@@ -1,4 +1,7 @@
-/** The project's files that a program sees, and those that it has read. Its tape holds while these stay the same. */
+/**
+ * The project's files that a program sees, and those that it has read. Its server recording holds while these stay the
+ * same.
+ */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';

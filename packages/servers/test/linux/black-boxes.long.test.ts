@@ -1,4 +1,7 @@
-/** Linux programs under test, with `register.py` as the server and as its client: faults, histories, stories and tapes. */
+/**
+ * Linux programs under test, with `register.py` as the server and as its client: faults, histories, stories and server
+ * recordings.
+ */
 import { beforeEach, expect, it } from 'vitest';
 import { defineScenario, linearizable, type ScenarioOptions } from '@barksim/authoring';
 import { register } from '@barksim/authoring/protocols';

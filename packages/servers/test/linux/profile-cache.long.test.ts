@@ -9,7 +9,7 @@ import { withScenario, writeScenario } from '../run-project.ts';
 
 beforeEach(needPython);
 
-it('caches the rehearsal until a file changes that the program has read', async () => {
+it('caches the profiling run until a file changes that the program has read', async () => {
   // The bundler defines this name. Without it, nothing is cached.
   vi.stubGlobal('BARKSIM_BUILD', 'test');
   onTestFinished(() => void vi.unstubAllGlobals());

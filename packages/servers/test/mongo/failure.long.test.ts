@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { targetOfFailure } from '@barksim/debugger';
 import { writeProject } from '../../../../testing/test-kit.ts';
 import { needMongo } from '../installed-servers.ts';
-import { debug, failureOfSeed, reportFromTapes, withScenario, writeScenario } from '../run-project.ts';
+import { debug, failureOfSeed, reportFromRecordings, withScenario, writeScenario } from '../run-project.ts';
 
 const SCENARIO = `
 const always = { 'no deposit is lost': 'db.accounts.find({ deposits: 2, balance: { $ne: 20 } })' };
@@ -33,7 +33,7 @@ it('shows a lost update without the server, and answers queries with it', async 
     expect(output).toContain("name: 'accounts'");
     return found;
   });
-  const report = await reportFromTapes(failure);
+  const report = await reportFromRecordings(failure);
   expect(report).toMatch(
     /(accounts\.findOne\({}\) -> { _id: 1, balance: 0.*)+accounts\.updateOne.*-> 1 modified \(app\.mjs:7\)/,
   );

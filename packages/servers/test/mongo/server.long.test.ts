@@ -150,7 +150,7 @@ describe('faults', () => {
 });
 
 describe('checks', () => {
-  it('names both transactions of a write skew, and replays it from its tape', async () => {
+  it('names both transactions of a write skew, and replays it from its server recording', async () => {
     const total = "db.accounts.aggregate({ $group: { _id: 0, sum: { $sum: '$balance' } } }, { $match: { sum: -100 } })";
     const scenario = bank(
       `const [a, b] = [begin(), begin()];
@@ -158,12 +158,12 @@ describe('checks', () => {
       await a.commitTransaction(); await b.commitTransaction();`,
       { always: { 'no debt': total } },
     );
-    const { violations, plan, tapes } = (await run(scenario)).report;
+    const { violations, plan, serverRecordings } = (await run(scenario)).report;
     expect(violations[0]!.seen).toBe(
       'db returns { _id: 0, sum: -100 } after transaction 2 of app commits; it overlaps with transaction 1 of app',
     );
-    const { report } = await run(scenario, '1', { plan: { ...plan, tapes: tapes! } });
-    expect([report.violations[0]!.seen, report.hasLeftTapes]).toEqual([violations[0]!.seen, undefined]);
+    const { report } = await run(scenario, '1', { plan: { ...plan, serverRecordings: serverRecordings! } });
+    expect([report.violations[0]!.seen, report.hasLeftRecordings]).toEqual([violations[0]!.seen, undefined]);
   });
 
   it('waits for `eventually`', async () => {

@@ -30,7 +30,7 @@ it('tells once which option a wrong login misses', async () => {
   ]);
 });
 
-it('tells who waits for whom, names both in a violation, and replays from its tape', async () => {
+it('tells who waits for whom, names both in a violation, and replays from its server recording', async () => {
   const code = `${TWO_SESSIONS} await ask(b, 'begin; ${withdraw(1)}');
     await Promise.all([ask(a, 'begin; ${withdraw(1)}; commit'), sleep(50).then(() => ask(b, 'commit'))]);`;
   const db = bank({ always: { 'no debt': 'select balance from `account` where balance < 0' } });
@@ -45,8 +45,8 @@ it('tells who waits for whom, names both in a violation, and replays from its ta
   expect(report.violations[0]?.seen).toBe(
     'db returns (balance -20) after transaction 2 of app commits; it overlaps with transaction 1 of app',
   );
-  const replay = await run(scenario, '1', { plan: { ...report.plan, tapes: report.tapes! } });
-  expect([replay.told, replay.report.hasLeftTapes]).toEqual([told, undefined]);
+  const replay = await run(scenario, '1', { plan: { ...report.plan, serverRecordings: report.serverRecordings! } });
+  expect([replay.told, replay.report.hasLeftRecordings]).toEqual([told, undefined]);
 });
 
 it('warns of a deadlock, which ends its transaction', async () => {

@@ -2,7 +2,7 @@
 import zlib from 'node:zlib';
 import { beforeEach, expect, it } from 'vitest';
 import { targetOfFailure } from '@barksim/debugger';
-import { replayFailure, withUsableTapes } from '@barksim/fuzzer';
+import { replayFailure, withUsableRecordings } from '@barksim/fuzzer';
 import { callFromEventLoop, type Failure } from '@barksim/sim-core';
 import { writeProject } from '../../../../testing/test-kit.ts';
 import { needPostgres } from '../installed-servers.ts';
@@ -33,7 +33,7 @@ function replay(failure: Failure, env = {}) {
 
 function debugAtViolation(failure: Failure, ...commands: string[]): Promise<string> {
   return withScenario(async (scenario) => {
-    const usable = await callFromEventLoop(() => withUsableTapes(scenario, failure));
+    const usable = await callFromEventLoop(() => withUsableRecordings(scenario, failure));
     return debug(targetOfFailure(scenario, usable), ['violation', ...commands]);
   });
 }
@@ -47,15 +47,15 @@ it('needs the server after a change of the schema or the code, and uses it', asy
 });
 
 it('replays if it comes from another version of the server, also with changed code', async () => {
-  const tape = zlib.gunzipSync(Buffer.from(saved.plan.tapes!['db']!, 'base64')).toString();
-  const db = zlib.gzipSync(tape.replaceAll(/(server_version\\u0000)1/g, '$19')).toString('base64');
-  const failure = { ...saved, plan: { ...saved.plan, tapes: { db } } };
+  const recording = zlib.gunzipSync(Buffer.from(saved.plan.serverRecordings!['db']!, 'base64')).toString();
+  const db = zlib.gzipSync(recording.replaceAll(/(server_version\\u0000)1/g, '$19')).toString('base64');
+  const failure = { ...saved, plan: { ...saved.plan, serverRecordings: { db } } };
   expect(await replay(failure)).toMatchObject({ outcome: 'reproduced' });
   expect(await debugAtViolation(failure, 'query select 1').catch(String)).toMatch(
-    /replies of PostgreSQL 1\d.* for db, and the installed .* remove `tapes`/s,
+    /replies of PostgreSQL 1\d.* for db, and the installed .* remove `serverRecordings`/s,
   );
   writeProject({ 'app.mjs': APP.replace('select balance', 'SELECT balance') });
-  expect(await replay(failure)).toMatchObject({ outcome: 'reproduced', hasDroppedTapes: true });
+  expect(await replay(failure)).toMatchObject({ outcome: 'reproduced', hasDroppedRecordings: true });
   expect(await debugAtViolation(failure, 'query select 6 * 7')).toMatch(/^42$/m);
 });
 

@@ -87,25 +87,28 @@ it.each([
   ['a row for a client', "select 'hunter2-3-4' as password", 'select 1', ['db']],
   ['a row for a check', 'select 1', "select 'hunter2-3-4' as password", ['db']],
   ['no credential', "select 'hunter2-3-4' as name", 'select 1', undefined],
-])('says whether the tape of a failure has a credential: %s', async (_name, query, check, nodes) => {
+])('says whether the server recording of a failure has a credential: %s', async (_name, query, check, nodes) => {
   const db = bank({ eventually: { fails: check } });
   const code = `await ask(await connect(), ${JSON.stringify(query)})`;
   const { report } = await run(scenarioOf(code, { nodes: { db }, duration: '1s' }));
-  expect(report).toMatchObject({ verdict: 'violation', tapes: { db: expect.any(String) } });
-  expect(report.tapesWithCredentials).toEqual(nodes);
+  expect(report).toMatchObject({ verdict: 'violation', serverRecordings: { db: expect.any(String) } });
+  expect(report.recordingsWithCredentials).toEqual(nodes);
 });
 
-it('keeps no tape with a private value, and does not warn about a public one', async () => {
+it('keeps no server recording with a private value, and does not warn about a public one', async () => {
   declareOrigins({ privateFiles: [{ COLOR: 'teal-of-env' }], templates: [{ PASSWORD: 'word-of-sample' }] });
   const reportOf = async (query: string) => {
     const nodes = { db: bank({ eventually: { fails: 'select 1' } }) };
     const code = `await ask(await connect(), ${JSON.stringify(query)})`;
-    const { tapes, tapesWithCredentials, withheldTapes } = (await run(scenarioOf(code, { nodes, duration: '1s' })))
-      .report;
-    return { tapes, tapesWithCredentials, withheldTapes };
+    const { serverRecordings, recordingsWithCredentials, withheldRecordings } = (
+      await run(scenarioOf(code, { nodes, duration: '1s' }))
+    ).report;
+    return { serverRecordings, recordingsWithCredentials, withheldRecordings };
   };
-  expect(await reportOf("select 'teal-of-env' as name")).toEqual({ withheldTapes: ['db'] });
-  expect(await reportOf("select 'word-of-sample' as password")).toEqual({ tapes: { db: expect.any(String) } });
+  expect(await reportOf("select 'teal-of-env' as name")).toEqual({ withheldRecordings: ['db'] });
+  expect(await reportOf("select 'word-of-sample' as password")).toEqual({
+    serverRecordings: { db: expect.any(String) },
+  });
 });
 
 it('gives a name to a user id that has none', () => {

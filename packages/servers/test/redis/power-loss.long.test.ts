@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from 'vitest';
 import { shrinkFailure } from '@barksim/fuzzer';
 import type { Failure } from '@barksim/sim-core';
 import { needRedis } from '../installed-servers.ts';
-import { failureOfSeed, reportFromTapes, withScenario, writeScenario } from '../run-project.ts';
+import { failureOfSeed, reportFromRecordings, withScenario, writeScenario } from '../run-project.ts';
 
 const scenarioWith = (persistence: string): string => `
 import assert from 'node:assert/strict';
@@ -39,10 +39,12 @@ function shrink(persistence: string): Promise<Failure> {
   return withScenario(async (scenario) => (await shrinkFailure(scenario, await failureOfSeed(scenario, '0')))!);
 }
 
-it('keeps the faults that a loss needs, and shows the loss from the tape', async () => {
+it('keeps the faults that a loss needs, and shows the loss from the server recording', async () => {
   const failure = await shrink('always');
   expect(failure.plan.faults).toMatchObject([{ kind: 'sync-lies' }, { kind: 'crash' }]);
-  expect(await reportFromTapes(failure)).toMatch(/cache loses writes that were not synced: \d+ bytes of appendonlydir/);
+  expect(await reportFromRecordings(failure)).toMatch(
+    /cache loses writes that were not synced: \d+ bytes of appendonlydir/,
+  );
 });
 
 it('shrinks a power loss to a kill if the failure needs no lost write', async () => {

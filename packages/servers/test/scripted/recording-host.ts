@@ -28,7 +28,7 @@ export function recordingHost(place = placeOf()) {
     exposed: {} as Record<string, () => unknown>,
     history: [] as unknown[][],
   };
-  let tape: unknown;
+  let recording: unknown;
   const probe = {
     isUndisturbed: () => node.isUndisturbed,
     programFaults: () => node.faults,
@@ -43,7 +43,7 @@ export function recordingHost(place = placeOf()) {
       node.checks[property] = (node.checks[property] ?? 0) + 1;
       if (!holds) node.violations.push({ property, expected, seen, about });
     },
-    openTape: (open: (saved: undefined, run: object) => unknown) => (tape ??= open(undefined, node)),
+    openServerRecording: (open: (saved: undefined, run: object) => unknown) => (recording ??= open(undefined, node)),
     attachFiles(files: ExternalFiles) {
       node.files = files;
       return node.syncs;

@@ -2,10 +2,17 @@
 import fs from 'node:fs';
 import { expect, it, type TestContext } from 'vitest';
 import { targetOfFailure } from '@barksim/debugger';
-import { callFromEventLoop, runSeed, SECOND, withoutTapes, type Failure, type Scenario } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  runSeed,
+  SECOND,
+  withoutServerRecordings,
+  type Failure,
+  type Scenario,
+} from '@barksim/sim-core';
 import { IS_NIGHTLY, isUpdatingSnapshots, writeProject } from '../../../../testing/test-kit.ts';
 import { needMongo, needMysql } from '../installed-servers.ts';
-import { debug, failureOfSeed, reportFromTapes, withScenario, writeScenario } from '../run-project.ts';
+import { debug, failureOfSeed, reportFromRecordings, withScenario, writeScenario } from '../run-project.ts';
 
 const SECRET = btoa('open-sesame');
 const SCHEMA = `create table accounts (id int key, balance int); insert into accounts values (1, 0);
@@ -59,7 +66,7 @@ async function loseUpdate(scenario: Scenario, name: string, context: TestContext
     return failureOfSeed(scenario, 'trial-0', { plan: { ...plan, faultsEndMicros: 12 * SECOND } });
   }
   const failure = await failureOfSeed(scenario, 'trial-0');
-  if (isUpdatingSnapshots(context)) fs.writeFileSync(file, JSON.stringify(withoutTapes(failure.plan)));
+  if (isUpdatingSnapshots(context)) fs.writeFileSync(file, JSON.stringify(withoutServerRecordings(failure.plan)));
   return failure;
 }
 
@@ -83,7 +90,7 @@ it.for([MYSQL, MONGO])('finds a lost update in $name, and passes its fix', async
   // The plan has the key masked. It would differ if this run did not mask it too.
   expect(failure.violation.seen).not.toContain('apiKey is');
   expect(JSON.stringify(failure)).not.toContain(SECRET);
-  expect(await reportFromTapes(failure)).toMatch(/data\/serializable.*db\.accounts.*balance is \d+ instead of/);
+  expect(await reportFromRecordings(failure)).toMatch(/data\/serializable.*db\.accounts.*balance is \d+ instead of/);
 
   writeApp(kind.connect, kind.correct);
   const { verdict } = await withScenario((scenario) => callFromEventLoop(() => runSeed(scenario, 'trial-0')));

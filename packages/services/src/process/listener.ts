@@ -22,7 +22,7 @@ import { GuestActivity } from '../watch/activity/guest-activity.ts';
 import { SqliteTracer } from '../watch/activity/sqlite-tracer.ts';
 import { ClientConnection } from '../watch/client-connection.ts';
 import { effectsOf, noteFileCall } from '../watch/effects.ts';
-import type { RehearsingProbe } from '../watch/service-status.ts';
+import type { ProfilingProbe } from '../watch/service-status.ts';
 import { WatchedProcess, type RuleOptions } from '../watch/watched-process.ts';
 import { WatchedSocket } from '../watch/watched-socket.ts';
 
@@ -48,7 +48,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
     onOutput(text, isDetail) {
       if (!isDetail) lastOutput.add(text);
       if (!isDetail) activity?.print(text);
-      if (!isDetail) (guest.probe as RehearsingProbe).watchLine?.(guest.mask(text));
+      if (!isDetail) (guest.probe as ProfilingProbe).watchLine?.(guest.mask(text));
       checkOutput(watched, text);
     },
     onAssertionFailed: (text) => reportAssertion(watched, text),
@@ -131,13 +131,13 @@ function listenForActivity(guest: Guest, activity: GuestActivity): GuestListener
 }
 
 /**
- * Shows a timer to a rehearsal. The result marks it as a timeout. Node.js sets the timeouts of sockets outside of the
- * program's calls. Its own intervals do not matter.
+ * Shows a timer to a profiling run. The result marks it as a timeout. Node.js sets the timeouts of sockets outside of
+ * the program's calls. Its own intervals do not matter.
  */
 function watchTimer({ probe }: Guest, timer: Timeout): (() => void) | undefined {
   if (probe.watchTimer === undefined) return undefined;
   const [{ isInterval, delayMicros }, site] = [timer, locateCall(currentStack())];
-  if (site !== undefined) (probe as RehearsingProbe).watchOwnTimer?.(site, timer);
+  if (site !== undefined) (probe as ProfilingProbe).watchOwnTimer?.(site, timer);
   return site === undefined && isInterval
     ? undefined
     : probe.watchTimer(site ?? `${delayMicros} us in Node.js`, delayMicros);

@@ -1,6 +1,6 @@
 /**
- * Measures the election timeout of a cluster of black boxes, whose timers a rehearsal cannot see. The busiest member
- * counts as the leader, and loses power. The timeout ends when the others start to talk more among themselves.
+ * Measures the election timeout of a cluster of black boxes, whose timers a profiling run cannot see. The busiest
+ * member counts as the leader, and loses power. The timeout ends when the others start to talk more among themselves.
  */
 import type { Cluster } from '@barksim/authoring/internal';
 import { MILLISECOND, SECOND, type Micros, type NodeId } from '@barksim/sim-core';
@@ -20,7 +20,7 @@ export function findBlackBoxClusters(contacts: readonly GroupPath[], cluster: Cl
   return cluster.hasOnlyBlackBoxes ? findReplicated({ paths }, cluster) : [];
 }
 
-/** Call this last in a rehearsal. Returns undefined if the other members show no reaction. */
+/** Call this last in a profiling run. Returns undefined if the other members show no reaction. */
 export function measureElectionTimeout(run: OpenRun, members: readonly NodeId[]): Micros | undefined {
   if (members.length < 3) return undefined;
   const usual: NodeId[][] = [];

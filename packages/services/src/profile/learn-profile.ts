@@ -1,21 +1,21 @@
 /**
- * Learns the profile of services from one run without faults: the rehearsal.
+ * Learns the profile of services from one run without faults: the profiling run.
  *
  *     servers open their ports → setup → steps → final check → idle time → in a cluster of black boxes, one crash
  *
  * The test process starts as soon as no further port seems to open. If that guess is wrong, the servers run alone to show
- * their ports, and the rehearsal starts again.
+ * their ports, and the profiling run starts again.
  */
 import {
-  Rehearsal,
+  ProfilingRun,
   type ActivityProfile,
   type Cluster,
   type ExtendedScenario,
-  type RehearsalSetup,
+  type ProfilingSetup,
 } from '@barksim/authoring/internal';
 import { MINUTE, ScenarioError, SECOND, type Micros, type Plan } from '@barksim/sim-core';
 import { MAX_WAITING_WORK, waitingWorkOf } from '@barksim/sim-core/internal';
-import type { RehearsingProbe } from '../watch/service-status.ts';
+import type { ProfilingProbe } from '../watch/service-status.ts';
 import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
 import { progressOf, type TesterOptions } from '../workload/test-contract.ts';
 import { findBlackBoxClusters, measureElectionTimeout } from './election-timeout.ts';
@@ -49,7 +49,7 @@ export interface Pace extends Pick<Workload, 'ports' | 'unreplayed'> {
 }
 
 /** If the scenario has a test, the plan has a workload without ports. The test process is the last node. */
-export interface ServiceSetup extends RehearsalSetup {
+export interface ServiceSetup extends ProfilingSetup {
   readonly localhost: Readonly<Record<number, string>>;
   readonly findsIdlePaths: boolean;
   readonly drawsFaults: boolean;
@@ -57,7 +57,7 @@ export interface ServiceSetup extends RehearsalSetup {
 
 /** The longest time for the steps, beyond the planned end. */
 const SPARE_MICROS: Micros = 20 * MINUTE;
-/** The rehearsal goes on for this long after the final check has started. */
+/** The profiling run goes on for this long after the final check has started. */
 const CHECK_MICROS: Micros = 4 * SECOND;
 
 /** The scenario must have learned it. */
@@ -68,12 +68,12 @@ export function profileOf(scenario: ExtendedScenario): ServiceProfile {
 export function learnProfile(setup: ServiceSetup): ServiceProfile {
   const { plan, untilMicros } = setup;
   if (plan.workload === undefined)
-    return rehearse(setup, (run, conclude) => {
+    return runProfiling(setup, (run, conclude) => {
       run.boot();
       run.runUntil(untilMicros);
       return conclude();
     });
-  const guessed = rehearse(setup, (run, conclude) => {
+  const guessed = runProfiling(setup, (run, conclude) => {
     const ports = new PortWatch(run, setup);
     run.boot(testerOf(setup.cluster));
     if (!ports.waitUntilSettled()) return { ports: ports.waitUntilKnown() };
@@ -88,20 +88,20 @@ export function learnProfile(setup: ServiceSetup): ServiceProfile {
     }
     return { profile: conclude(finishTest(run, setup, seen, lateMicros)) };
   });
-  return guessed.profile ?? rehearseWith(setup, guessed.ports ?? findPortsAlone(setup));
+  return guessed.profile ?? runProfilingWith(setup, guessed.ports ?? findPortsAlone(setup));
 }
 
 /** A port that opens beside a running test may have been opened by it. The test must not wait for such a port. */
 function findPortsAlone(setup: ServiceSetup): Workload['ports'] {
-  return rehearse(setup, (run) => {
+  return runProfiling(setup, (run) => {
     run.boot(testerOf(setup.cluster));
     return new PortWatch(run, setup).waitUntilKnown();
   });
 }
 
-function rehearseWith(setup: ServiceSetup, ports: Workload['ports']): ServiceProfile {
+function runProfilingWith(setup: ServiceSetup, ports: Workload['ports']): ServiceProfile {
   const plan: Plan = { ...setup.plan, workload: { ...setup.plan.workload!, ports } };
-  return rehearse({ ...setup, plan }, (run, conclude) => {
+  return runProfiling({ ...setup, plan }, (run, conclude) => {
     run.boot();
     return conclude(finishTest(run, setup, ports, 0));
   });
@@ -113,7 +113,7 @@ function testerOf({ roster }: Cluster): number {
 
 interface FinishedTest {
   readonly pace: Pace;
-  /** The time of the steps in the rehearsal. */
+  /** The time of the steps in the profiling run. */
   readonly fromMicros: Micros;
   readonly untilMicros: Micros;
   /** When the drawn steps start. Other runs lack the calls of a recording in its order, so faults do not aim at them. */
@@ -121,7 +121,12 @@ interface FinishedTest {
 }
 
 /** `lateMicros` is the time by which the test process has started later than in other runs. */
-function finishTest(run: Rehearsal, setup: ServiceSetup, ports: Workload['ports'], lateMicros: Micros): FinishedTest {
+function finishTest(
+  run: ProfilingRun,
+  setup: ServiceSetup,
+  ports: Workload['ports'],
+  lateMicros: Micros,
+): FinishedTest {
   const isChecking = (): boolean => progressOf(run.view)?.checkingSinceMicros !== undefined;
   const isReady = (): boolean => progressOf(run.view)?.readyMicros !== undefined;
   const { nodes, deadlines = [] } = setup.scenario.build(setup.plan);
@@ -148,7 +153,7 @@ function finishTest(run: Rehearsal, setup: ServiceSetup, ports: Workload['ports'
   return { pace, fromMicros: readyMicros, replayedMicros, untilMicros: checkingSinceMicros };
 }
 
-function withElectionTimeout(profile: ServiceProfile, run: Rehearsal, setup: ServiceSetup): ServiceProfile {
+function withElectionTimeout(profile: ServiceProfile, run: ProfilingRun, setup: ServiceSetup): ServiceProfile {
   const [members = []] = findBlackBoxClusters(profile.contacts, setup.cluster);
   const electionMicros = setup.drawsFaults ? measureElectionTimeout(run, members) : undefined;
   if (electionMicros === undefined) return profile;
@@ -156,15 +161,15 @@ function withElectionTimeout(profile: ServiceProfile, run: Rehearsal, setup: Ser
 }
 
 /** Calls `direct` with a new run. `conclude` returns what that has shown. */
-function rehearse<Result>(
+function runProfiling<Result>(
   setup: ServiceSetup,
-  direct: (run: Rehearsal, conclude: (test?: FinishedTest) => ServiceProfile) => Result,
+  direct: (run: ProfilingRun, conclude: (test?: FinishedTest) => ServiceProfile) => Result,
 ): Result {
   const behavior = new UsualBehavior();
   const lines = new LineKinds(setup.cluster);
   const timers = new LongTimerWatch();
   const isOwn = (group: string): boolean => group !== TEST_NODE && !setup.cluster.readyMadeGroups.includes(group);
-  const run: Rehearsal = new Rehearsal(setup, (group): Partial<RehearsingProbe> => ({
+  const run: ProfilingRun = new ProfilingRun(setup, (group): Partial<ProfilingProbe> => ({
     ...behavior.watchNode(group),
     ...lines.watchNode(group),
     ...(isOwn(group) && { watchOwnTimer: (site, timer) => timers.add(site, timer, run.nowMicros) }),

@@ -1,7 +1,7 @@
 /** Learns which kinds of lines black boxes print without faults. Triggers aim at the rare ones, and stories omit the others. */
 import type { Cluster } from '@barksim/authoring/internal';
 import { kindOfLine, shortHash, type Plan } from '@barksim/sim-core';
-import type { RehearsingProbe } from '../watch/service-status.ts';
+import type { ProfilingProbe } from '../watch/service-status.ts';
 
 const MAX_RARE_COUNT = 10;
 
@@ -21,7 +21,7 @@ export class LineKinds {
   }
 
   /** Returns the further methods of the probe of one node. */
-  watchNode(group: string): Pick<RehearsingProbe, 'watchLine'> {
+  watchNode(group: string): Pick<ProfilingProbe, 'watchLine'> {
     const ids = this.#cluster.roster.groups[group]!;
     if (this.#cluster.nodeKinds[ids[0]!]!.isBlackBox !== true) return {};
     const printer = {};

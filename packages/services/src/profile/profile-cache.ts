@@ -74,7 +74,8 @@ function hasNoWorkingStep({ plan }: ServiceSetup, { pace }: ServiceProfile): boo
 /** Learns the profile again. Removes a cached one that differs, so that it does not fail later campaigns too. */
 export function relearnProfile(setup: ServiceSetup, known: ServiceProfile): ServiceProfile {
   const profile = learnProfile(setup);
-  const file = profile.rehearsal.fingerprint === known.rehearsal.fingerprint ? undefined : fileOf('profile', setup);
+  const file =
+    profile.profilingRun.fingerprint === known.profilingRun.fingerprint ? undefined : fileOf('profile', setup);
   if (file !== undefined) withoutGuards(() => ignoringErrors(() => fs.rmSync(file)));
   return profile;
 }

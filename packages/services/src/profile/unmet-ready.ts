@@ -1,12 +1,12 @@
 /** Refuses an option `ready` that its node never meets. Faults start only after it, so no run could test anything. */
-import type { Cluster, Rehearsal } from '@barksim/authoring/internal';
+import type { Cluster, ProfilingRun } from '@barksim/authoring/internal';
 import { ContractError } from '@barksim/sim-core';
 import { describePorts } from '../watch/service-status.ts';
 import { progressOf } from '../workload/test-contract.ts';
 import { readyOf } from '../workload/test-options.ts';
 
 /** Call this when the test has not started in time. Throws ContractError if it waits for the `ready` of a node. */
-export function refuseUnmetReady(run: Rehearsal, cluster: Cluster): void {
+export function refuseUnmetReady(run: ProfilingRun, cluster: Cluster): void {
   // A run gives the verdict on a process that has failed, and on the port of a real server.
   if (run.hasFailed) return;
   const { processes } = run;

@@ -1,9 +1,9 @@
 /** The behavior of services without faults. The plan keeps it, and the rules compare the end of a run with it. */
-import type { RehearsedCall } from '@barksim/authoring/internal';
+import type { ProfiledCall } from '@barksim/authoring/internal';
 import type { Micros, Plan, RunReport } from '@barksim/sim-core';
 import { json } from '@barksim/sim-core/internal';
 import { CALL_RATE_WINDOW } from '../watch/call-history.ts';
-import type { RehearsingProbe } from '../watch/service-status.ts';
+import type { ProfilingProbe } from '../watch/service-status.ts';
 
 declare global {
   namespace Barksim {
@@ -26,13 +26,13 @@ const { count, listOf, recordOf, text } = json;
 /** Checks these fields of a plan that comes from a file. */
 export const USUAL_FIELDS = { usualCalls: recordOf(count), usualRoutes: recordOf(listOf(text)), usualLines: text };
 
-/** Watches the rehearsal. */
+/** Watches the profiling run. */
 export class UsualBehavior {
   /** By group, for each of its nodes: the routes that have worked, and whether they have not failed since. */
   readonly #routes = new Map<string, Map<string, boolean>[]>();
 
   /** Returns the further methods of the probe of one node. */
-  watchNode(group: string): Pick<RehearsingProbe, 'watchAnswer'> {
+  watchNode(group: string): Pick<ProfilingProbe, 'watchAnswer'> {
     const routes = new Map<string, boolean>();
     this.#routes.set(group, [...(this.#routes.get(group) ?? []), routes]);
     return {
@@ -43,7 +43,7 @@ export class UsualBehavior {
     };
   }
 
-  toPlan(calls: readonly RehearsedCall[], end: RunEnd): UsualFields {
+  toPlan(calls: readonly ProfiledCall[], end: RunEnd): UsualFields {
     const [usualCalls, usualRoutes] = [countUsualCalls(calls), this.#usualRoutes(end)];
     return {
       ...(Object.keys(usualCalls).length > 0 && { usualCalls }),
@@ -63,7 +63,7 @@ export class UsualBehavior {
   }
 }
 
-function countUsualCalls(calls: readonly RehearsedCall[]): Record<string, number> {
+function countUsualCalls(calls: readonly ProfiledCall[]): Record<string, number> {
   const sent = calls.filter(({ medium }) => medium === 'proxied' || medium === 'stream');
   const timesOf = (group: string): Micros[] => sent.flatMap((call) => (call.group === group ? call.times : []));
   const groups = new Set(sent.map(({ group }) => group));

@@ -55,7 +55,7 @@ export function findAgenda(extended: ServiceScenario, stage: Stage): Agenda {
   };
   const stubs = stubsOf(cluster).map((node) => cluster.groupOf(node));
   const plan = planOf(stage, { variant: 1, shiftsIds: false, prefix: base.workload!.steps });
-  const setup = { scenario, cluster, plan, scope, rehearsal: profileOf(extended).rehearsal.fingerprint };
+  const setup = { scenario, cluster, plan, scope, profilingRun: profileOf(extended).profilingRun.fingerprint };
   const learn = (): Agenda => agendaOf(new Survey(stage, recordedStepsIn(test!.functions.workload), stubs), scope);
   return findCached('survey', setup, learn, ({ groups }) => groups.length > 0);
 }

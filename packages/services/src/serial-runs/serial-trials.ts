@@ -8,7 +8,7 @@ import {
   isRuleOn,
   runSeed,
   SeededStreams,
-  withoutTapes,
+  withoutServerRecordings,
   type Counts,
   type NamedGroup,
   type NamedSeeds,
@@ -86,7 +86,7 @@ export class SerialTrials implements NamedSeeds {
         ...plan,
         script: { ...plan.script!, expected: { serial: [], generated, times, span, how: result.message } },
       };
-    return { ...withoutTapes(report.plan), ...(plan.focus !== undefined && { focus: plan.focus }) };
+    return { ...withoutServerRecordings(report.plan), ...(plan.focus !== undefined && { focus: plan.focus }) };
   }
 
   #resultOf(stage: Stage, number: bigint): TrialResult {

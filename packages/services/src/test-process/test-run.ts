@@ -179,7 +179,7 @@ export class TestRun {
     this.#update({ checkingSinceMicros: this.#nowMicros, ...(finalCheck ? HANGING_CHECK : { problem: null }) });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
     if (this.#progress.problem !== null) return;
-    // A rehearsal judges nothing, and further steps would change its profile.
+    // A profiling run judges nothing, and further steps would change its profile.
     if (!this.#options.isSelfPaced) void this.#probeLeaks(workload);
     if (this.#options.repeatsFailedSteps) await this.#repeat(workload);
   }
@@ -496,7 +496,7 @@ export class TestRun {
   #waitAtMost(work: Promise<unknown>, micros: Micros): Promise<boolean> {
     const { timers } = this.#guest;
     return new Promise((resolve) => {
-      // `setTimer` would let a rehearsal take it for a timeout of the system.
+      // `setTimer` would let a profiling run take it for a timeout of the system.
       const timer = new Timeout(timers, () => resolve(false), Math.ceil(micros / MILLISECOND), false);
       timers.arm(timer);
       void work.then(() => {

@@ -126,7 +126,7 @@ export class WorkloadTest implements Driver {
     return { ...plan, workload: { ...plan.workload!, bursts } };
   }
 
-  addRehearsedWork(idle: Plan, streams: RandomStreams): Plan {
+  addProfilingWork(idle: Plan, streams: RandomStreams): Plan {
     const plan = this.#withSteps(idle, UNKNOWN_TIMING, streams);
     return { ...plan, workload: { ...plan.workload!, isSelfPaced: true } };
   }

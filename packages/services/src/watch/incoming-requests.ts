@@ -4,7 +4,7 @@ import { ContractError, type Micros } from '@barksim/sim-core';
 import { httpKind } from '@barksim/wire';
 import { BodyOutline } from './body-outline.ts';
 import type { Resource } from './resources.ts';
-import type { ErrorsInARow, RehearsingProbe } from './service-status.ts';
+import type { ErrorsInARow, ProfilingProbe } from './service-status.ts';
 import type { WatchedProcess } from './watched-process.ts';
 
 /** Whether a server says that it is broken. Other statuses from 500 on, such as 501 and 507, refuse a request. */
@@ -129,7 +129,7 @@ export class IncomingRequests {
       this.errorsInARow.delete(route);
       this.#workedRoutes.add(route);
     }
-    if (status !== undefined) (this.#watched.guest.probe as RehearsingProbe).watchAnswer?.(route, isError);
+    if (status !== undefined) (this.#watched.guest.probe as ProfilingProbe).watchAnswer?.(route, isError);
   }
 
   #noteWrite(request: IncomingRequest, chunk: string | Uint8Array, isLast: boolean): void {

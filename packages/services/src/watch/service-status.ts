@@ -2,8 +2,8 @@
 import type { Timeout } from '@barksim/processes';
 import type { Micros, ProcessStatus, RuntimeProbe, RunReport } from '@barksim/sim-core';
 
-/** The probe of a service during the rehearsal. */
-export interface RehearsingProbe extends RuntimeProbe {
+/** The probe of a service during the profiling run. */
+export interface ProfilingProbe extends RuntimeProbe {
   /** Reports a response of the program to a route such as `GET /orders/*`. */
   watchAnswer?(route: string, isError: boolean): void;
   /** Reports a line of the output, without its credentials. */

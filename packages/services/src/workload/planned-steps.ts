@@ -21,7 +21,10 @@ export interface Workload {
   readonly unreplayed?: Readonly<Record<string, readonly number[]>>;
   /** Whether a step of a recording may send its write twice at once. */
   readonly overlapsRequests?: true;
-  /** Only for the rehearsal: all times are delayed by as long as the start, the setup and the earlier steps have taken. */
+  /**
+   * Only for the profiling run: all times are delayed by as long as the start, the setup and the earlier steps have
+   * taken.
+   */
   readonly isSelfPaced?: true;
   /** Only for the run that wipes all nodes. Its faults start whatever the limits of the scenario are. */
   readonly isWiped?: true;

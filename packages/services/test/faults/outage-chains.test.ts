@@ -42,7 +42,7 @@ it('chains keep to the kinds, the nodes and the time that the scenario allows', 
 });
 
 /** Node 1 leads, and the others probe each other. Node 0 takes over once the leader has been down for this long. */
-function rehearsalOf(timeoutMicros: number): any {
+function profilingRunOf(timeoutMicros: number): any {
   let crashMicros = Infinity;
   const run = {
     nowMicros: 0,
@@ -63,6 +63,6 @@ function rehearsalOf(timeoutMicros: number): any {
 }
 
 it('the election timeout ends with the takeover, and not with a probe between followers', () => {
-  expect(measureElectionTimeout(rehearsalOf(2.7 * SECOND), MEMBERS)).toBe(2.7 * SECOND);
-  expect(measureElectionTimeout(rehearsalOf(Infinity), MEMBERS)).toBeUndefined();
+  expect(measureElectionTimeout(profilingRunOf(2.7 * SECOND), MEMBERS)).toBe(2.7 * SECOND);
+  expect(measureElectionTimeout(profilingRunOf(Infinity), MEMBERS)).toBeUndefined();
 });

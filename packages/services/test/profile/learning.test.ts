@@ -1,4 +1,4 @@
-/** A profile learns from a rehearsal's events. */
+/** A profile learns from a profiling run's events. */
 import fs from 'node:fs';
 import { noteInput } from '@barksim/processes';
 import { HOUR, kindOfLine, MILLISECOND, SECOND } from '@barksim/sim-core';

@@ -169,7 +169,7 @@ describe('process/recovers', () => {
   const verdictWith = (server: string, client = asking(Infinity), planned = faults): Promise<string> =>
     verdictOf(
       { origin: 'serve((_, response) => response.end());', server: LOAD + server, client },
-      { faults: planned, isRehearsed: true },
+      { faults: planned, isProfiled: true },
     );
 
   it('reports a route that only fails since a failed start', async () => {
@@ -271,10 +271,10 @@ describe('process/retries-subside', () => {
       `async function poll() { for (;;) { if ((await get('/')) instanceof Error) ${again}; await sleep(500); } } await poll();`;
     const server = `serve((_, response) => response.end());`;
     const faults: Fault[] = [{ kind: 'kill', nodes: [0], at: SECOND, until: 2.6 * SECOND }];
-    expect(await verdictOf({ server, client: client('setTimeout(poll, 500)') }, { faults, isRehearsed: true })).toMatch(
+    expect(await verdictOf({ server, client: client('setTimeout(poll, 500)') }, { faults, isProfiled: true })).toMatch(
       /^warning process\/retries-subside: client makes \d+ calls in 2 ?s, such as GET server\/ \(client.ts:1\)/,
     );
-    expect(await verdictOf({ server, client: client('await sleep(100)') }, { faults, isRehearsed: true })).toBe('pass');
+    expect(await verdictOf({ server, client: client('await sleep(100)') }, { faults, isProfiled: true })).toBe('pass');
   });
 });
 

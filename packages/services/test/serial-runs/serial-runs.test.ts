@@ -27,7 +27,7 @@ describe('a lost update without a check', () => {
 
   it('has no credential in its file', () => {
     expect(JSON.stringify(failure)).not.toContain('k3y-0f');
-    expect(failure.tapesWithCredentials).toBeUndefined();
+    expect(failure.recordingsWithCredentials).toBeUndefined();
     expect(failure.violation.seen).toContain("ignore: ['GET /account.body.balance']");
   });
 

@@ -25,7 +25,7 @@ const PRELUDE = `
 export interface CheckOptions {
   readonly faults?: readonly Fault[];
   /** Makes the rules compare the run with one without faults. */
-  readonly isRehearsed?: boolean;
+  readonly isProfiled?: boolean;
   readonly disable?: readonly DisabledRule[];
   readonly accept?: Readonly<Record<string, string>>;
   readonly recoversWithin?: Duration;
@@ -36,7 +36,7 @@ export interface CheckOptions {
 /** Runs each program on a node of its own, with the built-in rules. Line 1 of each file has the functions above. */
 export function reportOf(
   programs: Readonly<Record<string, string>>,
-  { faults = [], disable = [], accept = {}, isRehearsed = false, recoversWithin, options }: CheckOptions = {},
+  { faults = [], disable = [], accept = {}, isProfiled = false, recoversWithin, options }: CheckOptions = {},
 ): Promise<RunReport> {
   const nodes = Object.fromEntries(
     Object.entries(programs).map(([name, text]) => [name, processOf(name, `${PRELUDE}\n${text}`, options)]),
@@ -44,7 +44,7 @@ export function reportOf(
   const scenario = defineScenario({
     name: 'checks',
     nodes,
-    faults: isRehearsed ? ['kill'] : [],
+    faults: isProfiled ? ['kill'] : [],
     rules: { disable, accept },
     ...(recoversWithin && { recoversWithin }),
   });

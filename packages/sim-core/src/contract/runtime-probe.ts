@@ -6,7 +6,7 @@ import type { AnyFault } from '../values/fault-data.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { Probe } from './node-contract.ts';
 import type { RuleFinding } from '../properties/findings.ts';
-import type { Tape } from './tapes.ts';
+import type { ServerRecording } from './server-recordings.ts';
 import type { Micros } from '../values/time.ts';
 import type { ActivityTrace } from '../trace/call-records.ts';
 import type { TraceFact } from '../trace/facts.ts';
@@ -78,10 +78,10 @@ export interface RuntimeProbe extends Probe {
   /** Returns the active faults on this node that its program carries out itself. An extension adds such kinds. */
   programFaults(): readonly AnyFault[];
   /**
-   * Returns the tape of this node. `create` runs in its first life. It gets the tape of the plan, if there is one, and an
-   * object that is the same for all tapes of the run.
+   * Returns the server recording of this node. `create` runs in its first life. It gets the recording of the plan, if
+   * there is one, and an object that is the same for all server recordings of the run.
    */
-  openTape<T extends Tape>(create: (saved: string | undefined, run: object) => T): T;
+  openServerRecording<T extends ServerRecording>(create: (saved: string | undefined, run: object) => T): T;
   /** Puts files outside of the simulation on the disk of this node, in place of those of an earlier call. */
   attachFiles(files: ExternalFiles): ExternalSyncs;
   /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */

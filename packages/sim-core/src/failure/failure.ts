@@ -26,10 +26,12 @@ export interface Failure {
   readonly nodeNames: readonly string[];
   /** Settings, faults and interventions. Roles are replaced by the nodes that had them. */
   readonly plan: Plan;
-  /** The nodes whose tapes in `plan` have a credential. Tapes are not masked. */
-  readonly tapesWithCredentials?: readonly string[];
-  /** The nodes whose tapes have a private value, such as one of `.env`. All tapes are then left out. */
-  readonly withheldTapes?: readonly string[];
+  /** The nodes whose server recordings in `plan` have a credential. Recordings are not masked. */
+  readonly recordingsWithCredentials?: readonly string[];
+  /**
+   * The nodes whose server recordings have a private value, such as one of `.env`. All recordings are then left out.
+   */
+  readonly withheldRecordings?: readonly string[];
   readonly violation: ReportedViolation;
   /** Set if runs list the violated check in `tested.checks` also while it holds. A replay then notices its removal. */
   readonly isCheckListed?: boolean;
@@ -93,9 +95,13 @@ export function failureOf(scenario: Scenario, report: RunReport, options?: RunOp
     ...(options !== undefined && options.plan === undefined && { failingSeed: seedRunOf(report.seed, options) }),
     options: { untilMicros: report.untilMicros, bug: report.bug ?? null, strict: report.strict },
     nodeNames: nodeNamesOf(scenario, report.plan, report.bug),
-    plan: { ...report.plan, ...focusOn(violation), ...(report.tapes && { tapes: report.tapes }) },
-    ...(report.tapesWithCredentials && { tapesWithCredentials: report.tapesWithCredentials }),
-    ...(report.withheldTapes && { withheldTapes: report.withheldTapes }),
+    plan: {
+      ...report.plan,
+      ...focusOn(violation),
+      ...(report.serverRecordings && { serverRecordings: report.serverRecordings }),
+    },
+    ...(report.recordingsWithCredentials && { recordingsWithCredentials: report.recordingsWithCredentials }),
+    ...(report.withheldRecordings && { withheldRecordings: report.withheldRecordings }),
     violation,
     ...(Object.hasOwn(report.tested.checks, titleOf(violation)) && { isCheckListed: true }),
     events: report.events,

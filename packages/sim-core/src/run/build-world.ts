@@ -66,7 +66,7 @@ export class WorldSource {
   /** Returns a new world at time 0, in which no node has booted. Throws ScenarioError if the plan does not fit its nodes. */
   create(options: WorldOptions = {}): World {
     if (options.strict === true) trapModules();
-    const { faults, triggers, rounds, liveness, reseed, tapes, focus, busyRoutes } = this.plan;
+    const { faults, triggers, rounds, liveness, reseed, serverRecordings, focus, busyRoutes } = this.plan;
     const seed = this.plan.sharedSeed ?? this.seed;
     const { accept, failOnWarnings, disabledRules } = this.scenario;
     const severities = this.scenario.extension?.severities;
@@ -75,7 +75,7 @@ export class WorldSource {
       ...(liveness && { liveness, isPhaseForced: this.#isPhaseForced }),
       ...(interventions && { interventions }),
       ...(reseed && { reseed }),
-      ...(tapes && { tapes }),
+      ...(serverRecordings && { serverRecordings }),
       allowsOvertime: allowsOvertime(this.scenario, this.plan, this.untilMicros),
       shortOvertime: this.#shortOvertime,
       createMask: this.scenario.createMask,

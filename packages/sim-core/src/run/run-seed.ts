@@ -19,7 +19,7 @@ import type { ReportedViolation, Violation } from '../properties/observer.ts';
 import { isRuleOn } from '../properties/rules.ts';
 import { increase } from '../properties/tested.ts';
 import type { RunOptions, RunReport } from './run.ts';
-import { withoutTapes, type Plan, type Scenario } from './scenario.ts';
+import { withoutServerRecordings, type Plan, type Scenario } from './scenario.ts';
 import type { Micros } from '../values/time.ts';
 import type { TraceLine } from '../trace/trace-line.ts';
 import { LastEvents } from '../trace/tracer.ts';
@@ -53,8 +53,8 @@ export function runSeed(scenario: Scenario, seed: string, options: RunOptions = 
   const starvation = isStarved ? watch?.conclude(world.nodes, world.nowMicros) : undefined;
   const lines = last === undefined ? [] : linesUpToViolation(world, last, source);
   const usual = reportRun(source, world, { lastEvents: lines, starvation, exception });
-  const tapes = options.savesTapes === true ? world.tapes.save() : undefined;
-  const report = tapes === undefined ? usual : { ...usual, tapes };
+  const serverRecordings = options.savesServerRecordings === true ? world.serverRecordings.save() : undefined;
+  const report = serverRecordings === undefined ? usual : { ...usual, serverRecordings };
   return options.codeCoverage === true ? { ...report, codeCoverage } : report;
 }
 
@@ -249,7 +249,7 @@ export function reportViolation({ nodes, secrets }: World, violation: Violation)
 
 /** Returns the plan of a finished run, with nodes instead of roles, and with faults instead of triggers or rounds. */
 export function resolvedPlan(given: Plan, { faults, liveness }: World): Plan {
-  const { triggers = [], rounds, ...plan } = withoutTapes(given);
+  const { triggers = [], rounds, ...plan } = withoutServerRecordings(given);
   const phase = liveness === null ? {} : { liveness: liveness.phase };
   const hasAdversary = triggers.length > 0 || rounds !== undefined;
   const drawn = hasAdversary && { drawn: { faults: plan.faults, triggers, ...(rounds && { rounds }) } };
@@ -287,19 +287,32 @@ function faultCoverage({ faults, fired }: FaultController, coverage: ReadonlyMap
   ];
 }
 
-/** Returns what a failure keeps of its tapes. They cannot be masked, and a run cannot use only some of them. */
-function reportTapes(world: World, plan: Plan): Pick<RunReport, 'tapes' | 'tapesWithCredentials' | 'withheldTapes'> {
-  const withheldTapes = world.tapes.findPrivateValues((text) => world.secrets.texts?.hasPrivateValue(text) === true);
-  if (withheldTapes.length > 0) return { withheldTapes };
-  const [tapes, tapesWithCredentials] = [world.tapes.save(), findCredentials(world, plan)];
-  return { ...(tapes && { tapes }), ...(tapesWithCredentials.length > 0 && { tapesWithCredentials }) };
+/**
+ * Returns what a failure keeps of its server recordings. They cannot be masked, and a run cannot use only some of them.
+ */
+function reportRecordings(
+  world: World,
+  plan: Plan,
+): Pick<RunReport, 'serverRecordings' | 'recordingsWithCredentials' | 'withheldRecordings'> {
+  const withheldRecordings = world.serverRecordings.findPrivateValues(
+    (text) => world.secrets.texts?.hasPrivateValue(text) === true,
+  );
+  if (withheldRecordings.length > 0) return { withheldRecordings };
+  const [serverRecordings, recordingsWithCredentials] = [world.serverRecordings.save(), findCredentials(world, plan)];
+  return {
+    ...(serverRecordings && { serverRecordings }),
+    ...(recordingsWithCredentials.length > 0 && { recordingsWithCredentials }),
+  };
 }
 
-/** A plan with a shared seed keeps data of other runs, as a tape does. It counts for the node that has found the violation. */
-function findCredentials({ tapes, secrets, findings, nodes }: World, plan: Plan): string[] {
-  const found = tapes.findCredentials(secrets.mask);
+/**
+ * A plan with a shared seed keeps data of other runs, as a server recording does. It counts for the node that has found
+ * the violation.
+ */
+function findCredentials({ serverRecordings, secrets, findings, nodes }: World, plan: Plan): string[] {
+  const found = serverRecordings.findCredentials(secrets.mask);
   if (found.length > 0 || plan.sharedSeed === undefined) return found;
-  const text = JSON.stringify(withoutTapes(plan));
+  const text = JSON.stringify(withoutServerRecordings(plan));
   return secrets.mask(text) === text ? [] : findings.violations[0]!.nodes.map((id) => nodes[id]!.name);
 }
 
@@ -314,7 +327,7 @@ function reportRun(
   const { scenario, plan, untilMicros } = source;
   const isCutShort = !hasFailed && (untilMicros < usualEndMicros(scenario, plan) || world.overtime.isPending);
   const tested = testedBy(world, isCutShort && isRuleOn(scenario.disabledRules, 'run/complete'));
-  const tapes = hasFailed ? reportTapes(world, plan) : {};
+  const serverRecordings = hasFailed ? reportRecordings(world, plan) : {};
   const isInconclusive = world.inconclusive.length > 0 || Object.keys(tested.skipped).length > 0;
   return {
     scenario: scenario.name,
@@ -343,7 +356,7 @@ function reportRun(
     lastEvents,
     starvation,
     exception,
-    ...tapes,
-    ...(world.tapes.areLeft && { hasLeftTapes: true }),
+    ...serverRecordings,
+    ...(world.serverRecordings.areLeft && { hasLeftRecordings: true }),
   };
 }

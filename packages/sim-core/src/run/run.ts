@@ -54,8 +54,8 @@ export interface RunOptions {
   readonly lastEvents?: number;
   /** Counts the lines and error handlers that processes reach. The run stays the same. */
   readonly codeCoverage?: boolean;
-  /** Whether the report has the tapes of real servers even without a violation. */
-  readonly savesTapes?: boolean;
+  /** Whether the report has the recordings of real servers even without a violation. */
+  readonly savesServerRecordings?: boolean;
 }
 
 /** The result of a run. */
@@ -106,14 +106,16 @@ export interface RunReport {
   readonly codeCoverage?: CodeCoverage;
   /** The plan, with nodes instead of roles, and faults instead of triggers. A replay then has the same faults. */
   readonly plan: Plan;
-  /** The replies of real servers, by node. Only if there is a violation, or with `savesTapes`. */
-  readonly tapes?: Readonly<Record<string, string>>;
-  /** The nodes whose tapes have a credential. Tapes are not masked. */
-  readonly tapesWithCredentials?: readonly string[];
-  /** The nodes whose tapes have a private value, such as one of `.env`. All tapes are then left out. */
-  readonly withheldTapes?: readonly string[];
-  /** Set if the plan has tapes, but the run has needed the installed servers. */
-  readonly hasLeftTapes?: boolean;
+  /** The replies of real servers, by node. Only if there is a violation, or with `savesServerRecordings`. */
+  readonly serverRecordings?: Readonly<Record<string, string>>;
+  /** The nodes whose server recordings have a credential. Recordings are not masked. */
+  readonly recordingsWithCredentials?: readonly string[];
+  /**
+   * The nodes whose server recordings have a private value, such as one of `.env`. All recordings are then left out.
+   */
+  readonly withheldRecordings?: readonly string[];
+  /** Set if the plan has server recordings, but the run has needed the installed servers. */
+  readonly hasLeftRecordings?: boolean;
   readonly faultsFired: readonly Fault[];
   /** The outcome of each fault that the scenario has written out. */
   readonly faultOutcomes: readonly FaultOutcome[];

@@ -55,7 +55,7 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   readonly focus?: string;
   /**
    * The messages that belong to long exchanges even without faults, such as `follower fetch`. Absent if no
-   * rehearsal stands for the run. For the rule `run/exchanges-end`.
+   * profiling run stands for the run. For the rule `run/exchanges-end`.
    */
   readonly busyRoutes?: readonly string[];
   /** Set for the seed `no-faults`. */
@@ -84,7 +84,7 @@ export interface Plan<Settings = any> extends AddedPlanFields {
   /** The events of a real cluster. The run repeats them exactly, and its seed has no effect. */
   readonly schedule?: Schedule;
   /** The replies of real servers, by node. Only a failure has them. They stand in for the servers while the run is the same. */
-  readonly tapes?: Readonly<Record<string, string>>;
+  readonly serverRecordings?: Readonly<Record<string, string>>;
 }
 
 /** The purpose of the run that a plan is drawn for. */
@@ -258,17 +258,19 @@ export interface Learning {
   profile: Profile | undefined;
   /** Sets `profile`, if it is missing and plans need it. `hasFaults` is false for the seed `no-faults`. Default: true. */
   learn(hasFaults?: boolean): void;
-  /** Runs the rehearsal again. `profile` stays as it is. */
-  rehearse(): Profile;
+  /** Runs the profiling run again. `profile` stays as it is. */
+  runProfiling(): Profile;
 }
 
-/** The result of a rehearsal: a run without faults. Plain JSON, with further fields that only the scenario reads. */
+/**
+ * The result of a profiling run: a run without faults. Plain JSON, with further fields that only the scenario reads.
+ */
 export interface Profile {
-  readonly rehearsal: Pick<RunReport, 'events' | 'fingerprint'>;
+  readonly profilingRun: Pick<RunReport, 'events' | 'fingerprint'>;
 }
 
 /** Returns the plan for a run that asks the real servers. */
-export function withoutTapes({ tapes: _tapes, ...plan }: Plan): Plan {
+export function withoutServerRecordings({ serverRecordings: _recordings, ...plan }: Plan): Plan {
   return plan;
 }
 

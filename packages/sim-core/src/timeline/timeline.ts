@@ -88,10 +88,10 @@ export class Timeline {
   readonly scenario: Scenario;
   readonly seed: string;
   readonly bug: string | undefined;
-  /** As in a report: with resolved roles, and without tapes. */
+  /** As in a report: with resolved roles, and without server recordings. */
   readonly plan: Plan;
   /** Those of the given plan. */
-  readonly tapes: Plan['tapes'];
+  readonly serverRecordings: Plan['serverRecordings'];
   readonly untilMicros: Micros;
   /** Index of the last event. */
   readonly totalEvents: number;
@@ -119,7 +119,7 @@ export class Timeline {
     this.scenario = scenario;
     this.seed = seed;
     this.bug = options.bug;
-    this.tapes = this.#source.plan.tapes;
+    this.serverRecordings = this.#source.plan.serverRecordings;
     this.untilMicros = this.#source.untilMicros;
     const world = this.#source.create({ countsOccurrences: true, ...tracingFor(options.listener) });
     let ending: Violation | null = null;

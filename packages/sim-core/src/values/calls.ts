@@ -42,7 +42,9 @@ export interface Call {
   readonly isCommit?: boolean;
   /** The approximate size of a call that arrives in parts, so that the callee may start its work without the rest. */
   readonly uploadBytes?: number;
-  /** Whether it is known to change nothing. Faults try other calls first. Only a rehearsal asks, because it is slow. */
+  /**
+   * Whether it is known to change nothing. Faults try other calls first. Only a profiling run asks, because it is slow.
+   */
   readonly isRead?: () => boolean;
 }
 

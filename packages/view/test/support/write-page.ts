@@ -3,7 +3,14 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { nameRun, withStory } from '@barksim/debugger';
 import { loadScenarioFile, withinProject } from '@barksim/project';
-import { callFromEventLoop, failureOf, runSeed, withoutTapes, type Failure, type Scenario } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  failureOf,
+  runSeed,
+  withoutServerRecordings,
+  type Failure,
+  type Scenario,
+} from '@barksim/sim-core';
 import { build } from 'rolldown';
 import { temporaryFolder, testProject, withSourceMaps } from '../../../../testing/test-kit.ts';
 import { precomputeRun, renderPage } from '../../src/index.ts';
@@ -25,7 +32,7 @@ export function failureOfSeed(file: string, seed: string): Promise<Failure> {
 /** Returns the path of the page, which lasts until the end of the test file. */
 export async function writePage(file: string, failure: Failure, env = {}): Promise<string> {
   const content = await withScenario(file, (scenario) => precomputeRun(scenario, failure, () => {}), env);
-  const saved = { ...failure, plan: withoutTapes(failure.plan) };
+  const saved = { ...failure, plan: withoutServerRecordings(failure.plan) };
   const runs = [{ title: 'Run as found', name: nameRun(failure), command: 'barksim replay', saved, ...content }];
   const { output } = await build({
     input: 'dist/page/main.js',

@@ -1,12 +1,12 @@
 /** The HTML page of a failure, or of any seed. */
 import { nameRun, printable, targetOfFailure, traceHandlers, withStory, type HandlerTrace } from '@barksim/debugger';
-import { adaptFailure, readFailureFile, withUsableTapes, type SeedOptions } from '@barksim/fuzzer';
+import { adaptFailure, readFailureFile, withUsableRecordings, type SeedOptions } from '@barksim/fuzzer';
 import {
   callFromEventLoop,
   failureOf,
   replayOptions,
   runSeed,
-  withoutTapes,
+  withoutServerRecordings,
   type Failure,
   type RunReport,
   type Story,
@@ -69,7 +69,7 @@ export function renderFailurePage(
       command: replayLine(terminal, file),
       recording: position === 0 ? recording : undefined,
       isFresh,
-      load: () => (position === 0 && recording !== undefined ? saved : withUsableTapes(found.scenario, saved)),
+      load: () => (position === 0 && recording !== undefined ? saved : withUsableRecordings(found.scenario, saved)),
     };
   });
   return renderRuns(terminal, found, runs);
@@ -114,10 +114,11 @@ function isFailure(run: Failure | SavedRun): run is Failure {
 }
 
 /**
- * The page shows all events, so it needs no list of the last ones. It also has no use for tapes, which are not masked.
+ * The page shows all events, so it needs no list of the last ones. It also has no use for server recordings, which are
+ * not masked.
  */
 function savedRunOf({ lastEvents: _lastEvents, ...saved }: SavedRun & Partial<Failure>): SavedRun {
-  return { ...saved, plan: withoutTapes(saved.plan) };
+  return { ...saved, plan: withoutServerRecordings(saved.plan) };
 }
 
 /** A page without the handlers' lines is better than none. */

@@ -27,7 +27,7 @@ const FILES = {
       const { draw, createMask } = shop;
       const crash = { kind: 'crash', nodes: [0], at: 2_000_000, until: 3_000_000 };
       shop.draw = (streams) => ({ ...draw(streams), faults: streams.seed === '1' ? [crash] : [] });
-      shop.createMask = (learned) => (countedRuns.push(shop.learning.profile ? '<run>' : '<rehearsal>'), createMask(learned));
+      shop.createMask = (learned) => (countedRuns.push(shop.learning.profile ? '<run>' : '<profiling run>'), createMask(learned));
     }`,
 };
 
@@ -48,6 +48,6 @@ it('fuzz reports seed 1 with its story after 9 runs, and a second command learns
   expect(first.stderr).toMatch(/^Seed 1 fails: finalCheck\n {2}AssertionError: [^]* run shop --seed 1$/m);
   expect(failureFilesIn('sim/failures')).toHaveLength(1);
   expect(first.stdout).toContain('test calls shop: GET /');
-  expect(first.runs).toEqual(['<rehearsal>', ...runs]);
+  expect(first.runs).toEqual(['<profiling run>', ...runs]);
   expect((await fuzz()).runs).toEqual(runs);
 });

@@ -40,7 +40,7 @@ export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): reado
     timeline.traceActivityOf({ ...plan, faults: [] }, untilMicros, collector);
     return withOwnPlaces(collector.finish().calls);
   } catch (error) {
-    if (timeline.tapes !== undefined && error instanceof ScenarioError) return undefined;
+    if (timeline.serverRecordings !== undefined && error instanceof ScenarioError) return undefined;
     throw error;
   }
 }

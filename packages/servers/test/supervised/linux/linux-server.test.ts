@@ -100,12 +100,12 @@ describe('a Linux program', SLOW, () => {
     expect(await printedBy(code, {}, [pause])).toEqual(['server1:server2:', '6']);
   });
 
-  it('fails the run if it exits with an error, and the tapes replay that', async () => {
+  it('fails the run if it exits with an error, and the server recordings replay that', async () => {
     const scenario = scenarioOf("await ask('visit server2 7000'); await ask('exit 3')");
-    const { violations, plan, tapes, fingerprint } = (await run(scenario)).report;
+    const { violations, plan, serverRecordings, fingerprint } = (await run(scenario)).report;
     expect(violations[0]!.seen).toMatch(/server1 exits with code 3.*giving up/s);
-    const { report } = await run(scenario, '1', { plan: { ...plan, tapes: tapes! } });
-    expect([report.fingerprint, report.hasLeftTapes]).toEqual([fingerprint, undefined]);
+    const { report } = await run(scenario, '1', { plan: { ...plan, serverRecordings: serverRecordings! } });
+    expect([report.fingerprint, report.hasLeftRecordings]).toEqual([fingerprint, undefined]);
   });
 
   it('is a usage error with a remedy if it refuses to start, or crashes instead', async () => {
@@ -139,14 +139,14 @@ describe('a Linux program', SLOW, () => {
     expect(report).toMatchObject({ violations: [{ property: 'process/no-crash' }], remarks: [{ kind: 'warning' }] });
   });
 
-  it('sends and receives datagrams, which a partition drops, also from its tape', async () => {
+  it('sends and receives datagrams, which a partition drops, also from its server recording', async () => {
     const code = `await ask('echo 7000', 'server2'); await ask('ping server2 7000');
       await sleep(3000); await ask('ping server2 7000')`;
     const scenario = scenarioOf(code, {}, [{ kind: 'partition', groups: [[0], [1]], at: 3 * SECOND }]);
-    const { report, printed } = await run(scenario, '1', { savesTapes: true });
+    const { report, printed } = await run(scenario, '1', { savesServerRecordings: true });
     expect(printed).toEqual(['server2:', 'server1:ping', 'server1:']);
-    const again = await run(scenario, '1', { plan: { ...report.plan, tapes: report.tapes! } });
-    expect([again.printed, again.report.hasLeftTapes]).toEqual([printed, undefined]);
+    const again = await run(scenario, '1', { plan: { ...report.plan, serverRecordings: report.serverRecordings! } });
+    expect([again.printed, again.report.hasLeftRecordings]).toEqual([printed, undefined]);
   });
 
   it('starts its nodes one after the other with `stagger`', async () => {
@@ -205,15 +205,15 @@ describe('a Linux program', SLOW, () => {
     expect(await gapsAt(7000)).not.toContain('has not listened');
   });
 
-  it('leaves its tapes if a script of the project has other content, but not if it has another path', async () => {
+  it('leaves its server recordings if a script of the project has other content, but not if it has another path', async () => {
     const [first, second] = ['line-server.c', 'test-program.ts'].map((name) => path.join(import.meta.dirname, name));
     const define = (script: string): Scenario =>
       scenarioOf("await ask('exit 3')", { command: 'sh', args: ['-c', '"$0" 7000', command, script] });
-    const { plan, tapes } = (await run(define(first!))).report;
+    const { plan, serverRecordings } = (await run(define(first!))).report;
     const replay = async (script: string) =>
-      (await run(define(script), '1', { plan: { ...plan, tapes: tapes! } })).report;
-    expect((await replay(`${import.meta.dirname}/../linux/line-server.c`)).hasLeftTapes).toBeUndefined();
-    expect((await replay(second!)).hasLeftTapes).toBe(true);
+      (await run(define(script), '1', { plan: { ...plan, serverRecordings: serverRecordings! } })).report;
+    expect((await replay(`${import.meta.dirname}/../linux/line-server.c`)).hasLeftRecordings).toBeUndefined();
+    expect((await replay(second!)).hasLeftRecordings).toBe(true);
   });
 
   it.each<Faults>(['all', { kinds: ['crash', 'disk-full', 'slow-disk'] }])(
@@ -282,11 +282,13 @@ describe('a Linux program', SLOW, () => {
     expect((await run(scenarioOf('', { command: 'sh', args }))).printed).toEqual(['halfway', 'halfway']);
   });
 
-  it('prints as its node, also from its tape', async () => {
+  it('prints as its node, also from its server recording', async () => {
     const scenario = scenarioOf("await ask('print a b'); await ask('print c d')");
-    const { report, printed } = await run(scenario, '1', { savesTapes: true });
+    const { report, printed } = await run(scenario, '1', { savesServerRecordings: true });
     expect(printed).toEqual(['a', 'b', 'server1:', 'c', 'd', 'server1:']);
-    expect((await run(scenario, '1', { plan: { ...report.plan, tapes: report.tapes! } })).printed).toEqual(printed);
+    expect(
+      (await run(scenario, '1', { plan: { ...report.plan, serverRecordings: report.serverRecordings! } })).printed,
+    ).toEqual(printed);
   });
 
   it('is an error of the harness if two runs differ, which says where', async () => {

@@ -16,7 +16,7 @@ const MOMENTS: readonly TriggerMoment[] = [
 /** The boot of a JVM takes seconds of processor time. */
 const MIN_UPTIME_MICROS = 2 * SECOND;
 const LINES_OF_A_RUN = 4;
-/** For a program whose rehearsal shows no election, such as a single server. */
+/** For a program whose profiling run shows no election, such as a single server. */
 const GUESSED_TIMEOUTS = [300 * MILLISECOND, SECOND, 2 * SECOND];
 
 export function drawBlackBoxTimeout(random: RandomStream, faults: FaultPlan, profile: ServiceProfile): Micros {

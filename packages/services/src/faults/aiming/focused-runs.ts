@@ -16,7 +16,7 @@
  * | `stalls` | code that expects two readings of the date to agree, or a timer to be punctual by the date |
  * | `clocks-back` | durations that the wall clock measures |
  */
-import { onNodesWith, type AimOptions, type RehearsedCall } from '@barksim/authoring/internal';
+import { onNodesWith, type AimOptions, type ProfiledCall } from '@barksim/authoring/internal';
 import {
   findFaultDefinition,
   HOUR,
@@ -60,7 +60,7 @@ const FIRST_DEPENDENCY: Partial<Record<Focus, number>> = { 'long-outage': 2, 'st
 
 const MAX_ABORTED_UPLOADS = 12;
 const MAX_SLOW_CALLS = 24;
-/** A slow call takes at most this long, so that it seldom reaches a timeout that the rehearsal has not shown. */
+/** A slow call takes at most this long, so that it seldom reaches a timeout that the profiling run has not shown. */
 const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
 export const RESTART_MICROS: Micros = 50 * MILLISECOND;
 /** A timer of one second is then early by more than the millisecond in which dates count. */
@@ -284,11 +284,11 @@ function drawBusyDeploy(random: RandomStream, { turn }: FocusedRun, options: Foc
   return [...slowCalls, ...findFaultDefinition('deploy')!.draw({ random, cluster, at, until: endMicros })];
 }
 
-function occurrencesOf(call: RehearsedCall): { call: RehearsedCall; occurrence: number }[] {
+function occurrencesOf(call: ProfiledCall): { call: ProfiledCall; occurrence: number }[] {
   return call.times.filter((time) => time > 0).map((_, index) => ({ call, occurrence: index + 1 }));
 }
 
-function drawDelay(random: RandomStream, { timeouts }: RehearsedCall): Micros {
+function drawDelay(random: RandomStream, { timeouts }: ProfiledCall): Micros {
   const most = Math.min(MAX_DELAY_MICROS, ...timeouts.map((timeout) => Math.ceil(0.9 * timeout)));
   return random.int(Math.ceil(most / 4), most);
 }

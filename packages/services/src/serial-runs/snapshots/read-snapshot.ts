@@ -33,7 +33,7 @@ export function prepareSnapshots(
   }
 }
 
-/** Takes no virtual time. The queries are a part of the run, and so of the tapes of real servers. */
+/** Takes no virtual time. The queries are a part of the run, and so of the recordings of real servers. */
 export function readSnapshot(tester: Guest): Snapshot {
   const { variant, withData } = readings.get(tester)!;
   const [nodes, unreadable]: [Record<string, Tables>, Record<string, string>] = [{}, {}];

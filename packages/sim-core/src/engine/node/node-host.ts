@@ -19,7 +19,7 @@ import type { RuleFinding } from '../../properties/findings.ts';
 import { addCounts, increase, type Tally } from '../../properties/tested.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import type { NewConnections, RuntimeProbe, Shortcuts } from '../../contract/runtime-probe.ts';
-import type { Tape, Tapes } from '../../contract/tapes.ts';
+import type { ServerRecording, ServerRecordings } from '../../contract/server-recordings.ts';
 import type { Micros } from '../../values/time.ts';
 import type { ActivityTrace } from '../../trace/call-records.ts';
 import type { TraceFact } from '../../trace/facts.ts';
@@ -52,7 +52,7 @@ interface Surroundings {
   readonly tracer: Tracer | null;
   readonly activity: ActivityTrace | undefined;
   readonly secrets: Secrets;
-  readonly tapes: Tapes;
+  readonly serverRecordings: ServerRecordings;
   readonly interventions: InterventionController | null;
   readonly faults: Pick<FaultController, 'active' | 'calls' | 'fired'>;
   readonly findings: FindingLog;
@@ -332,8 +332,8 @@ class HostProbe implements RuntimeProbe {
     return this.#node.programFaults;
   }
 
-  openTape<T extends Tape>(create: (saved: string | undefined, run: object) => T): T {
-    return this.#world.tapes.open(this.#node.name, create);
+  openServerRecording<T extends ServerRecording>(create: (saved: string | undefined, run: object) => T): T {
+    return this.#world.serverRecordings.open(this.#node.name, create);
   }
 
   attachFiles(files: ExternalFiles): ExternalSyncs {

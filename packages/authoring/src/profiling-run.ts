@@ -1,6 +1,6 @@
 /**
- * A rehearsal is a run without faults. Its result is the profile of a scenario: the timeouts of the nodes, their calls, and
- * what they use. Faults aim at these. It depends only on the code, so all shards get the same profile.
+ * A profiling run is a run without faults. Its result is the profile of a scenario: the timeouts of the nodes, their
+ * calls, and what they use. Faults aim at these. It depends only on the code, so all shards get the same profile.
  */
 import {
   MILLISECOND,
@@ -19,9 +19,9 @@ import {
 } from '@barksim/sim-core';
 import { nameRoute, OpenRun } from '@barksim/sim-core/internal';
 import type { Cluster } from './groups.ts';
-import type { ActivityProfile, RehearsedCall } from './swarm/profile.ts';
+import type { ActivityProfile, ProfiledCall } from './swarm/profile.ts';
 
-export const REHEARSAL_SEED = 'timeouts';
+export const PROFILING_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timeout belongs to a call if the caller sets it at most this long before or after the call. */
 const NEAR_MICROS: Micros = 10 * MILLISECOND;
@@ -42,7 +42,7 @@ interface Moment {
   readonly timer?: TimerUse;
 }
 
-export interface RehearsalSetup {
+export interface ProfilingSetup {
   readonly scenario: Scenario;
   /** Has no faults. */
   readonly plan: Plan;
@@ -52,11 +52,11 @@ export interface RehearsalSetup {
 }
 
 /** A run that has none of the scenario's checks. */
-export class Rehearsal extends OpenRun {
+export class ProfilingRun extends OpenRun {
   readonly #notes: Notes;
 
   /** `addToProbe` returns further methods for the probe of one node of a group. */
-  constructor({ scenario, plan, cluster }: RehearsalSetup, addToProbe?: (group: string) => object) {
+  constructor({ scenario, plan, cluster }: ProfilingSetup, addToProbe?: (group: string) => object) {
     const notes = new Notes(cluster, () => this);
     const observe = (node: NodeSpec, id: NodeId): NodeSpec =>
       notes.observe(node, cluster.groupOf(id), addToProbe?.(cluster.groupOf(id)));
@@ -64,7 +64,7 @@ export class Rehearsal extends OpenRun {
       const { nodes, network, disk } = scenario.build(plan);
       return { nodes: nodes.map(observe), network, disk };
     };
-    super({ ...scenario, build }, REHEARSAL_SEED, plan);
+    super({ ...scenario, build }, PROFILING_SEED, plan);
     this.#notes = notes;
   }
 
@@ -72,7 +72,7 @@ export class Rehearsal extends OpenRun {
   profile(): ActivityProfile {
     const notes = this.#notes;
     return {
-      rehearsal: { events: this.events, fingerprint: this.fingerprint },
+      profilingRun: { events: this.events, fingerprint: this.fingerprint },
       work: this.events + this.extraWork,
       timeouts: notes.timeouts(),
       timers: notes.timers(),
@@ -92,9 +92,9 @@ export class Rehearsal extends OpenRun {
   }
 }
 
-/** Returns the profile of state machines. An extension runs its own rehearsal. */
-export function rehearse(setup: RehearsalSetup): ActivityProfile {
-  const run = new Rehearsal(setup);
+/** Returns the profile of state machines. An extension runs its own profiling run. */
+export function runProfiling(setup: ProfilingSetup): ActivityProfile {
+  const run = new ProfilingRun(setup);
   try {
     run.boot();
     run.runUntil(setup.untilMicros);
@@ -117,7 +117,7 @@ class Notes {
   opensConnections = false;
   sendsDatagrams = false;
   readonly #timers = new Map<string, TimerUse>();
-  readonly #calls = new Map<string, Omit<RehearsedCall, 'timeouts'> & { readonly times: Micros[] }>();
+  readonly #calls = new Map<string, Omit<ProfiledCall, 'timeouts'> & { readonly times: Micros[] }>();
   /** For each node, in order. */
   readonly #moments: Moment[][] = [];
   readonly #cluster: Cluster;
@@ -209,7 +209,7 @@ class Notes {
     return lengths.length > 0 ? lengths : [DEFAULT_TIMEOUT];
   }
 
-  calls(): RehearsedCall[] {
+  calls(): ProfiledCall[] {
     const timeouts = new Map([...this.#calls.keys()].map((key) => [key, new Set<TimerUse>()]));
     for (const moments of this.#moments) {
       for (const [at, { callKey }] of moments.entries()) {

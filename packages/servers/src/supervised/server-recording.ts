@@ -1,12 +1,12 @@
 /**
  * The requests that one node has made to its real server during a run, and the replies. The state of a server follows from
- * its requests. So a saved tape can replace the server, and repeating the requests restores any of its states.
+ * its requests. So a saved recording can replace the server, and repeating the requests restores any of its states.
  */
 import { constants } from 'node:buffer';
 import zlib from 'node:zlib';
 import { onProjectChange } from '@barksim/processes/current-project';
 import { formatMicros, ScenarioError, shortHash, type RuntimeProbe } from '@barksim/sim-core';
-import { StaleTapeError, withoutGuards, type Tape } from '@barksim/sim-core/internal';
+import { StaleRecordingError, withoutGuards, type ServerRecording } from '@barksim/sim-core/internal';
 import { CallTrace } from './call-trace.ts';
 import { addNodeLaunch, type PreparedServer, type ServerPlace, type ServerSetup } from './launch.ts';
 import { hasChangedFile, hashProjectFiles, type FileHashes } from './project-files.ts';
@@ -20,8 +20,8 @@ interface Entry {
   readonly reply: ServerReply;
 }
 
-/** A tape in a failure file, as compressed JSON. Of each request, it has only a hash. */
-interface SavedTape {
+/** A recording in a failure file, as compressed JSON. Of each request, it has only a hash. */
+interface SavedRecording {
   readonly digest: string;
   readonly sources?: string | undefined;
   /** Such as `PostgreSQL 16.4`. */
@@ -39,22 +39,22 @@ onProjectChange(() => {
   instances.clear();
 });
 
-/** The state that the tapes of one run share. */
+/** The state that the recordings of one run share. */
 interface RunLog {
-  /** The entries of all tapes, in the order of the run. `isPlayed`: the reply is that of a failure file. */
-  readonly entries: (Entry & { readonly tape: ServerTape; readonly isPlayed: boolean })[];
-  readonly tapes: Set<ServerTape>;
-  /** Set once the run has asked a real server. No saved tape replies from then on. */
+  /** The entries of all recordings, in the order of the run. `isPlayed`: the reply is that of a failure file. */
+  readonly entries: (Entry & { readonly recording: SupervisedRecording; readonly isPlayed: boolean })[];
+  readonly serverRecordings: Set<SupervisedRecording>;
+  /** Set once the run has asked a real server. No saved recording replies from then on. */
   isLive: boolean;
 }
 
 const runLogs = new WeakMap<object, RunLog>();
 
 /**
- * A saved tape may be forged, and a client may put its replies into requests. So no real server gets a request until the
- * real servers have confirmed all earlier replies of the run, also those of other nodes.
+ * A saved recording may be forged, and a client may put its replies into requests. So no real server gets a request
+ * until the real servers have confirmed all earlier replies of the run, also those of other nodes.
  */
-export class ServerTape implements Tape {
+export class SupervisedRecording implements ServerRecording {
   readonly #prepare: () => PreparedServer;
   /** Of the setup, with the additions of the node. */
   readonly #digest: string;
@@ -64,17 +64,17 @@ export class ServerTape implements Tape {
   readonly #key: string;
   readonly #run: RunLog;
   readonly #entries: Entry[] = [];
-  readonly #saved: SavedTape['entries'];
+  readonly #saved: SavedRecording['entries'];
   readonly #project: string | undefined;
   readonly #savedFiles: FileHashes | undefined;
   /** The name of the server that has given the replies. */
   #server: string | undefined;
 
-  /** Returns the tape of a node. Reports mask the secrets of its program from then on. */
-  static open(probe: RuntimeProbe, setup: ServerSetup, place: ServerPlace): ServerTape {
-    return probe.openTape((saved, run) => {
+  /** Returns the recording of a node. Reports mask the secrets of its program from then on. */
+  static open(probe: RuntimeProbe, setup: ServerSetup, place: ServerPlace): SupervisedRecording {
+    return probe.openServerRecording((saved, run) => {
       probe.maskSecrets(setup.forNode?.(place).env ?? {});
-      return new ServerTape(setup, place, saved, run);
+      return new SupervisedRecording(setup, place, saved, run);
     });
   }
 
@@ -84,18 +84,19 @@ export class ServerTape implements Tape {
     this.#digest = `${setup.digest} ${additions.digest ?? shortHash(JSON.stringify(additions))}`;
     this.#node = node;
     this.#key = `${this.#digest} ${setup.sources} ${node}`;
-    if (!runLogs.has(run)) runLogs.set(run, { entries: [], tapes: new Set(), isLive: false });
+    if (!runLogs.has(run)) runLogs.set(run, { entries: [], serverRecordings: new Set(), isLive: false });
     this.#run = runLogs.get(run)!;
-    this.#run.tapes.add(this);
-    const tape = saved === undefined ? undefined : withoutGuards(() => decode(saved, node));
-    const [project, files] = [(this.#project = setup.project), (this.#savedFiles = tape?.files)];
+    this.#run.serverRecordings.add(this);
+    const recording = saved === undefined ? undefined : withoutGuards(() => decode(saved, node));
+    const [project, files] = [(this.#project = setup.project), (this.#savedFiles = recording?.files)];
     const isStale = project !== undefined && files !== undefined && withoutGuards(() => hasChangedFile(project, files));
-    this.#sources = setup.sources ?? tape?.sources;
-    this.#saved = tape?.digest === this.#digest && tape.sources === this.#sources && !isStale ? tape.entries : [];
-    this.#server = tape?.server;
+    this.#sources = setup.sources ?? recording?.sources;
+    this.#saved =
+      recording?.digest === this.#digest && recording.sources === this.#sources && !isStale ? recording.entries : [];
+    this.#server = recording?.server;
   }
 
-  /** The same object for all tapes of a run. */
+  /** The same object for all recordings of a run. */
   get run(): object {
     return this.#run;
   }
@@ -113,7 +114,7 @@ export class ServerTape implements Tape {
     this.#run.isLive = played === undefined;
     const reply = played ?? this.#catchUp().exchange(request);
     this.#entries.push({ request, reply });
-    this.#run.entries.push({ request, reply, tape: this, isPlayed: played !== undefined });
+    this.#run.entries.push({ request, reply, recording: this, isPlayed: played !== undefined });
     return reply;
   };
 
@@ -126,7 +127,7 @@ export class ServerTape implements Tape {
 
   save(): string {
     const entries = this.#entries.map(({ request, reply }) => [hashOf(request), reply] as const);
-    const saved: SavedTape = {
+    const saved: SavedRecording = {
       digest: this.#digest,
       sources: this.#sources,
       server: this.#server,
@@ -158,19 +159,19 @@ export class ServerTape implements Tape {
 
   /** Returns the real server, after all servers of the run have got all their requests so far. */
   #catchUp(): Instance {
-    const tapes = [...this.#run.tapes].filter((tape) => !tape.#isCaughtUp());
-    if (tapes.length === 0) return instances.get(this.#key)!;
-    const behind = new Map(tapes.map((tape) => [tape, tape.#reset()]));
-    for (const { tape, request, reply, isPlayed } of this.#run.entries) {
-      const instance = behind.get(tape);
+    const serverRecordings = [...this.#run.serverRecordings].filter((recording) => !recording.#isCaughtUp());
+    if (serverRecordings.length === 0) return instances.get(this.#key)!;
+    const behind = new Map(serverRecordings.map((recording) => [recording, recording.#reset()]));
+    for (const { recording, request, reply, isPlayed } of this.#run.entries) {
+      const instance = behind.get(recording);
       if (instance === undefined || isSame(instance.exchange(request), reply)) continue;
-      throw isPlayed ? tape.#staleFor(instance) : instance.nondeterministic();
+      throw isPlayed ? recording.#staleFor(instance) : instance.nondeterministic();
     }
-    for (const [tape, instance] of behind) {
-      tape.#server = instance.name;
-      instance.owner = tape;
+    for (const [recording, instance] of behind) {
+      recording.#server = instance.name;
+      instance.owner = recording;
     }
-    closeOldInstances(Array.from(this.#run.tapes, (tape) => tape.#key));
+    closeOldInstances(Array.from(this.#run.serverRecordings, (recording) => recording.#key));
     return instances.get(this.#key)!;
   }
 
@@ -191,10 +192,10 @@ export class ServerTape implements Tape {
     return withoutGuards(() => replaceInstance(this.#key, this.#node, this.#prepare()));
   }
 
-  #staleFor({ name }: Instance): StaleTapeError {
+  #staleFor({ name }: Instance): StaleRecordingError {
     const problem = `the failure file has the replies of ${this.#server ?? 'another server'} for ${this.#node}`;
-    const remedy = 'Use the same build, or remove `tapes` from the file to run its plan with this one';
-    return new StaleTapeError(`${problem}, and the installed ${name} replies differently. ${remedy}`);
+    const remedy = 'Use the same build, or remove `serverRecordings` from the file to run its plan with this one';
+    return new StaleRecordingError(`${problem}, and the installed ${name} replies differently. ${remedy}`);
   }
 }
 
@@ -216,7 +217,7 @@ function replaceInstance(key: string, node: string, prepared: PreparedServer): I
 }
 
 interface ServedEntry extends Entry {
-  /** The hash of the system calls so far. It differs between machines, so no tape has it. */
+  /** The hash of the system calls so far. It differs between machines, so no recording has it. */
   readonly history: number;
 }
 
@@ -224,8 +225,8 @@ interface ServedEntry extends Entry {
 class Instance {
   readonly name: string;
   readonly server: SupervisedServer;
-  /** The tape whose requests it has got. */
-  owner: ServerTape | undefined = undefined;
+  /** The recording whose requests it has got. */
+  owner: SupervisedRecording | undefined = undefined;
   /** Since the last reset. */
   entries: ServedEntry[] = [];
   /** Those of the run before, as long as this run has made the same requests. */
@@ -278,21 +279,21 @@ class Instance {
   }
 }
 
-function decode(text: string, node: string): SavedTape {
+function decode(text: string, node: string): SavedRecording {
   try {
     const json = zlib.gunzipSync(Buffer.from(text, 'base64'), { maxOutputLength: constants.MAX_STRING_LENGTH });
-    const tape = JSON.parse(json.toString()) as SavedTape;
-    if (hasShapeOfTape(tape)) return tape;
+    const recording = JSON.parse(json.toString()) as SavedRecording;
+    if (isSavedRecording(recording)) return recording;
   } catch {
     // It is not compressed JSON, or it lacks a list or an object.
   }
   throw new ScenarioError(
-    `the tape of ${node} is broken: restore the failure file, or remove its \`tapes\``,
+    `the recording of ${node} is broken: restore the failure file, or remove its \`serverRecordings\``,
     undefined,
   );
 }
 
-function hasShapeOfTape({ digest, sources = '', server = '', files = {}, entries }: SavedTape): boolean {
+function isSavedRecording({ digest, sources = '', server = '', files = {}, entries }: SavedRecording): boolean {
   return (
     [digest, sources, server, ...Object.values(files)].every((each) => typeof each === 'string') &&
     entries.every(([hash, reply]) => typeof hash === 'string' && hasShapeOfReply(reply))

@@ -4,7 +4,7 @@ import zlib from 'node:zlib';
 import { expect, it } from 'vitest';
 import { addNodeLaunch, type ServerSetup } from '../../src/supervised/launch.ts';
 import { hasChangedFile, hashProjectFiles } from '../../src/supervised/project-files.ts';
-import { ServerTape } from '../../src/supervised/server-tape.ts';
+import { SupervisedRecording } from '../../src/supervised/server-recording.ts';
 import { NO_CLOCK } from '../../src/supervised/supervisor-messages.ts';
 import { placeOf } from '../scripted/recording-host.ts';
 import { answering, INSTALLATION, scriptedSetup } from '../scripted/scripted-server.ts';
@@ -21,10 +21,10 @@ function appending(start = () => ''): ServerSetup {
 }
 
 /** Sends each letter as a request of a new run. */
-function play(setup: ServerSetup, letters: string, saved?: string): ServerTape {
-  const tape = new ServerTape(setup, placeOf(), saved, {});
-  for (const letter of letters) tape.exchange(requestOf(letter));
-  return tape;
+function play(setup: ServerSetup, letters: string, saved?: string): SupervisedRecording {
+  const recording = new SupervisedRecording(setup, placeOf(), saved, {});
+  for (const letter of letters) recording.exchange(requestOf(letter));
+  return recording;
 }
 
 function edit(saved: string, change: (json: string) => string): string {
@@ -35,20 +35,20 @@ it.each([
   ['ab', ['a', 'ab'], false],
   ['abc', ['a', 'ab', 'abc'], true],
   ['xb', ['x', 'xb'], true],
-])('with a tape of ab, the requests %s get %j (from the server: %s)', (letters, replies, hasAsked) => {
+])('with a recording of ab, the requests %s get %j (from the server: %s)', (letters, replies, hasAsked) => {
   const setup = appending();
-  const tape = play(setup, letters, play(setup, 'ab').save());
-  expect([tape.listOutputs().filter(Boolean), tape.hasAskedProgram]).toEqual([replies, hasAsked]);
+  const recording = play(setup, letters, play(setup, 'ab').save());
+  expect([recording.listOutputs().filter(Boolean), recording.hasAskedProgram]).toEqual([replies, hasAsked]);
 });
 
-it("ignores a tape after a change of the migration's files, unless the server is missing", () => {
+it("ignores a recording after a change of the migration's files, unless the server is missing", () => {
   const setup = appending();
   const saved = play({ ...setup, sources: 'old' }, 'a').save();
-  const tapes = ['old', 'new', undefined].map((sources) => play({ ...setup, sources }, 'a', saved));
-  expect(tapes.map((tape) => tape.hasAskedProgram)).toEqual([false, true, false]);
+  const serverRecordings = ['old', 'new', undefined].map((sources) => play({ ...setup, sources }, 'a', saved));
+  expect(serverRecordings.map((recording) => recording.hasAskedProgram)).toEqual([false, true, false]);
 });
 
-it('ignores the tape of another setup', () => {
+it('ignores the recording of another setup', () => {
   expect(play(appending(), 'a', play(appending(), 'a').save()).hasAskedProgram).toBe(true);
 });
 
@@ -68,16 +68,18 @@ it('does not go on from a reply that the server does not confirm', () => {
 });
 
 it.each(['null', '{"digest":1,"entries":[]}', '{"digest":"","entries":[["",{"outputs":[]}]]}'])(
-  'refuses the tape %s',
+  'refuses the recording %s',
   (json) => {
-    expect(() => play(appending(), '', zlib.gzipSync(json).toString('base64'))).toThrow('the tape of db1 is broken');
+    expect(() => play(appending(), '', zlib.gzipSync(json).toString('base64'))).toThrow(
+      'the recording of db1 is broken',
+    );
   },
 );
 
 it('forgets the requests of a branch', () => {
-  const tape = play(appending(), 'a');
-  expect(tape.branch((exchange) => exchange(requestOf('x'))).outputs[0]!.bytes).toBe('ax');
-  expect(tape.exchange(requestOf('b')).outputs[0]!.bytes).toBe('ab');
+  const recording = play(appending(), 'a');
+  expect(recording.branch((exchange) => exchange(requestOf('x'))).outputs[0]!.bytes).toBe('ax');
+  expect(recording.exchange(requestOf('b')).outputs[0]!.bytes).toBe('ab');
 });
 
 it('notices a server that replies differently in two equal runs', () => {
