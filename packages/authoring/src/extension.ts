@@ -1,5 +1,5 @@
 /**
- * The one hook by which programs add to a scenario: options, a driver, built-in rules, kinds of faults, and ways to aim
+ * The one hook by which programs add to a scenario: options, a driver, built-in rules, kinds of faults, and ways to steer
  * faults. The programs of `services` have it. State machines need none of this, and so run in browsers.
  */
 import {

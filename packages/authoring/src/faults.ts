@@ -29,7 +29,7 @@ import type { Cluster } from './groups.ts';
 import type { Role } from './node-view.ts';
 import type { PerRun } from './per-run.ts';
 import type { ActivityProfile } from './swarm/profile.ts';
-import { CallAimer, type AimOptions } from './swarm/aim-at-calls.ts';
+import { CallTargeter, type TargetingOptions } from './swarm/targeted-faults.ts';
 import { DATAGRAM_FAULTS, DEFAULT_FAULTS } from './swarm/default-faults.ts';
 import { drawSwarmFaults, type DrawFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
 import { drawFailovers, FAILOVER_KINDS, failoverMicrosFor } from './swarm/failovers.ts';
@@ -141,21 +141,21 @@ function isFunction(value: unknown): boolean {
   return typeof value === 'function';
 }
 
-/** Lets an extension aim the drawn faults at its nodes. */
+/** Lets an extension direct the drawn faults at its nodes. */
 export interface FaultSteering {
   /** Further kinds for which replicated servers get runs with failovers. */
   readonly failoverKinds: readonly FaultKind[];
-  /** See `AimOptions.proxyCodes`. */
+  /** See `TargetingOptions.proxyCodes`. */
   readonly proxyCodes: readonly number[];
   /** Returns what else faults need to know about the cluster. The other methods get it back as part of the targets. */
   findTargets(cluster: Cluster): Partial<FaultTargets>;
   /** Returns the only faults of a run, or none if it gets a swarm instead. `place` counts such runs, from 0. */
-  drawFocusedRun(random: RandomStream, place: number, options: FaultTargets & AimOptions): Fault[];
+  drawFocusedRun(random: RandomStream, place: number, options: FaultTargets & TargetingOptions): Fault[];
   /** The same for a run with failovers. `drawOutages` is undefined if the scenario draws none of its kinds. */
   drawFailoverRun(
     random: RandomStream,
     place: number,
-    options: FaultTargets & AimOptions,
+    options: FaultTargets & TargetingOptions,
     drawOutages: ((turn: number) => Fault[]) | undefined,
   ): Fault[];
   /** Returns the triggers of a run without a kit, or none if its servers have no moments. */
@@ -318,8 +318,8 @@ export class FaultPlan {
     return (areBlackBoxes === true ? mixOfBlackBoxes : mixOf)(seed, hasFailovers);
   }
 
-  /** Whether a seed has faults that aim at calls. */
-  hasAims(seed: string, targets: FaultTargets): boolean {
+  /** Whether a seed has faults that target calls. */
+  hasTargetedFaults(seed: string, targets: FaultTargets): boolean {
     return this.draws('call-fault') && 'turn' in this.mixOf(seed, targets);
   }
 
@@ -332,28 +332,34 @@ export class FaultPlan {
 
   draw(streams: RandomStreams, targets: FaultTargets, profile: ActivityProfile): Fault[] {
     const steering = this.#extension()?.steering;
-    const options = this.#aimOptions(targets, profile);
-    const aimer = this.draws('call-fault') ? new CallAimer(options) : undefined;
+    const options = this.#targetingOptions(targets, profile);
+    const targeter = this.draws('call-fault') ? new CallTargeter(options) : undefined;
     const mix = this.mixOf(streams.seed, targets);
     const random = streams.stream('faults/aims');
-    let aimed: Fault[] = [];
+    let targeted: Fault[] = [];
     if (mix.sort === 'failovers') {
       const kinds = FAILOVER_KINDS.filter((kind) => this.draws(kind));
       const drawOutages = (turn: number): Fault[] => drawFailovers(random, turn, kinds, targets);
-      aimed = steering!.drawFailoverRun(random, mix.place, options, kinds.length > 0 ? drawOutages : undefined);
+      targeted = steering!.drawFailoverRun(random, mix.place, options, kinds.length > 0 ? drawOutages : undefined);
     }
-    if (mix.sort === 'aims' || mix.sort === 'aims-and-swarm') aimed = aimer?.drawRun(random, mix.turn) ?? [];
-    if (mix.sort === 'focus') aimed = steering?.drawFocusedRun(random, mix.place, options) ?? [];
-    if (aimed.length > 0 && mix.sort !== 'aims-and-swarm') return aimed;
-    const drawUsual = (chosen: FaultTargets): Fault[] => this.#drawSwarm(streams, chosen, profile, aimer);
-    return [...aimed, ...(steering?.drawSwarm(streams, targets, drawUsual) ?? drawUsual(targets))];
+    if (mix.sort === 'targeted' || mix.sort === 'targeted-and-swarm')
+      targeted = targeter?.drawRun(random, mix.turn) ?? [];
+    if (mix.sort === 'focus') targeted = steering?.drawFocusedRun(random, mix.place, options) ?? [];
+    if (targeted.length > 0 && mix.sort !== 'targeted-and-swarm') return targeted;
+    const drawUsual = (chosen: FaultTargets): Fault[] => this.#drawSwarm(streams, chosen, profile, targeter);
+    return [...targeted, ...(steering?.drawSwarm(streams, targets, drawUsual) ?? drawUsual(targets))];
   }
 
-  #drawSwarm(streams: RandomStreams, targets: FaultTargets, profile: ActivityProfile, aimer?: CallAimer): Fault[] {
+  #drawSwarm(
+    streams: RandomStreams,
+    targets: FaultTargets,
+    profile: ActivityProfile,
+    targeter?: CallTargeter,
+  ): Fault[] {
     const exceptionFor = (definition: FaultDefinition): SwarmException | false => {
       const exception = this.#exceptionFor(definition, targets, profile);
       if (exception === false || definition.kind !== 'call-fault') return exception;
-      return { ...exception, draw: ({ random, at }) => aimer!.drawOne(random, at) };
+      return { ...exception, draw: ({ random, at }) => targeter!.drawOne(random, at) };
     };
     const definitions = this.#definitions;
     return drawSwarmFaults(streams, {
@@ -391,7 +397,7 @@ export class FaultPlan {
     return this.#hasCommonFaults && this.#extension()?.faultKinds.some((added) => added.kind === kind) === true;
   }
 
-  #aimOptions(targets: FaultTargets, profile: ActivityProfile): FaultTargets & AimOptions {
+  #targetingOptions(targets: FaultTargets, profile: ActivityProfile): FaultTargets & TargetingOptions {
     // A program that survives a crash survives a kill too.
     const allows = (stop: 'pause' | 'kill' | 'crash'): boolean =>
       this.draws(stop) || (stop === 'kill' && this.draws('crash') && !this.#except.includes('kill'));

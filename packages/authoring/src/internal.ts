@@ -12,7 +12,7 @@ export type { Driver, ExtendedScenario, ExtendingProgram, NamedSubject, Scenario
 export type { FaultPlan, FaultSteering } from './faults.ts';
 export { LONG_PATIENCE_MICROS } from './recovery.ts';
 export { forward, ProfilingRun, type ProfilingSetup } from './profiling-run.ts';
-export type { AimOptions } from './swarm/aim-at-calls.ts';
+export type { TargetingOptions } from './swarm/targeted-faults.ts';
 export { onNodesWith } from './swarm/draw-swarm-faults.ts';
 export { supportsFault } from './swarm/fault-support.ts';
 export type { FaultTargets } from './swarm/fault-targets.ts';

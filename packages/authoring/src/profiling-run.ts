@@ -1,6 +1,6 @@
 /**
  * A profiling run is a run without faults. Its result is the profile of a scenario: the timeouts of the nodes, their
- * calls, and what they use. Faults aim at these. It depends only on the code, so all shards get the same profile.
+ * calls, and what they use. Faults target these. It depends only on the code, so all shards get the same profile.
  */
 import {
   MILLISECOND,

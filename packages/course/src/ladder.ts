@@ -164,7 +164,7 @@ export const LADDER: readonly Exercise[] = [
       'Hole 2: if entry number `before` has the wrong term, the node probably got all entries of this term while it was cut off. Skip them all.',
     ],
     afterwards:
-      'You have repaired the most famous trap of Raft, figure 8 of its paper (Ongaro and Ousterhout, 2014). The paper describes the shortcut of hole 2 too. Tests with random faults seldom find such bugs: it helps to aim the faults at the leader.',
+      'You have repaired the most famous trap of Raft, figure 8 of its paper (Ongaro and Ousterhout, 2014). The paper describes the shortcut of hole 2 too. Tests with random faults seldom find such bugs: it helps to target the leader.',
   },
   {
     name: 'raft-store',

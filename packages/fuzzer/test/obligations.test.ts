@@ -36,7 +36,7 @@ it.each<[Partial<DeclaredFaults>, string[], string[], string | null]>([
   [{ roles: ['leader'] }, [], [], null],
   [{ roles: ['leader'] }, [], ['unplayed-role/leader'], "No node had the role 'leader'"],
   [{ roles: ['leader'] }, [], ['unplayed-role/leader', 'role/leader'], null],
-  [{ roles: ['leader'], isDrawn: true }, ['loss'], ['effect/loss'], "No fault has aimed at the role 'leader'"],
+  [{ roles: ['leader'], isDrawn: true }, ['loss'], ['effect/loss'], "No fault has targeted the role 'leader'"],
 ])('the faults %j, with %j drawn and %j covered, leave the gap: %s', (declared, drawn, covered, gap) => {
   const coverage = Object.fromEntries(covered.map((name) => [name, 1]));
   expect(

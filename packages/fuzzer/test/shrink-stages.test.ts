@@ -20,7 +20,7 @@ import {
   type StageContext,
   type StartStage,
 } from '../src/shrink/failing-run.ts';
-import { aimByTime, endAfterEffects, removeUnused } from '../src/shrink/fault-effects.ts';
+import { targetByTime, endAfterEffects, removeUnused } from '../src/shrink/fault-effects.ts';
 import { overlapWork, removeSortsOfWork, removeWork } from '../src/shrink/less-work.ts';
 import { replaceFaultsByChance, replaceFaultsByOne } from '../src/shrink/other-causes.ts';
 import { trySimilarPlans } from '../src/shrink/other-seeds.ts';
@@ -90,7 +90,7 @@ const work: PlannedWork = {
 
 it.each([
   removeUnused,
-  aimByTime,
+  targetByTime,
   endAfterEffects,
   startEarlier,
   removeWork,
@@ -124,7 +124,7 @@ describe('the effects of faults', () => {
   ])('on a call at 300, after one at %s, turn %j into %j', (previousMicros, before, after) => {
     const affectedCalls = [{ position: 0, atMicros: 300, previousMicros }];
     const start = runWith({ faults: [onCall('a', before), onCall('missed')] }, { affectedCalls });
-    expect(shrink(aimByTime, start, always).plan.faults).toEqual([onCall('a', after), onCall('missed')]);
+    expect(shrink(targetByTime, start, always).plan.faults).toEqual([onCall('a', after), onCall('missed')]);
   });
 
   it.each([

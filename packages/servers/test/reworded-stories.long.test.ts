@@ -92,7 +92,7 @@ it('tells a lost write, the call that has made it, the fault and the restart', a
   expect(story).toMatch(/app: write jobs.json.*app loses power.*not synced: jobs.json had.*app restarts/s);
 });
 
-it('tells the call at which a fault aims, and an exit', async () => {
+it('tells the call that a fault targets, and an exit', async () => {
   const app = `import http from 'node:http';
     http.createServer(({ url }, response) => (url === '/stop' ? process.exit(0) : response.end())).listen(80);`;
   const client = `${NOISE} await fetch('http://app/pay', { method: 'POST' }).catch(() => {}); ${NOISE}

@@ -1,7 +1,7 @@
 /** The parts that services add to a scenario, in one object. `defineScenario` and the engine know nothing else of them. */
 import type { ExtendedScenario, ProfilingSetup, ScenarioExtension } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
-import { ServiceFaults } from './faults/aiming/service-faults.ts';
+import { ServiceFaults } from './faults/targeting/service-faults.ts';
 import { SERVICE_FAULTS } from './faults/kinds/all.ts';
 import { SERVICE_OBLIGATIONS } from './obligations/all.ts';
 import { findBlindChecks } from './obligations/final-check.ts';

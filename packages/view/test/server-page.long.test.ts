@@ -48,7 +48,7 @@ http.createServer((request, response) => request.resume().on('end', () => respon
   'bank.sim.mjs': `import { defineScenario } from '@barksim/authoring';
 import { nodeProcess } from '@barksim/services';
 import { postgresServer, redisServer } from '@barksim/servers';
-const aimAt = (call, action) => ({ kind: 'call-fault', nodes: ['bank'], at: 0, call, action, durationMicros: 5_000 });
+const faultOn = (call, action) => ({ kind: 'call-fault', nodes: ['bank'], at: 0, call, action, durationMicros: 5_000 });
 export default defineScenario({
   name: 'bank',
   nodes: {
@@ -57,7 +57,7 @@ export default defineScenario({
     archive: nodeProcess('archive.mjs'),
     bank: nodeProcess('bank.mjs', { waitFor: ['db:5432', 'cache:6379', 'archive:80'] }),
   },
-  faults: [aimAt('INCR visits to cache', 'lose-reply'), aimAt('PUT archive/report', 'delay-reply')],
+  faults: [faultOn('INCR visits to cache', 'lose-reply'), faultOn('PUT archive/report', 'delay-reply')],
 });`,
 };
 
@@ -141,7 +141,7 @@ it('contains no secret of a parameter, a row or a command', async () => {
   expect(Object.values(SECRETS).filter((secret) => text.includes(secret))).toEqual([]);
 });
 
-it('marks a fault that aims at a call only from the start of that call to its end', async () => {
+it('marks a fault that targets a call only from the start of that call to its end', async () => {
   expect(await rowOf('INCR visits').innerText()).toContain('Fault: bank sends INCR visits to cache, and gets a reset');
   const { faults, activity } = JSON.parse(readContent(file)).runs[0].precomputed.run;
   const calls = activity.calls.filter(({ fault }: any) => fault !== undefined);

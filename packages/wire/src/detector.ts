@@ -25,7 +25,7 @@ export const PROTOCOLS: readonly Protocol[] = [
 
 /**
  * Returns the protocol of a connection from the first write of a side. Undefined if only the client can tell it. The first
- * write of the client always decides, because a fault may aim at it.
+ * write of the client always decides, because a fault may target it.
  */
 export function detectInWrite(bytes: string, from: Side, protocols: readonly Protocol[]): Protocol | undefined {
   if (from === 'server') return protocols.find((protocol) => protocol.isGreeting?.(bytes));

@@ -5,7 +5,7 @@ import type { ClientRun } from './client-program.ts';
 /** The share of the runs without triggers or rounds that have a mix. */
 const MIX_PPM = 250_000;
 
-/** Triggers and rounds aim at data loss, so their runs always have a mix, and mostly one that hides no loss. */
+/** Triggers and rounds look for data loss, so their runs always have a mix, and mostly one that hides no loss. */
 export function drawClientMix(random: RandomStream, hasTriggers: boolean): Pick<Plan, 'clientMix'> {
   if (!hasTriggers && !random.chance(MIX_PPM)) return {};
   const onlyAppends = random.chance(hasTriggers ? 700_000 : 400_000);

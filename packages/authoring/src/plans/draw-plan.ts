@@ -29,7 +29,7 @@ const LATE_CALLS: Micros = 4 * SECOND;
 const ROUNDS_PPM = 667_000;
 /** Rounds restart nodes, and a process takes long to boot. */
 const MAX_PROCESS_ROUNDS = 30;
-/** A kit doesn't see a black box's syncs and replies, so this share of the runs with triggers still aims at those. */
+/** A kit doesn't see a black box's syncs and replies, so this share of the runs with triggers still targets those. */
 const BLACK_BOX_TRIGGERS_PPM = 250_000;
 
 export function drawPlan(definition: Definition, streams: RandomStreams, purpose: DrawPurpose): Plan {
@@ -65,7 +65,7 @@ export function withLiveness(definition: Definition, plan: Plan, streams: Random
   return withPhase(plan, phase!, definition.faultsEndOf(plan) ?? definition.durationMicros, streams);
 }
 
-/** Faults hold up the work. In a run that ends by itself, those that aim at calls wait for the calls that come late. */
+/** Faults hold up the work. In a run that ends by itself, those that target calls wait for the calls that come late. */
 function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults']): Plan {
   const { waits, checks } = definition.sample();
   const mayWait = waits && definition.faultOptions.until === undefined && checks.phase === undefined;
@@ -115,8 +115,8 @@ function drawKinds(
   const mayBeAlone = triggers.length > 0 || (hasPartitions && profile.timers.length > 0);
   // Other faults often spoil what triggers and rounds set up. Some bugs need both.
   const isAlone = mayBeAlone && random.chance(500_000);
-  // Aimed faults go through all calls from seed to seed, so no turn may be left out.
-  const hasUsual = !isAlone || faults.hasAims(streams.seed, targets);
+  // Targeted faults go through all calls from seed to seed, so no turn may be left out.
+  const hasUsual = !isAlone || faults.hasTargetedFaults(streams.seed, targets);
   const timed = [
     ...(hasUsual ? faults.draw(streams, targets, profile) : []),
     ...(isAlone || blackBoxSort === 'failovers' ? [] : drawSituations(definition, streams, ofKit)),
@@ -155,7 +155,7 @@ function drawRounds(
   const hasProcesses = peers !== undefined;
   // The other runs of processes each set up one situation, which rounds would spoil.
   const hasRounds = hasProcesses
-    ? definition.faults.mixOf(streams.seed, targets).sort === 'aims-and-swarm'
+    ? definition.faults.mixOf(streams.seed, targets).sort === 'targeted-and-swarm'
     : random.chance(ROUNDS_PPM);
   if (!hasRounds) return undefined;
   const scope = roundScopeOf(definition, plan);

@@ -48,7 +48,7 @@ const DISK_OPTIONS: OptionNames<RaftDiskView> = { hardState: true, termAt: true,
 
 /**
  * Returns the checks for any implementation of Raft. The scenario then checks the safety
- * properties of the Raft paper, durability and recovery. Its faults aim at leaders, and its stories speak of terms,
+ * properties of the Raft paper, durability and recovery. Its faults target leaders, and its stories speak of terms,
  * votes and entries. Faults can name the roles `leader`, `best-follower` and `worst-follower`.
  *
  * @example

@@ -39,7 +39,7 @@ export interface TriggerMoment {
    * guesses.
    */
   readonly does?: 'decides' | 'promises' | 'asks';
-  /** How often runs aim at it, compared with the other moments. Default: 1. */
+  /** How often runs target it, compared with the other moments. Default: 1. */
   readonly weight?: number;
   /** Whether it may occur all the time. It then counts only now and then, or after a break. Default: false. */
   readonly isFrequent?: boolean;

@@ -10,7 +10,7 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
   /** The sets of nodes that take over from each other. Each has one of `servers`. Only an extension finds them. */
   readonly replicated?: readonly (readonly NodeId[])[];
-  /** Whether all nodes but clients and stubs are black boxes. Only an extension aims at them. */
+  /** Whether all nodes but clients and stubs are black boxes. Only an extension targets them. */
   readonly areBlackBoxes?: boolean;
   /** The user's Node.js processes that talk to each other. Undefined if the scenario has only state machines. */
   readonly peers?: readonly NodeId[];

@@ -1,4 +1,4 @@
-/** The activity of the nodes in a run without faults. Drawn faults aim at it. */
+/** The activity of the nodes in a run without faults. Drawn faults target it. */
 import type { Call, Micros, Profile } from '@barksim/sim-core';
 
 export interface ActivityProfile extends Profile {

@@ -1,14 +1,14 @@
 /** Decides from the seed alone which sources of faults a run has. Campaigns therefore share nothing between runs. */
 import { SeededStreams } from '@barksim/sim-core';
 
-/** `turn` counts the runs with aims, and `place` those of its sort, from 0. Only an extension draws a focus. */
+/** `turn` counts the targeted runs, and `place` those of its sort, from 0. Only an extension draws a focus. */
 export type RunMix =
   | { readonly sort: 'swarm' | 'triggers' }
-  | { readonly sort: 'aims' | 'aims-and-swarm'; readonly turn: bigint }
+  | { readonly sort: 'targeted' | 'targeted-and-swarm'; readonly turn: bigint }
   | { readonly sort: 'focus' | 'failovers'; readonly place: number };
 
 /** Consecutive seeds take these in turn. Every other `swarm` has a focus instead. */
-const SORTS = ['swarm', 'aims', 'aims-and-swarm', 'focus', 'aims', 'aims-and-swarm'] as const;
+const SORTS = ['swarm', 'targeted', 'targeted-and-swarm', 'focus', 'targeted', 'targeted-and-swarm'] as const;
 
 /** With failovers, the odd seeds have those, and the even seeds take the other sorts in turn. */
 export function mixOf(seed: string, hasFailovers: boolean): RunMix {
@@ -17,7 +17,7 @@ export function mixOf(seed: string, hasFailovers: boolean): RunMix {
   return number % 2n === 0n ? mixAt(number / 2n) : { sort: 'failovers', place: Number((number / 2n) % 2n ** 32n) };
 }
 
-/** Black boxes make no calls that faults could aim at. Their even seeds have triggers instead. */
+/** Black boxes make no calls that faults could target. Their even seeds have triggers instead. */
 export function mixOfBlackBoxes(seed: string, hasFailovers: boolean): RunMix {
   const number = Number(numberOf(seed) % 2n ** 32n);
   if (number % 2 === 0) return { sort: 'triggers' };
@@ -32,7 +32,7 @@ function numberOf(seed: string): bigint {
 function mixAt(number: bigint): RunMix {
   const sort = SORTS[Number(number % 6n)]!;
   if (number % 12n === 0n) return { sort: 'swarm' };
-  // Both sorts with aims work through the same rounds.
-  if (sort === 'aims' || sort === 'aims-and-swarm') return { sort, turn: number - number / 3n - 1n };
+  // Both targeted sorts work through the same rounds.
+  if (sort === 'targeted' || sort === 'targeted-and-swarm') return { sort, turn: number - number / 3n - 1n };
   return { sort: 'focus', place: Number((number / 3n - number / 12n - 1n) % 2n ** 32n) };
 }

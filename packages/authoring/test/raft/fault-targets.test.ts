@@ -1,4 +1,4 @@
-/** The moments, roles and situations at which the kit aims its faults. */
+/** The moments, roles and situations that the kit's faults target. */
 import { MILLISECOND, SECOND, type Fault, type RandomStream, type RandomStreams } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import type { KitCluster } from '../../src/checks/kit.ts';

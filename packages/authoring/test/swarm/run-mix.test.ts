@@ -7,12 +7,14 @@ function firstMixes(count: number, mixOfSeed: (seed: string) => RunMix): string[
 
 it('seeds take the sorts of runs in turn, and count each without gaps', () => {
   const mixes = firstMixes(16, (seed) => mixOf(seed, false));
-  expect(mixes.slice(0, 6).join(', ')).toBe('swarm, aims 0, aims-and-swarm 1, focus 0, aims 2, aims-and-swarm 3');
+  expect(mixes.slice(0, 6).join(', ')).toBe(
+    'swarm, targeted 0, targeted-and-swarm 1, focus 0, targeted 2, targeted-and-swarm 3',
+  );
   expect(mixes.filter((_, seed) => seed % 3 === 0).join(', ')).toBe('swarm, focus 0, focus 1, focus 2, swarm, focus 3');
 });
 
 it('the odd seeds of replicated servers have failovers', () => {
-  expect(firstMixes(4, (seed) => mixOf(seed, true))).toEqual(['swarm', 'failovers 0', 'aims 0', 'failovers 1']);
+  expect(firstMixes(4, (seed) => mixOf(seed, true))).toEqual(['swarm', 'failovers 0', 'targeted 0', 'failovers 1']);
 });
 
 it.each([

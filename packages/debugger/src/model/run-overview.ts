@@ -79,7 +79,7 @@ export interface NodePhase {
   readonly kind: 'up' | 'down' | 'paused' | 'leader' | 'candidate';
 }
 
-/** A fault that aims at calls has one span for each call that it affects. */
+/** A fault that targets calls has one span for each call that it affects. */
 export interface FaultSpan {
   readonly kind: string;
   /** Position in the plan. */

@@ -151,7 +151,7 @@ describe('a call', () => {
       [5],
     ],
     [
-      'has met the fault that aims at it',
+      'has met the fault that targets it',
       { ...ok(12), fault: 'waits' },
       { trace: [traced(11, 'note', { node: 'app', fact: { type: 'call-fault', kind: 'GET /' } })] },
       [11],

@@ -83,7 +83,7 @@ function obligationOfRole(role: string, coverage: Counts): Obligation {
   const missing =
     UNPLAYED_ROLE + role in coverage
       ? `No node had the role '${role}' when a fault looked for it. Run more seeds, and check its function in \`faults.roles\`.`
-      : `No fault has aimed at the role '${role}'. Run more seeds.`;
+      : `No fault has targeted the role '${role}'. Run more seeds.`;
   return {
     rule,
     subject: role,

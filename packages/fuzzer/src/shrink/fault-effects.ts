@@ -22,7 +22,7 @@ export function* removeUnused(start: FailingRun, { work }: StageContext): Stage 
  * Replaces "the seventh call" by "the first call after this time". The fault then hits the same call although earlier
  * faults and work are removed.
  */
-export function* aimByTime(start: FailingRun): Stage {
+export function* targetByTime(start: FailingRun): Stage {
   return yield* changeCallFaults(start, (fault, calls) => {
     const { atMicros, previousMicros } = calls[0]!;
     const counted = { ...fault, ...(fault.count !== undefined && { count: calls.length }) };

@@ -6,10 +6,10 @@ import type { CallFault, Plan } from '@barksim/sim-core';
 import { changePlan, firstFailing, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
 
 const SEEDS_PER_FAULT = 3;
-/** The plans of this many seeds have about all the faults that a scenario aims at its calls. */
+/** The plans of this many seeds have about all the faults that a scenario has for its calls. */
 const DRAWN_PLANS = 48;
 /** About a dozen things can happen to a call, so this covers two calls. */
-const MAX_AIMED_FAULTS = 24;
+const MAX_TARGETED_FAULTS = 24;
 
 /** Removes single faults, and runs the rest with other seeds, which may have the same timing by chance. */
 export function* replaceFaultsByChance(start: FailingRun): Stage {
@@ -31,10 +31,10 @@ export function* replaceFaultsByOne(start: FailingRun, { draw }: StageContext): 
   if (plan.faults.length < 2) return start;
   const hits = affectedCalls.map(({ position }) => (plan.faults[position] as CallFault).call);
   // The calls that the faults have hit last come first. A fault without a duration needs no timeout to explain it.
-  const rankOf = ({ fault }: AimedFault): number =>
+  const rankOf = ({ fault }: TargetedFault): number =>
     -2 * hits.lastIndexOf(fault.call) + (fault.durationMicros === undefined ? 0 : 1);
-  const aimed = aimedFaultsFor(plan, draw(DRAWN_PLANS)).sort((left, right) => rankOf(left) - rankOf(right));
-  const candidates = aimed.slice(0, MAX_AIMED_FAULTS).map(({ fault: { count: _count, ...fault }, drawn }) => {
+  const targeted = targetedFaultsFor(plan, draw(DRAWN_PLANS)).sort((left, right) => rankOf(left) - rankOf(right));
+  const candidates = targeted.slice(0, MAX_TARGETED_FAULTS).map(({ fault: { count: _count, ...fault }, drawn }) => {
     const { faultsEndMicros = drawn.faultsEndMicros } = plan;
     if (faultsEndMicros === undefined) return changePlan(start, { faults: [{ ...fault, occurrence: 1 }] });
     return changePlan(start, { faults: [{ ...fault, occurrence: 1, until: faultsEndMicros }], faultsEndMicros });
@@ -42,16 +42,16 @@ export function* replaceFaultsByOne(start: FailingRun, { draw }: StageContext): 
   return yield* firstFailing(start, candidates);
 }
 
-interface AimedFault {
+interface TargetedFault {
   readonly fault: CallFault;
   /** The plan that it comes from. */
   readonly drawn: Plan;
 }
 
 /** Returns the earliest fault for each call and action. Other settings may have other nodes, and allow other faults. */
-function aimedFaultsFor(plan: Plan, plans: readonly Plan[]): AimedFault[] {
+function targetedFaultsFor(plan: Plan, plans: readonly Plan[]): TargetedFault[] {
   const clusterOf = ({ settings, nodeCounts }: Plan): string => JSON.stringify([settings, nodeCounts]);
-  const earliest = new Map<string, AimedFault>();
+  const earliest = new Map<string, TargetedFault>();
   for (const drawn of plans) {
     if (clusterOf(drawn) !== clusterOf(plan)) continue;
     for (const fault of drawn.faults) {

@@ -13,7 +13,7 @@ import {
 } from '@barksim/sim-core';
 import { startEarlier } from './earlier-times.ts';
 import { changePlan, sizeOf, type Candidate, type FailingRun, type Stage, type StartStage } from './failing-run.ts';
-import { aimByTime, endAfterEffects, removeUnused } from './fault-effects.ts';
+import { targetByTime, endAfterEffects, removeUnused } from './fault-effects.ts';
 import { keepOneFault, keepPower, removeFaults, removeKinds, simplifyFaults } from './fewer-faults.ts';
 import { dropMessages, restoreMessages, silenceLinks } from './fewer-messages.ts';
 import { overlapWork, removeSortsOfWork, removeWork } from './less-work.ts';
@@ -121,7 +121,7 @@ const EVENTS_PER_BROKEN_RUN = 200;
 const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
   rounds: [
     function* () {
-      for (const stage of [removeAllFaults, removeTriggers, removeUnused, aimByTime, removeKinds]) yield stage;
+      for (const stage of [removeAllFaults, removeTriggers, removeUnused, targetByTime, removeKinds]) yield stage;
       for (const stage of [removeSortsOfWork, overlapWork, removeFaults, keepOneFault, restoreMessages]) yield stage;
     },
     function* (start) {
@@ -130,7 +130,7 @@ const fewestFaults = (work: PlannedWork | undefined): Strategy => ({
         before === undefined || isSimpler(smallest.plan, before, work);
       ) {
         before = smallest.plan;
-        for (const stage of [removeUnused, aimByTime, removeWork, removeFaults]) smallest = yield stage;
+        for (const stage of [removeUnused, targetByTime, removeWork, removeFaults]) smallest = yield stage;
         for (const stage of [overlapWork, replaceFaultsByChance, replaceFaultsByOne]) smallest = yield stage;
       }
       yield (run) => simplifyFaults(run, ({ kind }, lengthMicros) => kind !== 'call-fault' && lengthMicros > SECOND);

@@ -69,7 +69,7 @@ export class GuestClock {
     return this.#toWall(this.monotonicMicros());
   }
 
-  /** The same for a program that asks for the date. Stalls aim at these readings. */
+  /** The same for a program that asks for the date. Stalls target these readings. */
   dateMicros(): number {
     const isAgain = this.#dateReadInMicros === this.eventMicros;
     this.#dateReadInMicros = this.eventMicros;

@@ -64,7 +64,7 @@ export function queryCopy<Result>(
 ): Result | string {
   const { listener } = reader;
   let connection: Connection | undefined;
-  // These calls are not those of the program: no fault aims at them, and no report has them.
+  // These calls are not those of the program: no fault targets them, and no report has them.
   reader.listener = {};
   try {
     for (const [suffix, bytes] of files) fs.writeFileSync(COPY_PATH + suffix, bytes);

@@ -43,7 +43,7 @@ export interface RaftServersOptions extends Partial<Pick<RaftOptions, (typeof RA
 /** The program of a group of servers. `state.machine` of a server is the state of its machine. */
 export interface RaftServers<State, Operation extends Typed> extends PlacedProgram {
   createProgram(...args: Parameters<PlacedProgram['createProgram']>): NodeProgram<RaftState<State>, any, any, unknown>;
-  /** For `checks` of the scenario: the properties of Raft, faults that aim at leaders, and stories. */
+  /** For `checks` of the scenario: the properties of Raft, faults that target leaders, and stories. */
   readonly kit: Check;
   /** Returns the program of clients that draw operations. `linearizable()` compares their results with the machine. */
   clients(draw: DrawOperation<Operation>): RaftClients;

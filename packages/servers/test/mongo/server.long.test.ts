@@ -104,7 +104,7 @@ describe('faults', () => {
   it.each([
     ['update accounts to db', 'fail', '100,100'],
     ['update accounts to db', 'lose-reply', '101,100'],
-  ] as const)('aims at %s: after %s, the balances are %s', async (call, action, balances) => {
+  ] as const)('targets %s: after %s, the balances are %s', async (call, action, balances) => {
     const code = `const once = new MongoClient('mongodb://db/test?retryWrites=false').db().collection('accounts');
       print(await outcome(once.updateOne({ _id: 1 }, { $inc: { balance: 1 } })), await balances())`;
     const fault: Fault = { kind: 'call-fault', nodes: [1], at: 0, until: SECOND, call, action };

@@ -1,4 +1,4 @@
-/** Passes the events of a process on to the rules, to the faults that aim at calls, and to the tracers. */
+/** Passes the events of a process on to the rules, to the faults that target calls, and to the tracers. */
 import {
   currentStack,
   locateCall,
@@ -33,7 +33,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
   const fileCalls = new FileCalls(guest, activity?.files);
   const effects = new ProcessEffects(guest);
   const { requests, resources, callHistory, lastOutput } = watched;
-  // The replication and the heartbeats of a real server are not calls: no rule, aimed fault or story is about them.
+  // The replication and the heartbeats of a real server are not calls: no rule, targeted fault or story is about them.
   const makesCalls = guest.options.createDevice === undefined;
   return {
     beforeEffect: () => fileCalls.stopIfDue(),

@@ -116,7 +116,7 @@ interface FinishedTest {
   /** The time of the steps in the profiling run. */
   readonly fromMicros: Micros;
   readonly untilMicros: Micros;
-  /** When the drawn steps start. Other runs lack the calls of a recording in its order, so faults do not aim at them. */
+  /** When the drawn steps start. Other runs lack the calls of a recording in its order, so faults do not target them. */
   readonly replayedMicros: Micros;
 }
 

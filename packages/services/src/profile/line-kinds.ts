@@ -1,4 +1,4 @@
-/** Learns which kinds of lines black boxes print without faults. Triggers aim at the rare ones, and stories omit the others. */
+/** Learns which kinds of lines black boxes print without faults. Triggers target the rare ones, and stories omit the others. */
 import type { Cluster } from '@barksim/authoring/internal';
 import { kindOfLine, shortHash, type Plan } from '@barksim/sim-core';
 import type { ProfilingProbe } from '../watch/service-status.ts';

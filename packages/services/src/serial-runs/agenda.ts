@@ -6,7 +6,7 @@ import { findCached } from '../profile/profile-cache.ts';
 import { recordedStepsIn } from '../recorded-requests/recorded-requests.ts';
 import type { ServiceScenario } from '../workload/test-options.ts';
 import { chooseFaults, choosePairs, choosePowerLosses, groupFaults, groupPairs, type Trial } from './choose-trials.ts';
-import { NoResult, planOf, type Aim, type Stage } from './run-script.ts';
+import { NoResult, planOf, type TrialFault, type Stage } from './run-script.ts';
 import type { Example } from './script.ts';
 import { Survey } from './survey.ts';
 import type { Subject } from './trial-search.ts';
@@ -17,7 +17,7 @@ export interface PlannedTrial {
   readonly spare: Subject;
   /** The routes that are not tested if neither gives a result. */
   readonly writingRoutes: readonly string[];
-  readonly fault?: Aim;
+  readonly fault?: TrialFault;
 }
 
 export interface TrialGroup {
@@ -38,7 +38,7 @@ export interface Agenda extends Pick<Survey, 'variations' | 'references' | 'unus
 /** The trials that the options of a scenario allow. */
 interface Scope {
   readonly hasPairs: boolean;
-  readonly faultKinds: readonly Aim['kind'][];
+  readonly faultKinds: readonly TrialFault['kind'][];
   readonly targets: readonly NodeId[];
 }
 

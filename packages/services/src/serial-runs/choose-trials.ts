@@ -1,7 +1,14 @@
 /** Chooses the pairs of requests and the faults to try, and ranks them. */
 import { groupBy } from '@barksim/checkers/internal';
 import { stopsCaller } from '@barksim/sim-core';
-import { aimAt, DOWN_MICROS, mayWrite, type Aim, type AimedCall, type CallAim } from './run-script.ts';
+import {
+  faultOn,
+  DOWN_MICROS,
+  mayWrite,
+  type TrialFault,
+  type TargetedCall,
+  type TrialCallFault,
+} from './run-script.ts';
 import type { Example } from './script.ts';
 import type { Candidate, Survey } from './survey.ts';
 
@@ -19,7 +26,7 @@ export interface Trial {
   readonly examples: readonly Example[];
   /** The last requests of the survey that make the same trial. They are tried if `examples` give no result. */
   readonly spare: readonly Example[];
-  readonly fault?: Aim;
+  readonly fault?: TrialFault;
   /** Trials with a lower rank find more, and run first. */
   readonly rank: number;
 }
@@ -110,7 +117,7 @@ function relate(one: Candidate, other: Candidate): { pattern: unknown; rank: num
  * requests may share, as with Redis. So a request is also held at the reply to the read before a write that has no
  * transaction. One without writes is held at its last read.
  */
-export function chooseHolds(calls: readonly AimedCall[]): (readonly [AimedCall, 'delay' | 'delay-reply'])[] {
+export function chooseHolds(calls: readonly TargetedCall[]): (readonly [TargetedCall, 'delay' | 'delay-reply'])[] {
   // The other request cannot tell how far a mail has got.
   const mailServers = calls.flatMap(({ kind }) => /^EHLO( to \S+)$/.exec(kind)?.[1] ?? []);
   const continuesMail = (at: number): boolean =>
@@ -133,7 +140,7 @@ export function chooseFaults({ candidates }: Survey): Trial[] {
     const writes = calls.filter((call) => mayWrite(call) && call.occurrence <= MAX_OCCURRENCE);
     for (const [at, call] of writes.entries())
       for (const action of actionsFor(call)) {
-        const fault = aimAt(call, action, stopsCaller(action) ? DOWN_MICROS : 0);
+        const fault = faultOn(call, action, stopsCaller(action) ? DOWN_MICROS : 0);
         const key = JSON.stringify([example.route, fault]);
         const followsEffect = action === 'fail' && writes.slice(0, at).some(({ isCommit }) => isCommit !== false);
         const rank = followsEffect ? 0 : 3;
@@ -157,7 +164,7 @@ export function choosePowerLosses({ candidates, usesReads }: Survey): Trial[] {
 }
 
 /** A mail or a commit to a file takes many calls. A fault in their middle mostly ends like one at the first. */
-function isWithinDialog(writes: readonly AimedCall[], at: number): boolean {
+function isWithinDialog(writes: readonly TargetedCall[], at: number): boolean {
   const [before, own, after] = [writes[at - 1], writes[at], writes[at + 1]].map((call) => {
     if (call === undefined || call.isCommit !== undefined) return undefined;
     return call.medium === 'file' ? '' : / to (\S+)$/.exec(call.kind)?.[1];
@@ -166,7 +173,7 @@ function isWithinDialog(writes: readonly AimedCall[], at: number): boolean {
 }
 
 /** Inside a transaction, a lost reply and a kill end like a failure. */
-function actionsFor({ medium, isCommit }: AimedCall): CallAim['action'][] {
+function actionsFor({ medium, isCommit }: TargetedCall): TrialCallFault['action'][] {
   if (medium === 'file') return ['fail', 'kill'];
   return isCommit === false ? ['fail'] : ['fail', 'lose-reply', 'kill'];
 }

@@ -51,15 +51,15 @@ export interface SeenCall extends Pick<Call, 'kind' | 'medium'> {
   readonly isCommit: boolean | undefined;
 }
 
-export interface AimedCall extends SeenCall {
+export interface TargetedCall extends SeenCall {
   readonly occurrence: number;
 }
 
 /** A fault that starts with the first request after the prefix. */
-export type CallAim = Omit<CallFault, 'at' | 'until'>;
+export type TrialCallFault = Omit<CallFault, 'at' | 'until'>;
 
 /** `crash` is a power loss right after the first reply. */
-export type Aim = CallAim | Pick<Extract<Fault, { kind: 'crash' }>, 'kind' | 'nodes'>;
+export type TrialFault = TrialCallFault | Pick<Extract<Fault, { kind: 'crash' }>, 'kind' | 'nodes'>;
 
 export interface ScriptRun extends ScriptResult {
   readonly report: RunReport;
@@ -92,10 +92,15 @@ export function orNoResult<Result>(work: () => Result): Result | NoResult {
 }
 
 /** `earlier` is a serial run with the same prefix. A fault needs its times. */
-export function planOf({ base, startDateMillis }: Stage, script: Script, earlier?: ScriptResult, aim?: Aim): Plan {
+export function planOf(
+  { base, startDateMillis }: Stage,
+  script: Script,
+  earlier?: ScriptResult,
+  fault?: TrialFault,
+): Plan {
   const faults: Fault[] = [];
   if (script.variant === 1) faults.push({ kind: 'start-date', at: 0, dateMillis: startDateMillis + OTHER_DATE_MILLIS });
-  if (aim !== undefined) faults.push(faultOf(aim, earlier!, script.sending?.leadMicros));
+  if (fault !== undefined) faults.push(faultOf(fault, earlier!, script.sending?.leadMicros));
   return {
     settings: base.settings,
     faults,
@@ -106,11 +111,11 @@ export function planOf({ base, startDateMillis }: Stage, script: Script, earlier
   };
 }
 
-function faultOf(aim: Aim, { startMicros, firstMicros }: ScriptResult, leadMicros = 0): Fault {
-  if (aim.kind === 'call-fault')
-    return { ...aim, at: startMicros - 1, until: startMicros + Math.max(SETTLE_MICROS, leadMicros) + SECOND };
+function faultOf(fault: TrialFault, { startMicros, firstMicros }: ScriptResult, leadMicros = 0): Fault {
+  if (fault.kind === 'call-fault')
+    return { ...fault, at: startMicros - 1, until: startMicros + Math.max(SETTLE_MICROS, leadMicros) + SECOND };
   const at = startMicros + firstMicros + 1;
-  return { ...aim, at, until: at + DOWN_MICROS };
+  return { ...fault, at, until: at + DOWN_MICROS };
 }
 
 /** Throws NoResult if the script does not end, or if a check of the scenario fails. */
@@ -172,7 +177,7 @@ export function noiseOf({ startDateMillis, ignore }: Stage, { endMicros }: Scrip
 }
 
 /** Counts the calls as a fault does that starts at `fromMicros`. */
-export function callsBetween({ calls }: ScriptRun, fromMicros: Micros, untilMicros: Micros): AimedCall[] {
+export function callsBetween({ calls }: ScriptRun, fromMicros: Micros, untilMicros: Micros): TargetedCall[] {
   const counts = new Map<string, number>();
   return calls
     .filter(({ atMicros }) => atMicros >= fromMicros && atMicros < untilMicros)
@@ -183,16 +188,16 @@ export function callsBetween({ calls }: ScriptRun, fromMicros: Micros, untilMicr
     });
 }
 
-/** A guess, which only chooses the calls at which trials aim. */
+/** A guess, which only chooses the calls that trials target. */
 export function mayWrite({ kind, isRead, isCommit }: SeenCall): boolean {
   const isOfSession = isCommit === false && /^(BEGIN|START|COMMIT|ROLLBACK|SET|SHOW)\b/.test(kind);
   return !isRead && !isOfSession && !/^(PREPARE|login)\b/.test(kind);
 }
 
-export function aimAt(
-  { nodes, kind, occurrence }: AimedCall,
-  action: CallAim['action'],
+export function faultOn(
+  { nodes, kind, occurrence }: TargetedCall,
+  action: TrialCallFault['action'],
   durationMicros: Micros,
-): CallAim {
+): TrialCallFault {
   return { kind: 'call-fault', nodes, call: kind, occurrence, action, ...(durationMicros > 0 && { durationMicros }) };
 }

@@ -22,7 +22,7 @@ import { withGuards } from '@barksim/sim-core/internal';
 import type { ServiceScenario } from '../workload/test-options.ts';
 import { findAgenda, type Agenda, type PlannedTrial, type TrialGroup } from './agenda.ts';
 import { SAMPLED_FAULTS } from './choose-trials.ts';
-import { NoResult, orNoResult, type Aim, type ScriptRun, type Stage } from './run-script.ts';
+import { NoResult, orNoResult, type TrialFault, type ScriptRun, type Stage } from './run-script.ts';
 import { BODIES, type SerialRunCounts } from './script.ts';
 import { NO_NOISE } from './snapshots/compare.ts';
 import { describeLeftOut } from './snapshots/effect.ts';
@@ -78,8 +78,8 @@ export class SerialTrials implements NamedSeeds {
     const { examples, reads, ...timing } = sending;
     const subject = { prefix: prefix!, shiftsIds: shiftsIds!, examples, ...(reads && { reads }) };
     const search = new TrialSearch(this.#stageOf(scenario, runPlan), subject, { generated, times });
-    const aim = plan.faults.find((fault) => fault.kind === 'call-fault' || fault.kind === 'crash');
-    const result = orNoResult(() => search.repeat({ ...timing, aim, how }, expected?.routes));
+    const fault = plan.faults.find(({ kind }) => kind === 'call-fault' || kind === 'crash');
+    const result = orNoResult(() => search.repeat({ ...timing, fault, how }, expected?.routes));
     const report = result instanceof NoResult ? result.report : result;
     if (result instanceof NoResult && report.violations.length === 0)
       return {
@@ -122,7 +122,7 @@ export class SerialTrials implements NamedSeeds {
   }
 
   /** Throws NoResult. */
-  #search(stage: Stage, agenda: Agenda, subject: Subject, fault?: Aim): TrialResult {
+  #search(stage: Stage, agenda: Agenda, subject: Subject, fault?: TrialFault): TrialResult {
     const search = new TrialSearch(stage, subject, agenda.variations[fault ? 'fault' : 'race'], this.#serialRuns);
     const cluster = this.#extended.clusterFor(stage.base);
     const report = fault ? search.disturb(fault, cluster.groupOf(fault.nodes[0] as NodeId)) : search.race();

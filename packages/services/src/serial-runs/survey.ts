@@ -14,7 +14,7 @@ import {
   orNoResult,
   planOf,
   runScript,
-  type AimedCall,
+  type TargetedCall,
   type Variations,
   type ScriptRun,
   type Stage,
@@ -34,7 +34,7 @@ export interface Candidate extends Effect {
   /** Its host, its caller and its arguments. */
   readonly values: readonly string[];
   /** With those of the background work after it. */
-  readonly calls: readonly AimedCall[];
+  readonly calls: readonly TargetedCall[];
 }
 
 export class Survey {

@@ -11,7 +11,7 @@ import {
 import { chooseHolds } from './choose-trials.ts';
 import { compareWithSerial, isSameOutcome, judge, orderOf, ordersFor } from './judge.ts';
 import {
-  aimAt,
+  faultOn,
   callsBetween,
   findVariations,
   mayWrite,
@@ -19,7 +19,7 @@ import {
   NoResult,
   planOf,
   runScript,
-  type Aim,
+  type TrialFault,
   type ScriptRun,
   type Stage,
 } from './run-script.ts';
@@ -37,7 +37,7 @@ export type Subject = Pick<Script, 'prefix' | 'shiftsIds'> & Pick<Sending, 'exam
 
 export interface Schedule
   extends Pick<Sending, 'mode' | 'order' | 'waitMicros' | 'leadMicros'>, Pick<Expectation, 'how'> {
-  readonly aim?: Aim | undefined;
+  readonly fault?: TrialFault | undefined;
 }
 
 interface Attempt {
@@ -113,14 +113,14 @@ export class TrialSearch {
       : undefined;
   }
 
-  disturb(aim: Aim, caller: string): RunReport {
+  disturb(fault: TrialFault, caller: string): RunReport {
     const { calls } = this.#checkEffect([0], RECOVER_MICROS);
-    const how = `${caller} ${describeAim(aim, calls)}`;
-    const schedule = { mode: 'fault', order: [0, 0], waitMicros: RECOVER_MICROS, aim, how } as const;
+    const how = `${caller} ${describeFault(fault, calls)}`;
+    const schedule = { mode: 'fault', order: [0, 0], waitMicros: RECOVER_MICROS, fault, how } as const;
     const report = this.#moveFault(schedule, this.#search([schedule]));
     if (report.violations.length > 0) return report;
-    if (aim.kind === 'call-fault' && report.affectedCalls.length === 0)
-      throw new NoResult(`it does not make the call ${aim.call} again, and no other write`, report);
+    if (fault.kind === 'call-fault' && report.affectedCalls.length === 0)
+      throw new NoResult(`it does not make the call ${fault.call} again, and no other write`, report);
     this.#checkEffect([0], RECOVER_MICROS);
     return report;
   }
@@ -138,16 +138,16 @@ export class TrialSearch {
   }
 
   /** If the call of a fault is not made, tries the fault at each write that the request makes instead. */
-  #moveFault({ aim, ...schedule }: Schedule, recorded: RunReport): RunReport {
+  #moveFault({ fault, ...schedule }: Schedule, recorded: RunReport): RunReport {
     if (recorded.violations.length > 0) return recorded;
     const run = this.#checkEffect([0], schedule.waitMicros);
-    if (aim?.kind !== 'call-fault' || recorded.affectedCalls.length > 0) return recorded;
+    if (fault?.kind !== 'call-fault' || recorded.affectedCalls.length > 0) return recorded;
     const schedules = callsBetween(run, run.startMicros, run.startMicros + SETTLE_MICROS)
-      .filter((call) => mayWrite(call) && call.nodes[0] === aim.nodes[0])
+      .filter((call) => mayWrite(call) && call.nodes[0] === fault.nodes[0])
       .map((call) => ({
         ...schedule,
-        aim: aimAt(call, aim.action, aim.durationMicros ?? 0),
-        how: `the fault (${aim.action}) has moved to ${call.kind}`,
+        fault: faultOn(call, fault.action, fault.durationMicros ?? 0),
+        how: `the fault (${fault.action}) has moved to ${call.kind}`,
       }));
     return schedules.length === 0 ? recorded : this.#search(schedules);
   }
@@ -182,7 +182,7 @@ export class TrialSearch {
       order,
       waitMicros,
       leadMicros: call.atMicros - startMicros + HOLD_MICROS / 8,
-      aim: aimAt(call, action, HOLD_MICROS + firstMicros + extraMicros),
+      fault: faultOn(call, action, HOLD_MICROS + firstMicros + extraMicros),
       how: `the first waits ${action === 'delay' ? 'before' : 'after'} ${call.kind} while the second runs`,
     }));
   }
@@ -215,9 +215,9 @@ export class TrialSearch {
   }
 
   #run(schedule: Schedule): ScriptRun {
-    const { mode, order, waitMicros, aim } = schedule;
+    const { mode, order, waitMicros, fault } = schedule;
     const earlier = this.#serial(mode === 'fault' ? [0] : order, waitMicros);
-    return runScript(this.#stage, planOf(this.#stage, this.#scriptOf(schedule), earlier, aim));
+    return runScript(this.#stage, planOf(this.#stage, this.#scriptOf(schedule), earlier, fault));
   }
 
   #attempt(schedule: Schedule): Attempt {
@@ -266,15 +266,15 @@ export class TrialSearch {
     return run;
   }
 
-  #scriptOf({ aim: _aim, how: _how, ...timing }: Schedule): Script {
+  #scriptOf({ fault: _fault, how: _how, ...timing }: Schedule): Script {
     const { prefix, shiftsIds, ...requests } = this.#subject;
     return { variant: 0, shiftsIds, prefix, sending: { ...requests, ...timing } };
   }
 }
 
-function describeAim(aim: Aim, calls: ScriptRun['calls']): string {
-  if (aim.kind === 'crash') return 'loses power right after its reply';
-  const { action, call: kind = '', durationMicros = 0 } = aim;
+function describeFault(fault: TrialFault, calls: ScriptRun['calls']): string {
+  if (fault.kind === 'crash') return 'loses power right after its reply';
+  const { action, call: kind = '', durationMicros = 0 } = fault;
   const medium = calls.find((call) => call.kind === kind)?.medium ?? 'stream';
   return describeCallFault({ type: 'call-fault', action, kind, medium, durationMicros, awaits: kind });
 }

@@ -5,7 +5,7 @@
  * A client may never ask for the rest, as with a cursor. Such a connection counts as one request, which is one-way until
  * the server sends any bytes.
  */
-import type { Call as AimedCall, Micros } from '@barksim/sim-core';
+import type { Call as TargetedCall, Micros } from '@barksim/sim-core';
 import type { Call, CallEvent, Protocol, Reading, ShownReply } from '@barksim/wire';
 import { BodyOutline } from './body-outline.ts';
 
@@ -93,19 +93,20 @@ export class OutgoingCalls {
     (this.#open.shift()?.settle ?? this.#startRequest())(outcome);
   }
 
-  /** Returns the calls in a write at which faults can aim. */
-  onSent({ protocol, events }: Reading): AimedCall[] {
+  /** Returns the calls in a write that faults can target. */
+  onSent({ protocol, events }: Reading): TargetedCall[] {
     const calls: Call[] = [];
     for (const event of events) if (event.type === 'call') calls.push(event.call);
     for (const call of calls) {
       this.kinds.add(call.kind);
       if (call.statement?.kind.verb !== 'ROLLBACK') this.lastWork = call;
     }
-    const aimed = protocol!.replies === 'status' ? this.#beginEach(calls, protocol!) : this.#beginOne(calls, protocol!);
+    const targeted =
+      protocol!.replies === 'status' ? this.#beginEach(calls, protocol!) : this.#beginOne(calls, protocol!);
     this.#isUsed = true;
     for (const event of events) if (event.type === 'cancel') this.#onEvent(event);
     const medium = protocol!.refuse === undefined ? 'stream' : 'proxied';
-    return aimed.map((call) => ({
+    return targeted.map((call) => ({
       kind: call.kind,
       medium,
       ...(call.isCommit !== undefined && { isCommit: call.isCommit }),

@@ -19,17 +19,17 @@ const clientAfter = (millis: number, path: string): string => `
     .catch((error) => error.cause?.code ?? error.name);
   console.log(outcome, Math.round(performance.now() / 100) * 100);`;
 
-type Aim = Omit<CallFault, 'kind' | 'at' | 'nodes'>;
+type CallTarget = Omit<CallFault, 'kind' | 'at' | 'nodes'>;
 
-async function run(programs: Readonly<Record<string, string>>, aim: Aim): Promise<Record<string, string[]>> {
-  const fault = { kind: 'call-fault', nodes: [0], at: 0, until: 5 * SECOND, ...aim } as const;
+async function run(programs: Readonly<Record<string, string>>, target: CallTarget): Promise<Record<string, string[]>> {
+  const fault = { kind: 'call-fault', nodes: [0], at: 0, until: 5 * SECOND, ...target } as const;
   const { output, report } = await runPrograms(programs, { faults: [fault], durationMicros: 6 * SECOND });
   expect(report.violations).toEqual([]);
   const isOwn = (line: string): boolean => !/^(?:gets|sends|pauses|is killed|loses power|runs out) /.test(line);
   return Object.fromEntries(Object.entries(output).map(([name, lines]) => [name, lines.filter(isOwn)]));
 }
 
-describe('a fault that aims at a request', () => {
+describe('a fault that targets a request', () => {
   const call = 'POST server/pay/*';
   const client = clientAfter(100, '/pay/7?fast=1');
   const served = ['/pay/7?fast=1 100'];
@@ -85,7 +85,7 @@ describe('a fault that aims at a request', () => {
   });
 });
 
-describe('a fault that aims at a file operation', () => {
+describe('a fault that targets a file operation', () => {
   const writer = `
     import fs from 'node:fs';
     if (fs.existsSync('state')) console.log(JSON.stringify(fs.readFileSync('state', 'utf8')));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
 import { callFromEventLoop, learnAndDraw, SECOND, SeededStreams, type Fault } from '@barksim/sim-core';
-import { drawFailoverRun, type FailoverOptions } from '../../src/faults/aiming/failover-runs.ts';
+import { drawFailoverRun, type FailoverOptions } from '../../src/faults/targeting/failover-runs.ts';
 import { drawSteps, type FaultNeeds } from '../../src/workload/draw-workload.ts';
 import { processOf } from '../support/run-programs.ts';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { MILLISECOND, SECOND, SeededStreams } from '@barksim/sim-core';
-import { drawOutageChains, OUTAGE_KINDS, type OutageOptions } from '../../src/faults/aiming/outage-chains.ts';
+import { drawOutageChains, OUTAGE_KINDS, type OutageOptions } from '../../src/faults/targeting/outage-chains.ts';
 import { measureElectionTimeout } from '../../src/profile/election-timeout.ts';
 
 const MEMBERS = [0, 1, 2];

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { chooseFaults, chooseHolds, groupFaults, type Trial } from '../../src/serial-runs/choose-trials.ts';
-import type { AimedCall } from '../../src/serial-runs/run-script.ts';
+import type { TargetedCall } from '../../src/serial-runs/run-script.ts';
 import { footprintOf, overlap } from '../../src/serial-runs/snapshots/footprint.ts';
 import type { Tables } from '../../src/serial-runs/snapshots/snapshot.ts';
 import type { Survey } from '../../src/serial-runs/survey.ts';
@@ -15,7 +15,7 @@ it('tries the faults in the middle of a mail last', () => {
 
 it('holds a request once for a whole mail, and at each write to Redis', () => {
   const kinds = ['SET to redis', 'DEL to redis', 'EHLO to mail', 'RCPT to mail', 'DATA to mail'];
-  const holds = chooseHolds(kinds.map((kind) => ({ kind }) as AimedCall));
+  const holds = chooseHolds(kinds.map((kind) => ({ kind }) as TargetedCall));
   expect(holds.map(([{ kind }]) => kind)).toEqual(kinds.slice(0, 3));
 });
 

@@ -155,10 +155,10 @@ it.each([
   [0, { kind: 'call-fault' }, { kind: 'call-fault', at: 9_999_999, until: 14 * SECOND }],
   [0, { kind: 'crash' }, { kind: 'crash', at: 10_000_201, until: 10_500_201 }],
   [1, undefined, { kind: 'start-date', at: 0, dateMillis: Date.parse('2030-01-02T01:01:01.001Z') }],
-])('the plan of variant %i with the aim %j has the fault %j', (variant, aim, fault) => {
+])('the plan of variant %i with the trial fault %j has the fault %j', (variant, trialFault, fault) => {
   const stage: any = { base: {}, startDateMillis: Date.parse('2030-01-01') };
   const earlier: any = { startMicros: 10 * SECOND, firstMicros: 200 };
-  const plan = planOf(stage, { variant, sending: { waitMicros: 3 * SECOND } } as never, earlier, aim as never);
+  const plan = planOf(stage, { variant, sending: { waitMicros: 3 * SECOND } } as never, earlier, trialFault as never);
   expect([plan.faults, plan.faultsEndMicros]).toEqual([[fault], 16 * SECOND]);
 });
 

@@ -96,7 +96,7 @@ export class ScriptedProcess {
       socket,
       client,
       record: socket.record,
-      /** Returns the calls at which faults can aim. */
+      /** Returns the calls that faults can target. */
       send(bytes: string): object[] {
         const calls: object[] = [];
         socket.onTransmit(bytes);

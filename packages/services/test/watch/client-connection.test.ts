@@ -10,13 +10,13 @@ it.each([
   expect(new ScriptedProcess().connect(host).send(HTTP_REQUEST)).toMatchObject(calls);
 });
 
-it('faults can aim at each pipelined HTTP request, but only once at a batch of commands', () => {
+it('faults can target each pipelined HTTP request, but only once at a batch of commands', () => {
   const shop = new ScriptedProcess();
   expect(shop.connect().send(HTTP_REQUEST.repeat(2))).toHaveLength(2);
   expect(shop.connect().send(REDIS_COMMAND.repeat(2))).toMatchObject([{ medium: 'stream' }]);
 });
 
-it('no fault can aim at a request that a trial holds back', () => {
+it('no fault can target a request that a trial holds back', () => {
   const shop = new ScriptedProcess();
   const seen: any[] = [];
   shop.watched.onRequest = (request) => seen.push(request);

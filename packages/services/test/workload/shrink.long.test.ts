@@ -90,7 +90,7 @@ describe('the shrinker of services', () => {
   });
 
   it('replaces faults that fail only together by one that the scenario draws', async () => {
-    const { plan } = await shrink(scenarios.impatientUnderAims, DELAY_AND_PAUSE);
+    const { plan } = await shrink(scenarios.impatientUnderTargeting, DELAY_AND_PAUSE);
     expect(plan.faults).toMatchObject([{ kind: 'call-fault', call: 'POST store/add' }]);
   });
 

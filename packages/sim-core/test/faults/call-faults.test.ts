@@ -25,7 +25,7 @@ function arrivals(world: World): string[] {
 
 const pings: Send[] = [1_000, 2_000, 3_000, 4_000].map((atMicros) => [atMicros, 0, 'Ping']);
 
-describe('a fault that aims at a type of message', () => {
+describe('a fault that targets a type of message', () => {
   it('loses the chosen ones of this type and sender', () => {
     const sends: Send[] = [[500, 0, 'Note'], [600, 1, 'Ping'], ...pings];
     const world = send([{ ...onPing, action: 'fail', occurrence: 2, count: 2 }], sends);

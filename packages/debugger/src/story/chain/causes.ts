@@ -126,7 +126,7 @@ export class Causes {
     return [
       ...ofOutage,
       ...ofOutage.flatMap((fact) => this.steps!.writersOf(fact)),
-      ...this.effects.aimedAt(node, at.eventIndex),
+      ...this.effects.targeting(node, at.eventIndex),
       ...this.steps!.lossesOf(step).flatMap((message) => this.effects.causeOfLoss(message)),
     ];
   }
@@ -158,7 +158,11 @@ export class Causes {
     if (this.steps!.isClient(fact.node) && this.blackBoxes.length > 0)
       return [...this.#fateOf(fact), ...this.blackBoxes.flatMap((node) => this.#pastOf(node, Infinity))].map(toTrail);
     const calls = this.isExplainedByCalls(fact.node) ? this.#callsIn(fact) : [];
-    return [...ofState, { facts: calls, distance: 0 }, toTrail(this.effects.aimedAt(fact.node, 0, fact.at.eventIndex))];
+    return [
+      ...ofState,
+      { facts: calls, distance: 0 },
+      toTrail(this.effects.targeting(fact.node, 0, fact.at.eventIndex)),
+    ];
   }
 
   #ofOther(fact: Exclude<Fact, StepFact>): Series[] {
@@ -172,8 +176,8 @@ export class Causes {
       case 'fault':
         // The sentence of the fault names a file call itself.
         return [
-          this.toldAs(this.effects.aims.get(fact)?.call).filter(
-            (aim) => !isFileCall(aim) && this.isExplainedByCalls(fact.node),
+          this.toldAs(this.effects.targetedCalls.get(fact)?.call).filter(
+            (target) => !isFileCall(target) && this.isExplainedByCalls(fact.node),
           ),
         ];
       default:

@@ -402,7 +402,7 @@ export function hasFailed(fact: Fact): boolean {
   return isCall(fact) && fact.end !== undefined && fact.call.end!.isFailed;
 }
 
-/** Whether a call or a statement has failed, or a fault has aimed at it. */
+/** Whether a call or a statement has failed, or a fault has targeted it. */
 export function hasMetTrouble(fact: Fact): boolean {
   return hasFailed(fact) || callOf(fact)?.fault !== undefined;
 }

@@ -33,7 +33,7 @@ export class FaultEffects {
   /** In order. */
   readonly outages: readonly Outage[];
   /** The call that each `call-fault` affects. */
-  readonly aims: ReadonlyMap<Fact, CallFact>;
+  readonly targetedCalls: ReadonlyMap<Fact, CallFact>;
   readonly #faults: readonly FaultFact[];
   readonly #run: FactsOfRun;
 
@@ -42,7 +42,7 @@ export class FaultEffects {
     const { facts, activity } = run;
     this.#run = run;
     this.#faults = facts.filter(isFault);
-    this.aims = findAims(this.#faults, facts.filter(isCall));
+    this.targetedCalls = findTargetedCalls(this.#faults, facts.filter(isCall));
     const lives = facts.filter(isLife);
     const exits = lives.filter(({ change }) => change.type !== 'restart').map(({ node, at }) => ({ node, ...at }));
     const starts = new Map(
@@ -64,13 +64,13 @@ export class FaultEffects {
       });
   }
 
-  /** Returns the faults that aim at a call. If it fails or is slow, also the faults and outages that are in its way. */
+  /** Returns the faults that target a call. If it fails or is slow, also the faults and outages that are in its way. */
   metBy(fact: CallFact): Fact[] {
     const { call, at, end, orphaned } = fact;
-    const aimed = this.#faults.filter((fault) => this.aims.get(fault) === fact);
+    const targeted = this.#faults.filter((fault) => this.targetedCalls.get(fault) === fact);
     const last = end ?? orphaned ?? { eventIndex: Infinity, atMicros: this.#run.violation.atMicros };
     const isSlow = !fact.isIdle && last.atMicros - at.atMicros > SLOW_MICROS;
-    if (!hasFailed(fact) && !isSlow && orphaned === undefined) return aimed;
+    if (!hasFailed(fact) && !isSlow && orphaned === undefined) return targeted;
     const begun = this.#faults.filter((fault) => fault.at.eventIndex <= last.eventIndex);
     const breaking = begun.filter(({ broken = [] }) =>
       broken.some(({ calls, lastRequest }) => lastRequest === call.id || calls.includes(call.id)),
@@ -80,7 +80,7 @@ export class FaultEffects {
         ? from <= last.eventIndex && to >= at.eventIndex
         : node === call.node && from === last.eventIndex,
     );
-    const known = [...aimed, ...breaking, ...outages.slice(0, 1).flatMap(({ facts }) => facts)];
+    const known = [...targeted, ...breaking, ...outages.slice(0, 1).flatMap(({ facts }) => facts)];
     // A stream is slow on purpose, and an error in a quick reply is the decision of the server.
     const isIntended = call.partialReply !== undefined || (!isSlow && call.end?.statusCode !== undefined);
     if (known.length > 0 || isIntended) return known;
@@ -90,7 +90,7 @@ export class FaultEffects {
   }
 
   /** Returns the faults that hit a node's messages or its disk in a range of events, the latest first. */
-  aimedAt(name: string, first: number, last = first): Fact[] {
+  targeting(name: string, first: number, last = first): Fact[] {
     const own = this.#faults.filter(({ node }) => node === name);
     return own.filter(({ at }) => at.eventIndex >= first && at.eventIndex <= last).reverse();
   }
@@ -133,9 +133,9 @@ export class FaultEffects {
 }
 
 /** A `call-fault` names only the kind of its call. Of several in progress, it affects the oldest one first. */
-function findAims(faults: readonly FaultFact[], calls: readonly CallFact[]): Map<Fact, CallFact> {
+function findTargetedCalls(faults: readonly FaultFact[], calls: readonly CallFact[]): Map<Fact, CallFact> {
   const affected = calls.filter(({ call }) => call.fault !== undefined);
-  const aims = new Map<Fact, CallFact>();
+  const targetedCalls = new Map<Fact, CallFact>();
   const taken = new Set<CallFact>();
   for (const fact of faults) {
     const { at, node, fault } = fact;
@@ -145,12 +145,12 @@ function findAims(faults: readonly FaultFact[], calls: readonly CallFact[]): Map
     );
     const isOpen = ({ end, orphaned }: CallFact): boolean =>
       ((end ?? orphaned)?.eventIndex ?? Infinity) >= at.eventIndex;
-    const aim = begun.find((each) => isOpen(each) && !taken.has(each)) ?? begun.at(-1);
-    if (aim === undefined) continue;
-    aims.set(fact, aim);
-    taken.add(aim);
+    const target = begun.find((each) => isOpen(each) && !taken.has(each)) ?? begun.at(-1);
+    if (target === undefined) continue;
+    targetedCalls.set(fact, target);
+    taken.add(target);
   }
-  return aims;
+  return targetedCalls;
 }
 
 function mayStopLater(fact: FaultFact): boolean {

@@ -27,7 +27,7 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
   readonly #onTransfer: () => void;
   /** The fault that waits for a reply. */
   #awaitsReply: Interference | undefined = undefined;
-  /** The record of the last call that a fault has aimed at. */
+  /** The record of the last call that a fault has targeted. */
   #affected: TracedCall | undefined = undefined;
   /** The input that a fault keeps from the process. */
   #withheld: { bytes: string; hasEnded: boolean } | undefined = undefined;

@@ -10,7 +10,7 @@ import {
 import { formatDuration, MILLISECOND, SECOND, type Fault, type FaultKind, type Micros } from '@barksim/sim-core';
 import { at } from '../../watch/places.ts';
 
-/** An aimed stall ends this long after a full second. It then also passes a deadline that a timer has missed narrowly. */
+/** A targeted stall ends this long after a full second. It then also passes a deadline that a timer has missed narrowly. */
 const OVERRUN_MICROS: Micros = 10 * MILLISECOND;
 
 /** A node has one probe for all its processes, also after a restart. */

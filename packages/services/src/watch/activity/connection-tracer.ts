@@ -93,7 +93,7 @@ export class ConnectionTracer implements Delivery {
     this.#activity.start(start, this.#context).end(code, true);
   }
 
-  /** Returns the call of the last write that a fault for this kind aims at. */
+  /** Returns the call of the last write that a fault for this kind targets. */
   findNewest(kind: string): TracedCall | undefined {
     return (this.#newest.find((each) => each.kind === kind) ?? this.#newest[0])?.call;
   }

@@ -79,7 +79,7 @@ export class FileTracer implements FileListener {
     return (isFailed) => (isFailed ? recorded?.end('EIO', true) : recorded?.endSilently('done'));
   }
 
-  /** Returns the call that a fault aims at now. */
+  /** Returns the call that a fault targets now. */
   findRunning(): TracedCall | undefined {
     if (this.#current !== undefined) this.#current.recorded ??= this.#start(this.#current.call);
     return this.#current?.recorded;

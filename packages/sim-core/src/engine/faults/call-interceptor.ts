@@ -23,7 +23,7 @@ const OVERTAKING_MICROS: Micros = 20 * MILLISECOND;
 const HELD_SYNC_MICROS: Micros = 100 * MILLISECOND;
 
 /** An active fault. */
-interface Aim {
+interface CallTarget {
   /** Its position in the plan. */
   readonly position: number;
   /** The number of calls that its nodes have made since it started, by kind. */
@@ -51,7 +51,7 @@ interface Effect {
 }
 
 export interface InterceptorSave {
-  readonly aims: readonly Aim[];
+  readonly targets: readonly CallTarget[];
   readonly effects: readonly Effect[];
   readonly lastId: number;
   readonly affectedCalls: readonly AffectedCall[];
@@ -62,7 +62,7 @@ export class CallInterceptor {
   isActive = false;
   affectedCalls: AffectedCall[] = [];
   readonly #world: World;
-  #aims: Aim[] = [];
+  #targets: CallTarget[] = [];
   #effects: Effect[] = [];
   #lastId = 0;
 
@@ -71,14 +71,14 @@ export class CallInterceptor {
   }
 
   begin(position: number): void {
-    this.#aims.push({ position, made: new Map(), matched: 0, affected: 0 });
+    this.#targets.push({ position, made: new Map(), matched: 0, affected: 0 });
     this.isActive = true;
   }
 
   /** Ends the fault, and its effects on these nodes. */
   end(position: number, nodes: readonly SimNode[]): void {
-    this.#aims = this.#aims.filter((aim) => aim.position !== position);
-    this.isActive = this.#aims.length > 0;
+    this.#targets = this.#targets.filter((target) => target.position !== position);
+    this.isActive = this.#targets.length > 0;
     for (const effect of this.#effects)
       if (effect.position === position && nodes.some(({ id }) => id === effect.node)) this.#endEffect(effect);
   }
@@ -122,16 +122,16 @@ export class CallInterceptor {
     // No fault starts in the liveness phase.
     if (this.#world.faults.core !== null) return undefined;
     const isCompetitor = this.#releaseCompeting(node, call);
-    let chosen: Aim | undefined;
-    for (const aim of this.#aims) {
-      const { nodes, callees, action, occurrence = 1, count = 1 } = this.#faultAt(aim.position);
+    let chosen: CallTarget | undefined;
+    for (const target of this.#targets) {
+      const { nodes, callees, action, occurrence = 1, count = 1 } = this.#faultAt(target.position);
       if (!nodes.includes(node.id) || !canAffect(action, call) || callees?.includes(call.callee!) === false) continue;
-      aim.made.set(call.kind, (aim.made.get(call.kind) ?? 0) + 1);
-      if (!this.#matches(aim, call)) continue;
-      aim.matched += 1;
-      aim.previousMicros = aim.matchedMicros;
-      aim.matchedMicros = this.#world.nowMicros;
-      if (aim.matched >= occurrence && aim.affected < count && !isCompetitor) chosen ??= aim;
+      target.made.set(call.kind, (target.made.get(call.kind) ?? 0) + 1);
+      if (!this.#matches(target, call)) continue;
+      target.matched += 1;
+      target.previousMicros = target.matchedMicros;
+      target.matchedMicros = this.#world.nowMicros;
+      if (target.matched >= occurrence && target.affected < count && !isCompetitor) chosen ??= target;
     }
     if (chosen === undefined) return undefined;
     chosen.affected += 1;
@@ -142,21 +142,21 @@ export class CallInterceptor {
     return position;
   }
 
-  #matches({ position, made }: Aim, call: Call): boolean {
+  #matches({ position, made }: CallTarget, call: Call): boolean {
     const { call: kind = call.kind, follows } = this.#faultAt(position);
     if (kind !== call.kind) return false;
     if (follows === undefined) return true;
-    const isAfter = this.#aims.some((aim) => aim.position === position - 1 && aim.affected > 0);
+    const isAfter = this.#targets.some((target) => target.position === position - 1 && target.affected > 0);
     return isAfter && (follows === 'any-call' || made.get(call.kind) === 1);
   }
 
   /** Writes the affected call into the fault. It then repeats without the fault that it followed. */
-  #resolve(aim: Aim, { kind }: Call): void {
-    const { follows, ...fault } = this.#faultAt(aim.position);
+  #resolve(target: CallTarget, { kind }: Call): void {
+    const { follows, ...fault } = this.#faultAt(target.position);
     if (fault.call !== undefined && follows === undefined) return;
-    aim.matched = aim.made.get(kind)!;
-    const resolved: CallFault = { ...fault, call: kind, occurrence: aim.matched };
-    this.#world.faults.faults[aim.position] = resolved;
+    target.matched = target.made.get(kind)!;
+    const resolved: CallFault = { ...fault, call: kind, occurrence: target.matched };
+    this.#world.faults.faults[target.position] = resolved;
   }
 
   /** Ends the holds that wait for this call. Returns whether there were any. */
@@ -177,7 +177,7 @@ export class CallInterceptor {
 
   #stopCaller(position: number, node: SimNode, call: Call): void {
     // The reply may arrive after the end of the fault.
-    if (this.#world.faults.core !== null || !this.#aims.some((aim) => aim.position === position)) return;
+    if (this.#world.faults.core !== null || !this.#targets.some((target) => target.position === position)) return;
     const { action } = this.#faultAt(position);
     this.#tell(position, node, call);
     this.#addEffect({ position, node: node.id });
@@ -257,19 +257,19 @@ export class CallInterceptor {
 
   save(): InterceptorSave {
     return {
-      aims: structuredClone(this.#aims),
+      targets: structuredClone(this.#targets),
       effects: [...this.#effects],
       lastId: this.#lastId,
       affectedCalls: [...this.affectedCalls],
     };
   }
 
-  load({ aims, effects, lastId, affectedCalls }: InterceptorSave): void {
+  load({ targets, effects, lastId, affectedCalls }: InterceptorSave): void {
     this.affectedCalls = [...affectedCalls];
-    this.#aims = structuredClone([...aims]);
+    this.#targets = structuredClone([...targets]);
     this.#effects = [...effects];
     this.#lastId = lastId;
-    this.isActive = aims.length > 0;
+    this.isActive = targets.length > 0;
   }
 }
 

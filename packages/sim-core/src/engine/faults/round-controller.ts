@@ -115,7 +115,7 @@ export class RoundController {
     this.#brokenRules = findings.brokenRules.length;
   }
 
-  /** Returns the server that the next round aims at, or undefined if the current one goes on. */
+  /** Returns the server that the next round targets, or undefined if the current one goes on. */
   #findStarter(node: NodeId): NodeId | undefined {
     const { nodes, nowMicros, findings, view } = this.#world;
     const { firstNode } = this.#rounds;

@@ -33,7 +33,7 @@ export interface Rounds extends RoundScope {
   readonly variant?: number;
   /** The maximum number of rounds. Default: no limit. */
   readonly count?: number;
-  /** Starts a round at the first event from `fromMicros` on, aimed at this node. Default: it waits like the others. */
+  /** Starts a round at the first event from `fromMicros` on, targeting this node. Default: it waits like the others. */
   readonly firstNode?: NodeId;
   /** The scenario's own faults, such as damage to a disk, which rounds may repeat. They keep their nodes. */
   readonly repeats?: readonly AnyFault[];

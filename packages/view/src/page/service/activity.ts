@@ -113,12 +113,12 @@ function callerEndOf({ node, start }: RunCall, { nodeNames, phases, activity }: 
   return ends.length === 0 ? undefined : Math.min(...ends);
 }
 
-/** A fault that aims at a call has no event of its own. */
+/** A fault that targets a call has no event of its own. */
 export function isFault({ kind, story = [] }: OverviewEvent): boolean {
   return kind === 'fault' || story.some((line) => line.isFault === true);
 }
 
-/** Whether a fault that aims at calls takes effect on this one in an event. */
+/** Whether a fault that targets calls takes effect on this one in an event. */
 export function isHitIn({ node, faultedCalls = [] }: OverviewEvent, call: RunCall): boolean {
   return call.fault !== undefined && call.node === node && faultedCalls.includes(call.kind);
 }

@@ -1,9 +1,9 @@
 /** The faults of focused runs and failover runs, at both ends of their random ranges. */
 import { HOUR, MINUTE, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { drawFailoverRun, findMemberGroups } from '../../src/faults/aiming/failover-runs.ts';
-import { drawFocusedRun, focusAt, stallsMicrosFor, type Focus } from '../../src/faults/aiming/focused-runs.ts';
-import { planOutages } from '../../src/faults/aiming/lasting-outage.ts';
+import { drawFailoverRun, findMemberGroups } from '../../src/faults/targeting/failover-runs.ts';
+import { drawFocusedRun, focusAt, stallsMicrosFor, type Focus } from '../../src/faults/targeting/focused-runs.ts';
+import { planOutages } from '../../src/faults/targeting/lasting-outage.ts';
 import { SERVICE_FAULTS } from '../../src/faults/kinds/all.ts';
 import { databaseLoadOf } from '../../src/faults/kinds/databases.ts';
 import { HIGHEST, LOWEST } from '../support/extreme-random.ts';

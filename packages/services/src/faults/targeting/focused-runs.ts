@@ -16,7 +16,7 @@
  * | `stalls` | code that expects two readings of the date to agree, or a timer to be punctual by the date |
  * | `clocks-back` | durations that the wall clock measures |
  */
-import { onNodesWith, type AimOptions, type ProfiledCall } from '@barksim/authoring/internal';
+import { onNodesWith, type TargetingOptions, type ProfiledCall } from '@barksim/authoring/internal';
 import {
   findFaultDefinition,
   HOUR,
@@ -68,7 +68,7 @@ const SLEW_PPM = 3_000;
 /** A run with stalls lasts at least this long, and waits at most that long for a timer. */
 const STALLS_MICROS = { least: 30 * SECOND, most: 5 * MINUTE };
 
-export interface FocusOptions extends AimOptions, SwarmCluster {
+export interface FocusOptions extends TargetingOptions, SwarmCluster {
   readonly dependencies: readonly Dependency[];
   readonly longTimers: LongTimers | undefined;
   /** Whether the scenario draws this kind of fault. */
@@ -121,7 +121,7 @@ function drawTrouble(random: RandomStream, run: FocusedRun, options: FocusOption
     case 'dead-connection':
       return [...drawDeadConnections(random, options), ...drawAbortedUploads(random, options)];
     case 'stalls':
-      return drawAimedStalls(random, options);
+      return drawTargetedStalls(random, options);
     case 'clocks-back':
       return drawClocksBack(random, options);
     default:
@@ -162,7 +162,7 @@ export function stallsMicrosFor({ dueMicros, affordableMicros }: LongTimers): Mi
 }
 
 /** The wall clocks also run a little slow. Timers are then early by the date, and a stall passes their deadlines. */
-function drawAimedStalls(random: RandomStream, options: FocusOptions): Fault[] {
+function drawTargetedStalls(random: RandomStream, options: FocusOptions): Fault[] {
   const { dateReaders = [], stopsKnownNodes, slewsClocks, endMicros } = options;
   if (dateReaders.length === 0) return [];
   const where = { nodes: stopsKnownNodes ? [random.pick(dateReaders)] : dateReaders, at: 0, until: endMicros };

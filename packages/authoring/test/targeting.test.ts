@@ -41,7 +41,7 @@ function faultsOf(scenario: Scenario, first: number, count: number): Fault[] {
   return Array.from({ length: count }, (_, n) => learnAndDraw(scenario, String(first + n)).faults).flat();
 }
 
-const aimedOf = (faults: readonly Fault[]): CallFault[] => faults.filter((fault) => fault.kind === 'call-fault');
+const targetedOf = (faults: readonly Fault[]): CallFault[] => faults.filter((fault) => fault.kind === 'call-fault');
 
 it('drawing a plan never starts the profiling run', () => {
   const scenario = scenarioWith(['call-fault']);
@@ -50,11 +50,11 @@ it('drawing a plan never starts the profiling run', () => {
   expect(scenario.draw(new SeededStreams('1'))).toEqual(learnAndDraw(scenario, '1'));
 });
 
-describe('faults that aim at calls', () => {
+describe('faults that target calls', () => {
   const scenario = scenarioWith(['call-fault', 'pause', 'crash']);
 
   it.each([0, 1e15])('try each action on each kind of call soon after seed %i', (first) => {
-    const tried = aimedOf(faultsOf(scenario, first, 36)).map(({ call, action }) => `${call} ${action}`);
+    const tried = targetedOf(faultsOf(scenario, first, 36)).map(({ call, action }) => `${call} ${action}`);
     for (const call of ['ask', 'answer']) {
       expect(tried).toEqual(
         expect.arrayContaining(['fail', 'delay', 'hold', 'pause'].map((each) => `${call} ${each}`)),
@@ -65,19 +65,19 @@ describe('faults that aim at calls', () => {
 
   it('try pairs after the most common single ones', () => {
     const hasPairs = (count: number): boolean =>
-      aimedOf(faultsOf(scenario, 0, count)).some(({ follows }) => follows !== undefined);
+      targetedOf(faultsOf(scenario, 0, count)).some(({ follows }) => follows !== undefined);
     expect([hasPairs(5), hasPairs(36)]).toEqual([false, true]);
   });
 
   it('delay a call beyond its timeout', () => {
-    const delays = aimedOf(faultsOf(scenario, 0, 100)).filter(({ action }) => action === 'delay');
+    const delays = targetedOf(faultsOf(scenario, 0, 100)).filter(({ action }) => action === 'delay');
     expect(
       delays.some(({ durationMicros = 0 }) => durationMicros > 0.3 * SECOND && durationMicros < 0.6 * SECOND),
     ).toBe(true);
   });
 
   it('stop no caller in a way that the scenario does not allow', () => {
-    const actions = aimedOf(faultsOf(scenarioWith(['call-fault', 'pause']), 0, 100)).map(({ action }) => action);
+    const actions = targetedOf(faultsOf(scenarioWith(['call-fault', 'pause']), 0, 100)).map(({ action }) => action);
     expect(new Set(actions)).toEqual(new Set(['fail', 'delay', 'hold', 'pause']));
   });
 

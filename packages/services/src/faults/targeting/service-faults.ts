@@ -1,6 +1,6 @@
 /** Steers the drawn faults of a scenario towards the bugs of services. */
 import {
-  type AimOptions,
+  type TargetingOptions,
   type Cluster,
   type ExtendedScenario,
   type FaultPlan,
@@ -87,7 +87,7 @@ export class ServiceFaults implements FaultSteering {
     return !FOCUSED_KINDS.includes(kind) && !(targets.areBlackBoxes === true && KINDS_OF_CLIENTS.includes(kind));
   }
 
-  drawFocusedRun(random: RandomStream, place: number, options: Targets & AimOptions): Fault[] {
+  drawFocusedRun(random: RandomStream, place: number, options: Targets & TargetingOptions): Fault[] {
     return drawFocusedRun(random, focusAt(place), {
       ...options,
       dependencies: options.dependencies ?? [],
@@ -102,7 +102,7 @@ export class ServiceFaults implements FaultSteering {
   drawFailoverRun(
     random: RandomStream,
     place: number,
-    options: Targets & AimOptions,
+    options: Targets & TargetingOptions,
     drawOutages: ((turn: number) => Fault[]) | undefined,
   ): Fault[] {
     if (options.areBlackBoxes === true)

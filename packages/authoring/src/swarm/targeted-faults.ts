@@ -1,12 +1,12 @@
 /**
- * Aims faults at the calls that a profiling run has shown (Filibuster: Meiklejohn et al., SoCC 2021). The bugs of
+ * Draws faults that target the calls that a profiling run has shown (Filibuster: Meiklejohn et al., SoCC 2021). The bugs of
  * services have windows of one round trip, which faults at random times seldom hit.
  *
- * An aim is a kind of call with one thing that can happen to it. Consecutive seeds work through all aims in rounds, a few
+ * A target is a kind of call with one thing that can happen to it. Consecutive seeds work through all targets in rounds, a few
  * in each run. Every other round adds pairs: a second fault, on a call that follows the first.
  *
- * Some runs also let callees lose power right after their replies to writes. Such a crash erases what other aims have done
- * to the callee, and the boot of a real server is costly, so these aims have a slower round of their own.
+ * Some runs also let callees lose power right after their replies to writes. Such a crash erases what other targets have done
+ * to the callee, and the boot of a real server is costly, so these targets have a slower round of their own.
  */
 import {
   canAffect,
@@ -23,12 +23,12 @@ import {
 } from '@barksim/sim-core';
 import type { ActivityProfile, ProfiledCall } from './profile.ts';
 
-/** A round takes about this many runs, unless that needs more aims in each run than the maximum. */
+/** A round takes about this many runs, unless that needs more targets in each run than the maximum. */
 const RUNS_OF_ROUND = 16;
-/** The maximum grows with the cost of a run. Aims get in each other's way, so cheap runs have few. */
-const MAX_AIMS_OF_RUN = { cheap: 4, costly: 16 };
-const WORK_FOR_AN_AIM = 1_500;
-/** Of `period` runs with aims, the one at `place` has `count` crashes of callees. It has no swarm. */
+/** The maximum grows with the cost of a run. Targets get in each other's way, so cheap runs have few. */
+const MAX_TARGETS_OF_RUN = { cheap: 4, costly: 16 };
+const WORK_PER_TARGET = 1_500;
+/** Of `period` targeted runs, the one at `place` has `count` crashes of callees. It has no swarm. */
 const CALLEE_CRASHES = { period: 8n, place: 6n, count: 4 };
 
 /** One thing that can happen to a call. */
@@ -65,7 +65,7 @@ const VARIANTS: readonly Variant[] = [
 /** The actions of the second fault of a pair. */
 const SECOND_ACTIONS: readonly CallAction[] = ['fail', 'fail', 'fail', 'lose-reply', 'delay', 'crash'];
 
-export interface AimOptions {
+export interface TargetingOptions {
   readonly profile: Pick<ActivityProfile, 'calls' | 'timeouts' | 'work' | 'diskUsers'>;
   /** The nodes of each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
@@ -81,7 +81,7 @@ export interface AimOptions {
   readonly endMicros: Micros;
 }
 
-interface Aim extends Variant {
+interface CallTarget extends Variant {
   readonly call: ProfiledCall;
 }
 
@@ -91,20 +91,20 @@ interface Window {
   readonly until: Micros;
 }
 
-export class CallAimer {
-  readonly #options: AimOptions;
-  readonly #aims: readonly Aim[];
+export class CallTargeter {
+  readonly #options: TargetingOptions;
+  readonly #targets: readonly CallTarget[];
   /** The writes after whose replies the callee may lose power, most promising first. */
   readonly #acknowledged: readonly ProfiledCall[];
-  readonly #maxAims: number;
+  readonly #maxTargets: number;
 
-  constructor(options: AimOptions) {
+  constructor(options: TargetingOptions) {
     this.#options = options;
-    const { cheap, costly } = MAX_AIMS_OF_RUN;
-    this.#maxAims = Math.min(Math.max(Math.floor(options.profile.work / WORK_FOR_AN_AIM), cheap), costly);
+    const { cheap, costly } = MAX_TARGETS_OF_RUN;
+    this.#maxTargets = Math.min(Math.max(Math.floor(options.profile.work / WORK_PER_TARGET), cheap), costly);
     const whole = { at: 0, until: options.endMicros };
     const calls = options.profile.calls.filter((call) => countIn(whole, call) > 0 && this.#callersOf(call).length > 0);
-    this.#aims = calls.flatMap((call) =>
+    this.#targets = calls.flatMap((call) =>
       VARIANTS.flatMap(({ actions, ...variant }) => {
         const possible = actions.filter((action) => this.#isPossible(call, action));
         return possible.length === 0 ? [] : [{ ...variant, call, actions: possible }];
@@ -125,18 +125,18 @@ export class CallAimer {
       .sort((left, right) => rank(left) - rank(right));
   }
 
-  /** Returns the aimed faults of a run, or none if there are no calls. `aimedRun` counts the runs with aims, from 0. */
-  drawRun(random: RandomStream, aimedRun: bigint): CallFault[] {
-    if (this.#aims.length === 0) return [];
-    return [...this.#drawTurn(random, aimedRun), ...this.#drawCalleeCrashes(random, aimedRun)];
+  /** Returns the targeted faults of a run, or none if there are no calls. `targetedRun` counts the targeted runs, from 0. */
+  drawRun(random: RandomStream, targetedRun: bigint): CallFault[] {
+    if (this.#targets.length === 0) return [];
+    return [...this.#drawTurn(random, targetedRun), ...this.#drawCalleeCrashes(random, targetedRun)];
   }
 
   /** With few kinds of writes, a kind gets several crashes. The other faults of the run may spoil one. */
-  #drawCalleeCrashes(random: RandomStream, aimedRun: bigint): CallFault[] {
+  #drawCalleeCrashes(random: RandomStream, targetedRun: bigint): CallFault[] {
     const { period, place, count } = CALLEE_CRASHES;
     const calls = this.#acknowledged;
-    if (calls.length === 0 || aimedRun % period !== place) return [];
-    const first = Number(((aimedRun / period) * BigInt(count)) % BigInt(calls.length));
+    if (calls.length === 0 || targetedRun % period !== place) return [];
+    const first = Number(((targetedRun / period) * BigInt(count)) % BigInt(calls.length));
     const whole = { at: 0, until: this.#options.endMicros };
     return Array.from({ length: count }, (_, position) => {
       const call = calls[(first + position) % calls.length]!;
@@ -148,28 +148,28 @@ export class CallAimer {
     });
   }
 
-  #drawTurn(random: RandomStream, aimedRun: bigint): CallFault[] {
-    const runs = BigInt(splitIntoRuns(this.#aims, this.#maxAims).length);
-    const [round, place] = [aimedRun / runs, Number(aimedRun % runs)];
-    const order = shuffled(new SeededStreams(`round ${round}`).stream('aims'), this.#aims);
+  #drawTurn(random: RandomStream, targetedRun: bigint): CallFault[] {
+    const runs = BigInt(splitIntoRuns(this.#targets, this.#maxTargets).length);
+    const [round, place] = [targetedRun / runs, Number(targetedRun % runs)];
+    const order = shuffled(new SeededStreams(`round ${round}`).stream('aims'), this.#targets);
     const whole = { at: 0, until: this.#options.endMicros };
     order.sort(
       (left, right) => rankOf(left) - rankOf(right) || Number(left.call.onlyReads) - Number(right.call.onlyReads),
     );
-    return splitIntoRuns(order, this.#maxAims)[place]!.flatMap((aim): CallFault[] => {
-      const first = this.#draw(random, aim, whole);
-      if (aim.failsNext)
+    return splitIntoRuns(order, this.#maxTargets)[place]!.flatMap((target): CallFault[] => {
+      const first = this.#draw(random, target, whole);
+      if (target.failsNext)
         return [first, { kind: 'call-fault', nodes: first.nodes, action: 'fail', follows: 'any-call', ...whole }];
       if (round % 2n === 0n) return [first.action === 'answer' ? repeated(random, first) : first];
-      return [repeated(random, first), ...this.#drawSecond(random, aim.call, first)];
+      return [repeated(random, first), ...this.#drawSecond(random, target.call, first)];
     });
   }
 
   /** Returns one fault for the random swarm, or none if there are no calls. */
   drawOne(random: RandomStream, at: Micros): CallFault[] {
-    if (this.#aims.length === 0) return [];
-    const aim = random.pick(this.#aims);
-    return [repeated(random, { ...this.#draw(random, aim, { at, until: this.#options.endMicros }), occurrence: 1 })];
+    if (this.#targets.length === 0) return [];
+    const target = random.pick(this.#targets);
+    return [repeated(random, { ...this.#draw(random, target, { at, until: this.#options.endMicros }), occurrence: 1 })];
   }
 
   #callersOf({ group }: ProfiledCall): readonly NodeId[] {
@@ -192,7 +192,7 @@ export class CallAimer {
     return isServer || !(call.medium === 'file' || action === 'answer');
   }
 
-  #draw(random: RandomStream, { call, actions, awaitsOther, isLong }: Aim, window: Window): CallFault {
+  #draw(random: RandomStream, { call, actions, awaitsOther, isLong }: CallTarget, window: Window): CallFault {
     const effects = actions.flatMap((action): Pick<CallFault, 'action' | 'code'>[] =>
       action === 'answer' ? this.#options.proxyCodes.map((code) => ({ action, code })) : [{ action }],
     );
@@ -267,7 +267,7 @@ export class CallAimer {
 
 /**
  * May let the fault affect several calls in a row, so that retries give up. That holds up the clients, which then may not
- * reach the other aims of the run before the faults end.
+ * reach the other targets of the run before the faults end.
  */
 function repeated(random: RandomStream, fault: CallFault): CallFault {
   const count = stopsCaller(fault.action) ? 1 : random.pick([1, 1, 1, 2, 5, 50]);
@@ -275,23 +275,23 @@ function repeated(random: RandomStream, fault: CallFault): CallFault {
 }
 
 /**
- * Returns the aims of each run of a round. A kill erases the retries and the state that other faults have caused, so kills
+ * Returns the targets of each run of a round. A kill erases the retries and the state that other faults have caused, so kills
  * get runs of their own.
  */
-function splitIntoRuns(aims: readonly Aim[], maxAims: number): Aim[][] {
-  const size = Math.min(Math.ceil(aims.length / RUNS_OF_ROUND), maxAims);
-  const kills = ({ actions }: Aim): boolean => actions.includes('kill') || actions.includes('crash');
-  const runs: Aim[][] = [];
-  for (const aim of aims) {
-    const last = runs.findLast(([first]) => kills(first!) === kills(aim));
-    if (last !== undefined && last.length < size) last.push(aim);
-    else runs.push([aim]);
+function splitIntoRuns(targets: readonly CallTarget[], maxTargets: number): CallTarget[][] {
+  const size = Math.min(Math.ceil(targets.length / RUNS_OF_ROUND), maxTargets);
+  const kills = ({ actions }: CallTarget): boolean => actions.includes('kill') || actions.includes('crash');
+  const runs: CallTarget[][] = [];
+  for (const target of targets) {
+    const last = runs.findLast(([first]) => kills(first!) === kills(target));
+    if (last !== undefined && last.length < size) last.push(target);
+    else runs.push([target]);
   }
   return runs;
 }
 
-/** A round has the aims with a lower rank first. Within a rank, writes come before reads. */
-function rankOf({ call, actions, isEarly, failsNext }: Aim): number {
+/** A round has the targets with a lower rank first. Within a rank, writes come before reads. */
+function rankOf({ call, actions, isEarly, failsNext }: CallTarget): number {
   // The caller cannot know whether its transaction has committed.
   if (call.isCommit === true && actions.includes('lose-reply')) return -1;
   return isEarly ? 0 : failsNext ? 1 : 2;

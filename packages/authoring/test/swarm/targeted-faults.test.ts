@@ -1,7 +1,7 @@
 import { SECOND, SeededStreams, type CallFault } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { CallAimer, type AimOptions } from '../src/swarm/aim-at-calls.ts';
-import type { ProfiledCall } from '../src/swarm/profile.ts';
+import { CallTargeter, type TargetingOptions } from '../../src/swarm/targeted-faults.ts';
+import type { ProfiledCall } from '../../src/swarm/profile.ts';
 
 /** Returns the faults of the first runs of a service that has 40 kinds of reads, and then 40 kinds of writes. */
 function drawRuns(work: number, count: number): CallFault[][] {
@@ -10,7 +10,7 @@ function drawRuns(work: number, count: number): CallFault[][] {
     const kind = `${onlyReads ? 'read' : 'write'} ${n}`;
     return { kind, onlyReads, medium: 'message', group: 'app', times: [SECOND], timeouts: [] };
   });
-  const aimer = new CallAimer({
+  const targeter = new CallTargeter({
     profile: { calls, timeouts: [SECOND], work, diskUsers: [] },
     groups: { app: [0] },
     servers: [0],
@@ -19,10 +19,12 @@ function drawRuns(work: number, count: number): CallFault[][] {
     stopsKnownNodes: false,
     endMicros: 5 * SECOND,
   });
-  return Array.from({ length: count }, (_, run) => aimer.drawRun(new SeededStreams('1').stream('aims'), BigInt(run)));
+  return Array.from({ length: count }, (_, run) =>
+    targeter.drawRun(new SeededStreams('1').stream('aims'), BigInt(run)),
+  );
 }
 
-it('a run has more aims the more it costs, from 4 to 16', () => {
+it('a run has more targets the more it costs, from 4 to 16', () => {
   expect([100, 12_000, 1_000_000].map((work) => drawRuns(work, 1)[0]!.length)).toEqual([4, 8, 16]);
 });
 
@@ -44,8 +46,8 @@ const WRITE: ProfiledCall = {
 };
 
 /** Returns the faults of each of the first 32 runs. */
-function runsWith(calls: Partial<ProfiledCall>[], changes: Partial<AimOptions> = {}): CallFault[][] {
-  const aimer = new CallAimer({
+function runsWith(calls: Partial<ProfiledCall>[], changes: Partial<TargetingOptions> = {}): CallFault[][] {
+  const targeter = new CallTargeter({
     profile: { calls: calls.map((call) => ({ ...WRITE, ...call })), timeouts: [SECOND], work: 0, diskUsers: ['db'] },
     groups: { app: [0, 1], db: [2], cache: [3], test: [4] },
     servers: [0, 1, 2, 3],
@@ -55,14 +57,16 @@ function runsWith(calls: Partial<ProfiledCall>[], changes: Partial<AimOptions> =
     endMicros: 5 * SECOND,
     ...changes,
   });
-  return Array.from({ length: 32 }, (_, run) => aimer.drawRun(new SeededStreams(`${run}`).stream('aims'), BigInt(run)));
+  return Array.from({ length: 32 }, (_, run) =>
+    targeter.drawRun(new SeededStreams(`${run}`).stream('aims'), BigInt(run)),
+  );
 }
 
-it.each([{ times: [0] }, { times: [5 * SECOND] }, { group: 'gone' }])('no fault aims at a call with %j', (call) => {
+it.each([{ times: [0] }, { times: [5 * SECOND] }, { group: 'gone' }])('no fault targets a call with %j', (call) => {
   expect(runsWith([call]).flat()).toEqual([]);
 });
 
-it.each<[string, Partial<AimOptions>, string[]]>([
+it.each<[string, Partial<TargetingOptions>, string[]]>([
   ['app', {}, ['crash of 2']],
   ['app', { stops: ['pause'], stopsKnownNodes: true }, ['pause of 1']],
   ['app', { stops: [] }, []],
