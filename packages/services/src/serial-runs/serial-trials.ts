@@ -78,7 +78,7 @@ export class SerialTrials implements NamedSeeds {
     const { examples, reads, ...timing } = sending;
     const subject = { prefix: prefix!, shiftsIds: shiftsIds!, examples, ...(reads && { reads }) };
     const search = new TrialSearch(this.#stageOf(scenario, runPlan), subject, { generated, times });
-    const fault = plan.faults.find(({ kind }) => kind === 'call-fault' || kind === 'crash');
+    const fault = plan.faults.find((each) => each.kind === 'call-fault' || each.kind === 'crash');
     const result = orNoResult(() => search.repeat({ ...timing, fault, how }, expected?.routes));
     const report = result instanceof NoResult ? result.report : result;
     if (result instanceof NoResult && report.violations.length === 0)
