@@ -1,14 +1,8 @@
 /** Finds the first return in a history that cannot be right. */
 import { isPending, type Operation } from './history/operation.ts';
 import type { Specification } from './models/specification.ts';
-import { checkRegisters } from './registers/check-registers.ts';
-import {
-  checkLinearizability,
-  type LinearizabilityOptions,
-  type LinearizabilityVerdict,
-} from './linearizability/check-linearizability.ts';
-
-const REGISTERS = ['register', 'cas-register', 'key-value'];
+import { checkHistory } from './registers/check-registers.ts';
+import type { LinearizabilityOptions, LinearizabilityVerdict } from './linearizability/check-linearizability.ts';
 
 /**
  * Checks whether a history is linearizable. If not, returns the verdict on its shortest prefix that is not linearizable
@@ -24,8 +18,7 @@ export function checkPrefixes(
   specification: Specification,
   options: LinearizabilityOptions = {},
 ): LinearizabilityVerdict {
-  const check = REGISTERS.includes(specification.name) ? checkRegisters : checkLinearizability;
-  const verdict = check(operations, specification, options);
+  const verdict = checkHistory(operations, specification, options);
   if (verdict.verdict !== 'violation' || isPending(verdict.blocked)) return verdict;
   const earlier = checkPrefixes(historyBefore(verdict.part, verdict.blocked.returnedOrder), specification, options);
   return earlier.verdict === 'violation' ? earlier : verdict;

@@ -10,7 +10,7 @@ export type { CheckReport, ModelRow } from './check-file/check-report.ts';
 export { HISTORY_FORMATS } from './check-file/history-format.ts';
 export { HISTORY_MODELS } from './check-file/history-model.ts';
 export { MalformedHistory } from './history/malformed-history.ts';
-export { checkKeyValueHistory, checkRegisters, type KeyValueOperation } from './registers/check-registers.ts';
+export { checkHistory } from './registers/check-registers.ts';
 export { checkListAppend } from './transactions/check-anomalies.ts';
 export { CONSISTENCY_MODELS } from './transactions/consistency-models.ts';
 export type { Transaction } from './transactions/transaction.ts';

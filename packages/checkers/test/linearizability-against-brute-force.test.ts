@@ -15,7 +15,7 @@ import {
   type Operation,
   type Specification,
 } from '../src/index.ts';
-import { checkRegisters } from '../src/registers/check-registers.ts';
+import { checkHistory } from '../src/registers/check-registers.ts';
 import { multiRegister } from '../src/models/multi-register.ts';
 import type { LinearizabilityVerdict } from '../src/linearizability/check-linearizability.ts';
 import { isLinearizableByBruteForce } from './brute-force-linearizability.ts';
@@ -37,7 +37,7 @@ const MAXIMUM: Specification<number> = {
 
 const MIXED = [1, '1', 0.5, 0, -(2 ** 30) - 1, true, null, ''];
 
-/** Histories that both `checkRegisters` and `checkLinearizability` accept. */
+/** Histories that both `checkHistory` and `checkLinearizability` accept. */
 const REGISTERS: readonly (readonly [string, Specification, readonly OperationRecipe[]])[] = [
   [
     'reads and writes of unique values',
@@ -163,7 +163,7 @@ function steps(...texts: string[]): unknown {
 const KEYS = ['x', 'x', 'x', 'y'];
 
 const CASES = [
-  ...REGISTERS.map(([name, ...rest]) => [name, 'checkRegisters', checkRegisters, ...rest] as const),
+  ...REGISTERS.map(([name, ...rest]) => [name, 'checkHistory', checkHistory, ...rest] as const),
   ...[...REGISTERS, ...OTHERS].map(
     ([name, ...rest]) => [name, 'checkLinearizability', checkLinearizability, ...rest] as const,
   ),

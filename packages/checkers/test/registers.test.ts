@@ -1,26 +1,28 @@
 import { describe, expect, it } from 'vitest';
-import { checkLinearizability, queue } from '../src/index.ts';
-import { checkKeyValueHistory, type KeyValueOperation } from '../src/registers/check-registers.ts';
+import { checkLinearizability, keyValue, queue, type Operation } from '../src/index.ts';
+import { checkHistory } from '../src/registers/check-registers.ts';
 import type { LinearizabilityVerdict, LinearizabilityViolation } from '../src/linearizability/check-linearizability.ts';
 
 let nextId = 0;
 
 function operation(
-  f: KeyValueOperation['f'],
+  f: Operation['f'],
   invokedOrder: number,
   returnedOrder: number,
-  fields: Partial<KeyValueOperation>,
-): KeyValueOperation {
+  fields: Partial<Operation>,
+): Operation {
   nextId += 1;
   return { id: nextId, client: 1, f, key: 'a', invokedOrder, returnedOrder, ...fields };
 }
 
-const put = (value: unknown, from: number, to: number, fields: Partial<KeyValueOperation> = {}) =>
+const put = (value: unknown, from: number, to: number, fields: Partial<Operation> = {}) =>
   operation('put', from, to, { value, ...fields });
-const get = (result: unknown, from: number, to: number, fields: Partial<KeyValueOperation> = {}) =>
+const get = (result: unknown, from: number, to: number, fields: Partial<Operation> = {}) =>
   operation('get', from, to, { result, ...fields });
 const cas = (expected: unknown, value: unknown, result: boolean, from: number, to: number) =>
   operation('cas', from, to, { expected, value, result });
+
+const checkKeyValueHistory = (history: Operation[], options = {}) => checkHistory(history, keyValue(), options);
 
 function violationOf(verdict: LinearizabilityVerdict): LinearizabilityViolation {
   if (verdict.verdict !== 'violation') throw new Error(`expected a violation, got ${verdict.verdict}`);

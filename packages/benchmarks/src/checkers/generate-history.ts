@@ -1,5 +1,5 @@
 /** Generates histories for the benchmark. They are the same on every machine. */
-import type { KeyValueOperation } from '@barksim/checkers/internal';
+import type { Operation } from '@barksim/checkers';
 
 export interface HistoryShape {
   readonly operations: number;
@@ -10,13 +10,13 @@ export interface HistoryShape {
 }
 
 /** The history is linearizable: every operation takes effect when it is called. */
-export function generateHistory({ operations: count, clients, keys, writes }: HistoryShape): KeyValueOperation[] {
+export function generateHistory({ operations: count, clients, keys, writes }: HistoryShape): Operation[] {
   let state = 12_345;
   const draw = (bound: number): number => {
     state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
     return (state >>> 8) % bound;
   };
-  const operations: { -readonly [Name in keyof KeyValueOperation]: KeyValueOperation[Name] }[] = [];
+  const operations: { -readonly [Name in keyof Operation]: Operation[Name] }[] = [];
   const values = new Map<number, string | number>();
   const idle = Array.from({ length: clients }, (_, client) => client);
   const running: number[] = [];

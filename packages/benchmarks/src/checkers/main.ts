@@ -11,7 +11,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { casRegister, keyValue } from '@barksim/checkers';
-import { checkKeyValueHistory, checkRegisters, operationsOf, prepareHistory } from '@barksim/checkers/internal';
+import { checkHistory, operationsOf, prepareHistory } from '@barksim/checkers/internal';
 import { processorMillis } from '../stopwatch.ts';
 import { generateHistory, type HistoryShape } from './generate-history.ts';
 
@@ -40,7 +40,7 @@ const GENERATED: readonly (HistoryShape & { readonly porcupineMillis: number | s
 function main([folder = DEFAULT_FOLDER]: readonly string[]): void {
   if (folder === FIRST_RUN) {
     const history = generateHistory(FIRST_RUN_SHAPE);
-    console.log(measure(1, () => void checkKeyValueHistory(history)));
+    console.log(measure(1, () => void checkHistory(history, keyValue())));
     return;
   }
   printRow('data', 'Porcupine ms', 'barksim ms', '');
@@ -73,7 +73,7 @@ function corpusRows(folder: string): Row[] {
     ({ file, porcupineMinMicros }): Row => {
       const { operations } = operationsOf(prepareHistory(readFileSync(join(folder, file), 'utf8'), {}));
       const specification = isEtcd(file) ? casRegister() : keyValue('');
-      const ourMillis = measure(CORPUS_RUNS, () => void checkRegisters(operations, specification));
+      const ourMillis = measure(CORPUS_RUNS, () => void checkHistory(operations, specification));
       return { data: file, porcupineMillis: porcupineMinMicros / 1000, ourMillis };
     },
   );
@@ -92,9 +92,9 @@ function generatedRows(): Row[] {
   const rows = GENERATED.map(({ porcupineMillis, runs, ...shape }): Row => {
     const history = generateHistory(shape);
     const heapBefore = process.memoryUsage().heapUsed;
-    checkKeyValueHistory(history);
+    checkHistory(history, keyValue());
     const heapGrowth = Math.max(0, process.memoryUsage().heapUsed - heapBefore) / 1e6;
-    const ourMillis = measure(runs, () => void checkKeyValueHistory(history));
+    const ourMillis = measure(runs, () => void checkHistory(history, keyValue()));
     return { data: describeShape(shape), porcupineMillis, ourMillis, note: `heap +${heapGrowth.toFixed(0)} MB` };
   });
   const { stdout } = spawnSync(process.execPath, [fileURLToPath(import.meta.url), FIRST_RUN], { encoding: 'utf8' });

@@ -1,10 +1,11 @@
 import { prepareHistory, type CheckFileOptions, type PreparedHistory } from '../check-file/check-file.ts';
 import type { CheckReport } from '../check-file/check-report.ts';
 import { isJepsenModel, isObjectModel, OBJECT_MODELS, type ObjectModelName } from '../check-file/history-model.ts';
-import { checkObject, operationsOf } from '../check-file/judge-object.ts';
+import { operationsOf } from '../check-file/judge-object.ts';
 import { independentParts } from '../linearizability/check-linearizability.ts';
 import type { Specification } from '../models/specification.ts';
 import { toTransactions } from '../readers/to-transactions.ts';
+import { checkHistory } from '../registers/check-registers.ts';
 import type { ChartLane, HistoryChart } from './history-chart.ts';
 import { linearizabilityLanes } from './linearizability-lanes.ts';
 import { operationLanes, transactionLanes } from './witness-lanes.ts';
@@ -25,7 +26,7 @@ export function chartHistory(text: string, report: CheckReport, options: CheckFi
 function chartOfObject(prepared: PreparedHistory, model: ObjectModelName, options: CheckFileOptions): HistoryChart {
   const { operations } = operationsOf(prepared);
   const specification: Specification = OBJECT_MODELS[model](prepared.initial);
-  const verdict = checkObject(operations, model, specification, options);
+  const verdict = checkHistory(operations, specification, options);
   if (verdict.verdict === 'violation') return linearizabilityLanes(verdict.part, specification, verdict.witness);
   const parts = independentParts(operations, specification);
   const [largest = []] = parts.toSorted((left, right) => right.length - left.length);

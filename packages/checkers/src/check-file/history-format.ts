@@ -23,36 +23,31 @@ export function recognizeFormat(text: string): HistoryFormat {
   if (first === undefined) throw new MalformedHistory(0, 'the file is empty', 'a history');
   if (/^(?:INFO|WARN)\s+jepsen\./.test(first)) return 'porcupine-etcd';
   if (/^(?:\/\/|-+$|\[\s*\w+(?::=|==))/.test(first)) return 'hist';
-  const line = parseLoosely(first.replace(/^\[(?=\s*\{)/, '').replace(/,$/, ''));
-  const isObject = typeof line === 'object' && line !== null && !Array.isArray(line);
-  if (isObject && lines.length > 1) return isEvent(line) ? 'json' : 'jsonl';
-  // In EDN, a keyword follows the first brackets.
-  const whole = /^[[{](?![[{\s]*:)/.test(first) ? parseLoosely(text) : undefined;
-  if (whole !== undefined) return formatOfJson(whole);
-  if (isObject) return isEvent(line) ? 'json' : 'jsonl';
   if (!/^[[({#]/.test(first)) {
     const expected = 'EDN or JSON maps, a Jepsen log, or JSON lines; if the file is one of these, name its format';
     throw new MalformedHistory(1, `unknown format: the file begins with "${first.slice(0, 60)}"`, expected);
   }
+  const firstElement = first.replace(/^\[(?=\s*\{)/, '').replace(/,$/, '');
+  const json = parseLoosely(firstElement) ?? parseLoosely(text);
+  if (json !== undefined) return formatOfJson(json);
+  // The reader will say what is wrong with this JSON.
   if (/^\{\s*"/.test(first)) return 'jsonl';
   return lines.some((each) => /:f :(?:get|put|append)\b/.test(each) && /:key /.test(each)) ? 'porcupine-kv' : 'edn';
 }
 
 /** Rounds large numbers. Returns undefined if the text is not JSON. */
-function parseLoosely(text: string): unknown {
+function parseLoosely(text: string): object | undefined {
   try {
-    return JSON.parse(text) as unknown;
+    return JSON.parse(text) as object;
   } catch {
     return undefined;
   }
 }
 
-function formatOfJson(value: unknown): HistoryFormat {
+function formatOfJson(value: object): HistoryFormat {
   if (Array.isArray(value)) return Array.isArray(value[0]) ? 'sessions' : 'json';
-  if (typeof value === 'object' && value !== null && ('sessions' in value || 'data' in value)) return 'sessions';
-  return isEvent(value) ? 'json' : 'jsonl';
-}
-
-function isEvent(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && ('type' in value || ':type' in value);
+  if ('type' in value || ':type' in value) return 'json';
+  const hasSessions = 'sessions' in value || 'data' in value;
+  // An operation may have extra fields with any name.
+  return hasSessions && !('f' in value) ? 'sessions' : 'jsonl';
 }

@@ -56,30 +56,9 @@ export const HISTORY_MODELS: readonly HistoryModel[] = [
   ...TRANSACTION_MODELS,
 ];
 
-/** Names in other tools. */
-const ALIASES: ReadonlyMap<string, HistoryModel> = new Map(
-  Object.entries({
-    'elle-list-append': 'list-append',
-    'elle-rw-register': 'rw-register',
-    'read-write-register': 'rw-register',
-    'jepsen-set': 'set',
-    'jepsen-set-full': 'set-full',
-    'jepsen-counter': 'counter',
-    'jepsen-bank': 'bank',
-    'jepsen-long-fork': 'long-fork',
-    'knossos-register': 'register',
-    'knossos-cas-register': 'cas-register',
-    'knossos-mutex': 'mutex',
-    'knossos-multi-register': 'multi-register',
-    kv: 'key-value',
-    'fifo-queue': 'queue',
-    'isolation-levels': 'isolation',
-  }),
-);
-
 export function modelNamed(name: string): HistoryModel | undefined {
   const model = name.replace(/^:/, '').replace(/ /g, '-');
-  return ALIASES.get(model) ?? HISTORY_MODELS.find((known) => known === model);
+  return HISTORY_MODELS.find((known) => known === model);
 }
 
 export function isObjectModel(model: HistoryModel): model is ObjectModelName {
@@ -96,10 +75,7 @@ function initialCount(initial: unknown): number | bigint {
   throw new MalformedHistory(0, `the initial value of the counter is ${describeValue(initial)}`, 'a number');
 }
 
-/**
- * Infers the model from the names and values of the operations. Throws MalformedHistory if they do not determine it. In
- * barksim's own format, a set or counter is a linearizable object. Elsewhere, Jepsen's checks apply.
- */
+/** Infers the model from the operations' names and values. Throws MalformedHistory if they don't determine it. */
 export function recognizeModel(operations: readonly ParsedOperation[], format: HistoryFormat): HistoryModel {
   if (format === 'porcupine-etcd') return 'cas-register';
   if (format === 'porcupine-kv') return 'key-value';
@@ -121,11 +97,10 @@ export function recognizeModel(operations: readonly ParsedOperation[], format: H
   if (has('push', 'pop')) return 'stack';
   if (has('get', 'put')) return 'key-value';
   if (has('contains', 'remove')) return 'linearizable-set';
-  const isOwnFormat = format === 'jsonl';
   const returnsNumber = reads.some(({ result }) => typeof result === 'number');
   if (has('increment', 'decrement') || (has('add') && (returnsNumber || hasRepeatedAmounts(operations))))
-    return isOwnFormat ? 'linearizable-counter' : 'counter';
-  if (has('add')) return isOwnFormat ? 'linearizable-set' : reads.length > 1 ? 'set-full' : 'set';
+    return 'counter';
+  if (has('add')) return reads.length > 1 && format !== 'jsonl' ? 'set-full' : 'set';
   if (has('cas')) return 'cas-register';
   if (has('write') && returnsList) return 'comments';
   if (has('read', 'write')) return 'register';

@@ -1,9 +1,8 @@
 /** Checks the history of a linearizable object. */
 import type { Operation } from '../history/operation.ts';
-import { checkLinearizability, type LinearizabilityVerdict } from '../linearizability/check-linearizability.ts';
 import type { Specification } from '../models/specification.ts';
 import { toOperations } from '../readers/to-operations.ts';
-import { checkRegisters } from '../registers/check-registers.ts';
+import { checkHistory, isRegister } from '../registers/check-registers.ts';
 import { consistencyTable } from '../sessions/consistency-table.ts';
 import type { CheckFileOptions, PreparedHistory } from './check-file.ts';
 import { operationEntries, type ModelRow, type Judgment } from './check-report.ts';
@@ -12,8 +11,8 @@ import { OBJECT_MODELS, type ObjectModelName } from './history-model.ts';
 export function judgeObject(prepared: PreparedHistory, model: ObjectModelName, options: CheckFileOptions): Judgment {
   const { operations, notes } = operationsOf(prepared);
   const specification: Specification = OBJECT_MODELS[model](prepared.initial);
-  const verdict = checkObject(operations, model, specification, options);
-  const hasTable = options.table === true && isRegister(model);
+  const verdict = checkHistory(operations, specification, options);
+  const hasTable = options.table === true && isRegister(specification);
   return {
     verdict: verdict.verdict,
     witness: verdict.verdict === 'violation' ? operationEntries(verdict.witness) : [],
@@ -23,19 +22,6 @@ export function judgeObject(prepared: PreparedHistory, model: ObjectModelName, o
     notes,
     ...(hasTable ? { models: tableRows(operations, specification, options) } : {}),
   };
-}
-
-export function checkObject(
-  operations: readonly Operation[],
-  model: ObjectModelName,
-  specification: Specification,
-  options: CheckFileOptions,
-): LinearizabilityVerdict {
-  return (isRegister(model) ? checkRegisters : checkLinearizability)(operations, specification, options);
-}
-
-function isRegister(model: ObjectModelName): boolean {
-  return model === 'register' || model === 'cas-register' || model === 'key-value';
 }
 
 /** The operations of the file, and notes about those that were left out. */

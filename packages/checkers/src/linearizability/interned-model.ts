@@ -6,7 +6,6 @@ import { canonicalText } from '../history/canonical-text.ts';
 import { isPending, type Operation } from '../history/operation.ts';
 import { IMPOSSIBLE, type Specification } from '../models/specification.ts';
 import { ILLEGAL, type SequentialModel } from './linearization-search.ts';
-import { PairTable } from './pair-table.ts';
 
 /** A sequential model for the operations on one object. */
 export interface ObjectModel extends SequentialModel {
@@ -26,11 +25,15 @@ const MAX_STATE_LENGTH = 100_000_000;
 /** Cached states are discarded between histories if there are more. */
 const MAX_KEPT_STATES = 20_000;
 
-const OBSERVER = 1;
-const BLIND = 2;
-
-/** Stands for ILLEGAL in the cache of steps, which holds numbers from 0. */
-const ILLEGAL_ENTRY = 0;
+/** Operations with the same effect. */
+interface OperationClass {
+  readonly number: number;
+  readonly sample: Operation;
+  readonly isObserver: boolean;
+  readonly isBlind: boolean;
+  /** The results of earlier steps, by the state before. */
+  readonly steps: Map<number, number>;
+}
 
 export class InternedModel implements ObjectModel {
   count = 0;
@@ -39,18 +42,13 @@ export class InternedModel implements ObjectModel {
   readonly #original: Specification;
   /** The original or a narrowed specification. */
   #specification: Specification;
-  /** Operations with the same effect have the same class. */
-  readonly #classOf: number[] = [];
-  readonly #classes = new Map<string, number>();
+  readonly #classOf: OperationClass[] = [];
+  readonly #classes = new Map<string, OperationClass>();
   /** The explanation of a violation loads the same operations many times. */
-  readonly #classByOperation = new Map<Operation, number>();
-  /** By class: one of its operations, and its traits. */
-  readonly #samples: Operation[] = [];
-  readonly #traits: number[] = [];
+  readonly #classByOperation = new Map<Operation, OperationClass>();
   readonly #numbers = new Map<string, number>();
   readonly #states: unknown[] = [];
   #stateLength = 0;
-  readonly #steps = new PairTable();
 
   constructor(specification: Specification) {
     this.#original = specification;
@@ -75,12 +73,9 @@ export class InternedModel implements ObjectModel {
   #clear(): void {
     this.#classes.clear();
     this.#classByOperation.clear();
-    this.#samples.length = 0;
-    this.#traits.length = 0;
     this.#numbers.clear();
     this.#states.length = 0;
     this.#stateLength = 0;
-    this.#steps.clear();
   }
 
   get isExhausted(): boolean {
@@ -103,38 +98,36 @@ export class InternedModel implements ObjectModel {
   }
 
   step(state: number, operation: number): number {
-    const ofClass = this.#classOf[operation]!;
-    const known = this.#steps.get(state, ofClass);
-    if (known !== undefined) return known === ILLEGAL_ENTRY ? ILLEGAL : known - 1;
-    const after = this.#specification.apply(this.#states[state], this.#samples[ofClass]!);
+    const { sample, steps } = this.#classOf[operation]!;
+    const known = steps.get(state);
+    if (known !== undefined) return known;
+    const after = this.#specification.apply(this.#states[state], sample);
     const number = after === IMPOSSIBLE ? ILLEGAL : this.stateOf(after);
-    this.#steps.set(state, ofClass, number + 1);
+    steps.set(state, number);
     return number;
   }
 
   isObserver(operation: number): boolean {
-    return (this.#traits[this.#classOf[operation]!]! & OBSERVER) !== 0;
+    return this.#classOf[operation]!.isObserver;
   }
 
   isBlind(operation: number): boolean {
-    return (this.#traits[this.#classOf[operation]!]! & BLIND) !== 0;
+    return this.#classOf[operation]!.isBlind;
   }
 
   twinClass(operation: number): number {
-    return this.#classOf[operation]!;
+    return this.#classOf[operation]!.number;
   }
 
-  #classify(operation: Operation): number {
+  #classify(operation: Operation): OperationClass {
     const result = isPending(operation) ? '?' : canonicalText(operation.result);
     const text = `${operation.f} ${canonicalText(operation.value)} ${canonicalText(operation.expected)} ${result}`;
     const known = this.#classes.get(text);
     if (known !== undefined) return known;
-    const number = this.#samples.length;
-    this.#classes.set(text, number);
-    this.#samples.push(operation);
     const isObserver = this.#specification.isObserver(operation);
     const isBlind = this.#specification.isBlind?.(operation) === true;
-    this.#traits.push((isObserver ? OBSERVER : 0) | (isBlind ? BLIND : 0));
-    return number;
+    const created = { number: this.#classes.size, sample: operation, isObserver, isBlind, steps: new Map() };
+    this.#classes.set(text, created);
+    return created;
   }
 }

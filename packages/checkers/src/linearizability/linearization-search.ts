@@ -88,9 +88,7 @@ export class LinearizationSearch {
 
   /** Searches for a legal order from the initial state. If there is none, searches again to collect `statesMet`. */
   find(model: SequentialModel, initial: number, maxSteps: number): SearchOutcome {
-    this.#wantsAll = false;
-    this.#watched = NO_OPERATION;
-    const outcome = this.#search(model, initial, maxSteps);
+    const outcome = this.decide(model, initial, maxSteps);
     if (outcome === 'none') {
       this.#watched = this.blockedOperation;
       this.statesMet.length = 0;

@@ -4,20 +4,9 @@
  */
 import { describeValue } from '../history/describe-operation.ts';
 import { MalformedHistory, quote } from '../history/malformed-history.ts';
-import { EdnFields, readEdnForms, readEdnValue } from './edn-reader.ts';
+import { readEdnForms, readEdnValue } from './edn-reader.ts';
 import { tryJson } from './exact-json.ts';
-import { EVENT_TYPES, type EventType, type HistoryEvent } from './history-event.ts';
-
-/** Common names without their colon, to avoid a new string per line. */
-const FUNCTIONS = new Map<unknown, string>(
-  ['read', 'write', 'cas', 'get', 'put', 'append', 'txn', 'add'].map((name) => [`:${name}`, name]),
-);
-const TYPES = new Map<unknown, EventType>(
-  EVENT_TYPES.flatMap((type) => [
-    [type, type],
-    [`:${type}`, type],
-  ]),
-);
+import { EVENT_TYPES, type HistoryEvent } from './history-event.ts';
 
 export function* readEdnEvents(text: string): Generator<HistoryEvent> {
   for (const { line, value } of readEdnForms(text)) yield eventOf(value, line);
@@ -73,14 +62,14 @@ function mapOf(value: unknown): unknown {
 }
 
 function eventOf(value: unknown, line: number): HistoryEvent {
-  if (!(value instanceof Map || value instanceof EdnFields)) {
+  if (!(value instanceof Map)) {
     const expected = 'a map such as {:process 0, :type :invoke, :f :write, :value 3}';
     throw new MalformedHistory(line, `invalid event ${quote(describeValue(value))}`, expected);
   }
-  const written = value.get(':type') ?? value.get('type');
-  const type = TYPES.get(written);
+  const written = withoutColon(value.get(':type') ?? value.get('type'));
+  const type = EVENT_TYPES.find((known) => known === written);
   if (type === undefined) {
-    const problem = written === undefined ? 'the event has no :type' : `invalid :type ${withoutColon(written)}`;
+    const problem = written === '' ? 'the event has no :type' : `invalid :type ${written}`;
     throw new MalformedHistory(line, problem, 'one of :invoke, :ok, :fail, :info');
   }
   return {
@@ -102,8 +91,6 @@ function nameOf(value: unknown, field: string, line: number): number | string | 
 }
 
 function withoutColon(value: unknown): string {
-  const known = FUNCTIONS.get(value);
-  if (known !== undefined) return known;
   if (value === undefined || value === null) return '';
   const text = typeof value === 'string' ? value : describeValue(value);
   return text.startsWith(':') ? text.slice(1) : text;

@@ -2,7 +2,8 @@
  * Checks histories of registers and key-value stores, faster than `checkLinearizability`. If every value of a key is
  * written once, the zones of the values decide. Otherwise the search runs on numbers.
  */
-import type { Operation } from '../history/operation.ts';
+import { groupBy } from '../history/group-by.ts';
+import { byInvocation, type Operation } from '../history/operation.ts';
 import {
   checkLinearizability,
   checkParts,
@@ -12,56 +13,34 @@ import {
   type LinearizabilityVerdict,
 } from '../linearizability/check-linearizability.ts';
 import { findUnexplainedResult } from '../linearizability/value-flow.ts';
-import { keyValue } from '../models/registers.ts';
 import type { Specification } from '../models/specification.ts';
 import { findAppendContradiction } from './append-contradiction.ts';
-import { KeyColumns } from './key-columns.ts';
 import { RegisterModel } from './register-model.ts';
-import { findZoneConflict } from './zone-conflict.ts';
-import { Zones } from './zones.ts';
+import { isPrimitive, judgeZones } from './zones.ts';
 
-export interface KeyValueOperation extends Operation {
-  readonly f: 'put' | 'get' | 'cas' | 'append';
-  readonly key: string | number;
+/** Whether the specification is `register`, `casRegister` or `keyValue`. */
+export function isRegister({ name }: Specification): boolean {
+  return name === 'register' || name === 'cas-register' || name === 'key-value';
 }
 
-export interface KeyValueOptions extends LinearizabilityOptions {
-  /** Initial value of every key. Default absent. */
-  readonly initial?: unknown;
-}
-
-/**
- * Checks whether the history of a key-value store is linearizable.
- */
-export function checkKeyValueHistory(
-  operations: readonly KeyValueOperation[],
-  options: KeyValueOptions = {},
-): LinearizabilityVerdict {
-  return checkRegisters(operations, keyValue(options.initial), options);
-}
-
-/**
- * Checks whether a history of registers is linearizable. For `register`, `casRegister` and `keyValue`.
- */
-export function checkRegisters(
+/** Checks whether a history is linearizable, with the fastest method for its specification. */
+export function checkHistory(
   operations: readonly Operation[],
   specification: Specification,
   options: LinearizabilityOptions = {},
 ): LinearizabilityVerdict {
+  if (!isRegister(specification)) return checkLinearizability(operations, specification, options);
   const { initial } = specification;
-  const columns = new KeyColumns(operations, specification);
-  const zones = new Zones();
-  const parts: (readonly Operation[])[] = [];
-  const conflicting: (readonly Operation[])[] = [];
-  for (let key = 0; key < columns.keyCount; key += 1) {
-    const answer = zones.judge(columns, key);
-    if (answer !== 'linearizable') (answer === 'conflict' ? conflicting : parts).push(columns.operationsOf(key));
+  const parts: Operation[][] = [];
+  let violation: LinearizabilityVerdict | undefined;
+  for (const part of groupBy(operations, ({ key }) => key).values()) {
+    const outcome = judgeZones(part.sort(byInvocation), specification);
+    if (outcome === 'not-applicable') parts.push(part);
+    else if (outcome !== 'linearizable') violation ??= violationOf(part, { ...outcome, statesBefore: [initial] }, 0);
   }
   for (const part of parts) validateOperations(part, specification);
-  const [first] = conflicting;
-  if (first !== undefined)
-    return violationOf(first, { ...findZoneConflict(first, specification)!, statesBefore: [initial] }, 0);
-  if (!parts.every(hasPlainValues)) return checkLinearizability(parts.flat(), specification, options);
+  if (violation !== undefined) return violation;
+  if (!parts.every(hasPrimitiveValues)) return checkLinearizability(parts.flat(), specification, options);
   const model = new RegisterModel();
   return checkParts(
     parts,
@@ -72,8 +51,8 @@ export function checkRegisters(
   );
 }
 
-/** Whether all values are strings, numbers or booleans, which are compared with `===`. */
-function hasPlainValues(operations: readonly Operation[]): boolean {
-  const isPlain = (value: unknown): boolean => typeof value !== 'object' || value === null;
-  return operations.every(({ value, expected, result }) => isPlain(value) && isPlain(expected) && isPlain(result));
+function hasPrimitiveValues(operations: readonly Operation[]): boolean {
+  return operations.every(
+    ({ value, expected, result }) => isPrimitive(value) && isPrimitive(expected) && isPrimitive(result),
+  );
 }

@@ -5,7 +5,6 @@
 import type { Operation } from '../history/operation.ts';
 import type { ObjectModel } from '../linearizability/interned-model.ts';
 import { ILLEGAL } from '../linearizability/linearization-search.ts';
-import { PairTable } from '../linearizability/pair-table.ts';
 import { isFailedCas, isRead, isWrite } from '../models/registers.ts';
 import { ANY, observedAdjacency, type Adjacency } from './append-order.ts';
 
@@ -30,7 +29,7 @@ export class RegisterModel implements ObjectModel {
   readonly #numbers = new Map<unknown, number>();
   readonly #values: unknown[] = [null];
   /** The state after an append, by the state before and the text. */
-  readonly #appended = new PairTable();
+  readonly #appended = new Map<number, number>();
   #adjacency: Adjacency | undefined;
 
   load(operations: readonly Operation[], initial?: { readonly state: unknown }): void {
@@ -94,10 +93,11 @@ export class RegisterModel implements ObjectModel {
 
   /** The state after appending a text. The text is given as the state that holds only this text. */
   append(state: number, text: number): number {
-    const known = this.#appended.get(state, text);
+    const pair = pairOf(state, text);
+    const known = this.#appended.get(pair);
     if (known !== undefined) return known;
     const after = this.stateOf(`${this.#values[state] ?? ''}${this.#values[text] ?? ''}`);
-    this.#appended.set(state, text, after);
+    this.#appended.set(pair, after);
     return after;
   }
 
@@ -109,6 +109,11 @@ export class RegisterModel implements ObjectModel {
     const next = adjacency.next[state] ?? ANY;
     return next === ANY || next === this.#value[operation];
   }
+}
+
+/** Numbers all pairs (Szudzik 2006). Small pairs get small integers, which are the fastest keys of a Map. */
+function pairOf(first: number, second: number): number {
+  return first < second ? second * second + first : first * first + first + second;
 }
 
 function kindOf(operation: Operation): number {

@@ -11,146 +11,135 @@
  *
  * The initial value is a cluster that was written before all others.
  */
-import { IGNORED, READ, WRITE, type KeyColumns } from './key-columns.ts';
+import { describeValue, describeWithoutKey } from '../history/describe-operation.ts';
+import { isPending, type Operation } from '../history/operation.ts';
+import { contradiction, type Contradiction } from '../linearizability/value-flow.ts';
+import { isWrite } from '../models/registers.ts';
+import type { Specification } from '../models/specification.ts';
 
-export type ZoneAnswer = 'linearizable' | 'conflict' | 'not-applicable';
+interface Cluster {
+  readonly value: unknown;
+  /** Undefined for the initial value. */
+  readonly write: Operation | undefined;
+  /** The operation that returned first. Undefined for the initial value. */
+  firstReturned: Operation | undefined;
+  /** The operation that was called last. Undefined for the initial value if it was not read. */
+  lastCalled: Operation | undefined;
+}
 
-/** Cluster of the initial value. */
-const INITIAL = 0;
+/** Why one cluster comes before another: `returned` returned before `called` was called. */
+interface Reason {
+  /** Undefined for the initial value, which comes before all others. */
+  readonly returned: Operation | undefined;
+  readonly called: Operation | undefined;
+}
 
-/** The arrays are reused from key to key. */
-export class Zones {
-  /** Hash table from values to clusters, with open addressing. A slot is free unless `#slotUse` has the current use. */
-  #slotUse = new Int32Array(0);
-  #slotValue = new Int32Array(0);
-  #slotCluster = new Int32Array(0);
-  #uses = 0;
-  /** By cluster. */
-  #firstReturn = new Float64Array(0);
-  #lastCall = new Float64Array(0);
-  #writeCall = new Float64Array(0);
-  /** By forward zone: see `#haveConflict`. */
-  #begins = new Float64Array(0);
-  #ends = new Float64Array(0);
-
-  /**
-   * Returns `not-applicable` if a value was written twice, or if the key has operations other than reads and writes.
-   */
-  judge(columns: KeyColumns, key: number): ZoneAnswer {
-    if (!columns.hasColumns(key)) return 'not-applicable';
-    const from = columns.starts[key]!;
-    const to = columns.starts[key + 1]!;
-    const mask = this.#reserve(to - from);
-    const firstReturn = this.#firstReturn;
-    const lastCall = this.#lastCall;
-    const writeCall = this.#writeCall;
-    const slotCluster = this.#slotCluster;
-    const slotUse = this.#slotUse;
-    const slotValue = this.#slotValue;
-    const uses = this.#uses;
-    const { invoked, returned, kind, value } = columns;
-    firstReturn[INITIAL] = -Infinity;
-    lastCall[INITIAL] = -Infinity;
-    writeCall[INITIAL] = -Infinity;
-    let clusters = 1;
-    for (let at = from; at < to; at += 1) {
-      if (kind[at] !== WRITE) continue;
-      const slot = this.#slotOf(value[at]!, mask);
-      if (slotUse[slot] === uses) return 'not-applicable';
-      slotUse[slot] = uses;
-      slotValue[slot] = value[at]!;
-      slotCluster[slot] = clusters;
-      firstReturn[clusters] = returned[at]!;
-      lastCall[clusters] = invoked[at]!;
-      writeCall[clusters] = invoked[at]!;
-      clusters += 1;
-    }
-    for (let at = from; at < to; at += 1) {
-      if (kind[at] === WRITE || kind[at] === IGNORED) continue;
-      let cluster = INITIAL;
-      if (kind[at] === READ) {
-        const slot = this.#slotOf(value[at]!, mask);
-        if (slotUse[slot] !== uses) return 'conflict';
-        cluster = slotCluster[slot]!;
-      }
-      if (returned[at]! < writeCall[cluster]!) return 'conflict';
-      if (returned[at]! < firstReturn[cluster]!) firstReturn[cluster] = returned[at]!;
-      if (invoked[at]! > lastCall[cluster]!) lastCall[cluster] = invoked[at]!;
-    }
-    return this.#haveConflict(clusters) ? 'conflict' : 'linearizable';
+/**
+ * Decides the operations on one key, which must be sorted by invocation. A contradiction has at most six operations.
+ * The method applies to reads and writes of primitive values, if no write repeats a value or the initial one.
+ */
+export function judgeZones(
+  operations: readonly Operation[],
+  { initial, functions: [readName, writeName], describeState = describeValue }: Specification,
+): Contradiction | 'linearizable' | 'not-applicable' {
+  const clusters = new Map<unknown, Cluster>();
+  clusters.set(initial, { value: initial, write: undefined, firstReturned: undefined, lastCalled: undefined });
+  for (const operation of operations) {
+    if (operation.f === readName && isPrimitive(operation.result)) continue;
+    const value = operation.value ?? null;
+    if (operation.f !== writeName || !isPrimitive(value) || clusters.has(value)) return 'not-applicable';
+    clusters.set(value, { value, write: operation, firstReturned: operation, lastCalled: operation });
   }
-
-  /** The slot of a value, or the free slot where it belongs. */
-  #slotOf(value: number, mask: number): number {
-    const slotUse = this.#slotUse;
-    const slotValue = this.#slotValue;
-    const uses = this.#uses;
-    let slot = (Math.imul(value, 0x9e3779b1) >>> 7) & mask;
-    while (slotUse[slot] === uses && slotValue[slot] !== value) slot = (slot + 1) & mask;
-    return slot;
+  for (const read of operations) {
+    if (isPending(read) || isWrite(read)) continue;
+    const cluster = clusters.get(read.result ?? null);
+    if (cluster === undefined)
+      return contradiction([read], `${describeWithoutKey(read)} returned a value that was never written.`);
+    const { write, firstReturned, lastCalled } = cluster;
+    if (write !== undefined && read.returnedOrder < write.invokedOrder) {
+      const explanation = `${describeWithoutKey(read)} returned a value before it was written. Its only write was called later: ${describeWithoutKey(write)}.`;
+      return contradiction([read, write], explanation);
+    }
+    if (firstReturned !== undefined && read.returnedOrder < firstReturned.returnedOrder) cluster.firstReturned = read;
+    if (lastCalled === undefined || read.invokedOrder > lastCalled.invokedOrder) cluster.lastCalled = read;
   }
+  const crossing = findCrossing([...clusters.values()]);
+  return crossing === undefined ? 'linearizable' : explainCrossing(...crossing, describeState);
+}
 
-  /** Reserves space for the operations of a key. Returns the mask of the hash table. */
-  #reserve(operations: number): number {
-    this.#uses += 1;
-    let slots = 16;
-    while (slots < operations * 2) slots *= 2;
-    if (this.#slotUse.length < slots) {
-      this.#slotUse = new Int32Array(slots);
-      this.#slotValue = new Int32Array(slots);
-      this.#slotCluster = new Int32Array(slots);
-      this.#uses = 1;
-    }
-    if (this.#firstReturn.length <= operations) {
-      this.#firstReturn = new Float64Array(operations + 1);
-      this.#lastCall = new Float64Array(operations + 1);
-      this.#writeCall = new Float64Array(operations + 1);
-      this.#begins = new Float64Array(operations + 1);
-      this.#ends = new Float64Array(operations + 1);
-    }
-    return slots - 1;
-  }
+/** Whether `===` compares the value correctly. */
+export function isPrimitive(value: unknown): boolean {
+  return typeof value !== 'object' || value === null;
+}
 
-  /**
-   * Whether two clusters must each come before the other. One of them is then a forward zone: its `firstReturn` is less
-   * than its `lastCall`. Forward zones must not overlap, and must not contain the zone of another cluster.
-   */
-  #haveConflict(clusters: number): boolean {
-    const firstReturn = this.#firstReturn;
-    const lastCall = this.#lastCall;
-    const allBegins = this.#begins;
-    const allEnds = this.#ends;
-    let forward = 0;
-    let isSorted = true;
-    for (let cluster = 0; cluster < clusters; cluster += 1) {
-      if (!(firstReturn[cluster]! < lastCall[cluster]!)) continue;
-      allBegins[forward] = firstReturn[cluster]!;
-      allEnds[forward] = lastCall[cluster]!;
-      if (forward > 0 && allBegins[forward]! < allBegins[forward - 1]!) isSorted = false;
-      forward += 1;
-    }
-    const begins = allBegins.subarray(0, forward);
-    const ends = allEnds.subarray(0, forward);
-    if (!isSorted) {
-      // Sorting both arrays separately keeps the pairs together if no zones overlap. If some do, the next loop still
-      // finds an overlap.
-      begins.sort();
-      ends.sort();
-    }
-    for (let zone = 1; zone < forward; zone += 1) if (begins[zone]! < ends[zone - 1]!) return true;
-    for (let cluster = 1; cluster < clusters; cluster += 1) {
-      const from = lastCall[cluster]!;
-      const to = firstReturn[cluster]!;
-      if (to < from || to === Infinity) continue;
-      let low = 0;
-      let high = forward;
-      while (low < high) {
-        const middle = (low + high) >> 1;
-        if (begins[middle]! < from) low = middle + 1;
-        else high = middle;
-      }
-      if (low > 0 && to < ends[low - 1]!) return true;
-    }
-    return false;
+function explainCrossing(first: Cluster, second: Cluster, describeState: (value: unknown) => string): Contradiction {
+  const { forth, back, witness } = fewestReasons(first, second);
+  const staleRead = describeStaleRead(first, second, forth, back) ?? describeStaleRead(second, first, back, forth);
+  if (staleRead !== undefined) return contradiction(witness, staleRead);
+  const because = ({ returned, called }: Reason): string =>
+    returned === undefined
+      ? 'because it is the initial value'
+      : `because ${describeWithoutKey(returned)} returned before ${describeWithoutKey(called!)} was called`;
+  const [one, other] = [describeState(first.value), describeState(second.value)];
+  const explanation =
+    `The values ${one} and ${other} must each come before the other. ` +
+    `${one} before ${other}, ${because(forth)}. ${other} before ${one}, ${because(back)}. ` +
+    'Each value was written only once.';
+  return contradiction(witness, explanation);
+}
+
+/**
+ * Finds two clusters that must each come before the other. One of them is then a forward zone: its `firstReturn` is
+ * less than its `lastCall`. Forward zones must not overlap, and must not contain the zone of another cluster.
+ */
+function findCrossing(clusters: readonly Cluster[]): readonly [Cluster, Cluster] | undefined {
+  const zones = clusters
+    .map((cluster) => {
+      const firstReturn = cluster.firstReturned?.returnedOrder ?? -Infinity;
+      const lastCall = cluster.lastCalled?.invokedOrder ?? -Infinity;
+      return { cluster, firstReturn, lastCall, begin: Math.min(firstReturn, lastCall) };
+    })
+    .sort((left, right) => left.begin - right.begin);
+  /** The last forward zone so far. Zones before it have ended. */
+  let forward = zones[0]!;
+  for (const zone of zones.slice(1)) {
+    if (forward.firstReturn < zone.lastCall && zone.firstReturn < forward.lastCall)
+      return [forward.cluster, zone.cluster];
+    if (zone.firstReturn < zone.lastCall) forward = zone;
   }
+  return undefined;
+}
+
+/** The usual conflict: the newer value was written after the older one, and then the older one was read again. */
+function describeStaleRead(older: Cluster, newer: Cluster, forth: Reason, back: Reason): string | undefined {
+  const isOverwritten = forth.returned === older.write && (forth.called ?? newer.write) === newer.write;
+  if (!isOverwritten || back.called === undefined || back.called === older.write) return undefined;
+  const origin = older.write === undefined ? 'the initial one' : `written only by ${describeWithoutKey(older.write)}`;
+  const sentences = [
+    `${describeWithoutKey(back.called)} is a stale read.`,
+    `Its value was ${origin}, and then overwritten by ${describeWithoutKey(newer.write!)}.`,
+  ];
+  if (back.returned !== newer.write)
+    sentences.push(`The new value had already been read by ${describeWithoutKey(back.returned!)}.`);
+  return sentences.join(' ');
+}
+
+/** The reasons for both directions that involve the fewest operations. */
+function fewestReasons(first: Cluster, second: Cluster): { forth: Reason; back: Reason; witness: Operation[] } {
+  const candidates = reasons(first, second).flatMap((forth) =>
+    reasons(second, first).map((back) => {
+      const involved = [first.write, second.write, forth.returned, forth.called, back.returned, back.called];
+      return { forth, back, witness: [...new Set(involved.filter((operation) => operation !== undefined))] };
+    }),
+  );
+  return candidates.reduce((best, candidate) => (candidate.witness.length < best.witness.length ? candidate : best));
+}
+
+function reasons(before: Cluster, after: Cluster): Reason[] {
+  if (before.write === undefined) return [{ returned: undefined, called: undefined }];
+  return [before.write, before.firstReturned!].flatMap((returned) =>
+    [after.write, after.lastCalled]
+      .filter((called) => called !== undefined && returned.returnedOrder < called.invokedOrder)
+      .map((called) => ({ returned, called })),
+  );
 }

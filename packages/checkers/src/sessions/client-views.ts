@@ -47,20 +47,8 @@ function baseOrder({ nodes, clients }: SessionHistory, model: ViewModel, viewer:
 function saturate({ nodes, clients }: SessionHistory, client: number, order: ClosedOrder): void {
   const writes = [...nodes.keys()].filter((node) => nodes[node]!.isWrite && node !== INITIAL);
   const writesOf = groupBy(writes, (node) => nodes[node]!.key);
-  let hasGrown = true;
-  while (hasGrown) {
-    hasGrown = false;
-    for (const reader of clients[client]!) {
-      const { isWrite, key, from } = nodes[reader]!;
-      if (isWrite) continue;
-      for (const other of writesOf.get(key) ?? []) {
-        if (other === from) continue;
-        if (order.isBefore(other, reader) && order.add({ from: other, to: from, kind: 'overwritten', key, reader }))
-          hasGrown = true;
-        if (order.isBefore(from, other) && order.add({ from: reader, to: other, kind: 'not-yet', key }))
-          hasGrown = true;
-        if (order.cycle !== undefined) return;
-      }
-    }
-  }
+  const readers = clients[client]!.filter((node) => !nodes[node]!.isWrite);
+  order.saturate(() => {
+    for (const reader of readers) order.protectRead(reader, nodes[reader]!, writesOf.get(nodes[reader]!.key));
+  });
 }

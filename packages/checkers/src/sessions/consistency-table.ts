@@ -5,7 +5,7 @@
 import { describeOperation, describeValue } from '../history/describe-operation.ts';
 import { byInvocation, type Operation } from '../history/operation.ts';
 import type { Specification } from '../models/specification.ts';
-import { checkRegisters } from '../registers/check-registers.ts';
+import { checkHistory } from '../registers/check-registers.ts';
 import type { OrderEdge } from '../transactions/order-graph.ts';
 import { MAX_VIEWED_OPERATIONS, viewCycle } from './client-views.ts';
 import { searchSequentialOrder } from './sequential-search.ts';
@@ -89,7 +89,7 @@ function judgeModel(
   maxSteps: number,
 ): ModelFinding {
   if (model === 'linearizable') {
-    const verdict = checkRegisters(operations, specification, { maxSteps });
+    const verdict = checkHistory(operations, specification, { maxSteps });
     if (verdict.verdict === 'ok') return { holds: 'yes' };
     if (verdict.verdict === 'unknown') return { holds: 'unknown', explanation: verdict.reason };
     return { holds: 'no', witness: verdict.witness, explanation: verdict.explanation };

@@ -106,14 +106,8 @@ function previousReads({ nodes, clients }: SessionHistory): VisibleWrites {
       else if (from !== INITIAL) read.add(from);
     }
   }
-  let hasGrown = true;
-  while (hasGrown) {
-    hasGrown = false;
-    for (const writes of previous.values()) {
-      const { size } = writes;
-      for (const write of writes) for (const earlier of previous.get(write) ?? []) writes.add(earlier);
-      if (writes.size > size) hasGrown = true;
-    }
-  }
+  // A loop over a Set also visits what it adds.
+  for (const writes of previous.values())
+    for (const write of writes) for (const earlier of previous.get(write) ?? []) writes.add(earlier);
   return previous;
 }

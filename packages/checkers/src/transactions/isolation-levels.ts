@@ -246,8 +246,6 @@ function reasonOf({ kind, key, reader, from, to }: OrderEdge, label: (node: numb
       return `${label(from)} did not see ${key} of ${label(to)}`;
     case 'conflict':
       return `both write ${key}, so they must not overlap`;
-    case 'parts':
-      return 'reads come before writes';
   }
 }
 

@@ -6,9 +6,8 @@
  * - `overwritten`: both wrote `key` and are visible to `reader`, which read the value of `to`
  * - `not-yet`: `from` did not see the write of `to` to `key`
  * - `conflict`: both wrote `key`, so they must not overlap
- * - `parts`: the reads of a transaction come before its writes
  */
-export type EdgeKind = 'session' | 'real-time' | 'reads' | 'overwritten' | 'not-yet' | 'conflict' | 'parts';
+export type EdgeKind = 'session' | 'real-time' | 'reads' | 'overwritten' | 'not-yet' | 'conflict';
 
 export interface OrderEdge {
   readonly from: number;
@@ -86,6 +85,7 @@ export class ClosedOrder {
   /** Bit matrix of the closure. Each row has `#words` words. */
   readonly #after: Int32Array;
   readonly #outgoing: OrderEdge[][];
+  #hasGrown = false;
 
   constructor(count: number) {
     this.count = count;
@@ -98,13 +98,31 @@ export class ClosedOrder {
     return (this.#after[first * this.#words + (second >> 5)]! & (1 << (second & 31))) !== 0;
   }
 
-  /** Returns false if the closure already contained the edge. */
-  add(edge: OrderEdge): boolean {
+  /** Calls `addEdges` until it adds nothing new, or there is a cycle. */
+  saturate(addEdges: () => void): void {
+    do {
+      this.#hasGrown = false;
+      addEdges();
+    } while (this.#hasGrown);
+  }
+
+  /** Adds the edges that keep the key's other writers from coming between a read and the write that it saw. */
+  protectRead(reader: number, { key, from }: { key: string; from: number }, writers: readonly number[] = []): void {
+    for (const other of writers) {
+      if (other === from || other === reader) continue;
+      if (this.isBefore(other, reader)) this.add({ from: other, to: from, kind: 'overwritten', key, reader });
+      if (this.isBefore(from, other)) this.add({ from: reader, to: other, kind: 'not-yet', key });
+    }
+  }
+
+  /** Does nothing once there is a cycle. */
+  add(edge: OrderEdge): void {
     const { from, to } = edge;
-    if (this.isBefore(from, to)) return false;
+    if (this.cycle !== undefined || this.isBefore(from, to)) return;
+    this.#hasGrown = true;
     this.#outgoing[from]!.push(edge);
-    if (from === to) this.cycle ??= [edge];
-    else if (this.isBefore(to, from)) this.cycle ??= [...shortestPath(this.#outgoing, to, from)!, edge];
+    if (from === to) this.cycle = [edge];
+    else if (this.isBefore(to, from)) this.cycle = [...shortestPath(this.#outgoing, to, from)!, edge];
     const words = this.#words;
     const after = this.#after;
     const count = this.count;
@@ -113,6 +131,5 @@ export class ClosedOrder {
       for (let word = 0; word < words; word += 1) after[node * words + word]! |= after[to * words + word]!;
       after[node * words + (to >> 5)]! |= 1 << (to & 31);
     }
-    return true;
   }
 }

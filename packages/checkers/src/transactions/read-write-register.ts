@@ -8,6 +8,7 @@ import { describeValue } from '../history/describe-operation.ts';
 import { addToGroup } from '../history/group-by.ts';
 import type { Anomaly, Inference } from './check-anomalies.ts';
 import { READ_WRITE, WRITE_READ, WRITE_WRITE, type Dependency } from './dependency-graph.ts';
+import { OrderGraph } from './order-graph.ts';
 import { nameOf, validateSteps, type Transaction } from './transaction.ts';
 
 const NIL = 'null';
@@ -174,25 +175,13 @@ function checkLostUpdate({ key, readers }: Versions, transactions: readonly Tran
   }
 }
 
-/** Depth-first search without recursion. */
 function versionCycle(later: ReadonlyMap<string, ReadonlySet<string>>): string[] | undefined {
-  const done = new Set<string>();
-  for (const start of later.keys()) {
-    const path: string[] = [];
-    const iterators: Iterator<string>[] = [];
-    const enter = (version: string): void => {
-      path.push(version);
-      iterators.push((later.get(version) ?? new Set<string>()).values());
-    };
-    if (!done.has(start)) enter(start);
-    while (path.length > 0) {
-      const step = iterators[iterators.length - 1]!.next();
-      if (step.done === true) {
-        done.add(path.pop()!);
-        iterators.pop();
-      } else if (path.includes(step.value)) return path.slice(path.indexOf(step.value));
-      else if (!done.has(step.value)) enter(step.value);
-    }
-  }
-  return undefined;
+  // A version without a later one can't be in a cycle.
+  const versions = [...later.keys()];
+  const nodes = new Map(versions.map((version, node) => [version, node]));
+  const graph = new OrderGraph(versions.length);
+  for (const [version, from] of nodes)
+    for (const next of later.get(version)!)
+      if (nodes.has(next)) graph.add({ from, to: nodes.get(next)!, kind: 'reads' });
+  return graph.findCycle()?.map(({ from }) => versions[from]!);
 }

@@ -8,8 +8,9 @@
  * 3. Without a cycle, a search looks for a serial order of the units in which every read sees the last write.
  */
 import { addToGroup } from '../history/group-by.ts';
-import { INITIAL, type AtomicHistory, type OutsideRead } from './atomic-history.ts';
+import { INITIAL, type AtomicHistory } from './atomic-history.ts';
 import { ClosedOrder, type OrderEdge } from './order-graph.ts';
+import { SerialSearch, type SerialUnit } from './serial-order.ts';
 
 export type SearchedLevel = 'prefix' | 'snapshot isolation' | 'serializable' | 'strict serializable';
 
@@ -20,272 +21,117 @@ export interface LevelOutcome {
   readonly steps: number;
 }
 
-interface Unit {
-  /** Node of the transaction. */
+interface Unit extends Pick<SerialUnit, 'previous' | 'reads' | 'writes'> {
+  /** The node of its transaction. */
   readonly node: number;
-  readonly reads: readonly OutsideRead[];
-  readonly writes: ReadonlySet<string>;
+  /** The unit in which its transaction reads. */
+  readonly start: number;
 }
 
 /** Time and memory grow with the square of the number of units. */
 export const MAX_UNITS = 4000;
-const NO_WRITES: ReadonlySet<string> = new Set();
+const HOLDS = { found: 'yes', none: 'no', 'out-of-steps': 'unknown' } as const;
 
 export function searchLevel(history: AtomicHistory, level: SearchedLevel, maxSteps: number): LevelOutcome {
-  const problem = new SerialOrder(history, level);
-  if (problem.unitCount > MAX_UNITS) return { holds: 'unknown', steps: 0 };
-  const cycle = problem.saturate();
-  if (cycle !== undefined) return { holds: 'no', cycle, steps: 0 };
-  return problem.search(maxSteps);
+  const locksWrites = level === 'snapshot isolation';
+  const units = unitsOf(history, locksWrites || level === 'prefix');
+  if (units.length > MAX_UNITS) return { holds: 'unknown', steps: 0 };
+  const order = baseOrder(units);
+  if (level === 'strict serializable') addRealTime(order, units, history);
+  saturate(order, units, locksWrites);
+  if (order.cycle !== undefined) return { holds: 'no', cycle: inNodes(order.cycle, units), steps: 0 };
+
+  const indexes = [...units.keys()];
+  const search = new SerialSearch(
+    (locksWrites ? withLocks(units, history) : units).map((unit, index) => ({
+      ...unit,
+      // The predecessors already include real time, if it counts.
+      invokedOrder: 0,
+      returnedOrder: Infinity,
+      predecessors: indexes.filter((other) => order.isBefore(other, index)),
+    })),
+  );
+  const outcome = search.run(maxSteps);
+  return { holds: HOLDS[outcome], steps: search.steps };
 }
 
-class SerialOrder {
-  readonly #units: Unit[] = [];
-  /** Units of each session, in order. */
-  readonly #sessions: number[][] = [];
-  readonly #order: ClosedOrder;
-  /** By node: the unit with its writes, and the unit with its reads. */
-  readonly #writing: number[] = [];
-  readonly #reading: number[] = [];
-  /** At snapshot isolation, transactions that write the same key must not overlap. */
-  readonly #locksWrites: boolean;
-  readonly #history: AtomicHistory;
-  /** By key. */
-  readonly #writersOf = new Map<string, number[]>();
-  readonly #predecessorsOf = new Map<number, readonly number[]>();
+function unitsOf({ nodes, sessions }: AtomicHistory, mayReadEarlier: boolean): Unit[] {
+  const units: Unit[] = [{ node: INITIAL, start: INITIAL, previous: INITIAL, reads: [], writes: [] }];
+  /** By node: the unit with its writes. */
+  const writing = [INITIAL];
+  for (const node of sessions.flat()) {
+    const { place, reads, writes } = nodes[node]!;
+    const start = units.length;
+    const whole = { node, start, previous: place === 0 ? INITIAL : start - 1, reads, writes: [...writes] };
+    const isSplit = mayReadEarlier && reads.length > 0 && writes.size > 0;
+    if (isSplit) units.push({ ...whole, writes: [] }, { ...whole, previous: start, reads: [] });
+    else units.push(whole);
+    writing[node] = units.length - 1;
+  }
+  return units.map((unit) => ({ ...unit, reads: unit.reads.map(({ key, from }) => ({ key, from: writing[from]! })) }));
+}
 
-  constructor(history: AtomicHistory, level: SearchedLevel) {
-    this.#history = history;
-    this.#locksWrites = level === 'snapshot isolation';
-    const mayReadEarlier = level === 'prefix' || level === 'snapshot isolation';
-    this.#addUnit({ node: INITIAL, reads: [], writes: NO_WRITES });
-    this.#writing[INITIAL] = 0;
-    this.#reading[INITIAL] = 0;
-    for (const members of history.sessions) {
-      const session: number[] = [];
-      for (const node of members) {
-        const { reads, writes } = history.nodes[node]!;
-        const isSplit = mayReadEarlier && reads.length > 0 && writes.size > 0;
-        if (isSplit) session.push((this.#reading[node] = this.#addUnit({ node, reads, writes: NO_WRITES })));
-        const unit = this.#addUnit({ node, reads: isSplit ? [] : reads, writes });
-        if (!isSplit) this.#reading[node] = unit;
-        this.#writing[node] = unit;
-        session.push(unit);
-        for (const key of writes) addToGroup(this.#writersOf, key, unit);
-      }
-      this.#sessions.push(session);
+/** The order of sessions and reads. */
+function baseOrder(units: readonly Unit[]): ClosedOrder {
+  const order = new ClosedOrder(units.length);
+  for (const [to, { previous }] of units.entries())
+    if (to !== INITIAL) order.add({ from: previous, to, kind: 'session' });
+  for (const [to, { reads }] of units.entries())
+    for (const { key, from } of reads) order.add({ from, to, kind: 'reads', key });
+  return order;
+}
+
+/** Each transaction must be one unit. */
+function addRealTime(order: ClosedOrder, units: readonly Unit[], { nodes }: AtomicHistory): void {
+  const byNode = units.slice(1).sort((left, right) => left.node - right.node);
+  for (const first of byNode) {
+    for (const second of byNode) {
+      const isBefore = nodes[first.node]!.transaction!.returnedOrder < nodes[second.node]!.transaction!.invokedOrder;
+      if (isBefore) order.add({ from: first.start, to: second.start, kind: 'real-time' });
     }
-    this.#order = new ClosedOrder(this.#units.length);
-    if (this.#units.length <= MAX_UNITS) this.#addKnown(level === 'strict serializable');
-  }
-
-  get unitCount(): number {
-    return this.#units.length;
-  }
-
-  #addUnit(unit: Unit): number {
-    this.#units.push(unit);
-    return this.#units.length - 1;
-  }
-
-  #addKnown(withRealTime: boolean): void {
-    const order = this.#order;
-    const units = this.#units;
-    for (const session of this.#sessions) {
-      let before = 0;
-      for (const unit of session) {
-        const kind = before !== 0 && units[before]!.node === units[unit]!.node ? 'parts' : 'session';
-        order.add({ from: before, to: unit, kind });
-        before = unit;
-      }
-    }
-    for (const [unit, { reads }] of units.entries()) {
-      for (const { key, from } of reads) order.add({ from: this.#writing[from]!, to: unit, kind: 'reads', key });
-    }
-    if (withRealTime) this.#addRealTime();
-  }
-
-  #addRealTime(): void {
-    const { nodes } = this.#history;
-    for (let first = 1; first < nodes.length; first += 1) {
-      for (let second = 1; second < nodes.length; second += 1) {
-        const isBefore = nodes[first]!.transaction!.returnedOrder < nodes[second]!.transaction!.invokedOrder;
-        if (isBefore) this.#order.add({ from: this.#writing[first]!, to: this.#reading[second]!, kind: 'real-time' });
-      }
-    }
-  }
-
-  /** Adds edges until there are no more. Returns a cycle between nodes, if there is one. */
-  saturate(): OrderEdge[] | undefined {
-    let hasGrown = true;
-    while (hasGrown && this.#order.cycle === undefined) {
-      hasGrown = this.#saturateReads();
-      if (this.#locksWrites && this.#order.cycle === undefined && this.#saturateConflicts()) hasGrown = true;
-    }
-    return this.#order.cycle === undefined ? undefined : this.#inNodes(this.#order.cycle);
-  }
-
-  #saturateReads(): boolean {
-    const order = this.#order;
-    const units = this.#units;
-    const writing = this.#writing;
-    let hasGrown = false;
-    for (const [reader, { reads }] of units.entries()) {
-      for (const { key, from } of reads) {
-        const writer = writing[from]!;
-        for (const other of this.#writersOf.get(key) ?? []) {
-          if (other === writer || other === reader) continue;
-          if (order.isBefore(other, reader) && order.add({ from: other, to: writer, kind: 'overwritten', key, reader }))
-            hasGrown = true;
-          if (order.isBefore(writer, other) && order.add({ from: reader, to: other, kind: 'not-yet', key }))
-            hasGrown = true;
-          if (order.cycle !== undefined) return true;
-        }
-      }
-    }
-    return hasGrown;
-  }
-
-  /** Of two transactions that write the same key, one ends before the other starts. */
-  #saturateConflicts(): boolean {
-    const order = this.#order;
-    const units = this.#units;
-    const reading = this.#reading;
-    let hasGrown = false;
-    for (const [key, writers] of this.#writersOf) {
-      for (const first of writers) {
-        for (const second of writers) {
-          if (first === second || !order.isBefore(reading[units[first]!.node]!, second)) continue;
-          if (order.add({ from: first, to: reading[units[second]!.node]!, kind: 'conflict', key })) hasGrown = true;
-          if (order.cycle !== undefined) return true;
-        }
-      }
-    }
-    return hasGrown;
-  }
-
-  #inNodes(cycle: readonly OrderEdge[]): OrderEdge[] {
-    const units = this.#units;
-    return cycle
-      .map((edge) => ({
-        ...edge,
-        from: units[edge.from]!.node,
-        to: units[edge.to]!.node,
-        ...(edge.reader === undefined ? {} : { reader: units[edge.reader]!.node }),
-      }))
-      .filter((edge) => edge.kind !== 'parts' && edge.from !== edge.to);
-  }
-
-  /**
-   * Depth-first search over the progress of each session. The progress determines which units may follow, so it
-   * identifies a dead end: a version with remaining readers cannot have been overwritten.
-   */
-  search(maxSteps: number): LevelOutcome {
-    const units = this.#units;
-    const sessions = this.#sessions;
-    const progress = sessions.map(() => 0);
-    const deadEnds = new Set<string>();
-    const taken = new Uint8Array(units.length);
-    taken[0] = 1;
-    const unread = this.#countReaders();
-    /** By key: the running transaction that writes it. */
-    const locks = new Map<string, number>();
-    /** By key: the unit that wrote the current version. */
-    const current = new Map<string, number>();
-    let steps = 0;
-    const total = units.length - 1;
-
-    const mayFollow = (unit: number): boolean => {
-      const { reads, writes, node } = units[unit]!;
-      for (const { key, from } of reads) if ((current.get(key) ?? 0) !== this.#writing[from]!) return false;
-      for (const other of this.#predecessors(unit)) if (taken[other] === 0) return false;
-      for (const key of writes) {
-        const ownReads = reads.filter((read) => read.key === key).length;
-        const version = current.get(key) ?? 0;
-        if ((unread.get(`${version} ${key}`) ?? 0) > ownReads) return false;
-        if (this.#locksWrites && locks.has(key) && locks.get(key) !== node) return false;
-      }
-      if (!this.#locksWrites) return true;
-      const isBegin = writes.size === 0 && this.#writing[node] !== unit;
-      if (!isBegin) return true;
-      for (const key of this.#history.nodes[node]!.writes) if (locks.has(key)) return false;
-      return true;
-    };
-    const visit = (done: number): 'found' | 'none' | 'out-of-steps' => {
-      if (done === total) return 'found';
-      const configuration = progress.join(' ');
-      if (deadEnds.has(configuration)) return 'none';
-      for (let session = 0; session < sessions.length; session += 1) {
-        const unit = sessions[session]![progress[session]!];
-        if (unit === undefined) continue;
-        steps += 1;
-        if (steps > maxSteps) return 'out-of-steps';
-        if (!mayFollow(unit)) continue;
-        const undo = this.#take(unit, current, unread, locks);
-        taken[unit] = 1;
-        progress[session]! += 1;
-        const outcome = visit(done + 1);
-        if (outcome !== 'none') return outcome;
-        progress[session]! -= 1;
-        taken[unit] = 0;
-        undo();
-      }
-      deadEnds.add(configuration);
-      return 'none';
-    };
-    const outcome = visit(0);
-    return { holds: outcome === 'found' ? 'yes' : outcome === 'none' ? 'no' : 'unknown', steps };
-  }
-
-  /** By version: number of reads that are not in the order yet. */
-  #countReaders(): Map<string, number> {
-    const unread = new Map<string, number>();
-    for (const { reads } of this.#units) {
-      for (const { key, from } of reads) {
-        const version = `${this.#writing[from]!} ${key}`;
-        unread.set(version, (unread.get(version) ?? 0) + 1);
-      }
-    }
-    return unread;
-  }
-
-  /** Applies a unit to the state of the search. Returns a function that undoes it. */
-  #take(
-    unit: number,
-    current: Map<string, number>,
-    unread: Map<string, number>,
-    locks: Map<string, number>,
-  ): () => void {
-    const { reads, writes, node } = this.#units[unit]!;
-    const before = [...writes].map((key) => [key, current.get(key)] as const);
-    const nodeWrites = this.#history.nodes[node]!.writes;
-    const isBegin = this.#locksWrites && this.#writing[node] !== unit;
-    const isEnd = this.#locksWrites && this.#writing[node] === unit && this.#reading[node] !== unit;
-    for (const { key, from } of reads) change(unread, `${this.#writing[from]!} ${key}`, -1);
-    for (const key of writes) current.set(key, unit);
-    if (isBegin) for (const key of nodeWrites) locks.set(key, node);
-    if (isEnd) for (const key of nodeWrites) locks.delete(key);
-    return () => {
-      for (const { key, from } of reads) change(unread, `${this.#writing[from]!} ${key}`, 1);
-      for (const [key, version] of before) {
-        if (version === undefined) current.delete(key);
-        else current.set(key, version);
-      }
-      if (isBegin) for (const key of nodeWrites) locks.delete(key);
-      if (isEnd) for (const key of nodeWrites) locks.set(key, node);
-    };
-  }
-
-  #predecessors(unit: number): readonly number[] {
-    let predecessors = this.#predecessorsOf.get(unit);
-    if (predecessors === undefined) {
-      predecessors = [...this.#units.keys()].filter((other) => other !== unit && this.#order.isBefore(other, unit));
-      this.#predecessorsOf.set(unit, predecessors);
-    }
-    return predecessors;
   }
 }
 
-function change(counts: Map<string, number>, name: string, by: number): void {
-  counts.set(name, (counts.get(name) ?? 0) + by);
+function saturate(order: ClosedOrder, units: readonly Unit[], locksWrites: boolean): void {
+  const writersOf = new Map<string, number[]>();
+  for (const [unit, { writes }] of units.entries()) for (const key of writes) addToGroup(writersOf, key, unit);
+  order.saturate(() => {
+    for (const [reader, { reads }] of units.entries())
+      for (const read of reads) order.protectRead(reader, read, writersOf.get(read.key));
+    if (!locksWrites) return;
+    for (const [key, writers] of writersOf) separateWriters(order, units, key, writers);
+  });
+}
+
+/** Of two transactions that write the same key, one ends before the other starts. */
+function separateWriters(order: ClosedOrder, units: readonly Unit[], key: string, writers: readonly number[]): void {
+  for (const first of writers) {
+    for (const second of writers) {
+      if (first !== second && order.isBefore(units[first]!.start, second))
+        order.add({ from: first, to: units[second]!.start, kind: 'conflict', key });
+    }
+  }
+}
+
+/**
+ * Makes the search keep those transactions apart too. A transaction's first unit writes a lock for each of its keys,
+ * and its second unit reads the locks. No other transaction can then write them in between.
+ */
+function withLocks(units: readonly Unit[], { nodes }: AtomicHistory): Unit[] {
+  return units.map((unit, index) => {
+    const locks = Array.from(nodes[unit.node]!.writes, (key) => `lock ${key}`);
+    if (index === unit.start) return { ...unit, writes: [...unit.writes, ...locks] };
+    return { ...unit, reads: locks.map((key) => ({ key, from: unit.start })) };
+  });
+}
+
+function inNodes(cycle: readonly OrderEdge[], units: readonly Unit[]): OrderEdge[] {
+  return cycle
+    .map((edge) => ({
+      ...edge,
+      from: units[edge.from]!.node,
+      to: units[edge.to]!.node,
+      ...(edge.reader === undefined ? {} : { reader: units[edge.reader]!.node }),
+    }))
+    .filter((edge) => edge.from !== edge.to);
 }

@@ -1,148 +1,147 @@
 /**
- * Searches for a serial order of transactions that explains every read and respects real time and sessions. Such an
- * order proves every consistency model, and it is usually found quickly even in a long history. If none is found,
- * `searched-levels.ts` decides.
+ * Searches depth-first for a serial order of transactions in which every read sees the last write. The search never
+ * overwrites a version that still has readers, so the set of units in the order identifies a dead end.
  */
-import { INITIAL, type AtomicHistory } from './atomic-history.ts';
+import { byInvocation } from '../history/operation.ts';
+import type { SearchOutcome } from '../linearizability/linearization-search.ts';
+import { INITIAL, type AtomicHistory, type OutsideRead } from './atomic-history.ts';
 
-interface Unit {
+/** A transaction, or a part of one. Units refer to each other by index, and the first one is INITIAL. */
+export interface SerialUnit {
   readonly invokedOrder: number;
   readonly returnedOrder: number;
-  /** The previous transaction of the session, or INITIAL. */
+  /** The previous unit of the session, or INITIAL. */
   readonly previous: number;
-  readonly reads: readonly { readonly key: number; readonly version: number }[];
-  readonly writes: readonly { readonly key: number; readonly version: number }[];
+  /** Any other units that must come before it. */
+  readonly predecessors: readonly number[];
+  readonly reads: readonly OutsideRead[];
+  readonly writes: readonly string[];
 }
 
 interface Frame {
   readonly unit: number;
-  /** The version that each of its writes replaced. */
+  /** The writer of the version that each of its writes replaced. */
   readonly overwritten: readonly number[];
-  /** Whether the search must also try other units instead. */
-  readonly hasAlternatives: boolean;
 }
 
 const STEPS_PER_TRANSACTION = 200;
+const MAX_DEAD_ENDS = 1_000_000;
 
-export function hasSerialOrder(history: AtomicHistory): boolean {
-  return new SerialSearch(history).run();
+/**
+ * Whether a short search finds an order that respects real time and sessions. Such an order proves every consistency
+ * model, and it is usually found quickly even in a long history.
+ */
+export function hasSerialOrder({ nodes, sessions }: AtomicHistory): boolean {
+  const units = nodes.map(({ transaction, session, place, reads, writes }) => ({
+    invokedOrder: transaction?.invokedOrder ?? -Infinity,
+    returnedOrder: transaction?.returnedOrder ?? -Infinity,
+    previous: place > 0 ? sessions[session]![place - 1]! : INITIAL,
+    predecessors: [],
+    reads,
+    writes: [...writes],
+  }));
+  return new SerialSearch(units).run(units.length * STEPS_PER_TRANSACTION) === 'found';
 }
 
-class SerialSearch {
-  readonly #units: Unit[] = [];
+export class SerialSearch {
+  /** The number of units that the search has tried. */
+  steps = 0;
+  readonly #units: readonly SerialUnit[];
   /** Units that are not in the order yet: a linked list by invocation, anchored at INITIAL. */
   readonly #next: number[] = [];
   readonly #before: number[] = [];
   readonly #isTaken: boolean[] = [true];
-  /** By key: the current version. */
-  readonly #current: number[] = [];
-  /** By version: number of reads that are not in the order yet. */
-  readonly #unread: number[] = [];
+  /** By key: the writer of the current version. */
+  readonly #writers = new Map<string, number>();
+  /** By writer and key: the number of reads that are not in the order yet. */
+  readonly #unread: Map<string, number>[];
 
-  constructor({ nodes, sessions }: AtomicHistory) {
-    const keys = new Map<string, number>();
-    const versions = new Map<string, number>();
-    const numberOf = (numbers: Map<string, number>, text: string): number => {
-      const known = numbers.get(text);
-      if (known === undefined) numbers.set(text, numbers.size);
-      return known ?? numbers.size - 1;
-    };
-    const access = (key: string, writer: number): { key: number; version: number } => {
-      const version = numberOf(versions, `${writer} ${key}`);
-      this.#unread[version] ??= 0;
-      return { key: numberOf(keys, key), version };
-    };
-    for (const { transaction, session, place, reads, writes } of nodes) {
-      this.#units.push({
-        invokedOrder: transaction?.invokedOrder ?? -Infinity,
-        returnedOrder: transaction?.returnedOrder ?? -Infinity,
-        previous: place > 0 ? sessions[session]![place - 1]! : INITIAL,
-        reads: reads.map(({ key, from }) => access(key, from)),
-        writes: [...writes].map((key) => access(key, this.#units.length)),
-      });
-    }
-    for (const { reads } of this.#units) for (const { version } of reads) this.#unread[version]! += 1;
-    for (const [key, number] of keys) this.#current[number] = access(key, INITIAL).version;
+  constructor(units: readonly SerialUnit[]) {
+    this.#units = units;
+    this.#unread = units.map(() => new Map());
+    for (const { reads } of units) this.#countReads(reads, 1);
+    const sorted = [...units.keys()].slice(1).sort((left, right) => byInvocation(units[left]!, units[right]!));
     let last = INITIAL;
-    const byInvocation = this.#units
-      .map((_, unit) => unit)
-      .slice(1)
-      .sort((left, right) => this.#units[left]!.invokedOrder - this.#units[right]!.invokedOrder);
-    for (const unit of [...byInvocation, INITIAL]) {
+    for (const unit of [...sorted, INITIAL]) {
       this.#next[last] = unit;
       this.#before[unit] = last;
       last = unit;
     }
   }
 
-  run(): boolean {
+  run(maxSteps: number): SearchOutcome {
     const frames: Frame[] = [];
-    let after = INITIAL;
-    for (let steps = this.#units.length * STEPS_PER_TRANSACTION; steps > 0; steps -= 1) {
-      if (this.#next[INITIAL] === INITIAL) return true;
-      const unit = this.#candidateAfter(after);
+    const deadEnds = new Set<string>();
+    let lastTried = INITIAL;
+    while (this.#next[INITIAL] !== INITIAL) {
+      const candidates = this.#listCandidates();
+      // A unit without writes can't have got in the way of another one, so there's no need to try it later.
+      const hasAlternatives = lastTried === INITIAL || this.#units[lastTried]!.writes.length > 0;
+      const isDeadEnd = !hasAlternatives || (deadEnds.size > 0 && deadEnds.has(candidates.join()));
+      const untried = isDeadEnd ? [] : candidates.slice(candidates.indexOf(lastTried) + 1);
+      const unit = untried.find((candidate) => this.#mayFollow(this.#units[candidate]!));
+      if (this.steps > maxSteps) return 'out-of-steps';
       if (unit !== undefined) {
         frames.push(this.#take(unit));
-        after = INITIAL;
+        lastTried = INITIAL;
         continue;
       }
-      let undone = frames.pop();
-      while (undone !== undefined) {
-        this.#putBack(undone);
-        if (undone.hasAlternatives) break;
-        undone = frames.pop();
-      }
-      if (undone === undefined) return false;
-      after = undone.unit;
+      if (deadEnds.size < MAX_DEAD_ENDS) deadEnds.add(candidates.join());
+      const undone = frames.pop();
+      if (undone === undefined) return 'none';
+      this.#putBack(undone);
+      lastTried = undone.unit;
     }
-    return false;
+    return 'found';
   }
 
-  /** The next unit after `start` in the list that may come next. */
-  #candidateAfter(start: number): number | undefined {
-    const units = this.#units;
-    const next = this.#next;
+  /** Lists the units that real time and sessions allow next. They determine which units are in the order. */
+  #listCandidates(): number[] {
+    const candidates: number[] = [];
     let earliestReturn = Infinity;
-    let hasPassed = start === INITIAL;
-    for (
-      let unit = next[INITIAL]!;
-      unit !== INITIAL && units[unit]!.invokedOrder <= earliestReturn;
-      unit = next[unit]!
-    ) {
-      if (hasPassed && this.#mayFollow(units[unit]!)) return unit;
-      if (unit === start) hasPassed = true;
-      earliestReturn = Math.min(earliestReturn, units[unit]!.returnedOrder);
+    for (let unit = this.#next[INITIAL]!; unit !== INITIAL; unit = this.#next[unit]!) {
+      const { invokedOrder, returnedOrder, previous } = this.#units[unit]!;
+      if (invokedOrder > earliestReturn) break;
+      if (this.#isTaken[previous]) candidates.push(unit);
+      earliestReturn = Math.min(earliestReturn, returnedOrder);
     }
-    return undefined;
+    return candidates;
   }
 
   /** Whether the unit reads current versions, and overwrites no version with other remaining readers. */
-  #mayFollow({ previous, reads, writes }: Unit): boolean {
-    const current = this.#current;
-    const unread = this.#unread;
-    const isTaken = this.#isTaken;
-    if (!isTaken[previous]) return false;
-    if (reads.some(({ key, version }) => current[key] !== version)) return false;
-    return writes.every(({ key }) => unread[current[key]!] === reads.filter((read) => read.key === key).length);
+  #mayFollow({ predecessors, reads, writes }: SerialUnit): boolean {
+    this.steps += 1;
+    if (reads.some(({ key, from }) => this.#writerOf(key) !== from)) return false;
+    const hasOtherReaders = (key: string): boolean =>
+      (this.#unread[this.#writerOf(key)]!.get(key) ?? 0) > reads.filter((read) => read.key === key).length;
+    return !writes.some(hasOtherReaders) && predecessors.every((other) => this.#isTaken[other]);
   }
 
   #take(unit: number): Frame {
     const { reads, writes } = this.#units[unit]!;
-    const overwritten = writes.map(({ key }) => this.#current[key]!);
-    for (const { version } of reads) this.#unread[version]! -= 1;
-    for (const { key, version } of writes) this.#current[key] = version;
+    const overwritten = writes.map((key) => this.#writerOf(key));
+    this.#countReads(reads, -1);
+    for (const key of writes) this.#writers.set(key, unit);
     this.#isTaken[unit] = true;
     this.#next[this.#before[unit]!] = this.#next[unit]!;
     this.#before[this.#next[unit]!] = this.#before[unit]!;
-    return { unit, overwritten, hasAlternatives: writes.length > 0 };
+    return { unit, overwritten };
   }
 
   #putBack({ unit, overwritten }: Frame): void {
     const { reads, writes } = this.#units[unit]!;
-    for (const [place, { key }] of writes.entries()) this.#current[key] = overwritten[place]!;
-    for (const { version } of reads) this.#unread[version]! += 1;
+    for (const [place, key] of writes.entries()) this.#writers.set(key, overwritten[place]!);
+    this.#countReads(reads, 1);
     this.#isTaken[unit] = false;
     this.#next[this.#before[unit]!] = unit;
     this.#before[this.#next[unit]!] = unit;
+  }
+
+  #writerOf(key: string): number {
+    return this.#writers.get(key) ?? INITIAL;
+  }
+
+  #countReads(reads: readonly OutsideRead[], change: number): void {
+    for (const { key, from } of reads) this.#unread[from]!.set(key, (this.#unread[from]!.get(key) ?? 0) + change);
   }
 }

@@ -1,4 +1,4 @@
-import { checkKeyValueHistory, type KeyValueOperation } from '@barksim/checkers/internal';
+import { checkPrefixes, keyValue, type Operation } from '@barksim/checkers';
 import { runSeed, type Observer, type Scenario, type WorldView } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { sized } from '../../../../testing/test-kit.ts';
@@ -6,7 +6,7 @@ import { raftCrashStorm } from '../../src/raft/crash-storm.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 
 /** Replaces the observer by one that passes the complete history to `onHistory` at the end of the run. */
-function recordHistory(scenario: Scenario, onHistory: (operations: KeyValueOperation[]) => void): Scenario {
+function recordHistory(scenario: Scenario, onHistory: (operations: Operation[]) => void): Scenario {
   const record = (view: WorldView): Observer => ({
     afterEvent: () => undefined,
     atTheEnd: () =>
@@ -29,14 +29,14 @@ function recordHistory(scenario: Scenario, onHistory: (operations: KeyValueOpera
 describe('the linearizability checker, which does not use the Raft log', () => {
   it.each([raftSwarm, raftCrashStorm])('accepts the histories of $name', (scenario) => {
     for (let seed = 0; seed < sized(5, 25); seed += 1) {
-      const histories: KeyValueOperation[][] = [];
+      const histories: Operation[][] = [];
       runSeed(
         recordHistory(scenario, (operations) => histories.push(operations)),
         `history ${seed}`,
       );
       expect(histories).toHaveLength(1);
       expect(histories[0]!.length).toBeGreaterThan(20);
-      expect(checkKeyValueHistory(histories[0]!).verdict, `seed 'history ${seed}'`).toBe('ok');
+      expect(checkPrefixes(histories[0]!, keyValue()).verdict, `seed 'history ${seed}'`).toBe('ok');
     }
   });
 });
