@@ -33,7 +33,7 @@ import { BugList } from './known-bugs.ts';
 import { forRun } from './per-run.ts';
 import { waitsForChecks } from './recovery.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
-import type { ActivityProfile } from './swarm/profile.ts';
+import type { ActivityProfile } from './random-faults/profile.ts';
 
 type Options = ScenarioOptions<Groups, any>;
 

@@ -25,7 +25,7 @@ import {
 } from './groups.ts';
 import type { ProfilingSetup } from './profiling-run.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
-import type { ActivityProfile } from './swarm/profile.ts';
+import type { ActivityProfile } from './random-faults/profile.ts';
 
 export interface ExtendingProgram extends PlacedProgram {
   /**
@@ -50,7 +50,7 @@ export interface ExtendedScenario {
 }
 
 /** The extension of the engine, with the functions that help to draw and build runs. */
-export interface ScenarioExtension extends Extension, FaultExtension {
+export interface ScenarioExtension extends Omit<Extension, 'faultKinds'>, FaultExtension {
   readonly driver: Driver | undefined;
   /** Throws ContractError if the nodes or the checks of a run contradict its options. */
   check(cluster: Cluster, checks: CheckList): void;

@@ -4,39 +4,34 @@ import {
   checkOptionNames,
   ContractError,
   FAULT_KINDS,
-  faultKindsOf,
   faultProblem,
   findFaultDefinition,
-  hasFeature,
   SECOND,
+  sortFaultKinds,
   type DrawPurpose,
-  type Extension,
   type Fault,
   type FaultBudget,
-  type FaultDefinition,
   type FaultKind,
   type Micros,
   type NodeId,
   type OptionNames,
   type Plan,
-  type RandomStream,
   type RandomStreams,
   type Simplification,
-  type Trigger,
 } from '@barksim/sim-core';
 import { toMicros, type Duration } from './duration.ts';
 import type { Cluster } from './groups.ts';
 import type { Role } from './node-view.ts';
 import type { PerRun } from './per-run.ts';
-import type { ActivityProfile } from './swarm/profile.ts';
-import { CallTargeter, type TargetingOptions } from './swarm/targeted-faults.ts';
-import { DATAGRAM_FAULTS, DEFAULT_FAULTS } from './swarm/default-faults.ts';
-import { drawSwarmFaults, type DrawFaults, type SwarmException } from './swarm/draw-swarm-faults.ts';
-import { drawFailovers, FAILOVER_KINDS, failoverMicrosFor } from './swarm/failovers.ts';
-import { findUnsupportedTarget, supportsFault } from './swarm/fault-support.ts';
-import type { FaultTargets } from './swarm/fault-targets.ts';
-import { isFutile } from './swarm/futile-kinds.ts';
-import { mixOf, mixOfBlackBoxes, type RunMix } from './swarm/run-mix.ts';
+import { BUILT_IN_KINDS } from './random-faults/kinds/built-in.ts';
+import { hasFeature } from './random-faults/kinds/drawing.ts';
+import type { AddedFaultKind, DrawableKind } from './random-faults/kinds/generator.ts';
+import type { ActivityProfile } from './random-faults/profile.ts';
+import type { AllowedFaults, FaultSteering } from './random-faults/steering.ts';
+import { DEFAULT_FAULTS } from './random-faults/default-faults.ts';
+import { failoverMicrosFor } from './random-faults/failovers.ts';
+import { findUnsupportedTarget, supportsFault } from './random-faults/fault-support.ts';
+import type { FaultTargets } from './random-faults/fault-targets.ts';
 
 /** Kinds of faults to draw, faults that every run has, `common` for the default ones, or `all` for the whole swarm. */
 export type FaultChoice<Name extends string = string, Views = any, Settings = any> =
@@ -141,37 +136,15 @@ function isFunction(value: unknown): boolean {
   return typeof value === 'function';
 }
 
-/** Lets an extension direct the drawn faults at its nodes. */
-export interface FaultSteering {
-  /** Further kinds for which replicated servers get runs with failovers. */
-  readonly failoverKinds: readonly FaultKind[];
-  /** See `TargetingOptions.proxyCodes`. */
-  readonly proxyCodes: readonly number[];
-  /** Returns what else faults need to know about the cluster. The other methods get it back as part of the targets. */
-  findTargets(cluster: Cluster): Partial<FaultTargets>;
-  /** Returns the only faults of a run, or none if it gets a swarm instead. `place` counts such runs, from 0. */
-  drawFocusedRun(random: RandomStream, place: number, options: FaultTargets & TargetingOptions): Fault[];
-  /** The same for a run with failovers. `drawOutages` is undefined if the scenario draws none of its kinds. */
-  drawFailoverRun(
-    random: RandomStream,
-    place: number,
-    options: FaultTargets & TargetingOptions,
-    drawOutages: ((turn: number) => Fault[]) | undefined,
-  ): Fault[];
-  /** Returns the triggers of a run without a kit, or none if its servers have no moments. */
-  drawTriggers(random: RandomStream, targets: FaultTargets): Trigger[];
-  /** Whether the swarms of the default faults have this kind. */
-  isInSwarms(kind: FaultKind, targets: FaultTargets): boolean;
-  /** Returns the swarm of a run. */
-  drawSwarm(streams: RandomStreams, targets: FaultTargets, drawUsual: (targets: FaultTargets) => Fault[]): Fault[];
-}
-
 /** An extension, as far as drawn faults depend on it. */
-export interface FaultExtension extends Pick<Extension, 'faultKinds'> {
+export interface FaultExtension {
+  readonly faultKinds: readonly AddedFaultKind[];
   readonly steering: FaultSteering;
+  /** Returns what else faults need to know about the cluster. `steering` gets it back as part of the targets. */
+  findTargets(cluster: Cluster): Partial<FaultTargets>;
 }
 
-export class FaultPlan {
+export class FaultPlan implements AllowedFaults {
   readonly on: readonly string[] | undefined;
   /** The faults that every run has. */
   readonly fixed: readonly Fault[];
@@ -222,13 +195,29 @@ export class FaultPlan {
     this.#timeouts = timeouts?.map((timeout) => toMicros(timeout, 'timeout of `faults`'));
   }
 
-  get #definitions(): FaultDefinition[] {
-    return [...faultKindsOf({ extension: this.#extension() }).values()];
+  /** All kinds that the scenario knows, in the order in which swarms draw them. */
+  get definitions(): readonly DrawableKind[] {
+    const added = this.#extension()?.faultKinds;
+    return added === undefined ? BUILT_IN_KINDS : sortFaultKinds<DrawableKind>([...BUILT_IN_KINDS, ...added]);
+  }
+
+  get steering(): FaultSteering | undefined {
+    return this.#extension()?.steering;
+  }
+
+  /** Whether `atMost` limits the number of impaired servers. */
+  get limitsImpairment(): boolean {
+    return this.#limits.impaired !== undefined;
+  }
+
+  /** Whether `except` names this kind. */
+  excludes(kind: FaultKind): boolean {
+    return this.#except.includes(kind);
   }
 
   /** Throws ContractError if a kind is unknown, or a listed fault is invalid. */
   checkKinds(): void {
-    const known = this.#definitions.map(({ kind }) => kind);
+    const known = this.definitions.map(({ kind }) => kind);
     const remark = this.#extension() === undefined ? WITHOUT_SERVICES : '';
     for (const kind of [...(this.#named ?? []), ...this.#except]) checkName(kind, known, `fault '${kind}'`, remark);
     for (const [position, fault] of this.fixed.entries()) {
@@ -246,14 +235,14 @@ export class FaultPlan {
       if (node !== undefined) throw unsupported(fault.kind, names[node]!);
     }
     const servers = cluster.serversByGroup(this.on).flat();
-    if (!this.#namesKinds || servers.length === 0) return;
+    if (!this.namesKinds || servers.length === 0) return;
     const kind = this.#named!.find((each) => !servers.some((id) => supportsFault(cluster, id, each)));
     if (kind !== undefined) throw unsupported(kind, servers.map((id) => names[id]).join(', '));
   }
 
   /** Throws ContractError if a named kind needs a sort of node that the cluster lacks. */
   checkNeeds(cluster: Cluster): void {
-    for (const { kind, needs, summary } of this.#definitions)
+    for (const { kind, needs, summary } of this.definitions)
       if (needs !== undefined && this.namedKinds.includes(kind as FaultKind) && !hasFeature(cluster, needs))
         throw new ContractError(
           `no node can have the fault '${kind}' (${summary}): expected a node that it affects, or other \`faults\``,
@@ -268,7 +257,7 @@ export class FaultPlan {
 
   /** The kinds that the scenario itself names. */
   get namedKinds(): readonly FaultKind[] {
-    return this.#namesKinds ? this.#named! : [];
+    return this.namesKinds ? this.#named! : [];
   }
 
   /** Whether runs draw faults, so that timeouts matter. */
@@ -278,10 +267,11 @@ export class FaultPlan {
 
   /** Whether faults depend on all that the nodes do without them, and not only on their timeouts. */
   get learnsFromWholeRun(): boolean {
-    return !this.#namesKinds || this.draws('call-fault');
+    return !this.namesKinds || this.draws('call-fault');
   }
 
-  get #namesKinds(): boolean {
+  /** Whether the scenario lists its kinds, instead of taking `common` or `all`. */
+  get namesKinds(): boolean {
     return this.#named !== undefined && !this.isDefault;
   }
 
@@ -307,20 +297,7 @@ export class FaultPlan {
   /** Returns the nodes that the faults affect. */
   targetsIn(cluster: Cluster): ReturnType<Cluster['faultTargets']> & Pick<FaultTargets, 'peers'> {
     const on = this.on ?? (this.isDefault ? cluster.serverGroups : undefined);
-    return { ...cluster.faultTargets(on), ...this.#extension()?.steering.findTargets(cluster) };
-  }
-
-  /** Returns the sources of faults that a seed has. */
-  mixOf(seed: string, { replicated = [], areBlackBoxes }: Pick<FaultTargets, 'replicated' | 'areBlackBoxes'>): RunMix {
-    const hasFailovers =
-      replicated.length > 0 &&
-      [...FAILOVER_KINDS, ...this.#extension()!.steering.failoverKinds].some((kind) => this.draws(kind));
-    return (areBlackBoxes === true ? mixOfBlackBoxes : mixOf)(seed, hasFailovers);
-  }
-
-  /** Whether a seed has faults that target calls. */
-  hasTargetedFaults(seed: string, targets: FaultTargets): boolean {
-    return this.draws('call-fault') && 'turn' in this.mixOf(seed, targets);
+    return { ...cluster.faultTargets(on), ...this.#extension()?.findTargets(cluster) };
   }
 
   /**
@@ -330,49 +307,8 @@ export class FaultPlan {
     return failoverMicrosFor(this.#timeouts);
   }
 
-  draw(streams: RandomStreams, targets: FaultTargets, profile: ActivityProfile): Fault[] {
-    const steering = this.#extension()?.steering;
-    const options = this.#targetingOptions(targets, profile);
-    const targeter = this.draws('call-fault') ? new CallTargeter(options) : undefined;
-    const mix = this.mixOf(streams.seed, targets);
-    const random = streams.stream('faults/aims');
-    let targeted: Fault[] = [];
-    if (mix.sort === 'failovers') {
-      const kinds = FAILOVER_KINDS.filter((kind) => this.draws(kind));
-      const drawOutages = (turn: number): Fault[] => drawFailovers(random, turn, kinds, targets);
-      targeted = steering!.drawFailoverRun(random, mix.place, options, kinds.length > 0 ? drawOutages : undefined);
-    }
-    if (mix.sort === 'targeted' || mix.sort === 'targeted-and-swarm')
-      targeted = targeter?.drawRun(random, mix.turn) ?? [];
-    if (mix.sort === 'focus') targeted = steering?.drawFocusedRun(random, mix.place, options) ?? [];
-    if (targeted.length > 0 && mix.sort !== 'targeted-and-swarm') return targeted;
-    const drawUsual = (chosen: FaultTargets): Fault[] => this.#drawSwarm(streams, chosen, profile, targeter);
-    return [...targeted, ...(steering?.drawSwarm(streams, targets, drawUsual) ?? drawUsual(targets))];
-  }
-
-  #drawSwarm(
-    streams: RandomStreams,
-    targets: FaultTargets,
-    profile: ActivityProfile,
-    targeter?: CallTargeter,
-  ): Fault[] {
-    const exceptionFor = (definition: FaultDefinition): SwarmException | false => {
-      const exception = this.#exceptionFor(definition, targets, profile);
-      if (exception === false || definition.kind !== 'call-fault') return exception;
-      return { ...exception, draw: ({ random, at }) => targeter!.drawOne(random, at) };
-    };
-    const definitions = this.#definitions;
-    return drawSwarmFaults(streams, {
-      ...targets,
-      decisiveMicros: this.decisiveMicros(targets, profile),
-      trustsMonotonicClocks: false,
-      definitions,
-      exceptions: Object.fromEntries(definitions.map((each) => [each.kind, exceptionFor(each)])),
-    });
-  }
-
   /** The timeouts that the scenario names, or else the learned ones. */
-  timeoutsOf(profile: ActivityProfile): readonly Micros[] {
+  timeoutsOf(profile: Pick<ActivityProfile, 'timeouts'>): readonly Micros[] {
     return this.#timeouts ?? profile.timeouts;
   }
 
@@ -397,26 +333,12 @@ export class FaultPlan {
     return this.#hasCommonFaults && this.#extension()?.faultKinds.some((added) => added.kind === kind) === true;
   }
 
-  #targetingOptions(targets: FaultTargets, profile: ActivityProfile): FaultTargets & TargetingOptions {
-    // A program that survives a crash survives a kill too.
-    const allows = (stop: 'pause' | 'kill' | 'crash'): boolean =>
-      this.draws(stop) || (stop === 'kill' && this.draws('crash') && !this.#except.includes('kill'));
-    const stops = (['pause', 'kill', 'crash'] as const).filter(allows);
-    return {
-      ...targets,
-      profile: { ...profile, timeouts: this.timeoutsOf(profile) },
-      stops,
-      proxyCodes: this.#extension()?.steering.proxyCodes ?? [],
-      stopsKnownNodes: this.#limits.impaired !== undefined,
-    };
-  }
-
   budget(servers: readonly NodeId[]): FaultBudget {
     const { damaged, impaired } = this.#limits;
     return {
       limits: [
         // Faults that the scenario itself lists or draws are meant to happen.
-        ...(this.isDrawn || damaged !== undefined ? [{ nodes: servers, mostDamaged: this.#mostDamaged(servers) }] : []),
+        ...(this.isDrawn || damaged !== undefined ? [{ nodes: servers, mostDamaged: this.mostDamaged(servers) }] : []),
         ...(impaired === undefined
           ? []
           : [{ nodes: servers, mostImpaired: impaired, recoveryMicros: RECOVERY_MICROS }]),
@@ -424,33 +346,11 @@ export class FaultPlan {
     };
   }
 
-  #mostDamaged(servers: readonly NodeId[]): number {
+  /** The number of servers that may lose durable data. */
+  mostDamaged(servers: readonly NodeId[]): number {
     const isNamed = this.#named?.some(damagesDisks) === true;
     return this.#limits.damaged ?? (isNamed ? (servers.length - 1) >> 1 : 0);
   }
-
-  #exceptionFor(definition: FaultDefinition, targets: FaultTargets, profile: ActivityProfile): SwarmException | false {
-    const { servers, groups, versions, hasCapacity } = targets;
-    const kind = definition.kind as FaultKind;
-    const isForDatagrams = this.isDefault && profile.sendsDatagrams && DATAGRAM_FAULTS.includes(kind);
-    const isDrawn = isForDatagrams ? !this.#except.includes(kind) : this.draws(kind);
-    if (!isDrawn || (this.isDefault && this.#extension()?.steering.isInSwarms(kind, targets) === false)) return false;
-    const supporting = servers.filter((id) => supportsFault(targets, id, kind));
-    if (supporting.length === 0) return false;
-    const writers = profile.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => supporting.includes(id));
-    if (!this.#namesKinds && isFutile(definition, profile, writers)) return false;
-    if (this.#named !== undefined)
-      return { frequency: 'often', ...(supporting.length < servers.length && { draw: drawingFor(supporting) }) };
-    if (kind === 'restart-as') return versions.length > 0 && {};
-    if (kind === 'slow-service' || kind === 'lost-workers') return hasCapacity && {};
-    if (damagesDisks(kind) && this.#mostDamaged(servers) === 0) return false;
-    if (definition.family !== 'disks') return {};
-    return { draw: drawingFor(writers) };
-  }
-}
-
-function drawingFor(servers: readonly NodeId[]): DrawFaults {
-  return (drawing, draw) => draw({ ...drawing, cluster: { ...drawing.cluster, servers } });
 }
 
 function unsupported(kind: string, nodes: string): ContractError {

@@ -27,7 +27,7 @@ import { isReadyMadeClient } from './clients/client-program.ts';
 import { refuseForeignMessages } from './foreign-messages.ts';
 import { readRole, type NodeView, type Role } from './node-view.ts';
 import { compileProgram, type Program, type Roster } from './program.ts';
-import type { FaultTargets } from './swarm/fault-targets.ts';
+import type { FaultTargets } from './random-faults/fault-targets.ts';
 
 /** A program that depends on the names of the nodes, such as a Node.js process. */
 export interface PlacedProgram {

@@ -19,7 +19,7 @@ import {
 } from '@barksim/sim-core';
 import { nameRoute, OpenRun } from '@barksim/sim-core/internal';
 import type { Cluster } from './groups.ts';
-import type { ActivityProfile, ProfiledCall } from './swarm/profile.ts';
+import type { ActivityProfile, ProfiledCall } from './random-faults/profile.ts';
 
 export const PROFILING_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;

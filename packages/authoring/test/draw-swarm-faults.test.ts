@@ -10,8 +10,8 @@ import {
   type Fault,
 } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { drawSwarmFaults, type SwarmExceptions, type SwarmOptions } from '../src/swarm/draw-swarm-faults.ts';
-import { drawCalendar } from '../src/swarm/storm-calendar.ts';
+import { drawSwarmFaults, type SwarmExceptions, type SwarmOptions } from '../src/random-faults/draw-swarm-faults.ts';
+import { drawCalendar } from '../src/random-faults/storm-calendar.ts';
 
 const SEEDS = 400;
 

@@ -1,16 +1,8 @@
-import {
-  DAY,
-  FAULT_DEFINITIONS,
-  faultProblem,
-  HOUR,
-  learnAndDraw,
-  runSeed,
-  SECOND,
-  SeededStreams,
-  type Fault,
-} from '@barksim/sim-core';
+import { DAY, faultProblem, HOUR, learnAndDraw, runSeed, SECOND, SeededStreams, type Fault } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { defineScenario, program, type Node } from '../src/index.ts';
+import { BUILT_IN_KINDS } from '../src/random-faults/kinds/built-in.ts';
+import { drawKind } from '../src/random-faults/kinds/generator.ts';
 
 type Message = { readonly type: 'tick'; readonly count: number };
 
@@ -52,7 +44,7 @@ describe('a run of 30 days', () => {
     expect(Math.max(...starts)).toBeGreaterThan(15 * DAY);
   });
 
-  it.each(FAULT_DEFINITIONS)('has valid faults of the kind $kind that last for days', (definition) => {
+  it.each(BUILT_IN_KINDS)('has valid faults of the kind $kind that last for days', (definition) => {
     const [at, until] = [10 * DAY, 17 * DAY];
     const cluster = {
       servers: [0, 1, 2, 3, 4],
@@ -64,7 +56,7 @@ describe('a run of 30 days', () => {
     };
     const random = new SeededStreams('1').stream('faults');
     const faults = Array.from({ length: 40 }, (): readonly Fault[] =>
-      definition.draw({ random, cluster, at, until }),
+      drawKind(definition, { random, cluster, at, until }),
     ).flat();
     expect(faults.flatMap((fault) => faultProblem(fault, fault.kind) ?? [])).toEqual([]);
     // A time that was cut to 32 bits is at most 72 minutes away from an end of the window. Random times rarely are.

@@ -52,6 +52,7 @@ export function extendScenario(
     obligations: scenario.test?.serialRuns ? withTrials(obligations) : obligations,
     faultKinds: SERVICE_FAULTS,
     steering,
+    findTargets: (cluster) => steering.findTargets(cluster),
     planFields: { workload: checkPlannedWorkload, script: checkScript, ...USUAL_FIELDS },
     driver,
     check(cluster, checks) {

@@ -75,7 +75,7 @@ export {
   type Fault,
   type FaultKind,
 } from './faults/fault.ts';
-export type { FaultDefinition, FaultFrequency } from './faults/fault-definition.ts';
+export type { FaultDefinition } from './faults/fault-definition.ts';
 export {
   NODES_FIELD,
   TARGET_FIELDS,
@@ -86,8 +86,16 @@ export {
   type Target,
 } from './values/fault-data.ts';
 export type { ProgramFaultKind } from './faults/program-faults.ts';
-export { hasFeature, type FaultDrawing, type SwarmCluster } from './faults/fault-drawing.ts';
-export { canAffect, stopsCaller, type Call, type CallAction, type Interference } from './values/calls.ts';
+export { USUAL_GRACE } from './faults/kinds/deploy.ts';
+export { BRIDGE_ROLE } from './faults/kinds/partitions.ts';
+export {
+  ACTIONS_BY_MEDIUM,
+  canAffect,
+  stopsCaller,
+  type Call,
+  type CallAction,
+  type Interference,
+} from './values/calls.ts';
 export type { CallFault } from './engine/faults/call-interceptor.ts';
 export type { FaultBudget } from './engine/faults/fault-budget.ts';
 export type { ImpairmentLimit } from './engine/faults/impairment-limit.ts';

@@ -12,7 +12,7 @@ import {
 } from '@barksim/sim-core';
 import type { Role } from '../node-view.ts';
 import type { Roster } from '../program.ts';
-import type { TriggerOptions } from '../swarm/draw-triggers.ts';
+import type { TriggerOptions } from '../random-faults/draw-triggers.ts';
 
 /** The parts that a check such as `raftKit` adds to a scenario besides its observer. */
 export interface Kit {

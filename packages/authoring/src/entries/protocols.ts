@@ -37,11 +37,22 @@ export type { LivenessOptions } from '../checks/liveness.ts';
 
 // Faults of your own
 export { CRASH_POINTS, findFaultDefinition, shuffled, targetsOf } from '@barksim/sim-core';
-export type { FaultBudget, FaultDrawing, Plan, PlantedBug, RandomStreams, Target } from '@barksim/sim-core';
+export type { FaultBudget, Plan, PlantedBug, RandomStreams, Target } from '@barksim/sim-core';
+export type { FaultDrawing } from '../random-faults/kinds/drawing.ts';
 export type { FaultOptions } from '../faults.ts';
-export { drawnKinds, drawSwarmFaults, type DrawFaults, type SwarmExceptions } from '../swarm/draw-swarm-faults.ts';
+export {
+  drawnKinds,
+  drawSwarmFaults,
+  type DrawFaults,
+  type SwarmExceptions,
+} from '../random-faults/draw-swarm-faults.ts';
 export type { DrawPurpose, Trigger, TriggerOf } from '@barksim/sim-core';
-export { drawTriggers, drawsTriggers, type TriggerMoment, type TriggerOptions } from '../swarm/draw-triggers.ts';
+export {
+  drawTriggers,
+  drawsTriggers,
+  type TriggerMoment,
+  type TriggerOptions,
+} from '../random-faults/draw-triggers.ts';
 
 // Shrinking
 export type { Simplification } from '@barksim/sim-core';

@@ -15,10 +15,11 @@ import { areProcesses, serversOf, type Kit, type KitCluster } from '../checks/ki
 import { drawsPhase, withPhase } from '../checks/liveness.ts';
 import { drawClientMix } from '../clients/client-mix.ts';
 import type { Definition } from '../definition.ts';
+import { drawBlackBoxTriggers, drawRunFaults, runMixOf } from '../random-faults/draw-run-faults.ts';
 import { isAllowedInKit, roundScopeOf } from './round-scope.ts';
 import { moveFaults } from '../simplifications.ts';
-import { drawsTriggers, drawTriggers } from '../swarm/draw-triggers.ts';
-import type { FaultTargets } from '../swarm/fault-targets.ts';
+import { drawsTriggers, drawTriggers } from '../random-faults/draw-triggers.ts';
+import type { FaultTargets } from '../random-faults/fault-targets.ts';
 
 interface GuidedCluster extends KitCluster {
   readonly kit: Kit;
@@ -106,7 +107,8 @@ function drawKinds(
   const profile = definition.profile;
   const ofKit = kitClusterOf(definition, plan, targets.endMicros, faults.decisiveMicros(targets, profile));
   const random = streams.stream('faults/triggers');
-  const blackBoxSort = targets.areBlackBoxes ? faults.mixOf(streams.seed, targets).sort : undefined;
+  const mix = runMixOf(faults, streams.seed, targets);
+  const blackBoxSort = targets.areBlackBoxes ? mix.sort : undefined;
   const hasTriggers = blackBoxSort === undefined ? drawsTriggers(random, purpose) : blackBoxSort === 'triggers';
   const triggers = hasTriggers ? drawRunTriggers(definition, random, targets, ofKit) : [];
   const rounds = ofKit === undefined ? drawRounds(definition, plan, streams, targets) : undefined;
@@ -116,9 +118,9 @@ function drawKinds(
   // Other faults often spoil what triggers and rounds set up. Some bugs need both.
   const isAlone = mayBeAlone && random.chance(500_000);
   // Targeted faults go through all calls from seed to seed, so no turn may be left out.
-  const hasUsual = !isAlone || faults.hasTargetedFaults(streams.seed, targets);
+  const hasUsual = !isAlone || ('turn' in mix && faults.draws('call-fault'));
   const timed = [
-    ...(hasUsual ? faults.draw(streams, targets, profile) : []),
+    ...(hasUsual ? drawRunFaults(streams, faults, targets, profile) : []),
     ...(isAlone || blackBoxSort === 'failovers' ? [] : drawSituations(definition, streams, ofKit)),
   ];
   return {
@@ -130,13 +132,14 @@ function drawKinds(
 
 /** Triggers need named moments, which only a kit or an extension has. */
 function drawRunTriggers(
-  { faults, extension }: Definition,
+  { faults }: Definition,
   random: RandomStream,
   targets: FaultTargets,
   ofKit: GuidedCluster | undefined,
 ): Trigger[] {
-  if (ofKit === undefined || (targets.areBlackBoxes && random.chance(BLACK_BOX_TRIGGERS_PPM)))
-    return extension?.steering.drawTriggers(random, targets) ?? [];
+  if (targets.areBlackBoxes && (ofKit === undefined || random.chance(BLACK_BOX_TRIGGERS_PPM)))
+    return drawBlackBoxTriggers(random, faults, targets);
+  if (ofKit === undefined) return [];
   const { kit, servers: nodes } = ofKit;
   const allows = (kind: FaultKind): boolean => isAllowedInKit(faults, ofKit, targets, kind);
   return drawTriggers(random, { nodes, allows, ...kit.triggerMoments, timeoutMicros: kit.timeoutOf(ofKit) });
@@ -155,7 +158,7 @@ function drawRounds(
   const hasProcesses = peers !== undefined;
   // The other runs of processes each set up one situation, which rounds would spoil.
   const hasRounds = hasProcesses
-    ? definition.faults.mixOf(streams.seed, targets).sort === 'targeted-and-swarm'
+    ? runMixOf(definition.faults, streams.seed, targets).sort === 'targeted-and-swarm'
     : random.chance(ROUNDS_PPM);
   if (!hasRounds) return undefined;
   const scope = roundScopeOf(definition, plan);

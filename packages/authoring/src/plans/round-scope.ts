@@ -3,10 +3,10 @@ import { ROUND_KINDS, SeededStreams, type FaultKind, type NodeId, type Plan, typ
 import { serversOf, type Kit } from '../checks/kit.ts';
 import type { Definition } from '../definition.ts';
 import type { DrawnRun, FaultPlan } from '../faults.ts';
-import { isOfNetwork } from '../swarm/draw-swarm-faults.ts';
-import { guessTimeout } from '../swarm/draw-triggers.ts';
-import { supportsFault } from '../swarm/fault-support.ts';
-import type { FaultTargets } from '../swarm/fault-targets.ts';
+import { isOfNetwork } from '../random-faults/draw-swarm-faults.ts';
+import { guessTimeout } from '../random-faults/draw-triggers.ts';
+import { supportsFault } from '../random-faults/fault-support.ts';
+import type { FaultTargets } from '../random-faults/fault-targets.ts';
 
 type Limits = Pick<RoundScope, 'nodes' | 'kinds' | 'timeoutMicros'>;
 

@@ -1,6 +1,6 @@
 /** The moments of a Raft node at which a fault is most likely to show a bug. */
 import { watchChanges, type Moments, type MomentWatcher } from '@barksim/sim-core';
-import type { TriggerOptions } from '../swarm/draw-triggers.ts';
+import type { TriggerOptions } from '../random-faults/draw-triggers.ts';
 import { lastIndexOf } from './narrator.ts';
 import type { RaftView } from './views.ts';
 

@@ -10,7 +10,7 @@ import {
   type Target,
 } from '@barksim/sim-core';
 import type { KitCluster } from '../checks/kit.ts';
-import { guessTimeout } from '../swarm/draw-triggers.ts';
+import { guessTimeout } from '../random-faults/draw-triggers.ts';
 
 interface Drawing extends KitCluster {
   readonly random: RandomStream;

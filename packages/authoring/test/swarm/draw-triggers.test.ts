@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { guessTimeout } from '../../src/swarm/draw-triggers.ts';
+import { guessTimeout } from '../../src/random-faults/draw-triggers.ts';
 
 it.each([
   [[50, 200, 201], 200],

@@ -1,7 +1,7 @@
 import { SECOND, type RandomStream } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { drawFailovers, failoverMicrosFor } from '../../src/swarm/failovers.ts';
-import type { FaultTargets } from '../../src/swarm/fault-targets.ts';
+import { drawFailovers, failoverMicrosFor } from '../../src/random-faults/failovers.ts';
+import type { FaultTargets } from '../../src/random-faults/fault-targets.ts';
 
 /** Draws the most and the longest outages. */
 function highest(isLikely: boolean): RandomStream {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { mixOf, mixOfBlackBoxes, type RunMix } from '../../src/swarm/run-mix.ts';
+import { mixOf, mixOfBlackBoxes, type RunMix } from '../../src/random-faults/run-mix.ts';
 
 function firstMixes(count: number, mixOfSeed: (seed: string) => RunMix): string[] {
   return Array.from({ length: count }, (_, seed) => Object.values(mixOfSeed(String(seed))).join(' '));

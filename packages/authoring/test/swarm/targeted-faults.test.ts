@@ -1,7 +1,7 @@
 import { SECOND, SeededStreams, type CallFault } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { CallTargeter, type TargetingOptions } from '../../src/swarm/targeted-faults.ts';
-import type { ProfiledCall } from '../../src/swarm/profile.ts';
+import { CallTargeter, type TargetingOptions } from '../../src/random-faults/targeted-faults.ts';
+import type { ProfiledCall } from '../../src/random-faults/profile.ts';
 
 /** Returns the faults of the first runs of a service that has 40 kinds of reads, and then 40 kinds of writes. */
 function drawRuns(work: number, count: number): CallFault[][] {

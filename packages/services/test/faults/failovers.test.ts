@@ -1,7 +1,8 @@
+import { takeTurn } from '@barksim/authoring/internal';
 import { expect, it } from 'vitest';
 import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
 import { callFromEventLoop, learnAndDraw, SECOND, SeededStreams, type Fault } from '@barksim/sim-core';
-import { drawFailoverRun, type FailoverOptions } from '../../src/faults/targeting/failover-runs.ts';
+import { listFailovers, type FailoverOptions } from '../../src/faults/targeting/failover-runs.ts';
 import { drawSteps, type FaultNeeds } from '../../src/workload/draw-workload.ts';
 import { processOf } from '../support/run-programs.ts';
 
@@ -54,14 +55,11 @@ function drawRuns(count: number, changes: Partial<FailoverOptions> = {}): Fault[
     { ...shared, nodes: [2, 3, 4], replaceable: [2, 3, 4] },
   ];
   const usual = { servers: [0, 1, 2, 3, 4, 5], stops: ['kill'], endMicros: 15 * SECOND, draws: () => true } as const;
-  return Array.from({ length: count }, (_, place) =>
-    drawFailoverRun(
-      new SeededStreams(`${place}`).stream('faults'),
-      place,
-      { ...usual, memberGroups, ...changes },
-      () => [],
-    ),
-  );
+  const sorts = [() => [], ...listFailovers({ ...usual, memberGroups, ...changes })];
+  return Array.from({ length: count }, (_, place) => {
+    const { item: draw, turn } = takeTurn(sorts, place);
+    return draw(new SeededStreams(`${place}`).stream('faults'), turn);
+  });
 }
 
 const victimsOf = (runs: Fault[][], kind: Fault['kind']): unknown[] =>

@@ -1,8 +1,9 @@
 /** The faults of focused runs and failover runs, at both ends of their random ranges. */
+import { drawKind, takeTurn } from '@barksim/authoring/internal';
 import { HOUR, MINUTE, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { drawFailoverRun, findMemberGroups } from '../../src/faults/targeting/failover-runs.ts';
-import { drawFocusedRun, focusAt, stallsMicrosFor, type Focus } from '../../src/faults/targeting/focused-runs.ts';
+import { findMemberGroups, listFailovers } from '../../src/faults/targeting/failover-runs.ts';
+import { drawFocusedRun, FOCUSES, stallsMicrosFor, type Focus } from '../../src/faults/targeting/focused-runs.ts';
 import { planOutages } from '../../src/faults/targeting/lasting-outage.ts';
 import { SERVICE_FAULTS } from '../../src/faults/kinds/all.ts';
 import { databaseLoadOf } from '../../src/faults/kinds/databases.ts';
@@ -42,7 +43,7 @@ const SHOP = {
 
 describe('a focused run', () => {
   const draw = (focus: Focus, changes: object = {}, random = LOWEST, turn = 0) =>
-    drawFocusedRun(random, { focus, turn }, { ...SHOP, ...changes } as never);
+    drawFocusedRun(random, { item: focus, turn }, { ...SHOP, ...changes } as never);
 
   it.each([
     [0, 'outage', 0],
@@ -51,7 +52,7 @@ describe('a focused run', () => {
     [21, 'outage', 3],
     [25, 'dead-connection', 2],
   ])('at place %i is %s, in its turn %i', (place, focus, turn) => {
-    expect(focusAt(place)).toEqual({ focus, turn });
+    expect(takeTurn(FOCUSES, place)).toEqual({ item: focus, turn });
   });
 
   it.each<[Focus, object[], object[]]>([
@@ -149,8 +150,11 @@ describe('a focused run', () => {
 
 describe('a failover run', () => {
   const DATABASE = { nodes: [1, 2], members: [1, 2], replaceable: [1], clients: [0] };
-  const draw = (place: number, random = LOWEST, changes: object = {}) =>
-    drawFailoverRun(random, place, { ...SHOP, memberGroups: [DATABASE], ...changes } as never, undefined);
+  const sortsWith = (changes: object) => listFailovers({ ...SHOP, memberGroups: [DATABASE], ...changes } as never);
+  const draw = (place: number, random = LOWEST, changes: object = {}) => {
+    const { item, turn } = takeTurn(sortsWith(changes), place);
+    return item(random, turn);
+  };
 
   it('knows the clients and the replaceable members of a group', () => {
     const cluster = {
@@ -183,7 +187,7 @@ describe('a failover run', () => {
   });
 
   it('has only the faults and targets that the scenario allows', () => {
-    expect(draw(0, LOWEST, { draws: () => false })).toEqual([]);
+    expect(sortsWith({ draws: () => false })).toEqual([]);
     expect(draw(1, HIGHEST, { servers: [2] })).toEqual([refusal([1], 30, 35)]);
   });
 });
@@ -200,10 +204,12 @@ it.each([
   ['stalled-threads', { ppm: 50_000, maxMicros: 5_000 }, 'of 0,1,2 stall for up to 1s'],
   ['batched-inputs', { maxMicros: 5_000, ...during(0, 60) }, 'of 0,1,2 wait for up to 100ms'],
 ])('the fault %s ranges from %j to "%s"', (kind, lowest, highest) => {
-  const { draw, inWords } = SERVICE_FAULTS.find((each) => each.kind === kind)!;
-  const [low, high] = [LOWEST, HIGHEST].flatMap((random) => draw({ random, cluster: SHOP, ...during(1, 2) } as never));
+  const definition = SERVICE_FAULTS.find((each) => each.kind === kind)!;
+  const [low, high] = [LOWEST, HIGHEST].flatMap((random) =>
+    drawKind(definition, { random, cluster: SHOP, ...during(1, 2) } as never),
+  );
   expect(low).toMatchObject({ kind, ...lowest });
-  expect(inWords!(high as never, String)).toContain(highest);
+  expect(definition.inWords!(high as never, String)).toContain(highest);
 });
 
 it('the load of a database adds up its faults', () => {

@@ -25,10 +25,10 @@ export interface Trigger extends TriggerOf<TriggeredFault> {}
 const FAMILIES: readonly FaultFamily[] = ['partitions', 'processes', 'links', 'disks', 'clocks', 'load'];
 
 /** The built-in definitions, by family, then by name. */
-export const FAULT_DEFINITIONS: readonly FaultDefinition[] = sortFaultKinds(BUILT_IN_KINDS);
+export const FAULT_DEFINITIONS: readonly FaultDefinition[] = sortFaultKinds<FaultDefinition>(BUILT_IN_KINDS);
 
 /** Returns the definitions by family, then by name. Swarms draw them in this order. */
-export function sortFaultKinds(definitions: readonly FaultDefinition[]): FaultDefinition[] {
+export function sortFaultKinds<Kind extends FaultDefinition>(definitions: readonly Kind[]): Kind[] {
   const rankOf = ({ family }: FaultDefinition): number => FAMILIES.indexOf(family);
   return definitions.toSorted((left, right) => rankOf(left) - rankOf(right) || (left.kind < right.kind ? -1 : 1));
 }

@@ -6,10 +6,9 @@ import { shutDown } from '../engine/node/node-life.ts';
 import type { FaultDefinition } from './fault-definition.ts';
 
 type Described = 'kind' | 'family' | 'summary' | 'source' | 'fields' | 'isMomentary' | 'inWords';
-type Drawn = 'needs' | 'frequency' | 'isDrawnOnce' | 'impairs' | 'draw';
 
 /** Its faults name their targets in `nodes`. */
-export interface ProgramFaultKind<F = any> extends Pick<FaultDefinition<F>, Described | Drawn> {
+export interface ProgramFaultKind<F = any> extends Pick<FaultDefinition<F>, Described | 'needs' | 'impairs'> {
   /** If set, the fault shuts its nodes down permanently. This gets the last state of each. */
   readonly onShutdown?: (state: any) => void;
 }

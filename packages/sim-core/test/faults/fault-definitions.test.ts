@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { FAULT_DEFINITIONS, FAULT_KINDS, faultProblem, SeededStreams, type FaultField } from '../../src/index.ts';
+import { FAULT_DEFINITIONS, FAULT_KINDS, faultProblem, type FaultField } from '../../src/index.ts';
 
 /** A valid value for a field. */
 function sample(field: FaultField): unknown {
@@ -72,14 +72,3 @@ describe.each(FAULT_DEFINITIONS.map((definition) => [definition.kind, definition
     });
   },
 );
-
-it.each([
-  ['never has space left without partial writes', [], [false]],
-  ['sometimes has space left with partial writes', ['partial-writes'], [false, true]],
-])('a randomly drawn full disk %s', (_claim, features, hasSpace) => {
-  const definition = FAULT_DEFINITIONS.find(({ kind }) => kind === 'disk-full')!;
-  const cluster: any = { nodeCount: 1, servers: [0], roles: [], endMicros: 5_000_000, nodeKinds: [{ features }] };
-  const random = new SeededStreams('1').stream('faults');
-  const faults = Array.from({ length: 20 }, () => definition.draw({ random, cluster, at: 0, until: 1_000 })).flat();
-  expect(new Set(faults.map((fault) => 'capacityBytes' in fault))).toEqual(new Set(hasSpace));
-});

@@ -15,7 +15,7 @@ import {
   type Scenario,
 } from '../../src/index.ts';
 
-const common = { family: 'load', summary: '', source: '', fields: [NODES_FIELD], draw: () => [] } as const;
+const common = { family: 'load', summary: '', source: '', fields: [NODES_FIELD] } as const;
 const faultKinds: ProgramFaultKind[] = [
   { ...common, kind: 'rain' },
   { ...common, kind: 'lightning', isMomentary: true },

@@ -16,7 +16,6 @@ import {
   drawnKinds,
   drawSwarmFaults,
   shuffled,
-  type DrawFaults,
   type FaultBudget,
   type FaultDrawing,
   type RandomStreams,
@@ -30,8 +29,6 @@ import { findDurableReplica } from '../properties/models/replica-view.ts';
 import { BASE_DRIFT_PPM, MAX_DRIFT_PPM, QUIET_FROM_MICROS } from './draw-settings.ts';
 
 function exceptionsFor({ masters, chunkServers }: Pick<BarkfsOptions, 'masters' | 'chunkServers'>): SwarmExceptions {
-  const onChunkServers: DrawFaults = (drawing, drawDefault) =>
-    drawDefault({ ...drawing, cluster: { ...drawing.cluster, servers: chunkServers } });
   return {
     'rollback-disk': false,
     'sync-lies': false,
@@ -46,8 +43,8 @@ function exceptionsFor({ masters, chunkServers }: Pick<BarkfsOptions, 'masters' 
       frequency: 'often',
       draw: ({ random, at, until }) => [{ kind: 'crash-and-wipe', nodes: [random.pick(chunkServers)], at, until }],
     },
-    'wipe-disk': { draw: onChunkServers },
-    'latent-sector': { draw: onChunkServers },
+    'wipe-disk': { servers: chunkServers },
+    'latent-sector': { servers: chunkServers },
     'bit-rot': { frequency: 'often', draw: (drawing) => drawChunkRot(drawing, chunkServers) },
     'torn-write': { draw: (drawing) => drawTornLog(drawing, [...masters, ...chunkServers]) },
   };

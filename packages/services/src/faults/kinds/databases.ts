@@ -1,15 +1,13 @@
 /** The faults of database servers. Their clients notice them, although the network and the machine are healthy. */
+import { hasFeature, type AddedFaultKind, type FaultDrawing } from '@barksim/authoring/internal';
 import {
   formatDuration,
-  hasFeature,
   MILLISECOND,
   NODES_FIELD,
   SECOND,
   type Fault,
-  type FaultDrawing,
   type FaultWindow,
   type Micros,
-  type ProgramFaultKind,
   type RuntimeProbe,
   type Target,
 } from '@barksim/sim-core';
@@ -20,7 +18,7 @@ export interface SlowCommitsFault extends FaultWindow {
   readonly extraMicros: Micros;
 }
 
-const slowCommits: ProgramFaultKind<SlowCommitsFault> = {
+const slowCommits: AddedFaultKind<SlowCommitsFault> = {
   kind: 'slow-commits',
   family: 'load',
   summary: 'the commits of a database take longer, and hold their locks meanwhile',
@@ -28,10 +26,9 @@ const slowCommits: ProgramFaultKind<SlowCommitsFault> = {
   fields: [NODES_FIELD, { name: 'extraMicros', type: 'micros', description: 'extra time of each sync of the log' }],
   needs: 'database',
   frequency: 'often',
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    const extraMicros = random.int(20 * MILLISECOND, random.pick([300 * MILLISECOND, 2 * SECOND]));
-    return [{ kind: 'slow-commits', nodes: drawDatabase(drawing), extraMicros, at, until }];
+  drawFields(drawing) {
+    const extraMicros = drawing.random.int(20 * MILLISECOND, drawing.random.pick([300 * MILLISECOND, 2 * SECOND]));
+    return { nodes: drawDatabase(drawing), extraMicros };
   },
   inWords: ({ nodes, extraMicros }, namesOf) =>
     `each commit of ${namesOf(nodes)} takes ${formatDuration(extraMicros)} longer`,
@@ -43,7 +40,7 @@ export interface TerminatedSessionsFault {
   readonly nodes: readonly Target[];
 }
 
-const terminatedSessions: ProgramFaultKind<TerminatedSessionsFault> = {
+const terminatedSessions: AddedFaultKind<TerminatedSessionsFault> = {
   kind: 'terminated-sessions',
   family: 'load',
   summary: 'a database ends the sessions of all clients, and rolls back their transactions',
@@ -52,7 +49,7 @@ const terminatedSessions: ProgramFaultKind<TerminatedSessionsFault> = {
   needs: 'database',
   isMomentary: true,
   frequency: 'often',
-  draw: (drawing) => [{ kind: 'terminated-sessions', nodes: drawDatabase(drawing), at: drawing.at }],
+  drawFields: (drawing) => ({ nodes: drawDatabase(drawing) }),
   inWords: ({ nodes }, namesOf) => `${namesOf(nodes)} ends the sessions of all clients`,
 };
 
@@ -61,7 +58,7 @@ export interface TooManyConnectionsFault extends FaultWindow {
   readonly nodes: readonly Target[];
 }
 
-const tooManyConnections: ProgramFaultKind<TooManyConnectionsFault> = {
+const tooManyConnections: AddedFaultKind<TooManyConnectionsFault> = {
   kind: 'too-many-connections',
   family: 'load',
   summary: 'a database has no free slot, and refuses new sessions with an error',
@@ -69,10 +66,7 @@ const tooManyConnections: ProgramFaultKind<TooManyConnectionsFault> = {
   fields: [NODES_FIELD],
   needs: 'database',
   frequency: 'often',
-  draw(drawing) {
-    const { at, until } = drawing;
-    return [{ kind: 'too-many-connections', nodes: drawDatabase(drawing), at, until }];
-  },
+  drawFields: (drawing) => ({ nodes: drawDatabase(drawing) }),
   inWords: ({ nodes }, namesOf) => `${namesOf(nodes)} refuses new sessions, because it has too many`,
 };
 
@@ -82,7 +76,7 @@ function drawDatabase({ random, cluster }: FaultDrawing): Target[] {
   return databases.length === 0 ? [] : [random.pick(databases)];
 }
 
-export const DATABASE_FAULTS: readonly ProgramFaultKind[] = [slowCommits, terminatedSessions, tooManyConnections];
+export const DATABASE_FAULTS: readonly AddedFaultKind[] = [slowCommits, terminatedSessions, tooManyConnections];
 
 declare global {
   namespace Barksim {

@@ -1,6 +1,7 @@
 /** The only drawn fault that never ends. The checks at the end of its run judge the service without the member. */
+import type { AddedFaultKind } from '@barksim/authoring/internal';
 import type { ProcessState } from '@barksim/processes';
-import { NODES_FIELD, type Micros, type ProgramFaultKind, type Target } from '@barksim/sim-core';
+import { NODES_FIELD, type Micros, type Target } from '@barksim/sim-core';
 
 export interface LostMemberFault {
   readonly kind: 'lost-member';
@@ -11,7 +12,7 @@ export interface LostMemberFault {
 const lostStates = new WeakSet<ProcessState>();
 
 /** The connections close first, so that clients need no timeout to notice. `dead-connection` tests that. */
-export const lostMember: ProgramFaultKind<LostMemberFault> = {
+export const lostMember: AddedFaultKind<LostMemberFault> = {
   kind: 'lost-member',
   family: 'processes',
   summary: 'a member of a replicated server closes its connections, and its machine never answers again',

@@ -1,14 +1,13 @@
 /** The faults that a process meets in production, and seldom on a laptop. `effects/process-effects.ts` carries them out. */
+import type { AddedFaultKind, FaultDrawing } from '@barksim/authoring/internal';
 import {
   formatDuration,
   MILLISECOND,
   NODES_FIELD,
   SECOND,
-  type FaultDrawing,
   type FaultWindow,
   type Micros,
   type NodeId,
-  type ProgramFaultKind,
   type Target,
 } from '@barksim/sim-core';
 
@@ -22,7 +21,7 @@ export interface StallsFault extends ProcessFault<'stalls'> {
   readonly stallMicros: Micros;
 }
 
-const stalls: ProgramFaultKind<StallsFault> = {
+const stalls: AddedFaultKind<StallsFault> = {
   kind: 'stalls',
   family: 'processes',
   summary: 'time passes inside a handler, between two readings of a clock',
@@ -57,7 +56,7 @@ export interface SlowThreadPoolFault extends ProcessFault<'slow-thread-pool'> {
   readonly delayMicros: Micros;
 }
 
-export const slowThreadPool: ProgramFaultKind<SlowThreadPoolFault> = {
+export const slowThreadPool: AddedFaultKind<SlowThreadPoolFault> = {
   kind: 'slow-thread-pool',
   family: 'processes',
   summary: 'asynchronous file operations, hashes and compression take longer, while the network goes on',
@@ -65,9 +64,9 @@ export const slowThreadPool: ProgramFaultKind<SlowThreadPoolFault> = {
   fields: [NODES_FIELD, { name: 'delayMicros', type: 'micros', description: 'extra time of each operation' }],
   needs: 'signals',
   isDrawnOnce: true,
-  draw({ random, cluster: { servers, endMicros }, at }) {
+  drawFields({ random, cluster: { servers, endMicros }, at }) {
     const delayMicros = random.int(30, 120) * MILLISECOND;
-    return [{ kind: 'slow-thread-pool', nodes: servers, delayMicros, at, until: endMicros }];
+    return { nodes: servers, delayMicros, at, until: endMicros };
   },
   inWords: ({ nodes, delayMicros }, namesOf) =>
     `each asynchronous file operation, hash or compression of ${namesOf(nodes)} takes ${formatDuration(delayMicros)} longer`,
@@ -78,7 +77,7 @@ export interface DeadConnectionFault extends ProcessFault<'dead-connection'> {
   readonly occurrence?: number;
 }
 
-export const deadConnection: ProgramFaultKind<DeadConnectionFault> = {
+export const deadConnection: AddedFaultKind<DeadConnectionFault> = {
   kind: 'dead-connection',
   family: 'links',
   summary: 'one busy connection dies silently, while new ones work',
@@ -90,12 +89,12 @@ export const deadConnection: ProgramFaultKind<DeadConnectionFault> = {
   ],
   needs: 'connections',
   isDrawnOnce: true,
-  draw(drawing) {
+  drawFields(drawing) {
     const { random, cluster, at } = drawing;
     const node = random.pick(cluster.servers);
     const peers = allNodes(drawing).filter((id) => id !== node);
     const occurrence = random.int(1, 4);
-    return [{ kind: 'dead-connection', nodes: [node], peers, occurrence, at, until: cluster.endMicros }];
+    return { nodes: [node], peers, occurrence, at, until: cluster.endMicros };
   },
   inWords: ({ nodes, peers }, namesOf) =>
     `one busy connection from ${namesOf(nodes)} to ${namesOf(peers)} dies without an error, which only a heartbeat or a timeout that closes it can repair; it dies at some time from now`,
@@ -105,7 +104,7 @@ export interface NoKeepAliveFault extends ProcessFault<'no-keep-alive'> {
   readonly isSilent?: boolean;
 }
 
-export const noKeepAlive: ProgramFaultKind<NoKeepAliveFault> = {
+export const noKeepAlive: AddedFaultKind<NoKeepAliveFault> = {
   kind: 'no-keep-alive',
   family: 'links',
   summary: 'HTTP/1 servers close the connection after each response',
@@ -116,9 +115,7 @@ export const noKeepAlive: ProgramFaultKind<NoKeepAliveFault> = {
   ],
   needs: 'connections',
   isDrawnOnce: true,
-  draw: (drawing) => [
-    { kind: 'no-keep-alive', ...everywhere(drawing), ...(drawing.random.chance(300_000) && { isSilent: true }) },
-  ],
+  drawFields: (drawing) => ({ ...everywhere(drawing), ...(drawing.random.chance(300_000) && { isSilent: true }) }),
   inWords: ({ nodes, isSilent = false }, namesOf) =>
     `each HTTP response of ${namesOf(nodes)} closes its connection, ${isSilent ? 'without' : 'with'} "Connection: close"`,
 };
@@ -127,7 +124,7 @@ export interface SlowReaderFault extends ProcessFault<'slow-reader'> {
   readonly delayMicros: Micros;
 }
 
-const slowReader: ProgramFaultKind<SlowReaderFault> = {
+const slowReader: AddedFaultKind<SlowReaderFault> = {
   kind: 'slow-reader',
   family: 'links',
   summary: 'the nodes read their connections late: data arrives joined, and large writes of their peers wait',
@@ -135,10 +132,9 @@ const slowReader: ProgramFaultKind<SlowReaderFault> = {
   fields: [NODES_FIELD, { name: 'delayMicros', type: 'micros', description: 'time from the arrival to the read' }],
   needs: 'connections',
   isDrawnOnce: true,
-  draw(drawing) {
-    const { random } = drawing;
-    const delayMicros = random.int(5, 150) * MILLISECOND;
-    return [{ kind: 'slow-reader', ...everywhere(drawing), nodes: [random.pick(allNodes(drawing))], delayMicros }];
+  drawFields(drawing) {
+    const delayMicros = drawing.random.int(5, 150) * MILLISECOND;
+    return { ...everywhere(drawing), nodes: [drawing.random.pick(allNodes(drawing))], delayMicros };
   },
   inWords: ({ nodes, delayMicros }, namesOf) =>
     `${namesOf(nodes)} reads its connections ${formatDuration(delayMicros)} late`,
@@ -146,7 +142,7 @@ const slowReader: ProgramFaultKind<SlowReaderFault> = {
 
 export type DualStackFault = ProcessFault<'dual-stack'>;
 
-export const dualStack: ProgramFaultKind<DualStackFault> = {
+export const dualStack: AddedFaultKind<DualStackFault> = {
   kind: 'dual-stack',
   family: 'links',
   summary: 'host names also have IPv6 addresses, to which the nodes have no route',
@@ -155,7 +151,7 @@ export const dualStack: ProgramFaultKind<DualStackFault> = {
   needs: 'dns',
   frequency: 'often',
   isDrawnOnce: true,
-  draw: (drawing) => [{ kind: 'dual-stack', ...everywhere(drawing) }],
+  drawFields: (drawing) => ({ ...everywhere(drawing) }),
   inWords: ({ nodes }, namesOf) =>
     `lookups of ${namesOf(nodes)} also return an unreachable IPv6 address, so a failed connect is an AggregateError`,
 };
@@ -169,7 +165,7 @@ function everywhere(drawing: FaultDrawing): Omit<ProcessFault<string>, 'kind'> {
   return { nodes: allNodes(drawing), at: 0, until: drawing.cluster.endMicros };
 }
 
-export const PROCESS_FAULTS: readonly ProgramFaultKind[] = [
+export const PROCESS_FAULTS: readonly AddedFaultKind[] = [
   stalls,
   deadConnection,
   noKeepAlive,

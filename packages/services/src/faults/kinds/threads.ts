@@ -2,15 +2,14 @@
  * The faults that let the threads of a Linux program race. Without them, it finishes its work on one input before it
  * gets the next one, unless it sleeps or syncs.
  */
+import type { AddedFaultKind, FaultDrawing } from '@barksim/authoring/internal';
 import {
   formatDuration,
   MILLISECOND,
   NODES_FIELD,
   SECOND,
-  type FaultDrawing,
   type FaultWindow,
   type Micros,
-  type ProgramFaultKind,
   type Target,
 } from '@barksim/sim-core';
 
@@ -31,7 +30,7 @@ const STALLS = [
   { ppm: 1_000, maxMicros: SECOND },
 ];
 
-const stalledThreads: ProgramFaultKind<StalledThreadsFault> = {
+const stalledThreads: AddedFaultKind<StalledThreadsFault> = {
   kind: 'stalled-threads',
   family: 'processes',
   summary: 'single threads of a Linux program stall before a system call, while the others go on',
@@ -44,7 +43,7 @@ const stalledThreads: ProgramFaultKind<StalledThreadsFault> = {
   needs: 'threads',
   isDrawnOnce: true,
   frequency: 'often',
-  draw: (drawing) => [{ kind: 'stalled-threads', ...throughout(drawing), ...drawing.random.pick(STALLS) }],
+  drawFields: (drawing) => ({ ...throughout(drawing), ...drawing.random.pick(STALLS) }),
   impairs: ({ nodes }) => nodes,
   inWords: ({ nodes, maxMicros }, namesOf) =>
     `some threads of ${namesOf(nodes)} stall for up to ${formatDuration(maxMicros)}`,
@@ -54,7 +53,7 @@ export interface BatchedInputsFault extends ThreadFault {
   readonly kind: 'batched-inputs';
 }
 
-const batchedInputs: ProgramFaultKind<BatchedInputsFault> = {
+const batchedInputs: AddedFaultKind<BatchedInputsFault> = {
   kind: 'batched-inputs',
   family: 'processes',
   summary: 'a Linux program wakes up late, and finds several messages and timers at once',
@@ -63,9 +62,7 @@ const batchedInputs: ProgramFaultKind<BatchedInputsFault> = {
   needs: 'threads',
   isDrawnOnce: true,
   frequency: 'often',
-  draw: (drawing) => [
-    { kind: 'batched-inputs', ...throughout(drawing), maxMicros: drawing.random.pick([5, 20, 100]) * MILLISECOND },
-  ],
+  drawFields: (drawing) => ({ ...throughout(drawing), maxMicros: drawing.random.pick([5, 20, 100]) * MILLISECOND }),
   inWords: ({ nodes, maxMicros }, namesOf) =>
     `the inputs of ${namesOf(nodes)} wait for up to ${formatDuration(maxMicros)}, and arrive together`,
 };
@@ -75,7 +72,7 @@ function throughout({ cluster }: FaultDrawing): Omit<ThreadFault, 'maxMicros'> {
   return { nodes: cluster.servers, at: 0, until: cluster.endMicros };
 }
 
-export const THREAD_FAULTS: readonly ProgramFaultKind[] = [stalledThreads, batchedInputs];
+export const THREAD_FAULTS: readonly AddedFaultKind[] = [stalledThreads, batchedInputs];
 
 declare global {
   namespace Barksim {

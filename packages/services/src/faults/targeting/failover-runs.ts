@@ -1,12 +1,12 @@
 /**
- * Draws the runs that test the clients of replicated servers. They take turns with the outages of `drawFailovers`.
+ * The runs that test the clients of replicated servers. They take turns with the outages of `drawFailovers`.
  *
  * | sort | finds clients that |
  * |---|---|
  * | `lost-member` | wait for a member to return, and do not move to another one |
  * | `seed-outage` | give up, or forget the cluster, while the one member that they know is away |
  */
-import type { Cluster } from '@barksim/authoring/internal';
+import { takeTurn, type Cluster, type DrawTurn, type Turn } from '@barksim/authoring/internal';
 import { SECOND, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/sim-core';
 import type { Traffic } from '../../profile/traffic.ts';
 import { RESTART_MICROS, type FocusOptions } from './focused-runs.ts';
@@ -31,9 +31,6 @@ export interface MemberGroup {
 export interface FailoverOptions extends Pick<FocusOptions, 'servers' | 'stops' | 'endMicros' | 'draws'> {
   readonly memberGroups: readonly MemberGroup[];
 }
-
-/** `turn` counts the runs of one sort, from 0. */
-type DrawTurn = (turn: number) => Fault[];
 
 /** The member then has data that the others lack. */
 const CUT_OFF_PPM = 400_000;
@@ -62,32 +59,22 @@ export function findMemberGroups(
   });
 }
 
-/** `place` counts the runs with failovers. They take the sorts that the scenario can have in turn. */
-export function drawFailoverRun(
-  random: RandomStream,
-  place: number,
-  options: FailoverOptions,
-  drawOutages: DrawTurn | undefined,
-): Fault[] {
+/** Returns the sorts that the scenario can have. */
+export function listFailovers(options: FailoverOptions): DrawTurn[] {
   const { memberGroups, servers, draws } = options;
   const losable = memberGroups.filter(({ replaceable }) => replaceable.some((node) => servers.includes(node)));
   const seeded = memberGroups.filter(({ clients }) => clients.length > 0);
-  const sorts: DrawTurn[] = drawOutages === undefined ? [] : [drawOutages];
-  if (draws('lost-member') && losable.length > 0) sorts.push((turn) => drawLoss(random, turn, losable, options));
+  const sorts: DrawTurn[] = [];
+  if (draws('lost-member') && losable.length > 0)
+    sorts.push((random, turn) => drawLoss(random, takeTurn(losable, turn), options));
   if (draws('refused-connections') && seeded.length > 0)
-    sorts.push((turn) => drawSeedOutage(random, turn, seeded, options));
-  return sorts[place % sorts.length]?.(Math.floor(place / sorts.length)) ?? [];
+    sorts.push((random, turn) => drawSeedOutage(random, takeTurn(seeded, turn), options));
+  return sorts;
 }
 
 /** Most steps come after the loss. */
-function drawLoss(
-  random: RandomStream,
-  turn: number,
-  groups: readonly MemberGroup[],
-  options: FailoverOptions,
-): Fault[] {
-  const [group, round] = takeInTurn(groups, turn);
-  const [member] = takeInTurn(group.replaceable, round);
+function drawLoss(random: RandomStream, { item: group, turn }: Turn<MemberGroup>, options: FailoverOptions): Fault[] {
+  const member = takeTurn(group.replaceable, turn).item;
   const at = drawTime(random, options);
   const others = group.members.filter((node) => node !== member);
   const cut: Fault = { kind: 'partition', groups: [[member], others], at: Math.floor(at / 2), until: at };
@@ -101,15 +88,13 @@ function drawLoss(
 /** A client with one address usually has that of the first node. It needs the address again when it starts. */
 function drawSeedOutage(
   random: RandomStream,
-  turn: number,
-  groups: readonly MemberGroup[],
+  { item: group, turn }: Turn<MemberGroup>,
   options: FailoverOptions,
 ): Fault[] {
-  const [group, round] = takeInTurn(groups, turn);
-  const [seed] = takeInTurn(group.nodes, Math.floor(round / 2));
+  const seed = takeTurn(group.nodes, Math.floor(turn / 2)).item;
   const at = drawTime(random, options);
   const until = Math.min(at + random.int(2 * SECOND, 5 * SECOND), options.endMicros);
-  const restarts = round % 2 === 0 ? [] : restartClients(group, at, options);
+  const restarts = turn % 2 === 0 ? [] : restartClients(group, at, options);
   return [{ kind: 'refused-connections', nodes: [seed], at, until }, ...restarts];
 }
 
@@ -120,9 +105,4 @@ function restartClients({ clients }: MemberGroup, at: Micros, { servers, stops }
 
 function drawTime(random: RandomStream, { endMicros }: FailoverOptions): Micros {
   return random.int(Math.ceil(endMicros / 10), Math.ceil(endMicros / 2));
-}
-
-/** `round` counts the earlier turns of the item. */
-function takeInTurn<Item>(items: readonly Item[], turn: number): [item: Item, round: number] {
-  return [items[turn % items.length]!, Math.floor(turn / items.length)];
 }

@@ -16,10 +16,8 @@ export interface Dependency {
 /** The cluster, as far as the faults of services depend on it. */
 export interface ServiceTargets extends Pick<
   FaultTargets,
-  'deployed' | 'paths' | 'dateReaders' | 'dateChanges' | 'replicated' | 'areBlackBoxes' | 'peers'
+  'deployed' | 'paths' | 'dateReaders' | 'dateChanges' | 'usesLocalTime' | 'replicated' | 'areBlackBoxes' | 'peers'
 > {
-  /** Whether `dateChanges` has those of another time zone than UTC. */
-  readonly usesLocalTime?: boolean;
   /** The groups to which the user's programs connect. */
   readonly dependencies?: readonly Dependency[];
   /** The groups of `replicated`. */

@@ -1,5 +1,5 @@
 /**
- * Draws runs with one kind of trouble, and no other fault. Some bugs need more than a fault at one call, and a swarm hides
+ * The situations that get runs of their own. Some bugs need more than a fault at one call, and a swarm hides
  * them, because its crashes and deploys erase the state that has gone wrong.
  *
  * | focus | finds mistakes in |
@@ -16,9 +16,16 @@
  * | `stalls` | code that expects two readings of the date to agree, or a timer to be punctual by the date |
  * | `clocks-back` | durations that the wall clock measures |
  */
-import { onNodesWith, type TargetingOptions, type ProfiledCall } from '@barksim/authoring/internal';
 import {
-  findFaultDefinition,
+  builtInKind,
+  drawKind,
+  onNodesWith,
+  type ProfiledCall,
+  type SwarmCluster,
+  type TargetingOptions,
+  type Turn,
+} from '@barksim/authoring/internal';
+import {
   HOUR,
   MILLISECOND,
   MINUTE,
@@ -29,7 +36,6 @@ import {
   type FaultKind,
   type Micros,
   type RandomStream,
-  type SwarmCluster,
 } from '@barksim/sim-core';
 import type { LongTimers } from '../../profile/long-timers.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
@@ -38,7 +44,7 @@ import type { Dependency } from './fault-targets.ts';
 import { FIRST_OUTAGE_MICROS, planFirstOutage, planOutages } from './lasting-outage.ts';
 
 /** The runs with a focus take these in turn. */
-const FOCUSES = [
+export const FOCUSES = [
   'outage',
   'dead-connection',
   'slow-calls',
@@ -78,55 +84,40 @@ export interface FocusOptions extends TargetingOptions, SwarmCluster {
 }
 
 /** `turn` counts the runs with this focus. They take the dependencies, or the deployed groups, in turn. */
-export interface FocusedRun {
-  readonly focus: Focus;
-  readonly turn: number;
-}
+export type FocusedRun = Turn<Focus>;
 
-/** `place` counts all runs with a focus, from 0. */
-export function focusAt(place: number): FocusedRun {
-  const [round, position] = [Math.floor(place / FOCUSES.length), place % FOCUSES.length];
-  const focus = FOCUSES[position]!;
-  const countBefore = (end: number): number => FOCUSES.slice(0, end).filter((each) => each === focus).length;
-  return { focus, turn: round * countBefore(FOCUSES.length) + countBefore(position) };
-}
+type DrawFocus = (random: RandomStream, options: FocusOptions, run: FocusedRun) => Fault[];
 
-/** Returns the faults of a run, or none if the scenario cannot have that trouble. */
+const GENERATORS: Record<Focus, DrawFocus> = {
+  outage: drawOutage,
+  'long-outage': drawOutage,
+  'start-in-outage': drawOutage,
+  'lasting-outage': drawLastingOutage,
+  'closing-outage': drawClosingOutage,
+  'slow-calls': drawSlowCalls,
+  'slow-sinks': drawSlowSinks,
+  'busy-deploy': drawBusyDeploy,
+  'dead-connection': (random, options) => [
+    ...drawDeadConnections(random, options),
+    ...drawAbortedUploads(random, options),
+  ],
+  stalls: drawTargetedStalls,
+  'clocks-back': drawClocksBack,
+};
+
+/** Returns the faults of a run, or none if the scenario cannot have that situation. */
 export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
-  const faults = drawTrouble(random, run, options);
+  const faults = GENERATORS[run.item](random, options, run);
   // `stops` decides about kills, and `slewsClocks` about slews.
   if (!faults.every(({ kind }) => kind === 'kill' || kind === 'clock-slew' || options.draws(kind))) return [];
   const hasOutage = faults.some(({ kind }) => kind === 'refused-connections');
-  return hasOutage ? [...drawDualStack(random, run, options), ...faults] : faults;
+  return hasOutage ? [...drawDualStack(random, options, run), ...faults] : faults;
 }
 
 /** A second address changes the error of a refused connection. The first run of each focus has the usual error. */
-function drawDualStack(random: RandomStream, { turn }: FocusedRun, options: FocusOptions): readonly Fault[] {
+function drawDualStack(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): readonly Fault[] {
   if (turn === 0 || !options.draws('dual-stack') || !random.chance(500_000)) return [];
-  return dualStack.draw({ random, cluster: options, at: 0, until: options.endMicros });
-}
-
-function drawTrouble(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
-  switch (run.focus) {
-    case 'slow-calls':
-      return drawSlowCalls(random, options);
-    case 'slow-sinks':
-      return drawSlowSinks(random, options);
-    case 'closing-outage':
-      return drawClosingOutage(random, run, options);
-    case 'busy-deploy':
-      return drawBusyDeploy(random, run, options);
-    case 'lasting-outage':
-      return drawLastingOutage(random, run, options);
-    case 'dead-connection':
-      return [...drawDeadConnections(random, options), ...drawAbortedUploads(random, options)];
-    case 'stalls':
-      return drawTargetedStalls(random, options);
-    case 'clocks-back':
-      return drawClocksBack(random, options);
-    default:
-      return drawOutage(random, run, options);
-  }
+  return drawKind(dualStack, { random, cluster: options, at: 0, until: options.endMicros });
 }
 
 /** Returns a time at which connections are open, and most steps are still to come. */
@@ -135,7 +126,7 @@ function drawEarlyTime(random: RandomStream, { endMicros }: FocusOptions): Micro
 }
 
 /** A timer may call any dependency, so every other run has an outage of them all. */
-function drawLastingOutage(random: RandomStream, { turn }: FocusedRun, options: FocusOptions): Fault[] {
+function drawLastingOutage(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): Fault[] {
   const { dependencies, longTimers } = options;
   if (dependencies.length === 0 || longTimers === undefined) return [];
   const nodes = (turn % 2 === 0 ? dependencies : [random.pick(dependencies)]).flatMap((each) => each.nodes);
@@ -144,7 +135,7 @@ function drawLastingOutage(random: RandomStream, { turn }: FocusedRun, options: 
 }
 
 /** It lasts until retries have given up. A run of fixed length has it until the faults end. */
-function drawClosingOutage(random: RandomStream, { turn }: FocusedRun, options: FocusOptions): Fault[] {
+function drawClosingOutage(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): Fault[] {
   const { dependencies, longTimers } = options;
   if (dependencies.length === 0) return [];
   const nodes = (turn % 2 === 0 ? dependencies : [random.pick(dependencies)]).flatMap((each) => each.nodes);
@@ -177,7 +168,7 @@ function drawDeadConnections(random: RandomStream, options: FocusOptions): Fault
     const servers = callers.filter((node) => options.servers.includes(node));
     if (servers.length === 0) return [];
     const window = { at: drawEarlyTime(random, options), until: options.endMicros };
-    const drawn = deadConnection.draw({ random, cluster: { ...options, servers }, ...window });
+    const drawn = drawKind(deadConnection, { random, cluster: { ...options, servers }, ...window });
     return drawn.map((fault) => ({ ...fault, peers }));
   });
 }
@@ -219,8 +210,8 @@ function drawClocksBack(random: RandomStream, options: FocusOptions): Fault[] {
 
 function drawOutage(
   random: RandomStream,
-  { focus, turn }: FocusedRun,
   { dependencies, servers, stops, endMicros }: FocusOptions,
+  { item: focus, turn }: FocusedRun,
 ): Fault[] {
   if (dependencies.length === 0) return [];
   const dependency = dependencies[((FIRST_DEPENDENCY[focus] ?? 0) + turn) % dependencies.length]!;
@@ -267,21 +258,21 @@ function drawSlowSinks(random: RandomStream, options: FocusOptions): Fault[] {
   const slowCalls = drawSlowCalls(random, options);
   if (slowCalls.length === 0) return [];
   const drawing = { random, cluster: options, at: 0, until: options.endMicros };
-  const added = [slowThreadPool, noKeepAlive].flatMap(({ kind, needs, draw }) => {
-    if (!options.draws(kind as FaultKind)) return [];
-    return draw(drawing).flatMap((fault) => onNodesWith(needs!, fault, options));
+  const added = [slowThreadPool, noKeepAlive].flatMap((definition) => {
+    if (!options.draws(definition.kind as FaultKind)) return [];
+    return drawKind(definition, drawing).flatMap((fault) => onNodesWith(definition.needs!, fault, options));
   });
   return [...slowCalls, ...added];
 }
 
 /** A request takes milliseconds, so a deploy at a random time seldom meets one. Slow calls keep requests in progress. */
-function drawBusyDeploy(random: RandomStream, { turn }: FocusedRun, options: FocusOptions): Fault[] {
+function drawBusyDeploy(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): Fault[] {
   const { deployed = [], endMicros } = options;
   const slowCalls = drawSlowCalls(random, options);
   if (deployed.length === 0 || slowCalls.length === 0) return [];
   const cluster = { ...options, deployed: [deployed[turn % deployed.length]!] };
   const at = drawEarlyTime(random, options);
-  return [...slowCalls, ...findFaultDefinition('deploy')!.draw({ random, cluster, at, until: endMicros })];
+  return [...slowCalls, ...drawKind(builtInKind('deploy'), { random, cluster, at, until: endMicros })];
 }
 
 function occurrencesOf(call: ProfiledCall): { call: ProfiledCall; occurrence: number }[] {

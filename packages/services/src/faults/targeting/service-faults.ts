@@ -1,32 +1,33 @@
-/** Steers the drawn faults of a scenario towards the bugs of services. */
+/** Declares what random faults need to know about services, and what they need from a workload. */
 import {
-  type TargetingOptions,
+  runMixOf,
+  takeTurn,
+  type BlackBoxes,
   type Cluster,
+  type DrawTurn,
   type ExtendedScenario,
   type FaultPlan,
   type FaultSteering,
   type FaultTargets,
+  type TargetingOptions,
 } from '@barksim/authoring/internal';
 import {
-  findFaultDefinition,
-  hasFeature,
+  MILLISECOND,
+  SECOND,
   type Fault,
   type FaultKind,
   type Plan,
   type RandomStream,
   type RandomStreams,
-  type Trigger,
 } from '@barksim/sim-core';
 import { profileOf } from '../../profile/learn-profile.ts';
 import type { FaultNeeds } from '../../workload/draw-workload.ts';
 import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
 import { PROCESS_FAULTS } from '../kinds/processes.ts';
-import { drawBlackBoxTimeout, drawBlackBoxTriggers } from './black-box-triggers.ts';
-import { drawFailoverRun, findMemberGroups } from './failover-runs.ts';
+import { findMemberGroups, listFailovers } from './failover-runs.ts';
 import { findFailoverTargets, findPeers, needsProfile, TargetFinder, type ServiceTargets } from './fault-targets.ts';
-import { drawFocusedRun, focusAt, stallsMicrosFor } from './focused-runs.ts';
+import { drawFocusedRun, FOCUSES, stallsMicrosFor, type FocusedRun } from './focused-runs.ts';
 import { planFirstOutage, planOutages } from './lasting-outage.ts';
-import { drawOutageChains, OUTAGE_KINDS } from './outage-chains.ts';
 
 type Targets = FaultTargets & ServiceTargets;
 
@@ -48,10 +49,20 @@ const KINDS_OF_CLIENTS: readonly string[] = [
 /** The faults of a cluster of black boxes last at least this many election timeouts, which is about one chain. */
 const MIN_TIMEOUTS = 10;
 
-const ONLY_DATE_PPM = 330_000;
-const ONE_GROUP_PPM = 500_000;
+/** `relay/server-moments.ts` in the package `servers` has their watchers. */
+const BLACK_BOX_MOMENTS: BlackBoxes['moments'] = [
+  { when: 'server/answers', does: 'promises', isFrequent: true, weight: 2 },
+  { when: 'server/sends-during-sync', does: 'promises', isFrequent: true, weight: 2 },
+  { when: 'server/syncs', isFrequent: true },
+  { when: 'server/sends', isFrequent: true, weight: 2 },
+  // This finds the lines that only a recovery has.
+  { when: 'prints:', isFrequent: true, weight: 3 },
+];
+/** For a program whose profiling run shows no election, such as a single server. */
+const GUESSED_TIMEOUTS = [300 * MILLISECOND, SECOND, 2 * SECOND];
 
 export class ServiceFaults implements FaultSteering {
+  readonly focuses = FOCUSES;
   readonly failoverKinds = ['lost-member'] as const;
   readonly proxyCodes: readonly number[] = [...PROXY_ANSWERS.keys()];
   readonly #scenario: ExtendedScenario;
@@ -76,9 +87,16 @@ export class ServiceFaults implements FaultSteering {
     return { ...this.#targetFinder.find(cluster), ...targets };
   }
 
-  drawTriggers(random: RandomStream, targets: Targets): Trigger[] {
-    if (targets.areBlackBoxes !== true) return [];
-    return drawBlackBoxTriggers(random, targets, this.#faults, profileOf(this.#scenario));
+  describeBlackBoxes(): BlackBoxes {
+    const { rareLines, electionMicros, timeouts } = profileOf(this.#scenario);
+    return {
+      moments: BLACK_BOX_MOMENTS,
+      rareMoments: rareLines.map((kind) => ({ when: `prints:${kind}`, weight: 2 })),
+      progress: ['server/answers'],
+      timeouts: electionMicros === undefined ? GUESSED_TIMEOUTS : timeouts,
+      // Booting a JVM takes seconds of processor time.
+      minUptimeMicros: 2 * SECOND,
+    };
   }
 
   isInSwarms(kind: FaultKind, targets: Targets): boolean {
@@ -87,8 +105,8 @@ export class ServiceFaults implements FaultSteering {
     return !FOCUSED_KINDS.includes(kind) && !(targets.areBlackBoxes === true && KINDS_OF_CLIENTS.includes(kind));
   }
 
-  drawFocusedRun(random: RandomStream, place: number, options: Targets & TargetingOptions): Fault[] {
-    return drawFocusedRun(random, focusAt(place), {
+  drawFocus(random: RandomStream, run: FocusedRun, options: Targets & TargetingOptions): Fault[] {
+    return drawFocusedRun(random, run, {
       ...options,
       dependencies: options.dependencies ?? [],
       longTimers: profileOf(this.#scenario).longTimers,
@@ -99,28 +117,11 @@ export class ServiceFaults implements FaultSteering {
     });
   }
 
-  drawFailoverRun(
-    random: RandomStream,
-    place: number,
-    options: Targets & TargetingOptions,
-    drawOutages: ((turn: number) => Fault[]) | undefined,
-  ): Fault[] {
-    if (options.areBlackBoxes === true)
-      return drawOutageChains(random, place, {
-        ...options,
-        members: random.pick(options.replicated!),
-        kinds: OUTAGE_KINDS.filter((kind) => this.#faults.draws(kind)),
-        timeoutMicros: drawBlackBoxTimeout(random, this.#faults, profileOf(this.#scenario)),
-      });
+  listFailovers(options: Targets & TargetingOptions): DrawTurn[] {
     // Only a test waits for the end of a failover.
     const draws = (kind: FaultKind): boolean =>
       this.#faults.draws(kind) && (kind !== 'lost-member' || profileOf(this.#scenario).pace !== undefined);
-    return drawFailoverRun(random, place, { ...options, memberGroups: options.memberGroups!, draws }, drawOutages);
-  }
-
-  drawSwarm(streams: RandomStreams, all: Targets, drawUsual: (targets: FaultTargets) => Fault[]): Fault[] {
-    const targets = this.#drawVictims(streams, all);
-    return this.#drawOnlyDate(streams, targets) ?? drawUsual(targets);
+    return listFailovers({ ...options, memberGroups: options.memberGroups!, draws });
   }
 
   /** Returns what the faults of a run need from its workload. */
@@ -138,7 +139,7 @@ export class ServiceFaults implements FaultSteering {
   }
 
   #needsOfMix(targets: ServiceTargets, seed: string): Partial<FaultNeeds> {
-    const mix = this.#faults.mixOf(seed, targets);
+    const mix = runMixOf(this.#faults, seed, targets);
     const profile = profileOf(this.#scenario);
     if (profile.electionMicros !== undefined) {
       const chainMicros = MIN_TIMEOUTS * Math.max(...this.#faults.timeoutsOf(profile));
@@ -146,7 +147,7 @@ export class ServiceFaults implements FaultSteering {
     }
     if (mix.sort === 'failovers' || mix.sort === 'triggers')
       return { load: 'spread', minMicros: this.#faults.failoverMicros };
-    const focus = mix.sort === 'focus' ? focusAt(mix.place).focus : undefined;
+    const focus = mix.sort === 'focus' ? takeTurn(FOCUSES, mix.place).item : undefined;
     if (
       (focus === 'slow-calls' || focus === 'slow-sinks' || focus === 'busy-deploy') &&
       this.#faults.draws('call-fault')
@@ -164,30 +165,5 @@ export class ServiceFaults implements FaultSteering {
 
   #hasOutages({ dependencies = [] }: ServiceTargets): boolean {
     return this.#faults.draws('refused-connections') && dependencies.length > 0;
-  }
-
-  /**
-   * A restart erases what the failure of another service has done to a process, such as a call that hangs. In some runs, the
-   * default faults therefore stop only one group of processes.
-   */
-  #drawVictims(streams: RandomStreams, targets: Targets): Targets {
-    const { groups, servers, deployed = [] } = targets;
-    const candidates = Object.values(groups).filter(
-      (ids) => ids.length > 0 && ids.every((id) => servers.includes(id) && hasFeature(targets, 'connections', id)),
-    );
-    if (!this.#faults.isDefault || candidates.length < 2) return targets;
-    const random = streams.stream('faults/victims');
-    if (!random.chance(ONE_GROUP_PPM)) return targets;
-    const victims = random.pick(candidates);
-    return { ...targets, servers: victims, deployed: deployed.filter(({ nodes }) => victims.includes(nodes[0]!)) };
-  }
-
-  /** A restart hides most bugs with dates, so some runs of programs with local times get no other fault than their date. */
-  #drawOnlyDate(streams: RandomStreams, targets: Targets): Fault[] | undefined {
-    if (targets.usesLocalTime !== true || !this.#faults.draws('start-date')) return undefined;
-    const random = streams.stream('faults/only-date');
-    if (!random.chance(ONLY_DATE_PPM)) return undefined;
-    const cluster = { ...targets, trustsMonotonicClocks: false };
-    return [...findFaultDefinition('start-date')!.draw({ random, cluster, at: 0, until: targets.endMicros })];
   }
 }

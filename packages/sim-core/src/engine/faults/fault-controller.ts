@@ -20,6 +20,7 @@ import { checkFaults, checkNode } from './check-fault.ts';
 import { isWithinBudget, type FaultBudget } from './fault-budget.ts';
 import type { FaultEffect, FaultEffects } from './fault-effect.ts';
 import type { StartedFault } from './impairment-limit.ts';
+import { resolveRoles } from './resolve-roles.ts';
 import type { Rounds } from './rounds.ts';
 import type { AnyTrigger } from './trigger.ts';
 
@@ -136,11 +137,12 @@ export class FaultController {
   }
 
   fire(position: number): void {
-    const fault = this.#resolve(this.faults[position] as AnyFault);
+    const planned = this.faults[position]!;
+    const fault = resolveRoles(planned, this.#effectOf(planned).fields, (role) => this.#resolveRole(role));
     const isVetoed = fault !== undefined && this.#exceedsBudget(fault);
     this.#world.tracer?.within('fault', {
       type: isVetoed ? 'vetoed-by-budget' : (fault?.kind ?? 'nobody-plays-the-role'),
-      data: this.#traced(fault ?? this.faults[position]!, position),
+      data: this.#traced(fault ?? planned, position),
     });
     if (fault === undefined) {
       this.#world.sometimes('fault/role-not-played');
@@ -250,50 +252,6 @@ export class FaultController {
       const effect = this.#effectOf(fault);
       if (healed.length > 0) (effect.heal ?? effect.end)?.(fault, healed, this.#world);
     }
-  }
-
-  /** Replaces roles with node ids. Returns undefined if no node has the role. */
-  #resolve(fault: AnyFault): AnyFault | undefined {
-    const resolved: Record<string, unknown> = { ...fault };
-    for (const { name, type } of this.#effectOf(fault).fields) {
-      const value = resolved[name];
-      if (value === undefined) continue;
-      if (type === 'target') {
-        const nodes = this.#resolveAll([value as Target]);
-        if (nodes === undefined) return undefined;
-        resolved[name] = nodes[0];
-      } else if (type === 'targets') {
-        const nodes = this.#resolveAll(value as readonly Target[]);
-        if (nodes === undefined) return undefined;
-        resolved[name] = nodes;
-      } else if (type === 'groups') {
-        const groups = (value as readonly (readonly Target[])[]).map((group) => this.#resolveAll(group));
-        if (groups.includes(undefined)) return undefined;
-        resolved[name] = withoutDuplicates(groups as NodeId[][]);
-      } else if (type === 'pairs') {
-        const pairs = (value as readonly (readonly Target[])[]).map((pair) => this.#resolvePair(pair));
-        if (pairs.includes(undefined)) return undefined;
-        resolved[name] = pairs;
-      }
-    }
-    return resolved as unknown as AnyFault;
-  }
-
-  /** Both targets may resolve to the same node. */
-  #resolvePair(pair: readonly Target[]): NodeId[] | undefined {
-    const nodes = pair.map((target) => this.#resolveAll([target])?.[0]);
-    return nodes.includes(undefined) ? undefined : (nodes as NodeId[]);
-  }
-
-  #resolveAll(targets: readonly Target[]): NodeId[] | undefined {
-    // A role may resolve to a node that the list also names by id.
-    const nodes = new Set<NodeId>();
-    for (const target of targets) {
-      const node = typeof target === 'number' ? target : this.#resolveRole(target);
-      if (node === undefined) return undefined;
-      nodes.add(node);
-    }
-    return [...nodes];
   }
 
   /** Returns undefined if no node has the role now. */
@@ -456,10 +414,4 @@ export interface FaultSave {
   readonly linksAppliedAtMicros: Micros;
   readonly core: LivenessCore | null;
   readonly calls: InterceptorSave;
-}
-
-/** Removes duplicate nodes, which a resolved role may cause. A node belongs to the first group that names it. */
-function withoutDuplicates(groups: readonly NodeId[][]): NodeId[][] {
-  const seen = new Set<NodeId>();
-  return groups.map((group) => group.filter((node) => !seen.has(node) && seen.add(node)));
 }

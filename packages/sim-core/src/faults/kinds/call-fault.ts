@@ -1,7 +1,6 @@
-import { ACTIONS_BY_MEDIUM, CALL_ACTIONS, stopsCaller } from '../../values/calls.ts';
+import { CALL_ACTIONS, stopsCaller } from '../../values/calls.ts';
 import type { CallFault } from '../../engine/faults/call-interceptor.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { drawServer } from '../fault-drawing.ts';
 
 export const callFault: FaultDefinition<CallFault> = {
   kind: 'call-fault',
@@ -57,12 +56,6 @@ export const callFault: FaultDefinition<CallFault> = {
       description: 'count only calls, or new kinds of calls, after the previous fault of the plan has affected one',
     },
   ],
-  isOptional: true,
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    const action = random.pick(ACTIONS_BY_MEDIUM.message);
-    return [{ kind: 'call-fault', nodes: [drawServer(drawing)], action, durationMicros: until - at, at, until }];
-  },
   problem: ({ action, callees }) =>
     action === 'crash-callee' && callees === undefined
       ? 'callees is missing: expected the nodes that may lose power after their reply'

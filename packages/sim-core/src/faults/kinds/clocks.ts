@@ -1,9 +1,8 @@
 /** Faults of clocks. Each node has a wall clock and a monotonic clock, and a fault affects one or both. */
 import type { ClockChoice } from '../../clock/sim-clock.ts';
 import { NODES_FIELD, type FaultField, type FaultWindow } from '../../values/fault-data.ts';
-import { formatDuration, formatMicros, MILLISECOND, MINUTE, SECOND, type Micros } from '../../values/time.ts';
+import { formatDuration, formatMicros, SECOND, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { drawNodes, hasFeature, type FaultDrawing } from '../fault-drawing.ts';
 import { choice, type NodesFault } from '../fault-fields.ts';
 
 export interface WithClock {
@@ -19,11 +18,6 @@ const CLOCK_FIELD: FaultField = {
   description: 'affected clock of each node',
   details: 'timers use the monotonic clock',
 };
-
-function drawClock({ random, cluster }: FaultDrawing): ClockChoice {
-  const clock = random.pick<ClockChoice>(['both', 'both', 'wall', 'monotonic']);
-  return cluster.trustsMonotonicClocks ? 'wall' : clock;
-}
 
 /** Adds to the node's own drift. The time gained or lost remains after the fault. */
 export interface ClockDriftFault extends NodesFault, WithClock {
@@ -55,12 +49,6 @@ const clockDrift: FaultDefinition<ClockDriftFault> = {
     return `the ${clocks} of ${namesOf(nodes)} ${clock === 'both' ? 'run' : 'runs'} ${speed}, ${end}`;
   },
   takesEffectImmediately: true,
-  frequency: 'often',
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    const bound = random.pick([20_000, 450_000]);
-    return [{ kind: 'clock-drift', nodes: drawNodes(drawing), driftPpm: random.int(-bound, bound), at, until }];
-  },
   applyToClock(fault, clock) {
     clock.addDrift(fault.driftPpm, fault.clock ?? 'both');
   },
@@ -79,10 +67,6 @@ const clockFreeze: FaultDefinition<ClockFreezeFault> = {
     'virtual machines whose clock source stops under a busy or migrated host (VMware, Timekeeping in Virtual Machines)',
   fields: [NODES_FIELD, CLOCK_FIELD],
   takesEffectImmediately: true,
-  draw(drawing) {
-    const { at, until } = drawing;
-    return [{ kind: 'clock-freeze', nodes: drawNodes(drawing), clock: drawClock(drawing), at, until }];
-  },
   // Without timers, a node sends no heartbeats and retries nothing.
   impairs: ({ nodes, clock }) => (clock === 'wall' ? [] : nodes),
   applyToClock(fault, clock) {
@@ -120,15 +104,6 @@ const clockJitter: FaultDefinition<ClockJitterFault> = {
     CLOCK_FIELD,
   ],
   takesEffectImmediately: true,
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    const clock = drawClock(drawing);
-    // An error of a whole timeout would make the monotonic clock useless.
-    const amplitudeMicros = random.pick(clock === 'wall' ? [1, 20, 200] : [1, 5, 20]) * MILLISECOND;
-    const nodes = drawNodes(drawing);
-    const intervalMicros = random.pick([1, 50]) * MILLISECOND;
-    return [{ kind: 'clock-jitter', nodes, amplitudeMicros, intervalMicros, clock, at, until }];
-  },
   applyToClock(fault, clock, node, world) {
     const key = (): number => world.streams.stream(`clock-jitter/${node.name}`).next();
     clock.addJitter(fault.amplitudeMicros, fault.intervalMicros ?? DEFAULT_INTERVAL, fault.clock ?? 'both', key);
@@ -160,14 +135,6 @@ const clockStep: FaultDefinition<ClockStepFault> = {
     },
   ],
   takesEffectImmediately: true,
-  frequency: 'often',
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    const nodes = drawNodes(drawing);
-    const isHour = hasFeature(drawing.cluster, 'long-timeouts') && random.chance(300_000);
-    const stepMicros = isHour ? -60 * MINUTE : random.int(-30 * SECOND, 30 * SECOND);
-    return [{ kind: 'clock-step', nodes, stepMicros, at, until }];
-  },
   applyToClock(fault, clock) {
     clock.addWallStep(fault.stepMicros);
   },
@@ -179,8 +146,6 @@ export interface ClockCorrectionFault extends NodesFault {
   readonly stepMicros: Micros;
 }
 
-const LONGEST_STEP: Micros = 30 * SECOND;
-
 const clockCorrection: FaultDefinition<ClockCorrectionFault> = {
   kind: 'clock-correction',
   family: 'clocks',
@@ -189,17 +154,6 @@ const clockCorrection: FaultDefinition<ClockCorrectionFault> = {
   fields: clockStep.fields,
   needs: 'dates',
   takesEffectImmediately: true,
-  frequency: 'often',
-  isDrawnOnce: true,
-  draw({ random, cluster: { servers, dateReaders = servers, endMicros }, at }) {
-    if (dateReaders.length === 0) return [];
-    // A correct program waits longer for a stored deadline, by as much as the step. The run must leave it that time.
-    const longestMillis = Math.ceil(Math.min(LONGEST_STEP, endMicros / 3) / MILLISECOND);
-    // Most bugs that a short step shows, the longest one shows too.
-    const millis = random.chance(600_000) ? longestMillis : random.int(Math.ceil(longestMillis / 10), longestMillis);
-    const stepMicros = random.pick([-1, 1]) * millis * MILLISECOND;
-    return [{ kind: 'clock-correction', nodes: [random.pick(dateReaders)], stepMicros, at }];
-  },
   inWords: ({ nodes, stepMicros }, namesOf) =>
     `the wall clock of ${namesOf(nodes)} is set ${stepMicros < 0 ? 'back' : 'forward'} by ${formatDuration(Math.abs(stepMicros))}`,
   applyToClock: (fault, clock) => clock.addWallStep(fault.stepMicros),
@@ -234,10 +188,6 @@ const clockSlew: FaultDefinition<ClockSlewFault> = {
     { name: 'ratePpm', type: 'ppm', min: 1, max: 500_000, default: DEFAULT_RATE_PPM, description: 'rate of the slew' },
   ],
   takesEffectImmediately: true,
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    return [{ kind: 'clock-slew', nodes: drawNodes(drawing), slewMicros: random.int(-SECOND, SECOND), at, until }];
-  },
   inWords: ({ nodes, slewMicros }, namesOf) =>
     `the wall clock of ${namesOf(nodes)} runs ${slewMicros < 0 ? 'slow' : 'fast'} by up to ${formatDuration(Math.abs(slewMicros))} in all, so timers are ${slewMicros < 0 ? 'early' : 'late'} by the date`,
   applyToClock(fault, clock) {
@@ -280,12 +230,6 @@ const leapSecond: FaultDefinition<LeapSecondFault> = {
     },
   ],
   takesEffectImmediately: true,
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    const style = random.pick(['repeated', 'smeared'] as const);
-    const second = random.pick(['inserted', 'inserted', 'deleted'] as const);
-    return [{ kind: 'leap-second', nodes: drawNodes(drawing), style, second, at, until }];
-  },
   applyToClock(fault, clock) {
     const micros = fault.second === 'deleted' ? SECOND : -SECOND;
     if (fault.style === 'smeared') clock.addWallSlew(fault.at, micros, fault.smearPpm ?? DEFAULT_SMEAR_PPM);
@@ -321,16 +265,6 @@ const startDate: FaultDefinition<StartDateFault> = {
     { name: 'reason', type: 'text', default: null, description: 'what is special about the date, for reports' },
   ],
   needs: 'dates',
-  frequency: 'often',
-  isDrawnOnce: true,
-  draw({ random, cluster: { dateChanges = [], endMicros } }) {
-    if (dateChanges.length === 0) return [];
-    const ofOffsets = dateChanges.filter(({ changesOffset }) => changesOffset);
-    const { millis, name } = random.pick(ofOffsets.length > 0 && random.chance(400_000) ? ofOffsets : dateChanges);
-    const leadMillis = random.int(1, Math.ceil(endMicros / MILLISECOND));
-    const reason = `${formatDuration(leadMillis * MILLISECOND)} before ${name}`;
-    return [{ kind: 'start-date', dateMillis: Math.max(0, millis - leadMillis), reason, at: 0 }];
-  },
   inWords({ dateMillis, reason }) {
     // oxlint-disable-next-line no-restricted-globals -- reads no clock
     const date = new Date(dateMillis).toISOString();

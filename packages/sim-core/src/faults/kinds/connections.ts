@@ -3,7 +3,6 @@ import { NODES_FIELD, type Target } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import { formatDuration, MILLISECOND, SECOND, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { drawNodes } from '../fault-drawing.ts';
 import { flag, type NodesFault } from '../fault-fields.ts';
 
 export interface ConnectionResetFault {
@@ -22,12 +21,6 @@ const connectionReset: FaultDefinition<ConnectionResetFault> = {
   needs: 'connections',
   takesEffectImmediately: true,
   isMomentary: true,
-  frequency: 'often',
-  draw(drawing) {
-    const nodes = drawNodes(drawing);
-    const closes = drawing.random.chance(500_000) ? { closes: true } : {};
-    return [{ kind: 'connection-reset', nodes, ...closes, at: drawing.at }];
-  },
   begin({ closes = false }, nodes) {
     for (const { isUp, nodeKind, state } of nodes)
       if (isUp) nodeKind.breakConnection?.(state, closes ? 'close' : 'reset');
@@ -48,7 +41,6 @@ const refusedConnections: FaultDefinition<RefusedConnectionsFault> = {
   fields: [NODES_FIELD, flag('closes', 'new connections are accepted, and closed at once')],
   needs: 'connections',
   takesEffectImmediately: true,
-  draw: (drawing) => [{ kind: 'refused-connections', nodes: drawNodes(drawing), at: drawing.at, until: drawing.until }],
   impairs: ({ nodes }) => nodes,
   inWords: ({ nodes, closes = false }, namesOf) =>
     `the connections to ${namesOf(nodes)} are reset, and new ones are ${closes ? 'accepted and closed at once, as by a proxy without a backend' : 'refused'}`,
@@ -95,17 +87,6 @@ const idleDrop: FaultDefinition<IdleDropFault> = {
   ],
   needs: 'connections',
   isMomentary: true,
-  frequency: 'often',
-  draw({ random, cluster: { servers, paths = [{ node: servers[0]!, peers: servers, staysIdle: true }] }, at }) {
-    const isReal = at > IDLE_LIMITS.real;
-    const candidates = paths.filter(({ staysIdle }) => staysIdle || isReal);
-    if (candidates.length === 0) return [];
-    const { node, peers } = random.pick(candidates);
-    const idleMicros = isReal ? IDLE_LIMITS.real : IDLE_LIMITS.short;
-    return [
-      { kind: 'idle-drop', nodes: [node], peers, idleMicros, ...(random.chance(300_000) && { resets: true }), at },
-    ];
-  },
   inWords: ({ nodes, peers, idleMicros }, namesOf) =>
     `a NAT forgets the connections from ${namesOf(nodes)} to ${namesOf(peers)} that have been idle for ${formatDuration(idleMicros)}, and tells neither end; TCP keepalive or heartbeats prevent this`,
   begin({ nodes, peers, idleMicros, resets = false }, _targets, world) {
@@ -129,7 +110,6 @@ const dnsFailure: FaultDefinition<DnsFailureFault> = {
   fields: [NODES_FIELD],
   needs: 'dns',
   takesEffectImmediately: true,
-  draw: (drawing) => [{ kind: 'dns-failure', nodes: drawNodes(drawing), at: drawing.at, until: drawing.until }],
   applyToNode(_fault, node) {
     node.resolvesNames = false;
   },

@@ -12,9 +12,8 @@ import {
 import type { SimNode } from '../../engine/node/sim-node.ts';
 import type { World } from '../../engine/world.ts';
 import { NODES_FIELD, type AnyFault, type FaultField, type Target } from '../../values/fault-data.ts';
-import { MILLISECOND, WIDEST_SPREAD, type Micros } from '../../values/time.ts';
+import { WIDEST_SPREAD, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { drawNodes, drawServerId, type FaultDrawing } from '../fault-drawing.ts';
 import { choice, flag, optional, type NodesFault } from '../fault-fields.ts';
 
 export interface WithLoss {
@@ -28,15 +27,6 @@ const LOSS_FIELD: FaultField = choice(
   'power',
   'whether only the process dies, or a power loss also discards unsynced writes',
 );
-
-function drawLoss({ random }: FaultDrawing): CrashLoss {
-  return random.pick<CrashLoss>(['process', 'power']);
-}
-
-/** Usually one node, sometimes several or all servers. */
-function drawNodesOrAllServers(drawing: FaultDrawing): Target[] {
-  return drawing.random.chance(100_000) ? [...drawing.cluster.servers] : drawNodes(drawing);
-}
 
 function endOutages(_fault: AnyFault, nodes: readonly SimNode[], world: World): void {
   for (const node of nodes) endOutage(node, world);
@@ -58,8 +48,6 @@ const crash: FaultDefinition<CrashFault> = {
   source: 'Pillai et al., All File Systems Are Not Created Equal, OSDI 2014',
   fields: [NODES_FIELD],
   takesEffectImmediately: true,
-  frequency: 'often',
-  draw: (drawing) => [{ kind: 'crash', nodes: drawNodesOrAllServers(drawing), at: drawing.at, until: drawing.until }],
   impairs: ({ nodes }) => nodes,
   begin(_fault, nodes, world) {
     for (const node of nodes) losePower(node, world);
@@ -80,11 +68,6 @@ const kill: FaultDefinition<KillFault> = {
   source: 'Jepsen: kill nemesis (kill -9); the out-of-memory killer',
   fields: [NODES_FIELD, flag('writesBack', 'the operating system starts to write back the page cache at once')],
   takesEffectImmediately: true,
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    const writesBack = random.chance(300_000) ? { writesBack: true } : {};
-    return [{ kind: 'kill', nodes: drawNodesOrAllServers(drawing), ...writesBack, at, until }];
-  },
   impairs: ({ nodes }) => nodes,
   begin({ writesBack = false }, nodes, world) {
     for (const node of nodes) {
@@ -109,9 +92,6 @@ const restart: FaultDefinition<RestartFault> = {
   fields: [NODES_FIELD, LOSS_FIELD],
   takesEffectImmediately: true,
   isMomentary: true,
-  draw(drawing) {
-    return [{ kind: 'restart', nodes: drawNodesOrAllServers(drawing), loss: drawLoss(drawing), at: drawing.at }];
-  },
   impairs: ({ nodes }) => nodes,
   begin(fault, nodes, world) {
     for (const node of nodes) beginOutage(node, fault.loss ?? 'power', world);
@@ -131,7 +111,6 @@ const crashAndWipe: FaultDefinition<CrashAndWipeFault> = {
     'a machine replaced under its old name (TigerBeetle VOPR: reformat); Jepsen: MongoDB and Elasticsearch on lost volumes',
   fields: [NODES_FIELD],
   takesEffectImmediately: true,
-  draw: (drawing) => [{ kind: 'crash-and-wipe', nodes: [drawServerId(drawing)], at: drawing.at, until: drawing.until }],
   damagesDurable: () => true,
   impairs: ({ nodes }) => nodes,
   begin(_fault, nodes, world) {
@@ -174,13 +153,6 @@ const crashAt: FaultDefinition<CrashAtFault> = {
     },
     LOSS_FIELD,
   ],
-  draw(drawing) {
-    const { random, cluster, at, until } = drawing;
-    const nodes = [random.pick([...cluster.roles, ...cluster.servers])];
-    const point = random.pick(CRASH_POINTS);
-    const occurrence = random.pick([1, 1, 2, 7]);
-    return [{ kind: 'crash-at', nodes, point, occurrence, loss: drawLoss(drawing), at, until }];
-  },
   impairs: ({ nodes }) => nodes,
   problem({ handling }, { codes }) {
     const known = [...codes.messageNames, ...codes.timerNames];
@@ -221,13 +193,6 @@ const correlatedCrash: FaultDefinition<CorrelatedCrashFault> = {
     LOSS_FIELD,
   ],
   takesEffectImmediately: true,
-  draw(drawing) {
-    const { random, at, until, cluster } = drawing;
-    const nodes = cluster.servers.filter(() => random.chance(700_000));
-    if (nodes.length === 0) nodes.push(...cluster.servers);
-    const spreadMicros = Math.min(random.pick([1, 20, 300]) * MILLISECOND, Math.floor((until - at) / 2));
-    return [{ kind: 'correlated-crash', nodes, spreadMicros, loss: drawLoss(drawing), at, until }];
-  },
   impairs: ({ nodes }) => nodes,
   begin(fault, nodes, world) {
     for (const [place, { name }] of nodes.entries()) {
@@ -262,14 +227,6 @@ const bootLoop: FaultDefinition<BootLoopFault> = {
     LOSS_FIELD,
   ],
   takesEffectImmediately: true,
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    const crashes = random.int(2, 8);
-    const upMicros = random.pick([1, 30, 200]) * MILLISECOND;
-    const downMicros = random.pick([1, 30, 200]) * MILLISECOND;
-    const nodes = drawNodes(drawing);
-    return [{ kind: 'boot-loop', nodes, crashes, upMicros, downMicros, loss: drawLoss(drawing), at, until }];
-  },
   impairs: ({ nodes }) => nodes,
   begin(fault, nodes, world) {
     for (const node of nodes) beginOutageFor(world.faults.labelOf(fault), node, fault.loss ?? 'power', world);
@@ -303,12 +260,6 @@ const restartAs: FaultDefinition<RestartAsFault> = {
   source: 'Zhang et al., Understanding and Detecting Software Upgrade Failures in Distributed Systems, SOSP 2021',
   fields: [NODES_FIELD, { name: 'version', type: 'text', description: "one of the nodes' versions" }, LOSS_FIELD],
   takesEffectImmediately: true,
-  draw(drawing) {
-    const { random, cluster, at, until } = drawing;
-    const nodes = [drawServerId(drawing)];
-    const version = random.pick(cluster.versions ?? []);
-    return [{ kind: 'restart-as', nodes, version, loss: drawLoss(drawing), at, until }];
-  },
   impairs: ({ nodes }) => nodes,
   problem: ({ nodes, version }, world) => findUnknownVersion(nodes, version, world),
   applyToNode(fault, node) {

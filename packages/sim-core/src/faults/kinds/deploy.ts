@@ -21,7 +21,7 @@ export interface DeployFault extends FaultWindow {
 }
 
 /** The default of Kubernetes. */
-const USUAL_GRACE: Micros = 30 * SECOND;
+export const USUAL_GRACE: Micros = 30 * SECOND;
 /** The deploy looks at its instances this often. */
 const STEP_MICROS: Micros = 100 * MILLISECOND;
 
@@ -50,26 +50,6 @@ export const deploy: FaultDefinition<DeployFault> = {
     },
   ],
   needs: 'signals',
-  frequency: 'often',
-  draw({ random, cluster, at }) {
-    const { endMicros, deployed = [{ nodes: cluster.servers, versions: [] }] } = cluster;
-    if (deployed.length === 0) return [];
-    const { nodes, versions } = random.pick(deployed);
-    // A correct program may need its grace period, so it is as long as the run allows.
-    const graceMicros = Math.min(USUAL_GRACE, Math.floor(endMicros / 2));
-    const latest = Math.floor(((endMicros - graceMicros) * 3) / 4);
-    return [
-      {
-        kind: 'deploy',
-        nodes: random.chance(200_000) ? [random.pick(nodes)] : nodes,
-        graceMicros,
-        ...(random.chance(500_000) && { changesAddress: true }),
-        ...(versions.length > 0 && random.chance(700_000) && { version: random.pick(versions) }),
-        at: at <= latest ? at : random.int(0, latest),
-        until: endMicros,
-      },
-    ];
-  },
   impairs: ({ nodes }) => nodes,
   problem: ({ nodes, version }, world) =>
     version === undefined ? undefined : findUnknownVersion(nodes, version, world),

@@ -3,11 +3,9 @@ import { flipBit, loseSector, type Places } from '../../disk/damage-at-rest.ts';
 import type { SimDisk } from '../../disk/sim-disk.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import { NODES_FIELD, type AnyFault, type FaultField, type FaultWindow, type Target } from '../../values/fault-data.ts';
-import { MILLISECOND, type Micros } from '../../values/time.ts';
+import type { Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { drawServer, drawServerId, drawServers, endBeforeRestarts, type FaultDrawing } from '../fault-drawing.ts';
 import { flag, optional, type NodesFault } from '../fault-fields.ts';
-import type { CrashFault } from './crashes.ts';
 
 /** The fields of `Places`. */
 const PLACE_FIELDS: readonly FaultField[] = ['cell', 'log', 'file'].map((type) =>
@@ -38,22 +36,6 @@ function damageAtRest<F extends AnyFault>(
   };
 }
 
-/** Draws a fault that has no effect without a power loss, and up to two power losses while it lasts. */
-function drawWithPowerLosses<Kind extends string>(
-  kind: Kind,
-  drawing: FaultDrawing,
-): [NodesFault & { kind: Kind }, ...CrashFault[]] {
-  const { random, at, until } = drawing;
-  const nodes = drawServers(drawing);
-  const losses: CrashFault[] = [];
-  const count = random.int(0, 2);
-  for (let i = 0; i < count && until - at > 2; i += 1) {
-    const from = random.int(at + 1, until - 1);
-    losses.push({ kind: 'crash', nodes, at: from, until: Math.min(from + random.int(1, 300 * MILLISECOND), until) });
-  }
-  return [{ kind, nodes, at, until }, ...losses];
-}
-
 /** The surviving writes are a prefix: they keep their order. */
 export interface PartialSyncFault extends NodesFault {
   readonly kind: 'partial-sync';
@@ -65,7 +47,6 @@ const partialSync: FaultDefinition<PartialSyncFault> = {
   summary: 'a random number of the oldest unsynced writes survive a power loss',
   source: 'what writing back in the background leaves; TigerBeetle VOPR crash faults',
   fields: [NODES_FIELD],
-  draw: (drawing) => drawWithPowerLosses('partial-sync', drawing),
   applyToDisk(_fault, disk) {
     disk.addConditions().keepsPrefix = true;
   },
@@ -86,7 +67,6 @@ const tornWrite: FaultDefinition<TornWriteFault> = {
   summary: 'a random number of the oldest unsynced writes survive a power loss, and the next one is torn',
   source: "FoundationDB's non-durable files (AsyncFileNonDurable.actor.h); Pillai et al., OSDI 2014",
   fields: [NODES_FIELD, flag('tearsCells', 'cells are torn too, although programs assume that they are atomic')],
-  draw: (drawing) => drawWithPowerLosses('torn-write', drawing),
   // A torn append or file write loses only unsynced data. A torn cell also loses its old value.
   damagesDurable: ({ tearsCells }) => tearsCells === true,
   applyToDisk({ tearsCells = false }, disk) {
@@ -122,7 +102,6 @@ const reorderedWrites: FaultDefinition<ReorderedWritesFault> = {
       details: 'metadata: only cells, truncations and removals, as in the journal of a file system',
     },
   ],
-  draw: (drawing) => drawWithPowerLosses('reordered-writes', drawing),
   applyToDisk({ ppm = 500_000, survivors = 'any' }, disk) {
     const conditions = disk.addConditions();
     if (survivors === 'metadata') conditions.scattersData = false;
@@ -143,7 +122,6 @@ const syncLies: FaultDefinition<SyncLiesFault> = {
   summary: 'syncs report success, but a power loss discards the writes that they cover',
   source: 'drives that ignore cache flushes; LazyFS (Jepsen); lost fsyncs in Jepsen: NATS 2.12.1',
   fields: [NODES_FIELD, { name: 'ppm', type: 'ppm', default: 1_000_000, description: 'probability for each sync' }],
-  draw: (drawing) => drawWithPowerLosses('sync-lies', drawing),
   damagesDurable: () => true,
   applyToDisk({ ppm = 1_000_000 }, disk) {
     disk.addConditions().syncLies.push(ppm);
@@ -171,7 +149,6 @@ const bitRot: FaultDefinition<BitRotFault> = {
     ...PLACE_FIELDS,
     flag('hitsEnd', 'the last record of a log is corrupted instead of a random one'),
   ],
-  draw: (drawing) => [{ kind: 'bit-rot', node: drawServer(drawing), at: drawing.at, until: drawing.until }],
   damagesDurable: () => true,
   impairs: ({ node }) => [node],
   ...damageAtRest<BitRotFault>('bit-rot', flipBit),
@@ -188,7 +165,6 @@ const latentSector: FaultDefinition<LatentSectorFault> = {
   summary: 'reads of one log record, cell or file sector fail with EIO, until the data is rewritten',
   source: 'Bairavasundaram et al., An Analysis of Latent Sector Errors in Disk Drives, SIGMETRICS 2007',
   fields: [NODES_FIELD, ...PLACE_FIELDS],
-  draw: (drawing) => [{ kind: 'latent-sector', nodes: [drawServer(drawing)], ...endBeforeRestarts(drawing) }],
   damagesDurable: () => true,
   impairs: ({ nodes }) => nodes,
   ...damageAtRest<LatentSectorFault>('latent-sector', loseSector),
@@ -208,14 +184,6 @@ const rollbackDisk: FaultDefinition<RollbackDiskFault> = {
   summary: 'at the end, the disk returns to its durable state from the start',
   source: 'restored snapshots of virtual machines; MooseFS #151 (months-old metadata promoted)',
   fields: [NODES_FIELD],
-  draw(drawing) {
-    const { at, until } = drawing;
-    const nodes = [drawServerId(drawing)];
-    return [
-      { kind: 'rollback-disk', nodes, at, until: Math.max(until - 1, at + 1) },
-      { kind: 'crash', nodes, at: at + Math.floor((until - at) / 2), until },
-    ];
-  },
   damagesDurable: () => true,
   begin(fault, nodes, world) {
     for (const { disk } of nodes) disk.takeImage(world.faults.labelOf(fault));
@@ -242,14 +210,6 @@ const wipeDisk: FaultDefinition<WipeDiskFault> = {
   summary: 'the disks are erased, but the nodes keep their names',
   source: 'a replaced disk under an old name (TigerBeetle VOPR: reformat)',
   fields: [NODES_FIELD],
-  draw(drawing) {
-    const { at, until } = drawing;
-    const nodes = [drawServerId(drawing)];
-    return [
-      { kind: 'crash', nodes, at, until },
-      { kind: 'wipe-disk', nodes, at: at + 1 },
-    ];
-  },
   damagesDurable: () => true,
   isMomentary: true,
   begin(_fault, nodes, world) {

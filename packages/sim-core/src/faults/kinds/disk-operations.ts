@@ -1,9 +1,8 @@
 /** Disk faults that make reads, writes and syncs slow, fail, or reach the wrong location. */
 import type { DelayShape } from '../../random/delay.ts';
 import { NODES_FIELD, type FaultField } from '../../values/fault-data.ts';
-import { MILLISECOND, SECOND, type Micros } from '../../values/time.ts';
+import type { Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { drawServerId, drawServers, endBeforeRestarts, hasFeature } from '../fault-drawing.ts';
 import { choice, optional, type NodesFault } from '../fault-fields.ts';
 
 /** Limits faults of single reads and writes. */
@@ -36,12 +35,6 @@ const slowDisk: FaultDefinition<SlowDiskFault> = {
   summary: 'syncs and reads of the disk take longer by a fixed time',
   source: 'fail-slow hardware (Gunawi et al., Fail-Slow at Scale, FAST 2018)',
   fields: [NODES_FIELD, { name: 'extraMicros', type: 'micros', description: 'extra time of each sync or read' }],
-  frequency: 'often',
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    const nodes = drawServers(drawing);
-    return [{ kind: 'slow-disk', nodes, extraMicros: random.int(5 * MILLISECOND, 300 * MILLISECOND), at, until }];
-  },
   applyToDisk(fault, disk) {
     disk.extraSyncMicros += fault.extraMicros;
   },
@@ -53,11 +46,6 @@ export interface DiskLatencyFault extends NodesFault {
   readonly writeDelay?: DelayShape;
 }
 
-const DRAWN_DELAYS: readonly DelayShape[] = [
-  { kind: 'exponential', minMicros: MILLISECOND, meanMicros: 10 * MILLISECOND, maxMicros: 200 * MILLISECOND },
-  { kind: 'heavy-tailed', minMicros: MILLISECOND, maxMicros: SECOND },
-];
-
 const diskLatency: FaultDefinition<DiskLatencyFault> = {
   kind: 'disk-latency',
   family: 'disks',
@@ -68,11 +56,6 @@ const diskLatency: FaultDefinition<DiskLatencyFault> = {
     optional('syncDelay', 'delay', 'extra delay of each sync', 'none'),
     optional('writeDelay', 'delay', 'extra delay of a sync for each write that it covers', 'none'),
   ],
-  draw(drawing) {
-    const syncDelay = drawing.random.pick(DRAWN_DELAYS);
-    const { at, until } = drawing;
-    return [{ kind: 'disk-latency', nodes: drawServers(drawing), syncDelay, at, until }];
-  },
   applyToDisk({ syncDelay, writeDelay }, disk) {
     if (syncDelay !== undefined) disk.addConditions().syncDelays.push(syncDelay);
     if (writeDelay !== undefined) disk.addConditions().writeDelays.push(writeDelay);
@@ -90,7 +73,6 @@ const stalledDisk: FaultDefinition<StalledDiskFault> = {
   summary: 'syncs and reads of the disk wait, but the page cache still works',
   source: 'FoundationDB disk stalls; Gunawi et al., Fail-Slow at Scale, FAST 2018',
   fields: [NODES_FIELD],
-  draw: (drawing) => [{ kind: 'stalled-disk', nodes: drawServers(drawing), at: drawing.at, until: drawing.until }],
   impairs: ({ nodes }) => nodes,
   applyToDisk(_fault, disk) {
     disk.addConditions().stalls += 1;
@@ -114,7 +96,6 @@ const syncHangs: FaultDefinition<SyncHangsFault> = {
   summary: 'new syncs hang until the fault ends',
   source: 'hung network block devices and firmware; Huang et al., Gray Failure, HotOS 2017',
   fields: [NODES_FIELD],
-  draw: (drawing) => [{ kind: 'sync-hangs', nodes: drawServers(drawing), at: drawing.at, until: drawing.until }],
   impairs: ({ nodes }) => nodes,
   applyToDisk(_fault, disk) {
     disk.addConditions().hangs += 1;
@@ -148,13 +129,6 @@ const syncFails: FaultDefinition<SyncFailsFault> = {
       'whether later reads return the lost writes (ext4, XFS) or the durable data (btrfs)',
     ),
   ],
-  draw(drawing) {
-    const { random } = drawing;
-    const cache = random.pick(['kept', 'reverted'] as const);
-    const nodes = [drawServerId(drawing)];
-    const ppm = random.pick([20_000, 300_000, 1_000_000]);
-    return [{ kind: 'sync-fails', nodes, ppm, cache, ...endBeforeRestarts(drawing) }];
-  },
   damagesDurable: () => true,
   impairs: ({ nodes }) => nodes,
   applyToDisk({ ppm = 1_000_000, cache }, disk) {
@@ -167,8 +141,6 @@ export interface DiskFullFault extends NodesFault {
   readonly kind: 'disk-full';
   readonly capacityBytes?: number;
 }
-
-const BLOCK_BYTES = 4096;
 
 const diskFull: FaultDefinition<DiskFullFault> = {
   kind: 'disk-full',
@@ -186,13 +158,6 @@ const diskFull: FaultDefinition<DiskFullFault> = {
       details: '0: no free space',
     },
   ],
-  draw(drawing) {
-    const { cluster, random } = drawing;
-    const fault: DiskFullFault = { kind: 'disk-full', nodes: drawServers(drawing), ...endBeforeRestarts(drawing) };
-    if (!hasFeature(cluster, 'partial-writes') || random.chance(500_000)) return [fault];
-    // If a little space is left, a write stores only a part of its bytes.
-    return [{ ...fault, capacityBytes: BLOCK_BYTES * random.int(1, random.pick([8, 64])) }];
-  },
   impairs: ({ nodes }) => nodes,
   applyToDisk({ capacityBytes = 0 }, disk) {
     const conditions = disk.addConditions();
@@ -211,11 +176,6 @@ const readErrors: FaultDefinition<ReadErrorsFault> = {
   summary: 'some reads fail with EIO',
   source: 'Bairavasundaram et al., An Analysis of Latent Sector Errors in Disk Drives, SIGMETRICS 2007',
   fields: [NODES_FIELD, ...operationFields('read')],
-  draw(drawing) {
-    const nodes = drawServers(drawing);
-    const ppm = drawing.random.pick([5_000, 100_000]);
-    return [{ kind: 'read-errors', nodes, ppm, ...endBeforeRestarts(drawing) }];
-  },
   impairs: ({ nodes }) => nodes,
   applyToDisk({ ppm, prefix = '' }, disk) {
     disk.addConditions().readErrors.push({ ppm, prefix });
@@ -233,11 +193,6 @@ const writeErrors: FaultDefinition<WriteErrorsFault> = {
   summary: 'some writes fail with EIO and change nothing',
   source: 'Prabhakaran et al., IRON File Systems, SOSP 2005',
   fields: [NODES_FIELD, ...operationFields('write')],
-  draw(drawing) {
-    const nodes = drawServers(drawing);
-    const ppm = drawing.random.pick([5_000, 100_000, 1_000_000]);
-    return [{ kind: 'write-errors', nodes, ppm, ...endBeforeRestarts(drawing) }];
-  },
   impairs: ({ nodes }) => nodes,
   applyToDisk({ ppm, prefix = '' }, disk) {
     disk.addConditions().writeErrors.push({ ppm, prefix });
@@ -258,10 +213,6 @@ const misdirectedRead: FaultDefinition<MisdirectedReadFault> = {
   summary: 'reads return data from another location on the disk',
   source: 'TigerBeetle VOPR (misdirected reads); Bairavasundaram et al., FAST 2008',
   fields: [NODES_FIELD, ...operationFields('read')],
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    return [{ kind: 'misdirected-read', nodes: [drawServerId(drawing)], ppm: random.pick([5_000, 50_000]), at, until }];
-  },
   impairs: ({ nodes }) => nodes,
   applyToDisk({ ppm, prefix = '' }, disk) {
     disk.addConditions().misdirectedReads.push({ ppm, prefix });
@@ -282,12 +233,6 @@ const misdirectedWrite: FaultDefinition<MisdirectedWriteFault> = {
   summary: 'synced writes overwrite data at another location on the disk',
   source: 'TigerBeetle VOPR (misdirected writes); Bairavasundaram et al., FAST 2008',
   fields: [NODES_FIELD, ...operationFields('write')],
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    return [
-      { kind: 'misdirected-write', nodes: [drawServerId(drawing)], ppm: random.pick([5_000, 50_000]), at, until },
-    ];
-  },
   damagesDurable: () => true,
   impairs: ({ nodes }) => nodes,
   applyToDisk(fault, disk, _node, world) {

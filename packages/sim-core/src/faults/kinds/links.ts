@@ -4,12 +4,10 @@ import type { BurstLoss } from '../../network/burst-loss.ts';
 import type { Link } from '../../network/link.ts';
 import { DROP_POLICIES, type DropPolicy } from '../../network/send-queue.ts';
 import type { DelayShape } from '../../random/delay.ts';
-import type { RandomStream } from '../../random/stream.ts';
 import type { FaultWindow, Target } from '../../values/fault-data.ts';
 import { isAmong } from '../../values/target-lists.ts';
-import { HOUR, MILLISECOND, WIDEST_SPREAD, type Micros } from '../../values/time.ts';
+import { HOUR, WIDEST_SPREAD, type Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { drawEveryNode, drawNodes, type FaultDrawing } from '../fault-drawing.ts';
 import { choice, flag, optional, type NodesFault } from '../fault-fields.ts';
 
 /** `from` and `to` select the links. Absent: every node. */
@@ -19,8 +17,7 @@ export interface LinkFault extends FaultWindow {
 }
 
 /** A kind of fault that changes the selected links. It leaves out the selection and the times. */
-interface LinkKind<F> extends Pick<FaultDefinition, 'kind' | 'summary' | 'source' | 'fields' | 'frequency'> {
-  readonly draw: (random: RandomStream) => Omit<F, keyof LinkFault | 'kind'>;
+interface LinkKind<F> extends Pick<FaultDefinition, 'kind' | 'summary' | 'source' | 'fields'> {
   /** Whether no message gets through, at least for a part of the duration. */
   readonly cuts?: (fault: F) => boolean;
   readonly apply: (fault: F, link: Link) => void;
@@ -29,7 +26,7 @@ interface LinkKind<F> extends Pick<FaultDefinition, 'kind' | 'summary' | 'source
 /** All messages, in parts per million. */
 const ALL = 1_000_000;
 
-function onLinks<F extends LinkFault>({ fields, draw, cuts, apply, ...rest }: LinkKind<F>): FaultDefinition<F> {
+function onLinks<F extends LinkFault>({ fields, cuts, apply, ...rest }: LinkKind<F>): FaultDefinition<F> {
   return {
     ...rest,
     family: 'links',
@@ -38,10 +35,6 @@ function onLinks<F extends LinkFault>({ fields, draw, cuts, apply, ...rest }: Li
       optional('from', 'targets', 'affected senders', 'every node'),
       optional('to', 'targets', 'affected receivers', 'every node'),
     ],
-    draw(drawing) {
-      const { random, at, until } = drawing;
-      return [{ kind: rest.kind, ...draw(random), ...drawLinks(drawing), at, until } as LinkFault as F];
-    },
     ...(cuts !== undefined && { cuts: (fault, link) => cuts(fault) && selects(fault, link) }),
     applyToLink(fault, link) {
       if (selects(fault, link)) apply(fault, link);
@@ -51,13 +44,6 @@ function onLinks<F extends LinkFault>({ fields, draw, cuts, apply, ...rest }: Li
 
 function selects({ from, to }: LinkFault, link: LinkEnds): boolean {
   return (from === undefined || isAmong(from, link.from)) && (to === undefined || isAmong(to, link.to));
-}
-
-/** All links, or the links from or to some nodes. */
-function drawLinks(drawing: FaultDrawing): Pick<LinkFault, 'from' | 'to'> {
-  const selection = drawing.random.int(0, 2);
-  if (selection === 0) return {};
-  return selection === 1 ? { from: drawNodes(drawing) } : { to: drawNodes(drawing) };
 }
 
 export interface LossFault extends LinkFault {
@@ -70,8 +56,6 @@ const loss = onLinks<LossFault>({
   summary: 'messages are lost independently of each other',
   source: 'fair-lossy links (Cachin, Guerraoui and Rodrigues, 2.4.2)',
   fields: [{ name: 'ppm', type: 'ppm', description: 'probability that a message is lost' }],
-  frequency: 'often',
-  draw: (random) => ({ ppm: random.pick([50_000, 300_000, 800_000]) }),
   cuts: (fault) => fault.ppm === ALL,
   apply: (fault, link) => link.addLoss(fault.ppm),
 });
@@ -95,7 +79,6 @@ const burstLoss = onLinks<BurstLossFault>({
     { name: 'badLossPpm', type: 'ppm', default: ALL, description: 'loss probability while the link is bad' },
     { name: 'goodLossPpm', type: 'ppm', default: 0, description: 'loss probability while the link is good' },
   ],
-  draw: (random) => ({ enterPpm: random.pick([20_000, 100_000]), leavePpm: random.pick([50_000, 300_000]) }),
   // Shorter bursts are over after some messages.
   cuts: (fault) => fault.leavePpm === 0 && (fault.badLossPpm ?? ALL) === ALL,
   apply({ enterPpm, leavePpm, badLossPpm = ALL, goodLossPpm = 0 }, link) {
@@ -119,8 +102,6 @@ const corruption = onLinks<CorruptionFault>({
     { name: 'ppm', type: 'ppm', description: 'probability that a message is corrupted' },
     flag('evadesChecksum', 'checksums miss the corruption, so that the receiver gets the message'),
   ],
-  // Checksums detect all drawn corruption: the protocols do not promise to survive the rest.
-  draw: (random) => ({ ppm: random.pick([20_000, 200_000]) }),
   cuts: (fault) => fault.ppm === ALL,
   apply: (fault, link) => link.addCorruption(fault.ppm, fault.evadesChecksum ?? false),
 });
@@ -144,11 +125,6 @@ const duplication = onLinks<DuplicationFault>({
       description: 'maximum extra delay of the copy, on top of its own link delay',
     },
   ],
-  frequency: 'often',
-  draw: (random) => ({
-    ppm: random.pick([50_000, 300_000, 1_000_000]),
-    spreadMicros: random.pick([1, 30, 300, 1_500]) * MILLISECOND,
-  }),
   apply: (fault, link) => link.addDuplication(fault.ppm, fault.spreadMicros),
 });
 
@@ -172,11 +148,6 @@ const replay = onLinks<ReplayFault>({
     { name: 'afterMicros', type: 'micros', max: MAX_WAIT, description: 'minimum time from sending to the replay' },
     { name: 'spreadMicros', type: 'micros', default: 0, max: MAX_WAIT, description: 'maximum extra time' },
   ],
-  // Replays may come from an earlier term or lease, but arrive before the quiet time ends.
-  draw(random) {
-    const afterMicros = random.pick([20, 200, 800]) * MILLISECOND;
-    return { ppm: random.pick([30_000, 300_000]), afterMicros, spreadMicros: Math.floor(afterMicros / 2) };
-  },
   apply: ({ ppm, afterMicros, spreadMicros = 0 }, link) => link.addReplay(ppm, afterMicros, afterMicros + spreadMicros),
 });
 
@@ -194,11 +165,6 @@ const reorder = onLinks<ReorderFault>({
     { name: 'ppm', type: 'ppm', description: 'probability that a message is delayed' },
     { name: 'windowMicros', type: 'micros', max: WIDEST_SPREAD, description: 'maximum extra delay' },
   ],
-  frequency: 'often',
-  draw: (random) => ({
-    ppm: random.pick([50_000, 300_000, 800_000]),
-    windowMicros: random.pick([5, 50, 200, 1_000]) * MILLISECOND,
-  }),
   apply: (fault, link) => link.addReordering(fault.ppm, fault.windowMicros),
 });
 
@@ -223,11 +189,6 @@ const slowLink = onLinks<SlowLinkFault>({
       description: 'extra delay for each 1,000 bytes of a message',
     },
   ],
-  frequency: 'often',
-  draw: (random) => ({
-    extraMicros: random.int(MILLISECOND, 200 * MILLISECOND),
-    microsPerKilobyte: random.chance(300_000) ? random.pick([10, 200]) * MILLISECOND : 0,
-  }),
   apply: (fault, link) => link.slowDown(fault.extraMicros, fault.microsPerKilobyte ?? 0),
 });
 
@@ -237,18 +198,11 @@ export interface DelayShapeFault extends LinkFault {
   readonly delay: DelayShape;
 }
 
-const DRAWN_SHAPES: readonly DelayShape[] = [
-  { kind: 'uniform', minMicros: MILLISECOND, maxMicros: 100 * MILLISECOND },
-  { kind: 'heavy-tailed', minMicros: MILLISECOND, maxMicros: 800 * MILLISECOND },
-  { kind: 'exponential', minMicros: MILLISECOND, meanMicros: 50 * MILLISECOND, maxMicros: 500 * MILLISECOND },
-];
-
 const delayShape = onLinks<DelayShapeFault>({
   kind: 'delay-shape',
   summary: 'message delays follow another distribution',
   source: 'Dean and Barroso, The Tail at Scale, CACM 2013',
   fields: [{ name: 'delay', type: 'delay', description: 'distribution of the delay' }],
-  draw: (random) => ({ delay: random.pick(DRAWN_SHAPES) }),
   apply: (fault, link) => link.setDelay(fault.delay),
 });
 
@@ -273,11 +227,6 @@ const bandwidth = onLinks<BandwidthFault>({
     optional('queueBytes', 'count', 'maximum queue size in bytes', 'no limit'),
     choice('drop', DROP_POLICIES, 'newest', 'which message to drop when the queue is full'),
   ],
-  draw(random) {
-    const bytesPerSecond = random.pick([2_000, 10_000, 50_000]);
-    const drop = random.pick(['newest', 'oldest', 'random'] as const);
-    return { bytesPerSecond, queueMessages: random.pick([3, 20, 200]), drop };
-  },
   apply({ bytesPerSecond, queueMessages, queueBytes, drop = 'newest' }, link) {
     const isLimited = queueMessages !== undefined || queueBytes !== undefined;
     const limit = {
@@ -298,7 +247,6 @@ const clog = onLinks<ClogFault>({
   summary: 'links block all messages, and deliver them in order when the fault ends',
   source: 'FoundationDB simulation: clogged interfaces; turmoil: hold and release',
   fields: [],
-  draw: () => ({}),
   cuts: () => true,
   apply: (fault, link) => link.block(fault.kind),
 });
@@ -318,10 +266,6 @@ const flapping = onLinks<FlappingFault>({
     { name: 'periodMicros', type: 'micros', min: 1, max: HOUR, description: 'length of one up and down cycle' },
     { name: 'upPpm', type: 'ppm', description: 'share of the period in which links are up' },
   ],
-  draw: (random) => ({
-    periodMicros: random.pick([10, 100, 600]) * MILLISECOND,
-    upPpm: random.pick([200_000, 500_000, 800_000]),
-  }),
   cuts: (fault) => fault.upPpm < ALL,
   apply: (fault, link) => link.flap(fault.at, fault.periodMicros, fault.upPpm),
 });
@@ -347,15 +291,6 @@ const lateDelivery: FaultDefinition<LateDeliveryFault> = {
     { name: 'ppm', type: 'ppm', description: 'probability that a message waits' },
     { name: 'changes', type: 'count', min: 1, default: 1, description: 'number of changes that it waits for' },
   ],
-  frequency: 'often',
-  draw(drawing) {
-    const { random, cluster, at } = drawing;
-    const nodes = random.chance(500_000) ? drawEveryNode(drawing) : drawNodes(drawing);
-    const ppm = random.pick([10_000, 50_000, 200_000]);
-    // The fault must last long enough for other faults to change the receivers.
-    const until = random.int(drawing.until, cluster.endMicros);
-    return [{ kind: 'late-delivery', nodes, ppm, changes: random.pick([1, 1, 2, 3]), at, until }];
-  },
   applyToNode(fault, node) {
     node.late.faults.push(fault);
   },

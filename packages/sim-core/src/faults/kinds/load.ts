@@ -1,9 +1,7 @@
 /** Faults that cut the capacity of nodes. They affect only nodes with a limited capacity. */
 import type { World } from '../../engine/world.ts';
 import { NODES_FIELD, type Target } from '../../values/fault-data.ts';
-import type { NodeId } from '../../values/ids.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import type { FaultDrawing } from '../fault-drawing.ts';
 import type { NodesFault } from '../fault-fields.ts';
 
 /** Checks that the nodes have a capacity. Roles are not resolved yet, and are not checked. */
@@ -14,11 +12,6 @@ function capacityProblem(nodes: readonly Target[], world: World): string | undef
       return `nodes includes ${node.name}, which has no capacity; expected nodes with a capacity`;
   }
   return undefined;
-}
-
-function drawLoadedServers({ random, cluster }: FaultDrawing): NodeId[] {
-  const nodes = cluster.servers.filter(() => random.chance(400_000));
-  return nodes.length > 0 ? nodes : [random.pick(cluster.servers)];
 }
 
 /** Overlapping faults add up, and may leave a node without workers. */
@@ -33,11 +26,6 @@ const lostWorkers: FaultDefinition<LostWorkersFault> = {
   summary: 'some workers finish their current message, and then take no more',
   source: 'thread pools that hang on one dependency (Nygard, Release It!: blocked threads)',
   fields: [NODES_FIELD, { name: 'workers', type: 'count', min: 1, description: 'number of workers lost on each node' }],
-  frequency: 'often',
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    return [{ kind: 'lost-workers', nodes: drawLoadedServers(drawing), workers: random.int(1, 4), at, until }];
-  },
   impairs: ({ nodes }) => nodes,
   problem: (fault, world) => capacityProblem(fault.nodes, world),
   applyToNode(fault, node) {
@@ -67,13 +55,6 @@ const slowService: FaultDefinition<SlowServiceFault> = {
       details: '200: twice as long',
     },
   ],
-  frequency: 'often',
-  // Messages that are started during the fault finish at its pace. The limit lets them finish within the quiet time.
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    const nodes = drawLoadedServers(drawing);
-    return [{ kind: 'slow-service', nodes, percent: random.pick([200, 500, 2_000]), at, until }];
-  },
   problem: (fault, world) => capacityProblem(fault.nodes, world),
   applyToNode(fault, node) {
     node.work.servicePercent = Math.max(1, Math.floor((node.work.servicePercent * fault.percent) / 100));

@@ -7,14 +7,12 @@
 import type { LinkEnds } from '../../engine/faults/fault-effect.ts';
 import type { World } from '../../engine/world.ts';
 import type { Link } from '../../network/link.ts';
-import { shuffled } from '../../random/shuffled.ts';
 import type { RandomStream } from '../../random/stream.ts';
 import type { FaultField, FaultWindow, Target } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import { isAmong, positionIn } from '../../values/target-lists.ts';
 import type { Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { drawEveryNode, drawNode, drawNodes, drawServerId, type FaultDrawing } from '../fault-drawing.ts';
 import { flag, optional } from '../fault-fields.ts';
 
 export interface PartitionWindow extends FaultWindow {
@@ -45,10 +43,7 @@ interface AnyPartition extends PartitionWindow {
 }
 
 /** A kind of partition only decides which pairs of nodes are separated. */
-interface PartitionKind<F> extends Pick<
-  FaultDefinition<F>,
-  'kind' | 'summary' | 'source' | 'fields' | 'frequency' | 'roles' | 'draw'
-> {
+interface PartitionKind<F> extends Pick<FaultDefinition<F>, 'kind' | 'summary' | 'source' | 'fields' | 'roles'> {
   readonly separates: Separates<F>;
 }
 
@@ -157,14 +152,6 @@ function groupOf(groups: Groups, node: NodeId): number | undefined {
   return undefined;
 }
 
-/** Draws the options that all partitions have. Healing in steps takes the second half of the window. */
-function drawPartitionWindow({ random, at, until }: FaultDrawing): PartitionWindow {
-  const hold = random.chance(150_000) ? { hold: true } : {};
-  if (!random.chance(200_000)) return { at, until, ...hold };
-  const healSpreadMicros = Math.floor((until - at) / 2);
-  return { at, until: until - healSpreadMicros, healSpreadMicros, ...hold };
-}
-
 export interface PartitionFault extends PartitionWindow {
   readonly kind: 'partition';
   readonly groups: readonly (readonly Target[])[];
@@ -185,15 +172,6 @@ const partition = definePartition<PartitionFault>({
       'they reach every node',
     ),
   ],
-  frequency: 'often',
-  draw(drawing) {
-    const { random, cluster } = drawing;
-    const everyNode = drawEveryNode(drawing);
-    const side: Target[] = cluster.roles.length > 0 && random.chance(400_000) ? [random.pick(cluster.roles)] : [];
-    for (const node of everyNode) if (random.chance(side.length === 1 ? 250_000 : 500_000)) side.push(node);
-    const othersJoin = random.chance(200_000) ? { othersJoin: random.int(0, 1) } : {};
-    return [{ kind: 'partition', groups: [side, everyNode], ...othersJoin, ...drawPartitionWindow(drawing) }];
-  },
   separates: ({ groups, othersJoin }, from, to) => areApart(groups, from, to, othersJoin),
 });
 
@@ -212,14 +190,6 @@ const isolation = definePartition<IsolationFault>({
     { name: 'nodes', type: 'targets', description: 'isolated nodes', details: 'they do not reach each other either' },
     optional('except', 'targets', 'nodes that still reach the isolated nodes, such as clients', 'none'),
   ],
-  draw(drawing) {
-    const { random, cluster } = drawing;
-    const clients = Array.from({ length: cluster.nodeCount }, (_, node) => node).filter(
-      (node) => !isAmong(cluster.servers, node),
-    );
-    const except = clients.length > 0 && random.chance(300_000) ? { except: clients } : {};
-    return [{ kind: 'isolation', nodes: drawNodes(drawing), ...except, ...drawPartitionWindow(drawing) }];
-  },
   separates({ nodes, except = [] }, from, to) {
     return (isAmong(nodes, from) || isAmong(nodes, to)) && !isAmong(except, from) && !isAmong(except, to);
   },
@@ -250,13 +220,6 @@ const oneWayPartition = definePartition<OneWayPartitionFault>({
       details: 'empty: all nodes not in `from`',
     },
   ],
-  frequency: 'often',
-  draw(drawing) {
-    const { random } = drawing;
-    const from = random.chance(300_000) ? [] : drawNodes(drawing);
-    const to = from.length > 0 && random.chance(400_000) ? [] : drawNodes(drawing);
-    return [{ kind: 'one-way-partition', from, to, ...drawPartitionWindow(drawing) }];
-  },
   separates: (fault, from, to) => isOnSide(fault.from, fault.to, from) && isOnSide(fault.to, fault.from, to),
 });
 
@@ -274,12 +237,6 @@ const partialPartition = definePartition<PartialPartitionFault>({
   summary: 'some pairs of nodes cannot reach each other, but other nodes reach both',
   source: 'Alfatafta et al., Toward a Generic Fault Tolerance Technique for Partial Network Partitioning, OSDI 2020',
   fields: [{ name: 'pairs', type: 'pairs', description: 'pairs of nodes that cannot reach each other' }],
-  draw(drawing) {
-    const pairs: [Target, Target][] = [];
-    const count = drawing.random.int(1, 4);
-    for (let i = 0; i < count; i += 1) pairs.push([drawNode(drawing), drawServerId(drawing)]);
-    return [{ kind: 'partial-partition', pairs, ...drawPartitionWindow(drawing) }];
-  },
   separates: ({ pairs }, from, to) => pairs.some((pair) => pair.includes(from) && pair.includes(to)),
 });
 
@@ -293,7 +250,7 @@ export interface BridgePartitionFault extends PartitionWindow {
  * The role of the bridge node while the partition lasts, so that other faults can target it. A scenario may define its
  * own role of this name.
  */
-const BRIDGE_ROLE = 'bridge';
+export const BRIDGE_ROLE = 'bridge';
 
 const bridgePartition = definePartition<BridgePartitionFault>({
   kind: 'bridge-partition',
@@ -304,18 +261,6 @@ const bridgePartition = definePartition<BridgePartitionFault>({
     { name: 'groups', type: 'groups', description: 'lists of nodes', details: 'they may include the bridge' },
   ],
   roles: { [BRIDGE_ROLE]: ({ bridge }) => bridge },
-  // Sometimes the bridge then crashes.
-  draw(drawing) {
-    const { random, at, until, cluster } = drawing;
-    const [first = 0, ...rest] = shuffled(random, cluster.servers);
-    const groups = [rest.filter((_, place) => place % 2 === 0), rest.filter((_, place) => place % 2 === 1)];
-    const bridge: Target = random.chance(300_000) ? drawNode(drawing) : first;
-    const partition = { kind: 'bridge-partition', bridge, groups, ...drawPartitionWindow(drawing) } as const;
-    const crashesAt = at + Math.floor((until - at) / 4);
-    return random.chance(200_000) && crashesAt > at
-      ? [partition, { kind: 'crash', nodes: [BRIDGE_ROLE], at: crashesAt, until }]
-      : [partition];
-  },
   separates: ({ bridge, groups }, from, to) => from !== bridge && to !== bridge && areApart(groups, from, to),
 });
 
@@ -331,10 +276,6 @@ const chainPartition = definePartition<ChainPartitionFault>({
   fields: [
     { name: 'nodes', type: 'targets', description: 'the chain, in order', details: 'other nodes reach every node' },
   ],
-  draw(drawing) {
-    const nodes = shuffled(drawing.random, drawEveryNode(drawing));
-    return [{ kind: 'chain-partition', nodes, ...drawPartitionWindow(drawing) }];
-  },
   separates({ nodes }, from, to) {
     return (
       isAmong(nodes, from) && isAmong(nodes, to) && Math.abs(positionIn(nodes, from) - positionIn(nodes, to)) !== 1
@@ -354,10 +295,6 @@ const ringPartition = definePartition<RingPartitionFault>({
   fields: [
     { name: 'nodes', type: 'targets', description: 'the ring, in order', details: 'other nodes reach every node' },
   ],
-  draw(drawing) {
-    const nodes = shuffled(drawing.random, drawEveryNode(drawing));
-    return [{ kind: 'ring-partition', nodes, ...drawPartitionWindow(drawing) }];
-  },
   separates({ nodes }, from, to) {
     const distance = Math.abs(positionIn(nodes, from) - positionIn(nodes, to));
     return isAmong(nodes, from) && isAmong(nodes, to) && distance !== 1 && distance !== nodes.length - 1;

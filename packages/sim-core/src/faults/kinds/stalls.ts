@@ -4,7 +4,6 @@ import { NODES_FIELD, type Target } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import type { Micros } from '../../values/time.ts';
 import type { FaultDefinition } from '../fault-definition.ts';
-import { drawNode, drawNodes } from '../fault-drawing.ts';
 import { choice, optional, type NodesFault } from '../fault-fields.ts';
 
 export interface PauseFault extends NodesFault {
@@ -18,8 +17,6 @@ const pause: FaultDefinition<PauseFault> = {
   source:
     'long garbage collections and migrated virtual machines (Kleppmann, Designing Data-Intensive Applications, chapter 8)',
   fields: [NODES_FIELD],
-  frequency: 'often',
-  draw: (drawing) => [{ kind: 'pause', nodes: drawNodes(drawing), at: drawing.at, until: drawing.until }],
   impairs: ({ nodes }) => nodes,
   begin(_fault, nodes) {
     for (const node of nodes) pauseNode(node);
@@ -41,12 +38,6 @@ const slowNode: FaultDefinition<SlowNodeFault> = {
   summary: 'every handler takes longer, so messages and timers are handled late',
   source: 'fail-slow hardware: a processor that throttles (Gunawi et al., Fail-Slow at Scale, FAST 2018)',
   fields: [NODES_FIELD, { name: 'handlerMicros', type: 'micros', min: 1, description: 'extra time of each handler' }],
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    return [
-      { kind: 'slow-node', nodes: drawNodes(drawing), handlerMicros: random.pick([200, 2_000, 15_000]), at, until },
-    ];
-  },
   applyToNode(fault, node) {
     node.work.slowMicros += fault.handlerMicros;
   },
@@ -74,12 +65,6 @@ const grayFailure: FaultDefinition<GrayFailureFault> = {
     optional('from', 'targets', 'senders whose messages get stuck', 'all'),
     choice('atEnd', ['released', 'dropped'], 'released', 'whether stuck messages are handled or dropped at the end'),
   ],
-  draw(drawing) {
-    const { random, at, until } = drawing;
-    const from = random.chance(500_000) ? { from: [drawNode(drawing)] } : {};
-    const atEnd = random.pick(['released', 'dropped'] as const);
-    return [{ kind: 'gray-failure', nodes: drawNodes(drawing), ...from, atEnd, at, until }];
-  },
   impairs: ({ nodes }) => nodes,
   problem(fault, world) {
     const known = world.codes.messageNames;

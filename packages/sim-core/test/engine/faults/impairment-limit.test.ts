@@ -1,14 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SLOW } from '../../../../../testing/test-kit.ts';
-import {
-  FAULT_DEFINITIONS,
-  MILLISECOND,
-  SECOND,
-  SeededStreams,
-  type Fault,
-  type ImpairmentLimit,
-  type NodeId,
-} from '../../../src/index.ts';
+import { MILLISECOND, SECOND, type Fault, type ImpairmentLimit } from '../../../src/index.ts';
 import type { World } from '../../../src/internal.ts';
 import { inbox, worldOf } from '../../support/inbox-worlds.ts';
 
@@ -35,71 +26,7 @@ function startedAt(faults: readonly Fault[], limits: readonly ImpairmentLimit[] 
   return world.faults.fired.map((position) => faults[position]!.at);
 }
 
-/** Random faults of all kinds that nodes without capacity and versions can have. */
-function drawFaults(seed: number): Fault[] {
-  const random = new SeededStreams(`${seed}`).stream('faults');
-  const servers = [0, 1, 2, 3, 4];
-  const cluster = { nodeCount: 5, servers, roles: [], endMicros: END_MICROS, trustsMonotonicClocks: false };
-  const kinds = FAULT_DEFINITIONS.filter(
-    ({ kind, family, needs }) => family !== 'load' && kind !== 'restart-as' && needs === undefined,
-  );
-  return Array.from({ length: 12 }, () => {
-    const at = random.int(0, 2 * SECOND);
-    const until = at + random.int(MILLISECOND, SECOND / 2);
-    return random.pick(kinds).draw({ random, cluster, at, until }) as readonly Fault[];
-  }).flat();
-}
-
-function isStopped({ nodes }: World, node: NodeId): boolean {
-  const { isUp, pauseCount, stuckRequests } = nodes[node]!;
-  return !isUp || pauseCount > 0 || stuckRequests.length > 0;
-}
-
-function isCut({ network }: World, from: NodeId, to: NodeId): boolean {
-  const link = network.link(from, to);
-  return link.cuts > 0 || (link.hasImpairments && link.impairments.blocks + link.impairments.flaps.length > 0);
-}
-
-/** Whether both nodes are up and reach each other. */
-function isWorking(world: World, [one, other]: readonly [NodeId, NodeId]): boolean {
-  const isConnected = !isCut(world, one, other) && !isCut(world, other, one);
-  return isConnected && !isStopped(world, one) && !isStopped(world, other);
-}
-
 describe('an impairment limit', () => {
-  it('keeps two of three nodes up and connected at every moment, with time to recover in between', () => {
-    const pairs = [
-      [0, 1],
-      [0, 2],
-      [1, 2],
-    ] as const;
-    const exceeded: string[] = [];
-    for (let seed = 0; seed < 40; seed += 1) {
-      const world = worldWith(drawFaults(seed), [limit]);
-      const lastImpairedAt = pairs.map(() => -Infinity);
-      while (world.step(END_MICROS)) {
-        for (const [at, pair] of pairs.entries()) if (!isWorking(world, pair)) lastImpairedAt[at] = world.nowMicros;
-        if (world.nowMicros - Math.min(...lastImpairedAt) <= RECOVERY_MICROS)
-          exceeded.push(`seed ${seed}, event ${world.eventCount}`);
-      }
-    }
-    expect(exceeded).toEqual([]);
-  });
-
-  it('skips few faults, and no kind entirely', SLOW, () => {
-    const drawn: string[] = [];
-    const started: string[] = [];
-    for (let seed = 0; seed < 120; seed += 1) {
-      const faults = drawFaults(seed);
-      const world = worldWith(faults, [limit]);
-      world.runUntil(END_MICROS);
-      drawn.push(...faults.map(({ kind }) => kind));
-      started.push(...world.faults.fired.map((position) => faults[position]!.kind));
-    }
-    expect(new Set(started)).toEqual(new Set(drawn));
-    expect(started.length / drawn.length).toBeGreaterThan(0.8);
-  });
-
   it('skips a fault that would impair a second node, until the first has recovered', () => {
     const faults: readonly Fault[] = [
       { kind: 'crash', at: 100_000, until: 200_000, nodes: [0] },

@@ -1,9 +1,5 @@
-/** Draws random targets and times for faults. The kinds in `kinds/` use these functions in their `draw`. */
-import type { Target } from '../values/fault-data.ts';
-import type { NodeId } from '../values/ids.ts';
-import type { DateChange, NodeFeature, NodeKind } from '../contract/node-kind.ts';
-import type { RandomStream } from '../random/stream.ts';
-import { SECOND, type Micros } from '../values/time.ts';
+/** The input of a generator, and the ways in which generators pick nodes. */
+import type { DateChange, Micros, NodeFeature, NodeId, NodeKind, RandomStream, Target } from '@barksim/sim-core';
 
 /** The request to draw one fault of a kind. */
 export interface FaultDrawing {
@@ -95,15 +91,4 @@ function drawSeveral(drawing: FaultDrawing, draw: (drawing: FaultDrawing) => Tar
 export function drawEveryNode({ random, cluster }: FaultDrawing): NodeId[] {
   if (!random.chance(400_000)) return [...cluster.servers];
   return Array.from({ length: cluster.nodeCount }, (_, node) => node);
-}
-
-/**
- * Moves the fault to at least one second before the cluster's end. A program that stops on a disk error restarts after
- * one second by default, so it is up again by then.
- */
-export function endBeforeRestarts({ at, until, cluster }: FaultDrawing): { at: Micros; until: Micros } {
-  const latest = cluster.endMicros - SECOND;
-  const length = Math.min(until - at, Math.floor(latest / 2));
-  const start = Math.min(at, latest - length);
-  return { at: start, until: start + length };
 }

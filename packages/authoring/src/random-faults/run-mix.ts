@@ -36,3 +36,18 @@ function mixAt(number: bigint): RunMix {
   if (sort === 'targeted' || sort === 'targeted-and-swarm') return { sort, turn: number - number / 3n - 1n };
   return { sort: 'focus', place: Number((number / 3n - number / 12n - 1n) % 2n ** 32n) };
 }
+
+export interface Turn<Item> {
+  readonly item: Item;
+  /** The number of turns that the item has had before. */
+  readonly turn: number;
+}
+
+/** Goes through the items round by round, and returns the one at `place`. An item may be listed several times. */
+export function takeTurn<Item>(items: readonly Item[], place: number): Turn<Item> {
+  const round = Math.floor(place / items.length);
+  const position = place % items.length;
+  const item = items[position]!;
+  const countBefore = (end: number): number => items.slice(0, end).filter((each) => each === item).length;
+  return { item, turn: round * countBefore(items.length) + countBefore(position) };
+}

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
-import { MILLISECOND, SECOND, SeededStreams } from '@barksim/sim-core';
-import { drawOutageChains, OUTAGE_KINDS, type OutageOptions } from '../../src/faults/targeting/outage-chains.ts';
-import { measureElectionTimeout } from '../../src/profile/election-timeout.ts';
+import { SECOND, SeededStreams } from '@barksim/sim-core';
+import { drawOutageChains, OUTAGE_KINDS, type OutageOptions } from '../../src/random-faults/outage-chains.ts';
 
 const MEMBERS = [0, 1, 2];
 
@@ -39,30 +38,4 @@ it('chains keep to the kinds, the nodes and the time that the scenario allows', 
   const faults = draw(0, { kinds: ['pause'], servers: [1] });
   expect(new Set(faults.map(({ kind, node }) => `${kind} ${node}`))).toEqual(new Set(['pause 1']));
   expect(faults.at(-1).until).toBeLessThanOrEqual(30 * SECOND);
-});
-
-/** Node 1 leads, and the others probe each other. Node 0 takes over once the leader has been down for this long. */
-function profilingRunOf(timeoutMicros: number): any {
-  let crashMicros = Infinity;
-  const run = {
-    nowMicros: 0,
-    eventNode: 0,
-    view: { handledFrom: 0 },
-    crash: (node: number) => (crashMicros = node === 1 ? run.nowMicros : Infinity),
-    runUntil(untilMicros: number, isDone: () => boolean) {
-      while (run.nowMicros < untilMicros) {
-        run.nowMicros += 50 * MILLISECOND;
-        const isProbe = run.nowMicros % SECOND === 0;
-        run.view.handledFrom = isProbe || run.nowMicros >= crashMicros + timeoutMicros ? 0 : 1;
-        run.eventNode = run.nowMicros % (100 * MILLISECOND) === 0 ? 2 : 0;
-        if (isDone()) return;
-      }
-    },
-  };
-  return run;
-}
-
-it('the election timeout ends with the takeover, and not with a probe between followers', () => {
-  expect(measureElectionTimeout(profilingRunOf(2.7 * SECOND), MEMBERS)).toBe(2.7 * SECOND);
-  expect(measureElectionTimeout(profilingRunOf(Infinity), MEMBERS)).toBeUndefined();
 });

@@ -7,20 +7,20 @@
  */
 import type {
   Fault,
-  FaultDefinition,
-  FaultDrawing,
-  FaultFrequency,
   FaultKind,
   Micros,
   NodeFeature,
+  NodeId,
   RandomStream,
   RandomStreams,
-  SwarmCluster,
   Target,
 } from '@barksim/sim-core';
-import { FAULT_DEFINITIONS, findFaultDefinition, hasFeature, MILLISECOND, SECOND } from '@barksim/sim-core';
+import { findFaultDefinition, MILLISECOND, SECOND } from '@barksim/sim-core';
 import { drawChains } from './fault-chains.ts';
 import { findUnsupportedTarget } from './fault-support.ts';
+import { BUILT_IN_KINDS } from './kinds/built-in.ts';
+import { hasFeature, type FaultDrawing, type SwarmCluster } from './kinds/drawing.ts';
+import { drawKind, type DrawableKind, type FaultFrequency } from './kinds/generator.ts';
 import { drawCalendar, drawInstant } from './storm-calendar.ts';
 
 /** The options of `drawSwarmFaults`. */
@@ -29,7 +29,7 @@ export interface SwarmOptions extends SwarmCluster {
   readonly decisiveMicros: readonly Micros[];
   readonly exceptions: SwarmExceptions;
   /** The kinds to draw from, in their order. Default: the built-in ones. */
-  readonly definitions?: readonly FaultDefinition[];
+  readonly definitions?: readonly DrawableKind[];
 }
 
 /**
@@ -40,6 +40,8 @@ export type SwarmExceptions = Readonly<Partial<Record<FaultKind, SwarmException 
 /** How often a scenario draws a kind, and how. Default: as the kind is defined. */
 export interface SwarmException {
   readonly frequency?: FaultFrequency;
+  /** The servers that may get this kind. Default: all. */
+  readonly servers?: readonly NodeId[];
   readonly draw?: DrawFaults;
 }
 
@@ -79,9 +81,9 @@ const MIN_LENGTH_MICROS: Micros = 100 * MILLISECOND;
 export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): Fault[] {
   const calendar = drawCalendar(streams.stream('faults/calendar'), options.endMicros);
   const isOn = new Map<string, boolean>();
-  const kinds = new Set<FaultDefinition>();
+  const kinds = new Set<DrawableKind>();
   const faults: Fault[] = [];
-  for (const definition of options.definitions ?? FAULT_DEFINITIONS) {
+  for (const definition of options.definitions ?? BUILT_IN_KINDS) {
     const { kind, family, needs } = definition;
     if (!isOn.has(family)) isOn.set(family, streams.stream(`faults/family/${family}`).chance(FAMILY_PPM));
     const exception = options.exceptions[kind as FaultKind];
@@ -111,16 +113,18 @@ export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): 
 /** Draws one fault, with the faults that it needs to have an effect. */
 function drawFault(
   random: RandomStream,
-  definition: FaultDefinition,
+  definition: DrawableKind,
   at: Micros,
   options: SwarmOptions,
 ): readonly Fault[] {
   const { kind, family, needs } = definition;
-  const { draw } = options.exceptions[kind as FaultKind] || {};
-  const cluster = NETWORK_FAMILIES.includes(family) ? { ...options, sparesClients: false } : options;
+  const { draw, servers = options.servers } = options.exceptions[kind as FaultKind] || {};
+  const cluster = { ...options, servers };
+  if (NETWORK_FAMILIES.includes(family)) cluster.sparesClients = false;
   const until = Math.min(at + drawLength(random, options.decisiveMicros), options.endMicros);
   const drawing = { random, cluster, at, until };
-  const faults = draw === undefined ? definition.draw(drawing) : draw(drawing, (other) => definition.draw(other));
+  const drawDefault: DrawDefault = (changed) => drawKind(definition, changed);
+  const faults = draw?.(drawing, drawDefault) ?? drawDefault(drawing);
   return needs === undefined ? faults : faults.flatMap((fault) => onNodesWith(needs, fault, options));
 }
 
@@ -155,7 +159,7 @@ function drawLength(random: RandomStream, decisiveMicros: readonly Micros[]): Mi
  * const expectedCoverage = drawnKinds({ 'sync-lies': false }).map((kind) => `fault/${kind}`);
  */
 export function drawnKinds(exceptions: SwarmExceptions): FaultKind[] {
-  return FAULT_DEFINITIONS.filter(({ needs }) => needs === undefined)
+  return BUILT_IN_KINDS.filter(({ needs }) => needs === undefined)
     .filter(({ kind, isOptional }) => isOptional !== true || kind in exceptions)
     .map(({ kind }) => kind as FaultKind)
     .filter((kind) => exceptions[kind] !== false);

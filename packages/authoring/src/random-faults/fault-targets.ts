@@ -1,5 +1,6 @@
 /** The targets of the drawn faults of a scenario. */
-import type { Micros, NodeId, SwarmCluster } from '@barksim/sim-core';
+import type { Micros, NodeId } from '@barksim/sim-core';
+import type { SwarmCluster } from './kinds/drawing.ts';
 
 /** The cluster, as far as faults depend on it. */
 export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'> {
@@ -14,6 +15,8 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly areBlackBoxes?: boolean;
   /** The user's Node.js processes that talk to each other. Undefined if the scenario has only state machines. */
   readonly peers?: readonly NodeId[];
+  /** Whether `dateChanges` has those of another time zone than UTC. */
+  readonly usesLocalTime?: boolean;
   /** The duration of a run. No timeout counts as longer. */
   readonly durationMicros: Micros;
 }

@@ -1,5 +1,6 @@
 /** Some kinds of nodes do not support all faults. For example, the disk of a real server is never full. */
-import { targetsOf, type Fault, type NodeId, type SwarmCluster } from '@barksim/sim-core';
+import { targetsOf, type Fault, type NodeId } from '@barksim/sim-core';
+import type { SwarmCluster } from './kinds/drawing.ts';
 
 type Nodes = Pick<SwarmCluster, 'nodeKinds'>;
 

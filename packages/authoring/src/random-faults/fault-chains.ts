@@ -4,8 +4,10 @@
  *
  * Each link of a chain is an ordinary fault, of a kind that the run has anyway. The shrinker treats it like any other.
  */
-import type { Fault, FaultDefinition, Micros, NodeId, RandomStream, RandomStreams } from '@barksim/sim-core';
-import { FAULT_DEFINITIONS, MILLISECOND, shuffled, targetsOf } from '@barksim/sim-core';
+import type { Fault, Micros, NodeId, RandomStream, RandomStreams } from '@barksim/sim-core';
+import { MILLISECOND, shuffled, targetsOf } from '@barksim/sim-core';
+import { BUILT_IN_KINDS } from './kinds/built-in.ts';
+import type { DrawableKind } from './kinds/generator.ts';
 
 export interface ChainOptions {
   readonly nodeCount: number;
@@ -13,11 +15,11 @@ export interface ChainOptions {
   /** No fault starts after this time. */
   readonly latestMicros: Micros;
   /** All kinds of the scenario. Default: those of the engine. */
-  readonly definitions?: readonly FaultDefinition[];
+  readonly definitions?: readonly DrawableKind[];
   /** The kinds that the run has. */
-  readonly kinds: ReadonlySet<FaultDefinition>;
+  readonly kinds: ReadonlySet<DrawableKind>;
   /** Draws a fault as the scenario does, for nodes that it names by id. */
-  draw(random: RandomStream, definition: FaultDefinition, at: Micros): readonly Fault[];
+  draw(random: RandomStream, definition: DrawableKind, at: Micros): readonly Fault[];
 }
 
 /** Probability that a run has chains, in parts per million. */
@@ -25,7 +27,7 @@ const CHAINS_PPM = 600_000;
 /** Probability that another fault follows one, in such a run. */
 const FOLLOWS_PPM = 400_000;
 /** Faults of these families can interrupt the recovery of any kind of node. */
-const FOLLOWERS = FAULT_DEFINITIONS.filter(
+const FOLLOWERS = BUILT_IN_KINDS.filter(
   ({ family, needs, isOptional }) =>
     needs === undefined && isOptional !== true && ['processes', 'disks', 'partitions'].includes(family),
 );
@@ -50,7 +52,7 @@ function drawChain(random: RandomStream, first: Fault, options: ChainOptions): F
 }
 
 /** Returns the nodes that have to recover at the end of the fault. The node of a role is not known in advance. */
-function recoveringFrom(fault: Fault, { definitions = FAULT_DEFINITIONS }: ChainOptions): NodeId[] {
+function recoveringFrom(fault: Fault, { definitions = BUILT_IN_KINDS }: ChainOptions): NodeId[] {
   const definition = definitions.find(({ kind }) => kind === fault.kind);
   const targets = fault.kind === 'isolation' ? fault.nodes : definition?.impairs?.(fault);
   return (targets ?? []).filter((target) => typeof target === 'number');

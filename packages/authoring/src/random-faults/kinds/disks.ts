@@ -1,0 +1,119 @@
+/** The generators of disk faults. */
+import { MILLISECOND, SECOND, type DelayShape, type Fault, type Micros } from '@barksim/sim-core';
+import { drawServer, drawServerId, drawServers, hasFeature, type FaultDrawing } from './drawing.ts';
+import type { Generators } from './generator.ts';
+
+const BLOCK_BYTES = 4096;
+
+const DRAWN_DELAYS: readonly DelayShape[] = [
+  { kind: 'exponential', minMicros: MILLISECOND, meanMicros: 10 * MILLISECOND, maxMicros: 200 * MILLISECOND },
+  { kind: 'heavy-tailed', minMicros: MILLISECOND, maxMicros: SECOND },
+];
+
+export const DISKS: Generators = {
+  'slow-disk': {
+    frequency: 'often',
+    drawFields(drawing) {
+      const nodes = drawServers(drawing);
+      return { nodes, extraMicros: drawing.random.int(5 * MILLISECOND, 300 * MILLISECOND) };
+    },
+  },
+  'disk-latency': {
+    drawFields(drawing) {
+      const syncDelay = drawing.random.pick(DRAWN_DELAYS);
+      return { nodes: drawServers(drawing), syncDelay };
+    },
+  },
+  'stalled-disk': { drawFields: (drawing) => ({ nodes: drawServers(drawing) }) },
+  'sync-hangs': { drawFields: (drawing) => ({ nodes: drawServers(drawing) }) },
+  'sync-fails': {
+    drawFields(drawing) {
+      const cache = drawing.random.pick(['kept', 'reverted'] as const);
+      const nodes = [drawServerId(drawing)];
+      const ppm = drawing.random.pick([20_000, 300_000, 1_000_000]);
+      return { nodes, ppm, cache, ...endBeforeRestarts(drawing) };
+    },
+  },
+  'disk-full': {
+    draw(drawing) {
+      const { cluster, random } = drawing;
+      const fault: Fault = { kind: 'disk-full', nodes: drawServers(drawing), ...endBeforeRestarts(drawing) };
+      if (!hasFeature(cluster, 'partial-writes') || random.chance(500_000)) return [fault];
+      // If a little space is left, a write stores only a part of its bytes.
+      return [{ ...fault, capacityBytes: BLOCK_BYTES * random.int(1, random.pick([8, 64])) }];
+    },
+  },
+  'read-errors': {
+    drawFields(drawing) {
+      const nodes = drawServers(drawing);
+      const ppm = drawing.random.pick([5_000, 100_000]);
+      return { nodes, ppm, ...endBeforeRestarts(drawing) };
+    },
+  },
+  'write-errors': {
+    drawFields(drawing) {
+      const nodes = drawServers(drawing);
+      const ppm = drawing.random.pick([5_000, 100_000, 1_000_000]);
+      return { nodes, ppm, ...endBeforeRestarts(drawing) };
+    },
+  },
+  'misdirected-read': {
+    drawFields: (drawing) => ({ nodes: [drawServerId(drawing)], ppm: drawing.random.pick([5_000, 50_000]) }),
+  },
+  'misdirected-write': {
+    drawFields: (drawing) => ({ nodes: [drawServerId(drawing)], ppm: drawing.random.pick([5_000, 50_000]) }),
+  },
+  'partial-sync': { draw: (drawing) => drawWithPowerLosses('partial-sync', drawing) },
+  'torn-write': { draw: (drawing) => drawWithPowerLosses('torn-write', drawing) },
+  'reordered-writes': { draw: (drawing) => drawWithPowerLosses('reordered-writes', drawing) },
+  'sync-lies': { draw: (drawing) => drawWithPowerLosses('sync-lies', drawing) },
+  'bit-rot': { drawFields: (drawing) => ({ node: drawServer(drawing) }) },
+  'latent-sector': { drawFields: (drawing) => ({ nodes: [drawServer(drawing)], ...endBeforeRestarts(drawing) }) },
+  'rollback-disk': {
+    draw(drawing) {
+      const { at, until } = drawing;
+      const nodes = [drawServerId(drawing)];
+      return [
+        { kind: 'rollback-disk', nodes, at, until: Math.max(until - 1, at + 1) },
+        { kind: 'crash', nodes, at: at + Math.floor((until - at) / 2), until },
+      ];
+    },
+  },
+  'wipe-disk': {
+    draw(drawing) {
+      const { at, until } = drawing;
+      const nodes = [drawServerId(drawing)];
+      return [
+        { kind: 'crash', nodes, at, until },
+        { kind: 'wipe-disk', nodes, at: at + 1 },
+      ];
+    },
+  },
+};
+
+/** Draws a fault that has no effect without a power loss, and up to two power losses while it lasts. */
+function drawWithPowerLosses(
+  kind: 'partial-sync' | 'torn-write' | 'reordered-writes' | 'sync-lies',
+  drawing: FaultDrawing,
+): Fault[] {
+  const { random, at, until } = drawing;
+  const nodes = drawServers(drawing);
+  const losses: Fault[] = [];
+  const count = random.int(0, 2);
+  for (let i = 0; i < count && until - at > 2; i += 1) {
+    const from = random.int(at + 1, until - 1);
+    losses.push({ kind: 'crash', nodes, at: from, until: Math.min(from + random.int(1, 300 * MILLISECOND), until) });
+  }
+  return [{ kind, nodes, at, until }, ...losses];
+}
+
+/**
+ * Moves the fault to at least one second before the cluster's end. A program that stops on a disk error restarts after
+ * one second by default, so it is up again by then.
+ */
+function endBeforeRestarts({ at, until, cluster }: FaultDrawing): { at: Micros; until: Micros } {
+  const latest = cluster.endMicros - SECOND;
+  const length = Math.min(until - at, Math.floor(latest / 2));
+  const start = Math.min(at, latest - length);
+  return { at: start, until: start + length };
+}

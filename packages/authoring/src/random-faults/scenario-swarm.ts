@@ -1,0 +1,103 @@
+/** Fits a swarm to a scenario: derives its exceptions from the option `faults`, and from what the nodes do. */
+import type { Fault, FaultDefinition, FaultKind, NodeId, RandomStreams } from '@barksim/sim-core';
+import { DATAGRAM_FAULTS } from './default-faults.ts';
+import { drawSwarmFaults, type SwarmException } from './draw-swarm-faults.ts';
+import { supportsFault } from './fault-support.ts';
+import type { FaultTargets } from './fault-targets.ts';
+import { builtInKind } from './kinds/built-in.ts';
+import { hasFeature } from './kinds/drawing.ts';
+import { drawKind } from './kinds/generator.ts';
+import type { ActivityProfile } from './profile.ts';
+import type { AllowedFaults } from './steering.ts';
+import type { CallTargeter } from './targeted-faults.ts';
+
+interface SwarmScenario {
+  readonly allowed: AllowedFaults;
+  readonly profile: ActivityProfile;
+  readonly targeter: CallTargeter | undefined;
+}
+
+const ONLY_DATE_PPM = 330_000;
+const ONE_GROUP_PPM = 500_000;
+/** The other clock faults also change when timers fire. */
+const OF_WALL_CLOCKS: readonly FaultKind[] = ['clock-step', 'clock-slew', 'leap-second'];
+
+export function drawScenarioSwarm(
+  streams: RandomStreams,
+  all: FaultTargets,
+  scenario: SwarmScenario,
+): readonly Fault[] {
+  const { allowed, profile } = scenario;
+  const cluster = { ...(allowed.isDefault ? drawVictims(streams, all) : all), trustsMonotonicClocks: false };
+  // A restart hides most date bugs, so some runs of programs with local times get no other fault than their date.
+  if (cluster.usesLocalTime === true && allowed.draws('start-date')) {
+    const random = streams.stream('faults/only-date');
+    if (random.chance(ONLY_DATE_PPM))
+      return drawKind(builtInKind('start-date'), { random, cluster, at: 0, until: cluster.endMicros });
+  }
+  const { definitions } = allowed;
+  return drawSwarmFaults(streams, {
+    ...cluster,
+    decisiveMicros: allowed.decisiveMicros(cluster, profile),
+    definitions,
+    exceptions: Object.fromEntries(definitions.map((each) => [each.kind, exceptionFor(each, cluster, scenario)])),
+  });
+}
+
+/**
+ * A restart erases what another node's failure has done to a process, such as a call that hangs. Some runs therefore
+ * stop only one group of processes.
+ */
+function drawVictims(streams: RandomStreams, targets: FaultTargets): FaultTargets {
+  const { groups, servers, deployed = [] } = targets;
+  const isCandidate = (id: NodeId): boolean => servers.includes(id) && hasFeature(targets, 'connections', id);
+  const candidates = Object.values(groups).filter((ids) => ids.length > 0 && ids.every(isCandidate));
+  if (candidates.length < 2) return targets;
+  const random = streams.stream('faults/victims');
+  if (!random.chance(ONE_GROUP_PPM)) return targets;
+  const victims = random.pick(candidates);
+  return { ...targets, servers: victims, deployed: deployed.filter(({ nodes }) => victims.includes(nodes[0]!)) };
+}
+
+function exceptionFor(
+  definition: FaultDefinition,
+  targets: FaultTargets,
+  scenario: SwarmScenario,
+): SwarmException | false {
+  const { allowed, profile, targeter } = scenario;
+  const { servers, groups, versions, hasCapacity } = targets;
+  const kind = definition.kind as FaultKind;
+  if (!isInSwarm(kind, targets, scenario)) return false;
+  const supporting = servers.filter((id) => supportsFault(targets, id, kind));
+  if (supporting.length === 0) return false;
+  const writers = profile.diskUsers.flatMap((group) => groups[group] ?? []).filter((id) => supporting.includes(id));
+  if (!allowed.namesKinds && isFutile(definition, profile, writers)) return false;
+  const usual: SwarmException =
+    kind === 'call-fault' ? { draw: ({ random, at }) => targeter!.drawOne(random, at) } : {};
+  if (allowed.namesKinds || allowed.isDefault) return { ...usual, frequency: 'often', servers: supporting };
+  // The scenario has all kinds, so only those are left out that it cannot have.
+  if (kind === 'restart-as') return versions.length > 0 && usual;
+  if (kind === 'slow-service' || kind === 'lost-workers') return hasCapacity && usual;
+  if (definition.damagesDurable?.({}) === true && allowed.mostDamaged(servers) === 0) return false;
+  return definition.family === 'disks' ? { servers: writers } : usual;
+}
+
+function isInSwarm(kind: FaultKind, targets: FaultTargets, { allowed, profile }: SwarmScenario): boolean {
+  if (!allowed.isDefault) return allowed.draws(kind);
+  const isForDatagrams = profile.sendsDatagrams && DATAGRAM_FAULTS.includes(kind);
+  const isDrawn = isForDatagrams ? !allowed.excludes(kind) : allowed.draws(kind);
+  return isDrawn && allowed.steering?.isInSwarms(kind, targets) !== false;
+}
+
+/** Whether the nodes don't use what this kind breaks. `writers` are the servers that use their disks. */
+function isFutile(
+  { kind, family, needs }: FaultDefinition,
+  { usesNetwork, sendsDatagrams, opensConnections, readsWallClock }: ActivityProfile,
+  writers: readonly NodeId[],
+): boolean {
+  if (family === 'disks') return writers.length === 0;
+  const usesOnlyUdp = sendsDatagrams && !opensConnections;
+  if (usesOnlyUdp && (needs === 'connections' || kind === 'dual-stack')) return true;
+  if (family === 'links' || family === 'partitions' || needs === 'connections') return !usesNetwork;
+  return OF_WALL_CLOCKS.includes(kind as FaultKind) && !readsWallClock;
+}

@@ -1,0 +1,126 @@
+import {
+  MILLISECOND,
+  SECOND,
+  SeededStreams,
+  type AnyProgram,
+  type Fault,
+  type ImpairmentLimit,
+  type NodeId,
+} from '@barksim/sim-core';
+import { WorldSource, type World } from '@barksim/sim-core/internal';
+import { describe, expect, it } from 'vitest';
+import { SLOW } from '../../../../testing/test-kit.ts';
+import { defineScenario, group } from '../../src/index.ts';
+import { BUILT_IN_KINDS, builtInKind } from '../../src/random-faults/kinds/built-in.ts';
+import { drawKind } from '../../src/random-faults/kinds/generator.ts';
+
+it("each of the engine's kinds has a generator", () => {
+  expect(BUILT_IN_KINDS.filter((each) => !('draw' in each || 'drawFields' in each))).toEqual([]);
+});
+
+it.each([
+  ['never has space left without partial writes', [], [false]],
+  ['sometimes has space left with partial writes', ['partial-writes'], [false, true]],
+])('a randomly drawn full disk %s', (_claim, features, hasSpace) => {
+  const definition = builtInKind('disk-full');
+  const cluster: any = { nodeCount: 1, servers: [0], roles: [], endMicros: 5_000_000, nodeKinds: [{ features }] };
+  const random = new SeededStreams('1').stream('faults');
+  const faults = Array.from({ length: 20 }, () =>
+    drawKind(definition, { random, cluster, at: 0, until: 1_000 }),
+  ).flat();
+  expect(new Set(faults.map((fault) => 'capacityBytes' in fault))).toEqual(new Set(hasSpace));
+});
+
+const END_MICROS = 3 * SECOND;
+const RECOVERY_MICROS = 100 * MILLISECOND;
+
+/** Allows one of the nodes 0 to 2 to be impaired. Nodes 3 and 4 are unlimited. */
+const limit: ImpairmentLimit = { nodes: [0, 1, 2], mostImpaired: 1, recoveryMicros: RECOVERY_MICROS };
+
+/** A program that handles an event every five milliseconds. */
+const ticking: AnyProgram = {
+  kind: 'ticking',
+  messageTypes: [],
+  timerTypes: ['Tick'],
+  start: (host) => ({ timer: host.after(5 * MILLISECOND, { type: 'Tick' }) }),
+  onMessage() {},
+  onTimer: (_state, _timer, host) => void host.after(5 * MILLISECOND, { type: 'Tick' }),
+};
+
+function worldWith(faults: readonly Fault[], limits: readonly ImpairmentLimit[]): World {
+  const scenario = defineScenario({
+    name: 'ticking',
+    nodes: { n: group(ticking, { count: 5 }) },
+    duration: '10s',
+    faults: { kinds: [], budget: { limits } },
+  });
+  const world = new WorldSource(scenario, '1', { plan: { settings: null, faults } }).create({});
+  world.bootAll();
+  return world;
+}
+
+/** Random faults of all kinds that nodes without capacity and versions can have. */
+function drawFaults(seed: number): Fault[] {
+  const random = new SeededStreams(`${seed}`).stream('faults');
+  const servers = [0, 1, 2, 3, 4];
+  const cluster = { nodeCount: 5, servers, roles: [], endMicros: END_MICROS, trustsMonotonicClocks: false };
+  const kinds = BUILT_IN_KINDS.filter(
+    ({ kind, family, needs }) => family !== 'load' && kind !== 'restart-as' && needs === undefined,
+  );
+  return Array.from({ length: 12 }, () => {
+    const at = random.int(0, 2 * SECOND);
+    const until = at + random.int(MILLISECOND, SECOND / 2);
+    return drawKind(random.pick(kinds), { random, cluster, at, until });
+  }).flat();
+}
+
+function isStopped({ nodes }: World, node: NodeId): boolean {
+  const { isUp, pauseCount, stuckRequests } = nodes[node]!;
+  return !isUp || pauseCount > 0 || stuckRequests.length > 0;
+}
+
+function isCut({ network }: World, from: NodeId, to: NodeId): boolean {
+  const link = network.link(from, to);
+  return link.cuts > 0 || (link.hasImpairments && link.impairments.blocks + link.impairments.flaps.length > 0);
+}
+
+/** Whether both nodes are up and reach each other. */
+function isWorking(world: World, [one, other]: readonly [NodeId, NodeId]): boolean {
+  const isConnected = !isCut(world, one, other) && !isCut(world, other, one);
+  return isConnected && !isStopped(world, one) && !isStopped(world, other);
+}
+
+describe('with random faults of all kinds, an impairment limit', () => {
+  it('keeps two of three nodes up and connected at every moment, with time to recover in between', () => {
+    const pairs = [
+      [0, 1],
+      [0, 2],
+      [1, 2],
+    ] as const;
+    const exceeded: string[] = [];
+    for (let seed = 0; seed < 40; seed += 1) {
+      const world = worldWith(drawFaults(seed), [limit]);
+      const lastImpairedAt = pairs.map(() => -Infinity);
+      while (world.step(END_MICROS)) {
+        for (const [at, pair] of pairs.entries()) if (!isWorking(world, pair)) lastImpairedAt[at] = world.nowMicros;
+        if (world.nowMicros - Math.min(...lastImpairedAt) <= RECOVERY_MICROS)
+          exceeded.push(`seed ${seed}, event ${world.eventCount}`);
+      }
+    }
+    expect(exceeded).toEqual([]);
+  });
+
+  it('skips few faults, and no kind entirely', SLOW, () => {
+    const drawn: string[] = [];
+    const started: string[] = [];
+    for (let seed = 0; seed < 120; seed += 1) {
+      const faults = drawFaults(seed);
+      const world = worldWith(faults, [limit]);
+      world.runUntil(END_MICROS);
+      drawn.push(...faults.map(({ kind }) => kind));
+      started.push(...world.faults.fired.map((position) => faults[position]!.kind));
+    }
+    expect(new Set(started)).toEqual(new Set(drawn));
+    expect(started.length / drawn.length).toBeGreaterThan(0.8);
+  });
+});
