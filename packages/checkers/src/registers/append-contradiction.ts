@@ -10,7 +10,7 @@ import { describeWithoutKey as describe } from '../history/describe-operation.ts
 import { byReturn, isPending, type Operation } from '../history/operation.ts';
 import { contradiction, type Contradiction } from '../linearizability/value-flow.ts';
 import { isRead } from '../models/registers.ts';
-import { textSplitter, type ValueNumbers } from './append-order.ts';
+import { countWrites, Splitter, type ValueNumbers } from './append-order.ts';
 
 interface Read {
   readonly operation: Operation;
@@ -29,21 +29,16 @@ export function findAppendContradiction(
 ): Contradiction | undefined {
   const appending = operations.filter((operation) => !isRead(operation));
   if ((initial ?? '') !== '' || appending.some(({ f }) => f !== 'append')) return undefined;
-  const split = textSplitter(operations, numbers);
-  if (split === undefined) return undefined;
-  const appends = new Map<string, Operation>();
-  const repeated = new Set<string>();
-  for (const append of appending) {
-    const text = append.value as string;
-    if (appends.has(text)) repeated.add(text);
-    appends.set(text, append);
-  }
-  for (const text of repeated) appends.delete(text);
+  const writes = countWrites(operations);
+  if (writes === undefined) return undefined;
+  const splitter = new Splitter(writes, numbers);
+  const unique = appending.filter(({ value }) => writes.get(value as string) === 1);
+  const appends = new Map(unique.map((append) => [append.value as string, append]));
   const reads: Read[] = [];
   for (const operation of operations) {
     if (!isRead(operation) || isPending(operation)) continue;
     const value = operation.result ?? '';
-    const texts = typeof value === 'string' ? split(value) : undefined;
+    const texts = typeof value === 'string' ? splitter.split(value)?.texts : undefined;
     if (texts === undefined)
       return contradiction([operation], `${describe(operation)} returned text that was never appended.`);
     reads.push({ operation, value: value as string, texts });

@@ -68,19 +68,8 @@ export function observedAdjacency(
   return { before, next };
 }
 
-/** Returns a function that splits values into written texts, or undefined if `observedAdjacency` does not apply. */
-export function textSplitter(
-  operations: readonly Operation[],
-  numbers: ValueNumbers,
-): ((value: string) => readonly string[] | undefined) | undefined {
-  const writes = countWrites(operations);
-  if (writes === undefined) return undefined;
-  const splitter = new Splitter(writes, numbers);
-  return (value) => splitter.split(value)?.texts;
-}
-
 /** How often each text is written. Undefined unless values can be split in only one way. */
-function countWrites(operations: readonly Operation[]): Map<string, number> | undefined {
+export function countWrites(operations: readonly Operation[]): Map<string, number> | undefined {
   const writes = new Map<string, number>();
   let hasAppends = false;
   for (const { f, value } of operations) {
@@ -101,7 +90,7 @@ interface Split {
   readonly states: readonly number[];
 }
 
-class Splitter {
+export class Splitter {
   readonly #writes: ReadonlyMap<string, number>;
   readonly #numbers: ValueNumbers;
   readonly #lengths: readonly number[];

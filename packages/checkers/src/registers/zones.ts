@@ -57,7 +57,9 @@ export function judgeZones(
       return contradiction([read], `${describeWithoutKey(read)} returned a value that was never written.`);
     const { write, firstReturned, lastCalled } = cluster;
     if (write !== undefined && read.returnedOrder < write.invokedOrder) {
-      const explanation = `${describeWithoutKey(read)} returned a value before it was written. Its only write was called later: ${describeWithoutKey(write)}.`;
+      const explanation =
+        `${describeWithoutKey(read)} returned a value before it was written. ` +
+        `Its only write was called later: ${describeWithoutKey(write)}.`;
       return contradiction([read, write], explanation);
     }
     if (firstReturned !== undefined && read.returnedOrder < firstReturned.returnedOrder) cluster.firstReturned = read;

@@ -30,14 +30,7 @@ export interface TransactionNode {
   readonly writes: ReadonlySet<string>;
 }
 
-export type ReadAnomaly =
-  | 'G1a'
-  | 'G1b'
-  | 'garbage-read'
-  | 'future-read'
-  | 'internal'
-  | 'duplicate-write'
-  | 'non-repeatable-read';
+export type ReadAnomaly = 'G1a' | 'G1b' | 'garbage-read' | 'future-read' | 'internal' | 'non-repeatable-read';
 
 export interface ReadProblem {
   readonly anomaly: ReadAnomaly;
@@ -63,7 +56,7 @@ interface Write {
 export function atomicHistory(transactions: readonly Transaction[]): AtomicHistory {
   validateSteps(transactions, 'w');
   const problems: ReadProblem[] = [];
-  const writes = indexWrites(transactions, problems);
+  const writes = indexWrites(transactions);
   const seen = new Set<Transaction>();
   for (const reader of transactions) {
     if (reader.outcome !== 'committed') continue;
@@ -97,7 +90,7 @@ export function atomicHistory(transactions: readonly Transaction[]): AtomicHisto
 }
 
 /** By version. */
-function indexWrites(transactions: readonly Transaction[], problems: ReadProblem[]): Map<string, Write> {
+function indexWrites(transactions: readonly Transaction[]): Map<string, Write> {
   const writes = new Map<string, Write>();
   for (const by of transactions) {
     const last = new Map<string, TransactionStep>();
@@ -105,12 +98,7 @@ function indexWrites(transactions: readonly Transaction[], problems: ReadProblem
     for (const step of by.steps) {
       if (step.f !== 'w') continue;
       const version = versionText(step.key, step.value);
-      const earlier = writes.get(version);
-      if (earlier !== undefined && earlier.by.outcome !== 'aborted' && by.outcome !== 'aborted') {
-        const explanation = `isolation levels need values that are written only once, but ${nameOf(earlier.by)} and ${nameOf(by)} both write ${describeValue(step.value)} to ${describeValue(step.key)}`;
-        problems.push({ anomaly: 'duplicate-write', transactions: [by, earlier.by], explanation });
-      }
-      if (earlier === undefined || by.outcome !== 'aborted')
+      if (!writes.has(version) || by.outcome !== 'aborted')
         writes.set(version, { by, isFinal: last.get(canonicalText(step.key)) === step });
     }
   }

@@ -2,7 +2,6 @@
  * Finds anomalies in transactional histories, like Elle. Every reported anomaly is certain, but a history may violate a
  * model without an anomaly.
  */
-import { describeValue } from '../history/describe-operation.ts';
 import { CONSISTENCY_MODELS, forbids, weakestForbidding, type ConsistencyModel } from './consistency-models.ts';
 import {
   addRealTime,
@@ -17,7 +16,7 @@ import {
 import { inferListVersions } from './list-append.ts';
 import { inferRegisterVersions } from './read-write-register.ts';
 import { holdsModel } from './register-levels.ts';
-import { describeTransaction, nameOf, versionText, type Transaction } from './transaction.ts';
+import { describeRepeatedWrite, describeTransaction, nameOf, type Transaction } from './transaction.ts';
 
 export interface Anomaly {
   /** Name in Elle. */
@@ -64,7 +63,7 @@ export interface Inference {
  *   checkListAppend(transactions, { model: 'snapshot-isolation' }).verdict;
  */
 export function checkListAppend(transactions: readonly Transaction[], options: AnomalyOptions = {}): AnomalyReport {
-  return findRepeatedWrite(transactions) ?? report(transactions, inferListVersions(transactions), options);
+  return findUndecidable(transactions) ?? report(transactions, inferListVersions(transactions), options);
 }
 
 /**
@@ -81,7 +80,7 @@ export function checkReadWriteRegister(
   transactions: readonly Transaction[],
   options: AnomalyOptions = {},
 ): AnomalyReport {
-  const undecided = findRepeatedWrite(transactions);
+  const undecided = findUndecidable(transactions);
   if (undecided !== undefined) return undecided;
   const found = report(transactions, inferRegisterVersions(transactions, options.writesFollowReads === true), options);
   if (found.verdict !== 'ok') return found;
@@ -94,22 +93,10 @@ export function checkReadWriteRegister(
   return { ...found, verdict: 'violation', anomalies, strongestPossible };
 }
 
-/** If a value is written twice, a read does not identify its write. The verdict is then unknown. */
-function findRepeatedWrite(transactions: readonly Transaction[]): AnomalyReport | undefined {
-  const writers = new Map<string, Transaction>();
-  for (const transaction of transactions) {
-    if (transaction.outcome === 'aborted') continue;
-    for (const { f, key, value } of transaction.steps) {
-      if (f === 'r') continue;
-      const version = versionText(key, value);
-      const other = writers.get(version);
-      writers.set(version, transaction);
-      if (other === undefined) continue;
-      const reason = `the check needs values that are written only once, but ${nameOf(other)} and ${nameOf(transaction)} both write ${describeValue(value)} to ${describeValue(key)}`;
-      return { verdict: 'unknown', reason, anomalies: [], strongestPossible: CONSISTENCY_MODELS.at(-1), notes: [] };
-    }
-  }
-  return undefined;
+function findUndecidable(transactions: readonly Transaction[]): AnomalyReport | undefined {
+  const reason = describeRepeatedWrite(transactions);
+  if (reason === undefined) return undefined;
+  return { verdict: 'unknown', reason, anomalies: [], strongestPossible: CONSISTENCY_MODELS.at(-1), notes: [] };
 }
 
 function report(
@@ -152,26 +139,17 @@ function cycleAnomalies(transactions: readonly Transaction[], dependencies: read
     const members = edges.map(({ from }) => transactions[from]!);
     const reasons = edges.map(({ from, to, kind, about }) => {
       const place = about === '' ? '' : ` (${about})`;
-      return `${nameOf(transactions[to]!)} ${verbOf(kind)} ${nameOf(transactions[from]!)}${place}`;
+      return `${nameOf(transactions[to]!)} ${VERBS[kind]} ${nameOf(transactions[from]!)}${place}`;
     });
     const explanation = `${anomaly}: the transactions form a cycle. ${reasons.join('; ')}. ${members.map(describeTransaction).join('; ')}.`;
     return { name: anomaly, transactions: members, explanation };
   });
 }
 
-function verbOf(kind: number): string {
-  switch (kind) {
-    case WRITE_WRITE:
-      return 'overwrote';
-    case WRITE_READ:
-      return 'read from';
-    case READ_WRITE:
-      return 'overwrote what was read by';
-    case PROCESS:
-      return 'ran in its session after';
-    case REAL_TIME:
-      return 'started after the end of';
-    default:
-      return 'follows';
-  }
-}
+const VERBS: Readonly<Record<number, string>> = {
+  [WRITE_WRITE]: 'overwrote',
+  [WRITE_READ]: 'read from',
+  [READ_WRITE]: 'overwrote what was read by',
+  [PROCESS]: 'ran in its session after',
+  [REAL_TIME]: 'started after the end of',
+};

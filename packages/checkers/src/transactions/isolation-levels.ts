@@ -13,7 +13,7 @@ import { atomicHistory, INITIAL, type AtomicHistory, type ReadAnomaly } from './
 import type { OrderEdge } from './order-graph.ts';
 import { causalCycle, readAtomicCycle, readCommittedCycle } from './saturated-levels.ts';
 import { MAX_UNITS, searchLevel, type LevelOutcome } from './searched-levels.ts';
-import { describeTransaction, nameOf, versionText, type Transaction } from './transaction.ts';
+import { describeRepeatedWrite, describeTransaction, nameOf, versionText, type Transaction } from './transaction.ts';
 
 /** From the weakest to the strongest. */
 export const ISOLATION_LEVELS = [
@@ -62,7 +62,6 @@ const WEAKEST_FORBIDDING: Readonly<Record<ReadAnomaly, IsolationLevel>> = {
   G1b: 'read committed',
   'garbage-read': 'read committed',
   'future-read': 'read committed',
-  'duplicate-write': 'read committed',
   internal: 'repeatable read',
   'non-repeatable-read': 'repeatable read',
 };
@@ -76,15 +75,12 @@ export function isolationLevels(
 ): LevelVerdict[] {
   const history = atomicHistory(transactions);
   const hasRealTime = transactions.some(({ returnedOrder }) => returnedOrder !== Infinity);
+  const levels = ISOLATION_LEVELS.filter((level) => hasRealTime || level !== 'strict serializable');
+  const reason = describeRepeatedWrite(transactions);
+  if (reason !== undefined) return levels.map((level) => ({ level, holds: 'unknown', reason, steps: 0 }));
   const verdicts: LevelVerdict[] = [];
-  const duplicate = history.problems.find(({ anomaly }) => anomaly === 'duplicate-write');
   let broken: IsolationWitness | undefined;
-  for (const level of ISOLATION_LEVELS) {
-    if (level === 'strict serializable' && !hasRealTime) continue;
-    if (duplicate !== undefined) {
-      verdicts.push({ level, holds: 'unknown', reason: duplicate.explanation, steps: 0 });
-      continue;
-    }
+  for (const level of levels) {
     if (broken !== undefined) {
       verdicts.push({ level, holds: 'no', witness: broken, steps: 0 });
       continue;
@@ -168,7 +164,12 @@ function witnessOf(
   if (kept.length <= MAX_REDUCED_TRANSACTIONS) {
     for (const { id } of kept.toReversed())
       attempt(onlyAmong(kept, new Set(kept.map((other) => other.id).filter((other) => other !== id))));
-    kept = withoutUnneededReads(kept, attempt);
+    for (const [place, { steps }] of kept.entries()) {
+      for (const step of steps) {
+        const transaction = kept[place]!;
+        attempt(kept.with(place, { ...transaction, steps: transaction.steps.filter((other) => other !== step) }));
+      }
+    }
   }
   return explainCycle(kept, best.history, best.cycle, level);
 }
@@ -196,22 +197,6 @@ function onlyAmong(transactions: readonly Transaction[], ids: ReadonlySet<Operat
         ({ f, key, value }) => f !== 'r' || !writtenElsewhere.has(versionText(key, value)),
       ),
     }));
-}
-
-function withoutUnneededReads(
-  kept: readonly Transaction[],
-  attempt: (fewer: readonly Transaction[]) => boolean,
-): readonly Transaction[] {
-  let result = kept;
-  for (const [place, transaction] of kept.entries()) {
-    for (const step of transaction.steps) {
-      const fewer = result.map((other, at) =>
-        at === place ? { ...other, steps: other.steps.filter((one) => one !== step) } : other,
-      );
-      if (attempt(fewer)) result = fewer;
-    }
-  }
-  return result;
 }
 
 function explainCycle(

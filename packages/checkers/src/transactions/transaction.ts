@@ -40,6 +40,24 @@ export function validateSteps(transactions: readonly Transaction[], write: 'w' |
   }
 }
 
+/** If a value is written twice, a read doesn't identify its write. Returns the reason for the verdict `unknown`. */
+export function describeRepeatedWrite(transactions: readonly Transaction[]): string | undefined {
+  const writers = new Map<string, Transaction>();
+  for (const transaction of transactions) {
+    if (transaction.outcome === 'aborted') continue;
+    for (const { f, key, value } of transaction.steps) {
+      if (f === 'r') continue;
+      const version = versionText(key, value);
+      const other = writers.get(version);
+      writers.set(version, transaction);
+      if (other === undefined) continue;
+      const both = `${nameOf(other)} and ${nameOf(transaction)} both write ${describeValue(value)}`;
+      return `the check needs values that are written only once, but ${both} to ${describeValue(key)}`;
+    }
+  }
+  return undefined;
+}
+
 /** Identifies a value of a key. */
 export function versionText(key: unknown, value: unknown): string {
   return `${canonicalText(key)} ${canonicalText(value)}`;

@@ -21,18 +21,22 @@ export function readTables(dialect: Dialect, monitor: Asker, variant: IdVariant)
     results.map(({ columns, rows }, at) => {
       const [name, , key] = tables[at]!;
       const own = columns.map((column) => ids[0]!.rows.find((each) => each[0] === key && each[1] === column));
-      const entryOf = (value: string | null, column: number) => {
-        const [, , owner, isUnshifted] = own[column] ?? [];
-        const isMarked =
-          owner !== undefined && value !== null && (isUnshifted === '1' || Number(value) < IDS_PER_RANGE);
-        return [
-          columns[column],
-          isMarked ? `${owner}#${isUnshifted === '1' ? '#'.repeat(variant) : ''}${value}` : value,
-        ];
-      };
+      const entryOf = (value: string | null, column: number) => [columns[column], markId(value, own[column], variant)];
       return [name, rows.map((row) => Object.fromEntries(row.map(entryOf)))];
     }),
   );
+}
+
+/** `idColumn` is the column's row in the result of `listIdColumns`, if it has one. */
+function markId(
+  value: string | null,
+  idColumn: readonly (string | null)[] | undefined,
+  variant: IdVariant,
+): string | null {
+  if (value === null || idColumn === undefined) return value;
+  const [, , owner, isUnshifted] = idColumn;
+  if (isUnshifted === '1') return `${owner}#${'#'.repeat(variant)}${value}`;
+  return Number(value) < IDS_PER_RANGE ? `${owner}#${value}` : value;
 }
 
 function resultsOf(batch: SqlBatch | undefined): SqlBatch['results'] | string {
