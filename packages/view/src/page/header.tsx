@@ -94,6 +94,14 @@ function RunControls({ state }: { state: PageState }): JSX.Element {
   ];
   return (
     <>
+      <div class="stepper" role="group" aria-label="Step">
+        <button type="button" title="Previous event (↑)" onClick={() => state.step(-1, true)}>
+          Back
+        </button>
+        <button type="button" title="Next event (↓)" onClick={() => state.step(1, true)}>
+          Next
+        </button>
+      </div>
       <Switch
         label="Events"
         options={Object.values(LEVELS).map((title) => ({ title }))}
