@@ -15,7 +15,7 @@ function isForBuild(owner, name) {
 module.exports = {
   hooks: {
     readPackage(manifest) {
-      // Tests read only `mermaid.min.js`, which contains these 100 packages.
+      // Tests and the documentation site read only `mermaid.min.js`, which contains these 100 packages.
       if (manifest.name === 'mermaid') manifest.dependencies = {};
       // `npm run demo` installs with --prod, and then builds.
       for (const [name, version] of Object.entries(manifest.devDependencies ?? {})) {

@@ -1,5 +1,6 @@
 packages:
   - packages/*
+  - docs
 # vitest's bundler ships its binary in the package; its install script only checks it.
 allowBuilds:
   esbuild: true

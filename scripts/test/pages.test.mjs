@@ -71,7 +71,9 @@ it('docs/README.md lists every page once, and the gallery lists its own', () => 
     .map(({ target }) => target)
     .filter((file) => /^docs\/gallery\/(?!README).*\.md$/.test(file));
   const listed = [...linksOf('docs/README.md').map(({ target }) => target), ...new Set(listedBelow)];
-  const expected = pages.filter((file) => file.startsWith('docs/') && file !== 'docs/README.md');
+  const expected = pages.filter(
+    (file) => file.startsWith('docs/') && !['docs/README.md', 'docs/index.md'].includes(file),
+  );
   expect(listed.toSorted()).toEqual(expected.toSorted());
 });
 
