@@ -39,6 +39,7 @@ export const TASKS = {
   format: () => inSetup('all', () => tool('oxfmt')),
   typecheck: () => inSetup('all', typecheck),
   demo: (args) => script('barksim', 'scripts/demo.mjs', args),
+  docs: (args) => script('all', 'docs/.vitepress/site.mjs', args),
   pack: (args) => packingScript('scripts/pack.mjs', args),
   bench: (args) => script('all', BENCHMARK, args),
   'compare-nodes': (args) => script('all', 'scripts/compare-node-versions.mjs', args),
