@@ -46,6 +46,8 @@ export {
   type DrawFaults,
   type SwarmExceptions,
 } from '../random-faults/draw-swarm-faults.ts';
+export { drawSeries, type SeriesOptions } from '../random-faults/series.ts';
+export { pickSituations, type Situation } from '../random-faults/situations.ts';
 export type { DrawPurpose, Trigger, TriggerOf } from '@barksim/sim-core';
 export {
   drawTriggers,

@@ -206,7 +206,11 @@ function drawDelay(drawing: Drawing, links: object): object {
 }
 
 /** Returns a time of `least` to `most` timeouts. */
-function drawShare({ random, timeoutMicros }: Drawing, least: number, most: number): Micros {
+export function drawShare(
+  { random, timeoutMicros }: Pick<Drawing, 'random' | 'timeoutMicros'>,
+  least: number,
+  most: number,
+): Micros {
   return random.int(Math.ceil(least * timeoutMicros), Math.ceil(most * timeoutMicros));
 }
 

@@ -3,6 +3,7 @@
  * about the one before. A campaign affords only a few such runs, so it cannot wait for rounds to do that by chance.
  */
 import { shuffled, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/sim-core';
+import { drawShare } from './draw-triggers.ts';
 
 export const OUTAGE_KINDS = ['crash', 'kill', 'partition', 'pause'] as const;
 
@@ -42,8 +43,7 @@ const CHAINS = [returnStaleMembersFirst, cutOffEachMinority, restartEveryone];
 export function drawOutageChains(random: RandomStream, turn: number, options: OutageOptions): Fault[] {
   const { members, kinds, timeoutMicros, endMicros } = options;
   if (kinds.length === 0) return [];
-  const drawMicros = (least: number, most: number): Micros =>
-    1 + random.int(Math.ceil(least * timeoutMicros), Math.ceil(most * timeoutMicros));
+  const drawMicros = (least: number, most: number): Micros => 1 + drawShare({ random, timeoutMicros }, least, most);
   const outages: Outage[] = [];
   let drawChain = CHAINS[turn % CHAINS.length]!;
   let at = drawMicros(0.25, 1);

@@ -11,7 +11,13 @@ import {
   type RandomStream,
   type Scenario,
 } from '@barksim/authoring';
-import type { Plan, RandomStreams, Target } from '@barksim/authoring/protocols';
+import {
+  drawSeries,
+  type Plan,
+  type RandomStreams,
+  type SeriesOptions,
+  type Target,
+} from '@barksim/authoring/protocols';
 import { raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
@@ -33,21 +39,26 @@ function drawSettings(random: RandomStream): RaftSettings {
   };
 }
 
+const TIMES: SeriesOptions = {
+  first: [300 * MILLISECOND, 700 * MILLISECOND],
+  length: [50 * MILLISECOND, 900 * MILLISECOND],
+  gap: [50 * MILLISECOND, 500 * MILLISECOND],
+  overlaps: true,
+  endMicros: FAULTS_END_MICROS,
+};
+
 /** Faults that each affect one server. */
 function drawSingleServerFaults(random: RandomStream): Fault[] {
-  const faults: Fault[] = [];
-  let at = random.int(300 * MILLISECOND, 700 * MILLISECOND);
-  while (at < FAULTS_END_MICROS) {
-    const until = Math.min(at + random.int(50 * MILLISECOND, 900 * MILLISECOND), FAULTS_END_MICROS);
+  return drawSeries(random, TIMES, (window) => {
     const node: Target = random.chance(500_000) ? 'leader' : random.pick(SERVERS);
-    const shape = random.int(0, 3);
-    if (shape === 0) faults.push({ kind: 'crash', nodes: [node], at, until });
-    else if (shape === 1) faults.push({ kind: 'partition', groups: [[node], SERVERS], at, until });
-    else if (shape === 2) faults.push({ kind: 'one-way-partition', from: SERVERS, to: [node], at, until });
-    else faults.push({ kind: 'loss', ppm: 700_000, from: [node], at, until });
-    at += random.int(50 * MILLISECOND, 500 * MILLISECOND);
-  }
-  return faults;
+    const candidates: Fault[] = [
+      { kind: 'crash', nodes: [node], ...window },
+      { kind: 'partition', groups: [[node], SERVERS], ...window },
+      { kind: 'one-way-partition', from: SERVERS, to: [node], ...window },
+      { kind: 'loss', ppm: 700_000, from: [node], ...window },
+    ];
+    return [random.pick(candidates)];
+  });
 }
 
 /** One server crashes permanently within the last second before the other faults end. */

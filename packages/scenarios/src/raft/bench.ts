@@ -5,11 +5,10 @@ import {
   MINUTE,
   SECOND,
   type Fault,
-  type Micros,
   type RandomStream,
   type Scenario,
 } from '@barksim/authoring';
-import { QUIET_LINK, type Target } from '@barksim/authoring/protocols';
+import { drawSeries, QUIET_LINK, type SeriesOptions, type Target } from '@barksim/authoring/protocols';
 import { raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS } from './settings.ts';
@@ -22,25 +21,24 @@ const SETTINGS: RaftSettings = {
   quietFromMicros: null,
 };
 
+const SERVERS = [0, 1, 2, 3, 4];
+
+const TIMES: SeriesOptions = {
+  first: [SECOND, 3 * SECOND],
+  length: [200 * MILLISECOND, 2 * SECOND],
+  gap: [SECOND, 3 * SECOND],
+  overlaps: true,
+  endMicros: Infinity,
+  startsBeforeMicros: 2 * MINUTE,
+};
+
 /** A partition or a crash about every two seconds, each for about one second. */
-function drawFaults(random: RandomStream, lengthMicros: Micros): Fault[] {
-  const faults: Fault[] = [];
-  for (let at = random.int(SECOND, 3 * SECOND); at < lengthMicros; at += random.int(SECOND, 3 * SECOND)) {
-    const until = at + random.int(200 * MILLISECOND, 2 * SECOND);
-    const node: Target = random.chance(300_000) ? 'leader' : random.int(0, 4);
-    if (random.chance(500_000)) faults.push({ kind: 'crash', nodes: [node], at, until });
-    else
-      faults.push({
-        kind: 'partition',
-        groups: [
-          [node, random.int(0, 4)],
-          [0, 1, 2, 3, 4],
-        ],
-        at,
-        until,
-      });
-  }
-  return faults;
+function drawFaults(random: RandomStream): Fault[] {
+  return drawSeries(random, TIMES, (window) => {
+    const node: Target = random.chance(300_000) ? 'leader' : random.pick(SERVERS);
+    if (random.chance(500_000)) return [{ kind: 'crash', nodes: [node], ...window }];
+    return [{ kind: 'partition', groups: [[node, random.pick(SERVERS)], SERVERS], ...window }];
+  });
 }
 
 export const raftBench: Scenario = defineScenario({
@@ -56,7 +54,7 @@ export const raftBench: Scenario = defineScenario({
     ...raftCluster.faults,
     draw: (streams) => ({
       settings: SETTINGS,
-      faults: drawFaults(streams.stream('faults'), 2 * MINUTE),
+      faults: drawFaults(streams.stream('faults')),
     }),
   },
 });

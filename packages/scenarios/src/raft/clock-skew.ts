@@ -1,7 +1,7 @@
 /** Clocks that drift and jump. Raft uses clocks only for timeouts, so it must stay safe. */
 import type { RaftSettings } from './settings.ts';
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import type { NodeClockOptions, Plan } from '@barksim/authoring/protocols';
+import { drawSeries, type NodeClockOptions, type Plan, type SeriesOptions } from '@barksim/authoring/protocols';
 import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 import { raftZoo } from './zoo/index.ts';
@@ -20,28 +20,22 @@ function drawClocks(random: RandomStream): NodeClockOptions[] {
   return clocks;
 }
 
+const TIMES: SeriesOptions = {
+  first: [200 * MILLISECOND, 600 * MILLISECOND],
+  length: [200 * MILLISECOND, 2 * SECOND],
+  gap: [100 * MILLISECOND, 700 * MILLISECOND],
+  overlaps: true,
+  endMicros: FAULTS_END_MICROS,
+};
+
 function drawClockFaults(random: RandomStream): Fault[] {
-  const faults: Fault[] = [];
-  for (
-    let at = random.int(200 * MILLISECOND, 600 * MILLISECOND);
-    at < FAULTS_END_MICROS;
-    at += random.int(100 * MILLISECOND, 700 * MILLISECOND)
-  ) {
-    const until = Math.min(at + random.int(200 * MILLISECOND, 2 * SECOND), FAULTS_END_MICROS);
-    const node = random.chance(400_000) ? 'leader' : random.int(0, NODES - 1);
-    const shape = random.int(0, 3);
-    if (shape === 0)
-      faults.push({ kind: 'clock-step', nodes: [node], stepMicros: random.int(-60 * SECOND, 60 * SECOND), at, until });
-    else if (shape === 1)
-      faults.push({
-        kind: 'pause',
-        nodes: [node],
-        at,
-        until: Math.min(at + random.int(MILLISECOND, 600 * MILLISECOND), FAULTS_END_MICROS),
-      });
-    else faults.push({ kind: 'clock-drift', nodes: [node], driftPpm: random.int(-450_000, 450_000), at, until });
-  }
-  return faults;
+  return drawSeries(random, TIMES, ({ at, until }) => {
+    const nodes = [random.chance(400_000) ? 'leader' : random.int(0, NODES - 1)];
+    const kind = random.pick(['clock-step', 'pause', 'clock-drift', 'clock-drift'] as const);
+    if (kind === 'clock-step') return [{ kind, nodes, stepMicros: random.int(-60 * SECOND, 60 * SECOND), at, until }];
+    if (kind === 'clock-drift') return [{ kind, nodes, driftPpm: random.int(-450_000, 450_000), at, until }];
+    return [{ kind, nodes, at, until: Math.min(at + random.int(MILLISECOND, 600 * MILLISECOND), FAULTS_END_MICROS) }];
+  });
 }
 
 function draw(plan: RandomStream, faults: RandomStream): Plan<RaftSettings> {

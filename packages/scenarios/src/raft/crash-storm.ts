@@ -1,6 +1,6 @@
 /** Servers and clients lose power continuously, often several at once, often the leader. */
 import { defineScenario, MILLISECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import type { Target } from '@barksim/authoring/protocols';
+import { drawSeries, type SeriesOptions, type Target } from '@barksim/authoring/protocols';
 import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
@@ -16,22 +16,19 @@ const SETTINGS: RaftSettings = {
 
 const NODES = SETTINGS.raft.clusterSize + SETTINGS.clientCount;
 
+const TIMES: SeriesOptions = {
+  first: [300 * MILLISECOND, 700 * MILLISECOND],
+  gap: [20 * MILLISECOND, 400 * MILLISECOND],
+  endMicros: FAULTS_END_MICROS,
+};
+
 function drawCrashes(random: RandomStream): Fault[] {
-  const faults: Fault[] = [];
-  for (
-    let at = random.int(300 * MILLISECOND, 700 * MILLISECOND);
-    at < FAULTS_END_MICROS;
-    at += random.int(20 * MILLISECOND, 400 * MILLISECOND)
-  ) {
+  return drawSeries(random, TIMES, ({ at }) => {
     const nodes: Target[] = [random.chance(400_000) ? 'leader' : random.int(0, NODES - 1)];
     if (random.chance(300_000)) nodes.push(random.int(0, NODES - 1));
-    const until = Math.min(
-      at + random.int(10 * MILLISECOND, random.chance(300_000) ? 2_000_000 : 400_000),
-      FAULTS_END_MICROS,
-    );
-    faults.push({ kind: 'crash', nodes, at, until });
-  }
-  return faults;
+    const downMicros = random.int(10 * MILLISECOND, random.chance(300_000) ? 2_000_000 : 400_000);
+    return [{ kind: 'crash', nodes, at, until: Math.min(at + downMicros, FAULTS_END_MICROS) }];
+  });
 }
 
 export const raftCrashStorm: Scenario = defineScenario({

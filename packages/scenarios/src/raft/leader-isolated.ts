@@ -1,18 +1,21 @@
 /** The leader is repeatedly partitioned from the other servers. */
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
+import { drawSeries, type SeriesOptions } from '@barksim/authoring/protocols';
 import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 import { raftZoo } from './zoo/index.ts';
 
+const TIMES: SeriesOptions = {
+  first: [500 * MILLISECOND, SECOND],
+  length: [300 * MILLISECOND, 1_200 * MILLISECOND],
+  gap: [200 * MILLISECOND, 800 * MILLISECOND],
+  endMicros: FAULTS_END_MICROS,
+};
+
 function drawIsolations(random: RandomStream): Fault[] {
-  const faults: Fault[] = [];
-  let at = random.int(500 * MILLISECOND, SECOND);
-  while (at < FAULTS_END_MICROS) {
-    const until = Math.min(at + random.int(300 * MILLISECOND, 1_200 * MILLISECOND), FAULTS_END_MICROS);
-    faults.push({ kind: 'partition', groups: [['leader'], [0, 1, 2, 3, 4]], at, until });
-    at = until + random.int(200 * MILLISECOND, 800 * MILLISECOND);
-  }
-  return faults;
+  return drawSeries(random, TIMES, (window) => [
+    { kind: 'partition', groups: [['leader'], [0, 1, 2, 3, 4]], ...window },
+  ]);
 }
 
 export const raftLeaderIsolated: Scenario = defineScenario({

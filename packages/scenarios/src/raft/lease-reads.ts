@@ -1,6 +1,13 @@
 /** Lease reads on clocks that drift apart (dissertation 6.4.1). */
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
-import type { NodeClockOptions, Plan, RandomStreams, Target } from '@barksim/authoring/protocols';
+import {
+  drawSeries,
+  type NodeClockOptions,
+  type Plan,
+  type RandomStreams,
+  type SeriesOptions,
+  type Target,
+} from '@barksim/authoring/protocols';
 import { raftCluster } from './cluster.ts';
 import { withTrueDriftBound } from './drift-bound.ts';
 import type { RaftSettings } from './settings.ts';
@@ -38,16 +45,17 @@ const SETTINGS: RaftSettings = {
   },
 };
 
+const TIMES: SeriesOptions = {
+  first: [400 * MILLISECOND, 700 * MILLISECOND],
+  length: [100 * MILLISECOND, 400 * MILLISECOND],
+  gap: [200 * MILLISECOND, 600 * MILLISECOND],
+  overlaps: true,
+  endMicros: FAULTS_END_MICROS,
+};
+
 /** Mostly partitions of the leader that last about as long as a lease. Clients reach both sides. */
 function drawFaults(random: RandomStream): Fault[] {
-  const faults: Fault[] = [];
-  let at = random.int(400 * MILLISECOND, 700 * MILLISECOND);
-  while (at < FAULTS_END_MICROS) {
-    const until = Math.min(at + random.int(100 * MILLISECOND, 400 * MILLISECOND), FAULTS_END_MICROS);
-    faults.push(drawFault(random, at, until));
-    at += random.int(200 * MILLISECOND, 600 * MILLISECOND);
-  }
-  return faults;
+  return drawSeries(random, TIMES, ({ at, until }) => [drawFault(random, at, until)]);
 }
 
 function drawFault(random: RandomStream, at: number, until: number): Fault {

@@ -1,21 +1,25 @@
 /** One-way partitions around the leader, as in the Cloudflare incident of 2 November 2020. */
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
+import { drawSeries, type SeriesOptions } from '@barksim/authoring/protocols';
 import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 
+const TIMES: SeriesOptions = {
+  first: [500 * MILLISECOND, SECOND],
+  length: [200 * MILLISECOND, 1_500 * MILLISECOND],
+  gap: [100 * MILLISECOND, 800 * MILLISECOND],
+  endMicros: FAULTS_END_MICROS,
+};
+
+/** The leader cannot receive, it cannot send, or it cannot send to one follower, as in the incident. */
+const CUTS = [
+  { from: [], to: ['leader'] },
+  { from: ['leader'], to: [] },
+  { from: ['leader'], to: ['best-follower'] },
+];
+
 function drawOneWayPartitions(random: RandomStream): Fault[] {
-  const faults: Fault[] = [];
-  let at = random.int(500 * MILLISECOND, SECOND);
-  while (at < FAULTS_END_MICROS) {
-    const until = Math.min(at + random.int(200 * MILLISECOND, 1_500 * MILLISECOND), FAULTS_END_MICROS);
-    const shape = random.int(0, 2);
-    // The leader cannot receive, it cannot send, or it cannot send to one follower, as in the incident.
-    if (shape === 0) faults.push({ kind: 'one-way-partition', from: [], to: ['leader'], at, until });
-    else if (shape === 1) faults.push({ kind: 'one-way-partition', from: ['leader'], to: [], at, until });
-    else faults.push({ kind: 'one-way-partition', from: ['leader'], to: ['best-follower'], at, until });
-    at = until + random.int(100 * MILLISECOND, 800 * MILLISECOND);
-  }
-  return faults;
+  return drawSeries(random, TIMES, (window) => [{ kind: 'one-way-partition', ...random.pick(CUTS), ...window }]);
 }
 
 export const raftOneWayPartition: Scenario = defineScenario({

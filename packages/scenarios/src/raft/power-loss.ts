@@ -1,5 +1,6 @@
 /** All servers lose power at the same time, repeatedly. */
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
+import { drawSeries, type SeriesOptions } from '@barksim/authoring/protocols';
 import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
@@ -13,20 +14,21 @@ const SETTINGS: RaftSettings = {
 const SERVERS = [0, 1, 2, 3, 4];
 const SERVERS_AND_CLIENTS = [...SERVERS, 5, 6, 7];
 
+const TIMES: SeriesOptions = {
+  first: [500 * MILLISECOND, SECOND],
+  length: [10 * MILLISECOND, 500 * MILLISECOND],
+  gap: [150 * MILLISECOND, 1_500 * MILLISECOND],
+  endMicros: FAULTS_END_MICROS,
+};
+
 /** Sometimes the clients lose power too, and sometimes one server restarts later than the others. */
 function drawPowerLosses(random: RandomStream): Fault[] {
-  const faults: Fault[] = [];
-  let at = random.int(500 * MILLISECOND, SECOND);
-  while (at < FAULTS_END_MICROS) {
-    const until = Math.min(at + random.int(10 * MILLISECOND, 500 * MILLISECOND), FAULTS_END_MICROS);
-    faults.push({ kind: 'crash', nodes: random.chance(300_000) ? SERVERS_AND_CLIENTS : SERVERS, at, until });
-    if (random.chance(500_000)) {
-      const late = Math.min(until + random.int(50 * MILLISECOND, SECOND), FAULTS_END_MICROS);
-      faults.push({ kind: 'crash', nodes: [random.pick(SERVERS)], at, until: late });
-    }
-    at = until + random.int(150 * MILLISECOND, 1_500 * MILLISECOND);
-  }
-  return faults;
+  return drawSeries(random, TIMES, ({ at, until }) => {
+    const loss: Fault = { kind: 'crash', nodes: random.chance(300_000) ? SERVERS_AND_CLIENTS : SERVERS, at, until };
+    if (!random.chance(500_000)) return [loss];
+    const late = Math.min(until + random.int(50 * MILLISECOND, SECOND), FAULTS_END_MICROS);
+    return [loss, { kind: 'crash', nodes: [random.pick(SERVERS)], at, until: late }];
+  });
 }
 
 export const raftPowerLoss: Scenario = defineScenario({

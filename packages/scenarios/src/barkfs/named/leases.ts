@@ -1,5 +1,6 @@
 /** Scenarios in which the holder or the grantor of a lease fails (docs/internals/barkfs.md, Leases, Clocks). */
-import { SECOND, type Fault } from '@barksim/authoring';
+import { MILLISECOND, SECOND, type Fault } from '@barksim/authoring';
+import { drawSeries, type SeriesOptions } from '@barksim/authoring/protocols';
 import { between, underLoad } from './under-load.ts';
 
 export const barkfsLeaderLost = underLoad({
@@ -29,13 +30,14 @@ export const barkfsPrimaryPaused = underLoad({
     'data may be lost.',
   expectedCoverage: ['fault/pause', 'barkfs/lease-expired', 'barkfs/primary-changed', 'barkfs/no-lease'],
   faults(random) {
-    const faults: Fault[] = [];
-    for (let at = between(random, 1_000, 1_800); at < 6 * SECOND;) {
-      const until = at + between(random, 2_200, 3_500);
-      faults.push({ kind: 'pause', at, until, nodes: ['primary'] });
-      at = until + between(random, 200, 1_000);
-    }
-    return faults;
+    const times: SeriesOptions = {
+      first: [1_000, 1_800, MILLISECOND],
+      length: [2_200, 3_500, MILLISECOND],
+      gap: [200, 1_000, MILLISECOND],
+      startsBeforeMicros: 6 * SECOND,
+      endMicros: Infinity,
+    };
+    return drawSeries(random, times, (window) => [{ kind: 'pause', ...window, nodes: ['primary'] }]);
   },
 });
 

@@ -15,10 +15,12 @@ import { MILLISECOND, SECOND, type Fault, type FaultKind, type NodeId, type Rand
 import {
   drawnKinds,
   drawSwarmFaults,
+  pickSituations,
   shuffled,
   type FaultBudget,
   type FaultDrawing,
   type RandomStreams,
+  type Situation,
   type SwarmExceptions,
   type WorldView,
 } from '@barksim/authoring/protocols';
@@ -58,16 +60,23 @@ export const SWARM_FAULT_KINDS: readonly FaultKind[] = [
 /** After these faults, a master may need the log of another one to recover. */
 export const DAMAGES_LOGS: ReadonlySet<FaultKind> = new Set<FaultKind>(['torn-write', 'reordered-writes']);
 
-/** Probability of additional clock drift, in parts per million. */
-const DRIFT_PPM = 400_000;
-/** Probability that the leading master is isolated, in parts per million. */
-const LEADER_ISOLATION_PPM = 300_000;
-/** Probability that a primary is isolated from the masters, in parts per million. */
-const PRIMARY_ISOLATION_PPM = 200_000;
-/** Probability that a client restarts repeatedly, in parts per million. */
-const CLIENT_RESTARTS_PPM = 200_000;
-/** Probability that a chunk server is lost permanently, in parts per million. */
-const SERVER_LOSS_PPM = 150_000;
+interface Cluster extends BarkfsOptions {
+  readonly nodeCount: number;
+}
+
+const SITUATIONS: readonly Situation<Cluster>[] = [
+  { name: 'clock-drift', ppm: 400_000, draw: drawClockDrift },
+  { name: 'server-loss', ppm: 150_000, draw: drawServerLoss },
+  { name: 'primary-isolation', ppm: 200_000, draw: drawPrimaryIsolation },
+  {
+    name: 'leader-isolation',
+    ppm: 300_000,
+    most: 3,
+    suits: ({ masters }) => masters.length > 1,
+    draw: drawLeaderIsolation,
+  },
+  { name: 'client-restarts', ppm: 200_000, draw: drawClientRestarts },
+];
 
 export function drawFaults(streams: RandomStreams, options: BarkfsOptions, nodeCount: number): Fault[] {
   const { masters, chunkServers } = options;
@@ -80,11 +89,7 @@ export function drawFaults(streams: RandomStreams, options: BarkfsOptions, nodeC
     trustsMonotonicClocks: true,
     exceptions: exceptionsFor(options),
   });
-  faults.push(...drawClockDrift(streams.stream('faults/clock-drift'), nodeCount));
-  faults.push(...drawServerLoss(streams.stream('faults/server-loss'), options));
-  faults.push(...drawPrimaryIsolation(streams.stream('faults/primary-isolation'), options));
-  faults.push(...drawLeaderIsolation(streams.stream('faults/leader-isolation'), options));
-  faults.push(...drawClientRestarts(streams.stream('faults/client-restarts'), options, nodeCount));
+  faults.push(...pickSituations(streams, SITUATIONS, { ...options, nodeCount }).flat());
   return faults
     .filter(({ kind }) => masters.length > 1 || !DAMAGES_LOGS.has(kind))
     .sort((left, right) => left.at - right.at);
@@ -129,7 +134,6 @@ function drawChunkRot({ random, at, until }: FaultDrawing, chunkServers: readonl
 
 /** Cuts a primary off from the masters. Clients and other chunk servers still reach it. */
 function drawPrimaryIsolation(random: RandomStream, { masters, leaseMicros }: BarkfsOptions): Fault[] {
-  if (!random.chance(PRIMARY_ISOLATION_PPM)) return [];
   const at = random.int(SECOND, QUIET_FROM_MICROS - 2 * leaseMicros);
   const until = at + random.int(Math.floor(leaseMicros / 2), 2 * leaseMicros);
   return [{ kind: 'partition', groups: [['primary'], masters], at, until }];
@@ -137,32 +141,24 @@ function drawPrimaryIsolation(random: RandomStream, { masters, leaseMicros }: Ba
 
 /** Crashes a server permanently, if enough others remain for re-replication. */
 function drawServerLoss(random: RandomStream, { chunkServers, replicationGoal }: BarkfsOptions): Fault[] {
-  if (chunkServers.length <= replicationGoal || !random.chance(SERVER_LOSS_PPM)) return [];
+  if (chunkServers.length <= replicationGoal) return [];
   return [{ kind: 'crash', at: random.int(SECOND, QUIET_FROM_MICROS - 1), nodes: [random.pick(chunkServers)] }];
 }
 
 /**
- * Cuts the leading master off from the other masters, several times. Clients and chunk servers still reach it, although
+ * Cuts the leading master off from the other masters. Clients and chunk servers still reach it, although
  * another one soon leads.
  */
 function drawLeaderIsolation(random: RandomStream, { masters }: BarkfsOptions): Fault[] {
-  if (masters.length === 1 || !random.chance(LEADER_ISOLATION_PPM)) return [];
-  return Array.from({ length: random.int(1, 3) }, () => {
-    const at = random.int(500 * MILLISECOND, QUIET_FROM_MICROS - 2 * SECOND);
-    return { kind: 'partition', groups: [['leader'], masters], at, until: at + random.int(300, 2_000) * MILLISECOND };
-  });
+  const at = random.int(500 * MILLISECOND, QUIET_FROM_MICROS - 2 * SECOND);
+  return [{ kind: 'partition', groups: [['leader'], masters], at, until: at + random.int(300, 2_000) * MILLISECOND }];
 }
 
 /**
  * Restarts a client several times while the network replays its messages. Masters then receive changes of its earlier
  * sessions (docs/internals/barkfs.md, Retries).
  */
-function drawClientRestarts(
-  random: RandomStream,
-  { masters, chunkServers }: BarkfsOptions,
-  nodeCount: number,
-): Fault[] {
-  if (!random.chance(CLIENT_RESTARTS_PPM)) return [];
+function drawClientRestarts(random: RandomStream, { masters, chunkServers, nodeCount }: Cluster): Fault[] {
   const client = random.int(masters.length + chunkServers.length, nodeCount - 1);
   const from = random.int(SECOND, QUIET_FROM_MICROS - 3 * SECOND);
   const until = from + random.int(1_000, 3_000) * MILLISECOND;
@@ -176,8 +172,7 @@ function drawClientRestarts(
 }
 
 /** Draws at most one drift per node, because drifts add up. The sum stays within the bound. */
-function drawClockDrift(random: RandomStream, nodeCount: number): Fault[] {
-  if (!random.chance(DRIFT_PPM)) return [];
+function drawClockDrift(random: RandomStream, { nodeCount }: Cluster): Fault[] {
   const maxPpm = MAX_DRIFT_PPM - BASE_DRIFT_PPM;
   const all = Array.from({ length: nodeCount }, (_, node) => node);
   if (random.chance(400_000)) {

@@ -1,0 +1,54 @@
+/** Draws the times of faults that follow each other. A scenario declares the ranges, and what happens each time. */
+import type { Fault, Micros, RandomStream } from '@barksim/sim-core';
+
+/** A fixed time, or a random one between two bounds. The bounds count in `unit`, by default in microseconds. */
+export type TimeRange = Micros | readonly [least: number, most: number, unit?: Micros];
+
+/** The options of `drawSeries`. */
+export interface SeriesOptions {
+  /** When the first fault starts. */
+  readonly first: TimeRange;
+  /** How long each fault lasts. Default: 0, for faults without an end. */
+  readonly length?: TimeRange;
+  /** The time from the end of one fault to the start of the next. */
+  readonly gap: TimeRange;
+  /** Whether `gap` counts from the start of a fault instead, so that faults may overlap. Default: false. */
+  readonly overlaps?: boolean;
+  /** All faults end by this time. */
+  readonly endMicros: Micros;
+  /** All faults start before this time. Default: `endMicros`. */
+  readonly startsBeforeMicros?: Micros;
+}
+
+/**
+ * Fills a run with faults, one after the other. It picks their times, and `faultsIn` returns the faults for each.
+ *
+ * @example
+ * import { SECOND, type RandomStream } from 'barksim';
+ * import { drawSeries } from 'barksim/protocols';
+ *
+ * const times = { first: SECOND, length: [1, 3, SECOND], gap: [1, 2, SECOND], endMicros: 20 * SECOND } as const;
+ * const drawCrashes = (random: RandomStream) =>
+ *   drawSeries(random, times, (window) => [{ kind: 'crash', nodes: ['leader'], ...window }]);
+ */
+export function drawSeries(
+  random: RandomStream,
+  options: SeriesOptions,
+  faultsIn: (window: { readonly at: Micros; readonly until: Micros }) => readonly Fault[],
+): Fault[] {
+  const { first, length = 0, gap, overlaps = false, endMicros, startsBeforeMicros = endMicros } = options;
+  const faults: Fault[] = [];
+  let at = drawTime(random, first);
+  while (at < startsBeforeMicros) {
+    const until = Math.min(at + drawTime(random, length), endMicros);
+    faults.push(...faultsIn({ at, until }));
+    at = (overlaps ? at : until) + drawTime(random, gap);
+  }
+  return faults;
+}
+
+function drawTime(random: RandomStream, range: TimeRange): Micros {
+  if (typeof range === 'number') return range;
+  const [least, most, unit = 1] = range;
+  return random.int(least, most) * unit;
+}
