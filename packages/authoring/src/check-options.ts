@@ -1,174 +1,150 @@
 /** Validates the options of `defineScenario`. An option that nothing reads would let a scenario pass untested. */
 import {
-  checkLinkOptions,
-  checkName,
-  checkOptionNames,
   ContractError,
   formatMicros,
   LATEST_START_MILLIS,
   MILLISECOND,
   NO_EXCEPTION,
   NO_RUNAWAY,
-  QUIET_LINK,
-  similarNames,
-  type DiskOptions,
   type Fault,
-  type LinkOptions,
   type Micros,
-  type OptionNames,
   type Plan,
 } from '@barksim/sim-core';
+import { DISK_OPTIONS, LINK_OPTIONS } from '@barksim/sim-core/internal';
+import * as s from '@barksim/sim-core/schema';
+import { DURATION } from './duration.ts';
 import type { ExploreOptions } from './explore-scope.ts';
 import type { DrawnRun, FaultOptions, FaultPlan } from './faults.ts';
 import type { Groups } from './groups.ts';
-import { MOVED_WITHOUT_EXTENSION, refuseMovedOptions } from './moved-options.ts';
 import { forRun } from './per-run.ts';
 import type { AddedOptions, RuleOptions, ScenarioOptions } from './scenario-options.ts';
 
 type Options = ScenarioOptions<Groups, any>;
 
-const SCENARIO: OptionNames<Omit<Options, keyof AddedOptions<unknown>>> = {
-  name: true,
-  description: true,
-  settings: true,
-  nodes: true,
-  network: true,
-  localhost: true,
-  disk: true,
-  startDate: true,
-  faults: true,
-  duration: true,
-  recoversWithin: true,
-  checks: true,
-  rules: true,
-  bugs: true,
-  explore: true,
-};
+const OWNER = 'defineScenario()';
 
-const RULE_OPTIONS: OptionNames<RuleOptions> = {
-  disable: true,
-  accept: true,
-  failOnWarnings: true,
-  expectedCoverage: true,
-};
+const KINDS = s.either(
+  [s.oneOf(['common', 'all']), s.listOf(s.anything)],
+  "'common', 'all', or a list such as ['crash']",
+);
+const FAULTS = s.object<FaultOptions>({
+  kinds: KINDS,
+  except: s.listOf(s.text, "a list, such as ['pause']"),
+  on: s.nonEmpty(s.listOf(s.text, "a list, such as ['server']"), 'at least one group, or no such option'),
+  atMost: s.object({ damaged: s.count, impaired: s.count }),
+  timeouts: s.listOf(DURATION, "a list, such as ['150ms']"),
+  until: s.orFunction(s.orNull(DURATION)),
+  budget: s.orFunction(s.anObject('{ limits: [ … ] }')),
+  roles: s.recordOf(
+    s.callable('a function, such as (nodes) => …'),
+    'functions by name, such as { leader: (nodes) => … }',
+  ),
+  draw: s.callable(),
+  simplifications: s.listOf(s.callable(), 'a list of functions'),
+});
 
-const EXPLORE: OptionNames<ExploreOptions<string, unknown>> = {
-  nodes: true,
-  within: true,
-  relevant: true,
-  symmetric: true,
-  stopClocks: true,
-  messages: true,
-  timers: true,
-  crashes: true,
-  duplicates: true,
-  operations: true,
-};
+const RULES = s.object<RuleOptions>({
+  disable: s.listOf(s.text, "a list such as ['process/answers']"),
+  accept: s.recordOf(
+    s.nonBlank('a reason'),
+    "a reason for each title, such as { 'title from the report': 'clients retry' }",
+    s.satisfying((title) => title !== NO_EXCEPTION && title !== NO_RUNAWAY, 'a fix, because no run can go on after it'),
+  ),
+  failOnWarnings: s.trueOrFalse,
+  expectedCoverage: s.listOf(s.text, "a list such as ['fault/crash']"),
+});
 
-const DRAWN_RUN: OptionNames<DrawnRun<unknown>> = {
-  settings: true,
-  faults: true,
-  triggers: true,
-  inputs: true,
-  onlyHarm: true,
-  requiresFaults: true,
-};
+const BOUND = s.satisfying((bound) => typeof bound === 'number' && bound >= 0, 'a number >= 0');
+const EXPLORE = s.object<ExploreOptions<string, unknown>>({
+  nodes: s.recordOf(s.count, 'counts by group'),
+  within: s.callable(),
+  relevant: s.recordOf(s.callable(), 'functions by group'),
+  symmetric: s.listOf(s.text, 'a list of groups'),
+  stopClocks: s.trueOrFalse,
+  messages: BOUND,
+  timers: BOUND,
+  crashes: BOUND,
+  duplicates: BOUND,
+  operations: BOUND,
+});
 
-const LINK: OptionNames<LinkOptions> = {
-  delay: true,
-  lossPpm: true,
-  duplicatePpm: true,
-  duplicateSpreadMicros: true,
-  reorderPpm: true,
-  reorderWindowMicros: true,
-  fifo: true,
-  burstLoss: true,
-  corruptPpm: true,
-  bytesPerSecond: true,
-  queueLimit: true,
-};
+const NODES_BY_PORT = "the names of nodes by port, such as { 5001: 'n1', 5002: 'n2' }";
+const PORT_KEY = s.satisfying((port) => /^[1-9]\d*$/.test(port) && Number(port) <= 65_535, NODES_BY_PORT);
 
-const DISK: OptionNames<DiskOptions> = {
-  syncMinMicros: true,
-  syncMaxMicros: true,
-  readDelay: true,
-  restartMicros: true,
+/** Options that accept `anything` here are checked later, when they are read. */
+const SCENARIO: s.Entries<Omit<Options, keyof AddedOptions<unknown>>> = {
+  name: s.nonBlank("a name such as 'shop'"),
+  description: s.text,
+  settings: s.callable(),
+  nodes: s.orFunction(s.anObject('programs by group, such as { server, client: [2, client] }')),
+  network: s.anything,
+  localhost: s.recordOf(s.text, NODES_BY_PORT, PORT_KEY),
+  disk: s.anything,
+  startDate: s.anything,
+  faults: s.either([FAULTS, KINDS], "'all', or a list such as ['crash']"),
+  duration: DURATION,
+  recoversWithin: DURATION,
+  checks: s.anything,
+  rules: RULES,
+  bugs: s.anything,
+  explore: EXPLORE,
 };
+const WITHOUT_EXTENSION = s.object(SCENARIO, {
+  required: ['name', 'nodes'],
+  remark: '. Options for services, such as `test`, need a nodeProcess()',
+});
+
+const LIST = s.listOf(s.anything);
+const DRAWN_RUN = s.object<DrawnRun<unknown>>(
+  {
+    settings: s.satisfying((settings) => settings !== undefined, "the run's settings"),
+    faults: LIST,
+    triggers: LIST,
+    inputs: LIST,
+    onlyHarm: s.trueOrFalse,
+    requiresFaults: s.trueOrFalse,
+  },
+  { required: ['settings', 'faults'], expected: 'a list of faults, or { settings, faults, triggers }' },
+);
+
+const LINK = s.object(LINK_OPTIONS);
+const RUN_OPTIONS = s.object({
+  network: s.byValue((network) => (network?.defaults ? s.object({ defaults: LINK, links: LIST }) : LINK)),
+  disk: DISK_OPTIONS,
+  'faults.budget': s.fields({ limits: LIST }, { losesLastCopy: s.callable(), allows: s.callable() }),
+});
 
 /** Returns the names of the options that only an extension can know. */
 export function listAddedOptions(options: Options): string[] {
   return Object.keys(options).filter((name) => !Object.hasOwn(SCENARIO, name));
 }
 
-/** Throws ContractError if an option is unknown. `added` and `moved` are the options of the extension, if there is one. */
-export function checkOptionNamesWith(options: Options, added?: object, moved = MOVED_WITHOUT_EXTENSION): void {
-  refuseMovedOptions(options, moved);
-  const known = { ...SCENARIO, ...added };
-  const remark = added === undefined ? '. Options for services, such as `test`, need a nodeProcess()' : '';
-  checkOptionNames(options, known, 'defineScenario()', remark);
+/** Throws ContractError if an option is unknown or invalid. `added` has the extension's options, if there is one. */
+export function checkAddedOptions(options: Options, added?: s.Entries): void {
+  s.checkOptions(options, added === undefined ? WITHOUT_EXTENSION : s.object({ ...SCENARIO, ...added }), OWNER);
 }
 
-/** Throws ContractError if an option is misspelled, invalid or missing. The extension checks further ones. */
+/** Throws ContractError if an option is misspelled, invalid or missing. Skips those that an extension may know. */
 export function checkOptions(options: Options): void {
-  refuseMovedOptions(options);
   // The nodes bring the extension, and a mistake in another option may keep them from being created.
-  if (options?.nodes === undefined) checkOptionNamesWith(options);
-  const known = Object.keys(SCENARIO);
-  const misspelled = listAddedOptions(options).find((name) => similarNames(name, known).length > 0);
-  if (misspelled !== undefined) checkName(misspelled, known, `option '${misspelled}' of defineScenario()`);
-  const { name, nodes, explore = {}, rules = {} } = options;
-  if (typeof name !== 'string' || name === '') throw new ContractError('the scenario has no name: expected `name`');
-  if (nodes === undefined || Array.isArray(nodes))
-    throw new ContractError('invalid `nodes`: expected programs by group, such as { server, client: [2, client] }');
-  checkOptionNames(explore, EXPLORE, '`explore`');
-  if (options.settings !== undefined && typeof options.settings !== 'function')
-    throw new ContractError('invalid `settings`: expected a function');
-  checkRules(rules);
-  checkLocalhost(options.localhost);
-}
-
-function checkRules(rules: RuleOptions): void {
-  checkOptionNames(rules, RULE_OPTIONS, '`rules`');
-  const { disable = [], accept = {}, failOnWarnings = false } = rules;
-  if (!Array.isArray(disable))
-    throw new ContractError("invalid `rules.disable`: expected a list such as ['process/answers']");
-  if (typeof failOnWarnings !== 'boolean')
-    throw new ContractError('invalid `rules.failOnWarnings`: expected true or false');
-  const isReason = (reason: unknown): boolean => typeof reason === 'string' && reason.trim() !== '';
-  if (Object.prototype.toString.call(accept) !== '[object Object]' || !Object.values(accept).every(isReason))
-    throw new ContractError(
-      "invalid `rules.accept`: expected a reason for each title, such as { 'process/stops-gracefully: shop drops requests in a deploy': 'clients retry' }",
-    );
-  const fatal = [NO_EXCEPTION, NO_RUNAWAY].find((title) => Object.hasOwn(accept, title));
-  if (fatal !== undefined)
-    throw new ContractError(`\`rules.accept\` has ${fatal}, after which no run can go on: expected a fix`);
+  const isOwn = (name: string): boolean => Object.hasOwn(SCENARIO, name) || s.suggestKeys(name, SCENARIO).length > 0;
+  const own = Object.entries(options ?? {}).filter(([name]) => isOwn(name));
+  s.checkOptions(Object.fromEntries(own), WITHOUT_EXTENSION, OWNER);
 }
 
 /** Returns the long form of a result of `faults.draw`. Throws ContractError if it is invalid. */
 export function readDrawnRun(drawn: readonly Fault[] | DrawnRun<unknown>, settings: unknown): DrawnRun<unknown> {
   if (Array.isArray(drawn)) return { settings, faults: drawn };
-  const run = drawn as DrawnRun<unknown>;
-  if (run?.settings === undefined || !Array.isArray(run.faults) || !Array.isArray(run.triggers ?? []))
-    throw new ContractError(
-      'invalid result of `faults.draw`: expected a list of faults, or { settings, faults }, which may also have a list of triggers',
-    );
-  checkOptionNames(run, DRAWN_RUN, 'the result of `faults.draw`');
-  return run;
+  s.checkValue(drawn, DRAWN_RUN, 'faults.draw()');
+  return drawn as DrawnRun<unknown>;
 }
 
 /** Checks the options that may depend on the settings of a run. Throws ContractError. */
 export function checkRunOptions(options: Options, faults: FaultOptions, plan: Plan): void {
   const { settings } = plan;
-  const network = forRun(options.network ?? {}, settings);
-  const hasLinks = typeof network === 'object' && 'defaults' in network;
-  if (hasLinks) checkOptionNames(network, { defaults: true, links: true }, '`network`');
-  const link = hasLinks ? network.defaults : network;
-  checkOptionNames(link, LINK, '`network`');
-  checkLinkOptions({ ...QUIET_LINK, ...link }, '`network`');
-  checkOptionNames(forRun(options.disk ?? {}, settings), DISK, '`disk`');
-  const budget = forRun(faults.budget ?? { limits: [] }, settings);
-  checkOptionNames(budget, { limits: true, losesLastCopy: true, allows: true }, '`faults.budget`');
-  if (!Array.isArray(budget.limits)) throw new ContractError('invalid `faults.budget`: expected { limits: [ … ] }');
+  const network = forRun(options.network, settings);
+  const disk = forRun(options.disk, settings);
+  s.checkOptions({ network, disk, 'faults.budget': forRun(faults.budget, settings) }, RUN_OPTIONS, OWNER);
   for (const simplify of faults.simplifications ?? []) checkSimplified(simplify(plan, 0), plan);
 }
 
@@ -216,17 +192,6 @@ export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: M
   if (late !== undefined)
     throw new ContractError(
       `the fault ${late.kind} starts at ${formatMicros(late.at)}, but ${run}: expected a longer \`duration\``,
-    );
-}
-
-const MAX_PORT = 65_535;
-
-function checkLocalhost(given: unknown = {}): void {
-  const isValid = ([port, name]: [string, unknown]): boolean =>
-    /^[1-9]\d*$/.test(port) && Number(port) <= MAX_PORT && typeof name === 'string';
-  if (typeof given !== 'object' || given === null || Array.isArray(given) || !Object.entries(given).every(isValid))
-    throw new ContractError(
-      "invalid `localhost`: expected the names of nodes by port, such as { 5001: 'n1', 5002: 'n2' }",
     );
 }
 

@@ -11,7 +11,7 @@ import {
   type Rule,
   type WorldSpec,
 } from '@barksim/sim-core';
-import { checkOptionNamesWith } from './check-options.ts';
+import { checkAddedOptions } from './check-options.ts';
 import type { CheckList } from './checks/check.ts';
 import type { RuleFacts } from './checks/end-rules.ts';
 import type { FaultExtension, FaultOptions, FaultPlan } from './faults.ts';
@@ -29,8 +29,8 @@ import type { ActivityProfile } from './random-faults/profile.ts';
 
 export interface ExtendingProgram extends PlacedProgram {
   /**
-   * Runs once for each scenario, and only for its first program with this method. It checks the names of the options, with
-   * `checkOptionNamesWith`. If there are added ones, `defineScenario` is still on the stack.
+   * Runs once for each scenario, and only for its first program with this method. It checks the added options, with
+   * `checkAddedOptions`. If there are added ones, `defineScenario` is still on the stack.
    */
   extend(scenario: ExtendedScenario, programs: readonly unknown[]): ScenarioExtension;
 }
@@ -93,7 +93,7 @@ export interface Driver extends DriverNode {
 /** Returns the extension that the groups bring, if any. Throws ContractError if an option is unknown. */
 export function extend(groups: Groups, scenario: ExtendedScenario): ScenarioExtension | undefined {
   const program = findExtending(groups);
-  if (program === undefined) checkOptionNamesWith(scenario.options);
+  if (program === undefined) checkAddedOptions(scenario.options);
   return program?.extend(scenario, programsIn(groups));
 }
 

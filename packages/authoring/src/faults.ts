@@ -1,7 +1,6 @@
 /** The faults of a scenario: kinds that each run draws from its seed, and faults that every run has. */
 import {
   checkName,
-  checkOptionNames,
   ContractError,
   FAULT_KINDS,
   faultProblem,
@@ -14,7 +13,6 @@ import {
   type FaultKind,
   type Micros,
   type NodeId,
-  type OptionNames,
   type Plan,
   type RandomStreams,
   type Simplification,
@@ -91,21 +89,6 @@ export interface FaultLimits {
   readonly impaired?: number;
 }
 
-const OPTION_NAMES: OptionNames<FaultOptions> = {
-  kinds: true,
-  except: true,
-  on: true,
-  atMost: true,
-  timeouts: true,
-  until: true,
-  budget: true,
-  roles: true,
-  draw: true,
-  simplifications: true,
-};
-const LISTS = { except: "['pause']", on: "['server']", timeouts: "['150ms']" };
-const LIMIT_NAMES: OptionNames<FaultLimits> = { damaged: true, impaired: true };
-
 /** Explains an unknown name, because services have more faults and rules than state machines. */
 export const WITHOUT_SERVICES = '; a scenario with a nodeProcess() has more';
 
@@ -114,26 +97,10 @@ const RECOVERY_MICROS: Micros = SECOND;
 /** Partitions lose messages too. */
 const LOSES_MESSAGES: readonly FaultKind[] = ['loss', 'corruption', 'crash', 'kill', 'correlated-crash', 'call-fault'];
 
-/** Returns the long form of the option `faults`. Throws ContractError if an option is unknown or of a wrong type. */
+/** Returns the long form of the option `faults`. */
 export function readFaultOptions(choice: FaultChoice = {}): FaultOptions {
-  if ((typeof choice !== 'object' || choice === null) && choice !== 'common' && choice !== 'all')
-    throw new ContractError(`invalid faults ${JSON.stringify(choice)}: expected 'all', or a list such as ['crash']`);
   const options: FaultOptions = typeof choice === 'string' || 'length' in choice ? { kinds: choice } : choice;
-  checkOptionNames(options, OPTION_NAMES, '`faults`');
-  const { draw, roles = {}, simplifications = [] } = options;
-  for (const [name, example] of Object.entries(LISTS))
-    if (!Array.isArray(options[name as keyof typeof LISTS] ?? []))
-      throw new ContractError(`invalid \`faults.${name}\`: expected a list, such as ${example}`);
-  if (draw !== undefined && !isFunction(draw)) throw new ContractError('invalid `faults.draw`: expected a function');
-  if (!Object.values(roles).every(isFunction))
-    throw new ContractError('invalid `faults.roles`: expected functions by name, such as { leader: (nodes) => … }');
-  if (!Array.isArray(simplifications) || !simplifications.every(isFunction))
-    throw new ContractError('invalid `faults.simplifications`: expected a list of functions');
-  return { ...options, kinds: options.kinds ?? (draw === undefined ? 'common' : []) };
-}
-
-function isFunction(value: unknown): boolean {
-  return typeof value === 'function';
+  return { ...options, kinds: options.kinds ?? (options.draw === undefined ? 'common' : []) };
 }
 
 /** An extension, as far as drawn faults depend on it. */
@@ -159,7 +126,7 @@ export class FaultPlan implements AllowedFaults {
   readonly #limits: FaultLimits;
   readonly #timeouts: readonly Micros[] | undefined;
 
-  /** Throws ContractError if a limit is unknown. `ofKit` replaces the common faults. */
+  /** Throws ContractError if the options contradict each other. `ofKit` replaces the common faults. */
   constructor(
     options: FaultOptions,
     ofKit: readonly FaultKind[] | undefined,
@@ -170,11 +137,6 @@ export class FaultPlan implements AllowedFaults {
     this.isDefault = given === 'common';
     this.#hasCommonFaults = this.isDefault && ofKit === undefined;
     const kinds = given === 'common' ? (ofKit ?? DEFAULT_FAULTS) : given;
-    checkOptionNames(atMost, LIMIT_NAMES, '`faults.atMost`');
-    if (on?.length === 0)
-      throw new ContractError('`faults.on` is empty: expected at least one group, or no such option');
-    if (kinds !== 'all' && !Array.isArray(kinds))
-      throw new ContractError("invalid `faults.kinds`: expected 'common', 'all', or a list such as ['crash']");
     const listed: readonly (FaultKind | Fault)[] | undefined = kinds === 'all' ? undefined : kinds;
     this.#named = listed?.filter((kind) => typeof kind === 'string');
     this.#except = except;
@@ -281,7 +243,9 @@ export class FaultPlan implements AllowedFaults {
     return this.#isNamed(kind) || this.fixed.some((fault) => fault.kind === kind);
   }
 
-  /** Whether a kit may draw faults of this kind. It knows better than the defaults which kinds its protocol survives. */
+  /**
+   * Whether a kit may draw faults of this kind. It knows better than the defaults which kinds its protocol survives.
+   */
   allowsInKit(kind: FaultKind): boolean {
     return !this.#except.includes(kind) && (this.isDefault || (this.#named?.includes(kind) ?? true));
   }

@@ -1,7 +1,6 @@
 /** The nodes of a scenario. A group is one node, or several nodes with the same program. */
 import {
   callOptions,
-  checkOptionNames,
   ContractError,
   nodeKindOf,
   type AnyProgram,
@@ -13,12 +12,12 @@ import {
   type NodeKind,
   type NodeProgram,
   type NodeSpec,
-  type OptionNames,
   type Plan,
   type ProgramVersion,
   type WorldSpec,
   type WorldView,
 } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import type { Check, Locate } from './checks/check.ts';
 import type { EndRule } from './checks/end-rules.ts';
 import type { Kit } from './checks/kit.ts';
@@ -48,7 +47,9 @@ export interface PlacedProgram {
   prepare?(): void;
 }
 
-/** A table of handlers (`program`), a program on the node contract of the engine, or one that depends on the cluster. */
+/**
+ * A table of handlers (`program`), a program on the node contract of the engine, or one that depends on the cluster.
+ */
 export type GroupProgram = Program<any, any> | AnyProgram | PlacedProgram;
 
 /** One node, or several nodes with the same program: `program`, `[3, program]` or `group(program, details)`. */
@@ -85,17 +86,18 @@ export interface DetailedGroup<P extends GroupProgram = GroupProgram> {
 
 type OptionsOf<P> = P extends NodeProgram<any, any, any, infer Options> ? Options : undefined;
 
-const DETAIL_NAMES: OptionNames<GroupDetails> = {
-  count: true,
-  names: true,
-  options: true,
-  versions: true,
-  clock: true,
-  disk: true,
-  capacity: true,
-  epoch: true,
-  narrator: true,
-};
+const CLOCK = s.object<NodeClockOptions>({ wallOffsetMicros: s.integer(), driftPpm: s.integer() });
+const DETAILS = s.object<GroupDetails>({
+  count: s.anything,
+  names: s.listOf(s.text),
+  options: s.anything,
+  versions: s.anObject('programs by version name'),
+  clock: s.orFunction(CLOCK),
+  disk: s.anObject(),
+  capacity: s.anObject(),
+  epoch: s.callable(),
+  narrator: s.anObject(),
+});
 
 /**
  * Returns a group with its own options, clocks, disks, capacity or program versions.
@@ -184,7 +186,7 @@ export class Cluster {
     this.#groups = Object.entries(driver === undefined ? groups : withDriver(groups, driver)).map(([name, given]) => {
       const { program, details } = detailed(given);
       checkProgram(program, name);
-      checkOptionNames(details, DETAIL_NAMES, `group() of ${name}`);
+      s.checkOptions(details, DETAILS, `group() of ${name}`);
       if (details.names !== undefined && details.count !== undefined)
         throw new ContractError(`group ${name} has \`names\` and \`count\`: expected one of them`);
       if (details.options !== undefined && !isOnContract(program))
@@ -436,7 +438,7 @@ function forNode<Value>(option: PerNode<Value>, position: number, id: NodeId): V
 }
 
 function checkClock(clock: NodeClockOptions, group: string): NodeClockOptions {
-  checkOptionNames(clock, { wallOffsetMicros: true, driftPpm: true }, `the clock of ${group}`);
+  s.checkOptions(clock, CLOCK, `the clock of ${group}`);
   return clock;
 }
 
@@ -448,7 +450,13 @@ function isDetailed(group: Group): group is DetailedGroup {
   return typeof group === 'object' && group !== null && 'details' in group;
 }
 
-const HANDLER_NAMES: OptionNames<Program<any, any>> = { start: true, on: true, timers: true, records: true };
+const HANDLERS = s.anObject('functions by type');
+const PROGRAM = s.object<Program<any, any>>({
+  start: s.callable(),
+  on: HANDLERS,
+  timers: HANDLERS,
+  records: s.anything,
+});
 
 /** Throws ContractError unless this is a program. */
 export function checkProgram(program: GroupProgram, group: string): void {
@@ -457,7 +465,7 @@ export function checkProgram(program: GroupProgram, group: string): void {
       `invalid group ${group}: expected nodeProcess('./file.js'), program({ … }), or [count, one of these]`,
     );
   }
-  if (!isPlaced(program) && !isOnContract(program)) checkOptionNames(program, HANDLER_NAMES, `the program of ${group}`);
+  if (!isPlaced(program) && !isOnContract(program)) s.checkOptions(program, PROGRAM, `the program of ${group}`);
 }
 
 function detailed(group: Group): DetailedGroup {

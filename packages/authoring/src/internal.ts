@@ -1,5 +1,5 @@
 /** For the packages that add kinds of nodes. Not public. */
-export { checkOptionNamesWith } from './check-options.ts';
+export { checkAddedOptions } from './check-options.ts';
 export type { CheckList } from './checks/check.ts';
 export type { EndRule, RuleFacts } from './checks/end-rules.ts';
 export { checkOf } from './checks/property-checks.ts';
@@ -7,7 +7,7 @@ export type { Finding, RunRules } from './checks/property.ts';
 export { outlineOf } from './define-scenario.ts';
 export type { Cluster } from './groups.ts';
 export { toMicros } from './duration.ts';
-export type { MovedOptions } from './moved-options.ts';
+export { DURATION } from './duration.ts';
 export type { Driver, ExtendedScenario, ExtendingProgram, NamedSubject, ScenarioExtension } from './extension.ts';
 export type { FaultPlan } from './faults.ts';
 export { LONG_PATIENCE_MICROS } from './recovery.ts';

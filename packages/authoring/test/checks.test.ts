@@ -98,11 +98,10 @@ it('the first line of the description stands for the scenario in lists', () => {
 const kit = raftKit({ group: 'clock', view: (state) => state });
 
 it.each<[object, string]>([
-  [{ always: {} }, "has no option `always`: expected a check in `checks`, such as checks: [always('no debt'"],
-  [{ atTheEnd: {} }, 'expected eventually() in `checks`'],
-  [{ faultsEnd: '1s' }, "expected `faults.until`, such as faults: { until: '6s' }"],
-  [{ clients: 2 }, 'expected a group in `nodes`'],
-  [{ accept: {} }, 'expected `rules.accept`'],
+  [{ always: {} }, "unknown option 'always' of defineScenario(); expected one of name, description"],
+  [{ until: '6s' }, 'did you mean faults.until?'],
+  [{ clients: 2 }, "unknown option 'clients' of defineScenario(); expected one of name, description"],
+  [{ accept: {} }, "unknown option 'accept' of defineScenario(); did you mean rules.accept?"],
   [{ rules: { accept: { 'is small': '' } } }, 'expected a reason'],
   [{ rules: { disabled: [] } }, 'did you mean disable?'],
   [{ checks: { a: () => true } }, 'invalid `checks`: expected a list'],

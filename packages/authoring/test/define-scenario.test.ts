@@ -252,7 +252,7 @@ describe('a mistake in a scenario is one clear error', () => {
     );
     expect(
       run(() => defineScenario({ name: 'x', nodes: { idle }, faults: [], duration: 0.5 * MILLISECOND + 0.1 })),
-    ).toMatch(/invalid `duration`/);
+    ).toMatch(/`duration` .* is 500\.1; expected a duration/);
   });
 });
 

@@ -289,17 +289,20 @@ it('a search refuses observers, which it would not call for messages', () => {
 });
 
 it.each([
-  ['invalid result of `faults.draw`', { faults: { draw: () => ({ faults: [] }) } }],
+  ["faults.draw().settings is missing; expected the run's settings", { faults: { draw: () => ({ faults: [] }) } }],
   ['`faults.except` has no effect', { faults: { except: ['pause'], draw: () => [] } }],
   ['a scenario with a nodeProcess() has more', { faults: ['slow-commits'] }],
   ["'crash' is in `faults.kinds` and in `faults.except`", { faults: { kinds: ['crash'], except: ['crash'] } }],
-  ['invalid `faults.timeouts`: expected a list', { faults: { timeouts: '150ms' } }],
+  [
+    '`faults.timeouts` of defineScenario() is "150ms"; expected a list, such as [\'150ms\']',
+    { faults: { timeouts: '150ms' } },
+  ],
   ['faults[0].at is "1s"', { faults: [{ ...crash, at: '1s' }] }],
   ["two checks named 'ready'", { checks: [at('5s', 'ready', () => true), at('50s', 'ready', () => false)] }],
   ["the check 'ready' returns undefined", { checks: [eventually('ready', ({ idle: { state } }) => state.isReady)] }],
   ['end it with `return true`', { checks: [at('1s', 'asserts', (() => {}) as never)] }],
   ["the check 'ready' gives a promise", { checks: [eventually('ready', (async () => false) as never)] }],
-  ['invalid faults null', { faults: null }],
+  ["`faults` of defineScenario() is null; expected 'all', or a list such as ['crash']", { faults: null }],
   ['group idle has undefined nodes', { nodes: { idle: [undefined, idle] } }],
   ['`faults.on` have no nodes', { nodes: () => ({ idle, none: [0, idle] }), faults: { on: ['none'] } }],
   ['invalid argument of observer()', { checks: [observer({} as never)] }],
@@ -320,13 +323,19 @@ it.each([
     { settings: () => ({ n: 2 }), faults: { simplifications: [(plan: object) => ({ ...plan, n: 1 })] } },
   ],
   ['has thrown TypeError', { faults: { draw: (streams: any) => streams.int(1, 2) } }],
-  ["option 'drift' of the clock", { nodes: { idle: group(idle, { clock: { drift: 5 } as never }) } }],
+  [
+    "unknown option 'clock.drift' of group() of idle; did you mean driftPpm?",
+    { nodes: { idle: group(idle, { clock: { drift: 5 } as never }) } },
+  ],
   ["two bugs have the id 'a'", { bugs: [0, 1].map(() => ({ id: 'a', programs: () => ({ idle }) })) }],
   ['group idle has `options`', { nodes: { idle: group(idle, { options: 1 as never }) } }],
-  ['invalid `faults.roles`', { faults: { roles: { leader: 'idle' } } }],
+  [
+    '`faults.roles.leader` of defineScenario() is "idle"; expected a function',
+    { faults: { roles: { leader: 'idle' } } },
+  ],
   ['`ppm` of liveness() is 0.5', { checks: [liveness({ within: '1s', ppm: 0.5 })] }],
   ['`within` of liveness()', { checks: [liveness({} as never)] }],
-  ["unknown option 'loss' of `network`", { network: () => ({ loss: 1 }) }],
+  ["unknown option 'network.loss' of defineScenario(); did you mean lossPpm?", { network: () => ({ loss: 1 }) }],
   ['`faults.until` is 20', { duration: '10s', faults: { until: '20s' } }],
 ])('an invalid option is refused: %s', (text, options) => {
   expect(() =>

@@ -15,7 +15,7 @@ import {
   type FaultField,
   type Scenario,
 } from '@barksim/sim-core';
-import { json } from '@barksim/sim-core/internal';
+import * as s from '@barksim/sim-core/schema';
 import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { adaptFailure } from '../src/failure/adapt-failure.ts';
 import { readFailureFile, writeFailureFile } from '../src/failure/failure-file.ts';
@@ -200,7 +200,7 @@ describe('the error for an invalid field names the field', () => {
       const owner = parents.reduceRight((object, name) => object[name], whole);
       delete owner[last!];
     });
-    expect(errorFor(content)).toBe(`FILE is broken: ${field} is missing`);
+    expect(errorFor(content)).toContain(`FILE is broken: ${field} is missing; expected `);
   });
 
   const mistyped: [string, (content: any) => void, string][] = [
@@ -232,7 +232,7 @@ describe('the error for an invalid field names the field', () => {
     [
       'an unknown field',
       (c) => (c.options.untill = 5),
-      'options.untill is not a known field; expected untilMicros, bug, strict',
+      'options.untill is not a known field; expected one of untilMicros, bug, strict',
     ],
   ];
   it.each(mistyped)('%s', (_what, change, expected) => {
@@ -259,17 +259,17 @@ describe('faults in a failure file', () => {
   );
   it.each(withRequiredFields)('of kind %s are rejected without their fields', (kind) => {
     expect(errorFor(edited((content) => (content.plan.faults = [{ kind, at: 1 }])))).toMatch(
-      /^FILE is broken: plan\.faults\[0\]\.\w+ is missing$/,
+      /^FILE is broken: plan\.faults\[0\]\.\w+ is missing; expected /,
     );
   });
 
   const wrong: [string, unknown, string | RegExp][] = [
-    ['no kind', { at: 1 }, /plan\.faults\[0\] has no kind; expected one of/],
-    ['a number instead of an object', 7, /plan\.faults\[0\] has no kind/],
+    ['no kind', { at: 1 }, /plan\.faults\[0\]\.kind is missing; expected one of/],
+    ['a number instead of an object', 7, /plan\.faults\[0\] is 7; expected an object/],
     [
       'an end before the start',
       { kind: 'crash', at: 10, until: 5, nodes: [0] },
-      'plan.faults[0].until is 5; expected 10 (its "at") or later',
+      'plan.faults[0].until is 5; expected at least 10 (its "at")',
     ],
     [
       'a probability above 100 %',
@@ -284,7 +284,7 @@ describe('faults in a failure file', () => {
     [
       'a misspelled field',
       { kind: 'crash', at: 1, nodes: [0], untill: 5 },
-      'plan.faults[0].untill is not a known field; expected kind, at, until, nodes',
+      'plan.faults[0].untill is not a known field; did you mean until?',
     ],
   ];
   it.each(wrong)('are rejected with %s', (_what, fault, expected) => {
@@ -305,14 +305,16 @@ describe('the parts of a plan that only the scenario knows', () => {
   };
   const extension = {
     faultKinds: [{ kind: 'meteor', family: 'load', summary: '', source: '', fields: [NODES_FIELD], draw: () => [] }],
-    planFields: { orbit: json.count },
+    planFields: { orbit: s.count },
     rules: [],
   } satisfies Extension;
   const extended = { ...tokenRing, extension };
   const meteor = { kind: 'meteor', at: 1, nodes: [0] };
 
   it('are refused if the scenario has no such field or kind of fault', () => {
-    expect(() => check((plan) => (plan.orbit = 1))).toThrow(/^plan\.orbit is not a known field; expected settings, /);
+    expect(() => check((plan) => (plan.orbit = 1))).toThrow(
+      /^plan\.orbit is not a known field; expected one of settings, /,
+    );
     expect(() => check((plan) => (plan.faults = [meteor]))).toThrow(
       /plan\.faults\[0\]\.kind is "meteor"; expected one of bridge-partition, .*, crash, /,
     );

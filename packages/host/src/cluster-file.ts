@@ -2,6 +2,7 @@
 import fs from 'node:fs';
 import net from 'node:net';
 import type { NodeId } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import { SetupError } from './setup-error.ts';
 
 export interface ClusterNode {
@@ -22,6 +23,10 @@ export interface Cluster {
   readonly nodes: readonly ClusterNode[];
 }
 
+const NAME = s.matching(/^[a-z][a-z\d-]*$/, 'a unique name such as "n1"');
+const NODE = s.fields({ name: NAME }, { role: s.text, isRemoved: s.trueOrFalse }, s.anything);
+const CLUSTER = s.fields({ nodes: s.listOf(NODE) }, { id: s.text }, s.anything);
+
 export interface Address {
   readonly host: string;
   readonly port: number;
@@ -38,11 +43,10 @@ export interface Address {
 export function readClusterFile(file: string): Cluster {
   try {
     const cluster = JSON.parse(fs.readFileSync(file, 'utf8'));
-    if (!Array.isArray(cluster?.nodes)) throw new Error('expected an object with a list of "nodes"');
-    if (typeof (cluster.id ?? '') !== 'string') throw new Error('expected a text as "id"');
+    s.checkValue(cluster, CLUSTER, '');
     const names = new Set<string>();
     for (const { name, address, metrics } of cluster.nodes) {
-      if (typeof name !== 'string' || !/^[a-z][a-z\d-]*$/.test(name) || names.has(name))
+      if (names.has(name))
         throw new Error(`a node has the name ${JSON.stringify(name)}: expected a unique name such as "n1"`);
       names.add(name);
       parseAddress(address);

@@ -175,7 +175,7 @@ test('a node stops reading until its disk has caught up, and loses nothing', asy
 
 test.each([
   ['{', 'JSON'],
-  ['{}', 'a list of "nodes"'],
+  ['{}', 'nodes is missing; expected a list'],
   ['{"nodes":[{"name":"../a","address":"a:1"}]}', 'a unique name'],
   ['{"nodes":[{"name":"a","address":"a"}]}', 'expected host and port'],
 ])('the cluster file %s is refused', (text, reason) => {

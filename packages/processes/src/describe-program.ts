@@ -1,17 +1,18 @@
 /** Turns the options that a user gives for a program into those of its process. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { checkName, ContractError, type OptionNames } from '@barksim/sim-core';
+import { checkName, ContractError } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
+import * as s from '@barksim/sim-core/schema';
 import { builtinName } from './confinement/modules.ts';
 import { declareEnvFiles, listVisibleEnvFiles } from './env-files.ts';
+import { RESERVED_DESCRIPTORS } from './guest/descriptors.ts';
 import type { AddonUse, GuestOptions, NodeSettings } from './guest/guest-options.ts';
 import { parseNodeOptions, splitNodeOptions } from './guest/node-options.ts';
 import { WORKING_DIRECTORY } from './guest/project.ts';
 import { findReplacements } from './loader/replacements.ts';
 import { checkNodeVersion } from './node-internals/node-version.ts';
 import { checkPrivateParts } from './node-internals/private-parts.ts';
-import { checkOptionTypes, PROGRAM_OPTION_TYPES } from './option-types.ts';
 import { overlayOf, type Build } from './paths/build-overlay.ts';
 import { standingOf } from './paths/git-files.ts';
 import { isInside, toSimulatedPath } from './paths/paths.ts';
@@ -42,15 +43,15 @@ export interface ProgramOptions {
   /** Environment variables. The process sees no others, except `HOME=/app`, `PATH` and those of its env files. */
   readonly env?: Environment | ((context: ProcessContext) => Environment);
   /**
-   * The result of `cachedBuild` of `barksim/servers`. The process sees its outputs among the files of the project, and the
-   * program file may be one of them.
+   * The result of `cachedBuild` of `barksim/servers`. The process sees its outputs among the files of the project, and
+   * the program file may be one of them.
    */
   readonly build?: Build;
   /** Command-line arguments. */
   readonly args?: readonly string[] | ((context: ProcessContext) => readonly string[]);
   /**
-   * Options of Node.js itself: `--import`, `--require`, `--loader`, `--env-file` and `--env-file-if-exists`. Their paths are relative to
-   * the package of the program. `NODE_OPTIONS` in `env` works too.
+   * Options of Node.js itself: `--import`, `--require`, `--loader`, `--env-file` and `--env-file-if-exists`. Their
+   * paths are relative to the package of the program. `NODE_OPTIONS` in `env` works too.
    */
   readonly nodeOptions?: readonly string[];
   /**
@@ -65,48 +66,62 @@ export interface ProgramOptions {
   readonly substitutes?: Readonly<Record<string, string | URL>>;
   /**
    * Native addons that barksim does not know, by the name of their package, or of their file if they are in none.
-   * `run`: the addon runs, and you vouch that it uses no files, sockets, clocks or randomness. `hide`: loading it fails, so
-   * that its package falls back to JavaScript. By default, such an addon loads, and each call of it throws.
+   * `run`: the addon runs, and you vouch that it uses no files, sockets, clocks or randomness. `hide`: loading it
+   * fails, so that its package falls back to JavaScript. By default, such an addon loads, and each call of it throws.
    */
   readonly addons?: Readonly<Record<string, AddonUse>>;
   /**
-   * The limit of open files and sockets, like `ulimit -n`. Beyond it, calls fail with `EMFILE`. A low limit makes a leak
-   * show within a short run. Node.js itself uses 20. Default: 524,288.
+   * The limit of open files and sockets, like `ulimit -n`. Beyond it, calls fail with `EMFILE`. A low limit makes a
+   * leak show within a short run. Node.js itself uses 20. Default: 524,288.
    */
   readonly maxDescriptors?: number;
   /**
-   * The program starts only when these servers accept connections: `({ hosts }) => hosts.server.map((name) => name + ':80')`.
-   * After a crash, it starts at once.
+   * The program starts only when these servers accept connections:
+   * `({ hosts }) => hosts.server.map((name) => name + ':80')`. After a crash, it starts at once.
    */
   readonly waitFor?: readonly string[] | ((context: ProcessContext) => readonly string[]);
   /**
-   * Plants a known bug: replaces texts in the program file, such as `{ 'await file.sync();': '' }`. The file has each text
-   * exactly once.
+   * Plants a known bug: replaces texts in the program file, such as `{ 'await file.sync();': '' }`. The file has each
+   * text exactly once.
    */
   readonly replace?: Readonly<Record<string, string>>;
   /**
    * Tries a fix in a dependency: replaces texts in files of packages, such as
-   * `{ 'steno/lib/index.js': { 'old text': 'new text' } }`. Each file has each text exactly once. Only this process sees the
-   * change.
+   * `{ 'steno/lib/index.js': { 'old text': 'new text' } }`. Each file has each text exactly once. Only this process
+   * sees the change.
    */
   readonly patch?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
-export const PROGRAM_OPTION_NAMES: OptionNames<ProgramOptions> = {
-  env: true,
-  build: true,
-  args: true,
-  nodeOptions: true,
-  visibleFiles: true,
-  substitutes: true,
-  addons: true,
-  maxDescriptors: true,
-  waitFor: true,
-  replace: true,
-  patch: true,
+export const ARGUMENTS = s.listOf(s.text, "a list of strings, such as ['--port', '80']");
+export const ENVIRONMENT = s.recordOf(s.text, "strings by name, such as { PORT: '80' }");
+const SERVERS = s.listOf(
+  s.matching(/^[^:]+:\d+$/, "a node and a port, such as 'server:80'"),
+  "a list such as ['server:80']",
+);
+const WORDS = "a list with one string for each word, such as ['--require', './setup.cjs']";
+const REPLACEMENTS = s.recordOf(s.text, "new code by old code, such as { 'await file.sync();': '' }");
+const FILE = s.satisfying((file) => typeof file === 'string' || file instanceof URL, 'a path or a URL');
+
+export const PROGRAM_OPTIONS: s.Entries<ProgramOptions> = {
+  env: s.orFunction(s.anObject("strings by name, such as { PORT: '80' }")),
+  build: s.satisfying(
+    (build) => 'prepare' in Object(build),
+    "cachedBuild({ command: 'npm run build' }) from barksim/servers",
+  ),
+  args: s.orFunction(ARGUMENTS),
+  nodeOptions: s.listOf(s.matching(/^(?!-[\w-]+ )/, WORDS), WORDS),
+  visibleFiles: s.listOf(s.text, "a list of files, such as ['.env']"),
+  substitutes: s.recordOf(FILE, "files by module, such as { level: 'sim/level.ts' }"),
+  addons: s.recordOf(s.oneOf(['run', 'hide']), "'run' or 'hide' by package, such as { farmhash: 'run' }"),
+  maxDescriptors: s.integer(RESERVED_DESCRIPTORS + 1),
+  waitFor: s.orFunction(SERVERS),
+  replace: REPLACEMENTS,
+  patch: s.recordOf(REPLACEMENTS, 'replacements by file'),
 };
-const ADDON_USES: readonly AddonUse[] = ['run', 'hide'];
-/** Only what every shell has. Any other default would hide the value of an env file, which never replaces a variable. */
+/**
+ * Only what every shell has. Any other default would hide the value of an env file, which never replaces a variable.
+ */
 const DEFAULT_ENVIRONMENT: Environment = { HOME: WORKING_DIRECTORY, PATH: '/usr/bin:/bin' };
 
 /** Throws ScenarioError if this Node.js cannot run simulated processes. */
@@ -121,12 +136,10 @@ export function describeProgram(
   options: ProgramOptions,
   base: string,
 ): (group: string, cluster: ProcessCluster) => GuestOptions {
-  checkOptionTypes(options, PROGRAM_OPTION_TYPES);
   const { env = {}, args = [], waitFor = [], replace = {}, patch = {}, build } = options;
   const absolute = build === undefined ? findFile('program file', file, base) : absolutePathOf(file, base);
   if (options.replace !== undefined) findFile('source file for `replace`:', file, base);
   const { nodeOptions = [], visibleFiles = [], substitutes = {}, addons = {} } = options;
-  for (const [name, use] of Object.entries(addons)) checkName(use, ADDON_USES, `value '${use}' for the addon ${name}`);
   const { maxDescriptors } = options;
   const envFiles = parseNodeOptions(nodeOptions).envFiles.map((each) => each.file);
   const substituteFiles = new Map(
@@ -150,7 +163,7 @@ export function describeProgram(
       const variables = typeof env === 'function' ? env(context) : env;
       parseNodeOptions(splitNodeOptions(variables['NODE_OPTIONS']));
       const words = typeof args === 'function' ? args(context) : args;
-      checkOptionTypes({ args: words }, PROGRAM_OPTION_TYPES);
+      s.checkValue(words, ARGUMENTS, 'args');
       return {
         env: { ...DEFAULT_ENVIRONMENT, ...variables },
         args: words,
@@ -227,14 +240,16 @@ function findUndeclaredPart(program: string, declared: string[], packages: strin
 }
 
 function checkServers(servers: readonly string[], names: readonly string[]): readonly string[] {
-  if (!Array.isArray(servers) || !servers.every((server) => /^[^:]+:\d+$/.test(server)))
-    throw new ContractError(`invalid waitFor ${JSON.stringify(servers)}: expected a list such as ['server:80']`);
+  s.checkValue(servers, SERVERS, 'waitFor');
   for (const server of servers)
     if (!server.startsWith('localhost:')) checkName(server.split(':')[0]!, names, `node in waitFor '${server}'`);
   return servers;
 }
 
-/** Returns the package that a program sees as its working directory. An installed command runs in the user's, as with `npx`. */
+/**
+ * Returns the package that a program sees as its working directory. An installed command runs in the user's, as with
+ * `npx`.
+ */
 function workingPackageOf(file: string, { build }: ProgramOptions, base: string): string {
   if (build !== undefined) return build.packageDirectory;
   const isUsers = (directory: string): boolean => !directory.split(path.sep).includes('node_modules');

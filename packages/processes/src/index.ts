@@ -5,14 +5,15 @@ export {
   checkRuntime,
   describeProgram,
   prepareProgram,
-  PROGRAM_OPTION_NAMES,
+  ARGUMENTS,
+  ENVIRONMENT,
+  PROGRAM_OPTIONS,
   visibleFilesOf,
   type Environment,
   type ProcessCluster,
   type ProcessContext,
   type ProgramOptions,
 } from './describe-program.ts';
-export { checkOptionTypes, type OptionTypes } from './option-types.ts';
 export { baseDirectoryOf, checkInstalled, filesAmong, findFile, packageDirectoryOf } from './program-files.ts';
 export {
   createProcessProgram,

@@ -221,7 +221,9 @@ describe('wasmNode refuses', () => {
   });
 
   it('missing and unknown options', () => {
-    expect(() => wasmNode(fileOf(COMPLETE), undefined as never)).toThrow('invalid messageTypes');
+    expect(() => wasmNode(fileOf(COMPLETE), undefined as never)).toThrow(
+      '`messageTypes` of wasmNode() is missing; expected the types that the module sends or receives',
+    );
     expect(() => wasmNode(fileOf(COMPLETE), { messages: [] } as never)).toThrow("'messages'");
   });
 });

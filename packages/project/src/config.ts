@@ -1,6 +1,6 @@
 /** The config file of a project: `barksim.config.ts`. */
+import * as s from '@barksim/sim-core/schema';
 import { UsageError } from './usage-error.ts';
-import { checkOptions, type Fields } from './check-options.ts';
 
 /** The content of `barksim.config.ts`. */
 export interface BarksimConfig {
@@ -25,22 +25,16 @@ export function defineConfig(config: BarksimConfig): BarksimConfig {
   return config;
 }
 
-const FIELDS: Fields<BarksimConfig> = {
-  scenarios: {
-    expected: "a glob pattern such as 'sim/**/*.sim.ts', or a list of patterns",
-    isValid: (value) => isText(value) || (Array.isArray(value) && value.every(isText)),
-  },
-  failures: { expected: "a directory such as 'sim/failures'", isValid: isText },
-};
-
-function isText(value: unknown): boolean {
-  return typeof value === 'string' && value !== '';
-}
+const CONFIG = s.object<BarksimConfig>({
+  scenarios: s.orList(s.nonBlank("a glob pattern such as 'sim/**/*.sim.ts', or a list of patterns")),
+  failures: s.nonBlank("a directory such as 'sim/failures'"),
+});
 
 /** Returns the default export of a config file. Throws UsageError if it is invalid. */
 export function checkConfig(config: unknown, file: string): BarksimConfig {
   if (typeof config !== 'object' || config === null || Array.isArray(config))
     throw new UsageError(`invalid ${file}: expected \`export default defineConfig({ … })\``);
-  checkOptions(config, FIELDS, file);
+  const problem = s.findProblem(config, CONFIG, { owner: file });
+  if (problem !== undefined) throw new UsageError(problem);
   return config;
 }

@@ -1,4 +1,3 @@
-export { checkOptions, type Fields } from './check-options.ts';
 export { defineConfig } from './config.ts';
 export * from './harness-error.ts';
 export { importUserModule, registerTypeScriptHooks } from './import-user-module.ts';

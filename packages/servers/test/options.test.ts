@@ -21,11 +21,14 @@ describe('postgresServer', () => {
     [{ version: 14 }, 'invalid version 14 of PostgreSQL: expected one of 15, 16, 17, 18'],
     [
       { sql: 'create table item (name text);' },
-      "invalid `sql` of postgresServer(): expected paths, such as 'db/schema.sql'",
+      '`sql` of postgresServer() is "create table item (name text);"; expected paths',
     ],
     [{ sql: 'missing.sql' }, /SQL file.*missing\.sql/],
-    [{ migrate: 'prisma migrate deploy' }, 'invalid `migrate` of postgresServer(): expected a command'],
-    [{ always: { paid: () => true } }, 'invalid `always` of postgresServer(): expected queries by name'],
+    [
+      { migrate: 'prisma migrate deploy' },
+      '`migrate` of postgresServer() is "prisma migrate deploy"; expected a command',
+    ],
+    [{ always: { paid: () => true } }, '`always.paid` of postgresServer() is a function; expected a SQL query'],
     [{ settings: { Listen_Addresses: '*' } }, 'the setting listen_addresses cannot be changed'],
     [{ settings: { 'data-directory': '/var/lib/postgresql' } }, 'the setting data_directory cannot be changed'],
   ])('refuses the options %j', (options, message) => {
@@ -45,11 +48,14 @@ describe('etcdServer', () => {
 
 describe('linuxServer', () => {
   it.each<[object, string]>([
-    [{ port: undefined }, 'linuxServer() needs `command` and `port`'],
+    [{ port: undefined }, '`port` of linuxServer() is missing; expected a port, an integer from 1 to 65535'],
     [{ command: ['memcached', '-v'] }, 'Its arguments go into `args`'],
     [{ agree: { leader: /term (\d+)/ } }, 'expected a regular expression with the group key'],
     [{ args: '-v' }, 'expected a list of strings'],
-    [{ files: { '../outside': '' } }, 'expected texts by relative path'],
+    [
+      { files: { '../outside': '' } },
+      '`files` of linuxServer() has the key "../outside"; expected a relative path inside /data',
+    ],
   ])('refuses the options %o', (options, message) => {
     expect(() => linuxServer({ command: 'memcached', port: 1, ...options })).toThrow(message);
   });
@@ -81,34 +87,62 @@ const migrate = { command: 'migrate', inputs: ['src'] };
 const program = { command: 'sh', port: 80 };
 
 it.each<[keyof typeof DEFINITIONS, object, string]>([
-  ['postgresServer', { atTheEnd: {} }, 'expected `eventually`'],
-  ['postgresServer', { user: '' }, 'invalid `user`'],
-  ['postgresServer', { binary: 1 }, 'invalid `binary`'],
-  ['postgresServer', { settings: null }, 'invalid `settings`'],
+  ['postgresServer', { migrate: { run: 'migrate' } }, 'did you mean command?'],
+  ['postgresServer', { user: '' }, '`user` of postgresServer() is ""; expected a name'],
+  ['postgresServer', { binary: 1 }, '`binary` of postgresServer() is 1; expected a path'],
+  ['postgresServer', { settings: null }, '`settings` of postgresServer() is null; expected values by name'],
   ['postgresServer', { settings: { tcp_keepalives_idle: '1s' } }, 'expected a number of seconds'],
-  ['postgresServer', { migrate: { ...migrate, inputs: [] } }, 'invalid `migrate`'],
-  ['postgresServer', { migrate: { ...migrate, stopAfter: '' } }, 'invalid `migrate`'],
-  ['postgresServer', { migrate: { ...migrate, env: { PORT: 1 } } }, 'invalid `migrate.env`'],
-  ['postgresServer', { migrate: { ...migrate, cwd: '' } }, 'invalid `migrate.cwd`'],
+  [
+    'postgresServer',
+    { migrate: { ...migrate, inputs: [] } },
+    '`migrate.inputs` of postgresServer() is []; expected at least one path',
+  ],
+  [
+    'postgresServer',
+    { migrate: { ...migrate, stopAfter: '' } },
+    '`migrate.stopAfter` of postgresServer() is ""; expected a string that the command prints',
+  ],
+  [
+    'postgresServer',
+    { migrate: { ...migrate, env: { PORT: 1 } } },
+    '`migrate.env.PORT` of postgresServer() is 1; expected a string',
+  ],
+  [
+    'postgresServer',
+    { migrate: { ...migrate, cwd: '' } },
+    '`migrate.cwd` of postgresServer() is ""; expected a directory, such as \'apps/web\'',
+  ],
   ['postgresServer', { migrate: { ...migrate, cwd: 'missing' } }, 'directory of the migration'],
   ['postgresServer', { migrate: { ...migrate, sql: 'missing' } }, 'SQL file'],
-  ['mongoServer', { migrate: { ...migrate, sql: 'src' } }, 'no option `migrate.sql`'],
-  ['mongoServer', { always: { paid: 1 } }, 'invalid `always`'],
+  [
+    'mongoServer',
+    { migrate: { ...migrate, sql: 'src' } },
+    "unknown option 'migrate.sql' of mongoServer(); expected one of command, inputs",
+  ],
+  ['mongoServer', { always: { paid: 1 } }, '`always.paid` of mongoServer() is 1; expected a query, as a string'],
   ['mysqlServer', { settings: { port: 1 } }, 'the setting port cannot be changed'],
   ['natsServer', { settings: { cluster: {} } }, 'the setting cluster cannot be changed'],
-  ['redisServer', { settings: { save: [] } }, 'invalid `settings`'],
-  ['redisServer', { persistence: 'often' }, "persistence 'often'"],
+  [
+    'redisServer',
+    { settings: { save: [] } },
+    '`settings.save` of redisServer() is []; expected a string, number or boolean',
+  ],
+  [
+    'redisServer',
+    { persistence: 'often' },
+    '`persistence` of redisServer() is "often"; expected one of always, everysec, never',
+  ],
   ['smtpServer', { port: 8025 }, 'expected another port'],
-  ['linuxClient', {}, 'needs `command`'],
+  ['linuxClient', {}, '`command` of linuxClient() is missing; expected a program'],
   ['linuxServer', { ...program, port: 0 }, 'expected a port'],
   ['linuxServer', { ...program, port: 65_536 }, 'expected a port'],
-  ['linuxServer', { ...program, env: { PORT: 1 } }, 'expected strings by name'],
+  ['linuxServer', { ...program, env: { PORT: 1 } }, '`env.PORT` of linuxServer() is 1; expected a string'],
   ['linuxServer', { ...program, command: './missing' }, 'unknown program'],
   ['cachedBuild', {}, 'invalid step'],
-  ['cachedBuild', { sql: { 'a.db': 1 } }, 'invalid `sql`'],
+  ['cachedBuild', { sql: { 'a.db': 1 } }, '`sql.a.db` of cachedBuild() is 1; expected a path'],
   ['cachedBuild', { sql: { 'a.db': 'src' }, env: {} }, 'a `command` for `env` and `inputs`'],
-  ['cachedBuild', { command: 'make', env: { A: 1 } }, 'invalid `env`'],
-  ['cachedBuild', { command: 'make', inputs: [] }, 'invalid `inputs`'],
+  ['cachedBuild', { command: 'make', env: { A: 1 } }, '`env.A` of cachedBuild() is 1; expected a string'],
+  ['cachedBuild', { command: 'make', inputs: [] }, '`inputs` of cachedBuild() is []; expected at least one path'],
   ['cachedBuild', { command: 'make', inputs: ['missing'] }, 'input of the build'],
 ])('%s refuses %j', (name, options, message) => {
   expect(() => DEFINITIONS[name](options as never)).toThrow(message);

@@ -15,11 +15,11 @@ import { bindGroup, findStore, noticesLoss } from './cluster-clients/http-key-va
 import { bindHosts } from './recorded-requests/bind-hosts.ts';
 import { SERVICE_RULES, SEVERITY_OF_RULE } from './rules/rule-names.ts';
 import { readSubject } from './rules/subjects.ts';
-import { checkScript } from './serial-runs/script.ts';
+import { SCRIPT } from './serial-runs/script.ts';
 import { SerialTrials } from './serial-runs/serial-trials.ts';
 import { WorkloadTest } from './test-process/workload-test.ts';
 import { STEPS } from './workload/fewer-steps.ts';
-import { checkPlannedWorkload } from './workload/planned-steps.ts';
+import { PLANNED_WORKLOAD } from './workload/planned-steps.ts';
 import { checkNeedsNoTest, checkSuitsTest, readTestDefinition, type TestDefinition } from './workload/test-options.ts';
 
 /** `createTester` returns the program that runs `setup`, `workload` and `finalCheck`. */
@@ -53,7 +53,7 @@ export function extendScenario(
     faultKinds: SERVICE_FAULTS,
     steering,
     findTargets: (cluster) => steering.findTargets(cluster),
-    planFields: { workload: checkPlannedWorkload, script: checkScript, ...USUAL_FIELDS },
+    planFields: { workload: PLANNED_WORKLOAD, script: SCRIPT, ...USUAL_FIELDS },
     driver,
     check(cluster, checks) {
       for (const [group, peers] of findClusterGroups(cluster, calledGroup)) clusterGroups.set(group, peers);

@@ -3,7 +3,6 @@ import type { EndRule, ExtendingProgram, RunRules } from '@barksim/authoring/int
 import {
   baseDirectoryOf,
   checkInstalled,
-  checkOptionTypes,
   checkRuntime,
   describeProgram,
   filesAmong,
@@ -12,18 +11,15 @@ import {
   packageDirectoryOf,
   prepareProgram,
   visibleFilesOf,
-  PROGRAM_OPTION_NAMES,
+  PROGRAM_OPTIONS,
   type Device,
   type GuestOptions,
-  type OptionTypes,
   type ProcessCluster,
   type ProcessState,
   type ProgramOptions,
 } from '@barksim/processes';
 import {
   checkArguments,
-  checkName,
-  checkOptionNames,
   ContractError,
   listCallers,
   rememberCaller,
@@ -31,9 +27,9 @@ import {
   type Narrator,
   type NodeKind,
   type NodeProgram,
-  type OptionNames,
   type Rule,
 } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import { extendScenario } from './extension.ts';
 import { hostOf, listPlaces, type DeviceHost, type ServerPlace } from './process/device-host.ts';
 import { processNarrator } from './process/narrator.ts';
@@ -46,30 +42,29 @@ import type { Ready } from './workload/test-options.ts';
 
 export interface ProcessOptions extends ProgramOptions {
   /**
-   * Says when the program is ready for `setup` and `workload`: once this port accepts connections, or once an address such as
-   * `'http://localhost:3000/health'` answers with a status below 400. Default: once the ports are open on which it listens
-   * after ten seconds of a run without faults.
+   * Says when the program is ready for `setup` and `workload`: once this port accepts connections, or once an address
+   * such as `'http://localhost:3000/health'` answers with a status below 400. Default: once the ports are open on which
+   * it listens after ten seconds of a run without faults.
    */
   readonly ready?: number | string;
   /**
-   * The routes whose requests may stay open, such as `['GET /events', 'GET /watch/*']`: streams and long polls. They need no
-   * answer, and a deploy may end them. `*` stands for any text. WebSockets need no entry.
+   * The routes whose requests may stay open, such as `['GET /events', 'GET /watch/*']`: streams and long polls. They
+   * need no answer, and a deploy may end them. `*` stands for any text. WebSockets need no entry.
    */
   readonly longLived?: readonly string[];
   /**
-   * Other programs on the same host, such as `[nodeProcess('proxy.js')]`. They share `localhost`, the ports, the disk and
-   * all faults with this program. They start before it and end with it. One that fails starts again by itself.
+   * Other programs on the same host, such as `[nodeProcess('proxy.js')]`. They share `localhost`, the ports, the disk
+   * and all faults with this program. They start before it and end with it. One that fails starts again by itself.
    */
   readonly sidecars?: readonly NodeProcess[];
   /**
-   * Which ends of the process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
-   * `report`: only the error. `restart`: none. The process starts again in any case.
-   * Default: `report-exits`.
+   * Which ends of the process are violations. `report-exits`: an error that nothing catches, and an exit code other
+   * than 0. `report`: only the error. `restart`: none. The process starts again in any case. Default: `report-exits`.
    */
   readonly onError?: ErrorPolicy;
   /**
-   * The installed packages that count as your code in stories, such as `['@shop/core']`. A call then has its line in the
-   * package, in place of the line that has called the package. The run and its verdict stay the same.
+   * The installed packages that count as your code in stories, such as `['@shop/core']`. A call then has its line in
+   * the package, in place of the line that has called the package. The run and its verdict stay the same.
    */
   readonly ownPackages?: readonly string[];
 }
@@ -93,33 +88,18 @@ export interface NodeProcess {
   readonly extend: ExtendingProgram['extend'];
 }
 
-const OPTION_NAMES: OptionNames<ProcessOptions> = {
-  ...PROGRAM_OPTION_NAMES,
-  ready: true,
-  longLived: true,
-  sidecars: true,
-  onError: true,
-  ownPackages: true,
-};
-const OPTION_TYPES: OptionTypes = {
-  longLived: [
-    (value) =>
-      Array.isArray(value) && value.every((route) => typeof route === 'string' && /^[A-Z*]+ \/[^\s?]*$/.test(route)),
-    "a list of methods with paths, such as ['GET /events', 'GET /watch/*']",
-  ],
-  ownPackages: [
-    (value) =>
-      Array.isArray(value) &&
-      value.every((name) => typeof name === 'string' && /^(?:@[\w.-]+\/)?\w[\w.-]*$/.test(name)),
-    "a list of package names, such as ['@shop/core']",
-  ],
-  ready: [
-    (value) =>
-      typeof value === 'string' ? /^http:\/\/localhost(?::\d+)?(?:\/|$)/.test(value) : Number.isInteger(value),
-    "a port, or an address on the node itself, such as 'http://localhost:3000/health'",
-  ],
-};
-const ERROR_POLICIES: readonly ErrorPolicy[] = ['report-exits', 'report', 'restart'];
+const ROUTES = "a list of methods with paths, such as ['GET /events', 'GET /watch/*']";
+const PACKAGES = "a list of package names, such as ['@shop/core']";
+const READY = "a port, or an address on the node itself, such as 'http://localhost:3000/health'";
+const SIDECAR = s.satisfying((sidecar) => optionsByProcess.has(sidecar), "a process, such as nodeProcess('proxy.js')");
+const OPTIONS = s.object<ProcessOptions>({
+  ...PROGRAM_OPTIONS,
+  ready: s.either([s.port, s.matching(/^http:\/\/localhost(?::\d+)?(?:\/|$)/, READY)], READY),
+  longLived: s.listOf(s.matching(/^[A-Z*]+ \/[^\s?]*$/, ROUTES), ROUTES),
+  sidecars: s.listOf(SIDECAR, "a list such as [nodeProcess('proxy.js')]"),
+  onError: s.oneOf(['report-exits', 'report', 'restart']),
+  ownPackages: s.listOf(s.matching(/^(?:@[\w.-]+\/)?\w[\w.-]*$/, PACKAGES), PACKAGES),
+});
 /** Users cannot change a ready-made server, and a stub is not what they test. */
 const RULES_FOR_OWN_CODE: readonly Rule[] = [
   'process/answers',
@@ -154,8 +134,9 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
 }
 
 /**
- * Like `nodeProcess`, for a part of the test: a stand-in for a service of another company, or a client. Faults disturb its
- * connections, but they never crash, pause or deploy it, so it keeps its memory. It also takes a server of `barksim/servers`.
+ * Like `nodeProcess`, for a part of the test: a stand-in for a service of another company, or a client. Faults disturb
+ * its connections, but they never crash, pause or deploy it, so it keeps its memory. It also takes a server of
+ * `barksim/servers`.
  *
  * @example
  * import { nodeProcess, stub } from 'barksim';
@@ -253,10 +234,8 @@ function createNodeProcess(createOptions: CreateOptions, locate: () => string | 
 }
 
 function describeProcess(file: string | URL, options: ProcessOptions, base: string): CreateOptions {
-  checkOptionNames(options, OPTION_NAMES, 'nodeProcess()');
-  checkOptionTypes(options, OPTION_TYPES);
+  s.checkOptions(options, OPTIONS, 'nodeProcess()');
   const { onError = 'report-exits' } = options;
-  checkName(onError, ERROR_POLICIES, `value '${onError}' of onError`);
   const place = describeProgram(file, options, base);
   if (options.ownPackages !== undefined)
     checkInstalled('ownPackages', options.ownPackages, findFile('program file', file, base));
@@ -282,8 +261,6 @@ function idsByPort({ localhost }: RunRules, { names }: ProcessCluster): Map<numb
 }
 
 function findSidecars(sidecars: readonly NodeProcess[]): CreateOptions[] {
-  if (!Array.isArray(sidecars) || !sidecars.every((each) => optionsByProcess.has(each)))
-    throw new ContractError("invalid sidecars: expected a list such as [nodeProcess('proxy.js')]");
   if (sidecars.some(({ ready }) => ready !== undefined))
     throw new ContractError('a sidecar has `ready`: expected it in the main program, which shares its ports');
   return sidecars.map((each) => optionsByProcess.get(each)!);

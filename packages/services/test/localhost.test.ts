@@ -120,8 +120,8 @@ it('the port of a node that a run lacks is closed', async () => {
 });
 
 it.each([
-  [[5001], /invalid `localhost`: expected the names of nodes by port/],
-  [{ n1: 5001 }, /invalid `localhost`: expected the names of nodes by port/],
+  [[5001], /`localhost` .*; expected the names of nodes by port/],
+  [{ n1: 5001 }, /`localhost` .*; expected the names of nodes by port/],
   [{ 5001: 'server' }, /unknown node 'server' for port 5001 of `localhost`/],
   [{ 5001: 'machine' }, /`localhost` has machine, which has no ports/],
 ])('refuses %j', (localhost, message) => {

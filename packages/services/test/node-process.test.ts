@@ -86,11 +86,14 @@ it("says that a build doesn't create its ignored program", () => {
 });
 
 it.each([
-  [{ nodeOptions: '--require a' }, "invalid nodeOptions '--require a': expected a list"],
+  [
+    { nodeOptions: '--require a' },
+    '`nodeOptions` of nodeProcess() is "--require a"; expected a list with one string for each word',
+  ],
   [{ nodeOptions: ['--require a'] }, 'one string for each word'],
-  [{ addons: { a: true } }, "invalid addons { a: true }: expected 'run' or 'hide'"],
-  [{ substitutes: { pg: {} } }, 'invalid substitutes { pg: {} }: expected files'],
-  [{ maxDescriptors: '64' }, "invalid maxDescriptors '64': expected an integer"],
+  [{ addons: { a: true } }, '`addons.a` of nodeProcess() is true; expected one of run, hide'],
+  [{ substitutes: { pg: {} } }, '`substitutes.pg` of nodeProcess() is {}; expected a path or a URL'],
+  [{ maxDescriptors: '64' }, '`maxDescriptors` of nodeProcess() is "64"; expected an integer >= 21'],
   [{ visibleFiles: ['.evn'] }, 'unknown visible file .evn'],
 ])('refuses the option %j', (options, message) => {
   expect(() => nodeProcess('src/index.ts', options as object)).toThrow(message);

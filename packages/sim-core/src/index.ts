@@ -28,13 +28,11 @@ export { listenToHeartbeat, type Heartbeat } from './engine/heartbeat.ts';
 export { allowsOvertime, learnAndDraw, NO_FAULTS, usualEndMicros } from './run/build-world.ts';
 export { ContractError, ScenarioError, UnreadableStateError } from './validation/contract-error.ts';
 export { callOptions, checkArguments, listCallers, rememberCaller } from './guards/call-site.ts';
-export { checkPpm } from './validation/check-options.ts';
 export { didYouMean, similarNames } from './validation/did-you-mean.ts';
-export { checkName, checkOptionNames, type OptionNames } from './validation/option-names.ts';
+export { checkName } from './validation/option-names.ts';
 export { DiskError, type DiskOperation } from './disk/disk-error.ts';
 export * from './network/network-options.ts';
 export type { DelayShape } from './random/delay.ts';
-export { checkLinkOptions } from './network/check-link-options.ts';
 
 // Properties
 export type * from './properties/observer.ts';
@@ -108,7 +106,7 @@ export { TRIGGER_CHECK, type TriggerOf } from './engine/faults/trigger.ts';
 export type { Trigger, TriggeredFault } from './faults/fault.ts';
 
 // Interventions
-export { interventionProblem, namesIn, type Intervention } from './interventions/intervention.ts';
+export { namesIn, type Intervention } from './interventions/intervention.ts';
 
 // Determinism
 export { SeededStreams, type RandomStreams } from './random/seeded-streams.ts';

@@ -33,8 +33,10 @@ export { StaleRecordingError, type ServerRecording } from './contract/server-rec
 export { execute } from './run/run-seed.ts';
 export { OpenRun } from './run/open-run.ts';
 export { Secrets } from './trace/secrets.ts';
-export * as json from './validation/json-checks.ts';
-export type { JsonCheck } from './validation/json-checks.ts';
+export { DISK_OPTIONS } from './disk/sim-disk.ts';
+export { faultSchema } from './engine/faults/fault-shape.ts';
+export { INTERVENTIONS } from './interventions/intervention.ts';
+export { LINK_OPTIONS } from './network/network-options.ts';
 export { ACTIVITY_KINDS, groupByEvent } from './trace/tracer.ts';
 export { announcePreparation, listenToPreparations } from './run/preparations.ts';
 export { checkFaults } from './engine/faults/check-fault.ts';

@@ -1,5 +1,6 @@
 /** The checks that run a condition of the user: after every event, at the end of a run, or at a given time. */
-import { checkOptionNames, ContractError, runCheck, type CheckResult, type Micros } from '@barksim/sim-core';
+import { ContractError, runCheck, type CheckResult, type Micros } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import { toMicros, type Duration } from '../duration.ts';
 import { defineCheck, type Check, type Checker, type Locate } from './check.ts';
 import { checkerOf } from './property-checks.ts';
@@ -72,6 +73,8 @@ interface Arguments extends Pick<Property, 'isChecked'> {
   readonly condition: Condition;
 }
 
+const LONG_NAME = s.object({ name: s.text, expected: s.text, applies: s.callable(), harm: s.anything });
+
 function readCondition(maker: string, { name: given, condition, isChecked }: Arguments, locate: Locate): Checker {
   const described = typeof given === 'object' ? given : { name: given };
   const name = described?.name;
@@ -79,7 +82,7 @@ function readCondition(maker: string, { name: given, condition, isChecked }: Arg
     const example = maker.replace(')', `${maker === 'at()' ? "'5s', " : ''}'no debt', (nodes) => …)`);
     throw new ContractError(`invalid arguments of ${maker}: expected a name and a function, such as ${example}`);
   }
-  checkOptionNames(described, { name: true, expected: true, applies: true, harm: true }, `the check '${name}'`);
+  s.checkOptions(described, LONG_NAME, `the check '${name}'`);
   const check: Property['check'] = (nodes, moment) => {
     const seen = runCheck(name, () => condition(nodes, moment), locate, described.harm !== undefined);
     return seen === undefined ? undefined : { seen };

@@ -2,7 +2,6 @@
 import { checkPrefixes, consistencyTable, isPending, type Operation, type Specification } from '@barksim/checkers';
 import { byReturn, checkListAppend, type Transaction } from '@barksim/checkers/internal';
 import {
-  checkOptionNames,
   ContractError,
   formatMicros,
   type EventPosition,
@@ -12,8 +11,9 @@ import {
   type ViolationEvents,
   type WorldView,
 } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import { holdsLock } from '../clients/clients.ts';
-import { toMicros, type Duration } from '../duration.ts';
+import { DURATION, toMicros, type Duration } from '../duration.ts';
 import type { NodeView } from '../node-view.ts';
 import type { Check } from './check.ts';
 import { checkOf } from './property-checks.ts';
@@ -160,8 +160,8 @@ export function mutualExclusion(): Check {
 }
 
 /**
- * No two operations get the same result: for ids, tickets and counters. `f` restricts this to operations of one kind, such
- * as `increment`.
+ * No two operations get the same result: for ids, tickets and counters. `f` restricts this to operations of one kind,
+ * such as `increment`.
  *
  * @example
  * import { uniqueResults } from 'barksim';
@@ -210,7 +210,7 @@ export function uniqueResults(f?: string): Check {
  * const checks = [progress({ within: '3s' })];
  */
 export function progress(options: { readonly within?: Duration } = {}): Check {
-  checkOptionNames(options, { within: true }, 'progress()');
+  s.checkOptions(options, s.object({ within: DURATION }), 'progress()');
   const { within = '2s' } = options;
   const withinMicros = toMicros(within, '`within` of progress()');
   return checkOf({

@@ -2,8 +2,6 @@
 import {
   callOptions,
   checkArguments,
-  checkOptionNames,
-  checkPpm,
   ContractError,
   runCheck,
   type CheckResult,
@@ -14,13 +12,13 @@ import {
   type LivenessDemand,
   type Micros,
   type NodeId,
-  type OptionNames,
   type Plan,
   type RandomStream,
   type RandomStreams,
   type WorldView,
 } from '@barksim/sim-core';
-import { toMicros, type Duration } from '../duration.ts';
+import * as s from '@barksim/sim-core/schema';
+import { DURATION, toMicros, type Duration } from '../duration.ts';
 import { defineCheck, type Check } from './check.ts';
 import { findWaitingClient } from './history-properties.ts';
 
@@ -41,20 +39,24 @@ export interface LivenessOptions<Settings = any> extends Partial<Omit<LivenessDe
   adaptSettings?(settings: Settings): Settings;
 }
 
-const OPTIONS: OptionNames<LivenessOptions> = {
-  within: true,
-  ppm: true,
-  startsDuringFault: true,
-  adaptSettings: true,
-  property: true,
-  expected: true,
-  chooseCore: true,
-  begin: true,
-  check: true,
-};
+const OPTIONS = s.object<LivenessOptions>(
+  {
+    within: DURATION,
+    ppm: s.ppm,
+    startsDuringFault: s.trueOrFalse,
+    adaptSettings: s.callable(),
+    property: s.text,
+    expected: s.text,
+    chooseCore: s.callable(),
+    begin: s.callable(),
+    check: s.callable(),
+  },
+  { required: ['within'] },
+);
 
 /**
- * Returns a check that ends some runs with a phase in which only a part of the cluster is healed, and must make progress.
+ * Returns a check that ends some runs with a phase in which only a part of the cluster is healed, and must make
+ * progress.
  *
  * @example
  * import { linearizable, liveness } from 'barksim';
@@ -63,9 +65,7 @@ const OPTIONS: OptionNames<LivenessOptions> = {
  */
 export function liveness<Settings = any>(options: LivenessOptions<Settings>): Check<any, Settings> {
   return defineCheck(() => {
-    checkOptionNames(options, OPTIONS, 'liveness()');
-    boundOf(options);
-    checkPpm(options.ppm ?? 0, '`ppm` of liveness()');
+    s.checkOptions(options, OPTIONS, 'liveness()');
     return { phase: options };
   });
 }

@@ -4,17 +4,16 @@
  */
 import type { Specification } from '@barksim/checkers';
 import {
-  checkOptionNames,
   MILLISECOND,
   type ClientMix,
-  type OptionNames,
   type Micros,
   type NodeId,
   type RandomStream,
   type TimerId,
   type Typed,
 } from '@barksim/sim-core';
-import { toMicros, type Duration } from '../duration.ts';
+import * as s from '@barksim/sim-core/schema';
+import { DURATION, toMicros, type Duration } from '../duration.ts';
 import { program, type MessageOf, type Node, type Program } from '../program.ts';
 
 /** The request of an operation, such as `{ type: 'get', id: 7, key: 'x' }`. */
@@ -93,12 +92,15 @@ export interface ClientRun {
   readonly faultsEndMicros: Micros | null;
 }
 
-const OPTION_NAMES: OptionNames<ClientOptions<any, any>> = {
-  request: true,
-  answers: true,
-  timeout: true,
-  attempts: true,
-};
+const OPTIONS = s.object<ClientOptions<any, any>>(
+  {
+    request: s.callable('a function that returns [node, message]'),
+    answers: s.recordOf(s.callable(), 'functions by message type'),
+    timeout: DURATION,
+    attempts: s.satisfying((attempts) => attempts >= 1, 'a number >= 1'),
+  },
+  { required: ['request', 'answers'] },
+);
 
 const DEFAULT_TIMEOUT: Micros = 50 * MILLISECOND;
 const DEFAULT_ATTEMPTS = 10;
@@ -132,7 +134,7 @@ export function createClient<Request extends ClientRequest, Message extends Type
   workload: Workload<Request>,
   options: ClientOptions<Request, Message>,
 ): Program<ClientState, Message> {
-  checkOptionNames(options, OPTION_NAMES, 'the clients');
+  s.checkOptions(options, OPTIONS, 'the clients');
   const { request, answers, attempts = DEFAULT_ATTEMPTS } = options;
   const timeoutMicros = toMicros(options.timeout ?? DEFAULT_TIMEOUT, '`timeout` of the clients');
 

@@ -1,15 +1,9 @@
 /** Builds the kit for an implementation of Raft. */
-import {
-  checkArguments,
-  checkName,
-  checkOptionNames,
-  ContractError,
-  rememberCaller,
-  type OptionNames,
-} from '@barksim/sim-core';
+import { checkArguments, checkName, ContractError, rememberCaller } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import { defineCheck, type Check } from '../checks/check.ts';
 import { areProcesses, serversOf, type Kit } from '../checks/kit.ts';
-import { toMicros } from '../duration.ts';
+import { DURATION, toMicros } from '../duration.ts';
 import type { NodeView, Role } from '../node-view.ts';
 import { raftMoments, raftMomentsOf } from './moments.ts';
 import { lastIndexOf, raftNarrator } from './narrator.ts';
@@ -23,28 +17,34 @@ import type { KitOptions, RaftDiskView, RaftKitOptions, RaftView } from './views
 /** A smaller number is likely meant as milliseconds. */
 const MIN_NUMERIC_TIMEOUT = 20_000;
 
-const OPTIONS: OptionNames<RaftKitOptions> = {
-  group: true,
-  view: true,
-  termOf: true,
-  contentOf: true,
-  disk: true,
-  message: true,
-  ids: true,
-  roles: true,
-  frameLength: true,
-  describe: true,
-  electionTimeout: true,
-  followsFigure2: true,
-  except: true,
-};
+const DISK = s.object<RaftDiskView>(
+  { hardState: s.callable(), termAt: s.callable(), snapshotIndex: s.callable() },
+  { required: ['hardState'] },
+);
+
+const OPTIONS = s.object<RaftKitOptions>(
+  {
+    group: s.nonBlank("a name such as 'server'"),
+    view: s.callable(),
+    termOf: s.callable(),
+    contentOf: s.callable(),
+    disk: s.either([s.oneOf(['none']), DISK], "'none', or the functions { hardState, termAt, snapshotIndex }"),
+    message: s.callable(),
+    ids: s.anObject('an object such as { n1: 1, n2: 2, n3: 3 }'),
+    roles: s.object({ follower: s.anything, 'pre-candidate': s.anything, candidate: s.anything, leader: s.anything }),
+    frameLength: s.callable(),
+    describe: s.callable(),
+    electionTimeout: DURATION,
+    followsFigure2: s.trueOrFalse,
+    except: s.listOf(s.text, 'a list of properties'),
+  },
+  { required: ['group'] },
+);
 
 /** A cluster gets at least this many election timeouts to recover. */
 const RECOVERY_TIMEOUTS = 100;
 /** After those, a cluster that has had this many events is stuck. Only a quiet one may be waiting for a long timer. */
 const RECOVERY_EVENTS = 30_000;
-
-const DISK_OPTIONS: OptionNames<RaftDiskView> = { hardState: true, termAt: true, snapshotIndex: true };
 
 /**
  * Returns the checks for any implementation of Raft. The scenario then checks the safety
@@ -136,50 +136,12 @@ export function raftKit<State = any, Entry = any, Message = any>(
 }
 
 function checkOptions(options: RaftKitOptions): void {
-  checkOptionNames(options, OPTIONS, 'raftKit()');
-  const {
-    group,
-    view = readExposedView,
-    termOf = view,
-    contentOf = view,
-    message = view,
-    describe = view,
-    frameLength = view,
-    ids = {},
-    roles = {},
-    disk = 'none',
-    followsFigure2 = false,
-    except = [],
-  } = options;
-  if (typeof group !== 'string') throw new ContractError("raftKit() has no `group`: expected a name such as 'server'");
-  if (disk !== 'none') checkOptionNames(disk, DISK_OPTIONS, '`disk` in raftKit()');
-  const functions = {
-    view,
-    termOf,
-    contentOf,
-    message,
-    describe,
-    frameLength,
-    ...(disk !== 'none' && { ...disk, hardState: disk.hardState }),
-  };
-  for (const [name, each] of Object.entries(functions))
-    if (typeof each !== 'function') throw new ContractError(`invalid \`${name}\` in raftKit(): expected a function`);
-  const { electionTimeout } = options;
-  if (electionTimeout !== undefined) toMicros(electionTimeout, '`electionTimeout`');
+  s.checkOptions(options, OPTIONS, 'raftKit()');
+  const { electionTimeout, except = [] } = options;
   if (typeof electionTimeout === 'number' && electionTimeout < MIN_NUMERIC_TIMEOUT)
     throw new ContractError(
       `\`electionTimeout\` is ${electionTimeout} microseconds: expected a unit, as in '${electionTimeout}ms'`,
     );
-  checkOptionNames(
-    roles,
-    { follower: true, 'pre-candidate': true, candidate: true, leader: true },
-    '`roles` in raftKit()',
-  );
-  if (typeof ids !== 'object' || ids === null || Array.isArray(ids))
-    throw new ContractError('invalid `ids` in raftKit(): expected an object such as { n1: 1, n2: 2, n3: 3 }');
-  if (typeof followsFigure2 !== 'boolean')
-    throw new ContractError('invalid `followsFigure2` in raftKit(): expected true or false');
-  if (!Array.isArray(except)) throw new ContractError('invalid `except` in raftKit(): expected a list of properties');
   for (const name of except) checkName(name, PROPERTY_NAMES, `property '${name}' in \`except\``);
 }
 

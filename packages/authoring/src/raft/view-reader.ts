@@ -5,7 +5,6 @@ import {
   ScenarioError,
   UnreadableStateError,
   type DurableView,
-  type OptionNames,
   type WorldView,
 } from '@barksim/sim-core';
 import { MAX_SERVERS, NOBODY, type Members } from './quorums.ts';
@@ -23,7 +22,7 @@ export type MessageOf<Type> = Extract<RaftMessageView, { readonly type: Type }>;
 /** The term of an entry that is missing or unknown. */
 export const NO_TERM = -1;
 
-const FIELDS: OptionNames<RaftView> = {
+const FIELDS: Readonly<Record<keyof RaftView, true>> = {
   term: true,
   role: true,
   votedFor: true,

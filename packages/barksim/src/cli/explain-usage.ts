@@ -3,12 +3,6 @@ import { unknownName, UsageError } from '@barksim/project';
 import { didYouMean } from '@barksim/sim-core';
 import { nameOfCommand, type ListedCommand } from './command.ts';
 
-/** Words that users may take for commands. */
-const MODES = new Map([
-  ['verify', 'fuzz --verify'],
-  ['export', 'view --format'],
-]);
-
 /** `message` is the parser's own. `args` are the arguments that the user typed. */
 export function explainUsage(message: string, args: readonly string[], commands: readonly ListedCommand[]): UsageError {
   const names = commands.map(nameOfCommand);
@@ -17,7 +11,6 @@ export function explainUsage(message: string, args: readonly string[], commands:
     return new UsageError(`missing command: expected one of ${names.join(', ')}; see \`barksim --help\``);
   const command = commands.find((candidate) => nameOfCommand(candidate) === typed);
   if (command !== undefined) return new UsageError(explainArguments(message, args, command));
-  if (MODES.has(typed)) return new UsageError(`unknown command "${typed}"; did you mean ${MODES.get(typed)}?`);
   return unknownName('command', typed, names);
 }
 

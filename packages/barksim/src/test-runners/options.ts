@@ -2,8 +2,9 @@
 import { inspect } from 'node:util';
 import { firstSeeds, type SeedOptions, type SeedSequence } from '@barksim/fuzzer';
 import { declareEnvFiles } from '@barksim/processes/env-files';
-import { checkOptions, isScenario, UsageError, type Fields } from '@barksim/project';
+import { isScenario, UsageError } from '@barksim/project';
 import { NO_FAULTS, type Scenario } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import { asMillis, asSeeds, parseValue } from '../input/option-values.ts';
 import { findBug, requireHarms } from '../project/catalog.ts';
 
@@ -13,15 +14,20 @@ export interface SimulationOptions {
   readonly seeds?: number;
   /** Coverage that the seeds must reach: fault kinds such as `fault/crash`, and `sometimes` names. */
   readonly mustCover?: readonly string[];
-  /** Writes the code coverage of processes to `coverage/barksim`, and prints the error handlers that no seed reached. */
+  /**
+   * Writes the code coverage of processes to `coverage/barksim`, and prints the error handlers that no seed reached.
+   */
   readonly codeCoverage?: boolean;
-  /** Expects that a seed violates this property, or has a finding with this title. For tests that show that a planted bug is found. */
+  /**
+   * Expects that a seed violates this property, or has a finding with this title. For tests that show that a planted
+   * bug is found.
+   */
   readonly violates?: string;
   /** Accepts checks that gave up without a result. By default, they fail the test. */
   readonly allowsUndecided?: boolean;
   /**
-   * Whether to find a smaller run that fails like the failing seed. Default: true, which takes some seconds. `maxEvents`
-   * limits the number of events of all runs that are tried.
+   * Whether to find a smaller run that fails like the failing seed. Default: true, which takes some seconds.
+   * `maxEvents` limits the number of events of all runs that are tried.
    */
   readonly shrink?: boolean | { readonly maxEvents: number };
   /**
@@ -53,30 +59,20 @@ export interface SimulationTest {
   readonly replaysFailures?: boolean;
 }
 
-const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 1;
-const isName = (value: unknown): boolean => typeof value === 'string' && value !== '';
-const isFlag = (value: unknown): boolean => typeof value === 'boolean';
-
-const OPTIONS: Fields<SimulationOptions> = {
-  seeds: { expected: 'an integer >= 1', isValid: isCount },
-  mustCover: {
-    expected: "a list of names, such as ['fault/crash']",
-    isValid: (value) => Array.isArray(value) && value.every(isName),
-  },
-  codeCoverage: { expected: 'true or false', isValid: isFlag },
-  violates: { expected: 'the name of a property', isValid: isName },
-  allowsUndecided: { expected: 'true or false', isValid: isFlag },
-  shrink: {
-    expected: 'true, false or { maxEvents: 100_000 }',
-    isValid: (value) => isFlag(value) || isCount((value as { maxEvents?: unknown } | null)?.maxEvents),
-  },
-  failures: { expected: "a directory such as 'sim/failures'", isValid: isName },
-  seedLimitMillis: { expected: 'an integer >= 1', isValid: isCount },
-  bug: { expected: 'the name of a bug of the scenario', isValid: isName },
-  untilMicros: { expected: 'an integer >= 1', isValid: isCount },
-  liveness: { expected: 'true or false', isValid: isFlag },
-  onlyHarm: { expected: 'true or false', isValid: isFlag },
-};
+const OPTIONS = s.object<SimulationOptions>({
+  seeds: s.integer(1),
+  mustCover: s.listOf(s.nonBlank('a name'), "a list of names, such as ['fault/crash']"),
+  codeCoverage: s.trueOrFalse,
+  violates: s.nonBlank('the name of a property'),
+  allowsUndecided: s.trueOrFalse,
+  shrink: s.either([s.trueOrFalse, s.fields({ maxEvents: s.integer(1) })], 'true, false or { maxEvents: 100_000 }'),
+  failures: s.nonBlank("a directory such as 'sim/failures'"),
+  seedLimitMillis: s.integer(1),
+  bug: s.nonBlank("the name of one of the scenario's known bugs"),
+  untilMicros: s.integer(1),
+  liveness: s.trueOrFalse,
+  onlyHarm: s.trueOrFalse,
+});
 
 /** Checks the arguments of a test, and adds the default directory. Throws UsageError if one is invalid. */
 export function checkArguments(scenario: unknown, options: unknown, failures: string): SimulationTest['options'] {
@@ -88,7 +84,8 @@ export function checkArguments(scenario: unknown, options: unknown, failures: st
     throw new UsageError(
       `${scenario.name} was created in another context of node:vm: pass the path of its file instead`,
     );
-  checkOptions(options, OPTIONS, 'the test');
+  const problem = s.findProblem(options, OPTIONS, { owner: 'the test' });
+  if (problem !== undefined) throw new UsageError(problem);
   // A test imports its scenario itself.
   declareEnvFiles(process.cwd());
   const checked = options as SimulationOptions;

@@ -101,7 +101,6 @@ describe('a usage error prints one line', () => {
     [['fuzz', 'raft/swarm', '--reporter', 'json='], /^invalid --reporter json=: expected a file after =$/],
     [['debug'], /^missing target; usage: /],
     [['learn', 'hint', '--seed', '1'], /^--seed is only for demonstrations/],
-    [['export', 'FILE'], /^unknown command "export"; did you mean view --format\?$/],
     [['debug', 'raft/swam'], /^unknown scenario "raft\/swam"; did you mean raft\/swarm\?$/],
     [['debug', 'absent.json'], /absent\.json/],
     [['replay', 'absent.json'], /absent\.json/],

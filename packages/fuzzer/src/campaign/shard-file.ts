@@ -10,7 +10,21 @@ import {
   toPlainJson,
   type Scenario,
 } from '@barksim/sim-core';
-import { json, type JsonCheck } from '@barksim/sim-core/internal';
+import {
+  anything,
+  byValue,
+  count,
+  fields,
+  fingerprint,
+  listOf,
+  oneOf,
+  orNull,
+  recordOf,
+  text,
+  textOrNull,
+  trueOrFalse,
+  type Schema,
+} from '@barksim/sim-core/schema';
 import { readFailureFile } from '../failure/failure-file.ts';
 import {
   describeReadError,
@@ -24,8 +38,6 @@ import { seedsAt, type SeedSequence, type Shard } from '../seeds/seed-sequence.t
 import { runStoppable } from '../seeds/stoppable.ts';
 import { DEPENDENCE_IN_WORDS } from '../verify/diagnose.ts';
 import { CAMPAIGN_ENDS, keyOfFailure, type CampaignFailure, type CampaignResult } from './campaign-result.ts';
-
-const { anything, count, fields, fingerprint, listOf, oneOf, recordOf, text, textOrNull, trueOrFalse } = json;
 
 export interface ShardResult {
   readonly shard: Shard;
@@ -67,7 +79,7 @@ const tally = fields({ drawn: count, fired: count, mattered: count });
 
 const counts = recordOf(count);
 const activity = fields({ boots: count, operations: recordOf(counts), requests: recordOf(counts) }, { actions: count });
-const countTree: JsonCheck = (value, where) => (typeof value === 'object' ? recordOf(countTree) : count)(value, where);
+const countTree: Schema = byValue((value) => (typeof value === 'object' ? recordOf(countTree) : count));
 const tested = fields(
   { nodes: recordOf(recordOf(activity)), events: count, checks: counts, skipped: counts },
   {},
@@ -85,7 +97,7 @@ const shardFile = fields({
       {},
       { untilMicros: count, bug: text, strict: trueOrFalse, liveness: anything, onlyHarm: trueOrFalse },
     ),
-    firstFingerprint: (value, where) => (value === null ? undefined : fingerprint(value, where)),
+    firstFingerprint: orNull(fingerprint),
   }),
   workers: count,
   result: fields(
@@ -135,10 +147,7 @@ const FORMAT: FileFormat = {
   name: 'barksim-shard',
   version: 1,
   description: 'the result of a shard',
-  validate: (content) => {
-    const problem = shardFile(content, '');
-    return problem === undefined ? undefined : `is broken: ${problem}`;
-  },
+  schema: shardFile,
 };
 
 /** Not `.json`, so that nobody takes it for a failure file. */

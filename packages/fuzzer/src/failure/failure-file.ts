@@ -4,10 +4,10 @@
  */
 import path from 'node:path';
 import { FAILURE_FORMAT, failureFileName, formatFailure, type Failure } from '@barksim/sim-core';
-import { validateFailure } from './validate-failure.ts';
+import { FAILURE_FILE } from './validate-failure.ts';
 import { readVersionedFile, writeWithDirectory, type FileFormat } from './versioned-file.ts';
 
-const FORMAT: FileFormat = { ...FAILURE_FORMAT, description: 'a failure file', validate: validateFailure };
+const FORMAT: FileFormat = { ...FAILURE_FORMAT, description: 'a failure file', schema: FAILURE_FILE };
 
 /** Ending of the files that the shrinker writes. */
 export const SHRUNK_ENDING = '.small.json';

@@ -3,18 +3,33 @@
  * run.
  */
 import {
-  faultProblem,
+  faultKindsOf,
   findFaultDefinition,
   HARMS,
-  interventionProblem,
+  ROUND_KINDS,
   ScenarioError,
   type Failure,
   type Scenario,
-  ROUND_KINDS,
 } from '@barksim/sim-core';
-import { json, type JsonCheck } from '@barksim/sim-core/internal';
+import { faultSchema, INTERVENTIONS } from '@barksim/sim-core/internal';
+import {
+  anything,
+  byValue,
+  count,
+  fields,
+  findProblem,
+  fingerprint,
+  listOf,
+  matching,
+  oneOf,
+  orNull,
+  recordOf,
+  text,
+  textOrNull,
+  trueOrFalse,
+} from '@barksim/sim-core/schema';
 
-const { anything, count, fact, fields, fingerprint, listOf, oneOf, recordOf, text, textOrNull, trueOrFalse } = json;
+const fact = fields({ type: text }, {}, anything);
 
 const violation = fields(
   { property: text, expected: text, seen: text, eventIndex: count, atMicros: count, nodes: listOf(text) },
@@ -40,7 +55,7 @@ const core = fields({ members: nodeNumbers, clients: nodeNumbers });
 const liveness = fields({
   atMicros: count,
   boundMicros: count,
-  core: (value, where) => (value === null ? undefined : core(value, where)),
+  core: orNull(core),
 });
 
 /** A world checks the fields of triggers, and of the faults that it gets. */
@@ -71,7 +86,7 @@ const planFields = {
   busyRoutes: listOf(text),
   isExplored: trueOrFalse,
   liveness,
-  interventions: listOf(interventionProblem),
+  interventions: INTERVENTIONS,
   reseed: fields({ atMicros: count, seed: text }),
   inputs: listOf(fields({ node: text, atMicros: count, timer: anything })),
   schedule: listOf(listOf(anything)),
@@ -79,19 +94,15 @@ const planFields = {
 };
 
 /** Only the scenario knows the kinds that its extension adds. */
-const anyFault: JsonCheck = (value, where) => {
-  const { kind } = (value ?? {}) as { readonly kind?: unknown };
-  const isAdded = typeof kind === 'string' && findFaultDefinition(kind) === undefined;
-  return (isAdded ? fields({ at: count }, {}, anything) : faultProblem)(value, where);
-};
+const anyFault = byValue((fault) => {
+  const isAdded = typeof fault?.kind === 'string' && findFaultDefinition(fault.kind) === undefined;
+  return isAdded ? fields({ at: count }, {}, anything) : faultSchema(faultKindsOf({}));
+});
 
 /** Reports put it into a command line. */
-const commitHash: JsonCheck = (value, where) =>
-  typeof value === 'string' && /^[\da-f]{40,64}$/.test(value)
-    ? undefined
-    : `${where} is not the hash of a commit; expected 40 to 64 hexadecimal digits`;
+const commitHash = matching(/^[\da-f]{40,64}$/, 'a commit hash, 40 to 64 hexadecimal digits');
 
-const failure = fields(
+export const FAILURE_FILE = fields(
   {
     format: text,
     version: count,
@@ -119,18 +130,10 @@ const failure = fields(
   },
 );
 
-/** Returns an error message that follows the name of the file, or undefined if the content is valid. */
-export function validateFailure(content: unknown): string | undefined {
-  const problem = failure(content, '');
-  return problem === undefined ? undefined : `is broken: ${problem}`;
-}
-
 /** Throws ScenarioError if the plan of a failure has a field or a fault that is not valid for this scenario. */
 export function checkPlan(scenario: Scenario, { plan }: Failure): void {
-  const faults = listOf((fault, where) => faultProblem(fault, where, scenario));
-  const problem = fields({ settings: anything, faults }, { ...planFields, ...scenario.extension?.planFields })(
-    plan,
-    'plan',
-  );
+  const faults = listOf(faultSchema(faultKindsOf(scenario)));
+  const schema = fields({ settings: anything, faults }, { ...planFields, ...scenario.extension?.planFields });
+  const problem = findProblem(plan, schema, { root: 'plan' });
   if (problem !== undefined) throw new ScenarioError(problem, undefined);
 }

@@ -2,14 +2,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import type { FormatVersion } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import { writeAtomically } from './atomic-file.ts';
 import { makeDirectory } from './make-directory.ts';
 
 export interface FileFormat extends FormatVersion {
   /** For error messages, such as "a failure file". */
   readonly description: string;
-  /** Returns an error message that follows the name of the file, or undefined if the content is valid. */
-  readonly validate: (content: unknown) => string | undefined;
+  readonly schema: s.Schema;
 }
 
 /** An input file is missing or invalid. The message is one line. */
@@ -41,7 +41,7 @@ export function readVersionedFile(file: string, format: FileFormat): object {
       text.trim() === '' ? 'it is empty' : `it is not JSON (${(error as Error).message.replaceAll(/\s+/g, ' ')})`;
     throw new InputFileError(`${file} is not ${format.description}: ${problem}`);
   }
-  const problem = envelopeProblem(content, format) ?? format.validate(content);
+  const problem = envelopeProblem(content, format) ?? contentProblem(content, format.schema);
   if (problem !== undefined) throw new InputFileError(`${file} ${problem}`);
   const { format: _format, version: _version, ...fields } = content as { format: unknown; version: unknown };
   return fields;
@@ -71,11 +71,13 @@ function envelopeProblem(content: unknown, { name, version: newest, description 
   if (format !== name) {
     return `is not ${description}: its format is ${JSON.stringify(format)}; expected "${name}"`;
   }
-  if (typeof version !== 'number' || !Number.isInteger(version) || version < 1) {
-    return `is broken: version is ${JSON.stringify(version) ?? 'missing'}; expected an integer >= 1`;
-  }
-  if (version > newest) {
+  if (typeof version === 'number' && version > newest) {
     return `was written by a newer barksim: its version is ${version}; expected at most ${newest}`;
   }
-  return undefined;
+  return contentProblem({ version }, s.fields({ version: s.integer(1) }));
+}
+
+function contentProblem(content: unknown, schema: s.Schema): string | undefined {
+  const problem = s.findProblem(content, schema);
+  return problem === undefined ? undefined : `is broken: ${problem}`;
 }

@@ -1,14 +1,8 @@
 /** WebAssembly modules as nodes of a scenario. */
 import type { PlacedProgram } from '@barksim/authoring/protocols';
-import {
-  checkArguments,
-  checkOptionNames,
-  ContractError,
-  rememberCaller,
-  type NodeProgram,
-  type OptionNames,
-} from '@barksim/sim-core';
+import { checkArguments, rememberCaller, type NodeProgram } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
+import * as s from '@barksim/sim-core/schema';
 import { DEFAULT_START_MILLIS } from '../guest/guest-clock.ts';
 import { baseDirectoryOf, findFile } from '../program-files.ts';
 import { loadModule } from './load-module.ts';
@@ -31,12 +25,16 @@ export interface WasmNode<Exposed = any> extends PlacedProgram {
   ): NodeProgram<WasmState<Exposed>, any, any, unknown>;
 }
 
-const OPTION_NAMES: OptionNames<WasmOptions> = { messageTypes: true, options: true };
+const MESSAGE_TYPES = s.listOf(s.text, "the types that the module sends or receives, such as ['ping', 'pong']");
+const OPTIONS = s.object<WasmOptions>(
+  { messageTypes: MESSAGE_TYPES, options: s.anything },
+  { required: ['messageTypes'] },
+);
 
 /**
  * Experimental: the interface of the guest may change. Runs a WebAssembly module that handles one event at a time, and
- * emits its effects as JSON. `file` is relative to the nearest directory with a `package.json` above the file that calls
- * this. Throws ScenarioError if it does not exist, lacks an export or has an unknown import.
+ * emits its effects as JSON. `file` is relative to the nearest directory with a `package.json` above the file that
+ * calls this. Throws ScenarioError if it does not exist, lacks an export or has an unknown import.
  *
  * @example
  * import { wasmNode } from 'barksim';
@@ -46,7 +44,7 @@ const OPTION_NAMES: OptionNames<WasmOptions> = { messageTypes: true, options: tr
 export function wasmNode<Exposed = any>(file: string | URL, wasmOptions: WasmOptions): WasmNode<Exposed> {
   const base = baseDirectoryOf(wasmNode);
   const module = checkArguments(rememberCaller(wasmNode), () => {
-    checkOptions(wasmOptions);
+    s.checkOptions(wasmOptions ?? {}, OPTIONS, 'wasmNode()');
     const absolute = findFile('WebAssembly module', file, base);
     return withoutGuards(() => loadModule(absolute));
   });
@@ -60,13 +58,4 @@ export function wasmNode<Exposed = any>(file: string | URL, wasmOptions: WasmOpt
       return createWasmProgram({ group, module, messageTypes, options, names, peers, epochMicros });
     },
   };
-}
-
-function checkOptions(options: WasmOptions | undefined): void {
-  checkOptionNames(options ?? {}, OPTION_NAMES, 'wasmNode()');
-  const types = options?.messageTypes;
-  if (Array.isArray(types) && types.every((type) => typeof type === 'string')) return;
-  throw new ContractError(
-    "invalid messageTypes of wasmNode(): expected the types that the guest sends or receives, such as ['ping', 'pong']",
-  );
 }

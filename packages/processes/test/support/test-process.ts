@@ -1,11 +1,13 @@
 /** The runtime as a node of a scenario, with a listener that only ends busy processes and reports failed ones. */
 import type { NodeKind } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import {
   baseDirectoryOf,
   createProcessProgram,
   describeProgram,
   MESSAGE_TYPES,
   NODE_PROCESS,
+  PROGRAM_OPTIONS,
   type Guest,
   type GuestListener,
   type ProcessCluster,
@@ -34,6 +36,7 @@ export interface TestProcessOptions extends ProgramOptions {
 }
 
 export function testProcess(file: string, options: TestProcessOptions = {}): TestProcess {
+  s.checkOptions(options, s.object(PROGRAM_OPTIONS, { others: s.anything }), 'testProcess()');
   const place = describeProgram(file, options, baseDirectoryOf(testProcess));
   const createListener = (guest: Guest): GuestListener => ({
     onBusy() {

@@ -12,22 +12,21 @@ import {
   type Build,
   type BuildOutputs,
 } from '@barksim/processes';
-import {
-  checkArguments,
-  checkOptionNames,
-  ContractError,
-  rememberCaller,
-  ScenarioError,
-  type OptionNames,
-} from '@barksim/sim-core';
+import { checkArguments, ContractError, rememberCaller, ScenarioError } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
-import { isRecord, isText, isTexts } from '../images/database-options.ts';
+import * as s from '@barksim/sim-core/schema';
+import { COMMAND_OPTIONS } from '../images/database-options.ts';
 import { digestSources } from '../images/inputs.ts';
 import { openCache } from '../supervised/cache.ts';
 import type { BuildJob, BuildStep, PlacedStep } from './build-step.ts';
 import { linkProject, readOutputs, removeOutputs } from './outputs.ts';
 
-const STEP_NAMES: OptionNames<BuildStep> = { command: true, env: true, inputs: true, cwd: true, sql: true };
+const EXPECTED_STEP = "an object such as { command: 'npm run build' }";
+const SQL_FILES = s.recordOf(
+  s.orList(s.nonBlank('a path')),
+  "SQL files by database, such as { 'data.db': 'migrations' }",
+);
+const STEP = s.object<BuildStep>({ ...COMMAND_OPTIONS, sql: SQL_FILES }, { expected: EXPECTED_STEP });
 const BUILD_NAME = /^build-[\da-f]{16}$/;
 /** Increase it if the same step gets other outputs. */
 const FORMAT = 2;
@@ -36,8 +35,8 @@ const KEPT_BUILDS = 12;
 const KEPT_MILLIS = 24 * 3_600_000;
 
 /**
- * Returns a value for the option `build` of `nodeProcess`. Each step runs once, outside of the simulation, in a copy of the
- * project that has the outputs of the earlier steps. It gets no network, and no file that git ignores. Needs Linux.
+ * Returns a value for the option `build` of `nodeProcess`. Each step runs once, outside of the simulation, in a copy of
+ * the project that has the outputs of the earlier steps. It gets no network, and no file that git ignores. Needs Linux.
  * Throws ScenarioError if a step is invalid.
  *
  * @example
@@ -58,23 +57,12 @@ export function cachedBuild(...steps: readonly BuildStep[]): Build {
 }
 
 function checkStep(step: BuildStep, base: string): void {
-  if (isRecord(step)) checkOptionNames(step, STEP_NAMES, 'cachedBuild()');
-  const { command, env = {}, inputs = ['.'], cwd = '.', sql = {} } = step ?? {};
-  const isStrings = (value: unknown): boolean =>
-    isRecord(value) && Object.values(value).every((each) => typeof each === 'string');
-  const check = (isValid: boolean, name: string, expected: string): void => {
-    if (!isValid) throw new ContractError(`invalid ${name} of cachedBuild(): expected ${expected}`);
-  };
-  check(
-    isRecord(sql) && isTexts(Object.values(sql).flat()),
-    '`sql`',
-    "SQL files by database, such as { 'data.db': 'migrations' }",
-  );
-  check(isText(command ?? Object.keys(sql)[0]), 'step', "an object such as { command: 'npm run build' }");
-  check(isStrings(env), '`env`', "strings by name, such as { PORT: '3000' }");
-  check(command !== undefined || (step.env ?? step.inputs) === undefined, 'step', 'a `command` for `env` and `inputs`');
-  check(isTexts(inputs) && inputs.length > 0, '`inputs`', "a list of files and directories, such as ['generated']");
-  check(isText(cwd), '`cwd`', "a directory, such as 'apps/web'");
+  s.checkOptions(step, STEP, 'cachedBuild()');
+  const { command, inputs = ['.'], cwd = '.', sql = {} } = step;
+  if (command === undefined && Object.keys(sql).length === 0)
+    throw new ContractError(`invalid step of cachedBuild(): expected ${EXPECTED_STEP}`);
+  if (command === undefined && (step.env ?? step.inputs) !== undefined)
+    throw new ContractError('invalid step of cachedBuild(): expected a `command` for `env` and `inputs`');
   for (const name of [...inputs, cwd, ...Object.values(sql).flat()]) findFile('input of the build:', name, base);
 }
 
@@ -107,7 +95,9 @@ function build(steps: readonly PlacedStep[], packageDirectory: string): BuildOut
   return earlier!;
 }
 
-/** Several workers need the same build at once. The first one makes it, and Linux frees its lock even if it is killed. */
+/**
+ * Several workers need the same build at once. The first one makes it, and Linux frees its lock even if it is killed.
+ */
 function runJob(job: BuildJob): BuildOutputs {
   fs.mkdirSync(job.target, { recursive: true });
   const builder = new URL('../../dist/builds/main.js', import.meta.url);

@@ -1,9 +1,10 @@
 /** The shared part of etcd and NATS. The nodes of a group start without data, and form a cluster by themselves. */
 import path from 'node:path';
-import { checkOptionTypes, digestOf } from '@barksim/processes';
+import { digestOf } from '@barksim/processes';
 import { type NodeProcess, type ReplicatedProgram } from '@barksim/services/internal';
-import { checkOptionNames, SECOND, type OptionNames } from '@barksim/sim-core';
-import { isRecord } from '../images/database-options.ts';
+import { SECOND } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
+import { SERVER_OPTIONS } from '../images/database-options.ts';
 import type { PortOptions } from '../process/listen.ts';
 import { refuseFixedSettings } from '../supervised/fixed-settings.ts';
 import {
@@ -32,7 +33,7 @@ export interface ClusterRecipe {
   forNode(place: ServerPlace): NodeLaunch;
 }
 
-const OPTION_NAMES: OptionNames<ClusterOptions> = { port: true, failures: true, binary: true, settings: true };
+export const CLUSTER_OPTIONS = s.object<ClusterOptions>({ ...SERVER_OPTIONS, settings: s.anObject('values by name') });
 /** The default of Go, in which both servers are written. */
 const KEEP_ALIVE_MILLIS = 15_000;
 const HEAD_START_MICROS = 5 * SECOND;
@@ -40,12 +41,6 @@ const HEAD_START_MICROS = 5 * SECOND;
 const WITH_MAJORITY: ReplicatedProgram = {
   listReplaceable: (group, { roster }) => (roster.groups[group]!.length > 2 ? roster.groups[group]! : []),
 };
-
-/** Throws ContractError if an option is unknown or has the wrong type. `caller` is such as `etcdServer()`. */
-export function checkClusterOptions(options: ClusterOptions, caller: string): void {
-  checkOptionNames(options, OPTION_NAMES, caller);
-  checkOptionTypes(options, { settings: [isRecord, 'values by name'] });
-}
 
 /** `base` is the directory of relative paths. */
 export function clusterServer(recipe: ClusterRecipe, options: ClusterOptions, base: string): NodeProcess {

@@ -2,9 +2,10 @@
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services';
 import { checkArguments, rememberCaller } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import type { Product } from '../supervised/installation.ts';
 import type { NodeLaunch, ServerPlace } from '../supervised/launch.ts';
-import { checkClusterOptions, clusterServer, type ClusterOptions, type ClusterRecipe } from './cluster-server.ts';
+import { CLUSTER_OPTIONS, clusterServer, type ClusterOptions, type ClusterRecipe } from './cluster-server.ts';
 
 export interface EtcdOptions extends ClusterOptions {
   /** Flags of etcd without their dashes, such as `{ 'snapshot-count': 10 }`. */
@@ -45,7 +46,7 @@ const FIXED_FLAGS: Readonly<Record<string, (place: ServerPlace, port: number) =>
 export function etcdServer(options: EtcdOptions = {}): NodeProcess {
   const base = baseDirectoryOf(etcdServer);
   return checkArguments(rememberCaller(etcdServer), () => {
-    checkClusterOptions(options, 'etcdServer()');
+    s.checkOptions(options, CLUSTER_OPTIONS, 'etcdServer()');
     const { port = 2379, settings = {} } = options;
     const recipe: ClusterRecipe = {
       product: ETCD,

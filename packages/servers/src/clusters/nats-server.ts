@@ -2,9 +2,10 @@
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services';
 import { checkArguments, rememberCaller } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import type { Product } from '../supervised/installation.ts';
 import type { NodeLaunch, ServerPlace } from '../supervised/launch.ts';
-import { checkClusterOptions, clusterServer, type ClusterOptions, type ClusterRecipe } from './cluster-server.ts';
+import { CLUSTER_OPTIONS, clusterServer, type ClusterOptions, type ClusterRecipe } from './cluster-server.ts';
 import type { HealthCheck } from './health-probe.ts';
 
 export interface NatsOptions extends ClusterOptions {
@@ -39,7 +40,7 @@ const FIXED_SETTINGS = ['server_name', 'host', 'port', 'listen', 'http', 'http_p
 export function natsServer(options: NatsOptions = {}): NodeProcess {
   const base = baseDirectoryOf(natsServer);
   return checkArguments(rememberCaller(natsServer), () => {
-    checkClusterOptions(options, 'natsServer()');
+    s.checkOptions(options, CLUSTER_OPTIONS, 'natsServer()');
     const { port = 4222, settings = {} } = options;
     const recipe: ClusterRecipe = {
       product: NATS,

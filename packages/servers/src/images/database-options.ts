@@ -1,8 +1,8 @@
 /** The options that all databases have. */
 import path from 'node:path';
-import { checkOptionNames, ContractError, type OptionNames } from '@barksim/sim-core';
-import { findFile } from '@barksim/processes';
+import { ENVIRONMENT, findFile } from '@barksim/processes';
 import { isAwaitedRowsFile } from '@barksim/services/internal';
+import * as s from '@barksim/sim-core/schema';
 import type { PortOptions } from '../process/listen.ts';
 import type { InstallationOptions } from '../supervised/installation.ts';
 
@@ -32,7 +32,10 @@ export interface SqlOptions extends DatabaseOptions {
 export type SqlChecks = Readonly<Record<string, string>>;
 
 export interface Migration {
-  /** For the shell, such as `knex migrate:latest`. It gets `DATABASE_URL`, and the variables of the database's own client. */
+  /**
+   * For the shell, such as `knex migrate:latest`. It gets `DATABASE_URL`, and the variables of the database's own
+   * client.
+   */
   readonly command: string;
   /** Files and directories that it reads although they are hidden by default, such as those that git ignores. */
   readonly inputs?: readonly string[];
@@ -42,86 +45,48 @@ export interface Migration {
   readonly cwd?: string;
   /** For a service that migrates at its start, and then keeps running. It is killed once it has printed this text. */
   readonly stopAfter?: string;
-  /** A file or a directory of SQL that runs before the command, such as the migrations before a script with seed data. */
+  /**
+   * A file or a directory of SQL that runs before the command, such as the migrations before a script with seed data.
+   */
   readonly sql?: string;
 }
 
-/** The test of each option's value, and what an error says to expect. `true`: other code checks the value. */
-export type OptionTypes<Options> = {
-  readonly [Name in keyof Options]-?: true | readonly [test: (value: any) => boolean, expected: string];
+export const SERVER_OPTIONS = { port: s.port, failures: s.anObject(), binary: s.nonBlank('a path') };
+
+/** The options that migrations and build steps share. */
+export const COMMAND_OPTIONS = {
+  command: s.nonBlank('a shell command'),
+  inputs: s.nonEmpty(s.listOf(s.nonBlank('a path'), "a list of paths, such as ['dist']"), 'at least one path'),
+  env: ENVIRONMENT,
+  cwd: s.nonBlank("a directory, such as 'apps/web'"),
 };
 
-const MIGRATION_NAMES: OptionNames<Migration> = {
-  command: true,
-  inputs: true,
-  env: true,
-  cwd: true,
-  stopAfter: true,
-  sql: true,
+const MIGRATION = { ...COMMAND_OPTIONS, stopAfter: s.nonBlank('a string that the command prints') };
+const MIGRATION_DETAILS = {
+  required: ['command'],
+  expected: "a command and any hidden files that it reads, such as { command: 'node dist/db.js', inputs: ['dist'] }",
+} as const;
+const CHECKS = s.recordOf(
+  s.nonBlank('a SQL query'),
+  "queries by name, such as { 'no debt': 'select * from account where balance < 0' }",
+);
+
+export const DATABASE_OPTIONS: s.Entries<DatabaseOptions> = {
+  ...SERVER_OPTIONS,
+  version: s.anything,
+  user: s.nonBlank('a name'),
+  database: s.nonBlank('a name'),
+  migrate: s.object(MIGRATION, MIGRATION_DETAILS),
+  settings: s.anObject('values by name, such as { max_connections: 20 }'),
 };
 
-export const isText = (value: unknown): boolean => typeof value === 'string' && value !== '';
-export const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
-export const isRecord = (value: unknown): value is object =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-const isChecks = (value: unknown): boolean => isRecord(value) && Object.values(value).every(isText);
-const CHECKS = "queries by name, such as { 'no debt': 'select * from account where balance < 0' }";
-
-export const DATABASE_OPTIONS: OptionTypes<DatabaseOptions> = {
-  port: true,
-  failures: true,
-  version: true,
-  binary: true,
-  user: [isText, 'a name'],
-  database: [isText, 'a name'],
-  migrate: [
-    (value) =>
-      isText(value?.command) &&
-      isTexts(value.inputs ?? []) &&
-      value.inputs?.length !== 0 &&
-      [value.stopAfter, value.sql].every((text) => isText(text ?? 'none')),
-    "a command and any hidden files that it reads, such as { command: 'node dist/migrate.js', inputs: ['dist'] }",
-  ],
-  settings: [isRecord, 'values by name, such as { max_connections: 20 }'],
-};
-
-export const SQL_OPTIONS: OptionTypes<SqlOptions> = {
+export const SQL_OPTIONS: s.Entries<SqlOptions> = {
   ...DATABASE_OPTIONS,
-  sql: [
-    (value) => [value].flat().every((name) => isText(name) && !/[;\n(]/.test(name)),
-    "paths, such as 'db/schema.sql'",
-  ],
-  always: [isChecks, CHECKS],
-  eventually: [isChecks, CHECKS],
+  migrate: s.object<Migration>({ ...MIGRATION, sql: s.nonBlank('a path') }, MIGRATION_DETAILS),
+  sql: s.orList(s.matching(/^[^;\n(]+$/, "paths, such as 'db/schema.sql'")),
+  always: CHECKS,
+  eventually: CHECKS,
 };
-
-/** Throws ContractError if an option is unknown or has the wrong type. `caller` is such as `postgresServer()`. */
-export function checkDatabaseOptions<Options extends DatabaseOptions>(
-  options: Options,
-  types: OptionTypes<Options>,
-  caller: string,
-): void {
-  if (Object.hasOwn(options ?? {}, 'atTheEnd'))
-    throw new ContractError(`${caller} has no option \`atTheEnd\`: expected \`eventually\``);
-  const names = Object.keys(types) as (keyof Options & string)[];
-  checkOptionNames(options, Object.fromEntries(names.map((name) => [name, true])) as OptionNames<Options>, caller);
-  for (const name of names) {
-    const type: OptionTypes<DatabaseOptions>['port'] = types[name];
-    if (type !== true && options[name] !== undefined && !type[0](options[name]))
-      throw new ContractError(`invalid \`${name}\` of ${caller}: expected ${type[1]}`);
-  }
-  if (options.migrate !== undefined) checkMigration(options.migrate);
-  if (options.migrate?.sql !== undefined && !('sql' in types))
-    throw new ContractError(`${caller} has no option \`migrate.sql\`: expected only a command`);
-}
-
-function checkMigration(migration: Migration): void {
-  checkOptionNames(migration, MIGRATION_NAMES, '`migrate`');
-  const { env = {}, cwd = '.' } = migration;
-  if (!isRecord(env) || Object.values(env).some((value) => typeof value !== 'string'))
-    throw new ContractError("invalid `migrate.env`: expected strings by name, such as { DB_PORT: '5432' }");
-  if (!isText(cwd)) throw new ContractError("invalid `migrate.cwd`: expected a directory, such as 'packages/db'");
-}
 
 /** Throws if a path of the options does not exist. */
 export function findDatabaseFiles({ sql = [], migrate }: Pick<SqlOptions, 'sql' | 'migrate'>, base: string): void {

@@ -1,25 +1,20 @@
 /** A Linux program as the client of a cluster. It prints its history as Jepsen's events, in lines of JSON. */
 import { stub, type DeviceHost, type NodeProcess } from '@barksim/services/internal';
-import {
-  checkArguments,
-  checkOptionNames,
-  ContractError,
-  ScenarioError,
-  type Micros,
-  type OperationId,
-} from '@barksim/sim-core';
+import { checkArguments, ScenarioError, type Micros, type OperationId } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import { NO_PORT } from '../supervised/launch.ts';
 import { realServer } from '../relay/real-server.ts';
 import { parseObject } from './exact-json.ts';
-import { callerOf, describeProgram, PROGRAM_OPTION_NAMES, type LinuxProgramOptions } from './linux-program.ts';
+import { callerOf, describeProgram, PROGRAM_OPTIONS, type LinuxProgramOptions } from './linux-program.ts';
 import { checkAssertion } from './sdk-assertions.ts';
 
 const EXAMPLE = '{"process":1,"type":"invoke","f":"write","value":7}';
 
 /**
  * Runs a Linux program that uses a cluster, for example through gRPC. Faults never stop it. It prints a line such as
- * `{"process":1,"type":"invoke","f":"write","value":7}` before each operation. Afterward, it prints the type `ok`, `fail` if
- * the operation has certainly had no effect, or else `info`. Checks such as `linearizable` judge this history.
+ * `{"process":1,"type":"invoke","f":"write","value":7}` before each operation. Afterward, it prints the type `ok`,
+ * `fail` if the operation has certainly had no effect, or else `info`. Checks such as `linearizable` judge this
+ * history.
  *
  * Throws ScenarioError if an option is invalid. A missing program or a malformed event is an error of the run.
  *
@@ -31,9 +26,7 @@ const EXAMPLE = '{"process":1,"type":"invoke","f":"write","value":7}';
 export function linuxClient(options: LinuxProgramOptions): NodeProcess {
   const caller = callerOf(linuxClient);
   return checkArguments(caller.locate, () => {
-    if (options?.command === undefined)
-      throw new ContractError("linuxClient() needs `command`, such as { command: './driver' }");
-    checkOptionNames(options, PROGRAM_OPTION_NAMES, 'linuxClient()');
+    s.checkOptions(options, s.object(PROGRAM_OPTIONS, { required: ['command'] }), 'linuxClient()');
     const describe = describeProgram(options, { port: NO_PORT }, caller);
     return stub(
       realServer({

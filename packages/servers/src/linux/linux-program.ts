@@ -1,15 +1,9 @@
 /** A Linux program of the user: its options, and its files on this machine. */
 import path from 'node:path';
-import {
-  baseDirectoryOf,
-  checkOptionTypes,
-  digestOf,
-  findFile,
-  type Environment,
-  type OptionTypes,
-} from '@barksim/processes';
-import { checkArguments, rememberCaller, ScenarioError, type OptionNames } from '@barksim/sim-core';
+import { ARGUMENTS, baseDirectoryOf, digestOf, ENVIRONMENT, findFile, type Environment } from '@barksim/processes';
+import { checkArguments, rememberCaller, ScenarioError } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
+import * as s from '@barksim/sim-core/schema';
 import { findAccessProblem, type Installation } from '../supervised/installation.ts';
 import type { Launch, NodeLaunch, ServerPlace, ServerSetup } from '../supervised/launch.ts';
 import { hashOfFile, isFile, isProjectFile, openRepository } from '../supervised/project-files.ts';
@@ -26,20 +20,18 @@ export interface LinuxProgramOptions {
   readonly files?: Readonly<Record<string, string>> | ((place: ServerPlace) => Readonly<Record<string, string>>);
 }
 
-export const PROGRAM_OPTION_NAMES: OptionNames<LinuxProgramOptions> = {
-  command: true,
-  args: true,
-  env: true,
-  files: true,
-};
-const OPTION_TYPES: OptionTypes = {
-  command: [(value) => isText(value) && value !== '', "a program, such as 'memcached'. Its arguments go into `args`"],
-  args: [(value) => Array.isArray(value) && value.every(isText), "a list of strings, such as ['--port', '80']"],
-  env: [isRecordOfTexts, "strings by name, such as { PORT: '80' }"],
-  files: [
-    (value) => isRecordOfTexts(value) && Object.keys(value).every(isPlainPath),
-    "texts by relative path, such as { 'conf/server.conf': 'port 80' }",
-  ],
+const FILES = s.recordOf(
+  s.text,
+  "file contents by relative path, such as { 'conf/server.conf': 'port 80' }",
+  s.satisfying(isPlainPath, "a relative path inside /data, such as 'conf/server.conf'"),
+);
+const LAUNCH = s.fields({ args: ARGUMENTS, env: ENVIRONMENT, files: FILES });
+
+export const PROGRAM_OPTIONS: s.Entries<LinuxProgramOptions> = {
+  command: s.nonBlank("a program, such as 'memcached'. Its arguments go into `args`"),
+  args: s.orFunction(ARGUMENTS),
+  env: s.orFunction(ENVIRONMENT),
+  files: s.orFunction(FILES),
 };
 /** Debian has some servers in these folders, which are not on the PATH of ordinary users. */
 const SERVER_FOLDERS = ['/usr/local/sbin', '/usr/sbin'];
@@ -55,15 +47,13 @@ export function callerOf(callee: Function): Caller {
   return { base: baseDirectoryOf(callee), locate: rememberCaller(callee) };
 }
 
-/** Throws ContractError if an option is invalid. Only the result reads the files of the program. */
+/** Throws ContractError if the project lacks the program. Only the result reads the files of the program. */
 export function describeProgram(
   options: LinuxProgramOptions,
   access: Pick<Launch, 'port' | 'hasStreams'>,
   { base, locate }: Caller,
 ): () => ServerSetup {
   const { command } = options;
-  const constants = Object.entries(options).filter(([, value]) => typeof value !== 'function');
-  checkOptionTypes({ ...Object.fromEntries(constants), command }, OPTION_TYPES);
   const ownFile = command.includes('/') && !path.isAbsolute(command) ? findFile('program', command, base) : undefined;
   const repository = withoutGuards(() => openRepository(base));
   return () => ({
@@ -95,12 +85,14 @@ function launchAt(
     env: typeof env === 'function' ? env(place) : env,
     files: typeof files === 'function' ? files(place) : files,
   };
-  checkOptionTypes(launch, OPTION_TYPES);
+  s.checkOptions(launch, LAUNCH, place.name);
   const digest = withoutGuards(() => digestOf({ ...launch, args: launch.args.map((each) => identify(each, base)) }));
   return { ...launch, digest };
 }
 
-/** Returns a word of the command, or the hash of the project's file that it names. That is the same in each checkout. */
+/**
+ * Returns a word of the command, or the hash of the project's file that it names. That is the same in each checkout.
+ */
 function identify(word: string, base: string): string {
   return isProjectFile(base, word) ? hashOfFile(word) : word;
 }
@@ -119,14 +111,6 @@ function findProgram(command: string, locate: () => string | undefined): Install
     ? 'Its arguments go into `args`'
     : `Install it, or set \`command\` to its path, such as './${path.basename(command)}'`;
   throw new ScenarioError(`the scenario needs the program '${command}', which is not installed. ${remedy}`, locate());
-}
-
-function isText(value: unknown): boolean {
-  return typeof value === 'string';
-}
-
-function isRecordOfTexts(value: unknown): value is Record<string, string> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) && Object.values(value).every(isText);
 }
 
 function isPlainPath(file: string): boolean {

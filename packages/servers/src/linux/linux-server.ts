@@ -1,37 +1,34 @@
 /** Any Linux program as a real server. barksim knows nothing of its protocol. */
 import { stripVTControlCharacters } from 'node:util';
 import type { Duration } from '@barksim/authoring';
-import { toMicros } from '@barksim/authoring/internal';
-import { checkOptionTypes, type OptionTypes } from '@barksim/processes';
+import { DURATION, toMicros } from '@barksim/authoring/internal';
 import type { DeviceHost, NodeProcess, ProcessOptions } from '@barksim/services/internal';
-import {
-  checkArguments,
-  checkOptionNames,
-  ContractError,
-  ScenarioError,
-  SECOND,
-  type OptionNames,
-} from '@barksim/sim-core';
+import { checkArguments, ScenarioError, SECOND } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import type { CreateProtocol } from '../relay/protocol.ts';
 import { realServer } from '../relay/real-server.ts';
 import { Agreements } from './agreements.ts';
-import { callerOf, describeProgram, PROGRAM_OPTION_NAMES, type LinuxProgramOptions } from './linux-program.ts';
+import { callerOf, describeProgram, PROGRAM_OPTIONS, type LinuxProgramOptions } from './linux-program.ts';
 import { RaftLines, type ReadRaftView } from './raft-lines.ts';
 import { checkAssertion } from './sdk-assertions.ts';
 
 export interface LinuxServerOptions extends LinuxProgramOptions, Pick<ProcessOptions, 'onError'> {
   /** The port for clients. The boot has ended once the program listens on it. Its other ports work too. */
   readonly port: number;
-  /** The time between the first starts of two nodes, for a member that can only join a cluster with a leader. Default: 0. */
+  /**
+   * The time between the first starts of two nodes, for a member that can only join a cluster with a leader.
+   * Default: 0.
+   */
   readonly stagger?: Duration;
   /**
-   * Patterns for the lines that the nodes of a group print, by the name of their check. Lines with the same group `key` must
-   * have the same group `value`. Without that group, they must come from the same node.
+   * Patterns for the lines that the nodes of a group print, by the name of their check. Lines with the same group `key`
+   * must have the same group `value`. Without that group, they must come from the same node.
    */
   readonly agree?: Readonly<Record<string, RegExp>>;
   /**
-   * For `raftKit`, if the program prints no `barksim-raft` lines. Gets each printed line, and its own last result since the
-   * program started. Returns the node's whole Raft state as of that line, or nothing if the line says nothing about it.
+   * For `raftKit`, if the program prints no `barksim-raft` lines. Gets each printed line, and its own last result since
+   * the program started. Returns the node's whole Raft state as of that line, or nothing if the line says nothing about
+   * it.
    */
   readonly raftView?: ReadRaftView;
 }
@@ -42,22 +39,17 @@ const MAX_DELAY_MICROS = 9 * SECOND;
 /** In Rust, Java and Python, the process outlives such a thread. */
 const FAILED_THREAD = /^(?:thread (?!'main').* panicked at |Exception in thread (?!"main"))/;
 
-const OPTION_NAMES: OptionNames<LinuxServerOptions> = {
-  ...PROGRAM_OPTION_NAMES,
-  port: true,
-  stagger: true,
-  agree: true,
-  raftView: true,
-  onError: true,
-};
-const GROUP_TYPES: OptionTypes = {
-  port: [(value) => Number.isInteger(value) && Number(value) > 0 && Number(value) < 65_536, 'a port'],
-  raftView: [(value) => typeof value === 'function', 'a function from a printed line to { term, role, … }'],
-  agree: [
-    (value) => Object.prototype.toString.call(value) === '[object Object]',
-    'patterns by the names of their checks',
-  ],
-};
+const OPTIONS = s.object<LinuxServerOptions>(
+  {
+    ...PROGRAM_OPTIONS,
+    port: s.port,
+    stagger: DURATION,
+    agree: s.anObject('patterns by the names of their checks'),
+    raftView: s.callable('a function from a printed line to { term, role, … }'),
+    onError: s.anything,
+  },
+  { required: ['command', 'port'] },
+);
 
 /**
  * Runs an installed Linux program unchanged, on virtual time and on the simulated network. The program must
@@ -73,12 +65,7 @@ const GROUP_TYPES: OptionTypes = {
 export function linuxServer(options: LinuxServerOptions): NodeProcess {
   const caller = callerOf(linuxServer);
   return checkArguments(caller.locate, () => {
-    if (options?.command === undefined || options.port === undefined)
-      throw new ContractError(
-        "linuxServer() needs `command` and `port`, such as { command: 'memcached', port: 11211 }",
-      );
-    checkOptionNames(options, OPTION_NAMES, 'linuxServer()');
-    checkOptionTypes(options, GROUP_TYPES);
+    s.checkOptions(options, OPTIONS, 'linuxServer()');
     const { port, onError, stagger } = options;
     return realServer({
       listening: { port, allowHalfOpen: true },

@@ -1,5 +1,6 @@
 import type { NodeProcess } from '@barksim/services';
-import { checkArguments, checkName, checkOptionNames, ContractError, rememberCaller } from '@barksim/sim-core';
+import { checkArguments, checkName, ContractError, rememberCaller } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import { serverProcess } from '../process/server-process.ts';
 import type { LoadBalancerSettings } from './server.ts';
 
@@ -9,8 +10,8 @@ export interface LoadBalancerOptions {
 }
 
 /**
- * A load balancer for HTTP/1.1 and WebSockets, like nginx in front of a service of Kubernetes. `target` is a group and its
- * port. The instances take turns, except those that a deploy is replacing or that refuse connections. Port 80.
+ * A load balancer for HTTP/1.1 and WebSockets, like nginx in front of a service of Kubernetes. `target` is a group and
+ * its port. The instances take turns, except those that a deploy is replacing or that refuse connections. Port 80.
  *
  * @example
  * import { nodeProcess } from 'barksim';
@@ -22,7 +23,7 @@ export function loadBalancer(target: string, options: LoadBalancerOptions = {}):
   const [, group, groupPort] = /^([^:/]+):(\d+)$/.exec(target) ?? [];
   const locate = rememberCaller(loadBalancer);
   checkArguments(locate, () => {
-    checkOptionNames(options, { port: true }, 'loadBalancer()');
+    s.checkOptions(options, s.object<LoadBalancerOptions>({ port: s.port }), 'loadBalancer()');
     if (group === undefined)
       throw new ContractError(
         `invalid target ${JSON.stringify(target)}: expected a group and a port, such as 'shop:3000'`,

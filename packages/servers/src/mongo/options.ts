@@ -1,15 +1,11 @@
 /** The options of `mongoServer`. */
 import { ContractError } from '@barksim/sim-core';
-import {
-  checkDatabaseOptions,
-  DATABASE_OPTIONS,
-  isRecord,
-  isText,
-  type DatabaseOptions,
-  type OptionTypes,
-} from '../images/database-options.ts';
+import * as s from '@barksim/sim-core/schema';
+import { DATABASE_OPTIONS, type DatabaseOptions } from '../images/database-options.ts';
 
-/** Queries by the name of their property, written as in `mongosh`. The property holds if its query returns no documents. */
+/**
+ * Queries by the name of their property, written as in `mongosh`. The property holds if its query returns no documents.
+ */
 export type MongoChecks = Readonly<Record<string, string>>;
 
 export interface MongoOptions extends DatabaseOptions {
@@ -19,9 +15,14 @@ export interface MongoOptions extends DatabaseOptions {
   readonly password?: string;
   /** The database that gets the migration, the documents and the checks. Default: `test`. */
   readonly database?: string;
-  /** The name of the replica set, which has one member. Default: `rs0`. `false`: a standalone server, without transactions. */
+  /**
+   * The name of the replica set, which has one member. Default: `rs0`. `false`: a standalone server, without
+   * transactions.
+   */
   readonly replicaSet?: string | false;
-  /** Files of Extended JSON, such as `{ "accounts": [{ "balance": 100 }] }`. They are inserted once, after `migrate`. */
+  /**
+   * Files of Extended JSON, such as `{ "accounts": [{ "balance": 100 }] }`. They are inserted once, after `migrate`.
+   */
   readonly documents?: string | readonly string[];
   /** Parameters for `--setParameter`, such as `{ ttlMonitorSleepSecs: 1 }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
@@ -35,24 +36,24 @@ const DEFAULTS = { port: 27017, database: 'test', replicaSet: 'rs0' };
 
 export type CompleteOptions = MongoOptions & Required<Pick<MongoOptions, keyof typeof DEFAULTS>>;
 
-const CHECKS: OptionTypes<MongoOptions>['always'] = [
-  (value) => isRecord(value) && Object.values(value).every(isText),
+const CHECKS = s.recordOf(
+  s.nonBlank('a query, as a string'),
   "queries by name, such as { 'no debt': 'db.accounts.find({ balance: { $lt: 0 } })' }",
-];
+);
 
-const TYPES: OptionTypes<MongoOptions> = {
+const OPTIONS = s.object<MongoOptions>({
   ...DATABASE_OPTIONS,
-  password: [isText, 'a string that is not empty'],
-  replicaSet: [(value) => value === false || isText(value), 'a name, or false'],
-  documents: [(value) => [value].flat().every(isText), "paths, such as 'sim/documents.json'"],
-  settings: [isRecord, 'values by name, such as { ttlMonitorSleepSecs: 1 }'],
+  password: s.nonBlank('a string that is not empty'),
+  replicaSet: s.byValue((name) => (name === false ? s.anything : s.nonBlank('a name, or false'))),
+  documents: s.orList(s.nonBlank("paths, such as 'sim/documents.json'")),
+  settings: s.anObject('values by name, such as { ttlMonitorSleepSecs: 1 }'),
   always: CHECKS,
   eventually: CHECKS,
-};
+});
 
 /** Throws ContractError if an option is unknown or has the wrong type. */
 export function checkMongoOptions(options: MongoOptions): void {
-  checkDatabaseOptions(options, TYPES, 'mongoServer()');
+  s.checkOptions(options, OPTIONS, 'mongoServer()');
   if ((options.user === undefined) !== (options.password === undefined))
     throw new ContractError('mongoServer() has only one of `user` and `password`: expected both, as in your URL');
 }

@@ -1,5 +1,6 @@
 /** The options of `mysqlServer`. */
-import { checkDatabaseOptions, SQL_OPTIONS, type SqlOptions } from '../images/database-options.ts';
+import * as s from '@barksim/sim-core/schema';
+import { SQL_OPTIONS, type SqlOptions } from '../images/database-options.ts';
 
 /** Paths are relative to the nearest directory with a `package.json` above the file that calls `mysqlServer`. */
 export interface MysqlOptions extends SqlOptions {
@@ -20,5 +21,5 @@ export const ADMINISTRATOR = 'barksim';
 
 /** Throws ContractError if an option is unknown or invalid. */
 export function checkMysqlOptions(options: MysqlOptions): void {
-  checkDatabaseOptions(options, SQL_OPTIONS, 'mysqlServer()');
+  s.checkOptions(options, s.object<MysqlOptions>(SQL_OPTIONS), 'mysqlServer()');
 }

@@ -1,12 +1,7 @@
 /** The options of `postgresServer`. */
 import { ContractError } from '@barksim/sim-core';
-import {
-  checkDatabaseOptions,
-  isText,
-  SQL_OPTIONS,
-  type OptionTypes,
-  type SqlOptions,
-} from '../images/database-options.ts';
+import * as s from '@barksim/sim-core/schema';
+import { SQL_OPTIONS, type SqlOptions } from '../images/database-options.ts';
 
 /** Paths are relative to the nearest directory with a `package.json` above the file that calls `postgresServer`. */
 export interface PostgresOptions extends SqlOptions {
@@ -18,23 +13,24 @@ export interface PostgresOptions extends SqlOptions {
   readonly schema?: string;
   /** Settings of `postgresql.conf`, such as `{ max_connections: 20 }`. */
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
-  /** Accepts TLS from Node.js processes, as for `sslmode=require`. Linux programs must not ask for it. Default: false. */
+  /**
+   * Accepts TLS from Node.js processes, as for `sslmode=require`. Linux programs must not ask for it. Default: false.
+   */
   readonly tls?: boolean;
   /** Makes the first node of the group a primary, and the others its hot standbys. Default: false. */
   readonly replication?: boolean;
 }
 
-const FLAG = [(value: unknown) => typeof value === 'boolean', 'true or false'] as const;
-const OPTION_TYPES: OptionTypes<PostgresOptions> = {
+const OPTIONS = s.object<PostgresOptions>({
   ...SQL_OPTIONS,
-  schema: [isText, 'a name'],
-  tls: FLAG,
-  replication: FLAG,
-};
+  schema: s.nonBlank('a name'),
+  tls: s.trueOrFalse,
+  replication: s.trueOrFalse,
+});
 
 /** Throws ContractError if an option is unknown or has the wrong type. */
 export function checkPostgresOptions(options: PostgresOptions): void {
-  checkDatabaseOptions(options, OPTION_TYPES, 'postgresServer()');
+  s.checkOptions(options, OPTIONS, 'postgresServer()');
   if (options.settings?.['synchronous_standby_names'] && options.replication !== true)
     throw new ContractError('each commit would wait for `synchronous_standby_names`: expected `replication: true` too');
 }

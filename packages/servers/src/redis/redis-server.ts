@@ -1,7 +1,8 @@
 import { baseDirectoryOf } from '@barksim/processes';
 import type { NodeProcess } from '@barksim/services';
-import { checkArguments, checkName, rememberCaller } from '@barksim/sim-core';
-import { checkDatabaseOptions, isRecord, type OptionTypes } from '../images/database-options.ts';
+import { checkArguments, rememberCaller } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
+import { SERVER_OPTIONS } from '../images/database-options.ts';
 import type { LiveSetup } from '../live/live-setup.ts';
 import type { PortOptions } from '../process/listen.ts';
 import { looksLikeRedisCommand } from '../sessions/query-languages.ts';
@@ -21,28 +22,24 @@ export interface RedisOptions extends Partial<PortOptions>, InstallationOptions 
   readonly settings?: Readonly<Record<string, string | number | boolean>>;
 }
 
-const OPTION_TYPES: OptionTypes<RedisOptions> = {
-  port: true,
-  failures: true,
-  version: true,
-  binary: true,
-  persistence: true,
-  replication: [(value) => typeof value === 'boolean', 'true or false'],
-  settings: [
-    (value) =>
-      isRecord(value) && Object.values(value).every((each) => ['string', 'number', 'boolean'].includes(typeof each)),
-    "strings, numbers or booleans by name, such as { maxmemory: '10mb' }",
-  ],
-};
+const OPTIONS = s.object<RedisOptions>({
+  ...SERVER_OPTIONS,
+  version: s.anything,
+  persistence: s.oneOf(['always', 'everysec', 'never']),
+  replication: s.trueOrFalse,
+  settings: s.recordOf(
+    s.satisfying((value) => ['string', 'number', 'boolean'].includes(typeof value), 'a string, number or boolean'),
+    "values by name, such as { maxmemory: '10mb' }",
+  ),
+});
 
-const PERSISTENCES = ['always', 'everysec', 'never'];
 const FIXED_SETTINGS = ['port', 'bind', 'dir', 'daemonize', 'requirepass', 'appendonly', 'appendfsync', 'replicaof'];
 /** The default of `tcp-keepalive`. */
 const KEEP_ALIVE_MILLIS = 300_000;
 
 /**
- * The real Redis 7 or 8, on virtual time. Port 6379. It accepts any user and password. It must be installed, and runs only
- * on Linux. By default, a crash loses nothing that the server has confirmed.
+ * The real Redis 7 or 8, on virtual time. Port 6379. It accepts any user and password. It must be installed, and runs
+ * only on Linux. By default, a crash loses nothing that the server has confirmed.
  *
  * @example
  * import { redisServer } from 'barksim/servers';
@@ -72,11 +69,9 @@ function describeForSentinels({ settings = {} }: RedisOptions): WatchedRedis {
 }
 
 function checkOptions(options: RedisOptions): void {
-  checkDatabaseOptions(options, OPTION_TYPES, 'redisServer()');
+  s.checkOptions(options, OPTIONS, 'redisServer()');
   checkInstallationOptions(REDIS, options);
-  const { persistence = 'always', settings = {} } = options;
-  checkName(persistence, PERSISTENCES, `persistence '${persistence}'`);
-  refuseFixedSettings(settings, FIXED_SETTINGS);
+  refuseFixedSettings(options.settings ?? {}, FIXED_SETTINGS);
 }
 
 function argumentsOf({ persistence = 'always', settings }: RedisOptions): string[] {

@@ -1,7 +1,7 @@
 import { baseDirectoryOf, findMachine, type ProcessState } from '@barksim/processes';
 import { isLostMember, type DeviceHost, type NodeProcess, type ReplicatedProgram } from '@barksim/services/internal';
 import { checkArguments, ContractError, rememberCaller, ScenarioError } from '@barksim/sim-core';
-import { checkDatabaseOptions, isRecord, type OptionTypes } from '../images/database-options.ts';
+import * as s from '@barksim/sim-core/schema';
 import { looksLikeRedisCommand } from '../sessions/query-languages.ts';
 import { checkInstallationOptions, type InstallationOptions } from '../supervised/installation.ts';
 import type { ServerPlace, ServerSetup } from '../supervised/launch.ts';
@@ -16,7 +16,10 @@ export interface SentinelOptions extends InstallationOptions {
   readonly port?: number;
   /** The name by which clients ask for the primary. Default: `mymaster`. */
   readonly name?: string;
-  /** As for `SENTINEL SET`. Default: `down-after-milliseconds` 1500, `failover-timeout` 3000, and a majority as `quorum`. */
+  /**
+   * As for `SENTINEL SET`. Default: `down-after-milliseconds` 1500, `failover-timeout` 3000, and a majority as
+   * `quorum`.
+   */
   readonly settings?: Readonly<Record<string, string | number>>;
 }
 
@@ -26,13 +29,13 @@ interface Target {
   readonly port: number;
 }
 
-const OPTION_TYPES: OptionTypes<SentinelOptions> = {
-  port: [Number.isInteger, 'an integer'],
-  name: [(value) => typeof value === 'string' && /^[\w.-]+$/.test(value), "a word, such as 'mymaster'"],
-  settings: [isRecord, "values by name, such as { 'down-after-milliseconds': 5000 }"],
-  version: true,
-  binary: true,
-};
+const OPTIONS = s.object<SentinelOptions>({
+  port: s.port,
+  name: s.matching(/^[\w.-]+$/, "a word, such as 'mymaster'"),
+  settings: s.anObject("values by name, such as { 'down-after-milliseconds': 5000 }"),
+  version: s.anything,
+  binary: s.nonBlank('a path'),
+});
 
 /** Redis has 30 seconds and three minutes, which most runs would not reach. */
 const DEFAULT_SETTINGS = { 'down-after-milliseconds': 1_500, 'failover-timeout': 3_000 };
@@ -40,8 +43,8 @@ const DEFAULT_SETTINGS = { 'down-after-milliseconds': 1_500, 'failover-timeout':
 const MAX_DOWN_MILLIS = 60_000;
 
 /**
- * The real Redis Sentinel. It watches the group `target`, such as `'redis'` or `'redis:6380'`, and promotes a replica when
- * the primary fails. Port 26379. Redis must be installed, and runs only on Linux.
+ * The real Redis Sentinel. It watches the group `target`, such as `'redis'` or `'redis:6380'`, and promotes a replica
+ * when the primary fails. Port 26379. Redis must be installed, and runs only on Linux.
  *
  * @example
  * import { redisSentinel, redisServer } from 'barksim/servers';
@@ -51,7 +54,7 @@ const MAX_DOWN_MILLIS = 60_000;
 export function redisSentinel(target: string, options: SentinelOptions = {}): NodeProcess {
   const [base, locate] = [baseDirectoryOf(redisSentinel), rememberCaller(redisSentinel)];
   const watched = checkArguments(locate, () => {
-    checkDatabaseOptions(options, OPTION_TYPES, 'redisSentinel()');
+    s.checkOptions(options, OPTIONS, 'redisSentinel()');
     checkInstallationOptions(REDIS, options);
     return parseTarget(target);
   });

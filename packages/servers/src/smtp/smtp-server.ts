@@ -1,6 +1,7 @@
 import type net from 'node:net';
 import { stub, type NodeProcess } from '@barksim/services/internal';
-import { checkArguments, checkOptionNames, ContractError, rememberCaller } from '@barksim/sim-core';
+import { checkArguments, ContractError, rememberCaller } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import { serverProcess } from '../process/server-process.ts';
 import { DEFAULT_SMTP_PORT, MAILS_PORT, type SmtpOptions } from './contract.ts';
 import type { Mail } from './mail.ts';
@@ -14,8 +15,8 @@ export interface LiveSmtpSetup {
 }
 
 /**
- * A mail server that accepts any login and any recipient. Port 587. `http://NODE:8025/mails` has its mails as JSON, oldest
- * first. It is a stub: faults disturb its connections, but it never loses a mail.
+ * A mail server that accepts any login and any recipient. Port 587. `http://NODE:8025/mails` has its mails as JSON,
+ * oldest first. It is a stub: faults disturb its connections, but it never loses a mail.
  *
  * @example
  * import { smtpServer } from 'barksim/servers';
@@ -24,7 +25,8 @@ export interface LiveSmtpSetup {
  */
 export function smtpServer(options: SmtpOptions = {}): NodeProcess {
   checkArguments(rememberCaller(smtpServer), () => {
-    checkOptionNames(options, { port: true, secure: true, login: true }, 'smtpServer()');
+    const schema = s.object<SmtpOptions>({ port: s.port, secure: s.trueOrFalse, login: s.trueOrFalse });
+    s.checkOptions(options, schema, 'smtpServer()');
     if (options.port === MAILS_PORT)
       throw new ContractError(`smtpServer() lists its mails at port ${MAILS_PORT}: expected another port for SMTP`);
   });

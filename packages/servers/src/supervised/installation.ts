@@ -54,12 +54,11 @@ const CONDA_FOLDER = '.barksim';
 const SHOWN_LINES = 5;
 
 /** Throws ContractError if an option is invalid. */
-export function checkInstallationOptions({ name, versions }: Product, { version, binary }: InstallationOptions): void {
+export function checkInstallationOptions({ name, versions }: Product, { version }: InstallationOptions): void {
   if (version !== undefined && !versions.includes(version))
     throw new ContractError(
       `invalid version ${JSON.stringify(version)} of ${name}: expected one of ${versions.join(', ')}`,
     );
-  if (binary !== undefined && typeof binary !== 'string') throw new ContractError('invalid `binary`: expected a path');
 }
 
 /** Throws ScenarioError if no suitable program is installed. */

@@ -1,9 +1,10 @@
 /** A ready-made test of a replicated key-value store with an HTTP API. */
 import { types } from 'node:util';
 import { linearizable, type Check, type Duration } from '@barksim/authoring';
-import { toMicros, type Cluster } from '@barksim/authoring/internal';
+import { DURATION, toMicros, type Cluster } from '@barksim/authoring/internal';
 import { register } from '@barksim/checkers';
-import { checkArguments, checkName, checkOptionNames, ContractError, rememberCaller } from '@barksim/sim-core';
+import { checkArguments, checkName, ContractError, rememberCaller } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import type { TestContext, TestFunctions } from '../workload/test-options.ts';
 import { CLIENT_HOST, ClusterClient, type ClientContext, type ClientHost } from './cluster-client.ts';
 import { KeyValueClient } from './key-value-client.ts';
@@ -39,9 +40,9 @@ const NEWEST_PPM = 600_000;
 const storesOfFunctions = new WeakMap<object, Store>();
 
 /**
- * Returns the options of a scenario that writes and reads many keys at all members of a cluster, with a burst around each
- * fault. The history must be linearizable, whatever other `checks` the scenario has. After the faults, the cluster must take
- * a write, each member must answer, and those that serve reads must have every acknowledged write.
+ * Returns the options of a scenario that writes and reads many keys at all members of a cluster, with a burst around
+ * each fault. The history must be linearizable, whatever other `checks` the scenario has. After the faults, the cluster
+ * must take a write, each member must answer, and those that serve reads must have every acknowledged write.
  *
  * Throws ScenarioError if an option is invalid.
  *
@@ -108,8 +109,17 @@ function listFunctions({ setup, workload = {}, finalCheck }: TestFunctions): obj
   return [setup, ...Object.values(workload), finalCheck].filter((each) => each !== undefined);
 }
 
+const BODY_PATTERN = s.satisfying(types.isRegExp, 'a regular expression for the response body');
+const OPTIONS = s.object<HttpKeyValueOptions>({
+  write: s.anything,
+  read: s.anything,
+  missing: BODY_PATTERN,
+  refusal: BODY_PATTERN,
+  timeout: DURATION,
+});
+
 function readStore(options: HttpKeyValueOptions): Store {
-  checkOptionNames(options, { write: true, read: true, missing: true, refusal: true, timeout: true }, 'httpKeyValue()');
+  s.checkOptions(options, OPTIONS, 'httpKeyValue()');
   const { missing, refusal, timeout = '2s' } = options;
   const write = new RequestTemplate('write', options.write);
   const read = new RequestTemplate('read', options.read);
@@ -117,9 +127,6 @@ function readStore(options: HttpKeyValueOptions): Store {
   if (read.hasValue) throw new ContractError('`read` has {value}: expected only {key}');
   if (read.group !== write.group)
     throw new ContractError(`\`read\` calls ${read.group}: expected ${write.group}, like \`write\``);
-  for (const [option, pattern] of Object.entries({ missing, refusal }))
-    if (pattern !== undefined && !types.isRegExp(pattern))
-      throw new ContractError(`invalid \`${option}\`: expected a regular expression for the body of a reply`);
   const settings = { missing, refusal, timeoutMicros: toMicros(timeout, '`timeout`') };
   const clients = new WeakMap<ClientHost, KeyValueClient>();
   return {

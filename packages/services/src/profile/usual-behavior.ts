@@ -1,7 +1,7 @@
 /** The behavior of services without faults. The plan keeps it, and the rules compare the end of a run with it. */
 import type { ProfiledCall } from '@barksim/authoring/internal';
 import type { Micros, Plan, RunReport } from '@barksim/sim-core';
-import { json } from '@barksim/sim-core/internal';
+import { count, listOf, recordOf, text } from '@barksim/sim-core/schema';
 import { CALL_RATE_WINDOW } from '../watch/call-history.ts';
 import type { ProfilingProbe } from '../watch/service-status.ts';
 
@@ -20,8 +20,6 @@ declare global {
 
 export type UsualFields = Pick<Plan, 'usualCalls' | 'usualRoutes' | 'usualLines'>;
 type RunEnd = Pick<RunReport, 'tested' | 'processes'>;
-
-const { count, listOf, recordOf, text } = json;
 
 /** Checks these fields of a plan that comes from a file. */
 export const USUAL_FIELDS = { usualCalls: recordOf(count), usualRoutes: recordOf(listOf(text)), usualLines: text };

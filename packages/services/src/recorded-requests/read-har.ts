@@ -1,5 +1,6 @@
 /** Reads the requests to one service from a file in the format HAR 1.2. */
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import { collectHeaders, parseJson, type Exchange, type HttpRequest, type Mail } from './exchange.ts';
 
 type Pairs = readonly { readonly name: string; readonly value: string }[];
@@ -25,6 +26,14 @@ interface Entry {
   readonly _mails?: readonly Mail[];
 }
 
+const HEADERS = s.listOf(s.fields({ name: s.text, value: s.text }, {}, s.anything));
+const CONTENT = s.orNull(s.fields({}, { text: s.textOrNull }, s.anything));
+const ABSOLUTE_URL = s.satisfying((url) => URL.canParse(url), 'an absolute URL');
+const REQUEST = s.fields({ method: s.text, url: ABSOLUTE_URL, headers: HEADERS }, { postData: CONTENT }, s.anything);
+const RESPONSE = s.fields({ status: s.integer(), headers: HEADERS }, { content: CONTENT }, s.anything);
+const MAILS = s.listOf(s.fields({ to: s.listOf(s.anything) }, {}, s.anything));
+const ENTRY = s.fields({ request: REQUEST, response: RESPONSE }, { _mails: MAILS }, s.anything);
+
 /** Headers of the connection, and those that depend on the client's cache. */
 export const DROPPED_HEADER =
   /^(:.*|host|connection|keep-alive|upgrade|expect|te|content-length|(transfer|accept|content)-encoding|if-modified-since)$/;
@@ -38,11 +47,8 @@ export function readHar(text: string, file: string, service: URL): Exchange[] {
   const invalid = (problem: string): Error =>
     new ContractError(`the recording ${file} ${problem}. To record again: barksim record -- npm start`);
   if (!Array.isArray(log?.entries)) throw invalid('is not a HAR file: expected complete JSON with `log.entries`');
-  const broken = log.entries.findIndex((entry) => !isEntry(entry));
-  if (broken >= 0)
-    throw invalid(
-      `has an invalid entry ${broken + 1}: expected a method, an absolute URL, headers, a status, and bodies as text`,
-    );
+  const problem = s.findProblem(log.entries, s.listOf(ENTRY), { root: 'log.entries' });
+  if (problem !== undefined) throw invalid(`has an invalid entry: ${problem}`);
   const complete = log.entries.filter(isCompleteRequest);
   const entries = toService(log.pages === undefined ? complete : complete.filter((each) => !isAsset(each)), service);
   if (entries.length === 0) throw invalid('has no request to replay: expected at least one with a reply');
@@ -58,21 +64,6 @@ export function readHar(text: string, file: string, service: URL): Exchange[] {
       afterMicros: Math.max(0, afterMillis || 0) * MILLISECOND,
     };
   });
-}
-
-function isEntry(entry: Partial<Entry> | null): boolean {
-  const { request, response, _mails: mails = [] } = entry ?? {};
-  const isPairs = (pairs: unknown): boolean =>
-    Array.isArray(pairs) && pairs.every((pair) => typeof pair?.name === 'string' && typeof pair.value === 'string');
-  return (
-    typeof request?.method === 'string' &&
-    typeof response?.status === 'number' &&
-    URL.canParse(request.url) &&
-    [request.headers, response.headers].every(isPairs) &&
-    [request.postData, response.content].every((content) => typeof (content?.text ?? '') === 'string') &&
-    Array.isArray(mails) &&
-    mails.every((mail) => Array.isArray(mail?.to))
-  );
 }
 
 /** False for preflights, aborted requests, WebSockets and event streams. */

@@ -1,7 +1,8 @@
 /** Loads a recording. This happens outside of the simulation, and all runs share the result. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { checkOptionNames, ContractError } from '@barksim/sim-core';
+import { ContractError } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 import { isFromMail, link, type LinkedExchange } from './link.ts';
 import { readOpenApi, type ApiRoutes } from './open-api.ts';
 import { Prerequisites } from './prerequisites.ts';
@@ -9,11 +10,15 @@ import { readHar } from './read-har.ts';
 
 /** The options of `recordedRequests`. */
 export interface RecordingOptions {
-  /** The address of the service in the simulation, such as `http://service:3000`. Its path precedes each recorded one. */
+  /**
+   * The address of the service in the simulation, such as `http://service:3000`. Its path precedes each recorded one.
+   */
   readonly baseUrl: string;
   /** Where `smtpServer` lists its mails, such as `http://mail:8025/mails`. Tokens then flow from mails too. */
   readonly mails?: string;
-  /** An OpenAPI document: a file, or a path of the service that starts with `/`. The summary lists its unused routes. */
+  /**
+   * An OpenAPI document: a file, or a path of the service that starts with `/`. The summary lists its unused routes.
+   */
   readonly openApi?: string;
 }
 
@@ -30,9 +35,24 @@ export interface Recording {
   readonly api: ApiRoutes | undefined;
 }
 
-/** Files are relative to `base`. Returns undefined if the recording is missing. Throws ContractError if an argument or a file is invalid. */
+const OPTIONS = s.object<RecordingOptions>(
+  {
+    baseUrl: s.satisfying(
+      (url) => URL.canParse(url) && /^https?:\/\/[^?#]+$/.test(url),
+      "an address without a query, such as 'http://service:3000'",
+    ),
+    mails: s.matching(/^https?:\/\/./, "an address such as 'http://mail:8025/mails'"),
+    openApi: s.nonBlank("a file, or a path on the service such as '/openapi.json'"),
+  },
+  { required: ['baseUrl'] },
+);
+
+/**
+ * Files are relative to `base`. Returns undefined if the recording is missing. Throws ContractError if an argument or a
+ * file is invalid.
+ */
 export function loadRecording(name: string, options: RecordingOptions, base: string): Recording | undefined {
-  checkOptions(options ?? {});
+  s.checkOptions(options ?? {}, OPTIONS, 'recordedRequests()');
   if (typeof name === 'string' && !fs.existsSync(path.resolve(base, name))) return undefined;
   const text = readFile(base, name);
   if (text === undefined)
@@ -51,15 +71,6 @@ export function loadRecording(name: string, options: RecordingOptions, base: str
     mailSources: new Set(options.mails === undefined ? [] : mailLinks.map(({ from }) => from)),
     api: loadApi(options, base),
   };
-}
-
-function checkOptions(options: RecordingOptions): void {
-  checkOptionNames(options, { baseUrl: true, mails: true, openApi: true }, 'recordedRequests()');
-  const { baseUrl, mails } = options;
-  if (!URL.canParse(baseUrl) || !/^https?:\/\/[^?#]+$/.test(baseUrl))
-    throw new ContractError("invalid `baseUrl`: expected an address without a query, such as 'http://service:3000'");
-  if (mails !== undefined && !/^https?:\/\/./.test(mails))
-    throw new ContractError("invalid `mails`: expected an address such as 'http://mail:8025/mails'");
 }
 
 function loadApi({ openApi }: RecordingOptions, base: string): ApiRoutes | undefined {

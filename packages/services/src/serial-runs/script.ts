@@ -3,9 +3,9 @@
  * It has none of their text, so a failure file cannot choose what a real server gets.
  */
 import { SECOND, type Counts, type Micros, type RuntimeProbe } from '@barksim/sim-core';
-import { json } from '@barksim/sim-core/internal';
+import { anything, count, fields, listOf, recordOf, text, trueOrFalse } from '@barksim/sim-core/schema';
 import type { HttpRequest } from '../recorded-requests/exchange.ts';
-import { checkPlannedStep, type PlannedStep } from '../workload/planned-steps.ts';
+import { PLANNED_STEP, type PlannedStep } from '../workload/planned-steps.ts';
 import type { Noise } from './snapshots/compare.ts';
 import type { SecretCell } from './snapshots/secret-cells.ts';
 import type { Snapshot } from './snapshots/snapshot.ts';
@@ -181,10 +181,9 @@ declare global {
   }
 }
 
-const { anything, count, fields, listOf, recordOf, text, trueOrFalse } = json;
 const counts = recordOf(count);
 const examples = listOf(
-  fields({ step: checkPlannedStep, method: text, index: count, route: text }, { writingStatus: count }),
+  fields({ step: PLANNED_STEP, method: text, index: count, route: text }, { writingStatus: count }),
 );
 const snapshot = fields({ nodes: recordOf(recordOf(listOf(recordOf(anything)))), unreadable: recordOf(text) });
 const span = fields({ fromMillis: count, untilMillis: count });
@@ -194,8 +193,8 @@ const outcome = fields(
 );
 
 /** Checks a `Script` that comes from a file. */
-export const checkScript = fields(
-  { variant: count, shiftsIds: trueOrFalse, prefix: listOf(checkPlannedStep) },
+export const SCRIPT = fields(
+  { variant: count, shiftsIds: trueOrFalse, prefix: listOf(PLANNED_STEP) },
   {
     sending: fields(
       { mode: text, examples, order: listOf(count), waitMicros: count },

@@ -1,6 +1,6 @@
 /** The part of a plan that the test process carries out. */
 import type { Counts, Micros, WorkItem } from '@barksim/sim-core';
-import { json } from '@barksim/sim-core/internal';
+import { anything, count, fields, listOf, recordOf, text, trueOrFalse } from '@barksim/sim-core/schema';
 
 /** The node that runs the setup, the workload and the final check of a scenario. */
 export const TEST_NODE = 'test';
@@ -94,16 +94,14 @@ declare global {
   }
 }
 
-const { anything, count, fields, listOf, recordOf, text, trueOrFalse } = json;
-
-export const checkPlannedStep = fields(
+export const PLANNED_STEP = fields(
   { name: text, number: count, client: count, atMicros: count, seed: count },
   { request: count },
 );
 
 /** Checks a `Workload` that comes from a file. */
-export const checkPlannedWorkload = fields(
-  { ports: anything, stepLimitMicros: count, steps: listOf(checkPlannedStep) },
+export const PLANNED_WORKLOAD = fields(
+  { ports: anything, stepLimitMicros: count, steps: listOf(PLANNED_STEP) },
   {
     bursts: listOf(fields({ atMicros: count })),
     unreachedTimers: listOf(text),

@@ -1,22 +1,16 @@
 /** The options that services add to `defineScenario`: `setup`, `workload`, `finalCheck`, `test` and `serialRuns`. */
+import { types } from 'node:util';
 import type { Duration } from '@barksim/authoring';
 import {
-  checkOptionNamesWith,
+  checkAddedOptions,
+  DURATION,
   toMicros,
   type CheckList,
   type Cluster,
   type ExtendedScenario,
-  type MovedOptions,
 } from '@barksim/authoring/internal';
-import {
-  checkOptionNames,
-  ContractError,
-  listCallers,
-  type CheckResult,
-  type Micros,
-  type OptionNames,
-  type RandomStream,
-} from '@barksim/sim-core';
+import { ContractError, listCallers, type CheckResult, type Micros, type RandomStream } from '@barksim/sim-core';
+import * as s from '@barksim/sim-core/schema';
 
 declare global {
   namespace Barksim {
@@ -29,25 +23,31 @@ export interface WorkloadOptions<Settings = any> extends TestFunctions<Settings>
   /** The size of the `workload`, and the environment of the process `test`, which runs it. */
   readonly test?: TestOptions;
   /**
-   * Finds wrong data without a written check. Two requests of the `workload` at once, or one with a fault, must leave the
-   * data of some run of them one after another. `ignore` names tables and columns, such as `jobs.attempts`. Default: false.
+   * Finds wrong data without a written check. Two requests of the `workload` at once, or one with a fault, must leave
+   * the data of some run of them one after another. `ignore` names tables and columns, such as `jobs.attempts`.
+   * Default: false.
    */
   readonly serialRuns?: boolean | { readonly ignore?: readonly string[] };
 }
 
 /**
- * The functions of a test. They run in the simulated process `test`, which evaluates the `*.sim.*` module of the scenario
- * again in each run. They share the variables of that module with each other, but not with the code outside of the simulation.
+ * The functions of a test. They run in the simulated process `test`, which evaluates the `*.sim.*` module of the
+ * scenario again in each run. They share the variables of that module with each other, but not with the code outside of
+ * the simulation.
  */
 export interface TestFunctions<Settings = any> {
   /** Runs once the servers listen, before any fault. It must succeed. */
   readonly setup?: (context: TestContext<Settings>) => unknown;
   /**
-   * The steps of the clients, by name. The seed decides which steps run, when, and for which client. A step that throws is a
-   * violation, unless the error is a network error of `fetch` or comes from `attempt`. So is a step that never ends.
+   * The steps of the clients, by name. The seed decides which steps run, when, and for which client. A step that throws
+   * is a violation, unless the error is a network error of `fetch` or comes from `attempt`. So is a step that never
+   * ends.
    */
   readonly workload?: Readonly<Record<string, Step<Settings>>>;
-  /** Runs when faults and workload are over. If it throws, returns false or hangs, it is tried again for `recoversWithin`. */
+  /**
+   * Runs when faults and workload are over. If it throws, returns false or hangs, it is tried again for
+   * `recoversWithin`.
+   */
   readonly finalCheck?: (context: TestContext<Settings>) => CheckResult | object | void;
 }
 
@@ -60,8 +60,8 @@ export interface TestOptions {
   /** The longest pause between two steps. Default: 1 s; in some runs longer, to outlast the timeouts of the system. */
   readonly pause?: Duration;
   /**
-   * The environment variables of `setup`, `workload` and `finalCheck`, such as `{ BUG: process.env.BUG }`. Their module sees
-   * no others inside the simulation.
+   * The environment variables of `setup`, `workload` and `finalCheck`, such as `{ BUG: process.env.BUG }`. Their module
+   * sees no others inside the simulation.
    */
   readonly env?: Readonly<Record<string, string | undefined>>;
 }
@@ -125,27 +125,34 @@ export interface Ready {
 
 type Options = ExtendedScenario['options'];
 
-const OPTION_NAMES: OptionNames<WorkloadOptions> = {
-  setup: true,
-  workload: true,
-  finalCheck: true,
-  test: true,
-  serialRuns: true,
-};
+const TEST_FUNCTION = s.both(
+  s.callable(),
+  s.satisfying((each) => !types.isGeneratorFunction(each), 'one without `*`, because a generator would never run'),
+);
+const STEP_NAME = s.matching(/^(?!(?:setup|finalCheck)$)/, 'it beside `workload`, because here it would be a step');
+const STEPS = 'steps by name, such as { async order({ id }) { … } }';
 
-const MOVED: MovedOptions = {
-  clients: ['`test.clients`, or a group in `nodes`', 'test: { clients: 2 }'],
-  steps: ['`test.steps`, or the steps themselves in `workload`', 'test: { steps: 50 }'],
-  load: ['`test`', 'test: { clients: 2, steps: 50 }'],
-  env: ['`test.env`, or `env` in nodeProcess() for a program', "test: { env: { REGION: 'eu' } }"],
+const OPTIONS: s.Entries<WorkloadOptions> = {
+  setup: TEST_FUNCTION,
+  workload: s.nonEmpty(s.recordOf(TEST_FUNCTION, STEPS, STEP_NAME), STEPS),
+  finalCheck: TEST_FUNCTION,
+  test: s.object<TestOptions>({
+    clients: s.integer(1),
+    steps: s.integer(1),
+    pause: DURATION,
+    env: s.recordOf(s.optional(s.text), "strings by name, such as { REGION: 'eu', BUG: process.env.BUG }"),
+  }),
+  serialRuns: s.either(
+    [s.trueOrFalse, s.object({ ignore: s.listOf(s.nonBlank("a table or a column, such as 'jobs.attempts'")) })],
+    "true, or tables and columns such as { ignore: ['audit_log', 'jobs.attempts'] }",
+  ),
 };
 
 /** Returns undefined if the scenario has none of the functions. Throws ContractError if an option is invalid. */
 export function readTestDefinition({ options, locate }: ExtendedScenario): TestDefinition | undefined {
-  checkOptionNamesWith(options, OPTION_NAMES, MOVED);
+  checkAddedOptions(options, OPTIONS);
   checkAccepted(options);
   checkWorkload(options);
-  checkFunctions(options);
   const serialRuns = readSerialRuns(options);
   const { name, setup, workload, finalCheck, test: { clients = 3, steps = 30, pause, env } = {} } = options;
   if ((setup ?? workload ?? finalCheck) === undefined) {
@@ -168,38 +175,15 @@ export function readTestDefinition({ options, locate }: ExtendedScenario): TestD
 }
 
 function checkWorkload({ workload, test = {} }: Options): void {
-  checkOptionNames(test, { clients: true, steps: true, pause: true, env: true }, '`test`');
-  if (workload === undefined) {
-    const size = (['clients', 'steps', 'pause'] as const).find((option) => test[option] !== undefined);
-    if (size === undefined) return;
+  const size = (['clients', 'steps', 'pause'] as const).find((option) => test[option] !== undefined);
+  if (workload === undefined && size !== undefined)
     throw new ContractError(`\`test.${size}\` has no effect: expected a \`workload\``);
-  }
-  const steps = Object.prototype.toString.call(workload) === '[object Object]' ? Object.values(workload) : [];
-  if (steps.length === 0 || !steps.every((step) => typeof step === 'function'))
-    throw new ContractError('invalid `workload`: expected steps by name, such as { async order({ id }) { … } }');
-  const misplaced = ['setup', 'finalCheck'].find((name) => Object.hasOwn(workload, name));
-  if (misplaced !== undefined)
-    throw new ContractError(
-      `\`${misplaced}\` is in \`workload\`, where it would be a step: expected it beside \`workload\``,
-    );
-  for (const option of ['clients', 'steps'] as const) {
-    const count = test[option] ?? 1;
-    if (!Number.isInteger(count) || count < 1)
-      throw new ContractError(`invalid \`test.${option}\` ${JSON.stringify(count)}: expected an integer from 1`);
-  }
 }
 
 function readSerialRuns({ serialRuns = false, workload }: Options): TestDefinition['serialRuns'] {
   if (serialRuns === false) return undefined;
   if (workload === undefined) throw new ContractError('`serialRuns` has no requests to send: expected a `workload`');
-  const given = serialRuns === true ? {} : serialRuns;
-  const ignore = Object.prototype.toString.call(given) === '[object Object]' ? (given.ignore ?? []) : undefined;
-  if (!Array.isArray(ignore) || !ignore.every((name) => typeof name === 'string' && name !== ''))
-    throw new ContractError(
-      "invalid `serialRuns`: expected true, or tables and columns such as { ignore: ['audit_log', 'jobs.attempts'] }",
-    );
-  checkOptionNames(given, { ignore: true }, '`serialRuns`');
-  return { ignore };
+  return { ignore: serialRuns === true ? [] : (serialRuns.ignore ?? []) };
 }
 
 function checkAccepted({ rules: { accept = {} } = {} }: Options): void {
@@ -210,16 +194,6 @@ function checkAccepted({ rules: { accept = {} } = {} }: Options): void {
     throw new ContractError(
       `\`rules.accept\` has '${broad}', which would hide every error there: expected the known error to be handled in the function`,
     );
-}
-
-function checkFunctions(options: Options): void {
-  for (const option of ['setup', 'finalCheck'] as const) {
-    if (options[option] !== undefined && typeof options[option] !== 'function')
-      throw new ContractError(`invalid \`${option}\`: expected a function`);
-  }
-  const functions = [options.setup, options.finalCheck, ...Object.values(options.workload ?? {})];
-  if (functions.some((each) => Object.prototype.toString.call(each).includes('Generator')))
-    throw new ContractError('the body of a generator would never run: expected a function without `*`');
 }
 
 /** Returns what the test waits for before its `setup`, if the program of the group says so. */
@@ -255,9 +229,5 @@ export function checkSuitsTest({ options, faultOptions }: ExtendedScenario, { ph
 
 function readEnv(env: TestOptions['env'] = {}): Record<string, string> {
   const given = Object.entries(env).filter(([, value]) => value !== undefined);
-  if (typeof env === 'object' && given.every(([, value]) => typeof value === 'string'))
-    return Object.fromEntries(given) as Record<string, string>;
-  throw new ContractError(
-    "invalid `test.env`: expected strings by name, such as { REGION: 'eu', BUG: process.env.BUG }",
-  );
+  return Object.fromEntries(given) as Record<string, string>;
 }

@@ -114,7 +114,7 @@ describe('a HAR file', () => {
 
   it.for([
     ['is not a HAR file', '{"log":'],
-    ['has an invalid entry 1', har([{}])],
+    ['has an invalid entry: log.entries[0].request is missing', har([{}])],
     ['has no request', har([])],
   ])('is refused if it %s', ([problem, text]) => {
     expect(() => read(text!)).toThrow(problem);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkPlannedWorkload, type PlannedStep, type Workload } from '../../src/workload/planned-steps.ts';
+import { PLANNED_WORKLOAD, type PlannedStep, type Workload } from '../../src/workload/planned-steps.ts';
 
 it('a failure file may have every field of a workload', () => {
   const step: Required<PlannedStep> = { name: 'pay', number: 1, client: 1, atMicros: 0, seed: 1, request: 1 };
@@ -12,5 +12,5 @@ it('a failure file may have every field of a workload', () => {
     unreplayed: { pay: [2] },
     overlapsRequests: true,
   };
-  expect(checkPlannedWorkload(workload, 'workload')).toBeUndefined();
+  expect(PLANNED_WORKLOAD(workload, 'workload')).toBeUndefined();
 });

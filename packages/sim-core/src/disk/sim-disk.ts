@@ -16,10 +16,10 @@
  * Writes are numbered. A write is durable once `durableCount` has reached its number.
  */
 import { estimateBytes } from '../plain-data/estimate-bytes.ts';
-import { checkDelay, type DelayShape } from '../random/delay.ts';
+import { DELAY, type DelayShape } from '../random/delay.ts';
 import type { Stream } from '../random/stream.ts';
-import { SECOND, type Micros } from '../values/time.ts';
-import { checkMicros, checkRange, checkSpread } from '../validation/check-options.ts';
+import * as s from '../validation/schema.ts';
+import { SECOND, WIDEST_SPREAD, type Micros } from '../values/time.ts';
 import { DiskConditions } from './disk-conditions.ts';
 import { bytesOf, DiskGate } from './disk-gate.ts';
 import type { DiskOwner } from './disk-owner.ts';
@@ -78,13 +78,7 @@ export class SimDisk implements Disk {
   readonly #images = new Map<string, DiskImage>();
 
   constructor(owner: DiskOwner, options: DiskOptions, stream: Stream) {
-    checkRange(options.syncMinMicros, options.syncMaxMicros, "a disk's syncMinMicros and syncMaxMicros");
-    checkSpread(
-      options.syncMaxMicros - options.syncMinMicros,
-      "what lies between a disk's syncMinMicros and syncMaxMicros",
-    );
-    if (options.readDelay !== undefined) checkDelay(options.readDelay, 'a disk: readDelay');
-    if (options.restartMicros !== undefined) checkMicros(options.restartMicros, "a disk's restartMicros");
+    s.checkValue(options, DISK_OPTIONS, 'disk');
     this.#owner = owner;
     this.#options = options;
     this.#stream = stream;
@@ -449,3 +443,9 @@ export interface DiskOptions {
   /** Delay before a program restarts after it has exited, or after a disk error that it did not catch. Default: 1 s. */
   readonly restartMicros?: Micros;
 }
+
+const DISK_FIELDS = s.fields(
+  { syncMinMicros: s.micros, syncMaxMicros: s.micros },
+  { readDelay: DELAY, restartMicros: s.micros },
+);
+export const DISK_OPTIONS = s.ordered(DISK_FIELDS, 'syncMinMicros', 'syncMaxMicros', WIDEST_SPREAD);

@@ -1,6 +1,7 @@
 /** The built-in kinds of faults. `kinds/` has a table for each family. */
-import { shapeProblem } from '../engine/faults/fault-shape.ts';
+import { faultSchema } from '../engine/faults/fault-shape.ts';
 import type { TriggerOf } from '../engine/faults/trigger.ts';
+import * as s from '../validation/schema.ts';
 import type { AddedFault } from '../values/extension-types.ts';
 import { NODES_FIELD, targetsIn, type AnyFault, type FaultField, type Target } from '../values/fault-data.ts';
 import type { FaultDefinition, FaultFamily } from './fault-definition.ts';
@@ -82,7 +83,7 @@ export function targetsOf(fault: Fault | AnyFault): readonly Target[] {
 
 /** Returns a description of the first problem of a fault, or undefined. `where` is its path in the plan. */
 export function faultProblem(value: unknown, where: string, scenario: WithFaultKinds = {}): string | undefined {
-  return shapeProblem(value, where, faultKindsOf(scenario));
+  return s.findProblem(value, faultSchema(faultKindsOf(scenario)), { root: where });
 }
 
 /** Returns the fields of a fault. Of a kind that an extension adds, it returns only the one with the targets. */

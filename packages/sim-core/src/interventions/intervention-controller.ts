@@ -3,10 +3,10 @@
  * worlds have no interventions, and then no controller.
  */
 import type { SimHistory } from '../history/history.ts';
+import * as s from '../validation/schema.ts';
 import type { OperationId } from '../values/ids.ts';
 import { SECOND, type Micros } from '../values/time.ts';
-import { ContractError } from '../validation/contract-error.ts';
-import { interventionProblem, type Intervention } from './intervention.ts';
+import { INTERVENTIONS, type Intervention } from './intervention.ts';
 
 /** Delay of a timer that never fires: ten years, which is longer than any run. */
 const NEVER_MICROS: Micros = 315_360_000 * SECOND;
@@ -44,11 +44,8 @@ export class InterventionController {
     this.#world = world;
     this.#countsAll = countsAll;
     this.#hasSilences = interventions.some(({ on }) => on.endsWith('*'));
-    for (const [position, intervention] of interventions.entries()) {
-      const problem = interventionProblem(intervention, `plan.interventions[${position}]`);
-      if (problem !== undefined) throw new ContractError(problem);
-      this.#add(intervention);
-    }
+    s.checkValue(interventions, INTERVENTIONS, 'plan.interventions');
+    for (const intervention of interventions) this.#add(intervention);
   }
 
   get isEmpty(): boolean {

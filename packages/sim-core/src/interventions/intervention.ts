@@ -2,6 +2,7 @@
  * An intervention decides one outcome of a run that would otherwise be random: whether a message is lost, or when a
  * timer fires. All other outcomes keep their random numbers.
  */
+import * as s from '../validation/schema.ts';
 import type { Micros } from '../values/time.ts';
 
 /**
@@ -39,31 +40,23 @@ const FORMS: readonly { readonly pattern: RegExp; readonly actions: readonly Int
   { pattern: /^\S+(>\S+( .+)?)? \*$/, actions: ['drop'] },
 ];
 
-/** Returns a description of the first problem, or undefined. `where` is the path of the intervention in the plan. */
-export function interventionProblem(value: unknown, where: string): string | undefined {
-  if (typeof value !== 'object' || value === null) return `${where} is ${JSON.stringify(value)}; expected an object`;
-  const { on, action, delayMicros, atMicros, ...others } = value as Readonly<Record<string, unknown>>;
-  const form = typeof on === 'string' ? FORMS.find(({ pattern }) => pattern.test(on)) : undefined;
-  if (form === undefined) {
-    const examples = '"n1>n2 vote #3", "n1>n2 vote *", "n1>n2 *", "n1 *", "n1 timer election #2" or "c1 operation #5"';
-    return `${where}.on is ${JSON.stringify(on)}; expected a name such as ${examples}`;
-  }
-  if (!form.actions.includes(action as Intervention['action']))
-    return `${where}.action is ${JSON.stringify(action)}; expected ${form.actions.join(' or ')} for ${JSON.stringify(on)}`;
-  const [unknown] = Object.keys(others);
-  if (unknown !== undefined)
-    return `${where}.${unknown} is not a known field; expected on, action, delayMicros, atMicros`;
-  for (const [field, time, needs] of [
-    ['delayMicros', delayMicros, 'delay'],
-    ['atMicros', atMicros, 'at'],
-  ]) {
-    if (action !== needs && time !== undefined)
-      return `${where}.${String(field)} is set; expected it for the action ${String(needs)} only`;
-    if (action === needs && !(Number.isSafeInteger(time) && (time as number) >= 0))
-      return `${where}.${String(field)} is ${JSON.stringify(time)}; expected an integer >= 0`;
-  }
-  return undefined;
-}
+const NAME = s.satisfying(
+  (on) => typeof on === 'string' && FORMS.some(({ pattern }) => pattern.test(on)),
+  'a name such as "n1>n2 vote #3", "n1>n2 vote *", "n1>n2 *", "n1 *", "n1 timer election #2" or "c1 operation #5"',
+);
+const ACTION = s.byValue(({ on, action }) => {
+  const { actions } = FORMS.find(({ pattern }) => pattern.test(on))!;
+  if (actions.includes(action)) return TIMED.get(action) ?? UNTIMED;
+  const expected = `${actions.join(' or ')} for ${JSON.stringify(on)}`;
+  return s.fields({ action: s.satisfying(() => false, expected) }, {}, s.anything);
+});
+const UNTIMED = s.fields({ on: s.text, action: s.text });
+const TIMED = new Map([
+  ['delay', s.fields({ on: s.text, action: s.text, delayMicros: s.count })],
+  ['at', s.fields({ on: s.text, action: s.text, atMicros: s.count })],
+]);
+
+export const INTERVENTIONS = s.listOf(s.both(s.fields({ on: NAME }, {}, s.anything), ACTION));
 
 /** A name in an intervention. */
 export interface InterventionName {

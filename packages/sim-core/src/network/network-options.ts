@@ -1,9 +1,10 @@
 /** The options of a healthy network. */
-import type { DelayShape } from '../random/delay.ts';
+import { DELAY, type DelayShape } from '../random/delay.ts';
+import * as s from '../validation/schema.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
 import type { BurstLoss } from './burst-loss.ts';
-import type { QueueLimit } from './send-queue.ts';
+import { DROP_POLICIES, type QueueLimit } from './send-queue.ts';
 
 /** How a link delays, loses and changes messages. */
 export interface LinkOptions {
@@ -49,3 +50,19 @@ export const QUIET_LINK: LinkOptions = {
   reorderWindowMicros: 0,
   fifo: false,
 };
+
+export const LINK_OPTIONS: s.Entries<LinkOptions> = {
+  delay: DELAY,
+  lossPpm: s.ppm,
+  duplicatePpm: s.ppm,
+  duplicateSpreadMicros: s.spreadMicros,
+  reorderPpm: s.ppm,
+  reorderWindowMicros: s.spreadMicros,
+  fifo: s.trueOrFalse,
+  burstLoss: s.fields({ enterPpm: s.ppm, leavePpm: s.ppm, badLossPpm: s.ppm, goodLossPpm: s.ppm }),
+  corruptPpm: s.ppm,
+  bytesPerSecond: s.integer(1),
+  queueLimit: s.fields({ drop: s.oneOf(DROP_POLICIES) }, { messages: s.count, bytes: s.count }),
+};
+
+export const LINK = s.object(LINK_OPTIONS, { required: Object.keys(QUIET_LINK) as (keyof LinkOptions)[] });

@@ -7,13 +7,13 @@
  */
 import { LIVENESS } from '../events/event-kind.ts';
 import { LAST_TIE, type EventQueue } from '../events/event-queue.ts';
+import * as s from '../validation/schema.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { WorldView } from './observer.ts';
 import type { RandomStreams } from '../random/seeded-streams.ts';
 import type { RandomStream } from '../random/stream.ts';
 import type { Micros } from '../values/time.ts';
 import type { Tracer } from '../trace/tracer.ts';
-import { checkMicros } from '../validation/check-options.ts';
 import { ContractError } from '../validation/contract-error.ts';
 
 /** The liveness phase of a plan. Plain JSON. */
@@ -78,8 +78,8 @@ export class Liveness {
   constructor(phase: LivenessPhase, demand: LivenessDemand | undefined, world: Surroundings) {
     if (demand === undefined)
       throw new ContractError('the plan has a liveness phase: expected none, because the scenario does not support it');
-    checkMicros(phase.atMicros, "the liveness phase's atMicros");
-    checkMicros(phase.boundMicros, "the liveness phase's boundMicros");
+    s.checkValue(phase.atMicros, s.micros, "the liveness phase's atMicros");
+    s.checkValue(phase.boundMicros, s.micros, "the liveness phase's boundMicros");
     if (phase.core !== null) checkCore(phase.core, world.nodes.length);
     this.phase = phase;
     this.#demand = demand;

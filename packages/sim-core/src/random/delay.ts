@@ -5,8 +5,7 @@
  * distributions are therefore tables with 256 steps and linear interpolation. Both distributions are self-similar:
  * their tails use the same table, shifted or scaled.
  */
-import { checkMicros, checkPpm, checkRange } from '../validation/check-options.ts';
-import { ContractError } from '../validation/contract-error.ts';
+import * as s from '../validation/schema.ts';
 import type { Micros } from '../values/time.ts';
 
 /** The distribution of a delay. */
@@ -115,30 +114,31 @@ export function drawDelay(shape: DelayShape, bits: number): Micros {
   }
 }
 
-/** `where` names the owner of the delay in error messages. Throws ContractError. */
-export function checkDelay(delay: DelayShape, where: string): void {
-  const name = `${where}: a ${delay.kind} delay's`;
-  switch (delay.kind) {
-    case 'constant':
-      checkMicros(delay.micros, `${name} micros`);
-      return;
-    case 'uniform':
-    case 'heavy-tailed':
-      checkRange(delay.minMicros, delay.maxMicros, `${name} minMicros and maxMicros`);
-      return;
-    case 'exponential':
-      checkRange(delay.minMicros, delay.maxMicros, `${name} minMicros and maxMicros`);
-      checkMicros(delay.meanMicros, `${name} meanMicros`);
-      return;
-    case 'bimodal':
-      checkRange(delay.fastMinMicros, delay.fastMaxMicros, `${name} fastMinMicros and fastMaxMicros`);
-      checkRange(delay.slowMinMicros, delay.slowMaxMicros, `${name} slowMinMicros and slowMaxMicros`);
-      checkPpm(delay.slowPpm, `${name} slowPpm`);
-      return;
-    default:
-      throw new ContractError(
-        `${where}: the delay is of kind '${(delay as { kind: string }).kind}': ` +
-          'expected constant, uniform, exponential, heavy-tailed or bimodal',
-      );
-  }
+function delayWith(entries: s.Entries): s.Schema {
+  return s.fields({ kind: s.text, ...entries });
 }
+
+function rangeWith(entries: s.Entries): s.Schema {
+  return s.ordered(delayWith({ minMicros: s.micros, maxMicros: s.micros, ...entries }), 'minMicros', 'maxMicros');
+}
+
+const BIMODAL = delayWith({
+  fastMinMicros: s.micros,
+  fastMaxMicros: s.micros,
+  slowMinMicros: s.micros,
+  slowMaxMicros: s.micros,
+  slowPpm: s.ppm,
+});
+const DELAYS = new Map<DelayShape['kind'], s.Schema>([
+  ['constant', delayWith({ micros: s.micros })],
+  ['uniform', rangeWith({})],
+  ['exponential', rangeWith({ meanMicros: s.micros })],
+  ['heavy-tailed', rangeWith({})],
+  ['bimodal', s.ordered(s.ordered(BIMODAL, 'fastMinMicros', 'fastMaxMicros'), 'slowMinMicros', 'slowMaxMicros')],
+]);
+const UNKNOWN_DELAY = s.object(
+  { kind: s.oneOf([...DELAYS.keys()]) },
+  { required: ['kind'], others: s.anything, expected: 'a delay, such as { "kind": "constant", "micros": 500 }' },
+);
+
+export const DELAY = s.byValue((delay) => DELAYS.get(delay?.kind) ?? UNKNOWN_DELAY);

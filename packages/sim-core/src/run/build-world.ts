@@ -8,10 +8,10 @@ import { trapModules } from '../guards/traps.ts';
 import { checkPlainData } from '../plain-data/plain-data.ts';
 import { SeededStreams } from '../random/seeded-streams.ts';
 import { arrivalsOf, withInputs, withSchedule } from '../capture/replay-world.ts';
+import * as s from '../validation/schema.ts';
 import type { RunOptions } from './run.ts';
 import type { Plan, Scenario } from './scenario.ts';
 import type { Micros } from '../values/time.ts';
-import { checkMicros } from '../validation/check-options.ts';
 import { ContractError } from '../validation/contract-error.ts';
 
 /** The seed that draws no faults. Campaigns run it first. */
@@ -55,7 +55,7 @@ export class WorldSource {
     });
     this.plan = plan;
     this.untilMicros = options.untilMicros ?? usualEndMicros(scenario, this.plan);
-    checkMicros(this.untilMicros, 'the end of the run (untilMicros)');
+    s.checkValue(this.untilMicros, s.micros, 'the end of the run (untilMicros)');
     const { schedule, inputs, interventions } = this.plan;
     const spec = schedule === undefined ? built : withSchedule(built, schedule);
     this.#spec = inputs === undefined ? spec : withInputs(spec, inputs);

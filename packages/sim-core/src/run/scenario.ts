@@ -26,7 +26,7 @@ import type { NodeInput, Schedule } from '../capture/capture.ts';
 import type { RunOptions, RunReport } from './run.ts';
 import type { Micros } from '../values/time.ts';
 import type { CreateMask } from '../trace/secrets.ts';
-import type { JsonCheck } from '../validation/json-checks.ts';
+import type { Schema } from '../validation/schema.ts';
 
 /** The random choices made before a run. Plain JSON. */
 export interface Plan<Settings = any> extends AddedPlanFields {
@@ -285,7 +285,7 @@ export interface Extension {
   /** Its kinds of faults. */
   readonly faultKinds: readonly ProgramFaultKind[];
   /** Checks its fields of a plan that comes from a file, by their names. */
-  readonly planFields: Readonly<Record<string, JsonCheck>>;
+  readonly planFields: Readonly<Record<string, Schema>>;
   readonly obligations?: Obligations;
   /** Damages the system in a repetition of the run without faults. Returns warnings if the checks do not notice. */
   findBlindChecks?(

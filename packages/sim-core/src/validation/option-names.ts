@@ -1,17 +1,6 @@
-/** Refuses options that nothing would read, because JavaScript and most test runners do not check types. */
+/** Rejects a name that refers to nothing, such as a misspelled group or fault kind. */
 import { didYouMean } from './did-you-mean.ts';
-import { ContractError, UnknownNameError } from './contract-error.ts';
-
-/** Lists every key of an options type. The compiler reports a missing or a superfluous one. */
-export type OptionNames<Options> = Readonly<Record<keyof Options, true>>;
-
-/** Throws ContractError unless `options` is an object with known keys. `owner` is, for example, `nodeProcess()`. */
-export function checkOptionNames(options: unknown, known: object, owner: string, remark = ''): void {
-  const names = Object.keys(known);
-  if (typeof options !== 'object' || options === null || Array.isArray(options))
-    throw new ContractError(`invalid options of ${owner}: expected an object with some of ${names.join(', ')}`);
-  for (const name of Object.keys(options)) checkName(name, names, `option '${name}' of ${owner}`, remark);
-}
+import { UnknownNameError } from './contract-error.ts';
 
 /**
  * Throws UnknownNameError unless `name` is known. `described` is, for example, `group 'a' in bugs`. `remark` follows the

@@ -287,7 +287,7 @@ describe('damage to a cell', () => {
 
 it('refuses a negative delay in its options', () => {
   expect(() => diskOfItsOwn('latency', { readDelay: { kind: 'constant', micros: -1 } })).toThrow(
-    "a disk: readDelay: a constant delay's micros is -1",
+    'disk.readDelay.micros is -1; expected microseconds, an integer >= 0',
   );
   expect(() => diskOfItsOwn('latency', { restartMicros: -1 })).toThrow("a disk's restartMicros is -1");
 });

@@ -52,7 +52,7 @@ describe.each(FAULT_DEFINITIONS.map((definition) => [definition.kind, definition
       expect(faultProblem(complete, 'it')).toBeUndefined();
       for (const { name, default: byDefault } of definition.fields) {
         const { [name]: _, ...rest } = complete as Record<string, unknown>;
-        if (byDefault === undefined) expect(faultProblem(rest, 'it')).toBe(`it.${name} is missing`);
+        if (byDefault === undefined) expect(faultProblem(rest, 'it')).toContain(`it.${name} is missing; expected `);
         else expect(faultProblem(rest, 'it')).toBeUndefined();
       }
     });

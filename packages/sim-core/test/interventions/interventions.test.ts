@@ -199,9 +199,18 @@ describe('the interventions of a plan', () => {
     [{ on: 'n1>n2 vote #0', action: 'drop' }, '.on is "n1>n2 vote #0"; expected a name such as'],
     [{ on: 'n1 *', action: 'delay', delayMicros: 5 }, '.action is "delay"; expected drop for "n1 *"'],
     [{ on: 'n1>n2 vote #1', action: 'never' }, '.action is "never"; expected drop or delay or at or duplicate for'],
-    [{ on: 'n1>n2 vote #1', action: 'delay' }, '.delayMicros is undefined; expected an integer >= 0'],
-    [{ on: 'n1>n2 vote #1', action: 'drop', delayMicros: 5 }, '.delayMicros is set; expected it for the action delay'],
-    [{ on: 'n1>n2 vote #1', action: 'drop', at: 5 }, '.at is not a known field; expected on, action, delayMicros'],
+    [
+      { on: 'n1>n2 vote #1', action: 'delay' },
+      'plan.interventions[0].delayMicros is missing; expected an integer >= 0',
+    ],
+    [
+      { on: 'n1>n2 vote #1', action: 'drop', delayMicros: 5 },
+      'plan.interventions[0].delayMicros is not a known field; expected one of on, action',
+    ],
+    [
+      { on: 'n1>n2 vote #1', action: 'drop', at: 5 },
+      'plan.interventions[0].at is not a known field; expected one of on, action',
+    ],
   ])('are rejected if they are invalid: %j', (intervention, message) => {
     const invalid = { settings: {}, faults: [], interventions: [intervention as Intervention] };
     expect(() => runSeed(scenarioOf(), '1', { plan: invalid })).toThrow(message);

@@ -79,6 +79,6 @@ describe('the commit', () => {
     write({ fingerprint: '0'.repeat(16) });
     expect((await barksim(['replay', 'other.json'])).stdout).toContain(`git checkout ${saved}`);
     write({ commit: { hash: 'main; rm -r .', isDirty: false } });
-    expect((await barksim(['replay', 'other.json'])).stderr).toContain('is not the hash of a commit');
+    expect((await barksim(['replay', 'other.json'])).stderr).toContain('expected a commit hash');
   });
 });

@@ -1,6 +1,7 @@
 /** Checks the faults of a plan against the scenario, before the run starts. */
+import * as s from '../../validation/schema.ts';
 import { targetsIn, type AnyFault, type Target } from '../../values/fault-data.ts';
-import { shapeProblem } from './fault-shape.ts';
+import { faultSchema } from './fault-shape.ts';
 import type { NodeId } from '../../values/ids.ts';
 import { ContractError } from '../../validation/contract-error.ts';
 import { checkName } from '../../validation/option-names.ts';
@@ -15,10 +16,8 @@ export interface Cast {
 
 /** `path` is the name of the list in an error, such as `plan.faults`. Throws ContractError. */
 export function checkFaults(faults: readonly AnyFault[], path: string, kinds: FaultEffects, cast: Cast): void {
+  s.checkValue(faults, s.listOf(faultSchema(kinds)), path);
   for (const [position, fault] of faults.entries()) {
-    // Paths are only built for errors, because every world checks its plan.
-    if (shapeProblem(fault, '', kinds) !== undefined)
-      throw new ContractError(shapeProblem(fault, `${path}[${position}]`, kinds));
     const unknown = findUnknownTarget(fault, kinds, cast);
     if (unknown !== undefined) refuseTarget(unknown, `${path}[${position}]`, cast);
   }

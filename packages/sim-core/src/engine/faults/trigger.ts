@@ -2,12 +2,12 @@
  * Triggers start faults when something happens to a node, such as its election. Faults that are drawn by time seldom
  * hit such a moment (docs/reference/faults.md, Triggers).
  */
+import * as s from '../../validation/schema.ts';
 import type { AnyFault } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import type { Micros } from '../../values/time.ts';
-import { anything, count, fields, listOf, text, trueOrFalse, type JsonCheck } from '../../validation/json-checks.ts';
 import type { FaultEffects } from './fault-effect.ts';
-import { shapeProblem } from './fault-shape.ts';
+import { faultSchema } from './fault-shape.ts';
 
 /** A trigger whose fault has the type `F`. */
 export interface TriggerOf<F> {
@@ -48,42 +48,35 @@ export type AnyTrigger = TriggerOf<Pick<AnyFault, 'kind'>>;
 /** The roles that only the fault of a trigger has. */
 export const TRIGGER_ROLES = ['it', 'peer', 'others'] as const;
 
-/** Adds the meaning of a value to its error. */
-function hinted(check: JsonCheck, meaning: string): JsonCheck {
-  return (value, where) => check(value, where)?.concat(`: ${meaning}`);
-}
-
-const micros = hinted(count, 'a number of microseconds');
-
 /** Starts the name under which reports count the faults of a trigger that is not optional. */
 export const TRIGGER_CHECK = 'trigger on ';
 
-const checkFields = fields(
+const TRIGGER = s.fields(
   {
-    when: text,
-    nodes: listOf(hinted(count, 'the position of a node in the scenario')),
-    fault: fields({ kind: text }, {}, anything),
+    when: s.text,
+    nodes: s.listOf(s.integer(0, Infinity, 'the position of a node in the scenario')),
+    fault: s.fields({ kind: s.text }, {}, s.anything),
   },
   {
-    lastsMicros: micros,
-    ppm: hinted(count, 'parts per million'),
-    delayMicros: micros,
-    rareMicros: micros,
-    calmMicros: micros,
-    fromMicros: micros,
-    endsOthers: trueOrFalse,
-    isOptional: trueOrFalse,
+    lastsMicros: s.micros,
+    ppm: s.ppm,
+    delayMicros: s.micros,
+    rareMicros: s.micros,
+    calmMicros: s.micros,
+    fromMicros: s.micros,
+    endsOthers: s.trueOrFalse,
+    isOptional: s.trueOrFalse,
   },
 );
 
 /** Returns a description of the first problem of a trigger, or undefined. `where` is its path in the plan. */
 export function triggerProblem(value: unknown, where: string, kinds: FaultEffects): string | undefined {
-  return checkFields(value, where) ?? problemOfFault(value as AnyTrigger, `${where}.fault`, kinds);
+  return s.findProblem(value, TRIGGER, { root: where }) ?? problemOfFault(value as AnyTrigger, `${where}.fault`, kinds);
 }
 
 function problemOfFault({ fault }: AnyTrigger, where: string, kinds: FaultEffects): string | undefined {
   if ('at' in fault || 'until' in fault) return `${where} has a time; expected delayMicros and lastsMicros beside it`;
   if (kinds.get(fault.kind)?.needsItsEnd === true || 'healSpreadMicros' in fault)
     return `${where} must know its end in advance; expected another kind, such as crash, and no healSpreadMicros`;
-  return shapeProblem({ ...fault, at: 0 }, where, kinds);
+  return s.findProblem({ ...fault, at: 0 }, faultSchema(kinds), { root: where });
 }

@@ -96,10 +96,13 @@ describe('an invalid plan', () => {
 
   it.each([
     [{ kind: 'meteor', at: 0 }, 'plan.faults[0].kind is "meteor"; expected one of bridge-partition'],
-    [{ kind: 'crash', at: -1, nodes: [0] }, 'plan.faults[0].at is -1; expected an integer >= 0'],
-    [{ kind: 'crash', at: 0.5, nodes: [0] }, 'plan.faults[0].at is 0.5; expected an integer >= 0'],
-    [{ kind: 'crash', at: 10, until: 9, nodes: [0] }, 'plan.faults[0].until is 9; expected 10 (its "at") or later'],
-    [{ kind: 'crash', at: 10, until: NaN, nodes: [0] }, 'plan.faults[0].until is NaN; expected an integer >= 0'],
+    [{ kind: 'crash', at: -1, nodes: [0] }, 'plan.faults[0].at is -1; expected microseconds, an integer >= 0'],
+    [{ kind: 'crash', at: 0.5, nodes: [0] }, 'plan.faults[0].at is 0.5; expected microseconds, an integer >= 0'],
+    [{ kind: 'crash', at: 10, until: 9, nodes: [0] }, 'plan.faults[0].until is 9; expected at least 10 (its "at")'],
+    [
+      { kind: 'crash', at: 10, until: NaN, nodes: [0] },
+      'plan.faults[0].until is NaN; expected microseconds, an integer >= 0',
+    ],
   ])('is rejected before the run starts: %j', (fault, message) => {
     expect(run(fault)).toThrow(ContractError);
     expect(run(fault)).toThrow(message);

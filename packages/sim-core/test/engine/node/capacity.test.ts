@@ -137,14 +137,17 @@ describe('a node with limited capacity', () => {
   });
 
   it.each([
-    [{ workers: 0 }, 'the capacity of n2: workers is 0: expected an integer >= 1'],
-    [{ queueLimit: -1 }, 'the capacity of n2: queueLimit is -1: expected an integer >= 0'],
-    [{ dropPolicy: 'none' }, "the capacity of n2: dropPolicy is 'none': expected one of newest, oldest, random"],
+    [{ workers: 0 }, '`workers` of the capacity of n2 is 0; expected an integer >= 1'],
+    [{ queueLimit: -1 }, '`queueLimit` of the capacity of n2 is -1; expected an integer >= 0'],
+    [{ dropPolicy: 'none' }, '`dropPolicy` of the capacity of n2 is "none"; expected one of newest, oldest, random'],
     [
       { serviceByType: { Nope: plain.service } },
-      "the capacity of n2: serviceByType names 'Nope': expected a message type (Note, Ping, Pong)",
+      "unknown message type 'Nope' in `serviceByType` of n2; did you mean Note?",
     ],
-    [{ service: { kind: 'constant', micros: -1 } }, "the capacity of n2: service: a constant delay's micros is -1"],
+    [
+      { service: { kind: 'constant', micros: -1 } },
+      '`service.micros` of the capacity of n2 is -1; expected microseconds, an integer >= 0',
+    ],
   ])('that makes no sense is refused: %j', (capacity, message) => {
     expect(() => worldWith(capacity as Partial<CapacityOptions>)).toThrow(message);
   });

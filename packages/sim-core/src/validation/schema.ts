@@ -1,0 +1,239 @@
+/**
+ * Schemas for options and files, because JavaScript, JSON and most test runners don't check types. Valibot does the
+ * validation, and only this module imports it. Each schema's message is the end of a sentence that starts with
+ * "expected", and `findProblem` adds what is wrong and where.
+ */
+import * as v from 'valibot';
+import { WIDEST_SPREAD } from '../values/time.ts';
+import { ContractError } from './contract-error.ts';
+import { didYouMean, similarNames } from './did-you-mean.ts';
+
+/** A Valibot schema. The type is opaque, so that the published declarations don't depend on the library. */
+export interface Schema {
+  readonly kind: 'schema';
+}
+
+/** A schema for each key of a type. The compiler reports a missing or an extra key. */
+export type Entries<Shape = Record<string, unknown>> = Readonly<Record<keyof Shape, Schema>>;
+
+const MAX_SHOWN_LENGTH = 40;
+
+function open(schema: Schema): v.GenericSchema<any> {
+  return schema as v.GenericSchema<any>;
+}
+
+export function satisfying(isValid: (value: any) => boolean, expected: string): Schema {
+  return v.custom(isValid, expected);
+}
+
+export function matching(pattern: RegExp, expected: string): Schema {
+  return satisfying((value) => typeof value === 'string' && pattern.test(value), expected);
+}
+
+export function nonBlank(expected: string): Schema {
+  return matching(/\S/, expected);
+}
+
+export function callable(expected = 'a function'): Schema {
+  return v.function(expected);
+}
+
+/** `meaning` names the unit, or says what the number stands for. */
+export function integer(min = -Infinity, max = Infinity, meaning?: string): Schema {
+  const range = max === Infinity ? `>= ${min}` : `from ${min} to ${max}`;
+  const expected = min === -Infinity ? 'an integer' : `an integer ${range}`;
+  return satisfying(
+    (value) => Number.isSafeInteger(value) && value >= min && value <= max,
+    meaning === undefined ? expected : `${meaning}, ${expected}`,
+  );
+}
+
+export function oneOf(values: readonly string[]): Schema {
+  const suggest = (input: unknown): string => (typeof input === 'string' ? didYouMean(input, values) : '');
+  return v.picklist(values, ({ input }) => `one of ${values.join(', ')}${suggest(input)}`);
+}
+
+export const anything: Schema = v.unknown();
+export const text: Schema = v.string('a string');
+export const trueOrFalse: Schema = v.boolean('true or false');
+export const count = integer(0);
+export const micros = integer(0, Infinity, 'microseconds');
+export const spreadMicros = integer(0, WIDEST_SPREAD, 'microseconds');
+export const ppm = integer(0, 1_000_000, 'parts per million');
+export const port = integer(1, 65_535, 'a port');
+export const fingerprint = matching(/^[\da-f]{16}$/, '16 hexadecimal digits');
+export const textOrNull: Schema = v.nullable(v.string('a string or null'));
+
+export function orNull(schema: Schema): Schema {
+  return v.nullable(open(schema));
+}
+
+export function optional(schema: Schema): Schema {
+  return v.optional(open(schema));
+}
+
+/** Also accepts a function. The caller validates its result later. */
+export function orFunction(schema: Schema): Schema {
+  return byValue((value) => (typeof value === 'function' ? anything : schema));
+}
+
+/** Accepts one item, or a list of them. */
+export function orList(item: Schema): Schema {
+  return byValue((value) => (Array.isArray(value) ? listOf(item) : item));
+}
+
+export function either(schemas: readonly Schema[], expected: string): Schema {
+  return v.union(schemas.map(open), expected);
+}
+
+/** Applies `second` once the value has passed `first`. */
+export function both(first: Schema, second: Schema): Schema {
+  return v.pipe(open(first), open(second));
+}
+
+/** Picks the schema by looking at the value, for example at its `kind`. */
+export function byValue(pick: (value: any) => Schema): Schema {
+  return v.lazy((value) => open(pick(value)));
+}
+
+export function listOf(item: Schema, expected = 'a list'): Schema {
+  return v.array(open(item), expected);
+}
+
+export function nonEmpty(collection: Schema, expected: string): Schema {
+  const hasItems = satisfying((value) => Object.keys(value).length > 0, expected);
+  return both(collection, hasItems);
+}
+
+/** Valibot's own object schemas also accept arrays, maps and promises. */
+export function anObject(expected = 'an object'): Schema {
+  const tags = ['[object Object]', '[object Module]'];
+  return satisfying((value) => tags.includes(Object.prototype.toString.call(value)), expected);
+}
+
+export function recordOf(item: Schema, expected?: string, key = text): Schema {
+  // `v.record` would skip keys such as `constructor`, which a file may contain.
+  const toMap = v.transform((record: object) => new Map(Object.entries(record)));
+  return v.pipe(open(anObject(expected)), toMap, v.map(open(key), open(item)), v.transform(Object.fromEntries));
+}
+
+export interface ObjectDetails<Shape> {
+  /** Default: all keys are optional. */
+  readonly required?: readonly (keyof Shape)[];
+  /** Describes the whole object. Default: a list of its keys. */
+  readonly expected?: string;
+  /** Follows the list of known keys in the message about an unknown one. */
+  readonly remark?: string;
+  /** The schema for all other keys. Default: they are errors, because nothing would read them. */
+  readonly others?: Schema | undefined;
+}
+
+export function object<Shape>(entries: Entries<Shape>, details: ObjectDetails<NoInfer<Shape>> = {}): Schema {
+  const names = Object.keys(entries) as (keyof Shape & string)[];
+  const { required = [], expected = `an object such as { ${names.join(', ')} }`, remark = '', others } = details;
+  const schemas = Object.fromEntries(
+    names.map((name) => [name, open(required.includes(name) ? entries[name] : optional(entries[name]))]),
+  );
+  const explainKey = (issue: v.GenericIssue): string => {
+    const { key, input } = issue.path![0] as v.ObjectPathItem;
+    if (!isUnknownKey(issue)) return v.safeParse(schemas[key]!, undefined).issues?.[0].message ?? 'a value';
+    // If just one required key is missing, the user may know it by another name.
+    const missing = required.filter((name) => !(name in input));
+    const similar = [...new Set([...(missing.length === 1 ? missing : []), ...suggestKeys(key, entries)])].join(' or ');
+    return similar === '' ? `expected one of ${names.join(', ')}${remark}` : `did you mean ${similar}?`;
+  };
+  const keys = others ? v.objectWithRest(schemas, open(others), explainKey) : v.strictObject(schemas, explainKey);
+  return both(anObject(expected), keys);
+}
+
+/** Like `object`, for the data in files, where most keys are required. */
+export function fields(required: Entries, optionals: Entries = {}, others?: Schema): Schema {
+  return object({ ...required, ...optionals }, { required: Object.keys(required), expected: 'an object', others });
+}
+
+/** Requires that the object's `high` is at least its `low`, and exceeds it by at most `maxGap`. */
+export function ordered(schema: Schema, low: string, high: string, maxGap = Infinity): Schema {
+  const limit = maxGap === Infinity ? '' : `, and at most ${maxGap} more`;
+  const isOrdered = v.check(
+    ({ [low]: min, [high]: max = min }: Record<string, number>) => min <= max && max - min <= maxGap,
+    ({ input }) => `at least ${input[low]} (its "${low}")${limit}`,
+  );
+  return v.pipe(open(schema), v.forward(isOrdered, [high] as never));
+}
+
+/** Returns the keys that an unknown one may stand for: the same key one level down, or else similar ones. */
+export function suggestKeys(key: string, entries: Entries): string[] {
+  const names = Object.keys(entries);
+  const parents = names.filter((name) => hasKey(entries[name]!, key));
+  return parents.length > 0 ? parents.map((name) => `${name}.${key}`) : similarNames(key, names);
+}
+
+function hasKey(schema: Schema, key: string): boolean {
+  const { entries = {}, pipe, options } = schema as { entries?: object; pipe?: Schema[]; options?: Schema[] };
+  return Object.hasOwn(entries, key) || (pipe ?? options ?? []).some((part) => hasKey(part, key));
+}
+
+/** Throws ContractError if the options are invalid. `owner` takes them, such as `nodeProcess()`. */
+export function checkOptions(options: unknown, schema: Schema, owner: string): void {
+  const problem = findProblem(options, schema, { owner });
+  if (problem !== undefined) throw new ContractError(problem);
+}
+
+/** Throws ContractError if the value is invalid. `root` is its name or path, such as `plan.faults`. */
+export function checkValue(value: unknown, schema: Schema, root: string): void {
+  const problem = findProblem(value, schema, { root });
+  if (problem !== undefined) throw new ContractError(problem);
+}
+
+/** Says where a value comes from: see `checkOptions` and `checkValue`. */
+export interface Place {
+  readonly owner?: string;
+  readonly root?: string;
+}
+
+/** Describes the first problem, or returns undefined if the value is valid. */
+export function findProblem(value: unknown, schema: Schema, { owner, root = '' }: Place = {}): string | undefined {
+  const { issues } = v.safeParse(open(schema), value);
+  if (issues === undefined) return undefined;
+  const issue = pickIssue(issues);
+  const { path: steps = [], message } = issue;
+  const last = steps.at(-1);
+  const isInvalidKey = last?.type === 'map' && last.origin === 'key';
+  const keys = (isInvalidKey ? steps.slice(0, -1) : steps).map(({ key }) => key);
+  const parts = keys.map((key) => (typeof key === 'number' ? `[${key}]` : `.${key}`));
+  const path = (root + parts.join('')).replace(/^\./, '');
+  if (isUnknownKey(issue))
+    return owner ? `unknown option '${path}' of ${owner}; ${message}` : `${path} is not a known field; ${message}`;
+  const subject = owner ? `${path ? `\`${path}\`` : 'the options argument'} of ${owner}` : path || 'it';
+  const found = isInvalidKey ? `has the key ${show(last.key)}` : `is ${show(last ? last.value : value)}`;
+  return `${subject} ${found}; expected ${message}`;
+}
+
+/** Picks the most helpful issue. A misspelled key comes first, because it also explains a missing one. */
+function pickIssue(issues: readonly v.GenericIssue[]): v.GenericIssue {
+  const issue = issues.find(isUnknownKey) ?? issues[0]!;
+  // If the value has the outer shape of one of a union's alternatives, that is the one that the user meant.
+  const deeper = issue.issues?.filter(({ path }) => path !== undefined) ?? [];
+  if (deeper.length === 0) return issue;
+  const inner = pickIssue(deeper);
+  return issue.path === undefined ? inner : { ...inner, path: [...issue.path, ...inner.path!] };
+}
+
+function isUnknownKey({ type, expected }: v.GenericIssue): boolean {
+  return type === 'strict_object' && expected === 'never';
+}
+
+function show(value: unknown): string {
+  if (value === undefined) return 'missing';
+  if (typeof value === 'number') return String(value);
+  const type = Object.prototype.toString.call(value).slice('[object '.length, -1);
+  if (typeof value === 'function') return 'a function';
+  if (!['Object', 'Array', 'String', 'Boolean', 'Null'].includes(type)) return `of type ${type}`;
+  try {
+    const json = JSON.stringify(value, (_key, part) => (typeof part === 'function' ? '[function]' : part));
+    return json.length <= MAX_SHOWN_LENGTH ? json : `${json.slice(0, MAX_SHOWN_LENGTH - 3)}...`;
+  } catch {
+    // It contains itself, or a bigint.
+    return `of type ${type}`;
+  }
+}
