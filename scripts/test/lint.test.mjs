@@ -56,6 +56,14 @@ const IMPORTS = [
   ['barksim/src', '../../sim-core/src/values/time.ts', '@barksim/sim-core'],
   ['barksim/test', '../../sim-core/src/values/time.ts', '../../src/index.ts'],
 ];
+/** Compressed code, and the rule that forbids it. */
+const COMPRESSED = [
+  { what: 'a long comment', rule: 'max-len', code: `// ${'word '.repeat(25)}\nexport const x = 1;` },
+  { what: 'a long string', rule: 'max-len', code: `export const x = '${'word '.repeat(25)}';` },
+  { what: 'two declarations in one statement', rule: 'one-var', code: 'export const x = 1, y = 2;' },
+  { what: 'two declarations through an array', rule: 'no-restricted-syntax', code: 'export const [x, y] = [1, 2];' },
+  { what: 'nested ternaries', rule: 'no-nested-ternary', code: 'export const x = (a, b) => (a ? 1 : b ? 2 : 3);' },
+];
 const FINE = 'packages/sim-core/src/fine.ts';
 const FLOATING = 'packages/barksim/src/floating.ts';
 const CYCLE = 'packages/wire/src/a.ts';
@@ -80,6 +88,7 @@ beforeAll(() => {
     write(`packages/${folder}/forbidden.ts`, `export * from '${forbidden}';`);
     write(`packages/${folder}/allowed.ts`, `export * from '${allowed}';`);
   }
+  for (const { what, code } of COMPRESSED) write(pathOf('barksim', what), code);
   write(FINE, 'export const x = Math.floor(7 / 2) + Math.imul(3, 5) + Math.sqrt(4);');
   write(FLOATING, 'async function work(): Promise<void> {}\nexport function start(): void {\n  work();\n}\n');
   write(CYCLE, "import { b } from './b.ts';\nexport const a = () => b;\n");
@@ -120,6 +129,10 @@ describe('in code that runs in a simulation, the linter', () => {
 it.each(IMPORTS)('in %s, the linter forbids to import %s, and allows %s', (folder) => {
   expect(violations.get(`packages/${folder}/forbidden.ts`)).toEqual(['eslint(no-restricted-imports)']);
   expect(violations.get(`packages/${folder}/allowed.ts`)).toBeUndefined();
+});
+
+it.each(COMPRESSED)('the linter forbids $what', ({ what, rule }) => {
+  expect(violations.get(pathOf('barksim', what))).toEqual([expect.stringContaining(rule)]);
 });
 
 it('the linter forbids promises that are not awaited', () => {
