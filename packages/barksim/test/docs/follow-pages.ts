@@ -274,7 +274,7 @@ async function tryGoPage(text: string): Promise<void> {
 /** The front page has its commands in sentences and in a table. */
 async function tryFrontPage(text: string): Promise<void> {
   // The script of the clone runs the same command line. A test opens no browser.
-  const found = text.matchAll(/`(?:npx barksim|npm run -s barksim --) ([^`]+?)(?: --open)?`/g);
+  const found = text.matchAll(/^npm run -s barksim -- (.+?)(?: --open)?$/gm);
   const [search, ...others] = Array.from(found, ([, command]) => command);
   // `.ci/run` runs the demo, which checks what this search finds.
   expect(fs.readFileSync(path.join(ROOT, 'scripts/demo.mjs'), 'utf8')).toContain(`barksim(\`${search} --out `);
@@ -284,8 +284,10 @@ async function tryFrontPage(text: string): Promise<void> {
     { status: 1, output: expect.stringMatching(/^Violation /m) },
     { status: 0, output: expect.stringContaining('raft/figure-8') },
     { status: 0, output: expect.stringContaining('.html') },
-    { status: 1, output: expect.stringMatching(/the note id1 is lost.*201 Created.*loses power.*404 Not Found/s) },
   ]);
+  // The Go guide's test runs this scenario.
+  const [scenario] = /^```js .*?^```$/ms.exec(text)!;
+  expect(fs.readFileSync(path.join(ROOT, GO_PAGE), 'utf8')).toContain(scenario);
 }
 
 /** Each topic has a test file, so that they can run side by side. A page that matches none belongs to `others`. */
