@@ -4,7 +4,7 @@ settings:
   autoInstallPeers: true
   excludeLinksFromLockfile: false
 
-pnpmfileChecksum: sha256-pbnSrHTxdHupf0oGA97imuo4y5p6CwQnq3tZO54Tz4c=
+pnpmfileChecksum: sha256-xyULFGWX+ptWD9U3D8c+bTFNgsjZGOHZwDJSeix0vAI=
 
 importers:
 
