@@ -65,8 +65,7 @@ export function describeTested({ style, width }: Terminal, result: Result, shows
 
 /** Names the routes that no run has found. `steps/succeed` judges only those that steps request without faults. */
 export function describeMissingRoutes({ routes = {} }: Tested, waivers?: readonly DisabledRule[]): string[] {
-  const isMissing = (route: string): boolean =>
-    routes[route]!.found === undefined && isRuleOn(waivers, 'steps/succeed', route);
+  const isMissing = (route: string): boolean => routes[route] === 0 && isRuleOn(waivers, 'steps/succeed', route);
   const missing = Object.keys(routes).filter(isMissing).sort();
   if (missing.length === 0) return [];
   const names = missing.slice(0, SHOWN_ROUTES).join(', ') + (missing.length > SHOWN_ROUTES ? ', …' : '');

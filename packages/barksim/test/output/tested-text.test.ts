@@ -147,7 +147,7 @@ it('a gap has the output of its nodes, and the name that disables it', () => {
 });
 
 it('names a route that no run has found, unless it is waived', () => {
-  const routes = { 'GET a/ntoes': { missing: 2 }, 'GET a/*': { missing: 1, found: 1 }, 'GET a/bob': { missing: 1 } };
+  const routes = { 'GET a/ntoes': 0, 'GET a/*': 1, 'GET a/bob': 0 };
   expect(describeMissingRoutes(testedWith({ routes }), ['steps/succeed:GET a/bob'])).toEqual([
     'routes that got only status 404 or 405, and may be misspelled: GET a/ntoes',
   ]);

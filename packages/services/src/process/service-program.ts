@@ -45,11 +45,10 @@ export const SERVICE: NodeKind<ProcessState> = {
     longestTimerOf: (state) =>
       Math.max(0, ...(findMachine(state)?.lives ?? []).map(({ guest }) => watchedOf(guest).longestTimerMicros)),
     statusOf: (state): ServiceStatus => {
-      const served = findMachine(state)!.lives.map(({ guest }) => watchedOf(guest).requests);
-      return {
-        ...inspector.statusOf!(state),
-        brokenRoutes: Object.fromEntries(served.flatMap(({ brokenRoutes }) => brokenRoutes)),
-      };
+      const brokenRoutes = findMachine(state)!.lives.flatMap(({ guest }) =>
+        watchedOf(guest).requests.brokenRoutes.map(([route, errors]) => [guest.mask(route), errors] as const),
+      );
+      return { ...inspector.statusOf!(state), brokenRoutes: Object.fromEntries(brokenRoutes) };
     },
   },
 };

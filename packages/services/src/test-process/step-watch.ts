@@ -1,9 +1,10 @@
 /**
- * Watches what the steps achieve in the seed `no-faults`. They do not overlap there, so all that happens until the next step
- * starts belongs to the last one.
+ * Watches what the steps achieve in the seed `no-faults`. They do not overlap there, so all that happens until the next
+ * step starts belongs to the last one.
  *
- * A request succeeds if its reply is a success, or if it redirects and has changed data. A refusal never succeeds, because a
- * log or a rate limiter changes data then too. For the same reason, a redirect must change more than all reads and refusals do.
+ * A request succeeds if its reply is a success, or if it redirects and has changed data. A refusal never succeeds,
+ * because a log or a rate limiter changes data then too. For the same reason, a redirect must change more than all
+ * reads and refusals do.
  */
 import type { Guest } from '@barksim/processes';
 import type { Tested } from '@barksim/sim-core';
@@ -27,13 +28,14 @@ interface Turn {
   readonly dataBefore: StoredData | undefined;
 }
 
-/** Counts in every seed, because some requests follow only a fault. A single run can't tell a typo from missing data. */
+/**
+ * Counts in every seed, because some requests follow only a fault. A single run can't tell a typo from missing data.
+ */
 export function countRoutes(responses: readonly { route: string; status: number }[]): NonNullable<Tested['routes']> {
-  const routes: Record<string, { found?: number; missing?: number }> = {};
+  const routes: Record<string, number> = {};
   for (const { route, status } of responses) {
     if (outcomeOfReply({ status }) === 'undecided') continue;
-    const counts = (routes[route] ??= {});
-    counts[UNKNOWN_ROUTE_STATUSES.includes(status) ? 'missing' : 'found'] = 1;
+    routes[route] ||= UNKNOWN_ROUTE_STATUSES.includes(status) ? 0 : 1;
   }
   return routes;
 }
@@ -89,7 +91,7 @@ export class StepWatch {
   /** Counts the results for the obligations. */
   finish(): void {
     const data = this.#endTurn();
-    const { probe } = this.#guest;
+    const { probe, mask } = this.#guest;
     const judgesWrites = this.#options.mustWrite.length > 0;
     const databases = judgesWrites ? listDatabases(this.#guest, data ?? readData(this.#guest)) : [];
     const ones = (names: readonly string[]): Record<string, number> =>
@@ -98,16 +100,19 @@ export class StepWatch {
     for (const step of new Set(this.#turns.map((turn) => turn.step))) {
       const count = (activity: StepActivity): void => probe.count({ steps: { [step]: activity } });
       const requests = this.#requestsOf(step);
-      for (const request of requests) count({ responses: { [request.kind]: { [this.#describe(request)]: 1 } } });
-      const succeeded = requests.filter((request) => this.#isSuccess(request)).map(({ kind }) => kind);
+      // A path may contain a secret, as a webhook's does.
+      const routes = mask(requests.map(({ kind }) => kind));
+      for (const [at, request] of requests.entries())
+        count({ responses: { [routes[at]!]: { [this.#describe(request)]: 1 } } });
+      const succeeded = routes.filter((_, at) => this.#isSuccess(requests[at]!));
       count({
         effects: { sends: Number(this.#active.has(step)), changes: Number(this.#writers.has(step)) },
         succeeded: ones(succeeded),
-        stalled: ones(this.#stalledOf(step)),
+        stalled: ones(mask(this.#stalledOf(step))),
       });
       for (const route of this.#failingOf(step)) {
-        const gist = this.#guest.mask(requests.findLast(({ kind }) => kind === route)!.http!.gist);
-        count({ failing: { [route]: ones([gist.replaceAll(/\s+/g, ' ').trim().slice(0, MAX_GIST_LENGTH)]) } });
+        const gist = mask(requests.findLast(({ kind }) => kind === route)!.http!.gist);
+        count({ failing: { [mask(route)]: ones([gist.replaceAll(/\s+/g, ' ').trim().slice(0, MAX_GIST_LENGTH)]) } });
       }
       if (databases.length > 0) this.#warnIfNothingStored(step, succeeded.find(isWriteRoute));
     }
@@ -132,7 +137,10 @@ export class StepWatch {
     });
   }
 
-  /** Only the user knows whether the request is a search, or its data is in memory. A recording has shown its real reply. */
+  /**
+   * Only the user knows whether the request is a search, or its data is in memory. A recording has shown its real
+   * reply.
+   */
   #warnIfNothingStored(step: string, route: string | undefined): void {
     if (route === undefined || this.#recorded.has(step) || !this.#options.mustWrite.includes(step)) return;
     if (this.#writers.size === 0 || this.#writers.has(step) || this.#otherWriters.has(step)) return;

@@ -84,8 +84,8 @@ declare global {
       readonly finalCheckReads?: number;
       /** The steps of the workload, by name. Absent if none has run. */
       readonly steps?: Readonly<Record<string, StepActivity>>;
-      /** By route of the setup and the steps: the number of runs in which it was found, and in which it was not. */
-      readonly routes?: Readonly<Record<string, { readonly found?: number; readonly missing?: number }>>;
+      /** For each route that the setup or a step requests: the number of runs in which the server knew it. May be 0. */
+      readonly routes?: Readonly<Record<string, number>>;
       /** Only in the run without faults, if `writes/succeed` applies to a step: the groups that have a database. */
       readonly databases?: Readonly<Record<string, number>>;
       /** Only in the run without faults: the routes of the option `openApi` on which no request has succeeded. */

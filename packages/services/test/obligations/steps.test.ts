@@ -78,11 +78,13 @@ it('warns if each write is redirected, and no table has what it has sent', SLOW,
 
 it('counts the missing routes of the setup and of retries, in any seed', async () => {
   const { tested } = await callFromEventLoop(() => runSeed(scenarios.misspelledElsewhere, '1'));
-  expect(tested.routes).toEqual({
-    'POST board/lgoin': { missing: 1 },
-    'POST board/nots': { missing: 1 },
-    'POST board/notes': { found: 1 },
-  });
+  expect(tested.routes).toEqual({ 'POST board/lgoin': 0, 'POST board/nots': 0, 'POST board/notes': 1 });
+});
+
+it("masks a secret in a step's route", async () => {
+  const { tested } = await callFromEventLoop(() => runSeed(scenarios.secretRoute, NO_FAULTS));
+  expect(JSON.stringify(tested.steps)).toContain('POST board/**********');
+  expect(JSON.stringify(tested)).not.toContain('opensesame');
 });
 
 it('masks a secret in a counted route', async () => {
