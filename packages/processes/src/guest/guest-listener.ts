@@ -5,7 +5,6 @@
  * file, returns the listener for its later events. Most events run as code of the process, with its stack.
  */
 import type { IncomingMessage } from 'node:http';
-import type { ReadStream, WriteStream } from 'node:fs';
 import type { Micros, NodeId } from '@barksim/sim-core';
 import type { ConnectionError, TcpConnection } from '../tcp/tcp-connection.ts';
 import type { Timeout } from './guest-timers.ts';
@@ -93,7 +92,7 @@ export interface GuestListener {
   /** Runs before each system call. Returns its fault, or undefined if it works. */
   onFileCall?(call: FileCall, written?: Uint8Array): FileCallFault | undefined;
   /** `stack` is that of the program's call. The event comes again if a stream has opened the file. */
-  onFileOpen?(path: string, stack: string, stream?: ReadStream | WriteStream): OpenFileListener;
+  onFileOpen?(path: string, stack: string): OpenFileListener;
   readonly files?: FileListener | undefined;
   /** The program has opened a database of SQLite. */
   onDatabaseOpen?(database: SqliteDatabase, name: string): DatabaseListener | undefined;

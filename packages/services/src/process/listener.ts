@@ -112,7 +112,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
       noteFileCall(guest, call);
       return fileCalls.begin(call, written);
     },
-    onFileOpen: (path, stack, stream) => resources.openFile(path, stack, stream),
+    onFileOpen: (path, stack) => resources.openFile(path, stack),
     ...(activity && listenForActivity(guest, activity)),
   };
 }

@@ -3,8 +3,8 @@
  *
  *     servers open their ports → setup → steps → final check → idle time → in a cluster of black boxes, one crash
  *
- * The test process starts as soon as no further port seems to open. If that guess is wrong, the servers run alone to show
- * their ports, and the profiling run starts again.
+ * The test process starts as soon as no further port seems to open. If that guess is wrong, the servers run alone to
+ * show their ports, and the profiling run starts again.
  */
 import {
   ProfilingRun,
@@ -116,7 +116,9 @@ interface FinishedTest {
   /** The time of the steps in the profiling run. */
   readonly fromMicros: Micros;
   readonly untilMicros: Micros;
-  /** When the drawn steps start. Other runs lack the calls of a recording in its order, so faults do not target them. */
+  /**
+   * When the drawn steps start. Other runs lack the calls of a recording in its order, so faults do not target them.
+   */
   readonly replayedMicros: Micros;
 }
 
@@ -177,7 +179,7 @@ function runProfiling<Result>(
   try {
     return direct(run, (test) => {
       const activity = { ...run.profile(), rareLines: lines.rare };
-      const usual = { ...behavior.toPlan(activity.calls, run), ...lines.toPlan() };
+      const usual = { ...behavior.toPlan(run), ...lines.toPlan() };
       // The run may go on for the traffic and the long timers, so they come last.
       const traffic = learnTraffic(run, setup.cluster, setup.findsIdlePaths);
       if (test === undefined) return withElectionTimeout({ ...activity, usual, traffic }, run, setup);

@@ -30,7 +30,7 @@ export const END_RULES: readonly EndRule[] = [
   endRule(CALLS_END.rule, CALLS_END.expected, findStuckCalls),
   endRule('process/answers', 'when all faults are over, each HTTP request gets a complete response', findUnanswered),
   endRule('process/no-leak', 'files, sockets, timers and write queues do not pile up', findLeaks),
-  endRule('process/retries-subside', 'when all faults are over, calls return to their usual rate', findLastingRetries),
+  endRule('process/retries-subside', 'when all faults are over, retries stop', findLastingRetries),
   namingLoss(recoveryRule()),
 ];
 
@@ -96,8 +96,6 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
       const faultsEndMicros = run.faultsEndMicros + aheadMicros;
       const surroundings = {
         faultsEndMicros,
-        group: run.groups[group]!.flatMap((id) => livesOf(view, id).map(({ guest }) => watchedOf(guest))),
-        usualCalls: run.plan.usualCalls?.[group],
         usualRoutes: routesToRecover(run)?.[group] ?? [],
         isProbing: run.plan.workload !== undefined && progressOf(view)?.isProbing === true,
         isLost: ({ endpoints: { peer, id, side } }: TcpConnection): boolean =>
@@ -126,8 +124,9 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
 }
 
 /**
- * Returns when a wait that began at `sinceMicros` counts as endless: after the time to recover, and after each timer that
- * the node has set by then. An interval gets two turns, which a heartbeat needs. All times are on the clock of the node.
+ * Returns when a wait that began at `sinceMicros` counts as endless: after the time to recover, and after each timer
+ * that the node has set by then. An interval gets two turns, which a heartbeat needs. All times are on the clock of the
+ * node.
  */
 function findDueMicros(lives: readonly Life[], sinceMicros: Micros, { limitMicros }: RuleFacts): Micros {
   const usualMicros = sinceMicros + limitMicros;

@@ -1,8 +1,13 @@
 /**
  * The part of `process/no-leak` that judges what failed requests leave open.
  *
- * An idle resource may belong to a pool, a cache or a singleton. It is lost only if another request shows that the same
- * code does not keep such resources. `test-process/leak-probe.ts` sends these requests.
+ * An idle resource may belong to a pool, a cache or a singleton, so it only counts as lost if all of these hold:
+ *
+ * 1. A failed request was the last to use it (`findLeftover`).
+ * 2. No client and no timeout is still going to close it (`listUnclaimed`, `hasLongTimeout`).
+ * 3. Other requests show that the same code doesn't keep such resources (`judgeLeftover`).
+ *
+ * `test-process/leak-probe.ts` sends those other requests.
  */
 import type { Micros } from '@barksim/sim-core';
 import { aboutRequest } from '@barksim/wire';
@@ -10,7 +15,7 @@ import type { IncomingRequest } from '../watch/incoming-requests.ts';
 import { at, inFile } from '../watch/places.ts';
 import { IDLE, type ClosedResource, type Resource, type Site } from '../watch/resources.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
-import { WARNING_MICROS, type ProcessSuspicion } from './suspicion.ts';
+import { WARNING_MICROS, type ProcessSuspicion, type Surroundings } from './suspicion.ts';
 
 export const ADVICE = {
   file: 'Close it in a `finally`, or connect its stream with pipeline(), which closes it after an error',
@@ -27,8 +32,57 @@ export interface Leftover {
   readonly endMicros: Micros;
 }
 
-/** `lost` is certain. `suspect` may also be a resource that is kept for one key. Nothing speaks against `kept`. */
+/** Only `lost` is reported. `suspect` means that the code has since opened another one, so the test keeps looking. */
 export type LeftoverVerdict = 'lost' | 'suspect' | 'kept';
+
+export function findLeftByFailures(watched: WatchedProcess, { isProbing }: Surroundings): ProcessSuspicion[] {
+  const hasLeftover = ({ open }: Site): boolean => [...open].some((each) => findLeftover(watched, each) !== undefined);
+  const sites = watched.resources.sites.filter((site) => site.kind !== 'accepted socket' && hasLeftover(site));
+  const unclaimed = sites.flatMap((site) => listUnclaimed(watched, site));
+  return unclaimed.flatMap((resource) => {
+    const leftover = findLeftover(watched, resource);
+    if (leftover === undefined || hasLongTimeout(watched, resource)) return [];
+    const leak = describeLeftover(watched, leftover);
+    if (judgeLeftover(watched, leftover) === 'lost') return leak;
+    return isProbing
+      ? { ...leak, subject: 'has what a failed request has left', isWarning: true, isUndecided: true }
+      : [];
+  });
+}
+
+/** Returns a site's idle resources that belong to no current client. The last one used is first, as in the story. */
+function listUnclaimed(watched: WatchedProcess, site: Site): Resource[] {
+  site.requireStack();
+  const arrivals = listClientArrivals(watched);
+  const isIdle = ({ usedMicros, awaitsReply }: Resource): boolean =>
+    watched.clock.eventMicros - usedMicros >= IDLE && awaitsReply !== true;
+  const wasOpenedForClient = ({ openedMicros }: Resource): boolean =>
+    arrivals.some((arrival) => arrival <= openedMicros && openedMicros < arrival + IDLE);
+  const idle = [...site.open].filter((each) => isIdle(each) && !wasOpenedForClient(each));
+  // A cache may have a single timeout for all its entries, which it sets with the first one.
+  if (idle.length === 0 || hasLongTimeout(watched, idle[0]!)) return [];
+  // A slow call delays the opening, so each earlier client may still own one.
+  const possibleOwners = arrivals.filter((arrival) => arrival <= idle.at(-1)!.openedMicros);
+  if (idle.length <= possibleOwners.length) return [];
+  return idle.toSorted((left, right) => right.usedMicros - left.usedMicros);
+}
+
+/** Returns the start of each request in progress, and of each accepted connection that isn't plain HTTP. */
+function listClientArrivals({ requests, resources }: WatchedProcess): Micros[] {
+  const { open } = requests;
+  const isHttp = (socket: Resource): boolean =>
+    socket.hasAnswered === true || open.some(({ connection }) => connection === socket);
+  const others = resources.list('accepted socket').filter((socket) => socket.isWebSocket === true || !isHttp(socket));
+  return [...open.map(({ receivedMicros }) => receivedMicros), ...others.map(({ openedMicros }) => openedMicros)];
+}
+
+/** Whether a long timeout is pending that was set while the resource was in use. It may be meant to close it. */
+function hasLongTimeout({ guest }: WatchedProcess, { openedMicros, usedMicros }: Resource): boolean {
+  return guest.timers.list().some(({ isInterval, delayMicros, setAtMicros = 0 }) => {
+    const isNear = setAtMicros > openedMicros - IDLE && setAtMicros < usedMicros + IDLE;
+    return !isInterval && isNear && delayMicros >= WARNING_MICROS;
+  });
+}
 
 export function describeResource({ site, target }: Resource): string {
   const names = { file: 'the file', socket: 'a connection to', 'accepted socket': 'a connection from' };
@@ -59,16 +113,9 @@ export function judgeLeftover(watched: WatchedProcess, leftover: Leftover): Left
       findLeftover(watched, other) === undefined,
   );
   if (!keepsOthers && closed.some((other) => provesLoss(watched, other, leftover))) return 'lost';
-  // Code that runs only after a failure has no other request to compare with. A singleton would have been used again.
-  const isLeftLater = (other: Resource): boolean =>
-    (findLeftover(watched, other)?.request.receivedMicros ?? 0) > endMicros;
-  if (resource.site.kind !== 'socket' && closed.length === 0 && !keepsOthers && open.some(isLeftLater))
-    return 'suspect';
   // A pool would have used this one, and a cache would have evicted it first.
   const successors = resource.site.kind === 'socket' ? [...open, ...closed] : closed;
-  if (successors.some(({ openedMicros }) => openedMicros > endMicros + IDLE)) return 'suspect';
-  const { flags } = (resource.stream ?? { flags: 'a' }) as { readonly flags?: unknown };
-  return request.broken !== undefined && !String(flags).startsWith('a') ? 'suspect' : 'kept';
+  return successors.some(({ openedMicros }) => openedMicros > endMicros + IDLE) ? 'suspect' : 'kept';
 }
 
 /** Returns the resources that have the same purpose. Any line may make a pool of SQL connections open one more. */
@@ -88,6 +135,7 @@ function findAlike(
   };
 }
 
+/** Whether the way in which `other` was closed shows that the code doesn't mean to keep the leftover. */
 function provesLoss({ requests }: WatchedProcess, other: ClosedResource, leftover: Leftover): boolean {
   const { resource, request, endMicros } = leftover;
   const { site, openedMicros } = resource;
@@ -111,8 +159,7 @@ function isOwnCode({ source }: Site): boolean {
   return source !== undefined && !source.file.includes('node_modules/');
 }
 
-/** `isLost` is false for a warning. */
-export function describeLeftover(watched: WatchedProcess, leftover: Leftover, isLost: boolean): ProcessSuspicion {
+export function describeLeftover(watched: WatchedProcess, leftover: Leftover): ProcessSuspicion {
   const { resource, request } = leftover;
   const { site, connection, target, usedMicros } = resource;
   const subject =
@@ -122,17 +169,17 @@ export function describeLeftover(watched: WatchedProcess, leftover: Leftover, is
   // The line that has opened a connection of a pool has nothing to do with its loss.
   const isPooled = connection !== undefined && !(isOwnCode(site) && resource.openedMicros >= request.receivedMicros);
   const held = isPooled ? `a connection to ${target}` : describeResource(resource);
-  const proof = isLost ? 'Other requests open their own, which get closed, so it is not kept for reuse. ' : '';
+  const proof = 'Other requests open their own, which get closed, so it is not kept for reuse. ';
+  const duty = connection === undefined ? 'opened it must close' : 'taken it must release or close';
   const advice =
     connection === undefined && isOwnCode(site)
       ? ADVICE[site.kind]
-      : `The code that has ${connection ? 'taken it must release or close' : 'opened it must close'} it after this failure too. If that is a library, try a later version`;
+      : `The code that has ${duty} it after this failure too. If that is a library, try a later version`;
   return {
-    subject: `${isLost ? 'leaks' : 'may leak'} ${subject}`,
+    subject: `leaks ${subject}`,
     seen: `still holds ${held} from the request ${request.name}, which ${describeFailure(leftover)}. ${proof}${advice}`,
     about: aboutRequest(request.name),
     sinceMicros: usedMicros,
-    isWarning: !isLost,
   };
 }
 

@@ -27,10 +27,6 @@ export interface ProcessSuspicion {
 export interface Surroundings {
   /** On the clock of the node. */
   readonly faultsEndMicros: Micros;
-  /** The processes of its group. */
-  readonly group: readonly WatchedProcess[];
-  /** The most calls of the group within `CALL_RATE_WINDOW` of a run without faults, if that is known. */
-  readonly usualCalls: number | undefined;
   /** The routes of the group that must work again after the faults. */
   readonly usualRoutes: readonly string[];
   /** Whether the test still sends requests that tell a leak from a pool. */

@@ -1,13 +1,10 @@
 /** Records the outgoing calls of a process for the built-in rules. */
 import type { Timeout } from '@barksim/processes';
-import { MILLISECOND, SECOND, type Micros, type NodeId } from '@barksim/sim-core';
+import { MILLISECOND, type Micros, type NodeId } from '@barksim/sim-core';
 import { outcomeOfReply } from '@barksim/wire';
 import type { OpenCall } from './outgoing-calls.ts';
 import { IDLE, type Resource } from './resources.ts';
 import type { WatchedProcess } from './watched-process.ts';
-
-/** Rates of calls are counted over this time. */
-export const CALL_RATE_WINDOW: Micros = 2 * SECOND;
 
 const SHORTEST_TIMEOUT: Micros = 100 * MILLISECOND;
 /** A timeout is set at most this long before or after its call is written. */
@@ -36,8 +33,6 @@ export class CallHistory {
   readonly #expiredTimerStarts: Micros[] = [];
   /** By group: the last node that the process has turned to, and when it has opened connections to it since then. */
   readonly #lastPeers = new Map<string, { readonly peer: NodeId; readonly attemptTimes: Micros[] }>();
-  /** The calls within `CALL_RATE_WINDOW`, and some older ones. */
-  #recent: { readonly kind: string; readonly socket: Resource; readonly atMicros: Micros }[] = [];
 
   constructor(watched: WatchedProcess) {
     this.#watched = watched;
@@ -45,16 +40,6 @@ export class CallHistory {
 
   get #nowMicros(): Micros {
     return this.#watched.clock.eventMicros;
-  }
-
-  get recent(): readonly { readonly kind: string; readonly socket: Resource }[] {
-    this.#forgetOld();
-    return this.#recent;
-  }
-
-  #forgetOld(): void {
-    const fromMicros = this.#nowMicros - CALL_RATE_WINDOW;
-    this.#recent = this.#recent.filter(({ atMicros }) => atMicros > fromMicros);
   }
 
   /** Whether calls of this kind are requests, and not one-way messages. A single reply may have been a greeting. */
@@ -71,7 +56,9 @@ export class CallHistory {
     return this.#failureTimes.some((each) => Math.abs(each - micros) <= MILLISECOND);
   }
 
-  /** Counts the connections that the process has opened to a node, since this time and its last use of the node's peers. */
+  /**
+   * Counts the connections that the process has opened to a node, since this time and its last use of the node's peers.
+   */
   countLoneAttempts(peer: NodeId, sinceMicros: Micros): number {
     const last = this.#lastPeers.get(this.#watched.groupOf(peer));
     return last?.peer === peer ? last.attemptTimes.filter((micros) => micros >= sinceMicros).length : 0;
@@ -87,13 +74,6 @@ export class CallHistory {
   noteTimer({ delayMicros, isInterval, setAtMicros }: Timeout): void {
     this.#watched.rules.onTimerFired(delayMicros);
     if (!isInterval && delayMicros >= SHORTEST_TIMEOUT) this.#expiredTimerStarts.push(setAtMicros!);
-  }
-
-  noteCall(socket: Resource, kind: string): void {
-    this.#watched.rules.onAttempt(socket);
-    const atMicros = this.#nowMicros;
-    this.#recent.push({ kind, socket, atMicros });
-    if (this.#recent[0]!.atMicros < atMicros - 2 * CALL_RATE_WINDOW) this.#forgetOld();
   }
 
   noteReply(socket: Resource, call: OpenCall): void {

@@ -1,6 +1,6 @@
 /**
- * Reads a connection that a process has opened, as the process sees it after all faults. The bytes pass one reader, whose
- * calls go to the records of the rules and to the tracer.
+ * Reads a connection that a process has opened, as the process sees it after all faults. The bytes pass one reader,
+ * whose calls go to the records of the rules and to the tracer.
  */
 import type { ConnectionError, TcpConnection } from '@barksim/processes';
 import { refusalAt, type Call } from '@barksim/sim-core';
@@ -63,7 +63,7 @@ export class ClientConnection {
     const receiver = name === group ? undefined : name;
     watched.callHistory.notePeer(group, peer, false);
     for (const call of calls) {
-      watched.callHistory.noteCall(this.#record, call.kind);
+      watched.rules.onAttempt(this.#record);
       onCall({ ...call, receiver, callee: peer });
     }
   }

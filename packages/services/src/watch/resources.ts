@@ -1,5 +1,4 @@
 /** Follows the files, sockets and intervals of a process: which line has opened them, and when they were last used. */
-import type fs from 'node:fs';
 import {
   identifyCaller,
   placeInStack,
@@ -28,10 +27,6 @@ export class Site {
   readonly open = new Set<Resource>();
   /** Those that the program has closed without an error. */
   readonly closed: ClosedResource[] = [];
-  /** Whether an idle one was used again, as in a pool or a cache. */
-  isReused = false;
-  /** How often data has arrived on its own sockets. */
-  inputCount = 0;
   readonly #source: SourcePlace | undefined;
   readonly #shortcuts: Shortcuts;
 
@@ -81,16 +76,9 @@ export interface Resource {
   /** The path of a file, the peer of a socket, or the delay of an interval. */
   readonly target: string;
   readonly openedMicros: Micros;
-  /** How often the process had got data before, except on sockets of the same site. */
-  readonly inputsBefore: number;
-  /** The connection whose event has opened it. */
-  readonly owner: Resource | undefined;
   /** When the newest request arrived that was in progress at its opening. */
   readonly requestMicros: Micros | undefined;
   usedMicros: Micros;
-  closedMicros?: Micros;
-  /** Only of a file that a stream has opened. */
-  stream?: fs.ReadStream | fs.WriteStream | undefined;
 
   // Only of sockets.
   connection?: TcpConnection;
@@ -109,8 +97,6 @@ export interface Resource {
 }
 
 export class Resources {
-  /** How often data has arrived on any socket. */
-  inputCount = 0;
   readonly #watched: WatchedProcess;
   readonly #sites = new Map<string, Site>();
   readonly #open = new Set<Resource>();
@@ -147,10 +133,8 @@ export class Resources {
 
   open(site: Site, target: string): Resource {
     const now = this.#nowMicros;
-    const inputsBefore = this.inputCount - site.inputCount;
     const request = site.kind === 'accepted socket' ? undefined : this.#watched.requests.open.at(-1);
-    const [owner, requestMicros] = [this.activeConnection, request?.receivedMicros];
-    const resource = { site, target, openedMicros: now, usedMicros: now, inputsBefore, owner, requestMicros };
+    const resource = { site, target, openedMicros: now, usedMicros: now, requestMicros: request?.receivedMicros };
     site.open.add(resource);
     this.#open.add(resource);
     return resource;
@@ -165,32 +149,24 @@ export class Resources {
     return timer.isInterval ? this.#intervals.get(timer) : undefined;
   }
 
-  openFile(path: string, stack: string, stream: Resource['stream']): OpenFileListener {
+  openFile(path: string, stack: string): OpenFileListener {
     const file = this.open(this.siteOf('file', stack), path);
-    file.stream = stream;
     return {
-      onUse: () => this.#use(file),
+      onUse: () => void (file.usedMicros = this.#nowMicros),
       onClose: () => this.close(file),
       onReplaced: () => this.#forget(file),
     };
-  }
-
-  #use(resource: Resource): void {
-    if (this.#nowMicros - resource.usedMicros >= IDLE) resource.site.isReused = true;
-    resource.usedMicros = this.#nowMicros;
   }
 
   /** Call this before the process learns that a connection has opened, or that data has arrived on it. */
   noteInput(connection: Resource): void {
     connection.usedMicros = this.#nowMicros;
     connection.awaitsReply = false;
-    connection.site.inputCount += 1;
-    this.inputCount += 1;
     this.#lastInput = { connection, atMicros: this.#nowMicros };
   }
 
   noteOutput(connection: Resource, bytes: string): void {
-    this.#use(connection);
+    connection.usedMicros = this.#nowMicros;
     connection.awaitsReply = true;
     if (connection.site.kind !== 'socket') connection.isWebSocket ||= isUpgradeResponse(bytes);
   }
@@ -198,7 +174,6 @@ export class Resources {
   close(resource: Resource | undefined): void {
     if (resource === undefined || !this.#forget(resource)) return;
     const { site, openedMicros, requestMicros, hasPeerEnded, connection, calls } = resource;
-    resource.closedMicros = this.#nowMicros;
     const hasFailed = hasPeerEnded === true && connection?.hasEnded === false;
     if (hasFailed || connection?.isOpen === false || site.kind === 'accepted socket') return;
     site.closed.push({ openedMicros, requestMicros, closing: this.#closingOf(resource), callKinds: calls?.kinds });

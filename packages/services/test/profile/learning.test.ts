@@ -58,16 +58,6 @@ it.each([
 describe('the usual behavior', () => {
   const end: any = { tested: { nodes: { db: { db1: {} } } }, processes: { db1: { ports: ['80'] } } };
 
-  it('has the most network calls of each group within two seconds', () => {
-    const calls = [
-      { group: 'shop', medium: 'proxied', times: [3 * SECOND, 9 * SECOND] },
-      { group: 'shop', medium: 'stream', times: [SECOND, 2 * SECOND] },
-      { group: 'shop', medium: 'file', times: [2 * SECOND] },
-      { group: 'db', medium: 'stream', times: [2 * SECOND] },
-    ];
-    expect(new UsualBehavior().toPlan(calls as never, end)).toEqual({ usualCalls: { shop: 2, db: 1 } });
-  });
-
   it('has the routes that keep working on each node of a group that still listens', () => {
     const behavior = new UsualBehavior();
     const nodes = [behavior.watchNode('db'), behavior.watchNode('db')];
@@ -76,8 +66,8 @@ describe('the usual behavior', () => {
       for (const isError of [false, true, false]) watchAnswer!('GET /flaky', isError);
     }
     nodes[0]!.watchAnswer!('GET /leader', false);
-    expect(behavior.toPlan([], end)).toEqual({ usualRoutes: { db: ['GET /warming'] } });
-    expect(behavior.toPlan([], { ...end, processes: {} })).toEqual({});
+    expect(behavior.toPlan(end)).toEqual({ usualRoutes: { db: ['GET /warming'] } });
+    expect(behavior.toPlan({ ...end, processes: {} })).toEqual({});
   });
 });
 

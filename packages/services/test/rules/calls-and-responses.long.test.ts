@@ -265,17 +265,6 @@ describe('process/retries-subside', () => {
     );
     expect(await verdictOf({ server, client: client('clearInterval(timer);') })).toBe('pass');
   });
-
-  it('warns of loops that each error multiplies', async () => {
-    const client = (again: string): string =>
-      `async function poll() { for (;;) { if ((await get('/')) instanceof Error) ${again}; await sleep(500); } } await poll();`;
-    const server = `serve((_, response) => response.end());`;
-    const faults: Fault[] = [{ kind: 'kill', nodes: [0], at: SECOND, until: 2.6 * SECOND }];
-    expect(await verdictOf({ server, client: client('setTimeout(poll, 500)') }, { faults, isProfiled: true })).toMatch(
-      /^warning process\/retries-subside: client makes \d+ calls in 2 ?s, such as GET server\/ \(client.ts:1\)/,
-    );
-    expect(await verdictOf({ server, client: client('await sleep(100)') }, { faults, isProfiled: true })).toBe('pass');
-  });
 });
 
 const EVENTS = `response.writeHead(200, { 'content-type': 'text/event-stream' })`;

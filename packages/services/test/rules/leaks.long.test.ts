@@ -16,61 +16,26 @@ interface Leak {
   readonly client: string;
   readonly faults?: readonly Fault[];
   readonly seen: string;
-  /** Whether the run proves the leak. Otherwise it is a warning. */
-  readonly isCertain?: boolean;
 }
 
 const LEAKS: Readonly<Record<string, Leak>> = {
-  'the file of a download that breaks': {
-    server: `fs.writeFileSync('film', Buffer.alloc(600_000)); serve((_, response) => { const file = fs.createReadStream('film'); file.pipe(response); FIX });`,
-    fix: `response.on('close', () => file.destroy());`,
-    client: `http.get('http://server/film', (response) => response.destroy());`,
-    seen: 'still holds the file film (server.ts:2) from the request GET /film, which lost its connection',
-  },
   'a file that only the path of an error leaves open': {
     server: `serve(async ({ url }, response) => { const file = await fs.promises.open('.' + url, 'w'); if (url !== '/3') await file.close(); else { response.statusCode = 500; FIX } response.end(); });`,
     fix: 'await file.close();',
     client: ASKS,
     seen: 'still holds the file ./3 (server.ts:2) from the request GET /3, which got status 500',
-    isCertain: true,
-  },
-  'a file for each request': {
-    server: `serve((_, response) => { const file = fs.openSync('log', 'a'); FIX response.end(); });`,
-    fix: 'fs.closeSync(file);',
-    client: ASKS,
-    seen: 'holds the file log (server.ts:2) and 11 more like it',
-  },
-  'a connection for each request': {
-    server: `serve(async (_, response) => { const socket = net.connect(90, 'client'); socket.write('?'); await once(socket, 'data'); FIX response.end(); });`,
-    fix: 'socket.end();',
-    client: BACKEND + ASKS,
-    seen: 'holds a connection to client (server.ts:2) and 11 more like it',
-  },
-  'an interval for each request': {
-    server: `serve((_, response) => { const timer = setInterval(() => {}, 5000); FIX response.end(); });`,
-    fix: 'setTimeout(() => clearInterval(timer), 20_000);',
-    client: ASKS,
-    seen: 'holds an interval of 5000 ms (server.ts:2) and 11 more like it',
-  },
-  'an interval for each connection': {
-    server: `net.createServer((socket) => { const timer = setInterval(() => {}, 5000); FIX socket.resume(); }).listen(80);`,
-    fix: `socket.on('close', () => clearInterval(timer));`,
-    client: `await repeat(3, () => net.connect(80, 'server').resume().end());`,
-    seen: 'starts an interval of 5000 ms (server.ts:2) for each connection, and 3 of them still run',
   },
   'the heartbeat of a stream whose client has left': {
     server: `serve((_, response) => { ${EVENTS} const timer = setInterval(() => response.write(':\\n'), 1000); FIX });`,
     fix: `response.on('close', () => clearInterval(timer));`,
     client: `await leave('/events', 1500);`,
     seen: 'still writes to the response to GET /events (server.ts:2)',
-    isCertain: true,
   },
   'a socket that the client has closed': {
     server: `net.createServer({ allowHalfOpen: true }, (socket) => { socket.resume(); FIX }).listen(80);`,
     fix: `socket.on('end', () => socket.end());`,
     client: `net.connect(80, 'server').end();`,
     seen: 'still holds a connection from client (server.ts:2), which the client has closed',
-    isCertain: true,
   },
   'the WebSocket of a client that has vanished': {
     server: `serve().on('upgrade', (_, socket) => { socket.on('error', () => {}).resume().write('HTTP/1.1 101 OK\\r\\nconnection: upgrade\\r\\nupgrade: websocket\\r\\n\\r\\n'); FIX });`,
@@ -78,22 +43,20 @@ const LEAKS: Readonly<Record<string, Leak>> = {
     client: `http.get('http://server', { headers: { connection: 'upgrade', upgrade: 'websocket' } }).on('upgrade', (_, socket) => socket.resume());`,
     faults: [CLIENT_CRASHES],
     seen: 'keeps a connection from client (server.ts:1) forever',
-    isCertain: true,
   },
   'the queue of a client that does not read': {
     server: `net.createServer((socket) => { const chunk = Buffer.alloc(2 ** 21); setInterval(() => { FIX socket.write(chunk); }, 500); }).listen(80);`,
     fix: 'if (!socket.writableNeedDrain)',
     client: `net.connect(80, 'server').pause(); setInterval(() => {}, 60_000);`,
     seen: 'keeps writing to client (server.ts:2), which reads too slowly',
-    isCertain: true,
   },
 };
 
 it.each(sampled(Object.entries(LEAKS), 4))('reports %s, and passes its fix', async (_what, leak) => {
-  const { server, fix, client, seen, faults = [], isCertain = false } = leak;
+  const { server, fix, client, seen, faults = [] } = leak;
   const verdictWith = (text: string): Promise<string> =>
     verdictOf({ server: server.replace('FIX', text), client }, { faults });
-  const expected = `${isCertain ? '' : 'warning '}process/no-leak: server ${seen}`;
+  const expected = `process/no-leak: server ${seen}`;
   expect((await verdictWith('')).slice(0, expected.length)).toBe(expected);
   expect(await verdictWith(fix)).toBe('pass');
 });
@@ -114,7 +77,7 @@ it.each(sampled(Object.entries(NO_LEAKS), 3))('passes %s', async (_what, server)
 });
 
 it('can be turned off for one group', async () => {
-  const { server, client } = LEAKS['a file for each request']!;
+  const { server, client } = LEAKS['a socket that the client has closed']!;
   const programs = { server: server.replace('FIX', ''), client };
   expect(await verdictOf(programs, { disable: ['process/no-leak:server'] })).toBe('pass');
   expect(await verdictOf(programs, { disable: ['process/no-leak:client'] })).toContain('process/no-leak');

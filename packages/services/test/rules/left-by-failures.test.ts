@@ -7,11 +7,10 @@ import { REDIS_COMMAND, ScriptedProcess, subjectsOf } from '../support/scripted-
 
 /** A request arrives at 10 s, opens a resource, and ends at 11 s. */
 function leave(kind: ResourceKind, { status = 500, file = 'shop.js', shop = new ScriptedProcess() } = {}) {
-  const { answer, loseClient } = shop.at(10).receive();
+  const { answer } = shop.at(10).receive();
   const resource = shop.open(kind, 'log', file);
   shop.at(11);
-  if (status === 0) loseClient();
-  else answer(status);
+  answer(status);
   const judge = () => judgeLeftover(shop.at(200).watched, findLeftover(shop.watched, resource)!);
   return { shop, resource, judge };
 }
@@ -67,7 +66,7 @@ describe('a leftover', () => {
     ['file', 'lost', 'is refused, and closes its own', { status: 404 }],
     ['interval', 'suspect', 'closes its own in a package', { file: 'node_modules/pool/index.js' }],
     ['file', 'suspect', 'fails, and closes its own', { status: 500 }],
-    ['file', 'suspect', 'fails, and leaves another one', { status: 500, closes: false }],
+    ['file', 'kept', 'fails, and leaves another one', { status: 500, closes: false }],
     ['socket', 'suspect', 'keeps another one', { closes: false }],
     ['file', 'kept', 'keeps another one', { closes: false }],
   ])('%s is %s if a later request %s', (kind, verdict, _what, later) => {
@@ -102,15 +101,6 @@ describe('a leftover', () => {
     expect(judge()).toBe('suspect');
   });
 
-  it.each([
-    ['w', 'suspect'],
-    ['a', 'kept'],
-  ])('stream with the flags %s is %s after its client has left', (flags, verdict) => {
-    const { resource, judge } = leave('file', { status: 0 });
-    Object.assign(resource, { stream: { flags } });
-    expect(judge()).toBe(verdict);
-  });
-
   it('is reported with its line, its request and the proof', () => {
     const { shop } = leave('file');
     serve(shop.at(20), 'file');
@@ -128,8 +118,8 @@ describe('a leftover', () => {
     db.send(REDIS_COMMAND);
     db.receive('-ERR no\r\n');
     loseClient();
-    const found = describeLeftover(shop.watched, findLeftover(shop.watched, db.record)!, false);
-    expect(subjectsOf([found])).toEqual(['warning: may leak connections to db']);
+    const found = describeLeftover(shop.watched, findLeftover(shop.watched, db.record)!);
+    expect(subjectsOf([found])).toEqual(['leaks connections to db']);
     expect(found.seen).toMatch(
       /to db1 from .* lost its connection\. Its call GET.* ended with ERR no\. The code that has taken/,
     );

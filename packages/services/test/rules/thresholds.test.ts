@@ -149,26 +149,14 @@ describe('process/retries-subside', () => {
     expect(adviseOnLoop(shop.at(11).watched, request)).toBeUndefined();
   });
 
-  it.each([
-    [16, 1, 0],
-    [17, 1, 1],
-    [17, 2, 0],
-  ])('has, for %i calls instead of 3 that are %i s old, %i warnings', (calls, age, count) => {
-    const shop = new ScriptedProcess();
-    repeat(calls, () => shop.at(5).connect().send(HTTP_REQUEST));
-    expect(findLastingRetries(shop.at(5 + age).watched, shop.surroundings({ usualCalls: 3 }))).toHaveLength(count);
-  });
-
   it('warns of an interval from a failure once a later one has been cleared', () => {
     const shop = new ScriptedProcess();
     shop.open('interval');
     shop.at(1).failToConnect();
     shop.open('interval');
-    expect(findLastingRetries(shop.watched, shop.surroundings())).toEqual([]);
+    expect(findLastingRetries(shop.watched)).toEqual([]);
     shop.close(shop.at(2).open('interval'));
-    expect(findLastingRetries(shop.watched, shop.surroundings())).toMatchObject([
-      { sinceMicros: SECOND, isWarning: true },
-    ]);
+    expect(findLastingRetries(shop.watched)).toMatchObject([{ sinceMicros: SECOND, isWarning: true }]);
   });
 });
 
@@ -223,39 +211,6 @@ describe('process/no-cut-response', () => {
 describe('process/no-leak', () => {
   const leaksAt = (shop: ScriptedProcess, seconds: number) =>
     subjectsOf(findLeaks(shop.at(seconds).watched, shop.surroundings()));
-
-  it.each([
-    [5, 5, 'one name', 1],
-    [4, 4, 'one name', 0],
-    [8, 8, 'many names', 1],
-    [7, 7, 'many names', 0],
-    [5, 7, 'one name', 1],
-    [5, 8, 'one name', 0],
-  ])('has, if the first %i of %i requests keep a file with %s, %i warnings', (kept, requests, names, count) => {
-    const shop = new ScriptedProcess();
-    const client = shop.open('accepted socket');
-    repeat(requests, (index) => {
-      shop.at(index).watched.resources.noteInput(client);
-      const { answer } = shop.receive();
-      if (index < kept) shop.open('file', names === 'one name' ? 'log' : `log${index}`);
-      answer(200);
-    });
-    expect(leaksAt(shop, 20)).toEqual(Array(count).fill('warning: may leak files in shop.js'));
-  });
-
-  it.each([
-    [2, 0],
-    [3, 1],
-  ])('has, for %i closed connections whose intervals still run, %i warnings', (connections, count) => {
-    const shop = new ScriptedProcess();
-    repeat(connections, (index) => {
-      const client = shop.at(2 * index).open('accepted socket');
-      shop.watched.resources.noteInput(client);
-      shop.open('interval');
-      shop.at(2 * index + 1).close(client);
-    });
-    expect(leaksAt(shop, 20)).toEqual(Array(count).fill('warning: may leak intervals in shop.js'));
-  });
 
   it.each([
     [1, 6, 0],

@@ -56,8 +56,7 @@ export class ScriptedProcess {
   }
 
   surroundings(changes: Partial<Surroundings> = {}): Surroundings {
-    const usual = { usualCalls: undefined, usualRoutes: [] };
-    return { ...usual, faultsEndMicros: 0, group: [this.watched], isProbing: false, isLost: () => false, ...changes };
+    return { usualRoutes: [], faultsEndMicros: 0, isProbing: false, isLost: () => false, ...changes };
   }
 
   /** Receives a request. */

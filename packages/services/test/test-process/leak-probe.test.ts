@@ -16,17 +16,11 @@ it.each([
   ]);
 });
 
-it('a connection that a pool passes over is only a warning if the pool never shrinks', async () => {
-  expect(await run(scenarios.leakyLastingPool)).toMatchObject({
-    verdict: 'pass',
-    remarks: [{ title: 'process/no-leak: shop may leak connections to backend' }],
-  });
-});
-
-it('a file that only failed requests open, each its own, is a warning', SLOW, async () => {
-  expect((await run(scenarios.leakyErrorLog)).remarks).toMatchObject([
-    { title: expect.stringMatching(/may leak files/) },
-  ]);
+it.each([
+  ['a connection whose pool never shrinks', scenarios.leakyLastingPool],
+  ['a file that only failed requests open', scenarios.leakyErrorLog],
+])('%s is not reported, because no request proves its loss', SLOW, async (_what, scenario) => {
+  expect(await run(scenario)).toMatchObject({ verdict: 'pass', remarks: [] });
 });
 
 it.each([

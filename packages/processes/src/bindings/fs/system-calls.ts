@@ -2,7 +2,7 @@
  * The system calls on files of one process. The methods have the names and parameters of the functions in Node's internal
  * `fs` binding, which `file-binding.ts` replaces by them.
  */
-import { constants, type ReadStream, type WriteStream } from 'node:fs';
+import { constants } from 'node:fs';
 import path from 'node:path/posix';
 import { DiskError } from '@barksim/sim-core';
 import { fileError } from '../../errors/system-error.ts';
@@ -161,11 +161,11 @@ export class SystemCalls {
   }
 
   /** Tells the listener which call of the program has opened a file. */
-  announceOpen(descriptor: number, stack: string, stream?: ReadStream | WriteStream): void {
+  announceOpen(descriptor: number, stack: string): void {
     const file = this.#files.get(descriptor);
     if (file === undefined) return;
     file.listener?.onReplaced();
-    file.listener = this.#guest.listener.onFileOpen?.(file.path, stack, stream);
+    file.listener = this.#guest.listener.onFileOpen?.(file.path, stack);
   }
 
   /** False for standard streams that are not files. */

@@ -64,7 +64,7 @@ function withFunctionsOf(
       const stream = Reflect.construct(target, [name, complete], newTarget) as fs.ReadStream;
       // A stream opens its file later, without the program on the stack.
       const stack = systemCallsOf(guest).stackOfOpen();
-      return stream.once('open', (descriptor) => systemCallsOf(guest).announceOpen(descriptor, stack, stream));
+      return stream.once('open', (descriptor) => systemCallsOf(guest).announceOpen(descriptor, stack));
     },
   });
 }
