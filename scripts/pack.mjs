@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * `npm run pack`: writes `barksim.tgz`, which other projects install. `-- --out FOLDER` writes it to another folder than
- * the root of the repository.
+ * `npm run pack`: writes `barksim.tgz` for other projects to install. It goes into the repository root unless you pass
+ * `-- --out FOLDER`.
  */
 import path from 'node:path';
 import { parseArgs } from 'node:util';
@@ -10,8 +10,7 @@ import { packPackages } from './packages/pack-packages.mjs';
 
 try {
   const { out } = parseArgs({ options: { out: { type: 'string' } } }).values;
-  // npm changes to the root folder, but paths are relative to the folder of the user.
-  const folder = out === undefined ? WORKSPACE_ROOT : path.resolve(process.env.INIT_CWD ?? '.', out);
+  const folder = path.resolve(out ?? WORKSPACE_ROOT);
   const [tarball] = await packPackages(['barksim'], folder);
   console.log(`Wrote ${tarball}\nTo use barksim in another project, run this in its folder:\n`);
   console.log(`  npm install --save-dev "${tarball}"`);

@@ -1,13 +1,10 @@
 // @ts-check
-/** The supported versions of Node.js. This file and `bootstrap.mjs` must also load in older versions. */
+/** Checks the Node.js version, because `npm run` ignores "engines" in package.json. */
 
-/** A test checks that "engines" in package.json has the same range. */
+/** A test keeps this in sync with "engines". */
 export const SUPPORTED_NODE = '^20.19.0 || ^22.12.0 || >=24.0.0';
 
-/**
- * @param {string} version for example `20.19.1`
- * @returns {boolean}
- */
+/** @param {string} version for example `20.19.1` */
 export function isSupportedNode(version) {
   const [major = 0, minor = 0] = version.split('.').map(Number);
   if (major === 20) return minor >= 19;
@@ -15,13 +12,10 @@ export function isSupportedNode(version) {
   return major >= 24;
 }
 
-/**
- * @param {string} version
- * @returns {string}
- */
+/** @param {string} version */
 export function unsupportedNodeMessage(version) {
   return (
-    `barksim does not support Node.js ${version}. It needs version 20.19 or later, 22.12 or later, or 24 or later.\n` +
-    'Install another version (https://nodejs.org), and run the command again.'
+    `barksim doesn't support Node.js ${version}. It needs ${SUPPORTED_NODE}.\n` +
+    'Install one of those from https://nodejs.org, then try again.'
   );
 }

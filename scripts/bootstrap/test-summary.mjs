@@ -1,5 +1,5 @@
 // @ts-check
-/** The summary of all test results at the end of `npm test`. */
+/** The summary that `npm test` prints last. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { packageFolders } from './workspace.mjs';
@@ -7,22 +7,22 @@ import { packageFolders } from './workspace.mjs';
 /** vitest writes this file (see vitest.config.ts). */
 const RESULTS = path.join('.test-results', 'results.json');
 
-/** Statuses of skipped tests in vitest. */
+/** The statuses that vitest gives to skipped tests. */
 const NOT_RUN = new Set(['pending', 'skipped', 'todo']);
 
-/** The reason of a test that is skipped without a function of test-kit.ts. */
+/** The reason shown for a test that was skipped without going through test-kit.ts. */
 const OTHER_SYSTEM = 'by a filter, or not for this operating system or version of Node.js';
 
 /**
  * @typedef {object} TestResults
  * @property {number} passed
- * @property {string[]} failures the failed tests, the files that cannot be loaded, and a test runner that has failed
+ * @property {string[]} failures failed tests, files that didn't load, and vitest's own failure
  * @property {{ file: string, reason: string }[]} skipped
- * @property {number} slow the number of tests that were left to `npm run test:long`; `skipped` does not have them
+ * @property {number} slow how many tests were left to `npm run test:long`; these don't count as skipped
  */
 
 /**
- * Removes earlier results, so that a test runner that dies has none.
+ * Removes the previous results, so that they can't hide a vitest crash.
  *
  * @param {string} root
  */
@@ -42,8 +42,9 @@ export function readTestResults(root, status) {
   } catch {
     return { passed: 0, failures: ['the test runner did not finish'], skipped: [], slow: 0 };
   }
-  /** @type {Pick<TestResults, 'failures' | 'skipped'>} */
-  const { failures, skipped } = { failures: [], skipped: [] };
+  /** @type {string[]} */
+  const failures = [];
+  const skipped = [];
   let slow = 0;
   for (const { name, status: fileStatus, assertionResults } of report.testResults) {
     const file = path.relative(root, name).replaceAll(path.sep, '/');
@@ -83,12 +84,12 @@ export function findTests(root) {
 
 /**
  * @param {TestResults} results
- * @param {readonly string[]} longFiles files that were not loaded, so that the totals do not count their tests
- * @returns {string} the failed tests, and the skipped ones by reason; the last line has the totals
+ * @param {readonly string[]} longFiles files that weren't loaded, so their tests are missing from the totals
+ * @returns {string} the failed tests, the skipped ones grouped by reason, and the totals on the last line
  */
 export function formatTestSummary({ passed, failures, skipped, slow }, longFiles = []) {
   const lines = failures.map((failure) => `Failed: ${failure}`);
-  const left = [slow > 0 && `${slow} slow tests`, longFiles.length > 0 && `${longFiles.length} files *.long.test.ts`];
+  const left = [slow > 0 && `${slow} slow tests`, longFiles.length > 0 && `${longFiles.length} *.long.test.ts files`];
   if (left.some(Boolean)) lines.push(`Left to \`npm run test:long\`: ${left.filter(Boolean).join(', and ')}`);
   for (const reason of new Set(skipped.map((test) => test.reason))) {
     const files = skipped.filter((test) => test.reason === reason).map((test) => test.file);

@@ -1,10 +1,10 @@
 // @ts-check
-/** Packs packages as `pnpm publish` does. */
+/** Creates the same tarballs that `pnpm publish` would. */
 import fs from 'node:fs';
 import path from 'node:path';
 // oxlint-disable-next-line eslint/no-restricted-imports -- only this script needs the function
 import { shipNativeParts } from '../../packages/servers/dist/supervised/native.js';
-import { runWithPnpm } from '../bootstrap/pnpm.mjs';
+import { runTool } from '../bootstrap/child.mjs';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 
 /** The published packages. The second one depends on the first. */
@@ -14,17 +14,17 @@ const NATIVE = path.join(WORKSPACE_ROOT, 'packages/barksim/bundle/native');
 const CROSS_COMPILERS = { x64: 'x86_64-linux-gnu-gcc', arm64: 'aarch64-linux-gnu-gcc' };
 
 /**
- * @param {readonly string[]} names of packages, which are built
+ * @param {readonly string[]} names the packages, which must already be built
  * @param {string} folder for the tarballs
  * @returns {Promise<string[]>} the tarballs, in the order of `names`
  */
 export async function packPackages(names, folder) {
   if (process.platform === 'linux') addNativeParts();
   const command = `pnpm -r ${names.map((name) => `--filter ${name}`).join(' ')} pack --out "${folder}/%s.tgz"`;
-  const { status, output } = await runWithPnpm(WORKSPACE_ROOT, command, 'keep');
-  // The clone itself compiles them on first use, and its tests check that.
+  const { status, output } = await runTool(command, 'keep');
+  // In a clone, the native parts are compiled on first use, and the tests rely on that.
   fs.rmSync(path.join(NATIVE, 'built'), { recursive: true, force: true });
-  if (status !== 0) throw new Error(`${output}\nCannot pack ${names.join(', ')}: pnpm ended with status ${status}.`);
+  if (status !== 0) throw new Error(`${output}\nCannot pack ${names.join(', ')}: pnpm exited with status ${status}.`);
   return tarballsIn(folder, names);
 }
 

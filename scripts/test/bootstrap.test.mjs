@@ -3,11 +3,11 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { buildInputs, isBuilt } from '../bootstrap/build.mjs';
-import { isNetworkError, PNPM_VERSION } from '../bootstrap/pnpm.mjs';
+import { SLOW } from '../../testing/test-kit.ts';
+import { isUpToDate, update } from '../bootstrap/stamp.mjs';
 import { isSupportedNode, SUPPORTED_NODE, unsupportedNodeMessage } from '../bootstrap/node-version.mjs';
 import { removeTestResults, formatTestSummary, readTestResults } from '../bootstrap/test-summary.mjs';
-import { packageFolders, WORKSPACE_ROOT, writeStamp } from '../bootstrap/workspace.mjs';
+import { packageFolders, WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 
 const FOLDERS_BESIDE_SRC = [
   'examples/counter',
@@ -57,7 +57,6 @@ describe('versions', () => {
 
   it('are the same in the scripts and in package.json', () => {
     const manifest = readManifest('package.json');
-    expect(manifest.packageManager).toBe(`pnpm@${PNPM_VERSION}`);
     expect(manifest.engines.node).toBe(SUPPORTED_NODE);
   });
 });
@@ -84,46 +83,56 @@ describe('bootstrap', () => {
     for (const task of tasks) expect(stderr).toContain(task);
   });
 
-  it('recognizes network errors of an installation', () => {
-    expect(isNetworkError('request to https://registry.npmjs.org/turbo failed, reason: getaddrinfo EAI_AGAIN')).toBe(
-      true,
-    );
-    expect(isNetworkError('ERR_PNPM_OUTDATED_LOCKFILE  Cannot install with "frozen-lockfile"')).toBe(false);
+  it('explains a failed install on stderr, and exits with status 3', SLOW, () => {
+    for (const file of ['package.json', 'scripts/bootstrap.mjs', 'scripts/bootstrap'])
+      fs.cpSync(path.join(WORKSPACE_ROOT, file), path.join(root, file), { recursive: true });
+    fs.mkdirSync(path.join(root, 'packages'));
+    const env = { ...process.env, npm_config_offline: 'true', npm_config_cache: path.join(root, 'empty') };
+    const result = spawnSync(process.execPath, ['scripts/bootstrap.mjs', 'demo'], { cwd: root, env, encoding: 'utf8' });
+    expect(result).toMatchObject({ status: 3, stdout: '' });
+    expect(result.stderr).toMatch(/ENOTCACHED.*The install failed.*check your connection/s);
+    expect(fs.readdirSync(path.join(root, '.barksim/lock'))).toEqual([]);
   });
 });
 
 describe('a build', () => {
-  /** @param {import('../bootstrap/workspace.mjs').Scope} scope */
-  const stamp = (scope) => writeStamp(path.join(root, '.barksim/built-from'), scope, buildInputs(root));
+  /** @param {import('../bootstrap/stamp.mjs').Scope} scope */
+  const stamp = (scope) => update(root, 'build', scope, async () => {});
 
-  beforeEach(() => {
+  beforeEach(async () => {
     for (const file of ['pnpm-lock.yaml', 'tsconfig.json', 'tsconfig.base.json']) write(file, '{}');
     write('packages/a/package.json', '{ "name": "barksim", "scripts": { "build": "tsc" } }');
     write('packages/a/src/index.ts', 'export {};');
     write('packages/a/src/deep/part.ts', 'export {};');
     write('packages/a/dist/main.js', 'export {};');
     write('packages/without-build/package.json', '{}');
-    stamp('all');
+    write('packages/a/bundle/nodes.js', '');
+    await stamp('all');
   });
 
   it('is up to date if only tests and outputs have changed', () => {
     for (const file of ['test/a.test.ts', 'dist/more.js', 'tsconfig.tsbuildinfo']) write(`packages/a/${file}`, '');
-    expect([isBuilt(root, 'all'), isBuilt(root, 'barksim')]).toEqual([true, true]);
+    expect([isUpToDate(root, 'build', 'all'), isUpToDate(root, 'build', 'barksim')]).toEqual([true, true]);
   });
 
-  it('for the demo is not enough for the tests', () => {
-    stamp('barksim');
-    expect([isBuilt(root, 'all'), isBuilt(root, 'barksim')]).toEqual([false, true]);
+  it('for the demo is not enough for packing or for the tests', async () => {
+    write('packages/a/src/more.ts', '');
+    await stamp('barksim');
+    expect(isUpToDate(root, 'build', 'tarball')).toBe(false);
+    expect([isUpToDate(root, 'build', 'all'), isUpToDate(root, 'build', 'barksim')]).toEqual([false, true]);
   });
 
-  it.each([...FOLDERS_BESIDE_SRC, 'packages/a/src/types'])('is out of date if a file in %s has changed', (folder) => {
-    write(`${folder}/file.ts`, '');
-    stamp('all');
-    write(`${folder}/file.ts`, 'broken(');
-    expect(isBuilt(root, 'all')).toBe(false);
-  });
+  it.each([...FOLDERS_BESIDE_SRC, 'packages/a/src/types'])(
+    'is out of date if a file in %s has changed',
+    async (folder) => {
+      write(`${folder}/file.ts`, '');
+      await stamp('all');
+      write(`${folder}/file.ts`, 'broken(');
+      expect(isUpToDate(root, 'build', 'all')).toBe(false);
+    },
+  );
 
-  it('does not come from the cache of turbo if a file beside src has changed', () => {
+  it("bypasses turbo's cache if a source outside src has changed", () => {
     const turbo = path.join(WORKSPACE_ROOT, 'node_modules/turbo/bin/turbo');
     const options = { cwd: WORKSPACE_ROOT, env: { ...process.env, TURBO_TELEMETRY_DISABLED: '1' }, maxBuffer: 2 ** 26 };
     /** @type {{ tasks: { directory: string, inputs: object }[] }} */
@@ -148,22 +157,28 @@ describe('a build', () => {
     },
     'the compiler options have changed': () => write('tsconfig.base.json', '{ "compilerOptions": {} }'),
     'its output is missing': () => fs.rmSync(path.join(root, 'packages/a/dist'), { recursive: true }),
-    'its bundle is missing': () => {
-      write('packages/a/rolldown.config.ts', 'export default {};');
-      stamp('all');
-    },
-    'the hash of the last build is missing': () => fs.rmSync(path.join(root, '.barksim'), { recursive: true }),
+    'its bundle is missing': () => fs.rmSync(path.join(root, 'packages/a/bundle'), { recursive: true }),
+    'its stamp is missing': () => fs.rmSync(path.join(root, '.barksim'), { recursive: true }),
   };
   it.each(Object.entries(changes))('is out of date if %s', (_what, change) => {
     change();
-    expect(isBuilt(root, 'all')).toBe(false);
+    expect(isUpToDate(root, 'build', 'all')).toBe(false);
   });
 
-  it('is up to date with a bundle that has no command', () => {
-    write('packages/a/rolldown.config.ts', 'export default {};');
-    write('packages/a/bundle/nodes.js', '');
-    stamp('all');
-    expect(isBuilt(root, 'all')).toBe(true);
+  it('is out of date if it failed after writing its output', async () => {
+    fs.rmSync(path.join(root, 'packages/a/bundle'), { recursive: true });
+    const building = update(root, 'build', 'all', async () => {
+      write('packages/a/bundle/nodes.js', '');
+      throw new Error('broken');
+    });
+    await expect(building).rejects.toThrow('broken');
+    expect(isUpToDate(root, 'build', 'all')).toBe(false);
+  });
+
+  it('is out of date if a source file changed while it ran', async () => {
+    write('packages/a/src/more.ts', '');
+    await update(root, 'build', 'all', async () => write('packages/a/src/more.ts', 'export {};'));
+    expect(isUpToDate(root, 'build', 'all')).toBe(false);
   });
 });
 
@@ -184,7 +199,7 @@ describe('the setup lock', () => {
     return spawn(
       process.execPath,
       ['--input-type=module', '--eval', code, path.join(root, 'lock'), path.join(root, 'log')],
-      { stdio: 'inherit' },
+      { stdio: 'ignore' },
     );
   }
 
@@ -193,10 +208,10 @@ describe('the setup lock', () => {
 
   it('allows one process at a time, and replaces the lock of a dead process', async () => {
     const dead = spawnSync(process.execPath, ['--eval', '']).pid;
-    write('lock', JSON.stringify({ pid: dead, host: os.hostname(), command: 'npm test' }));
+    write(`lock/${dead}`, '');
     await Promise.all(Array.from({ length: 4 }, () => ended(contender())));
     expect(fs.readFileSync(path.join(root, 'log'), 'utf8')).toBe('enter\nleave\n'.repeat(4));
-    expect(fs.readdirSync(root)).toEqual(['log']);
+    expect(fs.readdirSync(path.join(root, 'lock'))).toEqual([]);
   });
 
   it('is released if the work fails', async () => {
@@ -204,7 +219,7 @@ describe('the setup lock', () => {
     await expect(withLock(path.join(root, 'lock'), () => Promise.reject(new Error('broken')))).rejects.toThrow(
       'broken',
     );
-    expect(fs.readdirSync(root)).toEqual([]);
+    expect(fs.readdirSync(path.join(root, 'lock'))).toEqual([]);
   });
 });
 
@@ -247,7 +262,7 @@ describe('the test summary', () => {
     ]);
   });
 
-  it('counts slow tests apart from skipped ones', () => {
+  it('counts slow tests separately from skipped ones', () => {
     const assertionResults = Array(2).fill({ status: 'skipped', meta: { isSlow: true } });
     expect(summary({ 'test/a.test.ts': { status: 'passed', assertionResults } }, 0)).toEqual([
       'Left to `npm run test:long`: 2 slow tests',
