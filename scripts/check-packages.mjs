@@ -1,7 +1,8 @@
 // @ts-check
 /**
- * `npm run check-packages`: packs both packages, and checks that they can be published: with publint, with
- * arethetypeswrong, and for a readme, a license and the built library. `-- --out FOLDER` keeps the tarballs.
+ * `npm run check-packages`: packs both packages and checks that they're ready to publish. It runs publint and
+ * arethetypeswrong, and looks for the readme, the license and the native binaries. `-- --out FOLDER` keeps the
+ * tarballs.
  */
 import fs from 'node:fs';
 import os from 'node:os';
@@ -14,24 +15,22 @@ import { formatMessage } from 'publint/utils';
 import { packPackages, PUBLISHED } from './packages/pack-packages.mjs';
 
 /**
- * All packages are ES modules, which these cannot resolve.
+ * Both packages are ES modules, which these resolution modes don't support.
  *
  * @type {readonly unknown[]}
  */
 const IGNORED_RESOLUTIONS = ['node10', 'node16-cjs'];
 
-/**
- * Node.js loads ES modules for `require` too, so their types are right. Only jest gets these CommonJS files instead.
- */
+/** Only jest gets these CommonJS files. Node.js loads the ES modules even for `require`, so the ESM types are right. */
 const FOR_JEST = /\/bundle\/(jest-refusal|inside)\.cjs$/;
 const IGNORED_MESSAGE = 'EXPORTS_TYPES_INVALID_FORMAT';
 
-/** The built parts must load with glibc 2.34, as in RHEL 9. Ubuntu 22.04 and Debian 12 have later versions. */
+/** The binaries must load with glibc 2.34, as in RHEL 9. Ubuntu 22.04 and Debian 12 have later versions. */
 const OLDEST_GLIBC_MINOR = 34;
 
 /**
- * @param {string} tarball of barksim
- * @returns {string[]} a line for each problem of the built parts in C
+ * @param {string} tarball barksim's tarball
+ * @returns {string[]} one line for each problem with the native binaries
  */
 function problemsOfNativeParts(tarball) {
   const archive = gunzipSync(fs.readFileSync(tarball)).toString('latin1');
@@ -39,10 +38,10 @@ function problemsOfNativeParts(tarball) {
     (part) => !archive.includes(`/native/built/${part}-${process.arch}-`),
   );
   if (missing.length > 0) return missing.map((part) => `native/${part} is not built: pack on Linux, with a C compiler`);
-  // A built part has the versions of the symbols that it needs as strings.
+  // A binary lists the symbol versions it needs as plain strings.
   const minor = Math.max(...Array.from(archive.matchAll(/\0GLIBC_2\.(\d+)/g), ([, digits]) => Number(digits)));
   return minor > OLDEST_GLIBC_MINOR
-    ? [`a built part needs glibc 2.${minor}: expected only functions of 2.${OLDEST_GLIBC_MINOR}`]
+    ? [`a native binary needs glibc 2.${minor}: use only functions that exist in 2.${OLDEST_GLIBC_MINOR}`]
     : [];
 }
 

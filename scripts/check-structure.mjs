@@ -1,10 +1,10 @@
 // @ts-check
 /**
- * Checks the rules of docs/internals/architecture.md that oxlint cannot:
+ * Checks the rules in docs/internals/architecture.md that oxlint can't:
  *
- * - The top-level folders of a package's `src` have no import cycle. Imports of types count too. A file directly in `src`
- *   counts as a folder of its own, so that no cycle can hide behind one.
- * - The simulator does not name the concepts of services, not even in a comment.
+ * - There are no import cycles between the top-level folders in a package's `src`, even for types. A file directly in
+ *   `src` counts as its own folder, so that a cycle can't hide behind it.
+ * - The simulator never mentions service concepts, even in a comment.
  * - No folder has too many files.
  *
  *     node scripts/check-structure.mjs [PACKAGE_FOLDER…]
@@ -12,21 +12,25 @@
 import fs from 'node:fs';
 import path from 'node:path';
 
-/** @typedef {Map<string, Map<string, string[]>>} Graph For each part: the parts that it imports, and the imports. */
+/** @typedef {Map<string, Map<string, string[]>>} Graph Import statements, by importing folder and imported folder. */
 
 /** The formatter starts every static import on a line of its own. Examples in comments start with a star. */
 const RELATIVE_IMPORT = /^(?:(?:import|export)\b[^'"\n]*|\} from )'(\.[^']*)';|\bimport\('(\.[^']*)'\)/gm;
 const SHOWN_IMPORTS = 3;
 
 const SIMULATOR = ['sim-core', 'authoring', 'fuzzer', 'explorer'];
-/** Trials, the options of a workload, and the statuses of HTTP. The clients of state machines have workloads too. */
-const OF_SERVICES =
-  /(?<![a-zA-Z])trials?(?![a-z])|Trials?(?![a-z])|TRIAL|[sS]erial ?[rR]un|finalCheck|\.workload\b|\b(?:[1-5]xx|404|429|50[234])\b/;
+/** Trials, serial runs, workload options and HTTP statuses. "Workload" alone is fine: state machines have them too. */
+const SERVICE_TERMS = [
+  /(?<![a-zA-Z])trials?(?![a-z])|Trials?(?![a-z])|TRIAL/,
+  /[sS]erial ?[rR]un/,
+  /finalCheck|\.workload\b/,
+  /\b(?:[1-5]xx|404|429|50[234])\b/,
+];
 
 const MAX_FILES = 25;
 
 /**
- * @param {string} source the folder `src` of a package
+ * @param {string} source a package's `src` folder
  * @returns {Graph}
  */
 function readGraph(source) {
@@ -61,7 +65,7 @@ function partOf(file) {
 
 /**
  * @param {Graph} graph
- * @returns {string[][]} the groups of parts that all reach each other, if the group has a folder
+ * @returns {string[][]} the strongly connected components that include at least one folder
  */
 function findCycles(graph) {
   const parts = [...graph.keys()];
@@ -85,7 +89,7 @@ function reachedFrom(graph, start) {
 /**
  * @param {Graph} graph
  * @param {string[]} cycle
- * @returns {string[]} a line for each arrow inside the cycle, the thinnest first
+ * @returns {string[]} one line for each edge in the cycle, starting with the one that has the fewest imports
  */
 function describeArrows(graph, cycle) {
   return cycle
@@ -113,7 +117,7 @@ function checkWords(source) {
     const file = path.join(source, name);
     const lines = fs.readFileSync(file, 'utf8').split('\n');
     return lines.flatMap((line, at) => {
-      const [word] = OF_SERVICES.exec(line) ?? [];
+      const [word] = SERVICE_TERMS.flatMap((term) => term.exec(line) ?? []);
       const advice = 'Put it into packages/services, and reach the simulator through the extension.';
       return word === undefined ? [] : `${file}:${at + 1} has "${word}", which belongs to services. ${advice}`;
     });
@@ -130,7 +134,7 @@ function checkSizes(folder) {
   const inner = entries.filter((entry) => entry.isDirectory() && entry.name !== 'node_modules');
   return [
     ...(count > MAX_FILES
-      ? [`${folder} has ${count} files. Keep it to ${MAX_FILES}: move a subject into a folder.`]
+      ? [`${folder} has ${count} files. Keep it to ${MAX_FILES}: move related files into a subfolder.`]
       : []),
     ...inner.flatMap(({ name }) => checkSizes(path.join(folder, name))),
   ];

@@ -1,10 +1,12 @@
 // @ts-check
 /**
- * `npm run compare-nodes`: checks that seeds give the same fingerprints on every supported version of Node.js. Also
- * runs the tests that depend on the version: that every part of Node.js is classified, and that nothing escapes.
+ * `npm run compare-nodes`: checks that seeds give the same fingerprints on every supported Node.js version. It also
+ * runs the version-dependent tests, which check that every Node.js API is classified and that nothing escapes the
+ * simulation.
  *
- * Downloads the versions from the registry to node_modules/.cache. To use another copy, set a variable such as
- * BARKSIM_NODE_22=/path/to/node. The exit status is 1 if versions differ or a test fails, and 3 if a version is not available.
+ * Missing versions are downloaded from npm into node_modules/.cache. To use your own, set a variable such as
+ * BARKSIM_NODE_22=/path/to/node. Exits with 1 if versions differ or a test fails, and with 3 if a version is
+ * unavailable.
  */
 import path from 'node:path';
 import { WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
@@ -22,7 +24,7 @@ const EXAMPLE = path.join(WORKSPACE_ROOT, 'examples', 'counter');
 const EXAMPLE_SEEDS = 10;
 
 /**
- * Returns a line with the fingerprint of the example, or why there is none.
+ * Returns a line with the example's fingerprint, or the reason it couldn't run.
  *
  * @param {string} node
  * @returns {Promise<{ line: string, problem: string | undefined }>}
@@ -98,7 +100,7 @@ for (const major of MAJORS) {
 const differences = printed.length < 2 ? [] : compareLines(printed, MAX_SHOWN);
 for (const difference of differences) console.error(`A seed has different fingerprints:\n  ${difference}`);
 for (const problem of problems) console.error(`Not compared: ${problem}.`);
-for (const version of failing) console.error(`Tests of simulated processes fail on Node.js ${version}.`);
+for (const version of failing) console.error(`The simulated process tests fail on Node.js ${version}.`);
 if (differences.length + failing.length > 0) process.exitCode = 1;
 else if (problems.length > 0) process.exitCode = 3;
 else console.log(`All fingerprints are the same on ${printed.map(({ version }) => version).join(', ')}.`);

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * `npm run demo`: shows barksim on Raft and on BarkFS. Every step prints its command. If a command has an
- * unexpected exit status, the demo stops with exit status 1. It is also the test of the README's search for figure 8.
+ * `npm run demo`: a tour of barksim using Raft and BarkFS. Each step prints its command, and the demo fails if a
+ * command exits with an unexpected status. This doubles as the test for the README's figure 8 search.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -17,8 +17,9 @@ const HAS_COLOR = process.stdout.isTTY === true && !process.env.NO_COLOR;
 const STORY = /^(?:Violation|What happened|raft\/swarm| {2}(?:seen|look at|size) |[> ] *#\d)/;
 const FIGURE_8 = { property: 'raft/state-machine-safety', maxEvents: 150, maxFaults: 4 };
 
-/** Exit statuses of barksim. */
-const [PASS, VIOLATION] = [0, 1];
+// barksim's exit statuses.
+const PASS = 0;
+const VIOLATION = 1;
 
 /**
  * @param {string} title
@@ -60,12 +61,12 @@ fs.rmSync(path.join(WORKSPACE_ROOT, OUT), { recursive: true, force: true });
 
 chapter(
   '1. Find a bug in Raft',
-  'This Raft commits entries of earlier terms by counting replicas (figure 8 of the Raft paper).\n' +
+  'This Raft commits entries from earlier terms by counting replicas (figure 8 of the Raft paper).\n' +
     'barksim ignores the broken rule here, and searches until a committed entry is lost.',
 );
 barksim(`fuzz raft/swarm --bug R1 --only-harm --bail --out ${OUT}`, VIOLATION, STORY);
 
-chapter('2. Replay the failure', 'The command prints the whole report, and then:');
+chapter('2. Replay the failure', 'This prints the full report again, and ends with:');
 const name = fs.readdirSync(path.join(WORKSPACE_ROOT, OUT)).find((each) => /^raft.*\.small\.json$/.test(each));
 const file = `${OUT}/${name}`;
 const { violation, events, plan } = JSON.parse(fs.readFileSync(path.join(WORKSPACE_ROOT, file), 'utf8'));
@@ -76,12 +77,12 @@ if (violation.property !== FIGURE_8.property || events > FIGURE_8.maxEvents || f
 }
 barksim(`replay ${file}`, VIOLATION, /^Reproduced/);
 
-chapter('3. Test the correct Raft', 'Each seed is a cluster with other faults.');
+chapter('3. Test the correct Raft', 'Each seed runs a cluster under different faults.');
 barksim(`fuzz raft/swarm --seeds 50 --out ${OUT}`, PASS, /^raft\/swarm/);
 
 chapter(
-  '4. Watch BarkFS keep a file',
-  'This distributed file system gets a partition, a slow clock, a crash and a corrupt replica.',
+  '4. Watch BarkFS keep a file safe',
+  'This distributed file system has to survive a partition, a slow clock, a crash and a corrupt replica.',
 );
 barksim(`run barkfs/tour --notes --out ${OUT}`, PASS, /^Pass|^ +[\d.]+s /);
 

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * `npm run fetch-oracles`: downloads histories and test vectors of other projects, at fixed commits. Tests compare our
- * checkers and our Raft with their verdicts. The files have licenses of their own, and git ignores their folder.
+ * `npm run fetch-oracles`: downloads other projects' histories and test vectors from pinned commits. Tests compare our
+ * checkers and our Raft with their results. The files have their own licenses, so they go into a git-ignored folder.
  */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -20,8 +20,8 @@ import { scratchFile, WORKSPACE_ROOT } from './bootstrap/workspace.mjs';
  * @typedef {object} Source
  * @property {string} repository on GitHub
  * @property {string} commit
- * @property {Record<string, string>} folders of the repository, by their name here
- * @property {string[]} [paths] further files to download, and after `:!` files to leave out
+ * @property {Record<string, string>} folders maps each local folder name to its path in the repository
+ * @property {string[]} [paths] extra git pathspecs; those starting with `:!` exclude files
  * @property {(clone: string) => History[]} [verdicts]
  */
 
@@ -74,7 +74,7 @@ const SOURCES = {
     commit: '0e3fd6ea923f8c2f1ee89f153e0e413530b1fa43',
     folders: { elle: 'histories/elle', jepsen: 'histories/jepsen' },
     paths: [':!*bank-tidb*'],
-    // From test.sh of this repository.
+    // These come from elle-cli's test.sh.
     verdicts: () => [
       { file: 'elle/rw-register.edn', model: 'rw-register', valid: true },
       { file: 'elle/paper-example.edn', model: 'list-append', valid: false },

@@ -1,9 +1,9 @@
 // @ts-check
 /**
- * `npm run install-test-tools`: installs the programs without which some tests are skipped. `--arm64` adds the tools of
- * `npm run test:arm64`. The exit status is 3 if apt-get cannot install a program.
+ * `npm run install-test-tools`: installs the programs that some tests need. `--arm64` adds the tools for
+ * `npm run test:arm64`. Exits with 3 if apt-get can't install one of them.
  *
- * MongoDB, Go and code-server come from conda-forge, which needs micromamba. If they are missing, the script only names them.
+ * MongoDB, Go and code-server come from conda-forge through micromamba. Failing to install those is only a warning.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -53,7 +53,7 @@ if (process.argv.includes('--arm64')) {
   });
 }
 
-/** barksim looks there. Servers of root run as the user nobody, who cannot enter the home folder of root. */
+/** Where barksim looks for MongoDB. Under root, servers run as `nobody`, who can't read root's home folder. */
 const MONGODB_PREFIX = path.join(process.getuid?.() === 0 ? '/opt' : path.join(os.homedir(), '.barksim'), 'mongodb');
 
 const CONDA_TOOLS = [
@@ -65,14 +65,14 @@ const CONDA_TOOLS = [
   },
   { name: 'Go', package: 'go-nocgo', prefix: GO_PREFIX, isPresent: () => findGo() !== undefined },
   {
-    name: 'the editor code-server',
+    name: 'code-server',
     package: 'code-server',
     prefix: CODE_SERVER_PREFIX,
     isPresent: () => findCodeServer() !== undefined,
   },
 ];
 
-/** Debian starts these when it installs them. barksim needs only their programs. */
+/** Debian starts these services on install, but barksim only needs their binaries. */
 const SERVICES = ['postgresql', 'redis-server', 'etcd', 'nats-server'];
 
 /**
@@ -95,7 +95,7 @@ function runAsRoot(...args) {
 /** @param {string[]} packages */
 function install(packages) {
   const listServices = () => SERVICES.filter((name) => fs.existsSync(`/etc/init.d/${name}`));
-  // The user may need those that were there before.
+  // Leave existing services running, because the user may depend on them.
   const earlier = listServices();
   if (runAsRoot('apt-get', 'update')) runAsRoot('apt-get', 'install', '--yes', '--no-install-recommends', ...packages);
   for (const service of listServices().filter((name) => !earlier.includes(name))) {
@@ -112,17 +112,17 @@ if (missing.length === 0) {
   console.log(`Installed: ${TOOLS.map(({ name }) => name).join(', ')}.`);
 } else {
   console.error(
-    `Cannot install with apt-get: ${missing.map(({ name }) => name).join(', ')}. Use the package manager of your ` +
-      'system. For Chrome in an unusual place, set CHROMIUM to its path.',
+    `apt-get couldn't install ${missing.map(({ name }) => name).join(', ')}. Try your system's package manager. ` +
+      'If Chrome is installed somewhere unusual, set CHROMIUM to its path.',
   );
   process.exitCode = 3;
 }
 
 for (const { name, package: condaPackage, prefix, isPresent } of CONDA_TOOLS) {
   const options = ['--yes', '--quiet', '--prefix', prefix, '--channel', 'conda-forge'];
-  // micromamba would replace what the folder has.
+  // micromamba would overwrite an existing folder.
   if (!isPresent() && !fs.existsSync(prefix))
     spawnSync('micromamba', ['create', ...options, condaPackage], { stdio: ['ignore', 'ignore', 'inherit'] });
   if (isPresent()) console.log(`Installed: ${name}.`);
-  else console.error(`Cannot get ${name}, so its tests are skipped. It needs micromamba, and no folder ${prefix}.`);
+  else console.error(`No ${name}, so its tests will be skipped. Install micromamba, remove ${prefix}, and retry.`);
 }

@@ -1,8 +1,8 @@
 // @ts-check
 /**
- * `npm run nightly`: runs the jobs of `nightly/jobs.mjs` for a given time. CONTRIBUTING.md explains its verdicts.
- * The exit status is 1 if a job fails, 2 for bad input, 3 if a job lacks something, 4 if no step has ended in time, and 130
- * after a signal.
+ * `npm run nightly`: runs the jobs in `nightly/jobs.mjs` for a given time. CONTRIBUTING.md explains the verdicts. Exits
+ * with 1 if a job fails, 2 for bad input, 3 if a dependency is missing, 4 if no step finished in time, and 130 after a
+ * signal.
  */
 import { randomInt } from 'node:crypto';
 import fs from 'node:fs';
@@ -47,12 +47,12 @@ function formatTime(millis) {
  * Returns a machine that prints its progress, and keeps a log of each command in `folder`.
  *
  * @param {string} folder
- * @param {AbortSignal} interruption ends the night
+ * @param {AbortSignal} interruption ends the nightly run
  * @param {number} endMillis
  * @returns {Machine}
  */
 function createMachine(folder, interruption, endMillis) {
-  // Steps that are stopped leave temporary files. Real servers run as another user.
+  // Stopped steps leave temporary files behind. The folder is world-writable because real servers run as another user.
   const temporary = fs.mkdtempSync(path.join(os.tmpdir(), 'night-'));
   fs.chmodSync(temporary, 0o1777);
   process.on('exit', () => fs.rmSync(temporary, { recursive: true, force: true }));
@@ -105,7 +105,7 @@ function formatRow({ name, verdict, usedMillis, passed, size, isRepeating, faile
 async function runNight({ jobs, seed, minutes }) {
   const folder = scratchFile(WORKSPACE_ROOT, `nightly/${seed}`);
   fs.rmSync(folder, { recursive: true, force: true });
-  const heading = `Night with --seed ${seed}, for ${minutes} min. New seeds start at ${seed * SEEDS_PER_NIGHT}.`;
+  const heading = `Nightly run: --seed ${seed}, ${minutes} min. New seeds start at ${seed * SEEDS_PER_NIGHT}.`;
   console.log(`${heading}\nLogs and failure files: ${folder}\n`);
   const interruption = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort());
@@ -115,7 +115,7 @@ async function runNight({ jobs, seed, minutes }) {
 
   const built = await machine.run('setup', { name: 'build', line: 'npm run -s build' }, endMillis - performance.now());
   if (built !== 'passed') {
-    console.error('No job has run, because the build has not finished. Run `npm run build` first.');
+    console.error('No jobs ran, because the build did not finish. Run `npm run build` first.');
     return interruption.signal.aborted ? 130 : 3;
   }
   const runs = await runJobs(rotated(jobs, seed), endMillis, machine);
@@ -127,7 +127,7 @@ async function runNight({ jobs, seed, minutes }) {
   for (const file of [path.join(folder, 'summary.md'), process.env['GITHUB_STEP_SUMMARY']])
     if (file) fs.appendFileSync(file, summary);
   const status = statusOf(runs, interruption.signal.aborted);
-  if (status === 4) console.error('Nothing was tested, because no step has ended in time. Raise --minutes.');
+  if (status === 4) console.error('Nothing was tested, because no step finished in time. Raise --minutes.');
   return status;
 }
 

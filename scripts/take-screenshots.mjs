@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Renews the pictures of pages in docs/images, or those whose names are the arguments. Needs a build, Chromium and
- * PostgreSQL. The pictures have the fonts Inter and JetBrains Mono, if they are installed.
+ * Retakes the screenshots in docs/images, or only those named as arguments. Needs a build, Chromium and PostgreSQL. It
+ * uses the Inter and JetBrains Mono fonts if they're installed.
  */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -20,7 +20,7 @@ const SCALE = 1.5;
 
 /**
  * @typedef {object} Picture
- * @property {string} name the start of its file names
+ * @property {string} name the file name prefix
  * @property {string} command writes one page to `OUT`
  * @property {string} [example] the folder of the project in which the command runs. Default: this repository
  */
@@ -29,7 +29,7 @@ const OUT = 'barksim-failures/pictures';
 
 /** @type {Picture[]} */
 const PICTURES = [
-  // The run of `npm run demo`.
+  // The same run as in `npm run demo`.
   { name: 'figure-8', command: `fuzz raft/swarm --bug R1 --only-harm --bail --workers 1 --out ${OUT}` },
   { name: 'race', command: `fuzz orders --bail --workers 1 --out ${OUT}`, example: 'examples/orders' },
 ];
@@ -38,7 +38,7 @@ const PICTURES = [
  * Copies an example, and links what it needs.
  * @param {string} example
  * @param {string} directory
- * @returns {string} the path of the program, with which pages name the command `npx barksim`
+ * @returns {string} the executable to run, so that pages show their commands as `npx barksim`
  */
 function installExample(example, directory) {
   fs.cpSync(path.join(WORKSPACE_ROOT, example), directory, {
@@ -62,15 +62,15 @@ function installExample(example, directory) {
  * @returns {string} the path of its page
  */
 function writePage({ command, example }, directory) {
-  const [cwd, program, script] =
-    example === undefined ? [WORKSPACE_ROOT, MAIN, 'barksim'] : [directory, installExample(example, directory), ''];
+  const cwd = example === undefined ? WORKSPACE_ROOT : directory;
+  const program = example === undefined ? MAIN : installExample(example, directory);
   const out = path.join(cwd, OUT);
   fs.rmSync(out, { recursive: true, force: true });
   fs.mkdirSync(out, { recursive: true });
-  const env = { ...process.env, npm_lifecycle_event: script };
+  const env = { ...process.env, npm_lifecycle_event: example === undefined ? 'barksim' : '' };
   spawnSync(process.execPath, [program, ...command.split(' ')], { cwd, env, stdio: 'inherit' });
   const page = fs.readdirSync(out).find((name) => name.endsWith('.html'));
-  if (page === undefined) throw new Error(`\`barksim ${command}\` has written no page`);
+  if (page === undefined) throw new Error(`\`barksim ${command}\` didn't write a page`);
   return path.join(out, page);
 }
 
@@ -89,7 +89,7 @@ try {
       await page.mouse.move(0, 0);
       // The lists scroll to the selected event in later frames.
       await page.waitForTimeout(1_000);
-      // Playwright itself writes no WebP.
+      // Playwright's own screenshot API doesn't support WebP.
       const session = await page.context().newCDPSession(page);
       const clip = { x: 0, y: 0, ...LAPTOP, scale: SCALE };
       const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 85, clip });

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * `npm run test:applications`: runs the cases in `testing/applications/` against the packed barksim. Its README has the options.
- * The exit status is 1 if a case fails, 2 for bad input, and 3 if the setup fails.
+ * `npm run test:applications`: runs the cases in `testing/applications/` against the barksim tarball. The README there
+ * lists the options. Exits with 1 if a case fails, 2 for bad input, and 3 if the setup fails.
  */
 import path from 'node:path';
 import { parseArgs } from 'node:util';
@@ -38,7 +38,7 @@ function readArguments() {
   return { ...values, cases, seeds };
 }
 
-/** Runs this script again on the right Node.js. The commands that it starts then find that one first. */
+/** Reruns this script on the given Node.js binary, and puts that first on the PATH for child processes. */
 async function restartOn(/** @type {string} */ node) {
   const env = { ...process.env, PATH: [path.dirname(node), process.env['PATH']].join(path.delimiter) };
   const { status } = await runChild(node, process.argv.slice(1), { cwd: process.cwd(), env, output: 'inherit' });
@@ -49,8 +49,8 @@ async function restartOn(/** @type {string} */ node) {
 function formatResult({ problems, figures }) {
   const cost =
     figures &&
-    `${figures.answeredSeeds} of ${figures.seeds} seeds answered, ${figures.defectSeeds} with a true defect, ` +
-      `${figures.medianMillis} ms and ${figures.growthKilobytes} kB a seed` +
+    `${figures.answeredSeeds} of ${figures.seeds} seeds got a response, ${figures.defectSeeds} hit a known defect, ` +
+      `${figures.medianMillis} ms and ${figures.growthKilobytes} kB per seed` +
       (figures.server === undefined ? '' : `, on ${figures.server}`);
   const verdict = [problems.length === 0 ? 'passes' : 'FAILS', cost].filter(Boolean).join(': ');
   return [verdict, ...problems].join('\n').replaceAll('\n', '\n    ');
@@ -64,7 +64,7 @@ async function testApplications({ cases, seeds, tarball, install }) {
   await installPackages();
   await prepareSharedFolder();
   const [packed = ''] = tarball === undefined ? await packPackages(['barksim'], WORK) : [tarball];
-  await installBarksim(path.resolve(process.env['INIT_CWD'] ?? '.', packed));
+  await installBarksim(path.resolve(packed));
   if (install === true) return 0;
   const failed = [];
   for (const [at, each] of cases.entries()) {
@@ -73,7 +73,7 @@ async function testApplications({ cases, seeds, tarball, install }) {
     console.log(formatResult(result));
     if (result.problems.length > 0) failed.push(each.name);
   }
-  console.log(failed.length === 0 ? 'No case fails.' : `These cases fail: ${failed.join(' ')}`);
+  console.log(failed.length === 0 ? 'All cases passed.' : `These cases failed: ${failed.join(' ')}`);
   return failed.length === 0 ? 0 : 1;
 }
 

@@ -17,7 +17,7 @@ const MACHINE = path.join(WORKSPACE_ROOT, 'node_modules/.cache/barksim-arm64');
 const PROJECT = path.join(MACHINE, 'project');
 const CALL_TESTS = path.join(WORKSPACE_ROOT, 'packages/servers/test/supervisor');
 const ROLLDOWN = path.join(WORKSPACE_ROOT, 'packages/barksim/node_modules/.bin/rolldown');
-/** From here, `../../native` has the shipped supervisor. */
+/** The test goes here so that its relative path `../../native` points to the shipped supervisor. */
 const COMPARE_CALLS = 'node_modules/barksim/bundle/test/supervisor/compare-calls.mjs';
 
 const SCRIPT = `
@@ -45,5 +45,5 @@ console.log('Preparing the machine ...');
 prepareMachine(MACHINE, ['postgresql', 'redis-server']);
 console.log('Packing barksim ...');
 await createProject();
-console.log('Booting. The tests take some minutes ...');
+console.log('Booting. The tests take a few minutes ...');
 process.exitCode = runInMachine(MACHINE, PROJECT) ? 0 : 1;

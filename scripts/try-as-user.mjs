@@ -1,8 +1,8 @@
 // @ts-check
 /**
- * `npm run try-as-user`: packs the packages, installs barksim from its tarball, and does what a new user does: in an empty
- * folder, and in a project with jest. `-- --nodes 20,24` does this on other versions of Node.js.
- * `-- --tarballs FOLDER` uses what `npm run check-packages -- --out FOLDER` has packed.
+ * `npm run try-as-user`: installs barksim from a fresh tarball and takes a new user's first steps, both in an empty
+ * folder and in a jest project. `-- --nodes 20,24` does this on other Node.js versions. `-- --tarballs FOLDER` uses
+ * what `npm run check-packages -- --out FOLDER` has packed.
  *
  * `-- --tools all` tries all combinations of tools instead, and prints their versions (docs/reference/config.md).
  * `-- --tools 2,5` tries only these rows.
@@ -47,7 +47,7 @@ export default defineScenario({
     socket.end();
   },
 });`;
-/** Has the tarballs, and pnpm. */
+/** Holds the tarballs and pnpm. */
 const downloads = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-packages-'));
 
 /**
@@ -85,7 +85,7 @@ async function tryEmptyFolder(folder, [barksim, barkfs]) {
 }
 
 /**
- * Lets `init` start a service that has no writes, and removes that service again.
+ * Runs `init` on a service that never writes anything, then removes the service.
  *
  * @param {UserFolder} folder
  */
@@ -96,7 +96,7 @@ async function tryUntestedService(folder) {
 }
 
 /**
- * Runs the real Redis with the supervisor of the package and no compiler, and then the other way round.
+ * Runs a real Redis with the prebuilt supervisor and no compiler, then with a compiler and no prebuilt supervisor.
  *
  * @param {UserFolder} folder
  */
@@ -113,7 +113,7 @@ async function tryRealServer(folder) {
  * Runs `barksim init --example`, and the commands that barksim prints.
  *
  * @param {UserFolder} folder
- * @param {string} exec runs a program of the project
+ * @param {string} exec the command that runs a locally installed binary, such as `npx`
  * @returns {Promise<string[]>} the files that were written
  */
 async function followInit(folder, exec) {
@@ -180,14 +180,15 @@ async function tryTools(folder, tools, barksim) {
  *
  * @param {UserFolder} folder
  * @param {Tools} tools
- * @param {string} test path of the test of `init`, which is deleted
+ * @param {string} test the path of the test that `init` wrote, which has since been deleted
  */
 async function tryImportsInJest(folder, { manager, modules, language }, test) {
   if (language === 'TypeScript') return;
-  const [load, start] =
+  const load = modules === 'ESM' ? 'import' : 'require';
+  const start =
     modules === 'ESM'
-      ? ['import', "import { assertHolds } from 'barksim/jest';"]
-      : ['require', "const { assertHolds } = require('barksim/jest');"];
+      ? "import { assertHolds } from 'barksim/jest';"
+      : "const { assertHolds } = require('barksim/jest');";
   folder.write({ [test]: `test('is inert', async () => (await ${load}('barksim/inside')).always(false, 'never'));` });
   await folder.run(`${manager} test ${test}`);
   const mistakes = [
@@ -249,7 +250,7 @@ async function rowOf(tools, barksim) {
   return row ?? `FAILED: Node.js ${node}, ${title}`;
 }
 
-/** @param {string} rows `all`, or numbers from 1 */
+/** @param {string} rows `all`, or comma-separated row numbers, starting at 1 */
 function chooseTools(rows) {
   if (rows === 'all') return COMBINATIONS;
   return rows.split(',').map((row) => {
@@ -275,7 +276,7 @@ try {
   const tarballs = packed === undefined ? await packPackages(PUBLISHED, downloads) : tarballsIn(packed, PUBLISHED);
   if (chosen === undefined) {
     for (const node of nodes.split(',').map(Number)) {
-      // Both projects would download it.
+      // Download it up front, or both projects would try at once.
       await nodeBinary(WORKSPACE_ROOT, node);
       await Promise.all([
         attempt(node, 'an empty folder', (folder) => tryEmptyFolder(folder, tarballs)),

@@ -1,4 +1,4 @@
-/** Functions for the tests of all packages: test sizes, temporary projects, and outside programs and data. */
+/** Shared test support: test sizes, temporary projects, and external programs and data. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { onTestFinished, type TestContext, type TestOptions } from 'vitest';
 
 declare module 'vitest' {
-  /** The summary of `npm test` reads these fields. The result file lacks the note of `skip`. */
+  /** The `npm test` summary reads these fields, because vitest's result file omits the note passed to `skip`. */
   interface TaskMeta {
     isSlow?: boolean;
     reason?: string;
@@ -20,7 +20,7 @@ export const IS_LONG_RUN: boolean = process.env['BARKSIM_LONG_TESTS'] === '1';
 export const IS_NIGHTLY: boolean = process.env['BARKSIM_NIGHTLY'] === '1';
 
 /**
- * Options of a test or a suite that `npm test` skips, in a file whose other tests are fast.
+ * Makes `npm test` skip a slow test or suite in a file whose other tests are fast.
  *
  * @example it('recovers from a power loss', SLOW, async () => { … });
  */
@@ -39,7 +39,7 @@ export function sampled<T>(items: readonly T[], count: number): readonly T[] {
 
 let temporaryRoot: string | undefined;
 
-/** Returns a new folder that lasts until the end of the test file. Programs in it can import the package's dependencies. */
+/** Returns a new folder that lasts until the test file ends. Programs in it can import the package's dependencies. */
 export function temporaryFolder(prefix: string): string {
   if (temporaryRoot === undefined) {
     temporaryRoot = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-tests-'));
@@ -48,7 +48,7 @@ export function temporaryFolder(prefix: string): string {
   return fs.mkdtempSync(path.join(temporaryRoot, prefix));
 }
 
-/** `vitest.setup.ts` calls this. A hook of an imported module would run only for the first file of a shared process. */
+/** Called from `vitest.setup.ts`. A hook registered here would only run for the first file in a shared process. */
 export function removeTemporaryFolders(): void {
   if (temporaryRoot !== undefined) fs.rmSync(temporaryRoot, { recursive: true });
   temporaryRoot = undefined;
@@ -68,16 +68,16 @@ export function workingDirectory(): string {
   return created;
 }
 
-/** These variables of the test process would change what a command prints or writes. */
+/** If a command inherited these environment variables, they would change its output. */
 const HIDDEN_VARIABLES = ['NO_COLOR', 'FORCE_COLOR', 'CI', 'GITHUB_STEP_SUMMARY', 'npm_lifecycle_event'];
 
-/** Returns the test's project, for a command or for `withinProject`. `env` adds to the variables of this process. */
+/** Returns the test's project, for a command or for `withinProject`. `env` extends this process's environment. */
 export function testProject(env: NodeJS.ProcessEnv = {}): { directory: string; env: NodeJS.ProcessEnv } {
   const inherited = Object.entries(process.env).filter(([name]) => !HIDDEN_VARIABLES.includes(name));
   return { directory: workingDirectory(), env: { ...Object.fromEntries(inherited), TZ: 'UTC', ...env } };
 }
 
-/** Writes files to the test's project, by their relative paths. An object becomes JSON. */
+/** Writes files to the test's project. Keys are relative paths, and objects are written as JSON. */
 export function writeProject(files: Readonly<Record<string, string | object>>): void {
   for (const [name, content] of Object.entries(files)) {
     const file = path.join(workingDirectory(), name);
@@ -101,7 +101,7 @@ export function filesIn(folder: string): string[] {
   return fs.existsSync(where) ? fs.readdirSync(where).sort() : [];
 }
 
-/** Calls `work` with the stack traces that the command line has. vitest maps only the files that it has compiled itself. */
+/** Runs `work` with the command line's source-mapped stack traces. vitest only maps files that it compiled itself. */
 export async function withSourceMaps<Result>(work: () => Promise<Result>): Promise<Result> {
   const { prepareStackTrace, stackTraceLimit } = Error;
   Object.assign(Error, {
@@ -122,8 +122,8 @@ export function isUpdatingSnapshots({ expect }: TestContext): boolean {
 }
 
 /**
- * Skips a test because a program or a file is missing. `npm test` ends with each `what` and its `remedy`. In `.ci/run`,
- * which sets `BARKSIM_SKIP_NOTHING`, the test fails instead.
+ * Skips a test because a program or file is missing. The `npm test` summary lists each `what` with its `remedy`. In
+ * `.ci/run`, which sets `BARKSIM_SKIP_NOTHING`, the test fails instead.
  *
  * @example if (!hasStrace) skipForMissing(context, 'strace', 'run `npm run install-test-tools`');
  */
@@ -132,21 +132,21 @@ export function skipForMissing(context: TestContext, what: string, remedy: strin
   return skipEvenInCi(context, what, remedy);
 }
 
-/** Like `skipForMissing`, for what CI cannot always get. The summary of `.ci/run` names it. */
+/** Like `skipForMissing`, but for things that CI can't always install. `.ci/run` lists the test instead of failing. */
 export function skipEvenInCi(context: TestContext, what: string, remedy: string): never {
   context.task.meta.reason = `missing ${what}: ${remedy}`;
   return context.skip(context.task.meta.reason);
 }
 
-/** The folder of `npm run fetch-oracles`, and one beside the clone for machines that cannot reach GitHub. */
+/** Where `npm run fetch-oracles` saves its data, and a fallback for machines that can't reach GitHub. */
 const ORACLE_FOLDERS = ['.barksim/oracles', '../shared/data'];
 
-/** Returns the path of a file or folder with test data of another project, or undefined if it is missing. */
+/** Returns the path of a file or folder with test data from another project, or undefined if it is missing. */
 export function findOracle(name: string): string | undefined {
   const places = ORACLE_FOLDERS.map((folder) => fileURLToPath(new URL(`../${folder}/${name}`, import.meta.url)));
   return places.find((place) => fs.existsSync(place));
 }
 
 export function skipForMissingOracle(context: TestContext): never {
-  return skipForMissing(context, 'test data of Porcupine, Knossos, Elle and etcd', 'run `npm run fetch-oracles`');
+  return skipForMissing(context, 'test data from Porcupine, Knossos, Elle and etcd', 'run `npm run fetch-oracles`');
 }

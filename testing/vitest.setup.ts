@@ -1,4 +1,4 @@
-/** Prepares each test file. It runs in the folder of its package, whether vitest starts there or in the root. */
+/** Runs each test file in its package's folder, wherever vitest was started, and cleans up after it. */
 import { afterAll, expect } from 'vitest';
 import { removeTemporaryFolders } from './test-kit.ts';
 

@@ -1,4 +1,4 @@
-/** Test settings of all packages. */
+/** The vitest settings that all packages share. */
 import { fileURLToPath } from 'node:url';
 import { defaultExclude, defineConfig, mergeConfig, type ViteUserConfig } from 'vitest/config';
 
@@ -11,11 +11,11 @@ const config: ViteUserConfig = defineConfig({
     setupFiles: fileURLToPath(new URL('vitest.setup.ts', import.meta.url)),
     // Node.js loads the other packages itself. Vite's loader would slow down every call between their modules.
     server: { deps: { external: [/\/packages\/[\w-]+\/(dist|bundle)\//] } },
-    // For `withSourceMaps`, before vitest replaces the function.
+    // Saves Node's own function for `withSourceMaps` before vitest replaces it.
     execArgv: ['--import=data:text/javascript,Error[Symbol.for("barksim.prepareStackTrace")]=Error.prepareStackTrace'],
     // By default, vitest leaves one core idle.
     maxWorkers: '100%',
-    // Only to stop a test that hangs.
+    // These timeouts only exist to stop a hung test.
     testTimeout: 600_000,
     hookTimeout: 600_000,
   },
@@ -23,7 +23,7 @@ const config: ViteUserConfig = defineConfig({
 
 export default config;
 
-/** For packages whose tests leave no global state behind. Their files share processes, and so loaded and compiled code. */
+/** For packages whose tests leave no global state behind. Their files share processes, so code only loads once. */
 export const inSharedProcesses: ViteUserConfig = mergeConfig(config, {
   test: { isolate: false, restoreMocks: true, unstubEnvs: true },
 });
@@ -31,8 +31,8 @@ export const inSharedProcesses: ViteUserConfig = mergeConfig(config, {
 const COMPILED_SOURCES = { find: /^((?:\.\.\/)+)src\/(.*)\.ts$/, replacement: '$1dist/$2.js' };
 
 /**
- * The same, but faster, for packages whose tests mock none of their modules. If `npm test` has just built the package, an
- * import from `src` gets the compiled file, which Node.js loads without Vite.
+ * A faster variant for packages whose tests don't mock their own modules. When `npm test` has just built the package,
+ * imports from `src` resolve to the compiled files, which Node.js loads without Vite.
  */
 export const withCompiledSources: ViteUserConfig = mergeConfig(inSharedProcesses, {
   resolve: { alias: process.env['BARKSIM_IS_BUILT'] === '1' ? [COMPILED_SOURCES] : [] },

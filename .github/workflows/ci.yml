@@ -25,7 +25,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
 
-  # The two commands of the README, with Node.js and npm alone. Tests skip the servers that a system lacks.
+  # Runs the README's two commands with only Node.js and npm. Tests for servers that aren't installed are skipped.
   systems:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30

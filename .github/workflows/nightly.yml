@@ -1,4 +1,4 @@
-# Runs each job of `npm run nightly` on a machine of its own. CONTRIBUTING.md describes the jobs.
+# Runs each `npm run nightly` job on its own machine. CONTRIBUTING.md describes the jobs.
 name: Nightly
 
 on:
@@ -13,7 +13,7 @@ jobs:
   nightly:
     name: ${{ matrix.job }} on Node.js ${{ matrix.node }}
     runs-on: ubuntu-latest
-    # The emulated machine gets the kernel and the packages of this Debian.
+    # The emulated machine takes its kernel and packages from this Debian release.
     container: ${{ matrix.job == 'arm64' && 'node:24-bookworm' || '' }}
     timeout-minutes: 190
     strategy:

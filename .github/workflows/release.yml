@@ -1,7 +1,6 @@
-# Packs and checks barksim and barkfs. Publishes them only if the version is typed in.
+# Packs and checks barksim and barkfs. It only publishes them if you enter the version.
 #
-# Publishing uses the identity of this workflow, not a token. Each package on npmjs.com must name this workflow as its
-# trusted publisher.
+# There's no npm token, so both packages must list this workflow as their trusted publisher on npmjs.com.
 name: Release
 
 on:
@@ -32,7 +31,7 @@ jobs:
           VERSION: ${{ inputs.publish }}
       - run: .ci/run
       - run: npm run -s try-as-user -- --nodes 22,24
-      # Packing builds the supervisor for each processor for which a compiler is installed.
+      # Packing builds the supervisor for every architecture that has a compiler installed.
       - run: npm run install-test-tools -- --arm64
       - run: npm run -s check-packages -- --out tarballs
       - uses: actions/upload-artifact@v7
@@ -57,9 +56,11 @@ jobs:
       - uses: actions/download-artifact@v7
         with:
           name: tarballs
-      # barkfs depends on barksim. A second attempt publishes what is missing, and fails for the packages that exist.
+      # barkfs depends on barksim, so it goes second. A rerun publishes whichever is missing, and fails on the other.
       - name: Publish
         run: |
           status=0
-          for tarball in ./barksim.tgz ./barkfs.tgz; do npm publish "$tarball" --access public --provenance || status=1; done
+          for tarball in ./barksim.tgz ./barkfs.tgz; do
+            npm publish "$tarball" --access public --provenance || status=1
+          done
           exit $status

@@ -1,5 +1,5 @@
 // @ts-check
-/** The control of a case: its programs run as real processes, and the client must get the right answer. */
+/** A case's control runs its programs as real processes, to show that the case works outside the simulation. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -16,7 +16,7 @@ const SHOWN_CHARACTERS = 1_500;
 /**
  * @param {Program} program
  * @param {string} cwd
- * @param {readonly string[] | undefined} nodeArgs in place of the file
+ * @param {readonly string[] | undefined} nodeArgs replaces the file and its Node.js options
  */
 function start({ file, args = [], nodeOptions = [], env }, cwd, nodeArgs = [...nodeOptions, file]) {
   const variables = {
@@ -28,7 +28,7 @@ function start({ file, args = [], nodeOptions = [], env }, cwd, nodeArgs = [...n
     PATIENCE_MILLIS: '20000',
     ...env,
   };
-  // In a process group of its own, which `stop` ends with all children.
+  // It gets its own process group, so that `stop` also kills its children.
   return spawn(process.execPath, [...nodeArgs, ...args], { cwd, env: variables, detached: true });
 }
 
@@ -40,7 +40,7 @@ async function stop(child) {
 }
 
 /**
- * Returns why the control has failed, or undefined. It runs in a copy of the folder, because programs write files.
+ * Returns why the control failed, or undefined if it passed. Uses a copy of the folder, because programs write files.
  *
  * @param {Case} each
  * @param {string} folder
@@ -59,7 +59,7 @@ export async function runControl(each, folder) {
   let output = '';
   /** @type {string | undefined} */
   const problem = await new Promise((resolve) => {
-    setTimeout(resolve, TIMEOUT_MILLIS, `no right answer in ${TIMEOUT_MILLIS / 1_000} s`).unref();
+    setTimeout(resolve, TIMEOUT_MILLIS, `no correct response in ${TIMEOUT_MILLIS / 1_000} s`).unref();
     /** @param {Buffer} chunk */
     const read = (chunk) => {
       output += chunk.toString();
@@ -68,7 +68,7 @@ export async function runControl(each, folder) {
     for (const child of children) {
       child.stdout.on('data', read);
       child.stderr.on('data', read);
-      child.on('close', (code) => resolve(`${child.spawnargs.slice(1).join(' ')} ended with status ${code}`));
+      child.on('close', (code) => resolve(`${child.spawnargs.slice(1).join(' ')} exited with status ${code}`));
     }
   });
   await Promise.all(children.map(stop));

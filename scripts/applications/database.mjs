@@ -1,5 +1,5 @@
 // @ts-check
-/** The database of a control: the server that the simulation uses, but as an ordinary process on a TCP port. */
+/** Runs a control's database: the same server as in the simulation, but as an ordinary process on a TCP port. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -47,7 +47,7 @@ const SERVERS = {
 const requireClient = createRequire(path.join(APPLICATIONS, 'package.json'));
 
 /**
- * Returns such as `PostgreSQL 16.4`, or undefined if the case has no database.
+ * Returns a name such as `PostgreSQL 16.4`, or undefined if the case has no database.
  *
  * @param {Case} each
  */
@@ -56,7 +56,7 @@ export function nameServer(each) {
   return database && findInstallation(SERVERS[database.kind].product, {}).name;
 }
 
-/** @param {string} name of a program that is installed together with PostgreSQL */
+/** @param {string} name a program that ships with PostgreSQL */
 function postgresTool(name) {
   return path.join(path.dirname(fs.realpathSync(findInstallation(POSTGRES, {}).binary)), name);
 }
@@ -98,9 +98,13 @@ function startRedis(cwd) {
 function untilReady(server) {
   return new Promise((resolve, reject) => {
     let output = '';
-    for (const stream of [server.stdout, server.stderr])
-      stream.on('data', (chunk) => READY.test((output += chunk)) && resolve(undefined));
-    server.on('close', () => reject(new Error(`${output}\nThe database of the control has ended.`)));
+    for (const stream of [server.stdout, server.stderr]) {
+      stream.on('data', (chunk) => {
+        output += chunk;
+        if (READY.test(output)) resolve(undefined);
+      });
+    }
+    server.on('close', () => reject(new Error(`${output}\nThe control's database exited before it was ready.`)));
   });
 }
 
@@ -141,7 +145,7 @@ async function createSchema({ kind, url, options: { migrate, sql = [] } }, folde
 }
 
 /**
- * Returns the result of `work`. The database of the case, if any, runs meanwhile.
+ * Keeps the case's database running during `work`, if the case has one.
  *
  * @template T
  * @param {Case} each

@@ -1,5 +1,5 @@
 // @ts-check
-/** Installs the packages of the cases, and prepares a folder for each case in `testing/applications/work`. */
+/** Installs the cases' dependencies, and prepares a folder for each case in `testing/applications/work`. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -16,7 +16,7 @@ const PATH = [path.join(APPLICATIONS, 'node_modules', '.bin'), process.env['PATH
 const ES_PACKAGE = '{ "private": true, "type": "module" }\n';
 
 /**
- * Runs a command of the setup. Throws with its output if it fails.
+ * Runs a setup command. Throws with its output if it fails.
  *
  * @param {readonly [string, ...string[]]} command
  * @param {string} cwd
@@ -28,7 +28,8 @@ export async function run([program, ...args], cwd, variables) {
     env: { ...process.env, PATH, ...variables },
     output: 'keep',
   });
-  if (status !== 0) throw new Error(`${output}\n"${program} ${args.join(' ')}" ended with status ${status} in ${cwd}.`);
+  if (status !== 0)
+    throw new Error(`${output}\n"${program} ${args.join(' ')}" exited with status ${status} in ${cwd}.`);
 }
 
 /**
@@ -48,13 +49,13 @@ async function unlessDone(stampFile, inputs, work) {
 
 export function installPackages() {
   return unlessDone(path.join(APPLICATIONS, 'node_modules', '.stamp'), [fs.readFileSync(LOCK_FILE)], async () => {
-    console.error('Installing the packages of the cases ...');
+    console.error("Installing the cases' dependencies ...");
     await run(['npm', 'ci', '--no-audit', '--no-fund'], APPLICATIONS);
   });
 }
 
 /**
- * Installs barksim by itself, so that a new tarball does not need a new install of all packages.
+ * Installs barksim separately, so that a new tarball doesn't mean reinstalling everything.
  *
  * @param {string} tarball
  */
@@ -68,7 +69,7 @@ export function installBarksim(tarball) {
   });
 }
 
-/** Copies the programs that cases share, and gives them a key with a certificate. */
+/** Copies the programs that the cases share, and generates a TLS key and certificate for them. */
 export async function prepareSharedFolder() {
   const folder = path.join(WORK, 'shared');
   fs.cpSync(path.join(APPLICATIONS, 'shared'), folder, { recursive: true });
@@ -87,7 +88,7 @@ function readFiles(folder) {
 }
 
 /**
- * Returns a folder in which the case is a project of its own, with a scenario.
+ * Sets the case up as a standalone project with a scenario, and returns its folder.
  *
  * @param {Case} each
  */

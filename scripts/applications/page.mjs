@@ -1,5 +1,5 @@
 // @ts-check
-/** All cases, and the page that lists them. It has no results, because those would go out of date. */
+/** Collects the cases and generates the page that lists them. The page omits results, which would go stale. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { databaseOf } from '../../testing/applications/case.mjs';
@@ -17,32 +17,33 @@ const SERVER_NAMES = { postgres: 'PostgreSQL', mysql: 'MariaDB or MySQL', mongo:
 
 const INTRODUCTION = `# Applications that run in the simulation
 
-Look up here whether a package that you use is tested with [\`nodeProcess\`](../guides/node-services.md). This page is
-generated from [the cases](../../testing/applications/README.md). \`npm run test:applications -- NAME\` runs one, and prints what a
-seed costs on your machine. \`npm run nightly\` runs them with new seeds.
+Use this page to see whether we test a package of yours with [\`nodeProcess\`](../guides/node-services.md). It's
+generated from [our test cases](../../testing/applications/README.md). \`npm run test:applications -- NAME\` runs one
+case and prints how long a seed takes on your machine. \`npm run nightly\` runs them with new seeds.
 
-Each case is an unchanged service and a client that asks it about once a second, for 10 virtual seconds. It runs on
-Node.js 24, with the packed barksim. A case passes if all of these hold:
+Each case is an unmodified service, plus a client that calls it about once a second for 10 virtual seconds. It runs on
+Node.js 24 against the barksim tarball, and passes if all of these hold:
 
-- The client gets the right answer from real processes, and in a simulation without faults.
-- Two runs of a seed have the same fingerprint. Up to four seeds run twice, in one thread.
-- No seed with crashes, pauses, partitions, reset connections and slow links has a violation, except for the
-  [known defects](#known-defects) of the application.
+- The client gets the correct response, both from real processes and in a simulation without faults.
+- Running a seed twice gives the same fingerprint. This is checked for up to four seeds, in one thread.
+- Crashes, pauses, partitions, connection resets and slow links cause no violations, apart from the application's
+  [known defects](#known-defects).
 
-A case uses only a few features of its packages. Others may need something that
-[is not possible](node-support.md#what-is-not-possible).
+A case only exercises a few of a package's features. Others may rely on something that
+[barksim can't simulate](node-support.md#what-is-not-possible).
 `;
 
-const DATABASES = `These cases and postgraphile use a real database, and have the default faults.
+const DATABASES = `These cases, like postgraphile above, use a real database and the default faults.
 
-- The drivers and ORMs make concurrent transfers. After each commit, each balance must follow from the transfers.
-- The queues on PostgreSQL commit an order together with its job. No job may be lost, or given to two workers.
-- graphile-worker often gives no right answer. It caches the failure of its first query for tasks, and then runs no job
-  until its restart, also in plain Node.js. After late faults, the 3 s before its retry also outlast the run.
-- BullMQ runs a job after its three children. Its Redis syncs each write.
-- A command in the table creates the schema, as the option \`migrate\` of the server.
-- No case runs \`prisma migrate deploy\`, because its native engine is not on npm. It has run once by hand, with the engine
-  in WebAssembly of Prisma 6.19. So has \`node-pg-migrate up\`.
+- The drivers and ORMs make concurrent transfers. After every commit, the balances must match the transfers.
+- The PostgreSQL queues commit an order together with its job. No job may be lost or given to two workers.
+- graphile-worker often never returns the correct response. If its first task query fails, it caches the failure and
+  runs no jobs until it restarts, as it does in plain Node.js. After a late fault, its 3 s retry delay can also outlast
+  the run.
+- BullMQ runs a job after its three children. Its Redis server syncs every write.
+- Where the table shows a command, the server's \`migrate\` option runs it to create the schema.
+- No case runs \`prisma migrate deploy\`, because its native engine isn't on npm. We've run it once by hand, using
+  Prisma 6.19's WebAssembly engine. We've also run \`node-pg-migrate up\` by hand.
 `;
 
 /** @param {readonly Case[]} cases */
@@ -71,7 +72,7 @@ ${formatTable(PUBLISHED)}
 
 ${formatTable(STACKS)}
 
-## Clients of databases
+## Database clients
 
 ${DATABASES}
 ${formatTable(DATABASE_CLIENTS)}

@@ -8,25 +8,25 @@ import { prepareCase } from './folders.mjs';
 /** @import { Case } from '../../testing/applications/case.mjs' */
 
 const TIMEOUT_MILLIS_PER_SEED = 30_000;
-/** The runs that `measure.mjs` adds to the seeds. */
+/** How many extra runs `measure.mjs` makes on top of the seeds. */
 const OTHER_RUNS = 8;
 
 /** @typedef {{ first: number, count: number }} Seeds */
 
 /**
  * @typedef {object} Figures
- * @property {string} [server] the version of the database
- * @property {number} seeds that ran with faults
- * @property {number} answeredSeeds in which the client got the right answer
- * @property {number} defectSeeds that revealed a true defect
- * @property {number} medianMillis processor time of a seed
- * @property {number} growthKilobytes of the heap, for each seed
+ * @property {string} [server] the database's name and version
+ * @property {number} seeds how many seeds ran with faults
+ * @property {number} answeredSeeds how many of them got the client a correct response
+ * @property {number} defectSeeds how many of them revealed a known defect
+ * @property {number} medianMillis CPU time per seed
+ * @property {number} growthKilobytes heap growth per seed
  */
 
 /**
  * @typedef {object} Result
- * @property {string[]} problems none if the case passes
- * @property {Figures} [figures] unless the client never got the right answer
+ * @property {string[]} problems empty if the case passes
+ * @property {Figures} [figures] missing if the client never got a correct response
  */
 
 /**
@@ -59,7 +59,7 @@ async function simulate(each, cwd, { first, count }) {
   );
   return {
     problems: [
-      ...(mismatches.length > 0 ? [`two runs differ for the seeds ${mismatches.join(', ')}`] : []),
+      ...(mismatches.length > 0 ? [`these seeds aren't deterministic: ${mismatches.join(', ')}`] : []),
       ...falseAlarms.map(({ seed, text }) => `seed ${seed} violates ${text}`),
     ],
     figures: {

@@ -19,7 +19,7 @@ busybox ip link set lo up
 chmod 1777 /tmp
 chown -R 1000:1000 /work
 cd /work
-# With a pipe, progress comes as lines.
+# The pipe makes barksim print its progress line by line.
 { busybox su tester -c 'sh -e run'; echo "exit status $?"; } 2>&1 | cat
 busybox poweroff -f
 `;
@@ -33,7 +33,7 @@ export function runIn(folder, [program, ...args]) {
 }
 
 /**
- * Downloads packages and their dependencies from the sources of this Debian. Needs no root, and installs nothing.
+ * Downloads packages and their dependencies from the host's apt sources, without installing them or needing root.
  *
  * @param {string} folder
  * @param {string[]} packages
@@ -56,10 +56,10 @@ function download(folder, packages) {
 }
 
 /**
- * Creates the files of the machine in `folder`, unless it has them.
+ * Creates the machine's file system in `folder`, unless it's already there.
  *
  * @param {string} folder
- * @param {string[]} packages of Debian
+ * @param {string[]} packages the Debian packages to include
  */
 export function prepareMachine(folder, packages) {
   const root = path.join(folder, 'root');
@@ -78,7 +78,7 @@ export function prepareMachine(folder, packages) {
 }
 
 /**
- * Boots the machine with a copy of the folder `work`, and runs the shell script `run` in it. Prints its output.
+ * Boots the machine with a copy of the `work` folder, runs the `run` shell script inside it, and prints the output.
  *
  * @param {string} folder
  * @param {string} work

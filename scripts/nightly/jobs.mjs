@@ -1,5 +1,5 @@
 // @ts-check
-/** The jobs of `npm run nightly`. Most steps take about a minute, so that the end of a night loses little work. */
+/** The nightly jobs. Most steps take about a minute, so little work is lost when time runs out. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,12 +12,12 @@ import { rotated } from './schedule.mjs';
 
 /** @import { Job, Need, Step } from './schedule.mjs' */
 
-/** The seed of a night chooses one range of this size. */
+/** A nightly run's seed selects a range of this many seeds. */
 export const SEEDS_PER_NIGHT = 10_000_000;
 const TEST_SHARDS = 80;
 const BUGS_PER_STEP = 15;
 const NODE_MAJOR = process.versions.node.split('.')[0];
-/** The releases whose tests `known-failures.json` describes, by the version of Node.js that runs them. */
+/** For each Node.js major version, the release whose test suite we run. `known-failures.json` refers to these. */
 const NODE_TESTS = { 20: 'v20.11.0', 22: 'v23.9.0', 24: 'v24.12.0' };
 const INSTALL_TOOLS = 'npm run -s install-test-tools';
 
@@ -45,7 +45,7 @@ const server = (name, file, product) => ({
 });
 
 const COMPILER = need('a C compiler', 'command -v cc');
-/** @type {Record<string, Need>} by the first word of a scenario of real servers, or the kind of a database */
+/** @type {Record<string, Need>} keyed by database kind, which is also how real server scenarios' names begin */
 const SERVERS = {
   postgres: server('PostgreSQL', 'postgres/launch.js', 'POSTGRES'),
   mysql: server('MariaDB or MySQL', 'mysql/launch.js', 'MYSQL'),
@@ -56,7 +56,7 @@ const SERVERS = {
 };
 const needsOfServer = (/** @type {string | undefined} */ kind) => (kind === undefined ? [] : [COMPILER, SERVERS[kind]]);
 
-const TEST_TOOLS = { name: 'the programs for the tests', line: INSTALL_TOOLS };
+const TEST_TOOLS = { name: 'the test tools', line: INSTALL_TOOLS };
 const EDITOR = {
   name: 'code-server',
   line: INSTALL_TOOLS,
@@ -64,13 +64,13 @@ const EDITOR = {
     (await load('packages/barksim/test/support/find-code-server.mjs')).findCodeServer() !== undefined,
 };
 const ORACLES = need(
-  'the test data of other projects',
+  'test data from other projects',
   'test -d .barksim/oracles/elle || test -d ../shared/data',
   'npm run -s fetch-oracles',
 );
 const TARBALL = { name: 'the packed barksim', line: 'npm run -s pack' };
 const APPLICATIONS = {
-  name: 'the packages of the applications',
+  name: 'the application dependencies',
   line: 'npm run -s test:applications -- --tarball barksim.tgz --install',
 };
 const RAFTS = {
@@ -94,13 +94,14 @@ const RUST_RAFT = {
   ].join(' && '),
 };
 const HISTORY = need(
-  'the history of git',
+  'the full git history',
   'git rev-parse --is-shallow-repository | grep false',
   'git fetch --unshallow',
 );
 const ARM64 = need(
   'Debian with an emulator and a compiler for arm64',
-  'grep -x ID=debian /etc/os-release && command -v qemu-system-aarch64 && command -v aarch64-linux-gnu-gcc && command -v cpio',
+  'grep -x ID=debian /etc/os-release && command -v qemu-system-aarch64 && ' +
+    'command -v aarch64-linux-gnu-gcc && command -v cpio',
   `grep -x ID=debian /etc/os-release && ${INSTALL_TOOLS} -- --arm64`,
 );
 
@@ -120,11 +121,11 @@ function suiteOfNode() {
     `echo {} > ${folder}.partial/package.json`,
     `mv ${folder}.partial ${folder}`,
   ];
-  return { folder, suite: need(`the tests of Node.js ${tag} from GitHub`, `test -d ${folder}`, download.join(' && ')) };
+  return { folder, suite: need(`the Node.js ${tag} tests from GitHub`, `test -d ${folder}`, download.join(' && ')) };
 }
 
 /**
- * @param {number} seed of the night
+ * @param {number} seed the nightly run's seed
  * @returns {Job[]}
  */
 export function jobsOf(seed) {
@@ -189,9 +190,9 @@ export function jobsOf(seed) {
         const command = 'node packages/benchmarks/dist/published-bugs/main.js';
         return forEach(BUGS, ({ name }) => ({
           name,
-          // The control takes as long again, and a step must end within an hour.
+          // The control doubles this time, and a step has to finish within an hour.
           line: `${command} ${name} --minutes 20 --out "$OUT"`,
-          needs: [COMPILER, { name: `the programs of ${name}`, line: `${command} ${name} --install` }],
+          needs: [COMPILER, { name: `the programs for ${name}`, line: `${command} ${name} --install` }],
         }));
       },
     },
@@ -226,7 +227,7 @@ export function jobsOf(seed) {
           const group = ids.slice((number - 1) * BUGS_PER_STEP, number * BUGS_PER_STEP);
           return { name: `${group[0]} to ${group.at(-1)}`, line: `${search} --bug ${group.join(',')}` };
         });
-        // The rates of a few bugs are too noisy for a comparison.
+        // A small group's rates are too noisy to compare, so the last step covers all the bugs.
         return [...searches, { name: 'the rates of all bugs', line: `${search} --compare` }];
       },
     },

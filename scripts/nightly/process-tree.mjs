@@ -36,7 +36,7 @@ export async function runTree(line, { cwd, env, logFile, signal }) {
 }
 
 /**
- * A process belongs to the tree by its session, its parent, or the mark in its environment. Each of them can be lost.
+ * Kills the tree. A process can shed its session, its parent or its environment marker, so any one of them counts.
  *
  * @param {number} leader
  * @param {string} mark
@@ -56,7 +56,7 @@ async function endTree(leader, mark) {
     const alive = all.filter(({ pid }) => tree.has(pid));
     for (const { pid } of alive) if (isLate || !terminated.has(pid)) send(pid, isLate ? 'SIGKILL' : 'SIGTERM');
     for (const { pid } of alive) terminated.add(pid);
-    // A process of another user, such as one of `sudo`, may be out of reach.
+    // We may not be allowed to kill another user's process, such as one started by `sudo`.
     if (alive.length === 0 || performance.now() > killMillis + GRACE_MILLIS / 2) return;
     await sleep(POLL_MILLIS);
   }

@@ -1,26 +1,27 @@
 // @ts-check
-/** Shares the time of a night between jobs. One step runs at a time, from the job that has used the least time. */
+/** Divides a nightly run's time among its jobs. Steps run one at a time, from the job that has used the least. */
 
 export const MINUTE_MILLIS = 60_000;
-/** A step that takes this long hangs, which is a failure. */
+/** A step that takes this long is considered hung, and fails. */
 const HANG_MILLIS = 60 * MINUTE_MILLIS;
-/** One step may take the shares of several jobs, but leaves the rest of the night to the others. */
+/** A step may exceed its job's fair share, up to this fraction of the total time. */
 const MAX_PART_OF_NIGHT = 1 / 4;
 
 /**
  * @typedef {object} Command
  * @property {string} name
- * @property {string} line for `sh`, in the root of the repository. Failure files go to the folder `$OUT`
+ * @property {string} line a shell command that runs in the repository root. Failure files go into `$OUT`
  */
 
 /**
- * Something that a step uses. Its `line` installs it, at most once a night. Without `isPresent`, the exit status decides.
+ * A step's dependency. `line` installs it, at most once per nightly run. If there's no `isPresent`, that command's exit
+ * status says whether it's available.
  *
  * @typedef {Command & { isPresent?: () => boolean | Promise<boolean> }} Need
  */
 
 /**
- * A step does not run without its `needs`. It runs without its `wants`, but its job then does not pass.
+ * A step is skipped if one of its `needs` is missing. It still runs without its `wants`, but then its job can't pass.
  *
  * @typedef {Command & { needs?: readonly Need[], wants?: readonly Need[] }} Step
  */
@@ -29,7 +30,7 @@ const MAX_PART_OF_NIGHT = 1 / 4;
  * @typedef {object} Job
  * @property {string} name
  * @property {(round: number) => readonly Step[] | Promise<readonly Step[]>} steps
- * @property {boolean} [repeats] whether it runs further rounds, with new seeds, until it fails or the night ends
+ * @property {boolean} [repeats] whether it keeps going with new seeds until it fails or time runs out
  */
 
 /**
@@ -66,10 +67,11 @@ export class JobRun {
   get verdict() {
     if (this.failed.length > 0) return 'FAILED';
     if (this.missing.size > 0) return this.passed === 0 ? 'cannot run' : 'incomplete';
-    return this.passed > 0 && this.passed >= this.size && this.stopped.length === 0 ? 'passed' : 'cut short';
+    const isComplete = this.passed > 0 && this.passed >= this.size && this.stopped.length === 0;
+    return isComplete ? 'passed' : 'cut short';
   }
 
-  /** Whether the job has passed a whole round, so that the end of the night cuts nothing short. */
+  /** Whether the job has completed a round. After that, running out of time doesn't count as being cut short. */
   get isRepeating() {
     return this.#rounds > 1;
   }
@@ -88,7 +90,7 @@ export class JobRun {
 }
 
 /**
- * Returns the items from a place on that the seed chooses. Short nights thus cover all of them over time.
+ * Rotates the items by an offset that depends on the seed, so that short nightly runs eventually cover all of them.
  *
  * @template T
  * @param {readonly T[]} items
@@ -100,7 +102,7 @@ export function rotated(items, seed) {
 }
 
 /**
- * Runs the jobs until they end, or until `endMillis` on the clock of the machine.
+ * Runs the jobs until they finish or the machine's clock reaches `endMillis`.
  *
  * @param {readonly Job[]} jobs
  * @param {number} endMillis
@@ -110,7 +112,7 @@ export async function runJobs(jobs, endMillis, machine) {
   const leftMillis = () => endMillis - machine.nowMillis();
   const maxStepMillis = Math.min(HANG_MILLIS, leftMillis() * Math.max(MAX_PART_OF_NIGHT, 1 / jobs.length));
   const limitMillis = () => Math.min(maxStepMillis, leftMillis());
-  /** @type {Map<string, boolean>} whether an installation has succeeded, by its line */
+  /** @type {Map<string, boolean>} whether each install command succeeded */
   const installed = new Map();
 
   /** @type {(run: JobRun, need: Need) => Promise<boolean>} */
@@ -153,7 +155,7 @@ export async function runJobs(jobs, endMillis, machine) {
 }
 
 /**
- * Returns the exit status of a night.
+ * Returns the nightly run's exit status.
  *
  * @param {readonly JobRun[]} runs
  * @param {boolean} [isInterrupted]

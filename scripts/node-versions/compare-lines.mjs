@@ -15,9 +15,8 @@ export function compareLines(printed, max) {
   for (const { version, lines } of others) {
     for (let at = 0; at < Math.max(lines.length, first.lines.length) && differences.length < max; at += 1) {
       if (lines[at] === first.lines[at]) continue;
-      differences.push(
-        `Node.js ${first.version}: ${first.lines[at] ?? '(nothing)'}\n  Node.js ${version}: ${lines[at] ?? '(nothing)'}`,
-      );
+      const expected = `Node.js ${first.version}: ${first.lines[at] ?? '(nothing)'}`;
+      differences.push(`${expected}\n  Node.js ${version}: ${lines[at] ?? '(nothing)'}`);
     }
   }
   return differences;

@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Finds other versions of Node.js: in an environment variable, in the cache, or in the npm registry, which has a
- * package with the program for each platform. All steps have a time limit.
+ * Finds another Node.js version through an environment variable, in the cache, or on npm, which has a binary package
+ * for each platform. Every step has a timeout.
  */
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
@@ -30,11 +30,7 @@ export function runBounded(command, args, options) {
           .filter((line) => !line.startsWith('npm warn'))
           .slice(-3)
           .join(' ');
-        const why = error.killed
-          ? `it did not end after ${options.timeout / 1_000} s`
-          : lastLines === ''
-            ? error.message
-            : lastLines;
+        const why = error.killed ? `it timed out after ${options.timeout / 1_000} s` : lastLines || error.message;
         return resolve({ output: stdout, errorOutput: stderr, problem: why });
       },
     );

@@ -2,17 +2,17 @@
 /**
  * The committed duration of each test file, and the budget of each tier.
  *
- * Both are in reference units, so that they mean about the same on a fast machine and on a slow one. One unit is the time
- * that a fixed computation takes on the same machine during the same run (`reporter.mjs`).
+ * Both are in reference units, so they mean roughly the same on fast and slow machines. One unit is how long a fixed
+ * computation takes on the same machine during the same run (see `reporter.mjs`).
  */
 import fs from 'node:fs';
 import path from 'node:path';
 import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 
 /** @typedef {'quick' | 'long'} Tier `npm test`, or `npm run test:long`, which includes the quick tests. */
-/** @typedef {Record<string, number>} Durations Reference units by the path of a test file in the repository. */
+/** @typedef {Record<string, number>} Durations Maps each test file's path to its duration in reference units. */
 
-/** The most that all files of a tier may take together. Try to make tests cheaper before you raise one. */
+/** The limit on each tier's total duration. Try to make tests cheaper before you raise one. */
 export const BUDGETS = { quick: 7_500, long: 70_000 };
 
 /** @type {Tier} */

@@ -1,4 +1,4 @@
-/** Checks the tables of `npm run test:applications`. The cases themselves need an install of their own. */
+/** Checks the case tables for `npm run test:applications`. Running the cases takes a separate install. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
@@ -8,11 +8,11 @@ import { CASES, formatPage, PAGE_FILE } from '../applications/page.mjs';
 /** @type {(name: string) => any} */
 const readJson = (name) => JSON.parse(fs.readFileSync(path.join(APPLICATIONS, name), 'utf8'));
 
-it('the page of applications lists the cases', async () => {
+it('the applications page lists the cases', async () => {
   await expect(formatPage()).toMatchFileSnapshot(PAGE_FILE);
 });
 
-it('each folder of programs belongs to a case', () => {
+it('each program folder belongs to a case', () => {
   const folders = fs.readdirSync(path.join(APPLICATIONS, 'programs'));
   expect(CASES.map(({ name }) => name)).toEqual(expect.arrayContaining(folders));
 });

@@ -50,8 +50,8 @@ describe('nodeBinary', () => {
     ]);
   });
 
-  it('stops a program that does not end', async () => {
+  it('stops a program that never exits', async () => {
     const { problem } = await runBounded(process.execPath, ['-e', 'setInterval(() => {}, 1000)'], { timeout: 300 });
-    expect(problem).toBe('it did not end after 0.3 s');
+    expect(problem).toBe('it timed out after 0.3 s');
   });
 });

@@ -17,7 +17,10 @@ beforeAll(() => {
   fs.symlinkSync(path.join(WORKSPACE_ROOT, 'node_modules'), path.join(root, 'node_modules'), 'junction');
   fs.writeFileSync(
     path.join(root, 'tsconfig.json'),
-    '{ "compilerOptions": { "target": "ES2022", "module": "NodeNext", "strict": true, "types": [] }, "include": ["packages"] }',
+    JSON.stringify({
+      compilerOptions: { target: 'ES2022', module: 'NodeNext', strict: true, types: [] },
+      include: ['packages'],
+    }),
   );
 });
 
@@ -126,7 +129,7 @@ describe('in code that runs in a simulation, the linter', () => {
   });
 });
 
-it.each(IMPORTS)('in %s, the linter forbids to import %s, and allows %s', (folder) => {
+it.each(IMPORTS)('in %s, the linter forbids importing %s, and allows %s', (folder) => {
   expect(violations.get(`packages/${folder}/forbidden.ts`)).toEqual(['eslint(no-restricted-imports)']);
   expect(violations.get(`packages/${folder}/allowed.ts`)).toBeUndefined();
 });
@@ -143,7 +146,7 @@ it('the linter allows real time in the command line', () => {
   expect(violations.get(CLOCK)).toBeUndefined();
 });
 
-it('the linter forbids a cycle of values between files', () => {
+it('the linter forbids a runtime import cycle between files', () => {
   expect(violations.get(CYCLE)).toEqual(['import(no-cycle)']);
 });
 
@@ -152,13 +155,13 @@ function checkStructure(folder) {
   return spawnSync(process.execPath, [CHECK_STRUCTURE, folder], { cwd: root, encoding: 'utf8' });
 }
 
-describe('the check of the border', () => {
+describe('the simulator boundary check', () => {
   const FOREIGN = ['/^trial-/.test(seed);', 'plan.trialSeed;', 'runTrial();', "'answer-503';", '// See `finalCheck`.'];
 
   it.each([
     ['fuzzer', FOREIGN.length],
     ['services', 0],
-  ])('finds the concepts of services in %s %d times', (name, count) => {
+  ])('finds service concepts in %s %d times', (name, count) => {
     write(`border/${name}/src/a.ts`, [...FOREIGN, '// An industrial workload of 500 clients.'].join('\n'));
     const { status, stderr } = checkStructure(`border/${name}`);
     expect(stderr.match(/a\.ts:\d has ".+", which belongs to services/g) ?? []).toHaveLength(count);
@@ -188,9 +191,9 @@ describe('the check for cycles', () => {
 
   it.each([
     ['an import', "import { a } from '../upper/a.ts';"],
-    ['an import of types', "import type { A } from '../upper/a.ts';"],
-    ['an import of several lines', "import {\n  a,\n  type A,\n} from '../upper/a.ts';"],
-    ['an import without names', "import '../upper/a.ts';"],
+    ['a type import', "import type { A } from '../upper/a.ts';"],
+    ['a multiline import', "import {\n  a,\n  type A,\n} from '../upper/a.ts';"],
+    ['a side-effect import', "import '../upper/a.ts';"],
     ['an import with a comment', "import { a } from '../upper/a.ts'; // why"],
     ['a dynamic import', "const { a } = await import('../upper/a.ts');"],
     ['an export', "export * from '../upper/a.ts';"],

@@ -9,7 +9,7 @@ import { MINUTE_MILLIS, runJobs, statusOf } from '../nightly/schedule.mjs';
 
 /** @import { Job, Step } from '../nightly/schedule.mjs' */
 
-/** Returns a step whose line says what it does on the machine of `night`. */
+/** Returns a step for the fake machine in `night`. Its command line holds its duration and outcome. */
 const step = (minutes = 1, outcome = 'passed') => ({ name: `${minutes} min`, line: `${minutes} ${outcome}` });
 /** @type {(name: string, steps: Step[]) => Job} */
 const job = (name, steps) => ({ name, steps: () => steps });
@@ -41,13 +41,13 @@ async function night(minutes, ...jobs) {
   return { runs, results, started };
 }
 
-describe('a night', () => {
-  it('gives the searches equal parts of the time that the other jobs leave', async () => {
+describe('a nightly run', () => {
+  it('splits the remaining time evenly between the searches', async () => {
     const { results } = await night(62, search('a'), job('b', [step(2)]), search('c', step(3)));
     expect(results).toEqual(['passed in 30', 'passed in 2', 'passed in 30']);
   });
 
-  it('says how far a job has come that does not fit', async () => {
+  it('reports how far a job got before time ran out', async () => {
     const { runs } = await night(2.5, job('a', [step(), step(), step(), step()]));
     expect(runs).toMatchObject([{ verdict: 'cut short', passed: 2, size: 4, stopped: ['1 min'] }]);
   });
@@ -84,7 +84,7 @@ describe('a night', () => {
     expect(results).toEqual(['FAILED in 1', 'FAILED in 2']);
   });
 
-  it('names what it cannot install, tries that once, and runs what it can', async () => {
+  it('tries a failing install only once, reports it, and runs the other steps', async () => {
     const mongo = { ...step(1, 'failed'), name: 'MongoDB' };
     const { runs, started } = await night(
       60,
@@ -97,7 +97,7 @@ describe('a night', () => {
     expect(started.toSorted()).toEqual(['4 min', '5 min', 'get MongoDB']);
   });
 
-  it('installs nothing that is present', async () => {
+  it('skips installing what is already there', async () => {
     const needs = [{ ...step(), isPresent: () => true }];
     expect((await night(60, job('a', [{ ...step(2), needs }]))).started).toEqual(['2 min']);
   });
@@ -112,18 +112,18 @@ describe('the jobs', () => {
     return (steps ?? []).map((each) => each.name);
   }
 
-  it('have new seeds in each round and each night', async () => {
+  it('have new seeds in each round and each nightly run', async () => {
     expect(await stepsOf('fuzz-raft', 7)).toEqual(['raft/swarm 70000000..70000499']);
     expect(await stepsOf('fuzz-raft', 7, 1)).toEqual(['raft/swarm 70000500..70000999']);
     expect(await stepsOf('fuzz-raft', 8)).toEqual(['raft/swarm 80000000..80000499']);
   });
 
-  it('start at another step each night', async () => {
+  it('start at a different step in each nightly run', async () => {
     const [first, ...others] = await stepsOf('long-tests', 7);
     expect(await stepsOf('long-tests', 8)).toEqual([...others, first]);
   });
 
-  it('are those of the workflow', () => {
+  it('match the list in the workflow', () => {
     const workflow = fs.readFileSync(path.join(WORKSPACE_ROOT, '.github/workflows/nightly.yml'), 'utf8');
     expect(workflow.match(/(?<=^ +- )[\w-]+$/gm)).toEqual(jobsOf(0).map(({ name }) => name));
   });

@@ -7,7 +7,7 @@ import { WORKSPACE_ROOT } from '../bootstrap/workspace.mjs';
 const SOURCE = path.join(WORKSPACE_ROOT, 'packages');
 const RAFT = 'barkfs-nodes/src/entries/raft.ts';
 
-/** @returns {Record<string, string>} the texts of `raft/swarm.ts` and of all files that it imports, by path */
+/** @returns {Record<string, string>} the contents of `raft/swarm.ts` and of all files that it imports, by path */
 export function raftSwarmFiles() {
   /** @type {Record<string, string>} */
   const files = { 'copy/raft.sim.ts': "export { raftSwarm } from './scenarios/src/raft/swarm.ts';" };

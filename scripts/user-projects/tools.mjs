@@ -45,7 +45,8 @@ export function packagesOf({ node, runner, language }) {
  */
 export function projectFiles(tools) {
   const { runner, modules, language } = tools;
-  const [isModule, isTypeScript] = [modules === 'ESM', language === 'TypeScript'];
+  const isModule = modules === 'ESM';
+  const isTypeScript = language === 'TypeScript';
   const script = {
     vitest: 'vitest run',
     jest: isModule ? 'node --experimental-vm-modules node_modules/jest/bin/jest.js' : 'jest',
@@ -61,18 +62,16 @@ export function projectFiles(tools) {
       : {}),
   };
   const compilerOptions = {
-    // ts-jest needs `isolatedModules` for the modules of Node.js. Without it, ts-jest checks types itself.
+    // ts-jest needs `isolatedModules` for `nodenext` modules. Without it, ts-jest checks types itself.
     ...(runner === 'jest@30' && !isModule ? { module: 'commonjs' } : { module: 'nodenext', isolatedModules: true }),
     target: 'es2022',
     strict: true,
     esModuleInterop: true,
     skipLibCheck: true,
   };
-  const importsTest = runner.startsWith('vitest')
-    ? "import { it } from 'vitest';"
-    : runner === 'node:test'
-      ? importLine(tools, 'it', 'node:test')
-      : '';
+  let importsTest = '';
+  if (runner.startsWith('vitest')) importsTest = "import { it } from 'vitest';";
+  if (runner === 'node:test') importsTest = importLine(tools, 'it', 'node:test');
   return {
     'package.json': JSON.stringify(manifest),
     ...(isTypeScript ? { 'tsconfig.json': JSON.stringify({ compilerOptions }) } : {}),
@@ -100,7 +99,7 @@ export function serviceFiles(tools, isBroken) {
 
 /**
  * @param {Tools} tools
- * @returns {string} the scenario of the service, as an ES module
+ * @returns {string} the service's scenario, as an ES module
  */
 export function serviceScenario(tools) {
   const extension = extensionOf(tools);

@@ -42,7 +42,7 @@ export class UserFolder {
     return output;
   }
 
-  /** @param {Record<string, string>} files texts by path */
+  /** @param {Record<string, string>} files contents by path */
   write(files) {
     for (const [file, text] of Object.entries(files)) {
       fs.mkdirSync(path.dirname(path.join(this.path, file)), { recursive: true });

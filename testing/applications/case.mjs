@@ -1,11 +1,11 @@
 // @ts-check
-/** A case is a service on the host `app`, and a client that asks it once a second. The right answer contains "fine". */
+/** A case is a service on the `app` host and a client that calls it every second. Correct responses contain "fine". */
 
-/** The port of the service. */
+/** The service's port. */
 export const PORT = '47310';
-/** The port of the host `db`. The control must not meet a database of the machine. */
+/** The database port. It's nonstandard, so that a control can't reach a database already running on the machine. */
 export const DATABASE_PORT = '47313';
-/** By the field of a case that asks for the database. */
+/** Keyed by the `Case` field that requests the database. */
 export const DATABASE_URLS = {
   postgres: `postgres://postgres@db:${DATABASE_PORT}/postgres`,
   mysql: `mysql://root@db:${DATABASE_PORT}/test`,
@@ -14,7 +14,7 @@ export const DATABASE_URLS = {
 };
 
 /**
- * A file, relative to the folder of the case, with options of `nodeProcess`.
+ * A file, relative to the case's folder, and its `nodeProcess` options.
  *
  * @typedef {object} Program
  * @property {string} file
@@ -25,15 +25,15 @@ export const DATABASE_URLS = {
  */
 
 /**
- * A true defect of a case, which faults may reveal. Any other violation is a false alarm.
+ * A real defect in the application that faults may reveal. Any other violation is a false alarm.
  *
  * @typedef {object} Defect
  * @property {RegExp} violation matches `PROPERTY: SEEN`
- * @property {string} description for the page of applications
+ * @property {string} description for the applications page
  */
 
 /**
- * Options of `postgresServer`, `mysqlServer` or `mongoServer`.
+ * Options for `postgresServer`, `mysqlServer` or `mongoServer`.
  *
  * @typedef {object} Schema
  * @property {{ command: string, inputs: readonly string[] }} [migrate]
@@ -44,20 +44,20 @@ export const DATABASE_URLS = {
 /**
  * @typedef {object} Case
  * @property {string} name also its folder in `programs/`, if it has files
- * @property {readonly string[]} [packages] for the page of applications
- * @property {string} [shows] for the page of applications
+ * @property {readonly string[]} [packages] for the applications page
+ * @property {string} [shows] what the case exercises, for the applications page
  * @property {Program} [app] the service. Default: `app.js`
- * @property {string} [sidecar] a second program on the host of the service
+ * @property {string} [sidecar] a second program on the service's host
  * @property {Readonly<Record<string, string>>} [otherHosts] program files by host name
  * @property {Schema} [postgres] puts PostgreSQL on the host `db`
  * @property {Schema} [mysql] puts MySQL or MariaDB there
  * @property {Schema} [mongo] puts MongoDB there
- * @property {object} [redis] puts the real Redis there, with these options of `redisServer`
+ * @property {object} [redis] puts the real Redis there, with these `redisServer` options
  * @property {Readonly<Record<string, string>>} [env] for all programs
- * @property {readonly object[]} [requests] of `shared/http-client.mjs`. Default: `GET /`
+ * @property {readonly object[]} [requests] what `shared/http-client.mjs` sends. Default: `GET /`
  * @property {string} [client] a program in place of that client
  * @property {readonly [string, ...string[]]} [build] a command that runs once in the folder
- * @property {readonly string[]} [controlArgs] the arguments of `node` in the control, if Node.js cannot run `app`
+ * @property {readonly string[]} [controlArgs] the control's `node` arguments, if Node.js can't run `app` directly
  * @property {readonly Defect[]} [defects]
  */
 

@@ -1,12 +1,12 @@
 // @ts-check
-/** Services that use a client of a real database. Their files are in `programs/`. */
+/** Services that talk to a real database. Their files are in `programs/`. */
 
 const BANK_TABLES = '../../shared/bank-tables.sql';
 const ACCOUNTS = '../../shared/accounts.sql';
 const BANK_COLLECTIONS = '../../shared/bank-collections.mjs';
 const ORDERS = '../../shared/orders.sql';
 
-/** The checks of `shared/bank.mjs`. A lost update or half a transaction violates them. */
+/** The checks for `shared/bank.mjs`. A lost update or half a transaction violates them. */
 const BANK_CHECKS = {
   'each balance follows from the transfers': `
     select * from account a where balance <> 100
@@ -14,11 +14,11 @@ const BANK_CHECKS = {
       - (select coalesce(sum(amount), 0) from transfer where source = a.id)`,
 };
 
-/** The server of a bank whose tables are in SQL. */
+/** Server options for a bank whose tables come from SQL files. */
 export const BANK = { sql: [BANK_TABLES, ACCOUNTS], always: BANK_CHECKS };
 
 /**
- * Returns the server of a bank whose tables a migration tool creates.
+ * Returns server options for a bank whose tables come from a migration tool.
  *
  * @param {string} command
  * @param {readonly string[]} inputs
@@ -38,7 +38,7 @@ const BANK_OF_DOCUMENTS = {
 };
 
 /**
- * Returns the checks of `shared/shop.mjs`.
+ * Returns the checks for `shared/shop.mjs`.
  *
  * @param {string} openJobs a query for the payloads of the jobs that will still run
  */
@@ -77,7 +77,7 @@ export const DATABASE_CLIENTS = [
     defects: [
       {
         violation: /process\/no-crash: unhandled rejection: Error: read ECONNRESET/,
-        description: 'It does not survive a connection that breaks while it completes a job, also in plain Node.js.',
+        description: 'It crashes if a connection breaks while it completes a job, even in plain Node.js.',
       },
     ],
   },

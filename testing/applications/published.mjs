@@ -27,7 +27,7 @@ function dynamoRequest(operation, body) {
 
 const LEAKS_FILE = {
   violation: /process\/no-leak: app still holds the file/,
-  description: 'It can leave a file open, also in plain Node.js.',
+  description: 'It can leave a file open, even in plain Node.js.',
 };
 
 /** @type {readonly import('./case.mjs').Case[]} */
@@ -58,7 +58,7 @@ export const PUBLISHED = [
     defects: [
       {
         violation: /process\/no-crash: uncaught Error: aborted/,
-        description: 'It does not survive a connection that breaks during a request, also in plain Node.js.',
+        description: 'It crashes if a connection breaks during a request, even in plain Node.js.',
       },
     ],
     requests: [
@@ -133,11 +133,11 @@ export const PUBLISHED = [
     defects: [
       {
         violation: /process\/stops-gracefully: app has no handler for SIGTERM/,
-        description: 'It drops the requests in progress on SIGTERM, also in plain Node.js.',
+        description: 'It drops in-flight requests on SIGTERM, even in plain Node.js.',
       },
       {
         violation: /process\/recovers: app answers each request POST \/graphql with status 500/,
-        description: 'If it starts while the database is down, it answers 500 until a restart, also in plain Node.js.',
+        description: 'If it starts while the database is down, it returns 500 until restarted, even in plain Node.js.',
       },
     ],
   },

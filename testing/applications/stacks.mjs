@@ -1,5 +1,5 @@
 // @ts-check
-/** Small services. Each one has an ingredient of real services. Their files are in `programs/`. */
+/** Small services that each exercise one common library or technique. Their files are in `programs/`. */
 
 const CLOUD = '../../shared/cloud.mjs';
 
@@ -55,7 +55,7 @@ export const STACKS = [
   },
   { name: 'node-sqlite', shows: '`node:sqlite`' },
   { name: 'node24', shows: '`import.meta.main` and `loadEnvFile`', app: { file: 'app.ts', visibleFiles: ['.env'] } },
-  { name: 'openai', packages: ['openai'], shows: 'a streamed answer', otherHosts: { 'api.openai.com': CLOUD } },
+  { name: 'openai', packages: ['openai'], shows: 'a streamed response', otherHosts: { 'api.openai.com': CLOUD } },
   {
     name: 'otel',
     packages: ['@opentelemetry/auto-instrumentations-node'],
@@ -79,8 +79,8 @@ export const STACKS = [
   },
   { name: 'sentry', packages: ['@sentry/node'], otherHosts: { 'o1.ingest.sentry.io': CLOUD } },
   { name: 'sidecar', shows: 'two programs on one host', sidecar: 'sidecar.js' },
-  { name: 'sigterm', shows: 'a handler of SIGTERM' },
-  { name: 'sqlite-durable', shows: 'commits of `node:sqlite` survive crashes', client: 'client.js' },
+  { name: 'sigterm', shows: 'a SIGTERM handler' },
+  { name: 'sqlite-durable', shows: '`node:sqlite` commits survive crashes', client: 'client.js' },
   { name: 'stripe', packages: ['stripe'], otherHosts: { 'api.stripe.com': CLOUD } },
   {
     name: 'ts-commonjs',

@@ -1,4 +1,4 @@
-// Finds the diverging commits of each package with the kit, and confirms them by the package's own commit events.
+// Uses the kit to find diverging commits in each package, then confirms them with the package's own commit events.
 import assert from 'node:assert/strict';
 import { runSeed } from 'barksim';
 import * as scenarios from './rafts.sim.mjs';
@@ -13,7 +13,7 @@ async function findSeed(scenario) {
   return assert.fail(`${scenario.name} has no diverging commits in ${SEEDS} seeds`);
 }
 
-/** Runs the seed without any property, and returns the commands of the commit events by node. */
+/** Runs the seed with all checks off, and returns the commands that each node reports as committed. */
 async function commitEventsOf(scenario, seed) {
   const unchecked = { ...scenario, build: (plan) => ({ ...scenario.build(plan), observer: undefined }) };
   const events = new Map();

@@ -1,4 +1,4 @@
-// Starts the service of the working directory, and lets its `visit.mjs` use it as a browser would.
+// Starts the service in the working directory, and lets its `visit.mjs` use it as a browser would.
 import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 

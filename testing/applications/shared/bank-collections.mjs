@@ -1,4 +1,4 @@
-/** The migration of a bank on MongoDB. */
+/** The MongoDB migration for the bank. */
 import { MongoClient } from 'mongodb';
 
 const client = new MongoClient(process.env.DATABASE_URL);

@@ -1,4 +1,4 @@
-/** The work of the clients of databases: concurrent transfers between three accounts. */
+/** The workload for database clients: concurrent transfers between three accounts. */
 import { randomInt, randomUUID } from 'node:crypto';
 import { always } from 'barksim/inside';
 
@@ -7,8 +7,8 @@ const ACCOUNTS = [1, 2, 3];
 /**
  * Makes three transfers at once, each of which shares an account with the others. Returns "fine" if all are stored.
  *
- * `transfer` reads both balances, writes new ones, and inserts its argument, in one transaction. `countTransfers` returns
- * how many of the given ids are stored.
+ * `transfer` reads both balances, writes new ones, and inserts its argument, in one transaction. `countTransfers`
+ * returns how many of the given ids are stored.
  */
 export async function moveMoney({ transfer, countTransfers }) {
   const transfers = ACCOUNTS.map((source) => {

@@ -1,4 +1,4 @@
-/** Stands for the HTTPS services of S3, Stripe, OpenAI and Sentry. */
+/** A stub for the S3, Stripe, OpenAI and Sentry APIs. */
 import fs from 'node:fs';
 import { createServer } from 'node:https';
 

@@ -1,4 +1,4 @@
-/** The client of most cases. Sends the requests in `REQUESTS`. Its answer is the status and the body of the last one. */
+/** The default client. It sends the requests in `REQUESTS`, and reports the last response's status and body. */
 import { keepAsking } from './keep-asking.mjs';
 
 async function send({ method = 'GET', path = '/', body, headers }, signal) {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sometimes } from 'barksim/inside';
 
-/** How long a client waits for one answer. Real processes get more time. */
+/** How long a client waits for a response. Real processes get more time. */
 const PATIENCE_MILLIS = Number(process.env.PATIENCE_MILLIS ?? 2000);
 
 /** Calls `ask(signal)` about once a second, and reports whether its result contains "fine". Never returns. */

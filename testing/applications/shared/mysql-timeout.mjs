@@ -1,4 +1,4 @@
-/** Ends the connections of a pool of mysql2 after 10 s of silence. The pool has no such option. */
+/** Closes a mysql2 pool's connections after 10 s of silence, since the pool has no option for that. */
 export function addTimeout(pool) {
   pool.on('connection', ({ stream }) => stream.setTimeout(10_000, () => stream.destroy(new Error('MySQL is silent'))));
 }

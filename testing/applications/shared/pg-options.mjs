@@ -3,8 +3,8 @@ import { Socket } from 'node:net';
 const SILENCE_MILLIS = 15_000;
 
 /**
- * Options of pg for connections that may die without an error. The client ends a silent connection, and the server ends
- * its transaction, which holds locks. `query_timeout` is not enough for an ORM that returns the connection to its pool.
+ * pg options for connections that may die silently. The client closes an idle connection, and the server aborts its
+ * transaction to release the locks. `query_timeout` isn't enough if an ORM returns the connection to its pool.
  */
 export const PG_OPTIONS = {
   connectionString: process.env.DATABASE_URL,

@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 
-/** Answers each request with the result of `answer`, or with status 500 and its error. */
+/** Responds to each request with the result of `answer`, or with status 500 and its error. */
 export function serve(answer, port = process.env.PORT) {
   return createServer(async (request, response) => {
     try {

@@ -1,4 +1,4 @@
-/** The work of the job queues on PostgreSQL. An order and its job commit together, and workers compete for the jobs. */
+/** The workload for PostgreSQL job queues. An order and its job commit together, and workers compete for the jobs. */
 import { randomUUID } from 'node:crypto';
 import { inTransaction } from './pool.mjs';
 

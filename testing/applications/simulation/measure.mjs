@@ -1,7 +1,7 @@
 /**
  * Simulates the case in the working directory: `node --expose-gc measure.mjs FIRST_SEED COUNT`. Prints JSON.
  *
- * The first run has no faults, and must give the right answer.
+ * The first run has no faults, and must produce a correct response.
  */
 import { defineScenario, runSeed } from 'barksim';
 import scenario, { nodes } from './scenario.mjs';
@@ -31,7 +31,7 @@ function heapMegabytes() {
 const hasRightAnswer = (report) => report.coverage['right answer'] > 0;
 const describeViolation = ({ property, seen }) => `${property}: ${seen}`;
 
-/** Returns the violation of a run without the right answer, or else what its processes printed last. */
+/** Explains a run that got no correct response, using its violation or else its processes' last output. */
 function describeProblem(report, notes) {
   if (report.violations.length > 0) return describeViolation(report.violations[0]);
   return hasRightAnswer(report) ? undefined : `no right answer\n${[...notes].slice(-12).join('\n')}`;
@@ -55,7 +55,7 @@ async function measure(firstSeed, seedCount) {
   const times = [];
   const violations = [];
   let answeredSeeds = 0;
-  // V8 keeps compiling during the first seeds, so only the second half counts for the growth of the heap.
+  // V8 keeps compiling during the first seeds, so only the second half counts toward heap growth.
   const half = Math.floor(seedCount / 2);
   let heapAtHalf;
   for (const seed of seeds) {

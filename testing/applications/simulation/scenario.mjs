@@ -1,4 +1,4 @@
-/** The scenario of a case. The runner copies this file to the folder of the case, and writes `case.json` beside it. */
+/** The scenario for every case. The runner copies it into the case's folder, next to a generated `case.json`. */
 import fs from 'node:fs';
 import { defineScenario, nodeProcess, stub } from 'barksim';
 import { mongoServer, mysqlServer, postgresServer, redisServer } from 'barksim/servers';
