@@ -1,9 +1,28 @@
-/** The input and output that the scripts of this package have in common. */
+/** Argument parsing and table output for this package's commands. */
 import { parseArgs, type ParseArgsConfig } from 'node:util';
+import { didYouMean } from '@barksim/sim-core';
+
+export function markdownRow(cells: readonly (string | number)[]): string {
+  return `| ${cells.join(' | ')} |`;
+}
 
 /** Returns the lines of a table. */
 export function markdown(head: readonly string[], body: readonly (readonly string[])[]): string[] {
-  return [head, head.map(() => '---'), ...body].map((cells) => `| ${cells.join(' | ')} |`);
+  return [head, head.map(() => '---'), ...body].map(markdownRow);
+}
+
+/** Returns the names that the user typed, or all the known ones if there are none. Exits if a name is unknown. */
+export function chooseNames(noun: string, typed: readonly string[], known: readonly string[]): readonly string[] {
+  const unknown = typed.find((name) => !known.includes(name));
+  if (unknown === undefined) return typed.length > 0 ? typed : known;
+  const hint = didYouMean(unknown, known) || `: expected one of ${known.join(', ')}`;
+  return refuse(`unknown ${noun} "${unknown}"${hint}`);
+}
+
+/** Like `chooseNames`, but returns the bugs themselves. */
+export function chooseBugs<Bug extends { name: string }>(typed: readonly string[], bugs: readonly Bug[]): Bug[] {
+  const known = bugs.map(({ name }) => name);
+  return chooseNames('bug', typed, known).map((name) => bugs[known.indexOf(name)]!);
 }
 
 /** Ends the script because of invalid arguments. */

@@ -13,5 +13,9 @@ export function processorMillis(work: () => void): number {
 
 /** Returns the upper median, which is always one of the values. */
 export function median(values: readonly number[]): number {
-  return [...values].sort((left, right) => left - right)[values.length >> 1] ?? Infinity;
+  return quantile(values, 0.5);
+}
+
+export function quantile(values: readonly number[], share: number): number {
+  return values.toSorted((left, right) => left - right)[Math.floor(values.length * share)] ?? Infinity;
 }

@@ -3,9 +3,9 @@ import { scoreOf } from '../src/stories/score.ts';
 
 it('a score counts the stories that show the mistake and those that point at it, and names the others', () => {
   const verdicts = [
-    { name: 'E1', lines: 30, isTold: true, isInFocus: true },
-    { name: 'E2', lines: 9, isTold: false, isInFocus: false },
-    { name: 'E3', lines: 20, isTold: true, isInFocus: false },
+    { name: 'E1', lines: 30, isShown: true, isInFocus: true },
+    { name: 'E2', lines: 9, isShown: false, isInFocus: false },
+    { name: 'E3', lines: 20, isShown: true, isInFocus: false },
   ];
   expect(scoreOf('Raft', verdicts)).toEqual({ row: '| Raft | 3 | 2 | 1 | 20 |', misses: 'E2\n', medianLines: 20 });
 });

@@ -22,7 +22,7 @@ export interface Find {
   readonly property: string;
   /** The seed or the step that found it. */
   readonly origin: string;
-  /** Of all commands of the search so far. */
+  /** The total for all of the search's commands so far. */
   readonly processorSeconds: number;
 }
 

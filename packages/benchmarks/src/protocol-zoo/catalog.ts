@@ -1,4 +1,4 @@
-/** The protocols of the protocol zoo, their bugs, and copies with a bug planted. */
+/** Lists the zoo's protocols and their bugs, and plants a bug in a copy of a protocol. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';

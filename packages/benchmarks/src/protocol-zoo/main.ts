@@ -1,9 +1,8 @@
 /** `npm run zoo:protocols`: measures the processor time to a violation and to harm, for bugs in users' protocols. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { didYouMean } from '@barksim/sim-core';
 import { THIS_CHECKOUT } from '../project-copy.ts';
-import { parseCount, readArguments, refuse } from '../script.ts';
+import { chooseNames, parseCount, readArguments, refuse } from '../script.ts';
 import { fuzz, search, seedRange, SEEDS_PER_SEARCH } from './campaigns.ts';
 import { PROTOCOLS, readBugs, SETS, type Protocol, type ProtocolBug } from './catalog.ts';
 import { describeCampaign, describeResults, describeSearch, type BugResult } from './results.ts';
@@ -74,10 +73,9 @@ async function runCorrect(protocol: Protocol, mode: readonly string[]): Promise<
 function chooseBugs(): ProtocolBug[] {
   const all = readBugs();
   const known = [...PROTOCOLS, ...all].map(({ name }) => name);
-  const unknown = names.find((name) => !known.includes(name));
-  if (unknown !== undefined) refuse(`unknown protocol or bug "${unknown}"${didYouMean(unknown, known)}\n${USAGE}`);
+  const wanted = chooseNames('protocol or bug', names, known);
   const chosen = all
-    .filter(({ name, protocol }) => names.length === 0 || names.includes(name) || names.includes(protocol.name))
+    .filter(({ name, protocol }) => wanted.includes(name) || wanted.includes(protocol.name))
     .filter(({ set }) => options.set === undefined || options.set === set);
   return chosen.length > 0 ? chosen : refuse(`none of these bugs is in the set "${options.set}"\n${USAGE}`);
 }

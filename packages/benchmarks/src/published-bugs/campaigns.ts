@@ -1,4 +1,4 @@
-/** Runs the scenarios with the command line of any build of barksim, in a copy of their project. */
+/** Runs the scenarios in a copy of their project, using any barksim build's command line. */
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -26,7 +26,7 @@ export interface Search {
   readonly found: Finding | undefined;
   /** The number of violations with another symptom. */
   readonly others: number;
-  /** That of the last campaign. */
+  /** The last campaign's verdict. */
   readonly verdict: string | undefined;
 }
 
@@ -65,7 +65,9 @@ export function createProject(barksim: string): string {
 /** Runs seeds until one has the symptom, and prints each violation. Throws if a campaign cannot run. */
 export async function search(scenario: string, options: SearchOptions): Promise<Search> {
   const { project, out, bug, firstSeed, maxSeeds, maxSeconds } = options;
-  let [seeds, processorSeconds, others] = [0, 0, 0];
+  let seeds = 0;
+  let processorSeconds = 0;
+  let others = 0;
   let found: Finding | undefined;
   let verdict: string | undefined;
   while (found === undefined && seeds < maxSeeds && processorSeconds < maxSeconds) {

@@ -1,4 +1,4 @@
-/** The bugs. `published-bugs/README.md` has their sources. */
+/** The published bugs that we search for. `published-bugs/README.md` cites their reports. */
 import type { Program } from './programs.ts';
 
 export interface PublishedBug {

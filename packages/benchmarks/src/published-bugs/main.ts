@@ -1,8 +1,8 @@
-/** Measures the processor time in which default faults find published bugs of clusters, and runs their controls. */
+/** Measures how much CPU time the default faults need to find published cluster bugs, and runs their controls. */
 import fs from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { markdown, parseCount, readArguments, refuse } from '../script.ts';
+import { THIS_CHECKOUT } from '../project-copy.ts';
+import { chooseBugs, markdown, parseCount, readArguments, refuse } from '../script.ts';
 import { createProject, search, type Search } from './campaigns.ts';
 import { BUGS, type PublishedBug } from './catalog.ts';
 import { install } from './programs.ts';
@@ -11,7 +11,7 @@ const USAGE = `usage: node packages/benchmarks/dist/published-bugs/main.js [NAME
   --minutes N      processor minutes for each search, without its control (default: 30)
   --seeds N        maximum number of seeds for each search
   --first-seed N   (default: 0)
-  --barksim PATH   a built checkout, its package barksim, or the bundle of that (default: this checkout)
+  --barksim PATH   a built checkout, its barksim package, or that package's bundle (default: this checkout)
   --out FOLDER     for failure files (default: in the copy of the project)
   --install        only install the programs`;
 
@@ -19,7 +19,7 @@ const OPTIONS = {
   minutes: { type: 'string', default: '30' },
   seeds: { type: 'string', default: '1000000' },
   'first-seed': { type: 'string', default: '0' },
-  barksim: { type: 'string', default: fileURLToPath(new URL('../../../..', import.meta.url)) },
+  barksim: { type: 'string', default: THIS_CHECKOUT },
   out: { type: 'string' },
   install: { type: 'boolean', default: false },
 } as const;
@@ -32,7 +32,7 @@ const maxSeconds = 60 * parseCount('minutes', options.minutes);
 const maxSeeds = parseCount('seeds', options.seeds);
 const firstSeed = parseCount('first-seed', options['first-seed'], 0);
 const barksim = findPackage(options.barksim);
-const bugs = names.length === 0 ? BUGS : names.map(findBug);
+const bugs = chooseBugs(names, BUGS);
 
 try {
   for (const program of new Set(bugs.flatMap(({ programs }) => programs))) install(program);
@@ -92,9 +92,4 @@ function findPackage(given: string): string {
   const folders = ['packages/barksim', '.', '..'].map((relative) => path.resolve(given, relative));
   const built = folders.find((folder) => fs.existsSync(path.join(folder, 'bundle/main.js')));
   return built ?? refuse(`invalid --barksim "${given}": expected the folder of a built checkout, package or bundle`);
-}
-
-function findBug(name: string): PublishedBug {
-  const known = BUGS.map((bug) => bug.name).join(', ');
-  return BUGS.find((bug) => bug.name === name) ?? refuse(`unknown bug "${name}": expected one of ${known}`);
 }

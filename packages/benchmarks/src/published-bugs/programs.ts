@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Servers of root run as the user nobody, who cannot enter the home folder of root. */
+/** Under root, servers run as `nobody`, who can't read root's home folder. */
 export const CACHE = path.join(
   process.getuid?.() === 0 ? '/opt' : path.join(os.homedir(), '.cache'),
   'barksim-published-bugs',
@@ -31,7 +31,7 @@ const RECIPES = {
     'micromamba create --yes --quiet --always-copy --prefix "$PWD/env" --channel conda-forge etcd=3.4.16',
     'ln -s env/bin',
   ],
-  // The package of Debian 12.
+  // Debian 12's package.
   'etcd-3.4.23': [
     'curl -fsSLo etcd.deb http://deb.debian.org/debian/pool/main/e/etcd/etcd-server_3.4.23-4+b4_amd64.deb',
     'echo 3a9445d4560ad6de1c375756b2a17d97713df44cbd20a658c871fe108af7ef5d etcd.deb | sha256sum --check',

@@ -1,9 +1,7 @@
 /**
- * Tests whether the real servers are deterministic on a busy machine, and measures their processor time. Each seed runs in
- * two processes of an ordinary user. The second one has another order of seeds, and limits like those of Docker. The
- * fingerprints and all replies of the servers must be the same.
- *
- *     node packages/benchmarks/dist/real-servers/main.js [NAME...] [--seeds 1..200] [--busy-loops 2]
+ * Tests whether real servers stay deterministic on a busy machine, and measures their CPU time. Each seed runs in two
+ * unprivileged processes. The second takes the seeds in a different order, under Docker-like restrictions. The
+ * fingerprints and every server reply must match.
  */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -11,9 +9,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import readline from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
-import { markdown, parseCount, refuse } from '../script.ts';
+import { chooseNames, markdown, parseCount, readArguments, refuse } from '../script.ts';
 import { Comparison } from './comparison.ts';
 import type { Job, Message, SeedResult } from './runner.ts';
 
@@ -28,11 +25,12 @@ const IS_ROOT = process.getuid?.() === 0;
 const SEEDS_PER_LINE = 10;
 const HEAD = ['scenario', 'equal pairs', 'distinct runs', 'boot and setup', 'seed', 'virtual time of a seed'];
 
-const { values, positionals } = parseArgs({
-  allowPositionals: true,
-  options: { seeds: { type: 'string', default: '200' }, 'busy-loops': { type: 'string', default: '2' } },
-});
-const names = chooseScenarios(positionals);
+const USAGE = 'usage: node packages/benchmarks/dist/real-servers/main.js [NAME...] [--seeds 1..200] [--busy-loops 2]';
+const OPTIONS = { seeds: { type: 'string', default: '200' }, 'busy-loops': { type: 'string', default: '2' } } as const;
+
+const { values, positionals } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
+const known = fs.readdirSync(SCENARIOS).flatMap((file) => (file.endsWith(SUFFIX) ? path.basename(file, SUFFIX) : []));
+const names = chooseNames('scenario', positionals, known);
 const seeds = parseSeeds(values.seeds);
 const loopCount = parseCount('busy-loops', values['busy-loops'], 0);
 
@@ -42,13 +40,6 @@ const rows: string[][] = [];
 for (const name of names) rows.push(await compare(name));
 console.log(`\nBusy loops: ${loopCount}. Boots and seeds are mean processor times, with the servers.\n`);
 console.log(markdown(HEAD, rows).join('\n'));
-
-function chooseScenarios(chosen: readonly string[]): readonly string[] {
-  const all = fs.readdirSync(SCENARIOS).flatMap((file) => (file.endsWith(SUFFIX) ? path.basename(file, SUFFIX) : []));
-  const unknown = chosen.find((name) => !all.includes(name));
-  if (unknown !== undefined) refuse(`unknown scenario "${unknown}": expected one of ${all.join(', ')}`);
-  return chosen.length > 0 ? chosen : all;
-}
 
 function parseSeeds(typed: string): number[] {
   const [, first = '1', last] = /^(?:(\d{1,15})\.\.)?(\d{1,15})$/.exec(typed) ?? [];

@@ -1,4 +1,4 @@
-/** The process that runs each seed of one scenario once. Its argument is a `Job`, and it prints a `Message` on each line. */
+/** The child process that runs each of a scenario's seeds once. It takes a `Job`, and prints one `Message` per line. */
 import { createHash } from 'node:crypto';
 import { runSeed, SECOND } from 'barksim';
 import type { RunReport, Scenario } from '@barksim/sim-core';

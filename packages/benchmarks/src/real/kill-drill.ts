@@ -38,7 +38,7 @@ export function killDrill(repeats: number): Promise<void> {
 }
 
 async function copyInAndOut(source: string, folder: string, repeat: number): Promise<string> {
-  // A server that is down for 6 s counts as dead, so its chunks are copied. After 1 s, the master has usually not noticed.
+  // After 6 s, a server counts as dead and its chunks are copied. After 1 s, the master usually hasn't noticed.
   const options = ['--restart-after', repeat % 4 === 2 ? '6' : '1'];
   const cluster = await startBarkfs(path.join(folder, 'cluster'), options);
   const { url, token } = cluster.client.connection;

@@ -1,4 +1,4 @@
-/** A cluster of `barkfs up`, for drills. */
+/** Starts a local cluster with `barkfs up`, for drills. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -18,7 +18,7 @@ export interface LocalBarkfs {
   pidOf(node: string): number;
   /** Waits until all nodes run, and all chunks have their replicas. */
   untilHealthy(): Promise<void>;
-  /** Kills all nodes. Throws if one has ended by an error before. */
+  /** Kills all nodes. Throws if one of them had already failed. */
   stop(): Promise<void>;
 }
 

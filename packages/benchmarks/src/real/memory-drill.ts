@@ -5,6 +5,7 @@ import fs from 'node:fs';
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
+import { markdownRow } from '../script.ts';
 import { BARKFS, inTemporaryFolder, startBarkfs } from './local-barkfs.ts';
 
 const MEGABYTES = 2_000;
@@ -12,7 +13,10 @@ const MEGABYTES = 2_000;
 export function memoryDrill(): Promise<void> {
   return inTemporaryFolder(async (folder) => {
     const { client, pidOf, stop } = await startBarkfs(folder, []);
-    let [written, read, bytes, nextReport] = [0, 0, 0, 100];
+    let written = 0;
+    let read = 0;
+    let bytes = 0;
+    let nextReport = 100;
     function* content(): Generator<Buffer> {
       for (let i = 0; i < MEGABYTES; i += 1) {
         const part = randomBytes(1e6);
@@ -31,9 +35,7 @@ export function memoryDrill(): Promise<void> {
         // A reader that pauses must not let data pile up.
         await sleep(1_000);
         const servers = Math.max(...['cs1', 'cs2', 'cs3', 'cs4'].map(pidOf).map(residentMegabytes));
-        console.log(
-          `| ${[nextReport, residentMegabytes(get.pid!), residentMegabytes(pidOf('g1')), servers].join(' | ')} |`,
-        );
+        console.log(markdownRow([nextReport, residentMegabytes(get.pid!), residentMegabytes(pidOf('g1')), servers]));
         nextReport += 470;
       }
       if (read !== written || bytes !== MEGABYTES * 1e6) throw new Error('the file has the wrong content');

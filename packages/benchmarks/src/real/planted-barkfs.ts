@@ -1,10 +1,10 @@
-/** The command `barkfs`, with a known bug in its servers: an incomplete copy of a chunk counts as a good replica. */
+/** The `barkfs` command, with a known bug in its servers: an incomplete copy of a chunk counts as a good replica. */
 import { DiskError } from '@barksim/authoring/protocols';
 import { barkfsZoo, makeBarkfsPrograms } from '@barksim/scenarios';
 import { runCommandLine } from 'barkfs';
 import * as bundled from 'barksim/protocols';
 
-// The zoo is not in an entry of barksim. Its programs must recognize the errors of the host in the bundle.
+// The known bugs aren't part of barksim's public API, so their programs must learn to recognize the bundle's errors.
 Object.setPrototypeOf(bundled.DiskError.prototype, DiskError.prototype);
 
 const bug = barkfsZoo.find(({ id }) => id === 'C5')!;

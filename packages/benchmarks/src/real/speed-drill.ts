@@ -4,6 +4,8 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import http from 'node:http';
 import { text } from 'node:stream/consumers';
+import { markdownRow } from '../script.ts';
+import { median, quantile } from '../stopwatch.ts';
 import { FILE_STORES, type FileStore } from './file-stores.ts';
 import { inTemporaryFolder } from './local-barkfs.ts';
 
@@ -37,11 +39,7 @@ export async function speedDrill(rounds: number): Promise<void> {
   }
   console.log(`| | ${Object.keys(FILE_STORES).join(' | ')} |`);
   for (const [figure, byStore] of Object.entries(samples))
-    console.log(
-      `| ${figure} | ${Object.values(byStore)
-        .map((values) => rounded(quantile(values, 0.5)))
-        .join(' | ')} |`,
-    );
+    console.log(markdownRow([figure, ...Object.values(byStore).map(median).map(rounded)]));
 }
 
 async function measureStore(store: FileStore): Promise<Figures> {
@@ -67,7 +65,8 @@ async function measureLoad(
   method: string,
   data: Buffer,
 ): Promise<Figures> {
-  const [startMillis, startCpuMillis] = [performance.now(), processorMillis(store)];
+  const startMillis = performance.now();
+  const startCpuMillis = processorMillis(store);
   const latencies: number[] = [];
   let next = 0;
   const client = async (): Promise<void> => {
@@ -90,20 +89,20 @@ async function transfer({ urlOf, headers }: FileStore, method: string, file: str
   const request = http.request(urlOf(file), { method, headers }).end(method === 'PUT' ? data : undefined);
   const [response] = await once(request, 'response');
   if (response.statusCode >= 300) throw new Error(`${method} ${file}: ${response.statusCode} ${await text(response)}`);
-  let [offset, isEqual] = [0, true];
-  response.on('data', (part: Buffer) => (isEqual &&= part.equals(data.subarray(offset, (offset += part.length)))));
+  let offset = 0;
+  let isEqual = true;
+  response.on('data', (part: Buffer) => {
+    isEqual &&= part.equals(data.subarray(offset, offset + part.length));
+    offset += part.length;
+  });
   await once(response, 'end');
   if (method === 'GET' && !(isEqual && offset === data.length)) throw new Error(`${file} has the wrong content`);
 }
 
-/** Of all servers. Linux counts user and system time in units of 10 ms. */
+/** Sums the CPU time of all servers. Linux counts user and system time in units of 10 ms. */
 function processorMillis({ pids }: FileStore): number {
   const ticks = pids.flatMap((pid) => fs.readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ').slice(13, 15));
   return ticks.reduce((sum, count) => sum + 10 * Number(count), 0);
-}
-
-function quantile(values: readonly number[], share: number): number {
-  return values.toSorted((left, right) => left - right)[Math.floor(values.length * share)]!;
 }
 
 function rounded(value: number): number {

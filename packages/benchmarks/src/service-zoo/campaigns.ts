@@ -56,7 +56,8 @@ export class Campaigns {
   /** Runs seeds from `first` on, until one violates an expected property. */
   search({ name, properties }: ServiceBug, first: number, limit: number): Search {
     const others: Alarm[] = [];
-    let [seeds, processorSeconds] = [0, 0];
+    let seeds = 0;
+    let processorSeconds = 0;
     while (seeds < limit) {
       const campaign = this.#fuzz(name, [`--seeds=${first + seeds}..${first + limit - 1}`, '--bail']);
       seeds += campaign.seeds;

@@ -1,5 +1,5 @@
 /** The list of the bugs in `service-zoo/`. */
-import fs from 'node:fs';
+import { readJson } from '../saved-results.ts';
 
 export const ZOO_DIRECTORY = new URL('../../service-zoo/', import.meta.url);
 
@@ -20,8 +20,6 @@ export interface ServiceBug {
 }
 
 export function readBugs(): ServiceBug[] {
-  const listed: (Omit<ServiceBug, 'twin'> & Partial<ServiceBug>)[] = JSON.parse(
-    fs.readFileSync(new URL('bugs.json', ZOO_DIRECTORY), 'utf8'),
-  );
+  const listed = readJson<(Omit<ServiceBug, 'twin'> & Partial<ServiceBug>)[]>(new URL('bugs.json', ZOO_DIRECTORY));
   return listed.map((bug) => ({ twin: `${bug.name}-fixed`, ...bug }));
 }

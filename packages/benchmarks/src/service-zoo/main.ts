@@ -1,15 +1,14 @@
-/** `npm run zoo:services`: measures how many seeds it takes to find each bug of a service, and runs the fixed twins. */
+/** `npm run zoo:services`: measures how many seeds it takes to find each service bug, and runs the correct versions. */
 import os from 'node:os';
-import { didYouMean } from '@barksim/sim-core';
-import { parseCount, readArguments, refuse } from '../script.ts';
+import { chooseBugs, parseCount, readArguments } from '../script.ts';
 import { Campaigns, type Search, type TwinCampaign } from './campaigns.ts';
 import { readBugs, type ServiceBug } from './catalog.ts';
 import { describeSearches, describeShares, describeTwin, record } from './results.ts';
 
 const USAGE = `usage: npm run zoo:services -- [NAME...] [options]
-  --seeds N     maximum number of seeds per search; 0 runs only the twins (default: 1000)
+  --seeds N     maximum number of seeds per search; 0 runs only the correct versions (default: 1000)
   --repeats N   search N times for each bug: from seed 0, from the value of --seeds, and so on (default: 1)
-  --twins N     run N seeds of each twin (default: 0)
+  --twins N     run N seeds of each correct version (default: 0)
   --workers N   number of threads (default: one per core)
   --write       record the seeds that find the bugs, and update docs/internals/service-zoo.md`;
 
@@ -27,7 +26,7 @@ const repeats = parseCount('repeats', options.repeats);
 const twinSeeds = parseCount('twins', options.twins, 0);
 const workers = parseCount('workers', options.workers);
 const allBugs = readBugs();
-const bugs = names.length === 0 ? allBugs : names.map(findBug);
+const bugs = chooseBugs(names, allBugs);
 
 const searchesByBug: Record<string, readonly Search[]> = {};
 const twins: Record<string, TwinCampaign> = {};
@@ -61,10 +60,4 @@ function measure(bug: ServiceBug): boolean {
     console.error((error as Error).message);
     return false;
   }
-}
-
-function findBug(name: string): ServiceBug {
-  const known = allBugs.map((bug) => bug.name);
-  const hint = didYouMean(name, known) || `: expected one of ${known.join(', ')}`;
-  return allBugs.find((bug) => bug.name === name) ?? refuse(`unknown bug "${name}"${hint}`);
 }

@@ -1,6 +1,7 @@
 /** The results of the service zoo: the saved seeds, their table in the docs, and the output of a campaign. */
 import fs from 'node:fs';
 import { NO_FAULTS } from '@barksim/sim-core';
+import { readJson } from '../saved-results.ts';
 import { markdown } from '../script.ts';
 import type { Alarm, Search, TwinCampaign } from './campaigns.ts';
 import { ZOO_DIRECTORY, type ServiceBug } from './catalog.ts';
@@ -21,8 +22,7 @@ export function record(bugs: readonly ServiceBug[], searches: Readonly<Record<st
 
 /** Returns a seed that shows the bug, if a search has found one. */
 export function savedSeedOf(name: string): string | undefined {
-  const seeds: Record<string, string> = JSON.parse(fs.readFileSync(FILE, 'utf8'));
-  return seeds[name];
+  return readJson<Record<string, string>>(FILE)[name];
 }
 
 /** Counts the bugs that a campaign of 100 seeds finds, by their saved seeds. */

@@ -66,7 +66,7 @@ export function describeComparisons(comparisons: readonly Comparison[]): string 
   return [
     ...markdown(head, rows),
     '',
-    `The ratio is the checkout's processor time per event, relative to the commit's. More than ${LIMIT.toFixed(2)} fails.`,
+    `The ratio is the checkout's processor time per event, relative to the commit's. Over ${LIMIT.toFixed(2)} fails.`,
     ...comparisons.flatMap(notesOn),
   ].join('\n');
 }

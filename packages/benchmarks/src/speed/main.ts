@@ -1,6 +1,6 @@
 /** `npm run bench`: see `USAGE`, and docs/internals/performance.md. */
 import { THIS_CHECKOUT } from '../project-copy.ts';
-import { parseCount, readArguments, refuse } from '../script.ts';
+import { chooseNames, parseCount, readArguments, refuse } from '../script.ts';
 import { CAMPAIGNS, CheckoutError, runCampaign, type Campaign, type Cost } from './campaigns.ts';
 import { buildCommit, resolveCommit } from './checkouts.ts';
 import { describeComparisons, isTooSlow, ratioOf, takeTurns, type Comparison } from './comparison.ts';
@@ -28,7 +28,7 @@ try {
 }
 
 function compare(): void {
-  const names = chosenScenarios();
+  const names = chooseNames('scenario', positionals, SCENARIOS);
   const seeds = values.seeds === undefined ? undefined : parseCount('seeds', values.seeds);
   const comparisons = CAMPAIGNS.filter(({ scenario }) => names.includes(scenario)).flatMap(
     (campaign) => compareOne({ ...campaign, seeds: seeds ?? campaign.seeds }) ?? [],
@@ -72,13 +72,6 @@ function compareOne(campaign: Campaign): Comparison | undefined {
     },
   );
   return { scenario, commit, turns };
-}
-
-/** Returns the scenarios that the user has named, or all. */
-function chosenScenarios(): readonly string[] {
-  const unknown = positionals.find((name) => !SCENARIOS.includes(name));
-  if (unknown !== undefined) refuse(`bench: unknown scenario "${unknown}"\n${USAGE}`);
-  return positionals.length === 0 ? SCENARIOS : positionals;
 }
 
 /** Prints progress to standard error, because standard output has the result. */

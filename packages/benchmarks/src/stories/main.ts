@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { callFromEventLoop } from '@barksim/sim-core';
-import { refuse } from '../script.ts';
+import { chooseNames, readArguments } from '../script.ts';
 import { MISTAKES, type PlantedRun } from './planted-runs.ts';
 import { scoreOf, type Score } from './score.ts';
 import { explainRun, judge, showsFocus, type Verdict } from './wrong-events.ts';
@@ -14,14 +14,15 @@ Only a whole group is compared with docs/internals/stories.md, or written to it.
 const PAGE = new URL('../../../../docs/internals/stories.md', import.meta.url);
 const MAX_MEDIAN_LINES = 25;
 
-const isWriting = process.argv.includes('--write');
-const wanted = process.argv.slice(2).filter((word) => word !== '--write');
+const OPTIONS = { write: { type: 'boolean', default: false } } as const;
+
+const { values: options, positionals } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
 const groups = Object.entries(MISTAKES);
 /** Only the totals of these groups are shown, so that nothing gets tuned on their bugs. */
 const isHeldOut = (group: string): boolean => group.startsWith('held-out');
 const shownMistakes = groups.flatMap(([group, mistakes]) => (isHeldOut(group) ? [] : mistakes));
 const known = [...groups.map(([group]) => group.toLowerCase()), ...shownMistakes.map(({ name }) => name)];
-for (const word of wanted) if (!known.includes(word)) refuse(`unknown argument "${word}"\n${USAGE}`);
+const wanted = chooseNames('group or bug', positionals, known);
 
 const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-stories-'));
 process.on('exit', () => fs.rmSync(folder, { recursive: true }));
@@ -37,14 +38,14 @@ function measure(name: string, run: PlantedRun): Verdict {
   return judge(run, failure);
 }
 
-function describeVerdict({ lines, isTold, isInFocus }: Verdict): string {
-  const shown = isTold ? 'shows the mistake' : 'misses the mistake';
+function describeVerdict({ lines, isShown, isInFocus }: Verdict): string {
+  const shown = isShown ? 'shows the mistake' : 'misses the mistake';
   return `${lines} lines, ${isInFocus ? 'points at the mistake' : shown}`;
 }
 
 /** Compares a file with its new text, or writes it. */
 function settle(file: URL, text: string): void {
-  if (isWriting) fs.writeFileSync(file, text);
+  if (options.write) fs.writeFileSync(file, text);
   else if (fs.readFileSync(file, 'utf8') !== text)
     fail(`${path.basename(file.pathname)} is out of date: if the change is intended, run again with --write`);
 }
@@ -62,7 +63,7 @@ function report(group: string, { row, misses, medianLines }: Score): void {
 }
 
 for (const [group, mistakes] of groups) {
-  const isWhole = wanted.length === 0 || wanted.includes(group.toLowerCase());
+  const isWhole = wanted.includes(group.toLowerCase());
   const verdicts = [];
   for (const { name, load } of mistakes.filter((mistake) => isWhole || wanted.includes(mistake.name))) {
     const run = await load(folder);

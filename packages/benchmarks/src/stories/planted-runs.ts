@@ -5,6 +5,7 @@ import { LADDER, readExerciseFile, solutionOf } from '@barksim/course';
 import { loadAttempt, wrongSolutionsOf } from '@barksim/course/attempts';
 import { findScenario } from '@barksim/scenarios';
 import type { Failure, RunOptions, Scenario } from '@barksim/sim-core';
+import { KNOWN_BUGS_FILE, readJson, type FailingSeeds } from '../saved-results.ts';
 import { protocolBugs } from './protocol-runs.ts';
 
 export interface StoredRun extends Pick<Failure, 'seed' | 'foundIn'> {
@@ -42,12 +43,8 @@ export const MISTAKES: Readonly<Record<string, readonly Mistake[]>> = {
   'held-out-shrunk': protocolBugs('held-out', 'shrunk'),
 };
 
-function readSeeds(file: string): Record<string, { scenario: string; seed: number }> {
-  return JSON.parse(fs.readFileSync(new URL(`../../../${file}`, import.meta.url), 'utf8'));
-}
-
 function knownBugs(family: string): Mistake[] {
-  return Object.entries(readSeeds('scenarios/test/golden/known-bugs.json'))
+  return Object.entries(readJson<FailingSeeds>(KNOWN_BUGS_FILE))
     .filter(([, { scenario }]) => scenario.startsWith(`${family}/`))
     .map(([bug, stored]) => {
       const scenario = findScenario(stored.scenario)!;
@@ -56,7 +53,7 @@ function knownBugs(family: string): Mistake[] {
 }
 
 function wrongSolutions(): Mistake[] {
-  const seeds = readSeeds('course/test/golden/failing-seeds.json');
+  const seeds = readJson<FailingSeeds>(new URL('../../../course/test/golden/failing-seeds.json', import.meta.url));
   return LADDER.flatMap((exercise) =>
     wrongSolutionsOf(exercise).map((wrong) => {
       const name = `${exercise.name}/${wrong.name}`;

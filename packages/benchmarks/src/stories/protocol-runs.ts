@@ -7,6 +7,7 @@ import { findLayout, loadScenarioFiles, registerTypeScriptHooks } from '@barksim
 import { callFromEventLoop, failureOf, replayOptions, runSeed, type Scenario } from '@barksim/sim-core';
 import { THIS_CHECKOUT } from '../project-copy.ts';
 import { plant, readBugs, type ProtocolBug, type Variant } from '../protocol-zoo/catalog.ts';
+import { readJson, writeEntries } from '../saved-results.ts';
 import { processorSeconds } from '../stopwatch.ts';
 import type { Mistake, PlantedRun, StoredRun } from './planted-runs.ts';
 import { WRONG_IF } from './wrong-events.ts';
@@ -18,7 +19,7 @@ type Form = 'found' | 'shrunk';
 /** Null if the search found no failure. */
 type StoredRuns = Readonly<Record<Form, StoredRun>> | null;
 
-const storedRuns: Record<string, StoredRuns> = JSON.parse(fs.readFileSync(RUNS_FILE, 'utf8'));
+const storedRuns = readJson<Record<string, StoredRuns>>(RUNS_FILE);
 
 /** The Go Raft is left out, because its bugs have no witnesses. */
 export function protocolBugs(set: ProtocolBug['set'], form: Form): Mistake[] {
@@ -36,8 +37,8 @@ async function loadRun(bug: ProtocolBug, form: Form, folder: string): Promise<Pl
   const scenario = await loadVariant(bug, folder);
   if (storedRuns[name] === undefined) {
     storedRuns[name] = await search(scenario);
-    const lines = Object.entries(storedRuns).map(([key, runs]) => `  "${key}": ${JSON.stringify(runs)}`);
-    fs.writeFileSync(RUNS_FILE, `{\n${lines.sort().join(',\n')}\n}\n`);
+    const sorted = Object.entries(storedRuns).sort(([left], [right]) => (left < right ? -1 : 1));
+    writeEntries(RUNS_FILE, sorted);
   }
   const stored = storedRuns[name]?.[form];
   if (stored === undefined) return undefined;

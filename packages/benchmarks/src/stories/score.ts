@@ -1,4 +1,6 @@
 /** Sums up the verdicts on a group of stories. */
+import { markdownRow } from '../script.ts';
+import { median } from '../stopwatch.ts';
 import type { Verdict } from './wrong-events.ts';
 
 export interface Score {
@@ -10,9 +12,9 @@ export interface Score {
 }
 
 export function scoreOf(group: string, verdicts: readonly (Verdict & { readonly name: string })[]): Score {
-  const misses = verdicts.filter(({ isTold }) => !isTold).map(({ name }) => `${name}\n`);
+  const misses = verdicts.filter(({ isShown }) => !isShown).map(({ name }) => `${name}\n`);
   const focused = verdicts.filter(({ isInFocus }) => isInFocus);
-  const medianLines = verdicts.map(({ lines }) => lines).sort((a, b) => a - b)[verdicts.length >> 1]!;
+  const medianLines = median(verdicts.map(({ lines }) => lines));
   const cells = [group, verdicts.length, verdicts.length - misses.length, focused.length, medianLines];
-  return { row: `| ${cells.join(' | ')} |`, misses: misses.join(''), medianLines };
+  return { row: markdownRow(cells), misses: misses.join(''), medianLines };
 }

@@ -1,4 +1,4 @@
-/** Measures whether the stories of planted bugs show an event at which the planted code has decided wrongly. */
+/** Measures whether a planted bug's story shows an event in which the planted code made a wrong decision. */
 import { isDeepStrictEqual } from 'node:util';
 import { withStory } from '@barksim/debugger';
 import {
@@ -21,7 +21,7 @@ export const WRONG_IF = `((isWrong) => isWrong && console.log('${WITNESS_LINE}')
 export interface Verdict {
   readonly lines: number;
   /** Whether the story has a wrong event. */
-  readonly isTold: boolean;
+  readonly isShown: boolean;
   /** Whether the place to look at is a wrong event. */
   readonly isInFocus: boolean;
 }
@@ -43,8 +43,8 @@ export function judge(run: PlantedRun, failure: Failure): Verdict {
   const { lines, focus } = failure.story!;
   const isWrongAt = 'witnessed' in run ? askWitness(run, failure) : compareWithCorrect(run, failure);
   const isInFocus = focus !== undefined && isWrongAt(focus.eventIndex);
-  const isTold = isInFocus || lines.toReversed().some(({ eventIndex }) => isWrongAt(eventIndex));
-  return { lines: lines.length, isTold, isInFocus };
+  const isShown = isInFocus || lines.toReversed().some(({ eventIndex }) => isWrongAt(eventIndex));
+  return { lines: lines.length, isShown, isInFocus };
 }
 
 /** A process's state can't be loaded into another program, so the planted code itself reports its wrong events. */

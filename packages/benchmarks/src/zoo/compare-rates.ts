@@ -1,14 +1,13 @@
 /** Compares how many seeds it takes to find the known bugs with their saved seeds. */
-import fs from 'node:fs';
+import { KNOWN_BUGS_FILE, readJson, type FailingSeeds } from '../saved-results.ts';
 
-const SEEDS = new URL('../../../scenarios/test/golden/known-bugs.json', import.meta.url);
 /** How many times as many seeds the bugs may take, on average, before the comparison fails. */
 const TOLERANCE = 1.25;
 const MAX_SHOWN = 10;
 
 /** Returns, by bug, the number of seeds from 0 up to its saved one. */
 export function savedRates(): Map<string, number> {
-  const saved: Record<string, { readonly seed: number }> = JSON.parse(fs.readFileSync(SEEDS, 'utf8'));
+  const saved = readJson<FailingSeeds>(KNOWN_BUGS_FILE);
   return new Map(Object.entries(saved).map(([id, { seed }]) => [id, seed + 1]));
 }
 

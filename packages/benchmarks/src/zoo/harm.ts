@@ -1,9 +1,9 @@
 /** `npm run zoo:harm`: measures how many events the search takes from a known bug's failing seed to its harm. */
-import fs from 'node:fs';
 import { BranchingSearch, hasHarm } from '@barksim/fuzzer';
 import { findScenario } from '@barksim/scenarios';
 import { runSeed, type Harm, type Plan, type RunOptions, type RunReport } from '@barksim/sim-core';
-import { parseCount, readArguments, refuse } from '../script.ts';
+import { KNOWN_BUGS_FILE, readJson, writeEntries, type FailingSeeds } from '../saved-results.ts';
+import { chooseNames, parseCount, readArguments } from '../script.ts';
 
 const USAGE = `usage: npm run zoo:harm -- [BUG ...] [options]
   --events N   the budget of each search (default: 3000000)
@@ -17,8 +17,7 @@ const OPTIONS = {
   save: { type: 'boolean', default: false },
 } as const;
 
-const SEEDS = new URL('../../../scenarios/test/golden/known-bugs.json', import.meta.url);
-const HARMS = new URL('known-harm.json', SEEDS);
+const HARMS = new URL('known-harm.json', KNOWN_BUGS_FILE);
 
 /** An entry of known-harm.json. */
 interface SavedHarm {
@@ -28,11 +27,10 @@ interface SavedHarm {
   readonly plan: Plan;
 }
 
-const seeds: Record<string, { scenario: string; seed: number }> = JSON.parse(fs.readFileSync(SEEDS, 'utf8'));
+const seeds = readJson<FailingSeeds>(KNOWN_BUGS_FILE);
 const { values: options, positionals } = readArguments({ options: OPTIONS, allowPositionals: true }, USAGE);
 const maxEvents = parseCount('events', options.events);
-const bugs = positionals.length > 0 ? positionals : Object.keys(readHarms());
-for (const bug of bugs) if (!Object.hasOwn(seeds, bug)) refuse(`unknown bug "${bug}"\n${USAGE}`);
+const bugs = positionals.length > 0 ? chooseNames('bug', positionals, Object.keys(seeds)) : Object.keys(readHarms());
 
 let foundCount = 0;
 for (const bug of bugs) {
@@ -73,10 +71,9 @@ function search(bug: string): SavedHarm | undefined {
 function save(bug: string, found: SavedHarm | undefined): void {
   const earlier = readHarms()[bug];
   const kept = earlier && hasHarm(run(bug, earlier.seed, { plan: earlier.plan })) ? { ...earlier, events: null } : null;
-  const harms = Object.entries({ ...readHarms(), [bug]: found ?? kept });
-  fs.writeFileSync(HARMS, `{\n${harms.map(([id, each]) => `  "${id}": ${JSON.stringify(each)}`).join(',\n')}\n}\n`);
+  writeEntries(HARMS, Object.entries({ ...readHarms(), [bug]: found ?? kept }));
 }
 
 function readHarms(): Record<string, SavedHarm | null> {
-  return JSON.parse(fs.readFileSync(HARMS, 'utf8'));
+  return readJson(HARMS);
 }

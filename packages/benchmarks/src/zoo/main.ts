@@ -35,7 +35,8 @@ process.exitCode = await zoo();
 
 async function zoo(): Promise<number> {
   const options = readArguments({ options: OPTIONS }, USAGE).values;
-  const [limit, repeats] = [parseCount('seeds', options.seeds), parseCount('repeats', options.repeats)];
+  const limit = parseCount('seeds', options.seeds);
+  const repeats = parseCount('repeats', options.repeats);
   const hunts = selectBugs(options.bug).flatMap((bug) =>
     Array.from({ length: repeats }, (_, range) => ({ ...bug, firstSeed: BigInt(range * limit), limit })),
   );

@@ -67,11 +67,12 @@ function summaryLines(summary: ZooSummary): string[] {
       : `${foundAlways} always found, ${foundSometimes} sometimes, ${foundNever} never`;
   const complete = shares.findIndex(({ percent }) => percent === 100);
   const shown = complete === -1 ? shares : shares.slice(0, complete + 1);
+  const within = shown.map(({ seeds, percent }) => `${counted(seeds, 'seed')}: ${percentText(percent)}`);
   return [
     `${counted(bugs.length, 'bug')}, ${searches}: ${found}.`,
     ...(misjudged === 0 ? [] : [`${counted(misjudged, 'bug')} violated an unexpected property.`]),
     `Median: ${counted(summary.medianSeeds, 'seed')}, ${counted(summary.medianEvents, 'event')}.`,
-    `Found within ${shown.map(({ seeds, percent }) => `${counted(seeds, 'seed')}: ${percentText(percent)}`).join(', ')}.`,
+    `Found within ${within.join(', ')}.`,
   ];
 }
 
