@@ -18,7 +18,7 @@ import { packageFolders, scratchFile } from './workspace.mjs';
  */
 const SCOPES = /** @type {const} */ (['barksim', 'tarball', 'all']);
 
-/** A path that starts with `*` applies to the root and to every package. */
+/** A path that starts with `*` applies to the root, the docs site and every package. */
 const FILES = {
   install: {
     inputs: ['pnpm-lock.yaml', 'pnpm-workspace.yaml', '.pnpmfile.cjs', '*/package.json'],
@@ -85,6 +85,8 @@ function hashInputs(root, step) {
 
 /** @type {(root: string, patterns: string[]) => string[]} */
 function findExisting(root, patterns) {
-  const files = ['.', ...packageFolders(root)].flatMap((folder) => patterns.map((each) => each.replace('*', folder)));
+  const files = ['.', 'docs', ...packageFolders(root)].flatMap((folder) =>
+    patterns.map((each) => each.replace('*', folder)),
+  );
   return [...new Set(files)].filter((file) => fs.existsSync(path.join(root, file)));
 }
