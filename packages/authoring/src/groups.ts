@@ -203,7 +203,8 @@ export class Cluster {
       const ids = Array.from({ length: count }, (_, position) => names.push(nameAt(position)) - 1);
       const own = isPlaced(program) ? program.narrator : undefined;
       if (kit?.group !== name) return { name, program, details, ids, isSingle };
-      const narrator = { replica: kit.replica, ...(details.narrator ?? kit.narrate(own)) };
+      const ofKit = kit.narrate(ids, own);
+      const narrator = { replica: kit.replica, role: ofKit.role!, ...(details.narrator ?? ofKit) };
       return {
         name,
         program,

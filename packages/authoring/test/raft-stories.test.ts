@@ -12,11 +12,11 @@ const viewOf = (role: RaftView['role'], terms: number[], commitIndex: number): R
 
 /** Returns the sentences about a follower that handles a message of the leader, whose log has the terms 1, 2 and 2. */
 function tell(before: RaftView, after: RaftView): string[] {
-  const narrator = raftKit({ group: 'n', view: (state) => state })(() => undefined).kit!.narrate({
+  const narrator = raftKit({ group: 'n', view: (state) => state })(() => undefined).kit!.narrate([0, 1], {
     message: ({ text }) => text,
   });
   const leader = viewOf('leader', [1, 2, 2], 2);
-  const shared = { nodeNames: ['n1', 'n2'], memory: new Map(), stateOf: () => leader };
+  const shared = { nodeNames: ['n1', 'n2'], lines: [], memory: new Map(), stateOf: () => leader };
   const event = (fields: object) => narrator.event!({ ...shared, ...fields } as unknown as NarratedEvent);
   event({ node: 'n1', header: { kind: 'timer' }, before: leader, after: leader });
   const header = { kind: 'message', type: 'udp', from: 'n1', data: { text: 'a heartbeat' } };

@@ -23,7 +23,7 @@ export interface Kit {
   /** The `epoch` of the group takes precedence. */
   readonly epoch: (state: unknown) => number | string;
   /** The `narrator` of the group takes precedence. `own` is the narrator of the program, if it has one. */
-  narrate(own: Narrator | undefined): Narrator;
+  narrate(servers: readonly NodeId[], own?: Narrator): Narrator;
   /** Becomes part of the narrator, also if the group has its own. */
   readonly replica: NonNullable<Narrator['replica']>;
   /** The moments of its nodes, at which triggers start faults. */

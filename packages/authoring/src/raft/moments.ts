@@ -1,7 +1,7 @@
 /** The moments of a Raft node at which a fault is most likely to show a bug. */
 import { watchChanges, type Moments, type MomentWatcher } from '@barksim/sim-core';
 import type { TriggerOptions } from '../random-faults/draw-triggers.ts';
-import { lastIndexOf } from './narrator.ts';
+import { lastIndexOf } from './narration/words.ts';
 import type { RaftView } from './views.ts';
 
 /** Each function creates a watcher of views. */

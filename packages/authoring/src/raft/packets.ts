@@ -84,7 +84,8 @@ export function isSegment(sent: Sent | undefined): boolean {
   return sent?.connection !== undefined && (sent.to === 'client' || sent.to === 'server');
 }
 
-function isPacket(sent: Sent): boolean {
+/** Whether the message comes from a process. */
+export function isPacket(sent: Sent): boolean {
   return isSegment(sent) || (sent.type === 'udp' && typeof sent.bytes === 'string');
 }
 

@@ -6,7 +6,8 @@ import { areProcesses, serversOf, type Kit } from '../checks/kit.ts';
 import { DURATION, toMicros } from '../duration.ts';
 import type { NodeView, Role } from '../node-view.ts';
 import { raftMoments, raftMomentsOf } from './moments.ts';
-import { lastIndexOf, raftNarrator } from './narrator.ts';
+import { lastIndexOf } from './narration/words.ts';
+import { raftNarrator } from './narrator.ts';
 import { HARMS_OF_RAFT, PROPERTIES, PROPERTY_NAMES, type RaftProperty } from './properties.ts';
 import { observeStates, RaftObserver } from './raft-observer.ts';
 import { replicaReader } from './replicas.ts';
@@ -34,6 +35,7 @@ const OPTIONS = s.object<RaftKitOptions>(
     roles: s.object({ follower: s.anything, 'pre-candidate': s.anything, candidate: s.anything, leader: s.anything }),
     frameLength: s.callable(),
     describe: s.callable(),
+    story: s.object({ event: s.callable(), entry: s.callable(), message: s.callable(), isRoutine: s.callable() }),
     electionTimeout: DURATION,
     followsFigure2: s.trueOrFalse,
     except: s.listOf(s.text, 'a list of properties'),
@@ -85,7 +87,7 @@ export function raftKit<State = any, Entry = any, Message = any>(
       return `${role} ${term}`;
     },
     moments: raftMomentsOf(view),
-    narrate: (own) => raftNarrator(kit, own),
+    narrate: (servers, own) => raftNarrator(kit, servers, own),
     replica: replicaReader(kit),
     // A node without a disk cannot be safe after a restart.
     ...(disk === 'none' && { defaultFaults: ['pause', 'partition', 'connection-reset', 'slow-link'] }),

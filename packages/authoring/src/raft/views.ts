@@ -1,5 +1,5 @@
 /** The views that describe an implementation of Raft to the kit. Names follow figure 2 of the Raft paper. */
-import type { DurableView, NodeId } from '@barksim/sim-core';
+import type { DurableView, NarratedEvent, Narrator, NodeId } from '@barksim/sim-core';
 import type { Duration } from '../duration.ts';
 import type { RaftProperty } from './properties.ts';
 
@@ -38,6 +38,8 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
   readonly message?: (message: Message) => RaftMessageView | readonly (RaftMessageView | undefined)[] | undefined;
   /** Returns what a story adds to the role and log of a node, such as the state of its machine. */
   readonly describe?: (state: State) => string;
+  /** Adds what the kit can't see to its stories, such as the command in an entry. */
+  readonly story?: RaftStory<State, Entry, Message>;
   /** The shortest election timeout. The kit's faults last a few times as long. Default: guessed from the timers. */
   readonly electionTimeout?: Duration;
   /**
@@ -47,6 +49,14 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
   readonly followsFigure2?: boolean;
   /** Properties that the implementation does not promise, such as `raft/commits-own-term`. */
   readonly except?: readonly RaftProperty[];
+}
+
+/** Additions to the kit's stories. The sentences from `event` follow the kit's own. */
+export interface RaftStory<State, Entry, Message> extends Pick<Narrator<State, Message>, 'event' | 'isRoutine'> {
+  /** Describes the content of an entry that a node appends, such as `put x 7`. */
+  entry?(entry: Entry, event: NarratedEvent<State>): string | undefined;
+  /** Names a message. Return undefined to keep the kit's name for it. */
+  message?(message: Message): string | undefined;
 }
 
 /** The options, with the default `view` filled in. */

@@ -85,11 +85,11 @@ it('a view that never returns anything is an error', () => {
 it('a segment of TCP has the name of the message with which it starts', () => {
   const kit = raftKit({ group: 'n', view: (state) => state, message: ({ json }) => json })(() => undefined).kit!;
   const segment = { type: 'data', connection: 1, to: 'server', bytes: '{"type":"vote","term":2,"granted":true}\n' };
-  expect(kit.narrate(undefined).message!(segment)).toBe('vote of term 2');
+  expect(kit.narrate([0, 1]).message!(segment)).toBe('vote of term 2');
 });
 
 it('stories speak of terms, votes and entries', () => {
-  const narrator = raftKit({ group: 'n', view: (state) => state })(() => undefined).kit!.narrate(undefined);
+  const narrator = raftKit({ group: 'n', view: (state) => state })(() => undefined).kit!.narrate([0, 1]);
   const before: RaftView = { term: 1, role: 'leader', votedFor: 0, log: entries(1, 1, 1), commitIndex: 1 };
   const after: RaftView = { term: 2, role: 'follower', votedFor: 1, log: entries(1, 2), commitIndex: 2 };
   const event = {
@@ -98,6 +98,7 @@ it('stories speak of terms, votes and entries', () => {
     header: { kind: 'message', from: 'n2' },
     before,
     after,
+    lines: [],
     memory: new Map(),
   };
   expect(narrator.event!(event as unknown as NarratedEvent).map(({ text }) => text)).toEqual([

@@ -7,11 +7,11 @@ import type { ClusterOptions } from '../cluster-options.ts';
 import { checkCounts } from '../count-limit.ts';
 import { raftDeadlines, stableFromMicros } from './deadlines.ts';
 import { raftLiveness } from './liveness.ts';
-import { keyValueClientNarrator, raftNarrator } from './narrator/raft-narrator.ts';
 import { ExtensionObserver } from './properties/extension-observer.ts';
 import { observeHarm, RAFT_HARMS } from './properties/harm-observer.ts';
 import { RUN_MICROS, type RaftSettings } from './settings.ts';
 import { raftSimplifications } from './simplifications.ts';
+import { describeCommand, raftStory } from './story.ts';
 import { raftViews } from './views.ts';
 import { raftZoo } from './zoo/index.ts';
 
@@ -21,7 +21,7 @@ export const NEXT_VERSION = 'next';
 const server = makeRaftProgram();
 const client = makeKeyValueClient();
 
-export const serverKit: Check = raftKit({ group: 'n', ...raftViews });
+export const serverKit: Check = raftKit({ group: 'n', ...raftViews, ...raftStory });
 
 /** Options of `defineScenario`. A scenario adds its name, and draws settings and faults. */
 export const raftCluster: ClusterOptions<RaftSettings> = {
@@ -53,14 +53,13 @@ export function raftNodes({ raft, clientCount, operators, clocks, capacity, ...s
       options: raft,
       clock,
       versions: { [NEXT_VERSION]: { withOptions: nextOptions(raft) } },
-      narrator: raftNarrator,
       ...(capacity && { capacity }),
     }),
     c: group(client, {
       count: clientCount,
       options: (slot) => ({ ...settings.client, serverCount, slot }),
       clock,
-      narrator: keyValueClientNarrator,
+      narrator: { operation: describeCommand },
     }),
     o: group(raftOperator, {
       count: operators.length,

@@ -5,7 +5,7 @@
 import { defineScenario, group } from '@barksim/authoring';
 import { raftKit } from '@barksim/authoring/raft';
 import { DEFAULT_RAFT_OPTIONS, makeRaftProgram, type RaftOptions, type RaftState } from '@barksim/barkfs-nodes/raft';
-import { raftNarrator } from './narrator/raft-narrator.ts';
+import { raftStory } from './story.ts';
 import { raftViews } from './views.ts';
 import { raftZoo } from './zoo/index.ts';
 
@@ -14,10 +14,10 @@ const OPTIONS: RaftOptions = { ...DEFAULT_RAFT_OPTIONS, clusterSize: 3 };
 export const raftSmall = defineScenario({
   name: 'raft/small',
   description: 'three nodes elect leaders, for `barksim explore`',
-  nodes: { server: group(makeRaftProgram(), { count: 3, options: OPTIONS, narrator: raftNarrator }) },
+  nodes: { server: group(makeRaftProgram(), { count: 3, options: OPTIONS }) },
   duration: '5s',
   faults: ['crash', 'partition', 'loss', 'slow-link'],
-  checks: [raftKit({ group: 'server', ...raftViews })],
+  checks: [raftKit({ group: 'server', ...raftViews, ...raftStory })],
   bugs: raftZoo.map(({ id, summary, programs }) => ({ id, summary, programs: () => ({ server: programs().n }) })),
   explore: {
     timers: 2,

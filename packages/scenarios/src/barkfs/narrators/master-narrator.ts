@@ -9,7 +9,6 @@ import {
   type NamespaceRequest,
 } from '@barksim/barkfs-nodes/barkfs';
 import type { NarratedEvent, Narrator } from '@barksim/authoring/protocols';
-import { roleOf } from '../../raft/narrator/words.ts';
 import { aboutNode, chunkAt, counted, listChunks, messageNames, namesOf, type Fact } from './words.ts';
 
 type MasterEvent = NarratedEvent<MasterState>;
@@ -21,7 +20,6 @@ export const masterNarrator: Narrator<MasterState, BarkfsMessage> = {
     const known = leading === null ? '' : `; knows ${namesOf(leading.servers.keys(), nodeNames) || 'no chunk server'}`;
     return `${role} of term ${currentTerm}${known}; ${listChunks([...machine.chunks.values()].map(chunkAt))}`;
   },
-  role: roleOf,
   holdings({ leading, machine }, { clockMicros, nodeNames }) {
     if (leading === null || clockMicros === undefined) return undefined;
     return [...machine.chunks.values()].map(({ handle, version }) => {

@@ -23,7 +23,7 @@ import {
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import { hadDiskFault } from '../../../disk-faults.ts';
-import { describeConfiguration } from '../../narrator/words.ts';
+import { describeConfiguration } from '../../story.ts';
 import { durableSnapshot, durableTerm, hasLostDisk, isInRepair, lastDurableIndex } from '../observed/disk-state.ts';
 import type { CommittedLog } from '../reference/committed-log.ts';
 import { countIn, isQuorum, quorumsIntersect, setOf, voterSetsOf } from '../observed/node-sets.ts';

@@ -1,0 +1,54 @@
+/** Reads the log in a view, and names entries, nodes and messages. */
+import type { KitOptions, RaftMessageView, RaftView } from '../views.ts';
+
+export function firstIndexOf({ firstIndex = 1 }: RaftView): number {
+  return firstIndex;
+}
+
+export function lastIndexOf({ firstIndex = 1, log = [] }: RaftView): number {
+  return firstIndex + log.length - 1;
+}
+
+export function termAt(
+  { termOf = (entry) => entry.term }: KitOptions,
+  view: RaftView,
+  index: number,
+): number | undefined {
+  const entry = view.log?.[index - firstIndexOf(view)];
+  return entry === undefined || entry === null ? undefined : termOf(entry);
+}
+
+/** Returns text such as `entry 7 of term 2`, or `entries 5 to 7, the last of term 2`. */
+export function describeEntries(kit: KitOptions, view: RaftView, from: number, to: number): string {
+  const term = termAt(kit, view, to);
+  if (term === undefined) return from === to ? `entry ${to}` : `entries ${from} to ${to}`;
+  if (from === to) return `entry ${to} of term ${term}`;
+  return `entries ${from} to ${to}${termAt(kit, view, from) === term ? '' : ', the last'} of term ${term}`;
+}
+
+export function describeLog(kit: KitOptions, view: RaftView): string {
+  const last = lastIndexOf(view);
+  return last <= 0 && view.log?.length === 0 ? 'an empty log' : `a log up to ${describeEntries(kit, view, last, last)}`;
+}
+
+export function describeNode(kit: KitOptions, view: RaftView): string {
+  const role = `${view.role} of term ${view.term}`;
+  return view.log === undefined ? role : `${role}, with ${describeLog(kit, view)} and commit index ${view.commitIndex}`;
+}
+
+export function describeMessage(view: RaftMessageView, type: string): string {
+  const ofTerm = `of term ${view.term}`;
+  switch (view.type) {
+    case 'request-vote':
+      return `vote request ${ofTerm}`;
+    case 'vote':
+      return `${view.granted ? 'vote' : 'refused vote'} ${ofTerm}`;
+    case 'append-entries':
+      return `AppendEntries ${ofTerm} after entry ${view.prevLogIndex}`;
+    case 'append-reply':
+      if (view.success && view.matchIndex === null) return `ack ${ofTerm}`;
+      return view.success ? `ack ${ofTerm} up to entry ${view.matchIndex}` : `rejection ${ofTerm}`;
+    default:
+      return `${type} ${ofTerm}`;
+  }
+}
