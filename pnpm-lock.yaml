@@ -724,6 +724,9 @@ importers:
       '@barksim/authoring':
         specifier: workspace:*
         version: link:../authoring
+      '@barksim/checkers':
+        specifier: workspace:*
+        version: link:../checkers
       '@barksim/processes':
         specifier: workspace:*
         version: link:../processes

@@ -3,7 +3,7 @@ export { prepareHistory } from './check-file/check-file.ts';
 export { operationsOf } from './check-file/judge-object.ts';
 export { chartHistory } from './chart/chart-file.ts';
 export type { ChartBar, HistoryChart } from './chart/history-chart.ts';
-export { tryJson } from './readers/exact-json.ts';
+export { parseExactJson, tryJson } from './readers/exact-json.ts';
 export { byReturn } from './history/operation.ts';
 export type { CheckFileOptions } from './check-file/check-file.ts';
 export type { CheckReport, ModelRow } from './check-file/check-report.ts';

@@ -14,7 +14,7 @@ const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:
  */
 export function parseJson(text: string, line = 1): unknown {
   checkDepth(text, line);
-  return MAY_BE_ROUNDED.test(text) ? parseWithMarks(text) : (JSON.parse(text) as unknown);
+  return parseExactJson(text, exactNumber);
 }
 
 /** Parses JSON without rounding large numbers. Returns undefined if the text is not JSON. */
@@ -27,15 +27,15 @@ export function tryJson(text: string, line = 1): unknown {
   }
 }
 
-/**
- * Turns numbers into strings that start with `n`, so that JSON.parse does not round them. Strings get the prefix `t`.
- */
-function parseWithMarks(text: string): unknown {
+/** Like JSON.parse, but if a number might get rounded, `readNumber` converts each number from its digits. */
+export function parseExactJson(text: string, readNumber: (literal: string) => unknown): unknown {
+  if (!MAY_BE_ROUNDED.test(text)) return JSON.parse(text);
+  // Numbers become strings with the prefix `n`, so that JSON.parse leaves them alone. Strings get the prefix `t`.
   const marked = text.replace(STRING_OR_NUMBER, (token) =>
     token.startsWith('"') ? `"t${token.slice(1)}` : `"n${token}"`,
   );
   return JSON.parse(marked, (_key, value: unknown) => {
-    if (typeof value === 'string') return value.startsWith('t') ? value.slice(1) : exactNumber(value.slice(1));
+    if (typeof value === 'string') return value.startsWith('t') ? value.slice(1) : readNumber(value.slice(1));
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
     return Object.fromEntries(Object.entries(value).map(([name, held]) => [name.slice(1), held]));
   });

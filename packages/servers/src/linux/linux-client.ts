@@ -4,7 +4,7 @@ import { checkArguments, ScenarioError, type Micros, type OperationId } from '@b
 import * as s from '@barksim/sim-core/schema';
 import { NO_PORT } from '../supervised/launch.ts';
 import { realServer } from '../relay/real-server.ts';
-import { parseObject } from './exact-json.ts';
+import { parseObject } from './json-lines.ts';
 import { callerOf, describeProgram, PROGRAM_OPTIONS, type LinuxProgramOptions } from './linux-program.ts';
 import { checkAssertion } from './sdk-assertions.ts';
 

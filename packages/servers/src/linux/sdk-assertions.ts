@@ -4,7 +4,7 @@
  */
 import type { DeviceHost } from '@barksim/services/internal';
 import { REPORT_FILE } from '../supervised/launch.ts';
-import { formatJson, parseObject } from './exact-json.ts';
+import { formatJson, parseObject } from './json-lines.ts';
 
 export const SDK_ENVIRONMENT: Readonly<Record<string, string>> = { ANTITHESIS_SDK_LOCAL_OUTPUT: REPORT_FILE };
 

@@ -1,7 +1,7 @@
 /** The stores that Maelstrom offers to programs: https://github.com/jepsen-io/maelstrom/blob/main/doc/services.md */
 import { isDeepStrictEqual } from 'node:util';
 import { program, SECOND, type Micros, type Node, type Program } from '@barksim/authoring';
-import { formatJson } from '../linux/exact-json.ts';
+import { formatJson } from '../linux/json-lines.ts';
 import { ERROR_CODES, type Body, type Envelope } from './protocol.ts';
 
 /** A *version* of a store is a number of its writes. */

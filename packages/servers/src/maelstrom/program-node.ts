@@ -7,7 +7,7 @@ import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import { listPlaces } from '@barksim/services/internal';
 import { MILLISECOND, type Host, type Micros, type NodeKind, type RuntimeProbe, type TimerId } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
-import { formatJson, parseObject } from '../linux/exact-json.ts';
+import { formatJson, parseObject } from '../linux/json-lines.ts';
 import { checkAssertion } from '../linux/sdk-assertions.ts';
 import { NO_PORT, STANDARD_STREAMS, type ServerPlace, type ServerSetup } from '../supervised/launch.ts';
 import { preparedOnce } from '../relay/real-server.ts';

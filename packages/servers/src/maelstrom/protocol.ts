@@ -1,6 +1,6 @@
 /** The messages of Maelstrom: https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md */
 import type { Narrator } from '@barksim/sim-core';
-import { formatJson } from '../linux/exact-json.ts';
+import { formatJson } from '../linux/json-lines.ts';
 
 export type Body = Readonly<Record<string, any>>;
 

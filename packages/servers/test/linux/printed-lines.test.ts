@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { linuxClient, linuxServer, type LinuxServerOptions } from '../../src/index.ts';
-import { formatJson, parseObject } from '../../src/linux/exact-json.ts';
+import { formatJson, parseObject } from '../../src/linux/json-lines.ts';
 import { recipeOf } from '../scripted/recipe-of.ts';
 import { placeOf, recordingHost } from '../scripted/recording-host.ts';
 import { scriptedLink } from '../scripted/scripted-server.ts';

@@ -1,0 +1,24 @@
+/**
+ * Reads and writes the JSON lines of programs with 64-bit integers. Messages can't hold a bigint, so an integer that is
+ * too large for a number becomes `{ $integer: digits }`.
+ */
+import { parseExactJson } from '@barksim/checkers/internal';
+
+/** Returns undefined unless the line is an object. */
+export function parseObject(line: string): Record<string, any> | undefined {
+  if (!line.trimStart().startsWith('{')) return undefined;
+  try {
+    return parseExactJson(line, keepDigits) as Record<string, any>;
+  } catch {
+    return undefined;
+  }
+}
+
+function keepDigits(literal: string): unknown {
+  const value = Number(literal);
+  return /^-?\d+$/.test(literal) && !Number.isSafeInteger(value) ? { $integer: literal } : value;
+}
+
+export function formatJson(value: unknown): string {
+  return JSON.stringify(value ?? null).replace(/\{"\$integer":"(-?\d+)"\}/g, '$1');
+}
