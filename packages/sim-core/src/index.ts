@@ -1,5 +1,6 @@
 /** The main entry: writing scenarios, running them, and going through their runs. `internal.ts` has the engine. */
 
+export * from './values/counts.ts';
 export * from './values/time.ts';
 export type * from './contract/node-contract.ts';
 export type * from './values/ids.ts';

@@ -1,10 +1,5 @@
 /** Formats numbers for people. */
-import { MINUTE, SECOND, type Micros } from '@barksim/sim-core';
-
-/** `1234567` as `1,234,567`. */
-export function grouped(value: number): string {
-  return String(Math.round(value)).replaceAll(/\B(?=(\d{3})+$)/g, ',');
-}
+import { grouped, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 
 /** A rate with three significant digits: `950`, `12.3 k`, `2.41 M`. */
 export function rate(perSecond: number): string {
@@ -25,9 +20,4 @@ export function span(micros: Micros): string {
 
 function twoDigits(value: number): string {
   return String(value).padStart(2, '0');
-}
-
-/** `1 seed`, `2 seeds`. */
-export function counted(count: number, noun: string): string {
-  return `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -7,9 +7,8 @@ import { Format, SingleBar } from 'cli-progress';
 import type { SearchProgress } from '@barksim/explorer';
 import { printable } from '@barksim/debugger';
 import type { CampaignProgress, HarmProgress, ShrinkProgress } from '@barksim/fuzzer';
-import { formatMicros, listenToHeartbeat, type Heartbeat } from '@barksim/sim-core';
+import { counted, formatMicros, grouped, listenToHeartbeat, type Heartbeat } from '@barksim/sim-core';
 import { listenToPreparations } from '@barksim/sim-core/internal';
-import { counted, grouped } from './numbers.ts';
 import { printError, type Terminal } from './terminal.ts';
 
 const FIRST_LINE_AFTER_MILLIS = 2_000;

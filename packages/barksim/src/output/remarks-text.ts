@@ -1,8 +1,7 @@
 /** Lists what has happened in runs without failing them: warnings, accepted findings, and the errors of unknown steps. */
 import { printable, wrapped } from '@barksim/debugger';
 import type { CampaignResult, CountedRemark } from '@barksim/fuzzer';
-import type { Remark, Scenario, Tested } from '@barksim/sim-core';
-import { counted, grouped } from './numbers.ts';
+import { counted, grouped, type Remark, type Scenario, type Tested } from '@barksim/sim-core';
 import type { Terminal } from './terminal.ts';
 
 type Output = Pick<Terminal, 'style' | 'width'>;

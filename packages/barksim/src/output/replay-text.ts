@@ -1,10 +1,9 @@
 /** Describes the replay of a failure, as text and as JSON. */
 import { describeFailure, printable, storyInLines, wrapped, type ReportOptions } from '@barksim/debugger';
 import { OTHER_SEEDS, type Replay, type ReplayOutcome } from '@barksim/fuzzer';
-import { coversTitle, titleOf, type Commit, type Failure } from '@barksim/sim-core';
+import { coversTitle, grouped, titleOf, type Commit, type Failure } from '@barksim/sim-core';
 import { replayLine } from './command-lines.ts';
 import { checkoutLine, describeCommit } from './commit-text.ts';
-import { grouped } from './numbers.ts';
 import type { Terminal } from './terminal.ts';
 
 export interface ReplayReport {

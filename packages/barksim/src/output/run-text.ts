@@ -1,7 +1,7 @@
 /** The text output of `barksim run`, except for the first violation. */
 import { printable, wrapped } from '@barksim/debugger';
-import { formatMicros, titleOf, type Gap, type ReportedViolation, type RunReport } from '@barksim/sim-core';
-import { grouped, span } from './numbers.ts';
+import { formatMicros, grouped, titleOf, type Gap, type ReportedViolation, type RunReport } from '@barksim/sim-core';
+import { span } from './numbers.ts';
 import { describeRemarks } from './remarks-text.ts';
 import { coverageTable } from './tables.ts';
 import type { Terminal } from './terminal.ts';

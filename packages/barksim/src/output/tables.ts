@@ -1,6 +1,6 @@
 /** Tables without borders. */
 import Table from 'cli-table3';
-import { grouped } from './numbers.ts';
+import { grouped } from '@barksim/sim-core';
 
 const BLANK = {
   top: '',

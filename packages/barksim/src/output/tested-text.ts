@@ -3,7 +3,9 @@ import { printable, wrapped } from '@barksim/debugger';
 import { countFailedSeeds, isNamedSeed, outcomesOfOperations, verdictOf, type CampaignResult } from '@barksim/fuzzer';
 import {
   ALLOWED_ERROR,
+  counted,
   describeOutcomes,
+  grouped,
   isRuleOn,
   RECOVERED,
   REFUSED,
@@ -16,7 +18,6 @@ import {
   type Tested,
 } from '@barksim/sim-core';
 import { ALL_FAULTS } from '../project/fault-kinds.ts';
-import { counted, grouped } from './numbers.ts';
 import { describeUnknownSteps } from './remarks-text.ts';
 import { alignedRows } from './tables.ts';
 import type { Terminal } from './terminal.ts';

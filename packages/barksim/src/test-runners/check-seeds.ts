@@ -3,6 +3,7 @@ import { PLAIN } from '@barksim/debugger';
 import { isNamedSeed, SEED_LIMIT_MILLIS, verdictOf, type CampaignResult, type CampaignVerdict } from '@barksim/fuzzer';
 import {
   callFromEventLoop,
+  counted,
   didYouMean,
   NO_FAULTS,
   replayOptions,
@@ -13,7 +14,6 @@ import {
 import { failuresByTitle } from '../output/campaign-report.ts';
 import { checkCodeCoverage, describeCodeCoverage, saveCodeCoverage } from '../output/code-coverage.ts';
 import { describeDivergence } from '../output/divergence-text.ts';
-import { counted } from '../output/numbers.ts';
 import { describeRemarks, describeUnknownSteps, findUnseen } from '../output/remarks-text.ts';
 import { describeOtherViolations } from '../output/run-text.ts';
 import {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { counted, grouped } from '@barksim/sim-core';
 import { asInteger, asMicros, asSeeds, asShard, parseValue } from '../../src/input/option-values.ts';
-import { counted, grouped, rate, span } from '../../src/output/numbers.ts';
+import { rate, span } from '../../src/output/numbers.ts';
 
 describe('asMicros', () => {
   const durations: [string, number][] = [

@@ -1,4 +1,5 @@
 /** Describes the result of `npm run zoo`. */
+import { counted } from '@barksim/sim-core';
 import { markdown } from '../script.ts';
 import type { HuntResult } from './hunt.ts';
 import type { BugSummary, ZooSummary } from './zoo-summary.ts';
@@ -74,10 +75,6 @@ function summaryLines(summary: ZooSummary): string[] {
     `Median: ${counted(summary.medianSeeds, 'seed')}, ${counted(summary.medianEvents, 'event')}.`,
     `Found within ${within.join(', ')}.`,
   ];
-}
-
-function counted(count: number, noun: string): string {
-  return `${grouped(count)} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 function percentText(percent: number): string {

@@ -1,5 +1,5 @@
 /** Describes a failure: the violated property, its story, and the command that reproduces it. */
-import { countFaults, formatMicros, HARMS, SECOND, type Failure } from '@barksim/sim-core';
+import { counted, countFaults, formatMicros, HARMS, SECOND, type Failure } from '@barksim/sim-core';
 import { PLAIN, type Style } from '../rendering/palette.ts';
 import { formatTraceLines } from '../rendering/trace-lines.ts';
 import { printable, withPrintableTexts } from '../rendering/printable.ts';
@@ -94,7 +94,6 @@ function describeSize(
   found: NonNullable<Failure['foundIn']>,
 ): string {
   const faults = countFaults(plan);
-  const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
   const size = `${counted(events, 'event')}, ${counted(faults, 'fault')}; ${counted(found.events, 'event')} before shrinking`;
   if (found.isInterrupted === true) return `${size}, which was interrupted`;
   if (found.isTimedOut === true) return `${size}, which stopped at its time limit`;

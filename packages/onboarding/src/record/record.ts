@@ -12,7 +12,7 @@ import {
 } from '@barksim/project';
 import { withStableIds } from '@barksim/servers/internal';
 import { allowingMissingRows } from '@barksim/services/internal';
-import { didYouMean, type Scenario } from '@barksim/sim-core';
+import { counted, didYouMean, type Scenario } from '@barksim/sim-core';
 import { graphQlOperation, isSuccess, isWrite, outcomeOfReply } from '@barksim/wire';
 import type { Outcome, Terminal } from '../terminal.ts';
 import { readPackage } from '../repository/packages.ts';
@@ -21,7 +21,7 @@ import { CredentialMask } from './credentials.ts';
 import type { Exchange } from './exchanges.ts';
 import { formatHar, requestOf, responseOf } from './har.ts';
 import { checkReplaceable, replaceFile } from './saved-files.ts';
-import { counted, describeGaps, describeMail, describeSilence, NO_CHANGES, NO_WRITES } from './session-text.ts';
+import { describeGaps, describeMail, describeSilence, NO_CHANGES, NO_WRITES } from './session-text.ts';
 import { recordSession, type Session } from './session.ts';
 import { surroundingsOf, type Surroundings } from './surroundings.ts';
 import { findTestSettings, withTestSettings } from './test-settings.ts';

@@ -1,6 +1,7 @@
 /** Shows the mails of a recording, and tells what it lacks. */
 import { printable } from '@barksim/debugger';
 import type { Mail } from '@barksim/servers/internal';
+import { counted } from '@barksim/sim-core';
 import type { Package } from '../repository/packages.ts';
 import type { Omission } from '../temporary-servers/fixtures.ts';
 import type { RequestStart } from './events.ts';
@@ -75,9 +76,4 @@ export function describeGaps({ end, refusedPorts, others, unanswered, fixtures }
 function describeRequests(requests: readonly RequestStart[], kind: string): string {
   const { method, url } = requests[0]!;
   return `Left out ${counted(requests.length, 'request')} ${kind}, such as ${method} ${url.replaceAll(/^\w+:\/\/[^/]*|\?.*/g, '')}.`;
-}
-
-/** `1 row`, `1,200 rows`. */
-export function counted(count: number, noun: string): string {
-  return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -1,4 +1,5 @@
 /** The rows of a run: shown events, and gaps that stand for the events between them. */
+import { counted } from '@barksim/sim-core';
 import { inWords, type OverviewEvent, type RunCall, type RunOverview } from '@barksim/debugger';
 
 /** `causes`: the events of the story, and those that led to them. */
@@ -150,8 +151,6 @@ export function describeServiceGap(
 ): string {
   const [from, to] = [events[first]!.index, events[last]!.index];
   const requests = calls.filter(({ start }) => start.eventIndex >= from && start.eventIndex <= to).length;
-  const counted = (count: number, noun: string): string =>
-    `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
   return counted(to - from + 1, 'event') + (requests === 0 ? '' : `, ${counted(requests, 'request')}`);
 }
 

@@ -1,6 +1,6 @@
 /** The findings of a campaign, for reports that CI services show: violated properties, and whatever makes it fail. */
 import { describeFailure, printable, storyInLines } from '@barksim/debugger';
-import { titleOf, type Failure } from '@barksim/sim-core';
+import { counted, grouped, titleOf, type Failure } from '@barksim/sim-core';
 import {
   failuresByTitle,
   gapsLine,
@@ -10,7 +10,6 @@ import {
 } from '../../output/campaign-report.ts';
 import { brokenSeedLine, failingSeedLine, replayLine, runLine } from '../../output/command-lines.ts';
 import { atCommit } from '../../output/commit-text.ts';
-import { counted, grouped } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
 import { describeFailed } from '../../output/tested-text.ts';
 import { harmLine, harmVerdictOf } from './harm-text.ts';

@@ -1,7 +1,7 @@
 /** Reports a campaign as text: the first failure, figures, what was tested, and all failures by title. */
 import { describeFailure, printable, wrapped } from '@barksim/debugger';
 import { countFailedSeeds, DEPENDENCE_IN_WORDS, keyOfFailure, verdictOf, type CampaignResult } from '@barksim/fuzzer';
-import { IGNORED, titleOf } from '@barksim/sim-core';
+import { counted, grouped, IGNORED, titleOf } from '@barksim/sim-core';
 import {
   failuresByTitle,
   gapsLine,
@@ -14,7 +14,7 @@ import { describeCodeCoverage } from '../../output/code-coverage.ts';
 import { brokenSeedLine, replayLine, shrinkFurtherLines } from '../../output/command-lines.ts';
 import { describeCommit } from '../../output/commit-text.ts';
 import { describeDivergence } from '../../output/divergence-text.ts';
-import { counted, grouped, span } from '../../output/numbers.ts';
+import { span } from '../../output/numbers.ts';
 import { describeRemarks } from '../../output/remarks-text.ts';
 import { alignedRows, coverageTable } from '../../output/tables.ts';
 import { splitAtQuotes, type Terminal } from '../../output/terminal.ts';

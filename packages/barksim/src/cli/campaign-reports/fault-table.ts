@@ -1,6 +1,6 @@
 /** A table of the faults of a campaign: in how many runs each kind was drawn, fired and had an effect. */
 import type { FaultTallies } from '@barksim/fuzzer';
-import { grouped } from '../../output/numbers.ts';
+import { grouped } from '@barksim/sim-core';
 import { alignedRows } from '../../output/tables.ts';
 
 const HEADER = ['', 'drawn', 'fired', 'had effect'];

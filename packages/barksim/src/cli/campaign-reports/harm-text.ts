@@ -1,9 +1,8 @@
 /** Reports whether a broken rule leads to harm. */
 import { describeFailure, printable, wrapped } from '@barksim/debugger';
-import { HARMS, type Failure } from '@barksim/sim-core';
+import { counted, HARMS, type Failure } from '@barksim/sim-core';
 import type { CampaignReport } from '../../output/campaign-report.ts';
 import { fuzzLine, replayLine, shrinkFurtherLines } from '../../output/command-lines.ts';
-import { counted } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
 
 /** Returns an empty string if there was no search. */

@@ -1,8 +1,8 @@
 /** Formats the result of `barksim explore`. */
 import { wrapped } from '@barksim/debugger';
 import type { Exploration, FoundViolation } from '@barksim/explorer';
-import { MILLISECOND, type Scenario } from '@barksim/sim-core';
-import { counted, grouped, rate, span } from '../../output/numbers.ts';
+import { counted, grouped, MILLISECOND, type Scenario } from '@barksim/sim-core';
+import { rate, span } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
 
 export function describeSearch(

@@ -1,8 +1,8 @@
 /** Announces a campaign's violations and their files at once, because the final report may take minutes. */
 import { printable, wrapped } from '@barksim/debugger';
 import type { CampaignProgress, SeedOptions, ViolatingSeed } from '@barksim/fuzzer';
+import { counted } from '@barksim/sim-core';
 import { failingSeedLine, replayLine, shrinkLine } from '../../output/command-lines.ts';
-import { counted } from '../../output/numbers.ts';
 import type { Terminal } from '../../output/terminal.ts';
 
 export class EarlyReport {

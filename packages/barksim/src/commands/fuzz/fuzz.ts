@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { printable } from '@barksim/debugger';
 import { isDivergenceError, isTimeoutError, isUsageError, UsageError } from '@barksim/project';
-import { callFromEventLoop, DivergenceError, NO_FAULTS, titleOf } from '@barksim/sim-core';
+import { callFromEventLoop, counted, DivergenceError, NO_FAULTS, titleOf } from '@barksim/sim-core';
 import { findMistake } from '@barksim/sim-core/built-in-sources';
 import {
   describeError,
@@ -41,7 +41,6 @@ import { asInteger, asMillis, asSeeds, asShard } from '../../input/option-values
 import { failuresByTitle, type CampaignReport, type SavedFailure } from '../../output/campaign-report.ts';
 import { checkCodeCoverage } from '../../output/code-coverage.ts';
 import { brokenSeedLine, replayLine, shrinkLine } from '../../output/command-lines.ts';
-import { counted } from '../../output/numbers.ts';
 import { checkOutDirectory, saveFailure } from '../../output/out-directory.ts';
 import { createProgress, withProgress, withRunProgress } from '../../output/progress.ts';
 import { printError, printHarnessError, printProblem } from '../../output/terminal.ts';

@@ -3,6 +3,7 @@ import { firstSeeds } from '@barksim/fuzzer';
 import type { Incident } from '@barksim/scenarios';
 import {
   callFromEventLoop,
+  counted,
   failureOf,
   originOf,
   runSeed,
@@ -11,7 +12,7 @@ import {
   type Plan,
   type Scenario,
 } from '@barksim/sim-core';
-import { counted, span } from '../../output/numbers.ts';
+import { span } from '../../output/numbers.ts';
 import { runCampaign } from '../../runs/runs.ts';
 
 export interface Exhibit {

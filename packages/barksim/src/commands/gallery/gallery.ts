@@ -3,12 +3,11 @@ import path from 'node:path';
 import { describeFailure, withStory, wrapped } from '@barksim/debugger';
 import { findUpwards, unknownName, UsageError } from '@barksim/project';
 import { incidents, type Incident } from '@barksim/scenarios';
-import { callFromEventLoop } from '@barksim/sim-core';
+import { callFromEventLoop, counted } from '@barksim/sim-core';
 import { defineCommand, refuseOptions } from '../../cli/command.ts';
 import { JSON_OPTION } from '../../cli/shared-options.ts';
 import { EXIT, type ExitStatus } from '../../exit-status.ts';
 import { quoted, runLine } from '../../output/command-lines.ts';
-import { counted } from '../../output/numbers.ts';
 import { alignedRows } from '../../output/tables.ts';
 import { print, printJson, type Terminal } from '../../output/terminal.ts';
 import {

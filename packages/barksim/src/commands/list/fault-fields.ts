@@ -1,6 +1,5 @@
 /** Describes the units, ranges and defaults of a fault's fields. */
-import type { FaultField, FieldType } from '@barksim/sim-core';
-import { grouped } from '../../output/numbers.ts';
+import { grouped, type FaultField, type FieldType } from '@barksim/sim-core';
 
 const MILLION = 1_000_000;
 
