@@ -106,7 +106,7 @@ describe('the other commands', () => {
 
   it('show the status of faults, and the names of their nodes', async () => {
     const answer = await answerTo(target, 'next crash', 'faults');
-    expect(answer).toMatch(/active +crash +at 0\.450000s, nodes n2, until 0\.650000s/);
+    expect(answer).toMatch(/active +crash +at 0\.450000s, on n2 until 0\.650000s/);
     expect(answer).toMatch(/to come +partition +at 0\.900000s, groups \{n1\} \{n3\}, until 1\.100000s/);
     expect(await answerTo(target, 'next heal', 'faults')).toMatch(/over +crash/);
   });

@@ -12,7 +12,7 @@ import { aboutQuery } from '@barksim/wire';
 import { faultInWords } from '../src/model/describe-event.ts';
 import type { RunCall } from '../src/model/run-activity.ts';
 import { inWords } from '../src/model/run-event.ts';
-import { explainFault } from '../src/rendering/fault-text.ts';
+import { tellFault } from '../src/story/sentences/tell-lives.ts';
 import { excerpt } from '../src/story/facts/excerpts.ts';
 import type { CallFact, Fact, Moment } from '../src/story/facts/facts.ts';
 import { findFirstDifference } from '../src/story/remarks/first-difference.ts';
@@ -409,7 +409,8 @@ it.each<[Fault, string]>([
     'Fault write-errors on queue: some writes fail with EIO and change nothing [probability for each write: 2.5 %]',
   ],
 ])('tells a fault in words and units, without its defaults', (told, text) => {
-  expect(inWords(explainFault(told, findFaultDefinition(told.kind)!, ['worker', 'queue']))).toBe(text);
+  const fault = { type: 'planned', plan: told, definition: findFaultDefinition(told.kind) };
+  expect(inWords(tellFault({ fault, targets: [] } as never, ['worker', 'queue']))).toBe(text);
 });
 
 it('tells the last output of a node that refuses the last call, however many faults the story has', () => {

@@ -33,9 +33,9 @@ describe('formatTraceLines', () => {
         line.slice(17),
       ),
     ).toEqual([
-      'fault crash  nodes n3, until 2.000000s',
+      'fault crash  on n3 until 2.000000s',
       'heal loss  from all others, to leader (probability that a message is lost: 0.0007 %)',
-      'fault partition  groups {n1 n2} {n3}, permanently',
+      'fault partition  between {n1 n2}, {n3} permanently',
       'n2  sync ends',
       '  n3  boots',
     ]);
@@ -81,7 +81,7 @@ describe('formatTraceLines', () => {
       'n1 -> n2  Vote  duplicated; the copy arrives much later',
       'n1 -> n2  Vote  corrupted in flight:  { term: 19 }',
       'fault partial-partition  pairs {n1 n2} {n2 n3}, permanently (messages are delive...',
-      'heal bridge-partition  bridge n2, groups {n1} {n3}, permanently',
+      'heal bridge-partition  bridge n2 between {n1}, {n3} permanently',
     ]);
   });
 });

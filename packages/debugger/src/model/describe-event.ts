@@ -8,7 +8,7 @@ import {
   type TimelineEvent,
   type TraceLine,
 } from '@barksim/sim-core';
-import { describeFault } from '../rendering/fault-text.ts';
+import { describeFault, joinFaultText } from '../rendering/fault-text.ts';
 import { describeValue } from '../rendering/short-values.ts';
 import type { MessageFates } from './message-fates.ts';
 import type { EventSentence, RunEvent, RunMessage } from './run-event.ts';
@@ -89,7 +89,7 @@ function describeSystemEvent(nodes: RunNodes, { kind, type, data }: TraceLine): 
   return kind === 'deadline' ? `barksim looks at ${type}` : `${kind} ${type}`;
 }
 
-/** Such as `Fault crash: nodes n1, until 1.500000s`. */
+/** Such as `Fault crash: on n1 until 1.500000s`. */
 export function faultInWords(
   fault: Fault,
   nodeNames: readonly string[],
@@ -98,7 +98,7 @@ export function faultInWords(
   const namesOf = (targets: readonly Target[]): string =>
     targets.map((target) => (typeof target === 'number' ? nodeNames[target] : target)).join(', ');
   const words = definition?.inWords?.(fault, namesOf);
-  return `Fault ${fault.kind}: ${words ?? describeFault(fault, nodeNames, (value) => describeValue(value))}`;
+  return `Fault ${fault.kind}: ${words ?? joinFaultText(describeFault(fault, nodeNames, (value) => describeValue(value)))}`;
 }
 
 /** Such as `Fault: shop is killed right after write orders.json`. */

@@ -8,28 +8,46 @@ import {
   TARGET_FIELDS,
   type DelayShape,
   type Fault,
-  type FaultDefinition,
   type FaultField,
 } from '@barksim/sim-core';
 
-/**
- * Such as `to n2, until 2.000000s (extra delay of each message: 126ms)`. Omits defaults, and the kind and the start,
- * which the event of the fault has. `show` formats the values of fields that have no definition.
- */
-export function describeFault(fault: Fault, nodeNames: readonly string[], show: (value: unknown) => string): string {
-  const fields = new Map(fieldsOf(fault).map((field) => [field.name, field]));
-  const [parts, details]: [string[], string[]] = [[], []];
-  for (const [name, value] of Object.entries(fault)) {
-    const field = fields.get(name);
-    if (['kind', 'at', 'until'].includes(name) || value === field?.default) continue;
-    if (field === undefined) parts.push(describeOtherField(name, value, show));
-    else if (TARGET_FIELDS.includes(field.type)) parts.push(`${name} ${describeTargets(value, nodeNames)}`);
-    else details.push(explainField(field, value));
+/** The word before a field's nodes. Other fields with nodes keep their names. */
+const PREPOSITIONS: Readonly<Record<string, string>> = { nodes: 'on', node: 'on', groups: 'between', pairs: 'between' };
+
+interface FaultText {
+  /** Where and how long, such as `to n2 until 2.000000s`. */
+  readonly scope: string;
+  /** The other fields, such as `extra delay of each message: 126ms`. */
+  readonly remarks: string[];
+}
+
+/** Omits defaults, the kind and the start. `show` formats the values of fields that have no definition. */
+export function describeFault(
+  fault: Fault,
+  nodeNames: readonly string[],
+  show: (value: unknown) => string,
+  fields: readonly FaultField[] = fieldsOf(fault),
+): FaultText {
+  const { kind: _kind, at: _at, until, ...values }: Readonly<Record<string, unknown>> = { ...fault };
+  const scope: string[] = [];
+  const remarks: string[] = [];
+  for (const name of new Set([...fields.map((field) => field.name), ...Object.keys(values)])) {
+    const field = fields.find((each) => each.name === name);
+    const value = values[name];
+    if (value === undefined || value === field?.default) continue;
+    if (field === undefined) remarks.push(describeOtherField(name, value, show));
+    else if (!TARGET_FIELDS.includes(field.type)) remarks.push(explainField(field, value));
+    else scope.push(`${PREPOSITIONS[name] ?? name} ${describeTargets(value, nodeNames, ', ')}`);
   }
-  if ('until' in fault && fault.until !== undefined) parts.push(`until ${formatMicros(fault.until)}`);
-  else if (isEndless(fault)) parts.push('permanently');
-  if (parts.length === 0 || details.length === 0) return parts.join(', ') + details.join('; ');
-  return `${parts.join(', ')} (${details.join('; ')})`;
+  if (until !== undefined) scope.push(`until ${formatMicros(until as number)}`);
+  else if (isEndless(fault)) scope.push('permanently');
+  return { scope: scope.join(' '), remarks };
+}
+
+/** Puts the remarks in parentheses after the scope. */
+export function joinFaultText({ scope, remarks }: FaultText): string {
+  const details = remarks.join('; ');
+  return scope === '' || details === '' ? scope + details : `${scope} (${details})`;
 }
 
 /** Without `until`, a crash or a partition never ends. Other kinds may end by their own fields. */
@@ -41,30 +59,6 @@ function isEndless({ kind }: Fault): boolean {
 function describeOtherField(name: string, value: unknown, show: (value: unknown) => string): string {
   if (name.endsWith('Micros')) return `${name.slice(0, -'Micros'.length)} ${describeLength(Number(value))}`;
   return name === 'ppm' ? `probability ${describeShare(Number(value))}` : `${name} ${show(value)}`;
-}
-
-/** The word before the nodes of a field. Other fields with nodes keep their names. */
-const PREPOSITIONS: Readonly<Record<string, string>> = { nodes: 'on', node: 'on', groups: 'between', pairs: 'between' };
-
-/**
- * Tells a fault in the words of its definition, for readers who do not know its fields. Omits defaults. Such as
- * `Fault slow-link to shop until 2.000000s: every message takes longer [extra delay of each message: 126ms]`.
- */
-export function explainFault(
-  fault: Fault,
-  { summary, fields }: Pick<FaultDefinition, 'summary' | 'fields'>,
-  nodeNames: readonly string[],
-): { text: string; remarks: string[] } {
-  const values: Readonly<Record<string, unknown>> = { ...fault };
-  const given = fields.filter((field) => values[field.name] !== undefined && values[field.name] !== field.default);
-  const places = given
-    .filter(({ type }) => TARGET_FIELDS.includes(type))
-    .map(({ name }) => ` ${PREPOSITIONS[name] ?? name} ${describeTargets(values[name], nodeNames, ', ')}`);
-  const until = values['until'] === undefined ? '' : ` until ${formatMicros(values['until'] as number)}`;
-  const details = given
-    .filter(({ type }) => !TARGET_FIELDS.includes(type))
-    .map((field) => explainField(field, values[field.name]));
-  return { text: `Fault ${fault.kind}${places.join('')}${until}: ${summary}`, remarks: details };
 }
 
 function explainField({ name, type, description: meaning }: FaultField, value: unknown): string {

@@ -9,7 +9,7 @@ import {
 } from '@barksim/sim-core';
 import { printable } from './printable.ts';
 import { visibleLength } from './columns.ts';
-import { describeFault } from './fault-text.ts';
+import { describeFault, joinFaultText } from './fault-text.ts';
 import { describeLostWrites } from './lost-writes.ts';
 import { PLAIN, type Palette, type Style } from './palette.ts';
 import { inOneLine, payloadInOneLine, textInOneLine } from './values.ts';
@@ -119,7 +119,7 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
     case 'heal':
       return [
         [`${kind} ${type}`],
-        (width) => describeFault(data as Fault, nodeNames, (value) => inOneLine(value, width)),
+        (width) => joinFaultText(describeFault(data as Fault, nodeNames, (value) => inOneLine(value, width))),
       ];
     case 'fault-step':
       return [[`fault ${type}: next step`]];

@@ -16,7 +16,7 @@ import type { DebugNode } from '../../cursor/debug-cursor.ts';
 import { describeBeforeAndAfter, describeChange } from '../../rendering/changes.ts';
 import { inColumns } from '../../rendering/columns.ts';
 import { describeDisk, RECORDS_SHOWN } from '../../cursor/disk-text.ts';
-import { describeFault } from '../../rendering/fault-text.ts';
+import { describeFault, joinFaultText } from '../../rendering/fault-text.ts';
 import { formatPath, parsePath, stepsFrom } from '../../rendering/paths.ts';
 import { printable } from '../../rendering/printable.ts';
 import { describeEffect, describeEvent, showPayload } from '../../rendering/trace-lines.ts';
@@ -276,7 +276,12 @@ const faults: Command = {
     ];
     const rows = [
       ...faultStatuses(world).map(({ fault, status }) =>
-        row(status, fault.kind, `at ${formatMicros(fault.at)}`, describeFault(fault, style.nodeNames, show)),
+        row(
+          status,
+          fault.kind,
+          `at ${formatMicros(fault.at)}`,
+          joinFaultText(describeFault(fault, style.nodeNames, show)),
+        ),
       ),
       ...interventionStatuses(world, timeline.plan.interventions).map(({ intervention, status }) =>
         row(status, intervention.action, printable(intervention.on), describeTiming(intervention)),

@@ -3,7 +3,7 @@ import { findFaultDefinition, formatMicros, type Fault } from '@barksim/sim-core
 import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
 import type { CrashedFile } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
-import { explainFault } from '../../rendering/fault-text.ts';
+import { describeFault } from '../../rendering/fault-text.ts';
 import { describeEntryChange, nameOf } from '../../rendering/file-text.ts';
 import { describeLostWrites } from '../../rendering/lost-writes.ts';
 import { describeProgramEnd } from '../../rendering/trace-lines.ts';
@@ -42,9 +42,9 @@ function describePlanned(
 ): EventSentence {
   const verbs = OUTAGES[fault.kind];
   const end = 'until' in fault && fault.until !== undefined ? formatMicros(fault.until) : 'the end';
+  const { scope, remarks } = describeFault(fault, nodeNames, JSON.stringify, definition?.fields);
   if (fault.kind === 'partition') {
     const groups = fault.groups.map((ids) => listNames(ids.map((id) => nodeNames[+id] ?? `${id}`)) || 'all others');
-    const { remarks } = explainFault(fault, definition!, nodeNames);
     return {
       text: `Fault: a partition separates ${groups[0]} from ${groups.slice(1).join(', and from ')} until ${end}`,
       remarks,
@@ -53,7 +53,8 @@ function describePlanned(
   if (verbs !== undefined) {
     return { text: `Fault: ${listNames(targets)} ${verbs[targets.length === 1 ? 0 : 1]} until ${end}` };
   }
-  if (definition !== undefined && definition.inWords === undefined) return explainFault(fault, definition, nodeNames);
+  if (definition !== undefined && definition.inWords === undefined)
+    return { text: `Fault ${fault.kind}${scope && ` ${scope}`}: ${definition.summary}`, remarks };
   // A deploy is usually over long before its `until`.
   const until = 'until' in fault && fault.kind !== 'deploy' ? fault.until : undefined;
   return {
