@@ -264,7 +264,9 @@ export class RaftObserver implements Observer {
   /** Nodes that have run undisturbed must have had a view. */
   #refuseBlindness(): void {
     const { world, reader } = this.#run;
-    const hasRun = (node: number): boolean => this.#run.isUp(node) && world.bootCountOf(this.#firstId + node) === 1;
+    // A Linux program may need several boots to join its cluster.
+    const hasRun = (node: number): boolean =>
+      this.#run.isUp(node) && (this.#run.viewsLag || world.bootCountOf(this.#firstId + node) === 1);
     if (world.startedFaults.length > 0 || !this.#run.memory.nodes.every((_known, node) => hasRun(node))) return;
     if (!this.#run.viewsLag)
       reader.refuse('`view` has returned undefined for every node during the whole run: expected { term, role, … }');

@@ -93,7 +93,6 @@ function protocolOf({ agree = {}, stagger, raftView }: LinuxServerOptions): Crea
       startDelayMicros: host.place.index * staggerMicros,
       variesBootTime: true,
       retriesJoin: true,
-      onRetry: () => raftLines.forget(),
       takesLine: (line) => raftLines.read(stripVTControlCharacters(line)),
       onLine(line) {
         checkAssertion(host, line);

@@ -34,11 +34,6 @@ export class RaftLines {
     return json !== undefined;
   }
 
-  /** Call this if the program starts again within the node's life. */
-  forget(): void {
-    this.#view = undefined;
-  }
-
   /** One binary may serve scenarios with and without the kit, so this is only a warning. */
   #warnOfMissingKit(): void {
     this.#host.report({

@@ -38,7 +38,7 @@ export interface Protocol extends Partial<DataSource> {
   readonly startDelayMicros?: Micros;
   /** See `ServerLink.boot`. */
   readonly variesBootTime?: boolean;
-  /** Whether the server starts again if it exits while its peers start. */
+  /** Whether the server may exit and restart while its peers start, without that counting as a crash. */
   readonly retriesJoin?: boolean;
   /** The error that a new connection gets from a server without a free slot. */
   readonly refusal?: string;
@@ -55,8 +55,6 @@ export interface Protocol extends Partial<DataSource> {
   terminateSession?(connection: number, session?: Session): void;
   /** Runs after each input to a ready server, and may use the link. Returns the monotonic time of its next call. */
   afterInput?(isTick: boolean): Micros | undefined;
-  /** Runs before the server gets another try to join. */
-  onRetry?(): void;
   /** Gets each line of the output. Returns true to keep it out of the node's log. */
   takesLine?(line: string): boolean;
   /** Gets each line of the output and of the reports. See `Launch.showsOutput`. */

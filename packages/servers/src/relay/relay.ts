@@ -16,7 +16,7 @@ import { onlyLoopback, startFailureOf } from '../supervised/server-error.ts';
 import { ServerLink, type Receiver } from '../supervised/server-link.ts';
 import { SupervisedRecording } from '../supervised/server-recording.ts';
 import type { ServerClock, ServerExit, ServerReply, ServerRequest } from '../supervised/supervisor-messages.ts';
-import { JOIN_PAUSE_MICROS, JoinRetries } from './join-retries.ts';
+import { JoinAttempts } from './join-attempts.ts';
 import type { CreateProtocol, Protocol, Session } from './protocol.ts';
 import { MomentLog } from './server-moments.ts';
 import { ThreadFaults } from './thread-faults.ts';
@@ -50,6 +50,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly #recording: SupervisedRecording;
   readonly #threads: ThreadFaults;
   readonly #link: ServerLink;
+  /** Lives that ended in a failed join don't count. */
   readonly #isFirstLife: boolean;
   /** Whether an earlier life has listened on the main port. */
   readonly #hasListenedBefore: boolean;
@@ -59,8 +60,10 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
   readonly #silentClients = new Map<number, Endpoint>();
   readonly #openPorts = new Set<number>();
   readonly #actions: RelayAction[] = [];
-  readonly #joins = new JoinRetries();
-  /** Set while the server waits for a late start, or for another try to join. */
+  readonly #joins: JoinAttempts;
+  /** Whether this life has ended in a failed join. */
+  #hasFailedToJoin = false;
+  /** Set while the server waits for a late start. */
   #bootMicros: Micros | undefined = undefined;
   #outboundCount = 0;
   /** A server that has opened its main port at 127.0.0.1 must open it for other nodes by then. */
@@ -101,7 +104,9 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
       port,
     });
     const previous = lastRelays.get(this.#recording);
-    this.#isFirstLife = previous === undefined;
+    const isRejoining = previous !== undefined && previous.#hasFailedToJoin;
+    this.#joins = isRejoining ? previous.#joins : new JoinAttempts();
+    this.#isFirstLife = previous === undefined || isRejoining;
     this.#hasListenedBefore = previous !== undefined && previous.missingPort === undefined;
     this.protocol = createProtocol(this.#link, host, previous?.protocol, this.#recording.run);
     const { startDelayMicros = 0 } = this.protocol;
@@ -112,7 +117,7 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   /** The main port, unless the server has listened on it in this run. */
   get missingPort(): number | undefined {
-    const isListening = this.#link.isListening && this.#bootMicros === undefined;
+    const isListening = this.#link.isListening && !this.#hasFailedToJoin;
     return this.#hasListenedBefore || isListening ? undefined : this.#port;
   }
 
@@ -247,35 +252,28 @@ export class Relay<P extends Protocol = Protocol> implements Device<RelayInput, 
 
   #waitForBoot(input: RelayInput, bootMicros: Micros): RelayAction[] {
     if (input.type === 'stop') return [{ type: 'exit', code: 0 }];
-    if (input.type === 'accept') return [{ type: 'close', socket: input.socket }];
     const delayMicros = bootMicros - this.#host.monotonicMicros();
     if (delayMicros > 0) return [{ type: 'tick', delayMicros }];
     this.#bootMicros = undefined;
     return this.handle({ type: 'boot' });
   }
 
-  #planReboot({ code, log }: ServerExit): void {
+  #noteFailedJoin({ code, log }: ServerExit): void {
     const subject = `exits with code ${code} while its peers start, and is started again`;
     const seen = `its last line is "${log.split('\n').at(-1)}". If it only could not join yet, accept this warning`;
     this.#host.probe.note(subject);
     if (!this.#joins.wasRefused)
       this.#host.report({ rule: 'process/no-crash', subject, expected: 'a member starts', seen, isWarning: true });
-    this.protocol.onRetry?.();
-    this.#isReady = false;
-    this.#loopbackEndMicros = Infinity;
-    this.#actions.push({ type: 'stop-listening' });
-    this.#openPorts.clear();
-    this.#sockets.clear();
-    this.#bootMicros = this.#host.monotonicMicros() + JOIN_PAUSE_MICROS;
-    this.#tickAt(this.#bootMicros);
+    this.#hasFailedToJoin = true;
+    this.#host.expectExit();
   }
 
-  /** The node ends like any process, unless its setup or the start of its peers may be the cause. */
+  /** The node ends and restarts like any process, unless its setup may be the cause. */
   #exit(exit: ServerExit): void {
     const isUndisturbed = this.#host.probe.isUndisturbed();
     const mayJoin = this.protocol.retriesJoin === true && (isUndisturbed || (this.#isFirstLife && !this.#isReady));
-    if (mayJoin && this.#joins.retry(exit.code, this.#isReady)) return this.#planReboot(exit);
-    if (!this.#isReady && isUndisturbed) throw startFailureOf(this.#serverName, exit, this.#link.refusedCalls);
+    if (mayJoin && this.#joins.excuseExit(exit.code, this.#isReady)) this.#noteFailedJoin(exit);
+    else if (!this.#isReady && isUndisturbed) throw startFailureOf(this.#serverName, exit, this.#link.refusedCalls);
     this.#hasExited = true;
     if (exit.code !== 0 && !this.#hasPrinted) this.#print(exit.log);
     this.#actions.push({ type: 'exit', code: exit.code });

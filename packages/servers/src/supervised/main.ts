@@ -8,7 +8,6 @@ import { TERMINATE_SESSIONS, type Endpoint, type RelayAction, type RelayInput } 
 const relay = Reflect.get(process, Symbol.for('barksim.device')) as (input: RelayInput) => RelayAction[];
 const settings = readSettings<ListenOptions>();
 const connections = new Map<number, Connection>();
-const listeners: net.Server[] = [];
 const udpSockets = new Map<number, dgram.Socket>();
 /** The times of the pending ticks. Timers are never cleared: barksim would take them for timeouts. */
 const ticks = new Set<number>();
@@ -21,9 +20,7 @@ function pass(input: RelayInput): void {
 function carryOut(action: RelayAction): void {
   switch (action.type) {
     case 'listen':
-      return void listeners.push(acceptAt(action.port));
-    case 'stop-listening':
-      return listeners.splice(0).forEach((listener) => listener.close());
+      return void acceptAt(action.port);
     case 'receive':
       return void udpSocketAt(action.port);
     case 'datagram':

@@ -30,7 +30,6 @@ export type RelayInput =
 export type RelayAction =
   | ({ readonly type: 'datagram' } & Datagram)
   | { readonly type: 'listen' | 'receive'; readonly port: number }
-  | { readonly type: 'stop-listening' }
   | { readonly type: 'connect'; readonly socket: number; readonly peer: Endpoint }
   | { readonly type: 'send'; readonly socket: number; readonly bytes: string }
   | { readonly type: 'close' | 'reset'; readonly socket: number }

@@ -25,8 +25,6 @@ describe("a server's Raft state", () => {
     const lines = ['barksim-raft {"term":1}', '12:00 barksim-raft {"term":2,"votedFor":"","log":null}', 'ready'];
     expect(lines.map((line) => protocol.takesLine!(line))).toEqual([true, true, false]);
     expect(exposed['raft']!()).toEqual({ term: 2, votedFor: null, log: [] });
-    protocol.onRetry!();
-    expect(exposed['raft']!()).toBeUndefined();
   });
 
   it('can come from its own lines, which stay in its log', () => {

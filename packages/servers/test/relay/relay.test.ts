@@ -64,7 +64,6 @@ describe('a boot', () => {
   it('waits for its delay, also across a restart', () => {
     const { handle, node, restart } = create({ startDelayMicros: 500 });
     expect(handle(BOOT)).toEqual([{ type: 'tick', delayMicros: 500 }]);
-    expect(handle(ACCEPT)).toEqual([{ type: 'close', socket: 1 }]);
     expect(handle({ type: 'stop' })).toEqual([{ type: 'exit', code: 0 }]);
     node.nowMicros = 200;
     restart();
@@ -112,17 +111,23 @@ describe('an exit', () => {
   it.each([
     ['close', 0],
     ['connected', 1],
-  ] as const)('of a joining member after "%s" causes a new boot, and %i warnings', (type, warnings) => {
-    const { handle, node, requests } = create({ retriesJoin: true });
+  ] as const)('of a joining member after "%s" is expected, with %i warnings', (type, warnings) => {
+    const { handle, node } = create({ retriesJoin: true });
     expect(handle(BOOT, { connects: [{ connection: 7, peer }] })).toEqual([{ type: 'connect', socket: -1, peer }]);
-    expect(handle({ type, socket: -1 }, exit(1))).toEqual([
-      { type: 'stop-listening' },
-      { type: 'tick', delayMicros: SECOND },
-    ]);
-    node.nowMicros = SECOND;
-    handle(TICK);
-    expect(requests.map(({ operation }) => operation)).toEqual(['boot', type, 'boot']);
+    expect(handle({ type, socket: -1 }, exit(1)).at(-1)).toEqual({ type: 'exit', code: 1 });
+    expect(node.expectedExitCount).toBe(1);
     expect(node.findings).toHaveLength(warnings);
+  });
+
+  it('is a usage error after 30 restarts of a member that never joins', () => {
+    const { handle, restart } = create({ retriesJoin: true });
+    const failToJoin = () => {
+      handle(BOOT, { connects: [{ connection: 7, peer }] });
+      handle({ type: 'close', socket: -1 }, exit(1));
+      restart();
+    };
+    for (let count = 0; count < 30; count += 1) failToJoin();
+    expect(failToJoin).toThrow('does not start');
   });
 });
 

@@ -15,6 +15,7 @@ export function recordingHost(place = placeOf()) {
   const node = {
     nowMicros: 0,
     isUndisturbed: true,
+    expectedExitCount: 0,
     faults: [] as object[],
     syncs: { drawLie: (): boolean => false, extraSyncMicros: 0, heldSyncMicros: 0 },
     files: undefined as ExternalFiles | undefined,
@@ -65,6 +66,7 @@ export function recordingHost(place = placeOf()) {
     nameOf: (address: string) => place.peers.find((name) => place.addresses[name] === address),
     listAddresses: () => place.addresses,
     expose: (name: string, read: () => unknown) => (node.exposed[name] = read),
+    expectExit: () => (node.expectedExitCount += 1),
     report: (finding: object) => node.findings.push(finding),
   } as unknown as DeviceHost;
   return { host, node };

@@ -39,6 +39,8 @@ export interface DeviceHost {
   expose(name: string, read: () => unknown): void;
   /** Reports a finding, if its rule is on. `subject` follows the name of the group. */
   report(finding: RuleFinding): void;
+  /** Declares that the coming exit is part of a normal start, and not a crash. The node restarts as usual. */
+  expectExit(): void;
 }
 
 export function listPlaces(group: string, { names, groups }: ProcessCluster): ServerPlace[] {
@@ -65,5 +67,9 @@ export function hostOf(guest: Guest, places: readonly ServerPlace[], hasKit: boo
     stateOf: (name) => guest.probe.lastStateOf(guest.options.hostNames.indexOf(name)) as ProcessState,
     expose: (name, read) => void guest.exposed.set(name, { read, locate: () => undefined }),
     report: (finding) => watchedOf(guest).report(finding),
+    expectExit() {
+      watchedOf(guest).isExitExpected = true;
+      guest.probe.expectExit();
+    },
   };
 }

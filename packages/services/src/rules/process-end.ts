@@ -24,7 +24,7 @@ export function checkEnd(watched: WatchedProcess): void {
       reportAssertion(watched, uncaught.description, true);
     return;
   }
-  if (watched.isStoppedByRule) return;
+  if (watched.isStoppedByRule || watched.isExitExpected) return;
   // A process that was asked to stop may end with any code, such as 143.
   if (uncaught !== undefined || (exitCode !== 0 && machine.stopMicros === undefined)) {
     if (options.onFailure === undefined) reportFailure(watched);

@@ -70,6 +70,8 @@ export class WatchedProcess {
   readonly lastOutput: LastOutput;
   /** Whether a rule has ended the process. */
   isStoppedByRule = false;
+  /** See `DeviceHost.expectExit`. */
+  isExitExpected = false;
   /** The longest delay of its timers so far, up to the default time to recover. */
   longestTimerMicros = 0;
   /** Gets each write to a connection that the process has opened, before it is sent. Returns a call that it keeps. */

@@ -71,6 +71,8 @@ export interface RuntimeProbe extends Probe {
   lastStateOf(node: NodeId): unknown;
   /** Returns true until a fault starts, or a program fails. */
   isUndisturbed(): boolean;
+  /** Declares that the program's next exit is part of a normal start, so the run stays undisturbed. */
+  expectExit(): void;
   /** Returns a number that grows whenever a fault starts or ends, on any node. */
   countFaultChanges(): number;
   /** Returns what happens now when other nodes connect to this one. */

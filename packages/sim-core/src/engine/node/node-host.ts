@@ -313,9 +313,16 @@ class HostProbe implements RuntimeProbe {
 
   isUndisturbed(): boolean {
     const { faults, interventions, nodes } = this.#world;
-    const hasFailed = ({ bootCount, downCount, hasExited }: SimNode): boolean =>
-      bootCount > 1 || (downCount > 0 && !hasExited);
+    const hasFailed = ({ bootCount, downCount, hasExited, expectedExitCount }: SimNode): boolean => {
+      const restartCount = Math.max(bootCount - 1, 0);
+      const awaitsRestart = downCount > 0 && !hasExited;
+      return restartCount + Number(awaitsRestart) > expectedExitCount;
+    };
     return faults.fired.length === 0 && interventions?.isEmpty !== false && !nodes.some(hasFailed);
+  }
+
+  expectExit(): void {
+    this.#node.expectedExitCount += 1;
   }
 
   countFaultChanges(): number {

@@ -58,6 +58,8 @@ export class SimNode {
   /** Number of active faults that pause the node. */
   pauseCount = 0;
   bootCount = 0;
+  /** See `RuntimeProbe.expectExit`. */
+  expectedExitCount = 0;
   /** Whether the program has ended and its restart policy keeps it down. Counts as one reason to be down. */
   hasExited = false;
   /** Labels of the faults that keep the node down and end its outage themselves. */
@@ -187,6 +189,7 @@ export class SimNode {
       downCount: this.downCount,
       pauseCount: this.pauseCount,
       bootCount: this.bootCount,
+      expectedExitCount: this.expectedExitCount,
       hasExited: this.hasExited,
       downFor: [...this.downFor],
       awaitsBoot: this.awaitsBoot,
@@ -208,6 +211,7 @@ export class SimNode {
     this.downCount = saved.downCount;
     this.pauseCount = saved.pauseCount;
     this.bootCount = saved.bootCount;
+    this.expectedExitCount = saved.expectedExitCount;
     this.hasExited = saved.hasExited;
     this.downFor = [...saved.downFor];
     this.awaitsBoot = saved.awaitsBoot;
@@ -230,6 +234,7 @@ export interface NodeSave {
   readonly downCount: number;
   readonly pauseCount: number;
   readonly bootCount: number;
+  readonly expectedExitCount: number;
   readonly hasExited: boolean;
   readonly downFor: readonly string[];
   readonly awaitsBoot: boolean;

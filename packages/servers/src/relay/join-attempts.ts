@@ -2,13 +2,11 @@
  * Decides whether a member has exited because its peers were still starting. An operator would start the members in order,
  * or have systemd or Kubernetes start them again. In a simulation, they all start at once.
  */
-import { SECOND, type Micros } from '@barksim/sim-core';
 import { isSignalCode } from '../supervised/server-error.ts';
 
-export const JOIN_PAUSE_MICROS: Micros = SECOND;
 const MAX_RETRIES = 30;
 
-export class JoinRetries {
+export class JoinAttempts {
   #retries = 0;
   /** The newest connection that this boot has opened to another node. */
   #last: { readonly socket: number; state: 'connecting' | 'connected' | 'refused' } | undefined = undefined;
@@ -37,10 +35,10 @@ export class JoinRetries {
   }
 
   /**
-   * Call this after an exit before any fault, or in the first boot. Returns whether the server starts again. Some programs open
-   * their main port first, and join then.
+   * Call this after an exit before any fault, or in the first boot. Returns whether the exit is a failed join rather
+   * than a crash. Some programs open their main port before they join.
    */
-  retry(code: number, hasListened: boolean): boolean {
+  excuseExit(code: number, hasListened: boolean): boolean {
     if (code === 0 || isSignalCode(code)) return false;
     const isJoining = hasListened ? this.wasRefused && !this.#hasServed : this.#last !== undefined;
     if (!isJoining || this.#retries === MAX_RETRIES) return false;

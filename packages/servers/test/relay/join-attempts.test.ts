@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
-import { JoinRetries } from '../../src/relay/join-retries.ts';
+import { JoinAttempts } from '../../src/relay/join-attempts.ts';
 
 const STEPS = {
-  connects: (joins: JoinRetries) => joins.noteConnecting(1),
-  succeeds: (joins: JoinRetries) => joins.noteResult(1, 'connected'),
-  fails: (joins: JoinRetries) => joins.noteResult(1, 'refused'),
-  'another fails': (joins: JoinRetries) => joins.noteResult(2, 'refused'),
-  serves: (joins: JoinRetries) => joins.noteClient(),
-  boots: (joins: JoinRetries) => joins.noteBoot(),
+  connects: (joins: JoinAttempts) => joins.noteConnecting(1),
+  succeeds: (joins: JoinAttempts) => joins.noteResult(1, 'connected'),
+  fails: (joins: JoinAttempts) => joins.noteResult(1, 'refused'),
+  'another fails': (joins: JoinAttempts) => joins.noteResult(2, 'refused'),
+  serves: (joins: JoinAttempts) => joins.noteClient(),
+  boots: (joins: JoinAttempts) => joins.noteBoot(),
 };
 
 it.each<[(keyof typeof STEPS)[], number, boolean, boolean]>([
@@ -21,13 +21,13 @@ it.each<[(keyof typeof STEPS)[], number, boolean, boolean]>([
   [['connects', 'succeeds', 'fails'], 1, true, false],
   [['connects', 'fails', 'serves'], 1, true, false],
 ])('after %j and exit code %i (has listened: %s), a member starts again: %s', (steps, code, hasListened, retries) => {
-  const joins = new JoinRetries();
+  const joins = new JoinAttempts();
   for (const step of steps) STEPS[step](joins);
-  expect(joins.retry(code, hasListened)).toBe(retries);
+  expect(joins.excuseExit(code, hasListened)).toBe(retries);
 });
 
 it('gives up after 30 retries', () => {
-  const joins = new JoinRetries();
+  const joins = new JoinAttempts();
   joins.noteConnecting(1);
-  expect(Array.from({ length: 40 }, () => joins.retry(1, false)).indexOf(false)).toBe(30);
+  expect(Array.from({ length: 40 }, () => joins.excuseExit(1, false)).indexOf(false)).toBe(30);
 });
