@@ -72,7 +72,9 @@ function summaryLines(summary: ZooSummary): string[] {
   return [
     `${counted(bugs.length, 'bug')}, ${searches}: ${found}.`,
     ...(misjudged === 0 ? [] : [`${counted(misjudged, 'bug')} violated an unexpected property.`]),
-    `Median: ${counted(summary.medianSeeds, 'seed')}, ${counted(summary.medianEvents, 'event')}.`,
+    summary.medianSeeds === Infinity
+      ? 'Median: not found.'
+      : `Median: ${counted(summary.medianSeeds, 'seed')}, ${counted(summary.medianEvents, 'event')}.`,
     `Found within ${within.join(', ')}.`,
   ];
 }

@@ -36,7 +36,8 @@ function describeRole(step: Step): void {
     const leader = votes ? `leader of term ${term} with ${votes}${describeOddVote(step)}` : describeNode(kit, after);
     step.say(3, `becomes ${leader}`);
   } else if (enters(step, 'candidate')) {
-    step.say(2, `starts an election in term ${term}${explainElection(step)}`);
+    // It ranks with its votes, which matter more if the kit can compare the logs in them.
+    step.say(kit.message ? 3 : 2, `starts an election in term ${term}${explainElection(step)}`);
   } else if (enters(step, 'pre-candidate')) {
     step.say(2, `asks for pre-votes for term ${term + 1}${explainElection(step)}`);
   } else if (before.role === 'leader' && role !== 'leader') {
