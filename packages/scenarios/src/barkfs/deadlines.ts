@@ -20,89 +20,70 @@ import {
 import { findSlowOperation, findUnsuccessfulOperation } from './quiet-operations.ts';
 import { clusterOptions, type BarkfsSettings } from './settings.ts';
 
+type FindProblem = (view: WorldView) => string | undefined;
+type IsMisplaced = (holders: readonly NodeId[], active: readonly NodeId[]) => boolean;
+
 export function barkfsDeadlines(settings: BarkfsSettings): Check[] {
   const options = clusterOptions(settings);
   const { quietFromMicros, registrationBoundMicros, replicationBoundMicros, lastOperationsBoundMicros } = settings;
   if (quietFromMicros === null) return [];
-  const deadlines: Check[] = [
-    at(
-      quietFromMicros + registrationBoundMicros,
-      {
-        name: SERVERS_REGISTERED,
-        expected: `every running chunk server is registered, with all its replicas, within ${formatMicros(registrationBoundMicros)} after the last fault`,
-      },
-      (_nodes, { view }) => findUnregistered(view, options, options.chunkServers) ?? true,
-    ),
-    at(
-      quietFromMicros + replicationBoundMicros,
-      {
-        name: REPLICATION_RESTORED,
-        expected: `every chunk that has lost no block has the intended number of replicas within ${formatMicros(replicationBoundMicros)} after the last fault, or after corruption was detected`,
-      },
-      (_nodes, { view }) => findUnderReplicated(view, options, replicationBoundMicros) ?? true,
-    ),
-    at(
-      quietFromMicros + replicationBoundMicros,
-      {
-        name: PLACEMENT,
-        expected: `every chunk is in two racks within ${formatMicros(replicationBoundMicros)} after the last fault`,
-      },
-      (_nodes, { view }) =>
-        findMisplaced(
-          view,
-          options,
-          (holders, active) => countRacks(options, holders) < Math.min(2, holders.length, countRacks(options, active)),
-        ) ?? true,
-    ),
-    at(
-      quietFromMicros + replicationBoundMicros,
-      {
-        name: DRAINED,
-        expected: `draining servers have no current replicas within ${formatMicros(replicationBoundMicros)} after the last fault, if there are enough other servers`,
-      },
-      (_nodes, { view }) =>
-        findMisplaced(
-          view,
-          options,
-          (holders, active) => active.length >= holders.length && holders.some((server) => !active.includes(server)),
-        ) ?? true,
-    ),
-  ];
+  const deadlines: Check[] = [];
+  const add = (boundMicros: Micros, name: string, expected: string, findProblem: FindProblem): void => {
+    const atMicros = quietFromMicros + boundMicros;
+    deadlines.push(at(atMicros, { name, expected }, (_nodes, { view }) => findProblem(view) ?? true));
+  };
+  const within = (boundMicros: Micros): string => `within ${formatMicros(boundMicros)} after the last fault`;
+  const inTime = within(replicationBoundMicros);
+  const lacksRacks: IsMisplaced = (holders, active) =>
+    countRacks(options, holders) < Math.min(2, holders.length, countRacks(options, active));
+  const isUndrained: IsMisplaced = (holders, active) =>
+    active.length >= holders.length && holders.some((server) => !active.includes(server));
+  add(
+    registrationBoundMicros,
+    SERVERS_REGISTERED,
+    `every running chunk server is registered, with all its replicas, ${within(registrationBoundMicros)}`,
+    (view) => findUnregistered(view, options, options.chunkServers),
+  );
+  add(
+    replicationBoundMicros,
+    REPLICATION_RESTORED,
+    `every chunk that has lost no block has the intended number of replicas ${inTime}, ` +
+      'or after corruption was detected',
+    (view) => findUnderReplicated(view, options, replicationBoundMicros),
+  );
+  add(replicationBoundMicros, PLACEMENT, `every chunk is in two racks ${inTime}`, (view) =>
+    findMisplaced(view, options, lacksRacks),
+  );
+  add(
+    replicationBoundMicros,
+    DRAINED,
+    `draining servers have no current replicas ${inTime}, if there are enough other servers`,
+    (view) => findMisplaced(view, options, isUndrained),
+  );
   if (lastOperationsBoundMicros !== undefined) {
-    deadlines.push(
-      at(
-        quietFromMicros + lastOperationsBoundMicros,
-        {
-          name: USABLE_AGAIN,
-          expected: `every client has created a file, written to it and read the data back within ${formatMicros(lastOperationsBoundMicros)} after the last fault`,
-        },
-        (_nodes, { view }) =>
-          lacksChunkByFaults(view, options)
-            ? true
-            : (findFailedOperation(view, settings.workloads, options) ?? findUnavailableChunk(view, options) ?? true),
-      ),
+    add(
+      lastOperationsBoundMicros,
+      USABLE_AGAIN,
+      `every client has created a file, written to it and read the data back ${within(lastOperationsBoundMicros)}`,
+      (view) => {
+        if (lacksChunkByFaults(view, options)) return undefined;
+        return findFailedOperation(view, settings.workloads, options) ?? findUnavailableChunk(view, options);
+      },
     );
-    deadlines.push(
-      at(
-        quietFromMicros + lastOperationsBoundMicros,
-        {
-          name: SUCCESS_AFTER_FAULTS,
-          expected:
-            'every operation that started after the last fault has succeeded, or was refused because of its paths',
-        },
-        (_nodes, { view }) =>
-          findUnsuccessfulOperation(view, quietFromMicros, lacksChunkByFaults(view, options), options) ?? true,
-      ),
+    add(
+      lastOperationsBoundMicros,
+      SUCCESS_AFTER_FAULTS,
+      'every operation that started after the last fault has succeeded, or was refused because of its paths',
+      (view) => findUnsuccessfulOperation(view, quietFromMicros, lacksChunkByFaults(view, options), options),
     );
   }
   const { operationBoundMicros } = settings;
   if (operationBoundMicros !== undefined) {
-    deadlines.push(
-      at(
-        quietFromMicros + (lastOperationsBoundMicros ?? replicationBoundMicros),
-        { name: PROMPT, expected: `without faults, every operation ends within ${formatMicros(operationBoundMicros)}` },
-        (_nodes, { view }) => findSlowOperation(view, quietFromMicros, operationBoundMicros) ?? true,
-      ),
+    add(
+      lastOperationsBoundMicros ?? replicationBoundMicros,
+      PROMPT,
+      `without faults, every operation ends within ${formatMicros(operationBoundMicros)}`,
+      (view) => findSlowOperation(view, quietFromMicros, operationBoundMicros),
     );
   }
   return deadlines;
@@ -159,11 +140,7 @@ function findUnderReplicated(view: WorldView, options: BarkfsOptions, boundMicro
 }
 
 /** Returns a chunk with the intended number of intact replicas that is on the wrong servers, or undefined. */
-function findMisplaced(
-  view: WorldView,
-  options: BarkfsOptions,
-  isMisplaced: (holders: readonly NodeId[], active: readonly NodeId[]) => boolean,
-): string | undefined {
+function findMisplaced(view: WorldView, options: BarkfsOptions, isMisplaced: IsMisplaced): string | undefined {
   const metadata = newestMetadata(view, options);
   const active = activeServers(view, options, metadata);
   for (const chunk of metadata.chunks.values()) {

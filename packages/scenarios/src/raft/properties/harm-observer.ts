@@ -2,19 +2,10 @@
  * The observer of runs that check only harm. The `ExtensionObserver` compares with the committed log, which means
  * nothing once a rule is broken, so here it only reports rules. The harm checks assume nothing about the nodes.
  */
-import {
-  checkPrefixes,
-  contradictionOf,
-  keyValue,
-  type Harms,
-  type Observer,
-  type OperationRecord,
-  type Reporter,
-  type WorldView,
-} from '@barksim/authoring/protocols';
+import type { Harms, Observer, OperationRecord, Reporter, WorldView } from '@barksim/authoring/protocols';
 import type { NodeId } from '@barksim/authoring';
 import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes/raft';
-import { MAX_SEARCH_STEPS, operationOf } from './clients/operation-checks.ts';
+import { checkLinearizable, operationOf } from './clients/operation-checks.ts';
 import { ExtensionObserver, type ExtensionOptions } from './extension-observer.ts';
 import { LINEARIZABLE, READ_FRESHNESS, VALUES_AGREE } from './property-names.ts';
 import { digestOfStore } from './reference/reference-store.ts';
@@ -55,24 +46,9 @@ export function observeHarm(view: WorldView, report: Reporter, options: Extensio
     );
   }
 
-  function checkHistory(): void {
-    const { history } = view;
-    const operations = withoutUnseenWrites(history.operations).map(operationOf);
-    const verdict = checkPrefixes(operations, keyValue(), { maxSteps: MAX_SEARCH_STEPS });
-    if (verdict.verdict === 'unknown') report.inconclusive(LINEARIZABLE, verdict.reason);
-    if (verdict.verdict !== 'violation') return;
-    report.violation(
-      LINEARIZABLE,
-      `the operations on key ${verdict.key} are linearizable`,
-      verdict.explanation,
-      [...new Set(verdict.witness.map(({ client }) => client as NodeId))],
-      contradictionOf(history, verdict.blocked, verdict.witness),
-    );
-  }
-
   return {
     afterEvent(node) {
-      // The rules about clients would shorten the history, which `checkHistory` needs.
+      // The rules about clients would shorten the history, which the final check needs.
       if (node < 0 || node >= options.clusterSize) return;
       rules.afterEvent(node);
       if (view.isUp(node)) compareStore(node);
@@ -80,7 +56,7 @@ export function observeHarm(view: WorldView, report: Reporter, options: Extensio
     afterAbort: (node) => rules.afterAbort?.(node),
     onBoot: (node) => rules.onBoot?.(node),
     onSend: (from, to, message) => rules.onSend?.(from, to, message),
-    atTheEnd: checkHistory,
+    atTheEnd: () => checkLinearizable(withoutUnseenWrites(view.history.operations).map(operationOf), view, report),
     countChecks: () => ({ [VALUES_AGREE]: stores.size, [LINEARIZABLE]: view.history.endedCount }),
     save: () => ({ stores, rules: rules.save() }),
     load(saved: { stores: typeof stores; rules: unknown }) {

@@ -29,7 +29,7 @@ import { indexOfRead, removeWritesBefore } from '../reference/write-history.ts';
 const OPERATIONS_PER_CUT = 256;
 
 /** If a search takes more steps, the verdict is `unknown`. */
-export const MAX_SEARCH_STEPS = 1_000_000;
+const MAX_SEARCH_STEPS = 1_000_000;
 
 interface OperationMemory {
   invokedCount: number;
@@ -223,21 +223,7 @@ export class OperationChecks {
       const operation = operationOf(record);
       if (!this.#isBeforeCut(operation)) operations.push(operation);
     }
-    const verdict = checkPrefixes(operations, keyValue(), { maxSteps: MAX_SEARCH_STEPS });
-    if (verdict.verdict === 'unknown') {
-      this.#report.inconclusive(LINEARIZABLE, verdict.reason);
-    } else if (verdict.verdict === 'violation') {
-      const nodes = [...new Set(verdict.witness.map((operation) => operation.client as number))].filter(
-        (id) => id >= 0,
-      );
-      this.#report.violation(
-        LINEARIZABLE,
-        `the operations on key ${verdict.key} are linearizable`,
-        verdict.explanation,
-        nodes,
-        contradictionOf(this.#view.history, verdict.blocked, verdict.witness),
-      );
-    }
+    checkLinearizable(operations, this.#view, this.#report);
   }
 
   /** Whether the values at the cut include the operation, or it can no longer take effect. */
@@ -246,6 +232,21 @@ export class OperationChecks {
     if (effect === undefined || operation.session > effect.session) return false;
     return operation.session < effect.session || operation.sequence <= effect.sequence;
   }
+}
+
+/** Searches for a linearization, and reports if there is none. */
+export function checkLinearizable(operations: NumberedOperation[], { history }: WorldView, report: Reporter): void {
+  const verdict = checkPrefixes(operations, keyValue(), { maxSteps: MAX_SEARCH_STEPS });
+  if (verdict.verdict === 'unknown') report.inconclusive(LINEARIZABLE, verdict.reason);
+  if (verdict.verdict !== 'violation') return;
+  const clients = verdict.witness.map(({ client }) => client as NodeId).filter((client) => client >= 0);
+  report.violation(
+    LINEARIZABLE,
+    `the operations on key ${verdict.key} are linearizable`,
+    verdict.explanation,
+    [...new Set(clients)],
+    contradictionOf(history, verdict.blocked, verdict.witness),
+  );
 }
 
 export function operationOf(record: OperationRecord): NumberedOperation {
