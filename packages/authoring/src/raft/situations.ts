@@ -11,6 +11,7 @@ import {
 } from '@barksim/sim-core';
 import type { KitCluster } from '../checks/kit.ts';
 import { guessTimeout } from '../random-faults/draw-triggers.ts';
+import { pickSituations, type Situation } from '../random-faults/situations.ts';
 
 interface Drawing extends KitCluster {
   readonly random: RandomStream;
@@ -18,25 +19,15 @@ interface Drawing extends KitCluster {
   readonly timeoutMicros: Micros;
 }
 
-interface Situation {
-  /** Part of the name of the random stream. */
-  readonly name: string;
-  /** Probability that a run has the situation, in parts per million. */
-  readonly ppm: number;
-  /** Maximum number of times that it occurs in a run. */
-  readonly most: number;
+interface RaftSituation extends Omit<Situation<KitCluster>, 'draw'> {
   /** Whether nodes crash. Those without a disk do not. */
   readonly restarts: boolean;
-  /** Whether it needs a cluster that works. Its runs have no other situation. */
-  readonly isAlone?: boolean;
-  /** Default: any cluster. */
-  readonly suits?: (cluster: KitCluster) => boolean;
   readonly draw: (drawing: Drawing) => Fault[];
 }
 
 const hasProcesses = (cluster: KitCluster): boolean => cluster.hasProcesses;
 
-const SITUATIONS: readonly Situation[] = [
+const SITUATIONS: readonly RaftSituation[] = [
   { name: 'isolated-leader', ppm: 800_000, most: 4, restarts: false, draw: drawIsolatedLeader },
   { name: 'deaf-leader', ppm: 400_000, most: 2, restarts: false, draw: drawDeafLeader },
   { name: 'old-messages', ppm: 120_000, most: 1, restarts: false, isAlone: true, draw: drawOldMessages },
@@ -71,15 +62,12 @@ export function drawSituations(
 ): Fault[][] {
   if (cluster.servers.length < 2) return [];
   const timeoutMicros = electionTimeoutOf(cluster, electionMicros);
-  const drawn = SITUATIONS.flatMap(({ name, ppm, most, restarts, isAlone = false, suits, draw }) => {
-    if (suits?.(cluster) === false) return [];
-    const random = streams.stream(`faults/raft/${name}`);
-    if ((restarts && !mayRestart) || !random.chance(ppm)) return [];
-    const drawing = { ...cluster, random, timeoutMicros };
-    return Array.from({ length: random.int(1, most) }, () => ({ isAlone, faults: draw(drawing) }));
-  });
-  const alone = drawn.find(({ isAlone }) => isAlone);
-  return (alone === undefined ? drawn : [alone]).map(({ faults }) => faults);
+  const situations = SITUATIONS.filter(({ restarts }) => mayRestart || !restarts).map((situation) => ({
+    ...situation,
+    name: `raft/${situation.name}`,
+    draw: (random: RandomStream) => situation.draw({ ...cluster, random, timeoutMicros }),
+  }));
+  return pickSituations(streams, situations, cluster);
 }
 
 /** Returns the time to which the lengths of faults are scaled. */

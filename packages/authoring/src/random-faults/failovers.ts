@@ -26,7 +26,9 @@ export function failoverMicrosFor(timeouts: readonly Micros[] = [MIN_SLOT_MICROS
   return Math.max(MIN_SLOT_MICROS, MAX_OUTAGES * Math.max(0, ...timeouts));
 }
 
-/** `turn` counts these runs, and chooses the first member. `kinds` is not empty, and neither is `targets.replicated`. */
+/**
+ * `turn` counts these runs, and chooses the first member. `kinds` is not empty, and neither is `targets.replicated`.
+ */
 export function drawFailovers(
   random: RandomStream,
   turn: number,

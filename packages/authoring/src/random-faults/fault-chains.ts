@@ -58,7 +58,9 @@ function recoveringFrom(fault: Fault, { definitions = BUILT_IN_KINDS }: ChainOpt
   return (targets ?? []).filter((target) => typeof target === 'number');
 }
 
-/** Draws faults until one names the node. A scenario that keeps a kind from some nodes therefore does so in chains too. */
+/**
+ * Draws faults until one names the node. A scenario that keeps a kind from some nodes therefore does so in chains too.
+ */
 function drawFor(random: RandomStream, node: NodeId, at: Micros, options: ChainOptions): readonly Fault[] {
   for (const definition of shuffled(random, FOLLOWERS)) {
     if (!options.kinds.has(definition)) continue;

@@ -1,12 +1,12 @@
 /**
- * Draws faults that target the calls that a profiling run has shown (Filibuster: Meiklejohn et al., SoCC 2021). The bugs of
- * services have windows of one round trip, which faults at random times seldom hit.
+ * Draws faults that target the calls that a profiling run has shown (Filibuster: Meiklejohn et al., SoCC 2021). The
+ * bugs of services have windows of one round trip, which faults at random times seldom hit.
  *
- * A target is a kind of call with one thing that can happen to it. Consecutive seeds work through all targets in rounds, a few
- * in each run. Every other round adds pairs: a second fault, on a call that follows the first.
+ * A target is a kind of call with one thing that can happen to it. Consecutive seeds work through all targets in
+ * rounds, a few in each run. Every other round adds pairs: a second fault, on a call that follows the first.
  *
- * Some runs also let callees lose power right after their replies to writes. Such a crash erases what other targets have done
- * to the callee, and the boot of a real server is costly, so these targets have a slower round of their own.
+ * Some runs also let callees lose power right after their replies to writes. Such a crash erases what other faults have
+ * done to the callee, and the boot of a real server is costly, so these targets have a slower round of their own.
  */
 import {
   canAffect,
@@ -113,7 +113,9 @@ export class CallTargeter {
     this.#acknowledged = options.stops.includes('crash') ? this.#findAcknowledged(calls) : [];
   }
 
-  /** A callee can lose a write if it has a disk, or passes writes on. A commit says most clearly that data is durable. */
+  /**
+   * A callee can lose a write if it has a disk, or passes writes on. A commit says most clearly that data is durable.
+   */
   #findAcknowledged(calls: readonly ProfiledCall[]): ProfiledCall[] {
     const { diskUsers } = this.#options.profile;
     const writes = calls.filter(({ onlyReads }) => !onlyReads);
@@ -125,7 +127,10 @@ export class CallTargeter {
       .sort((left, right) => rank(left) - rank(right));
   }
 
-  /** Returns the targeted faults of a run, or none if there are no calls. `targetedRun` counts the targeted runs, from 0. */
+  /**
+   * Returns the targeted faults of a run, or none if there are no calls. `targetedRun` counts the targeted runs, from
+   * 0.
+   */
   drawRun(random: RandomStream, targetedRun: bigint): CallFault[] {
     if (this.#targets.length === 0) return [];
     return [...this.#drawTurn(random, targetedRun), ...this.#drawCalleeCrashes(random, targetedRun)];
@@ -266,8 +271,8 @@ export class CallTargeter {
 }
 
 /**
- * May let the fault affect several calls in a row, so that retries give up. That holds up the clients, which then may not
- * reach the other targets of the run before the faults end.
+ * May let the fault affect several calls in a row, so that retries give up. That holds up the clients, which then may
+ * not reach the other targets of the run before the faults end.
  */
 function repeated(random: RandomStream, fault: CallFault): CallFault {
   const count = stopsCaller(fault.action) ? 1 : random.pick([1, 1, 1, 2, 5, 50]);
@@ -275,8 +280,8 @@ function repeated(random: RandomStream, fault: CallFault): CallFault {
 }
 
 /**
- * Returns the targets of each run of a round. A kill erases the retries and the state that other faults have caused, so kills
- * get runs of their own.
+ * Returns the targets of each run of a round. A kill erases the retries and the state that other faults have caused, so
+ * kills get runs of their own.
  */
 function splitIntoRuns(targets: readonly CallTarget[], maxTargets: number): CallTarget[][] {
   const size = Math.min(Math.ceil(targets.length / RUNS_OF_ROUND), maxTargets);

@@ -1,6 +1,12 @@
 /** Draws a whole run from the seed: cluster, network, disks, clocks, workload and faults. Made for large campaigns. */
 import { defineScenario, liveness, type Check, type Scenario } from '@barksim/authoring';
-import { drawsTriggers, type DrawPurpose, type Plan, type RandomStreams } from '@barksim/authoring/protocols';
+import {
+  drawsTriggers,
+  pickSituations,
+  type DrawPurpose,
+  type Plan,
+  type RandomStreams,
+} from '@barksim/authoring/protocols';
 import { PHASE_PPM, phaseMayLack } from '../swarm-phase.ts';
 import { drawBareMajority } from './bare-majority.ts';
 import { raftChecks, raftCluster } from './cluster.ts';
@@ -12,7 +18,7 @@ import type { RaftSettings } from './settings.ts';
 import { drawFaults, raftBudget, SWARM_FAULT_KINDS } from './swarm/draw-faults.ts';
 import { drawMembership } from './swarm/draw-membership.ts';
 import { drawSettings } from './swarm/draw-settings.ts';
-import { drawSituations } from './swarm/draw-situations.ts';
+import { SITUATIONS } from './swarm/draw-situations.ts';
 import { withRevealingClients, withTriggers } from './swarm/draw-triggers.ts';
 
 /**
@@ -39,7 +45,8 @@ function draw(streams: RandomStreams, _settings: unknown, purpose: DrawPurpose):
     hasTriggers ? withRevealingClients(random, usual) : usual,
   );
   const { settings } = drawn;
-  const faults = [...drawFaults(streams, settings), ...drawn.faults, ...drawSituations(streams, settings)];
+  const situations = pickSituations(streams, SITUATIONS, settings).flat();
+  const faults = [...drawFaults(streams, settings), ...drawn.faults, ...situations];
   const plan = { settings: withTrueDriftBound(settings, faults), faults };
   return hasTriggers ? withTriggers(random, plan, purpose) : plan;
 }

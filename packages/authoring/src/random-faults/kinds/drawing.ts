@@ -31,8 +31,8 @@ export interface SwarmCluster {
   /** The groups that `deploy` replaces, with their other versions. Default: the servers, as one group. */
   readonly deployed?: readonly { readonly nodes: readonly NodeId[]; readonly versions: readonly string[] }[];
   /**
-   * The nodes that open connections, for `idle-drop`. `staysIdle`: whether all those to these peers stay idle for minutes
-   * without faults. Default: those of the first server do.
+   * The nodes that open connections, for `idle-drop`. `staysIdle`: whether all those to these peers stay idle for
+   * minutes without faults. Default: those of the first server do.
    */
   readonly paths?: readonly { readonly node: NodeId; readonly peers: readonly NodeId[]; readonly staysIdle: boolean }[];
   /** The nodes that get a `clock-correction`. Default: the servers. */

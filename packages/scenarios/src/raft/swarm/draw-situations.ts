@@ -3,20 +3,12 @@
  */
 import { RAFT_MESSAGE_TYPES } from '@barksim/barkfs-nodes/raft';
 import { MILLISECOND, SECOND, type Fault, type NodeId, type RandomStream } from '@barksim/authoring';
-import { CRASH_POINTS, type RandomStreams } from '@barksim/authoring/protocols';
+import { CRASH_POINTS, type Situation } from '@barksim/authoring/protocols';
 import type { RaftSettings } from '../settings.ts';
 import { FAULTS_END_MICROS } from '../settings.ts';
 
-interface Situation {
-  /** Part of the name of the random stream. */
-  readonly name: string;
-  /** Probability that a run has the situation, in parts per million. */
-  readonly ppm: number;
-  readonly draw: (random: RandomStream, settings: RaftSettings) => Fault[];
-}
-
-const SITUATIONS: readonly Situation[] = [
-  { name: 'leader-isolations', ppm: 850_000, draw: drawLeaderIsolations },
+export const SITUATIONS: readonly Situation<RaftSettings>[] = [
+  { name: 'leader-isolations', ppm: 850_000, most: 4, draw: drawLeaderIsolation },
   { name: 'client-restarts', ppm: 200_000, draw: drawClientRestarts },
   { name: 'lost-disks', ppm: 200_000, draw: drawLostDisk },
   { name: 'idle-clients', ppm: 80_000, draw: drawIdleClients },
@@ -24,31 +16,18 @@ const SITUATIONS: readonly Situation[] = [
   { name: 'voter-without-leader', ppm: 80_000, draw: drawVoterWithoutLeader },
 ];
 
-export function drawSituations(streams: RandomStreams, settings: RaftSettings): Fault[] {
-  return SITUATIONS.flatMap(({ name, ppm, draw }) => {
-    const random = streams.stream(`faults/${name}`);
-    return random.chance(ppm) ? draw(random, settings) : [];
-  });
-}
-
 /**
  * Cuts the leader off from the other servers, in both directions or in one. Clients still reach it, so it accepts
  * operations that it cannot commit, and may return stale reads.
  */
-function drawLeaderIsolations(random: RandomStream, { raft }: RaftSettings): Fault[] {
+function drawLeaderIsolation(random: RandomStream, { raft }: RaftSettings): Fault[] {
   const { clusterSize, electionTimeoutMaxMicros } = raft;
   const servers = Array.from({ length: clusterSize }, (_, node) => node);
-  const faults: Fault[] = [];
-  for (let count = random.int(1, 4); count > 0; count -= 1) {
-    const at = random.int(300 * MILLISECOND, FAULTS_END_MICROS - 100 * MILLISECOND);
-    const until = Math.min(
-      at + random.int(Math.floor(electionTimeoutMaxMicros / 2), 4 * electionTimeoutMaxMicros),
-      FAULTS_END_MICROS,
-    );
-    if (random.chance(600_000)) faults.push({ kind: 'partition', groups: [['leader'], servers], at, until });
-    else faults.push({ kind: 'one-way-partition', from: servers, to: ['leader'], at, until });
-  }
-  return faults;
+  const at = random.int(300 * MILLISECOND, FAULTS_END_MICROS - 100 * MILLISECOND);
+  const lengthMicros = random.int(Math.floor(electionTimeoutMaxMicros / 2), 4 * electionTimeoutMaxMicros);
+  const until = Math.min(at + lengthMicros, FAULTS_END_MICROS);
+  if (random.chance(600_000)) return [{ kind: 'partition', groups: [['leader'], servers], at, until }];
+  return [{ kind: 'one-way-partition', from: servers, to: ['leader'], at, until }];
 }
 
 /**

@@ -146,7 +146,10 @@ function drawClosingOutage(random: RandomStream, options: FocusOptions, { turn }
   return [{ kind: 'refused-connections', nodes, closes: true, ...window }];
 }
 
-/** Returns the time that the faults of a run with stalls need. Stalls hold up the steps, and schedulers have long timers. */
+/**
+ * Returns the time that the faults of a run with stalls need. Stalls hold up the steps, and schedulers have long
+ * timers.
+ */
 export function stallsMicrosFor({ dueMicros, affordableMicros }: LongTimers): Micros {
   const awaited = dueMicros.filter((due) => due <= STALLS_MICROS.most);
   return Math.min(STALLS_MICROS.least + Math.max(0, ...awaited), affordableMicros);
@@ -196,8 +199,8 @@ function drawAbortedUploads(random: RandomStream, options: FocusOptions): CallFa
 }
 
 /**
- * All servers step together, as with one time server. A correct system may rely on clocks that roughly agree. Its stored
- * deadlines are late by as much as the step, so the step is no longer than the run can wait.
+ * All servers step together, as with one time server. A correct system may rely on clocks that roughly agree. Its
+ * stored deadlines are late by as much as the step, so the step is no longer than the run can wait.
  */
 function drawClocksBack(random: RandomStream, options: FocusOptions): Fault[] {
   const { servers, dateReaders = [], longTimers, endMicros } = options;
@@ -265,7 +268,9 @@ function drawSlowSinks(random: RandomStream, options: FocusOptions): Fault[] {
   return [...slowCalls, ...added];
 }
 
-/** A request takes milliseconds, so a deploy at a random time seldom meets one. Slow calls keep requests in progress. */
+/**
+ * A request takes milliseconds, so a deploy at a random time seldom meets one. Slow calls keep requests in progress.
+ */
 function drawBusyDeploy(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): Fault[] {
   const { deployed = [], endMicros } = options;
   const slowCalls = drawSlowCalls(random, options);
