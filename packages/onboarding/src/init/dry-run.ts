@@ -59,6 +59,8 @@ export interface DryRun extends Observations {
   readonly lacksWrites: boolean;
 }
 
+export const MISSING_MODULE = /Cannot find (?:module|package)/;
+
 const OBSERVED = 'observed ';
 const RUN_LIMIT_MILLIS = 300_000;
 
@@ -86,11 +88,14 @@ export async function tryFile(base: string, file: string): Promise<DryRun> {
   }
 }
 
-/** Guesses from the service's output what its database lacks. This only chooses the advice. */
-export function findSchemaGap({ output }: DryRun): 'column' | 'table' | undefined {
-  const text = output.join('\n');
-  if (/column .+ does not exist|(?:Unknown|no such|has no) column/.test(text)) return 'column';
-  return /(?:relation|table) \S+ does(?: not|n't) exist|no such table/i.test(text) ? 'table' : undefined;
+/** Returns the gaps of the recorded routes that never succeed. */
+export function listUnreplayed({ gaps, report }: DryRun): Gap[] {
+  return gaps.filter(({ rule, subject }) => rule === 'steps/succeed' && report!.tested.steps?.[subject!]?.unreplayed);
+}
+
+/** Whether more than half of the steps are such routes, which points to a common cause. */
+export function failsMostly(dryRun: DryRun): boolean {
+  return 2 * listUnreplayed(dryRun).length > Object.keys(dryRun.report?.tested.steps ?? {}).length;
 }
 
 export function hasServerErrors({ responses, report }: DryRun): boolean {
@@ -110,7 +115,7 @@ export function listRateLimited({ gaps, report }: DryRun): Gap[] {
 }
 
 export function lacksModule({ hasBooted, output }: DryRun): boolean {
-  return !hasBooted && /Cannot find (?:module|package)/.test(output.join());
+  return !hasBooted && MISSING_MODULE.test(output.join());
 }
 
 async function withinLimit<Result>(scenario: Scenario, work: () => Result): Promise<Result> {

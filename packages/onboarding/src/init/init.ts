@@ -1,4 +1,7 @@
-/** `barksim init`: writes the scenario of the project's service. Once that tests something, also a test and a CI workflow. */
+/**
+ * `barksim init`: writes the scenario of the project's service. Once that tests something, also a test and a CI
+ * workflow.
+ */
 import fs from 'node:fs';
 import path from 'node:path';
 import { inspect } from 'node:util';
@@ -45,7 +48,6 @@ const VERDICTS = {
   invalid: 'Not tested: the scenario cannot run until you fix that error.',
   broken: 'Not tested: the scenario cannot run.',
   stopped: 'Not tested: the service does not start.',
-  empty: 'Not tested: the database schema is incomplete. Complete it before you record.',
   failing: 'The service fails even without faults.',
 };
 
@@ -89,7 +91,9 @@ function initContainer({ terminal, project }: Context): Outcome {
   return 'pass';
 }
 
-/** Writes only the scenario of a cluster. It does not run the program. Throws UsageError if that is no executable file. */
+/**
+ * Writes only the scenario of a cluster. It does not run the program. Throws UsageError if that is no executable file.
+ */
 function initCluster({ terminal, project }: Context, program: string): Outcome {
   if (!isFile(program) || (fs.statSync(program).mode & 0o111) === 0)
     throw new UsageError(

@@ -57,7 +57,6 @@ function startRedis(setup: LiveRedisSetup): TemporaryServer {
   return {
     serve: (client) => server.serve(client, { fromClient, adaptInput: loggingInAsDefault() }),
     listChangeMillis: async () => changeMillis,
-    check: () => server.check(),
-    stop: () => server.close(),
+    live: server,
   };
 }

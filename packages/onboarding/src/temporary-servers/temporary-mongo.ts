@@ -17,7 +17,7 @@ const SYSTEM_DATABASES = ['', 'admin', 'config', 'local'];
 
 export class TemporaryMongo implements TemporaryServer {
   readonly #prepared: PreparedServer;
-  readonly #server: LiveServer;
+  readonly live: LiveServer;
   readonly #setup: LiveDatabaseSetup;
   readonly #monitor: MongoMonitor;
   readonly #databases: Set<string>;
@@ -28,7 +28,7 @@ export class TemporaryMongo implements TemporaryServer {
 
   private constructor(prepared: PreparedServer, server: LiveServer, setup: LiveDatabaseSetup) {
     this.#prepared = prepared;
-    this.#server = server;
+    this.live = server;
     this.#setup = setup;
     this.#monitor = openMonitor(server);
     const existing = asDocuments(this.#monitor.ask('admin', { listDatabases: 1, nameOnly: true })!['databases']);
@@ -53,11 +53,11 @@ export class TemporaryMongo implements TemporaryServer {
       onReply: note,
       onUnacknowledged: note,
     });
-    this.#server.serve(client, conversation);
+    this.live.serve(client, conversation);
   }
 
   async fixtures(isDirect: IsDirect): Promise<Fixtures> {
-    this.#server.check();
+    this.live.check();
     // A service that creates a unique index at its start would fail with two equal keys from different test cases.
     const indexes = this.#writes.filter(({ write }) => 'createIndexes' in write);
     const writes = [...indexes, ...this.#writes.filter(isDirect)].map(({ write }) => write);
@@ -66,14 +66,6 @@ export class TemporaryMongo implements TemporaryServer {
 
   async listChangeMillis(): Promise<number[]> {
     return this.#changes.filter(({ transaction }) => this.#committed.has(transaction)).map(({ atMillis }) => atMillis);
-  }
-
-  check(): void {
-    this.#server.check();
-  }
-
-  stop(): void {
-    this.#server.close();
   }
 
   /** Tests often have a database of their own, such as `shop-test`. It starts as a copy of the scenario's. */

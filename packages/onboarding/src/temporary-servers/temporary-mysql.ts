@@ -20,7 +20,7 @@ const MAY_START_WRITING = /\b(?:insert|replace|(?<!on\s)update|load|call|execute
 
 export class TemporaryMysql implements TemporaryServer {
   readonly #prepared: PreparedServer;
-  readonly #server: LiveServer;
+  readonly live: LiveServer;
   readonly #database: string;
   readonly #administrator: MysqlAdministrator;
   /** The process of each client, by the number of its session. */
@@ -31,7 +31,7 @@ export class TemporaryMysql implements TemporaryServer {
 
   private constructor(prepared: PreparedServer, server: LiveServer, database: string) {
     this.#prepared = prepared;
-    this.#server = server;
+    this.live = server;
     this.#database = database;
     this.#administrator = new MysqlAdministrator(server);
     this.#administrator.run(`set foreign_key_checks = 0; ${CREATE_LOG}`);
@@ -59,7 +59,7 @@ export class TemporaryMysql implements TemporaryServer {
         this.#hasNewSchema ||= statements.some(({ text }) => MAY_CHANGE_SCHEMA.test(text));
       },
     });
-    this.#server.serve(client, {
+    this.live.serve(client, {
       fromClient: (bytes) => conversation.fromClient(bytes),
       adaptInput: (bytes) => passwords.filter(bytes),
       fromServer: (bytes) => conversation.fromServer(bytes),
@@ -67,21 +67,13 @@ export class TemporaryMysql implements TemporaryServer {
   }
 
   async fixtures(isDirect: IsDirect): Promise<Fixtures> {
-    this.#server.check();
+    this.live.check();
     const writes = readWrites(this.#administrator, this.#pids).filter(isDirect);
     return runLive(this.#prepared, (server) => exportFixtures(writes, new MysqlAdministrator(server), this.#database));
   }
 
   async listChangeMillis(): Promise<number[]> {
     return this.#administrator.run('select at_millis from barksim_log.committed').flat().map(Number);
-  }
-
-  check(): void {
-    this.#server.check();
-  }
-
-  stop(): void {
-    this.#server.close();
   }
 
   /** Tests often have a user and a database of their own, such as `shop_test`. */

@@ -81,13 +81,13 @@ export class TemporaryNetwork {
 
   /** Throws the error of a server that has failed. Its clients have only seen their connections end. */
   checkServers(): void {
-    for (const server of this.#servers) server.check?.();
+    for (const server of this.#servers) server.live?.check();
   }
 
   close(): void {
     for (const listener of this.#listeners.values()) listener.close();
     for (const client of this.#clients) client.destroy();
-    for (const server of this.#servers) server.stop?.();
+    for (const server of this.#servers) server.live?.close();
     fs.closeSync(this.#descriptor);
     ignoringErrors(() => removeTree(this.directory));
   }

@@ -1,4 +1,6 @@
-/** The PostgreSQL of `barksim record`. It starts from the image of the scenario, and logs the rows that clients write. */
+/**
+ * The PostgreSQL of `barksim record`. It starts from the image of the scenario, and logs the rows that clients write.
+ */
 import type net from 'node:net';
 import path from 'node:path';
 import {
@@ -24,7 +26,7 @@ const LOG_SETTINGS = ['--log_line_prefix=', '--log_error_verbosity=terse', '--lo
 
 export class TemporaryPostgres implements TemporaryServer {
   readonly #prepared: PreparedServer;
-  readonly #server: LiveServer;
+  readonly live: LiveServer;
   readonly #database: string;
   /** The process of each client, by the number of its session. */
   readonly #pids = new Map<number, number>();
@@ -33,7 +35,7 @@ export class TemporaryPostgres implements TemporaryServer {
 
   private constructor(prepared: PreparedServer, server: LiveServer, database: string) {
     this.#prepared = prepared;
-    this.#server = server;
+    this.live = server;
     this.#database = database;
     run(server, database, LOG_WRITES);
     run(server, database, `create database ${TEMPLATE} template ${quoteName(database)}`);
@@ -53,28 +55,20 @@ export class TemporaryPostgres implements TemporaryServer {
       onLogin: () => this.#provide(conversation),
       onBatch: () => this.#pids.set(conversation.pid!, pid),
     });
-    void offerLiveTls(client, (plain) => this.#server.serve(plain, conversation));
+    void offerLiveTls(client, (plain) => this.live.serve(plain, conversation));
   }
 
   async fixtures(isDirect: IsDirect): Promise<Fixtures> {
-    this.#server.check();
-    const writes = await readWrites(path.join(this.#server.directory, 'log'), this.#pids);
+    this.live.check();
+    const writes = await readWrites(path.join(this.live.directory, 'log'), this.#pids);
     return runLive(this.#prepared, (server) =>
       exportFixtures(writes.filter(isDirect), (sql) => run(server, this.#database, sql)!),
     );
   }
 
   async listChangeMillis(): Promise<number[]> {
-    const writes = await readWrites(path.join(this.#server.directory, 'log'), this.#pids);
-    return JSON.parse(run(this.#server, ADMINISTRATION, selectChangeMillis(writes))!);
-  }
-
-  check(): void {
-    this.#server.check();
-  }
-
-  stop(): void {
-    this.#server.close();
+    const writes = await readWrites(path.join(this.live.directory, 'log'), this.#pids);
+    return JSON.parse(run(this.live, ADMINISTRATION, selectChangeMillis(writes))!);
   }
 
   /** Tests often have a user and a database of their own, such as `shop_test`. */
@@ -88,7 +82,7 @@ export class TemporaryPostgres implements TemporaryServer {
   #create(statement: string): void {
     if (this.#created.has(statement)) return;
     this.#created.add(statement);
-    attempt(this.#server, ADMINISTRATION, statement);
+    attempt(this.live, ADMINISTRATION, statement);
   }
 }
 

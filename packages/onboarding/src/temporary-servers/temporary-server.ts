@@ -10,9 +10,8 @@ export interface TemporaryServer {
   fixtures?(isDirect: IsDirect): Promise<Fixtures>;
   /** Only servers that store data have it. Returns the wall-clock times of the changes that clients have committed. */
   listChangeMillis?(): Promise<readonly number[]>;
-  /** Throws the error with which the server has failed, if it has. */
-  check?(): void;
-  stop?(): void;
+  /** The real server behind it. The mail server has none. */
+  readonly live?: Pick<LiveServer, 'check' | 'close'>;
 }
 
 /** Boots a server, and returns the result of `setUp`. Closes the server if that throws. */
