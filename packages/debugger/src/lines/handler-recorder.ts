@@ -6,7 +6,7 @@ import { maskAt } from '../rendering/paths.ts';
 import type { TracingData } from './line-protocol.ts';
 import type { HandlerTrace, TracedFunction, TracedRead } from './line-types.ts';
 import type { ReadSite, StopTracker, TrackedCall } from './stop-tracker.ts';
-import { lastNameIn, learnSecretsOfNode } from './variable-masks.ts';
+import { lastNameIn, learnSecretsOfNode, maskFor } from './variable-masks.ts';
 import { briefOf } from './values.ts';
 
 const MAX_VALUES = 6;
@@ -126,9 +126,8 @@ class EventRecorder {
 
   #mask(read: TracedRead): TracedRead {
     const { mask, texts } = this.#secrets;
-    const name = `${read.label} = `;
     const values = read.values
-      .map((value) => mask(name + value).slice(name.length))
+      .map(maskFor(this.#secrets, read.label))
       // Code that builds or splits a credential reads its pieces, such as a token's signature.
       .map((value) => value.replaceAll(STRING, (_quoted, piece: string) => `"${texts?.maskPiece(piece) ?? piece}"`));
     return { ...read, label: mask(read.label), values };

@@ -170,7 +170,7 @@ export class LineAnswers implements Answers {
       const text = logMessage.replace(INTERPOLATION, (_all, expression: string) => {
         try {
           const value = this.#evaluate(pause, frame, expression);
-          if (typeof value !== 'string') return textOf(value, maskFor(pause.world, expression));
+          if (typeof value !== 'string') return textOf(value, maskFor(pause.world.secrets, expression));
           return maskAt(pause.world.secrets.mask, [lastNameIn(expression)], value) as string;
         } catch (error) {
           if (!(error instanceof LineError)) throw error;
@@ -225,7 +225,7 @@ export class LineAnswers implements Answers {
     learnSecretsOfFrame(pause, frame.depth);
     return parts.map(([name, value], at) => ({
       name: pause.world.secrets.mask(name),
-      ...this.#describe(value, { frame, root, path: [...path, at] }, maskFor(pause.world, name)),
+      ...this.#describe(value, { frame, root, path: [...path, at] }, maskFor(pause.world.secrets, name)),
     }));
   }
 
@@ -233,7 +233,7 @@ export class LineAnswers implements Answers {
     const pause: Pause = yield frame.stop;
     const value = this.#evaluate(pause, frame, expression);
     learnSecretsOfFrame(pause, frame.depth);
-    const mask = maskFor(pause.world, expression);
+    const mask = maskFor(pause.world.secrets, expression);
     return {
       ...this.#describe(value, { frame, root: { expression }, path: [] }, mask),
       details: detailsOf(value, mask),

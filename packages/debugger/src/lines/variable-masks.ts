@@ -13,11 +13,11 @@ export function learnSecretsOfNode({ nodes, queue, secrets }: World): void {
 export function learnSecretsOfFrame(pause: Pause, depth: number): void {
   learnSecretsOfNode(pause.world);
   for (const variables of pause.scopes(depth).values())
-    for (const [name, value] of variables) textOf(value, maskFor(pause.world, name));
+    for (const [name, value] of variables) textOf(value, maskFor(pause.world.secrets, name));
 }
 
 /** Returns the mask for the value of a variable or an expression. It takes text, so it runs no getters. */
-export function maskFor({ secrets }: World, code: string): MaskText {
+export function maskFor(secrets: World['secrets'], code: string): MaskText {
   const prefix = `${lastNameIn(code)} = `;
   return (text) => {
     secrets.texts?.search(prefix + text);
