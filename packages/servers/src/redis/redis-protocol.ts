@@ -1,4 +1,4 @@
-/** The protocol of Redis for the relay: its logins, its keys, and the commands of the debugger. */
+/** What the relay needs to know about Redis: how to accept any login, read all keys, and run a debugger command. */
 import type { Tables } from '@barksim/services/internal';
 import { MILLISECOND } from '@barksim/sim-core';
 import { loggingInAsDefault, ValueSplitter, type RedisValue } from '@barksim/wire';
@@ -6,8 +6,10 @@ import type { Protocol } from '../relay/protocol.ts';
 import type { ServerLink } from '../supervised/server-link.ts';
 import { tablesOfKeys } from './tables.ts';
 
-/** Returns the database, the name, the type and the words of each key that expires, or of each other one. */
-const readKeys = (isExpiring: boolean): string =>
+/**
+ * Returns a Lua script that lists `{ database, key, type, contents }` for the keys with an expiry, or those without.
+ */
+const scriptForKeys = (isExpiring: boolean): string =>
   `
   local reads = { string = { 'MGET' }, list = { 'LRANGE', 0, -1 }, set = { 'SMEMBERS' }, hash = { 'HGETALL' },
     zset = { 'ZRANGE', 0, -1, 'WITHSCORES' }, stream = { 'XRANGE', '-', '+' } }
@@ -37,13 +39,15 @@ export function createProtocol(link: ServerLink): Protocol {
   };
 }
 
+/** Returns the reason as a string if the keys can't be read right now. */
 function readTables(link: ServerLink, isExpiring: boolean): Tables | string {
-  const [reply] = ask(link, `EVAL "${readKeys(isExpiring)}" 0\r\nQUIT`);
+  const [reply] = ask(link, `EVAL "${scriptForKeys(isExpiring)}" 0\r\nQUIT`);
   if (reply?.items === undefined) return reply?.text ?? NO_REPLY;
   const keys = reply.items.map(({ items }) => {
     const [database, key, type, value] = items as [RedisValue, RedisValue, RedisValue, RedisValue];
-    // An entry of a stream has its id, and then its fields.
-    const words = value.items!.flatMap((item) => item.items?.[1]!.items ?? item).map(({ text }) => text!);
+    // A stream entry is a pair of its id and its fields. Only the fields count.
+    const contents = type.text === 'stream' ? value.items!.flatMap((entry) => entry.items![1]!.items!) : value.items!;
+    const words = contents.map(({ text }) => text!);
     return { database: Number(database.text), key: key.text!, type: type.text!, words };
   });
   return tablesOfKeys(keys);
@@ -54,6 +58,7 @@ export function query(link: ServerLink, text: string): string[] {
   return replies.length === 0 ? [NO_REPLY] : replies.flatMap(formatValue);
 }
 
+/** Sends inline commands on a new connection, and returns the replies that come without any virtual time passing. */
 function ask(link: ServerLink, text: string): RedisValue[] {
   let reply = '';
   const connection = link.connect({ onData: (bytes) => void (reply += bytes), onClose() {} });
