@@ -3,6 +3,7 @@ import type { Guest } from '@barksim/processes';
 import { MILLISECOND, MINUTE, SECOND, type Micros, type NodeId, type Rule } from '@barksim/sim-core';
 import { isWriteRoute, mayBeSuccess, outcomeOfReply, type HttpState } from '@barksim/wire';
 import { routeOf } from '../recorded-requests/routes.ts';
+import { sleep, waitAtMost } from '../watch/waiting.ts';
 import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
 import { isRefusal, judge, RULE_OF_MODE } from './judge.ts';
@@ -47,12 +48,8 @@ export interface ScriptedTesterOptions extends TesterOptions {
   readonly script?: ScriptOptions;
 }
 
-export interface StepRunner {
-  /** Never rejects. */
-  run(step: PlannedStep): Promise<void>;
-  sleep(micros: Micros): Promise<void>;
-  waitAtMost(work: Promise<unknown>, micros: Micros): Promise<boolean>;
-}
+/** Never rejects. */
+type CallStep = (step: PlannedStep) => Promise<void>;
 
 /** Ends a script without a result. */
 class ScriptError extends Error {
@@ -67,14 +64,14 @@ class ScriptError extends Error {
 export class ScriptPlayer {
   readonly #guest: Guest;
   readonly #script: ScriptOptions;
-  readonly #steps: StepRunner;
+  readonly #callStep: CallStep;
   readonly #gate: RequestGate;
 
   /** Call this before the setup. */
-  constructor(guest: Guest, script: ScriptOptions, steps: StepRunner) {
+  constructor(guest: Guest, script: ScriptOptions, callStep: CallStep) {
     this.#guest = guest;
     this.#script = script;
-    this.#steps = steps;
+    this.#callStep = callStep;
     this.#gate = new RequestGate(guest, script.stubs);
     prepareSnapshots(guest, script);
   }
@@ -101,7 +98,7 @@ export class ScriptPlayer {
     const { prefix, variant } = this.#script;
     const surveyed: SurveyedRequest[] = [];
     // The calls that a service makes after its start must not count as those of the first request.
-    await this.#steps.sleep(SETTLE_MICROS);
+    await sleep(this.#guest, SETTLE_MICROS);
     const initial = await this.#readNodes();
     let state = initial;
     for (const step of prefix) {
@@ -121,7 +118,7 @@ export class ScriptPlayer {
       endMicros,
     };
     if (variant === 1) return result;
-    await this.#steps.sleep(Math.min(endMicros, MAX_IDLE_MICROS));
+    await sleep(this.#guest, Math.min(endMicros, MAX_IDLE_MICROS));
     return { ...result, afterIdling: await this.#readNodes() };
   }
 
@@ -132,7 +129,7 @@ export class ScriptPlayer {
     const written = await this.#runStep(step);
     this.#gate.onBegin = undefined;
     if (written.length === 0) return [];
-    await this.#steps.sleep(SETTLE_MICROS);
+    await sleep(this.#guest, SETTLE_MICROS);
     const settled = await this.#readNodes();
     const dataAt = (request: WrittenRequest | undefined): Snapshot | undefined => {
       const state = request && starts.get(request.http);
@@ -150,7 +147,7 @@ export class ScriptPlayer {
     const initial = this.#read();
     const { requests, reads } = await this.#prepare(sending);
     const startMicros = Math.ceil((this.#nowMicros + SETTLE_MICROS) / SECOND) * SECOND;
-    const until = (micros: Micros): Promise<void> => this.#steps.sleep(startMicros + micros - this.#nowMicros);
+    const until = (micros: Micros): Promise<void> => sleep(this.#guest, startMicros + micros - this.#nowMicros);
     const replies: Reply[] = [];
     const bodies: Record<string, Row[]> = {};
     let firstMicros = waitMicros;
@@ -229,15 +226,15 @@ export class ScriptPlayer {
   async #runStep(step: PlannedStep): Promise<WrittenRequest[]> {
     const { length } = this.#gate.written;
     this.#gate.open();
-    await this.#steps.waitAtMost(this.#steps.run(step), STEP_LIMIT_MICROS);
-    await this.#steps.sleep(PAUSE_MICROS);
+    await waitAtMost(this.#guest, this.#callStep(step), STEP_LIMIT_MICROS);
+    await sleep(this.#guest, PAUSE_MICROS);
     return this.#gate.written.slice(length);
   }
 
   async #catch(example: Example): Promise<WrittenRequest | undefined> {
     let caught: WrittenRequest | undefined;
     const catching = this.#gate.catch(example).then((request) => (caught = request));
-    await this.#steps.waitAtMost(Promise.race([catching, this.#steps.run(example.step)]), STEP_LIMIT_MICROS);
+    await waitAtMost(this.#guest, Promise.race([catching, this.#callStep(example.step)]), STEP_LIMIT_MICROS);
     return caught;
   }
 
@@ -246,7 +243,8 @@ export class ScriptPlayer {
     const replies: Record<string, Row[]> = {};
     for (const read of reads) {
       let reply = { status: 0, body: '' };
-      await this.#steps.waitAtMost(
+      await waitAtMost(
+        this.#guest,
         this.#gate.send(read).then(
           (got) => (reply = got),
           () => {},
@@ -271,7 +269,7 @@ export class ScriptPlayer {
       if (unreadable === undefined) return state;
       if (retries === READ_RETRIES)
         throw new ScriptError({ reason: `cannot read the data of ${unreadable.join(': ')}` });
-      await this.#steps.sleep(SECOND);
+      await sleep(this.#guest, SECOND);
     }
   }
 

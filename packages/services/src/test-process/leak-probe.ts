@@ -1,6 +1,6 @@
 /**
- * Runs steps again after the final check, if a failed request has left something open. A pool or a singleton uses it again
- * or closes it. Code that has lost it opens another one. `rules/left-by-failures.ts` judges the result.
+ * Runs steps again after the final check, if a failed request has left something open. A pool or a singleton uses it
+ * again or closes it. Code that has lost it opens another one. `rules/left-by-failures.ts` judges the result.
  */
 import { asHarness, type Guest } from '@barksim/processes';
 import { SECOND, type Micros } from '@barksim/sim-core';
@@ -9,6 +9,7 @@ import { WARNING_MICROS } from '../rules/suspicion.ts';
 import { listMachines } from '../serial-runs/snapshots/read-snapshot.ts';
 import { IDLE } from '../watch/resources.ts';
 import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
+import { sleep } from '../watch/waiting.ts';
 
 /** The first look is after the planned end, so a run without a suspicion has no further event. */
 const LOOK_MICROS: Micros = 5 * SECOND;
@@ -20,7 +21,6 @@ export interface ProbeHost {
   readonly steps: readonly string[];
   /** Ignores the outcome. */
   runAgain(step: string): Promise<unknown>;
-  sleep(micros: Micros): Promise<void>;
   /** The rule keeps the run going while this is true. */
   setProbing(isProbing: boolean): void;
 }
@@ -45,7 +45,7 @@ export class LeakProbe {
   async run(): Promise<void> {
     if (this.#host.steps.length === 0 || this.#findOpen().length === 0) return;
     this.#host.setProbing(true);
-    await this.#host.sleep(LOOK_MICROS);
+    await sleep(this.#tester, LOOK_MICROS);
     await this.#waitWhile(mayShrink, SHRINK_MICROS);
     await this.#runSteps();
     if (this.#findOpen(['suspect']).length > 0) {
@@ -69,7 +69,7 @@ export class LeakProbe {
 
   async #waitWhile(mayChange: (question: Question) => boolean, limitMicros: Micros): Promise<void> {
     for (let waited = 0; waited < limitMicros && this.#findOpen().some(mayChange); waited += LOOK_MICROS)
-      await this.#host.sleep(LOOK_MICROS);
+      await sleep(this.#tester, LOOK_MICROS);
   }
 
   async #runSteps(): Promise<void> {
@@ -77,7 +77,7 @@ export class LeakProbe {
       if (this.#findOpen().length === 0) return;
       await this.#host.runAgain(step);
       // A resource that is closed meanwhile belongs to this step.
-      await this.#host.sleep(IDLE);
+      await sleep(this.#tester, IDLE);
     }
   }
 }

@@ -5,21 +5,14 @@
  * - `unknown`: it throws an error that `UnknownOutcomes` has seen.
  * - A violation: it throws anything else, or never ends.
  */
-import { inspect, stripVTControlCharacters } from 'node:util';
-import { adviseErrorListener, createInside, partsOfError, Timeout, type Guest } from '@barksim/processes';
+import { adviseErrorListener, createInside, type Guest } from '@barksim/processes';
 import {
   copyData,
   MILLISECOND,
   MINUTE,
-  readCheckResult,
   SECOND,
-  SeededStreams,
-  textAt,
   UNREACHED_TIMER,
-  type PlacedNote,
-  type SourcePlace,
   type Micros,
-  type RandomStream,
   type ScenarioError,
 } from '@barksim/sim-core';
 import { mayBeSuccess } from '@barksim/wire';
@@ -40,10 +33,12 @@ import type { TesterOptions, TestProgress } from '../workload/test-contract.ts';
 import type { TestFunctions } from '../workload/test-options.ts';
 import { LeakProbe } from './leak-probe.ts';
 import { PendingFetches } from './pending-fetches.ts';
+import { describeProblem, expectationFor, noteOf, problemOf, readFinalResult, type Problem } from './problems.ts';
 import { REFUSED, Replay } from './replay.ts';
-import { shortenMessage } from './shorten-message.ts';
+import { NOTHING_TO_PICK, randomOf } from './step-random.ts';
 import { countRoutes, StepWatch } from './step-watch.ts';
 import type { UnknownOutcomes } from './unknown-outcomes.ts';
+import { sleep, waitAtMost } from '../watch/waiting.ts';
 
 /** The pause before a check is tried again: at least this, and a share of the time so far. */
 const MIN_RETRY_MICROS: Micros = 250 * MILLISECOND;
@@ -59,28 +54,10 @@ const MAX_REPEAT_MICROS: Micros = 10 * SECOND;
 
 type Steps = NonNullable<TestFunctions['workload']>;
 
-/** Thrown by `random.pick` in a step that has nothing to work on yet. */
-const NOTHING_TO_PICK = new Error('there is nothing to pick');
-
 const HANGING_CHECK = { problem: 'the final check has not returned', isCheckHanging: true };
 
 const MISSING_AWAIT =
   'expected `await` before it, and `for … of` instead of every() or forEach() with an async function. If requests race on purpose, abort the losers';
-
-/** An error, or what a final check has returned. */
-interface Problem {
-  readonly text: string;
-  readonly place?: SourcePlace | undefined;
-}
-
-/** Names the place in the first line, because the others are a diff. */
-function describeProblem({ text, place }: Problem): string {
-  return text.replace(/.*/, (first) => textAt(first, place));
-}
-
-function noteOf(title: string, found: Problem): Omit<PlacedNote, 'type'> {
-  return { text: `${title}: ${found.text}`, place: found.place, problem: describeProblem(found) };
-}
 
 export class TestRun {
   readonly pendingFetches = new PendingFetches();
@@ -110,7 +87,7 @@ export class TestRun {
     this.#refuse = refuse;
     this.#lastNumber = Math.max(0, ...options.steps.map((step) => step.number));
     this.#replay = new Replay(guest, options, {
-      sleep: (micros) => this.#sleep(micros),
+      sleep: (micros) => sleep(this.#guest, micros),
       hasStored: () => this.#watch?.hasStored() === true,
     });
     const { attempt, history } = createInside(guest);
@@ -129,7 +106,7 @@ export class TestRun {
         countFaultChanges: () => guest.probe.countFaultChanges(),
         send: (request, timeoutMicros) =>
           this.pendingFetches.track(pool.send(request, timeoutMicros), 'a request of httpKeyValue()'),
-        sleep: (micros) => this.#sleep(micros),
+        sleep: (micros) => sleep(this.#guest, micros),
         membersOf: (group) => groups[group]!.map((node) => hostNames[node]!),
         describe: (member) => describeMember(guest, member),
       },
@@ -168,11 +145,12 @@ export class TestRun {
       await this.#replay.report(this.#responses.filter(mayBeSuccess).map(({ route }) => route));
     // A check that uses up its list would pass on a retry. After this try, it also passes after the wipe.
     if (this.#options.isWiped)
-      await this.#waitAtMost(
+      await waitAtMost(
+        this.#guest,
         this.#try(() => finalCheck!(this.#context)),
         TRY_LIMIT_MICROS,
       );
-    await this.#sleep(faultsEndMicros + this.#delayMicros - this.#nowMicros);
+    await sleep(this.#guest, faultsEndMicros + this.#delayMicros - this.#nowMicros);
     this.#watch?.finish();
     guest.probe.count({ routes: countRoutes(guest.mask(this.#responses)) });
     if (finalCheck !== undefined && isFailingOver(guest)) await this.#waitForFailover();
@@ -188,11 +166,7 @@ export class TestRun {
   #createPlayer(workload: Steps): ScriptPlayer | undefined {
     const { script } = this.#options;
     if (script === undefined) return undefined;
-    return new ScriptPlayer(this.#guest, script, {
-      run: (step) => this.#call(step, workload).catch(() => {}),
-      sleep: (micros) => this.#sleep(micros),
-      waitAtMost: (work, micros) => this.#waitAtMost(work, micros),
-    });
+    return new ScriptPlayer(this.#guest, script, (step) => this.#call(step, workload).catch(() => {}));
   }
 
   async #waitUntilReady(url: string): Promise<void> {
@@ -210,7 +184,7 @@ export class TestRun {
         this.#update({
           problem: `the test waits for ${url} (the option \`ready\`), which has status ${response.status}`,
         });
-      await this.#sleep(pauseAfter(this.#nowMicros - sinceMicros));
+      await sleep(this.#guest, pauseAfter(this.#nowMicros - sinceMicros));
     }
   }
 
@@ -220,7 +194,7 @@ export class TestRun {
       () => (problem = undefined),
       (error: unknown) => (problem = this.#describe(error)),
     );
-    await this.#waitAtMost(done, SETUP_LIMIT_MICROS);
+    await waitAtMost(this.#guest, done, SETUP_LIMIT_MICROS);
     this.#guest.use(({ probe }) => probe.always(problem === undefined, 'setup', 'the setup succeeds', problem ?? ''));
     if (problem !== undefined) await new Promise(() => {});
   }
@@ -228,9 +202,9 @@ export class TestRun {
   async #runClient(client: number, workload: Steps): Promise<void> {
     const { steps, stepLimitMicros } = this.#options;
     for (const planned of steps.filter((each) => each.client === client)) {
-      await this.#sleep(planned.atMicros + this.#delayMicros - this.#nowMicros);
+      await sleep(this.#guest, planned.atMicros + this.#delayMicros - this.#nowMicros);
       const startMicros = this.#nowMicros;
-      if (!(await this.#waitAtMost(this.#runStep(planned, workload), stepLimitMicros)))
+      if (!(await waitAtMost(this.#guest, this.#runStep(planned, workload), stepLimitMicros)))
         this.#guest.note(() => `client ${client} does not wait for ${planned.name} any longer (${idOfStep(planned)})`);
       this.#delayBy(this.#nowMicros - startMicros);
     }
@@ -250,9 +224,9 @@ export class TestRun {
     const sinceMicros = this.#nowMicros;
     while (watch.listUnproven().length > 0 && this.#nowMicros < sinceMicros + patienceMicros) {
       const waitedMicros = this.#nowMicros - sinceMicros;
-      await this.#sleep(Math.min(Math.max(MIN_RETRY_MICROS, waitedMicros), patienceMicros - waitedMicros));
+      await sleep(this.#guest, Math.min(Math.max(MIN_RETRY_MICROS, waitedMicros), patienceMicros - waitedMicros));
       for (const name of watch.listUnproven())
-        await this.#waitAtMost(this.#runStep(this.#planAgain(name), workload), stepLimitMicros);
+        await waitAtMost(this.#guest, this.#runStep(this.#planAgain(name), workload), stepLimitMicros);
     }
   }
 
@@ -296,7 +270,7 @@ export class TestRun {
     const chain = error instanceof Error && error.cause instanceof Error ? [error, error.cause] : [error];
     const title = chain.map((each) => titleOfError(each, mask)).join(', from ');
     probe.count({ steps: { [name]: { outcomes: { unknown: 1 }, errors: { [title]: 1 } } } });
-    this.#guest.noteAt(() => noteOf(`${name} fails (${idOfStep(planned)})`, this.#explain(error)));
+    this.#guest.noteAt(() => noteOf(`${name} fails (${idOfStep(planned)})`, problemOf(error, this.#guest)));
     const last = this.#responses.slice(responsesBefore).at(-1);
     if (!this.#options.mustSucceed.includes(name)) return;
     if (last?.atMicros === this.#nowMicros && last.status >= 400 && last.status < 500)
@@ -365,7 +339,7 @@ export class TestRun {
         await this.#runAgain(name, (planned) =>
           this.#call(planned, workload).catch((error: unknown) => this.#warnOfRepeat(name, error)),
         );
-      await this.#sleep(Math.min(Math.max(SECOND, this.#nowMicros - sinceMicros), MAX_REPEAT_MICROS));
+      await sleep(this.#guest, Math.min(Math.max(SECOND, this.#nowMicros - sinceMicros), MAX_REPEAT_MICROS));
     }
   }
 
@@ -373,7 +347,6 @@ export class TestRun {
     return new LeakProbe(this.#guest, {
       steps: [...new Set(this.#options.steps.map(({ name }) => name))],
       runAgain: (name) => this.#runAgain(name, (planned) => this.#invoke(planned, workload).catch(() => {})),
-      sleep: (micros) => this.#sleep(micros),
       setProbing: (isProbing) => this.#update({ isProbing }),
     }).run();
   }
@@ -382,7 +355,7 @@ export class TestRun {
   async #runAgain(name: string, call: (planned: PlannedStep) => Promise<unknown>): Promise<void> {
     const planned = this.#planAgain(name);
     this.#guest.note(() => `client 1 tries ${name} again (${idOfStep(planned)})`);
-    await this.#waitAtMost(call(planned), this.#options.stepLimitMicros);
+    await waitAtMost(this.#guest, call(planned), this.#options.stepLimitMicros);
   }
 
   async #warnOfRepeat(step: string, error: unknown): Promise<void> {
@@ -408,7 +381,7 @@ export class TestRun {
     do {
       if (this.#nowMicros >= endMicros)
         return this.#guest.probe.giveUp('finalCheck', 'a failover has not ended two minutes after the faults');
-      await this.#sleep(MIN_RETRY_MICROS);
+      await sleep(this.#guest, MIN_RETRY_MICROS);
     } while (isFailingOver(this.#guest));
   }
 
@@ -424,8 +397,9 @@ export class TestRun {
           this.#guest.noteAt(() => noteOf('the final check fails', found));
         this.#update({ problem, isCheckHanging: false });
       });
-      if (!(await this.#waitAtMost(tried, TRY_LIMIT_MICROS)) && isOpen()) this.#update(HANGING_CHECK);
-      if (isOpen()) await this.#sleep(Math.min(pauseAfter(this.#nowMicros - sinceMicros), patienceMicros / MIN_TRIES));
+      if (!(await waitAtMost(this.#guest, tried, TRY_LIMIT_MICROS)) && isOpen()) this.#update(HANGING_CHECK);
+      if (isOpen())
+        await sleep(this.#guest, Math.min(pauseAfter(this.#nowMicros - sinceMicros), patienceMicros / MIN_TRIES));
     }
   }
 
@@ -440,7 +414,7 @@ export class TestRun {
     } catch (error) {
       // No time heals a misspelled name.
       if (error instanceof ReferenceError) this.#fail('finalCheck', 'the final check passes', this.#describe(error));
-      return this.#explain(error);
+      return problemOf(error, this.#guest);
     }
     if (machine.inputCount > inputsBefore) probe.count({ finalCheckReads: 1 });
     try {
@@ -463,14 +437,7 @@ export class TestRun {
   }
 
   #describe(error: unknown): string {
-    return describeProblem(this.#explain(error));
-  }
-
-  #explain(error: unknown): Problem {
-    if (!(error instanceof Error))
-      return { text: typeof error === 'string' ? error : inspect(error, { breakLength: Infinity }) };
-    const { message, place } = partsOfError(error, (file) => this.#guest.project.toHost(file));
-    return { text: `${error.name}: ${shortenMessage(stripVTControlCharacters(message))}`, place };
+    return describeProblem(problemOf(error, this.#guest));
   }
 
   #noteDuration(step: string, startMicros: Micros): void {
@@ -487,57 +454,8 @@ export class TestRun {
   get #nowMicros(): Micros {
     return this.#guest.clock.eventMicros;
   }
-
-  async #sleep(micros: Micros): Promise<void> {
-    if (micros > 0) await this.#waitAtMost(new Promise(() => {}), micros);
-  }
-
-  /** Returns whether the work has ended in time. */
-  #waitAtMost(work: Promise<unknown>, micros: Micros): Promise<boolean> {
-    const { timers } = this.#guest;
-    return new Promise((resolve) => {
-      // `setTimer` would let a profiling run take it for a timeout of the system.
-      const timer = new Timeout(timers, () => resolve(false), Math.ceil(micros / MILLISECOND), false);
-      timers.arm(timer);
-      void work.then(() => {
-        timers.clear(timer);
-        resolve(true);
-      });
-    });
-  }
-}
-
-/** Only the advice depends on the error. To wrap an assertion would hide the bug. */
-function expectationFor(error: unknown, isUndisturbed: boolean, unknown: UnknownOutcomes): string {
-  if (error instanceof Error && error.name === 'AssertionError') return 'the assertions of the step hold';
-  if (isUndisturbed) return 'without faults, the step does not throw';
-  if (unknown.isCauseOf(error))
-    return 'the step does not throw. A fault may cause the error in `cause`, but this one wraps it. Throw that one again, or put attempt(() => …) around the call that throws this one';
-  return 'the step does not throw. If a fault may make a call fail, wrap it: attempt(() => client.call())';
-}
-
-/** The result of `expect()` or of a last request says nothing. That of `Promise.all()` may have a `false`. */
-function readFinalResult(result: unknown): string | undefined {
-  if (Array.isArray(result)) return result.includes(false) ? 'it returns a list that contains false' : undefined;
-  return result === undefined || (typeof result === 'object' && result !== null)
-    ? undefined
-    : readCheckResult('finalCheck', result, 'it returns false');
 }
 
 function pauseAfter(waitedMicros: Micros): Micros {
   return Math.max(MIN_RETRY_MICROS, waitedMicros / RETRY_DIVISOR);
-}
-
-function randomOf({ seed }: PlannedStep): RandomStream {
-  let stream: RandomStream | undefined;
-  const random = (): RandomStream => (stream ??= new SeededStreams(String(seed)).stream('step'));
-  return {
-    next: () => random().next(),
-    int: (low, high) => random().int(low, high),
-    chance: (ppm) => random().chance(ppm),
-    pick(items) {
-      if (items.length === 0) throw NOTHING_TO_PICK;
-      return random().pick(items);
-    },
-  };
 }

@@ -121,7 +121,7 @@ describe('a leftover', () => {
     const found = describeLeftover(shop.watched, findLeftover(shop.watched, db.record)!);
     expect(subjectsOf([found])).toEqual(['leaks connections to db']);
     expect(found.seen).toMatch(
-      /to db1 from .* lost its connection\. Its call GET.* ended with ERR no\. The code that has taken/,
+      /to db1 from .* lost its connection\. Its call GET.* ended with ERR no\. Other .* The code that has taken/,
     );
   });
 

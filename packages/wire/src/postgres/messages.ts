@@ -1,6 +1,6 @@
 /**
- * The messages of PostgreSQL's protocol, version 3 (its manual, "Frontend/Backend Protocol"). Like all bytes on simulated
- * connections, they are texts with one character for each byte.
+ * The messages of PostgreSQL's protocol, version 3 (its manual, "Frontend/Backend Protocol"). Like all bytes on
+ * simulated connections, they are texts with one character for each byte.
  */
 import { decodeUtf8, encodeUtf8, encodeWord, readUnsigned, toHex } from '../bytes.ts';
 import { Framer } from '../framer.ts';
@@ -77,10 +77,7 @@ export class BodyReader {
 
   /** Signed if it has four bytes. */
   integer(length: 2 | 4): number {
-    let value = 0;
-    for (let i = 0; i < length; i += 1) value = (value << 8) | this.#body.charCodeAt(this.#position + i);
-    this.#position += length;
-    return value;
+    return readUnsigned(this.bytes(length), 0, length) | 0;
   }
 
   bytes(length: number): string {

@@ -1,6 +1,6 @@
 /**
- * Reads the SQLite databases of a machine. A rowid has no sequence that could be shifted, so it is read as `users#7`, and so
- * is each declared foreign key that refers to it.
+ * Reads the SQLite databases of a machine. A rowid has no sequence that could be shifted, so it is read as `users#7`,
+ * and so is each declared foreign key that refers to it.
  */
 import path from 'node:path/posix';
 import {
@@ -11,6 +11,7 @@ import {
   type SqliteQuery,
   type SqliteValue,
 } from '@barksim/processes';
+import { toText } from '../../watch/activity/sqlite-tracer.ts';
 import type { Cell, IdVariant, Row, Tables } from './snapshot.ts';
 
 const TABLES = `select name from pragma_table_list where schema = 'main' and type = 'table' and name not glob 'sqlite_*'`;
@@ -46,15 +47,10 @@ function readTables(query: SqliteQuery, variant: IdVariant): [name: string, rows
       const target = own.find(({ name }) => name === column)?.['target'];
       return [
         column,
-        target === undefined || value === null ? cellOf(value) : `${target}#${'#'.repeat(variant)}${value}`,
+        target === undefined || value === null ? toText(value) : `${target}#${'#'.repeat(variant)}${value}`,
       ];
     };
     const rows = query(`select * from "${String(table).replaceAll('"', '""')}"`);
     return [String(table), rows.map((row) => Object.fromEntries(Object.entries(row).map(read)))];
   });
-}
-
-function cellOf(value: SqliteValue): Cell {
-  if (value === null) return null;
-  return typeof value === 'object' ? `\\x${Buffer.from(value).toString('hex')}` : String(value);
 }

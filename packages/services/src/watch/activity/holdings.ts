@@ -1,4 +1,7 @@
-/** Describes what a process still holds: its connections, timers, files and steps. Stories tell it at a hang or a leak. */
+/**
+ * Describes what a process still holds: its connections, timers, files and steps. Stories tell it at a hang or a leak.
+ */
+import { groupBy } from '@barksim/checkers/internal';
 import type { Guest, Machine, Timeout } from '@barksim/processes';
 import {
   formatDuration,
@@ -47,11 +50,7 @@ export function listHoldings(
       .resources.list('file', 'socket', 'accepted socket')
       .map((resource) => describeResource(resource, nowMicros, isLost(resource, guest.nodeId))),
   ]);
-  const groups = new Map<string, Item[]>();
-  for (const item of items) {
-    const key = `${item.kind} ${item.noun}${item.detail}`;
-    groups.set(key, [...(groups.get(key) ?? []), item]);
-  }
+  const groups = groupBy(items, ({ kind, noun, detail }) => `${kind} ${noun}${detail}`);
   const held = [...groups.values()].map(describeGroup).sort((a, b) => ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind));
   return [...held, ...lives.flatMap(({ guest }) => describeOldestStep(guest) ?? [])];
 }

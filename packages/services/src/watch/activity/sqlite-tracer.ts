@@ -89,7 +89,7 @@ export class SqliteTracer implements DatabaseListener {
 }
 
 /** A parameter that the program has not bound is null. */
-function toText(value: SqliteValue | undefined): SqlText {
+export function toText(value: SqliteValue | undefined): SqlText {
   if (value === undefined || value === null) return null;
   return typeof value === 'object' ? `\\x${Buffer.from(value).toString('hex')}` : String(value);
 }
