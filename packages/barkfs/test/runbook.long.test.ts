@@ -42,7 +42,7 @@ const DRILLS: Readonly<Record<string, Drill>> = {
     before: () => process.kill(pidOf('cs2'), 'SIGSTOP'),
     after: () => expectRefusal(/too few chunk servers/, 'drain', 'cs3'),
   },
-  'Free the space of deleted files': { after: () => until(() => replicasWith('VIDEO').length === 0) },
+  'Reclaim space from deleted files': { after: () => until(() => replicasWith('VIDEO').length === 0) },
   'Find damaged files': {
     before() {
       for (const file of replicasWith('NOTES')) fs.writeFileSync(file, 'X', { flag: 'r+' });
