@@ -7,8 +7,9 @@ const scenario = (name: string, options?: ProcessOptions): Scenario =>
       client: nodeProcess(new URL('client.mjs', import.meta.url), { waitFor: ['broker:5672'], ...options }),
       broker: nodeProcess(new URL('broker.mjs', import.meta.url)),
     },
-    faults: ['connection-reset'],
-    duration: '40s',
+    // The client's watchdog needs 20 seconds after the last fault.
+    faults: { kinds: ['connection-reset'], until: '24s' },
+    duration: '45s',
     network: { fifo: true },
   });
 
