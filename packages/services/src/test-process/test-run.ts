@@ -18,9 +18,8 @@ import {
 import { mayBeSuccess } from '@barksim/wire';
 import { Bursts } from '../cluster-clients/bursts.ts';
 import { CLIENT_HOST, type ClientContext } from '../cluster-clients/cluster-client.ts';
-import { describeMember } from '../cluster-clients/describe-member.ts';
+import { clusterAccessOf } from '../cluster-clients/client-host.ts';
 import { findStore } from '../cluster-clients/http-key-value.ts';
-import { HttpPool } from '../cluster-clients/http-pool.ts';
 import { REPLAY, type ReplayContext } from '../recorded-requests/recorded-requests.ts';
 import { titleOfError } from '../rules/error-title.ts';
 import { ScriptPlayer, type ScriptedTesterOptions } from '../serial-runs/script-player.ts';
@@ -91,8 +90,6 @@ export class TestRun {
       hasStored: () => this.#watch?.hasStored() === true,
     });
     const { attempt, history } = createInside(guest);
-    const { groups = {}, hostNames } = guest.options;
-    const pool = new HttpPool(guest);
     this.#context = {
       settings: copyData(options.settings, 'settings'),
       attempt,
@@ -102,13 +99,7 @@ export class TestRun {
         patienceMicros: options.patienceMicros,
         expectsFreshReads: options.expectsFreshReads,
         findStore: () => findStore(this.#functions),
-        nowMicros: () => this.#nowMicros,
-        countFaultChanges: () => guest.probe.countFaultChanges(),
-        send: (request, timeoutMicros) =>
-          this.pendingFetches.track(pool.send(request, timeoutMicros), 'a request of httpKeyValue()'),
-        sleep: (micros) => sleep(this.#guest, micros),
-        membersOf: (group) => groups[group]!.map((node) => hostNames[node]!),
-        describe: (member) => describeMember(guest, member),
+        ...clusterAccessOf(guest, (result) => this.pendingFetches.track(result, 'a request of httpKeyValue()')),
       },
     };
   }
@@ -170,20 +161,15 @@ export class TestRun {
   }
 
   async #waitUntilReady(url: string): Promise<void> {
+    const waiting = `the test waits for ${url} (the option \`ready\`)`;
     const sinceMicros = this.#nowMicros;
     for (;;) {
-      this.#update({
-        isWaitingForReady: true,
-        problem: `the test waits for ${url} (the option \`ready\`), which does not answer`,
-      });
+      this.#update({ isWaitingForReady: true, problem: `${waiting}, which does not answer` });
       const response = await this.#guest.globals!.fetch(url, { redirect: 'manual' }).catch(() => undefined);
       await response?.arrayBuffer().catch(() => {});
       if (response !== undefined && mayBeSuccess({ status: response.status }))
         return this.#update({ isWaitingForReady: false, problem: 'the setup has not finished' });
-      if (response !== undefined)
-        this.#update({
-          problem: `the test waits for ${url} (the option \`ready\`), which has status ${response.status}`,
-        });
+      if (response !== undefined) this.#update({ problem: `${waiting}, which has status ${response.status}` });
       await sleep(this.#guest, pauseAfter(this.#nowMicros - sinceMicros));
     }
   }
@@ -442,9 +428,8 @@ export class TestRun {
 
   #noteDuration(step: string, startMicros: Micros): void {
     const { stepMicros } = this.#progress;
-    this.#update({
-      stepMicros: { ...stepMicros, [step]: Math.max(stepMicros[step] ?? 0, this.#nowMicros - startMicros) },
-    });
+    const longestMicros = Math.max(stepMicros[step] ?? 0, this.#nowMicros - startMicros);
+    this.#update({ stepMicros: { ...stepMicros, [step]: longestMicros } });
   }
 
   #update(change: Partial<TestProgress>): void {

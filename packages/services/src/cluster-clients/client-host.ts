@@ -1,0 +1,35 @@
+/** Connects a ready-made client to the clock and the network of the test process. */
+import { findMachine, NODE_PROCESS, type Guest, type ProcessState } from '@barksim/processes';
+import { describePorts } from '../watch/service-status.ts';
+import { watchedOf } from '../watch/watched-process.ts';
+import { sleep } from '../watch/waiting.ts';
+import type { ClientHost } from './cluster-client.ts';
+import { HttpPool, type HttpResult } from './http-pool.ts';
+
+type ClusterAccess = Pick<ClientHost, 'nowMicros' | 'countFaultChanges' | 'send' | 'sleep' | 'membersOf' | 'describe'>;
+
+/** `track` wraps each request, so that the test can notice a missing `await`. */
+export function clusterAccessOf(
+  guest: Guest,
+  track: (result: Promise<HttpResult>) => Promise<HttpResult>,
+): ClusterAccess {
+  const { groups = {}, hostNames } = guest.options;
+  const pool = new HttpPool(guest);
+  return {
+    nowMicros: () => guest.clock.eventMicros,
+    countFaultChanges: () => guest.probe.countFaultChanges(),
+    send: (request, timeoutMicros) => track(pool.send(request, timeoutMicros)),
+    sleep: (micros) => sleep(guest, micros),
+    membersOf: (group) => groups[group]!.map((node) => hostNames[node]!),
+    describe: (member) => describeMember(guest, member),
+  };
+}
+
+/** Helps to find out why a cluster serves no request. The guest is the test process. */
+function describeMember({ probe, options, mask }: Guest, member: string): string {
+  const id = options.hostNames.indexOf(member);
+  const state = probe.lastStateOf(id) as ProcessState;
+  const processes = probe.stateOf(id) === undefined ? {} : { [member]: NODE_PROCESS.inspector.statusOf!(state) };
+  const output = watchedOf(findMachine(state)!.main.guest).lastOutput.describe();
+  return mask(`${describePorts({ processes }, member)} (${output})`);
+}
