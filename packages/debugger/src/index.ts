@@ -19,7 +19,7 @@ export { buildOverview, type NodePhase, type OverviewEvent, type RunOverview } f
 export { tellTurningPoints } from './model/turning-points.ts';
 export { reportedStoryOf, storyOf, toSavedStory, withStory } from './story/tell-story.ts';
 export type { BranchChange } from './branches/change.ts';
-export { openBranch, runBranch } from './branches/run-branch.ts';
+export { runBranch } from './branches/run-branch.ts';
 export { failureIn } from './failure-in.ts';
 
 // Text

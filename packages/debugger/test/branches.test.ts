@@ -1,7 +1,7 @@
 import { runSeed, SECOND, Timeline, type TimelineEvent, type TraceLine } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { ChangeError, type BranchChange } from '../src/branches/change.ts';
-import { openBranch, runBranch } from '../src/branches/run-branch.ts';
+import { runBranch } from '../src/branches/run-branch.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
 const scenario = relayScenario(25);
@@ -15,7 +15,7 @@ const rumor = findEvent(({ kind, type }) => kind === 'message' && type === 'rumo
 const timer = findEvent(({ kind }) => kind === 'timer');
 
 function eventsOf(change: BranchChange): TimelineEvent[] {
-  const branch = openBranch(timeline, runBranch(timeline, change));
+  const branch = runBranch(timeline, change).timeline;
   return Array.from({ length: branch.totalEvents + 1 }, (_, index) => branch.eventAt(index));
 }
 
@@ -76,7 +76,7 @@ describe('a branch', () => {
   });
 
   it('has a plan that gives the same run again', () => {
-    const { plan, untilMicros, violation } = runBranch(timeline, { action: 'drop', event: rumor });
+    const { plan, untilMicros, violation } = runBranch(timeline, { action: 'drop', event: rumor }).timeline;
     expect(runSeed(scenario, '7', { plan, untilMicros }).violations).toEqual([violation]);
   });
 

@@ -31,8 +31,8 @@ describe('a cursor', () => {
         cursor.moveTo(position);
         expected.moveTo(position);
         for (const criterion of [{ node: 'n2' }, { kind: 'sync' }, { type: 'tell', node: 'n1' }, { kind: 'heal' }]) {
-          expect(cursor.findNext(criterion)).toBe(expected.findNext(criterion));
-          expect(cursor.findPrevious(criterion)).toBe(expected.findPrevious(criterion));
+          expect(cursor.findEvent('next', criterion)).toBe(expected.findEvent('next', criterion));
+          expect(cursor.findEvent('previous', criterion)).toBe(expected.findEvent('previous', criterion));
         }
       }
     }

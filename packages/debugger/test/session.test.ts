@@ -58,10 +58,10 @@ describe('a script', () => {
 describe('a session on a terminal', () => {
   /** Writes one key at a time, because readline does not complete pasted text. */
   async function type(keys: string): Promise<string> {
-    const input = new PassThrough();
-    const output = new PassThrough();
+    const input = Object.assign(new PassThrough(), { isTTY: true });
+    const output = Object.assign(new PassThrough(), { isTTY: true });
     const shown = text(output);
-    const session = startDebugSession({ target: passing, input, output, hasColor: false, isTerminal: true });
+    const session = startDebugSession({ target: passing, input, output, hasColor: false });
     for (const key of keys) {
       input.write(key);
       await new Promise((resolve) => setImmediate(resolve));

@@ -119,7 +119,7 @@ export { parseTaggedJson, toTaggedJson, type Tagged } from './plain-data/tagged-
 export { setTraps, trapModules } from './guards/traps.ts';
 
 // Credentials
-export { STREAM_PIECES, type CreateMask } from './trace/secrets.ts';
+export { STREAM_PIECES } from './trace/secrets.ts';
 
 // Captures of real clusters
 export { CAPTURE_FORMAT, type CapturedBoot, type CaptureHeader } from './capture/capture.ts';

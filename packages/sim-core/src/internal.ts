@@ -10,7 +10,6 @@ export { describeCrash, isRefusedChange } from './engine/handlers/alias-detector
 export { endTerminatedRun } from './engine/handlers/moment.ts';
 export { areGuardsInstalled, withGuards, withoutGuards } from './guards/guards.ts';
 export { deferFreezing } from './fingerprint/deep-freeze.ts';
-export { AccessTracker } from './timeline/access-tracker.ts';
 export { CauseFinder } from './timeline/causes.ts';
 export { loadWorld, saveWorld } from './timeline/checkpoint.ts';
 export * from './timeline/explanation.ts';
@@ -19,7 +18,6 @@ export {
   interventionStatuses,
   messagesInFlight,
   messagesWaiting,
-  nodeClocks,
   nodeStatuses,
   pendingTimers,
   shownState,

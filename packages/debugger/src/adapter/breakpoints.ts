@@ -18,51 +18,30 @@ export class Breakpoints {
   criteria: readonly EventCriterion[] = [];
   places: readonly StatePlace[] = [];
 
-  /** Returns undefined if the run does not stop any more. */
-  findNext(cursor: DebugCursor): Stop | undefined {
+  /** Returns the nearest stop in a direction, or undefined if the run does not stop any more. */
+  find(cursor: DebugCursor, isForward: boolean): Stop | undefined {
     const { position, timeline } = cursor;
-    const stops = this.#listStops(
-      this.events.filter((event) => event > position),
-      this.criteria.map((criterion) => cursor.findNext(criterion)),
-      this.places.map(({ node, path }) => findNextWrite(timeline, idOf(node, cursor), path, position)),
-      this.#violationOf(cursor, (event) => event > position),
+    if (!isForward && position === 0) return undefined;
+    const writes = this.places.map(({ node, path }) =>
+      isForward
+        ? findNextWrite(timeline, idOf(node, cursor), path, position)
+        : findLastWrite(timeline, idOf(node, cursor), path, position - 1) || undefined,
     );
-    return stops.sort((a, b) => a.event - b.event)[0];
-  }
-
-  findPrevious(cursor: DebugCursor): Stop | undefined {
-    const { position, timeline } = cursor;
-    if (position === 0) return undefined;
-    const stops = this.#listStops(
-      this.events.filter((event) => event < position),
-      this.criteria.map((criterion) => cursor.findPrevious(criterion)),
-      this.places.map(({ node, path }) => findLastWrite(timeline, idOf(node, cursor), path, position - 1) || undefined),
-      this.#violationOf(cursor, (event) => event < position),
-    );
-    return stops.sort((a, b) => b.event - a.event)[0];
-  }
-
-  #violationOf({ timeline }: DebugCursor, isAhead: (event: number) => boolean): (number | undefined)[] {
-    const event = timeline.violation?.eventIndex;
-    return this.stopsAtViolation && event !== undefined && isAhead(event) ? [event] : [];
-  }
-
-  /** The sort of the callers is stable: of stops at the same event, the first one counts. */
-  #listStops(
-    events: readonly number[],
-    found: readonly (number | undefined)[],
-    writes: readonly (number | undefined)[],
-    violation: readonly (number | undefined)[],
-  ): Stop[] {
-    const stopsAt = (places: readonly (number | undefined)[], reason: Stop['reason']): Stop[] =>
-      places.flatMap((event) => (event === undefined ? [] : [{ event, reason }]));
-    return [
-      ...stopsAt(violation, 'exception'),
+    const matches = this.criteria.map((each) => cursor.findEvent(isForward ? 'next' : 'previous', each));
+    // Of several stops at the same event, the first one counts.
+    const stops = [
+      ...stopsAt(this.stopsAtViolation ? [timeline.violation?.eventIndex] : [], 'exception'),
       ...stopsAt(writes, 'data breakpoint'),
-      ...stopsAt(found, 'function breakpoint'),
-      ...stopsAt(events, 'breakpoint'),
+      ...stopsAt(matches, 'function breakpoint'),
+      ...stopsAt(this.events, 'breakpoint'),
     ];
+    const distanceTo = ({ event }: Stop): number => (isForward ? event - position : position - event);
+    return stops.filter((stop) => distanceTo(stop) > 0).sort((a, b) => distanceTo(a) - distanceTo(b))[0];
   }
+}
+
+function stopsAt(events: readonly (number | undefined)[], reason: Stop['reason']): Stop[] {
+  return events.flatMap((event) => (event === undefined ? [] : [{ event, reason }]));
 }
 
 function idOf(node: string, { vocabulary }: DebugCursor): number {

@@ -313,11 +313,10 @@ export class DebuggedRun {
     const cursor = this.#cursor;
     const isForward = direction === 'forward';
     const isBeforeViolation = cursor.timeline.violation?.eventIndex === cursor.position && !this.#isAtViolation;
-    const stop: Stop | undefined = !isForward
-      ? this.#breakpoints.findPrevious(cursor)
-      : isBeforeViolation && this.#breakpoints.stopsAtViolation
-        ? { event: cursor.position, reason: 'exception' }
-        : this.#breakpoints.findNext(cursor);
+    const stopsHere = isForward && isBeforeViolation && this.#breakpoints.stopsAtViolation;
+    const stop: Stop | undefined = stopsHere
+      ? { event: cursor.position, reason: 'exception' }
+      : this.#breakpoints.find(cursor, isForward);
     const limit = stop?.event ?? (isForward ? cursor.end : 0);
     if (await this.#hasLines()) {
       const arrival = this.#arrive(await this.#lines.resume(direction, limit));

@@ -30,5 +30,5 @@ function findNeighbor(cursor: DebugCursor, direction: 'next' | 'previous'): numb
 
 function findNextOfNode(cursor: DebugCursor): number | undefined {
   const { node } = cursor.event.header;
-  return node === undefined ? undefined : cursor.findNext({ node });
+  return node === undefined ? undefined : cursor.findEvent('next', { node });
 }

@@ -19,11 +19,8 @@ import { RunModel } from '../model/run-model.ts';
 import type { BranchChange } from './change.ts';
 import { changePlan } from './change-plan.ts';
 
-/** Plain data. `openBranch` gives access to the events. */
 export interface Branch {
-  readonly plan: Plan;
-  readonly untilMicros: Micros;
-  readonly violation: ReportedViolation | undefined;
+  readonly timeline: Timeline;
   /** Index of the first event that differs from the run. Undefined if the change has no effect. */
   readonly firstDifference: number | undefined;
   /** Such as `without n1's vote request of term 2 to n3`. */
@@ -42,19 +39,7 @@ export function runBranch(timeline: Timeline, change: BranchChange): Branch {
   const branch = timeline.withPlan(plan, untilMicros);
   const firstDifference = timeline.firstDifference(branch);
   const outcome = describeOutcome(timeline, branch, firstDifference);
-  return {
-    plan,
-    untilMicros,
-    violation: branch.violation,
-    firstDifference,
-    description,
-    sentence: `${description}: ${outcome}`,
-  };
-}
-
-/** Returns the events of a branch. `timeline` is the run that it started from. */
-export function openBranch(timeline: Timeline, { plan, untilMicros }: Branch): Timeline {
-  return timeline.withPlan(plan, untilMicros);
+  return { timeline: branch, firstDifference, description, sentence: `${description}: ${outcome}` };
 }
 
 /** A shrunk failure ends with its violation. Without the violation, there is more to see. */

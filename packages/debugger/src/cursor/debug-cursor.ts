@@ -130,15 +130,10 @@ export class DebugCursor {
     return events.findLast((event) => event < this.#position);
   }
 
-  /** Returns the index of the first later event that matches the criterion. */
-  findNext(criterion: EventCriterion): number | undefined {
-    return this.timeline.findNext(this.#position, (header) => matches(header, criterion, (node) => this.nameOf(node)));
-  }
-
-  /** Returns the index of the last earlier event that matches the criterion. */
-  findPrevious(criterion: EventCriterion): number | undefined {
-    return this.timeline.findPrevious(this.#position, (header) =>
-      matches(header, criterion, (node) => this.nameOf(node)),
-    );
+  /** Returns the nearest later or earlier event that matches the criterion. */
+  findEvent(direction: 'next' | 'previous', criterion: EventCriterion): number | undefined {
+    const accepts = (header: TraceLine): boolean => matches(header, criterion, (node) => this.nameOf(node));
+    if (direction === 'next') return this.timeline.findNext(this.#position, accepts);
+    return this.timeline.findPrevious(this.#position, accepts);
   }
 }

@@ -1,5 +1,6 @@
 /** Finds the event that last changed a value in the state of a node, or a log, cell or file on its disk. */
-import { lookUp, type StatePath, type StateWrite } from '@barksim/sim-core/internal';
+import { groupByWriter, lookUp, type StatePath, type StateWrite } from '@barksim/sim-core/internal';
+import { listIn } from './message-fates.ts';
 import type { NodeChange, ReplayedEvent } from './replayed-events.ts';
 import { isSameValue, isWorthTelling } from '../rendering/short-texts.ts';
 
@@ -19,10 +20,7 @@ export class ValueHistory {
         if (!this.#states.has(change.node)) this.#states.set(change.node, { changes: [], parts: new Map() });
         if (change.before !== change.after) this.#states.get(change.node)!.changes.push({ ...change, index });
       }
-      for (const name of accesses?.diskWrites ?? []) {
-        if (!this.#diskWrites.has(name)) this.#diskWrites.set(name, []);
-        this.#diskWrites.get(name)!.push(index);
-      }
+      for (const name of accesses?.diskWrites ?? []) listIn(this.#diskWrites, name).push(index);
     }
   }
 
@@ -40,13 +38,9 @@ export class ValueHistory {
 
   /** Returns the events that last changed what an event's handler read, the latest first. */
   writesReadBy({ index, header, accesses }: ReplayedEvent): StateWrite[] {
-    const writes = new Map<number, StatePath[]>();
-    for (const path of accesses?.reads ?? []) {
-      const writer = this.lastChange(header.node!, path, index) ?? 0;
-      if (!writes.has(writer)) writes.set(writer, []);
-      writes.get(writer)!.push(path);
-    }
-    return Array.from(writes, ([writer, paths]) => ({ index: writer, paths })).sort((a, b) => b.index - a.index);
+    const reads = accesses?.reads ?? [];
+    const writers = reads.map((path) => this.lastChange(header.node!, path, index) ?? 0);
+    return groupByWriter(reads, writers);
   }
 
   /** `name` is as in `Accesses`. */

@@ -1,5 +1,5 @@
 /** The interface of a debugger command. Help and completion use it too. */
-import type { BranchList } from '../branches/branch-list.ts';
+import type { Branch } from '../branches/run-branch.ts';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { LineDebugger } from '../lines/line-debugger.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
@@ -8,7 +8,7 @@ import type { StoryOptions } from '../story/tell-story.ts';
 export interface CommandContext {
   readonly cursor: DebugCursor;
   readonly lines: LineDebugger;
-  readonly branches: BranchList;
+  readonly branches: Map<string, Branch>;
   readonly style: LineStyle;
   readonly storyOptions: StoryOptions;
 }

@@ -2,7 +2,6 @@
  * A debug session without a terminal: executes a command line, and returns the lines to print.
  */
 import type { ReportedViolation } from '@barksim/sim-core';
-import { BranchList } from '../branches/branch-list.ts';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { LineDebugger } from '../lines/line-debugger.ts';
 import { LineError } from '../lines/line-types.ts';
@@ -33,7 +32,7 @@ export class DebugSession {
   #lastNavigation = '';
 
   constructor(cursor: DebugCursor, lines: LineDebugger, style: LineStyle, storyOptions: StoryOptions) {
-    this.#context = { cursor, lines, style, storyOptions, branches: new BranchList(cursor.timeline) };
+    this.#context = { cursor, lines, style, storyOptions, branches: new Map() };
   }
 
   /** Goes to the focus of a failure. Returns the lines to print before the first command. */

@@ -19,8 +19,6 @@ export interface DebugSessionOptions {
   readonly output: Writable;
   /** Whether to print colors. The session does not check NO_COLOR. */
   readonly hasColor: boolean;
-  /** Default: whether both streams are terminals. */
-  readonly isTerminal?: boolean;
   /** Maximum number of characters in a line. Default: the width of the terminal, or 120. */
   readonly width?: number;
 }
@@ -31,7 +29,7 @@ const EXIT_INVALID_COMMAND = 2;
 /** Resolves to the exit status: 0, or 2 if a script has an invalid command. */
 export async function startDebugSession(options: DebugSessionOptions): Promise<number> {
   const { target, input, output, hasColor } = options;
-  const isTerminal = options.isTerminal ?? (isTty(input) && isTty(output));
+  const isTerminal = isTty(input) && isTty(output);
   const width = options.width ?? (isTerminal ? terminalWidth(output) : DEFAULT_WIDTH);
   const open = () => {
     const opened = openSession(target, hasColor, () => width);

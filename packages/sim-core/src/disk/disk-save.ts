@@ -25,14 +25,6 @@ export function durableImageOf(
   };
 }
 
-export interface DiskContents {
-  readonly logs: Readonly<Record<string, LogSave>>;
-  readonly cells: Readonly<Record<string, CellSave>>;
-  readonly files: Readonly<Record<string, FileSave>>;
-  readonly unsyncedWrites: number;
-  readonly syncInProgress: boolean;
-}
-
 export interface DiskSave extends DiskImage {
   readonly writtenCount: number;
   readonly durableCount: number;

@@ -1,23 +1,26 @@
 /** Finds what a power loss has taken from the logs, cells and files of a disk. Only traces need it. */
 import type { LostWrite } from '../trace/facts.ts';
-import type { DiskContents } from './disk-save.ts';
+import type { DiskImage } from './disk-save.ts';
 import type { LogSave } from './sim-log.ts';
 
 /** Compares the contents before and after a power loss. */
-export function findLostWrites(before: DiskContents, after: DiskContents): LostWrite[] {
+export function findLostWrites(before: DiskImage, after: DiskImage): LostWrite[] {
+  const logs = new Map(after.logs);
+  const cells = new Map(after.cells);
+  const files = new Map(after.files);
   const lost: LostWrite[] = [];
-  for (const [name, log] of Object.entries(before.logs)) {
-    const records = rangeMissingIn(after.logs[name]!, log);
-    const removed = rangeMissingIn(log, after.logs[name]!);
+  for (const [name, log] of before.logs) {
+    const records = rangeMissingIn(logs.get(name)!, log);
+    const removed = rangeMissingIn(log, logs.get(name)!);
     if (records !== undefined) lost.push({ type: 'records', name, ...records });
     else if (removed !== undefined) lost.push({ type: 'removal', name, ...removed });
   }
-  for (const [name, { value }] of Object.entries(before.cells)) {
-    const kept = after.cells[name]?.value;
+  for (const [name, { value }] of before.cells) {
+    const kept = cells.get(name)?.value;
     if (kept !== value) lost.push({ type: 'cell', name, before: value, after: kept });
   }
-  for (const [name, { bytes }] of Object.entries(before.files)) {
-    const kept = after.files[name]?.bytes;
+  for (const [name, { bytes }] of before.files) {
+    const kept = files.get(name)?.bytes;
     if (kept?.length !== bytes?.length || bytes?.some((byte, at) => byte !== kept![at]) === true)
       lost.push({ type: 'file', name, before: bytes?.length ?? null, after: kept?.length ?? null });
   }

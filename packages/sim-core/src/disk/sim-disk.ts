@@ -4,14 +4,14 @@
  *
  * The model is about which data survives. It leaves out:
  *
- * - Writing back the cache without a sync. A power loss discards all unsynced writes, so that a missing sync shows soon.
- *   Faults let some of them survive (`power-loss.ts`).
+ * - Writing back the cache without a sync. A power loss discards all unsynced writes, so that a missing sync shows
+ *   soon. Faults let some of them survive (`power-loss.ts`).
  * - Syncs of single files. A sync covers the whole disk, so one counter says what is durable. Any later sync
  *   therefore saves a program that has forgotten to sync a file or its directory.
- * - The time of reads and writes, because handlers cannot wait. The cache holds everything. Only syncs and `File.prefetch`
- *   take time, and on a healthy disk that does not depend on their size.
- * - A layout of blocks, and a capacity. Programs see neither on a healthy disk. Faults damage records, cells and sectors of
- *   files directly, and `disk-full` sets a capacity.
+ * - The time of reads and writes, because handlers cannot wait. The cache holds everything. Only syncs and
+ *   `File.prefetch` take time, and on a healthy disk that does not depend on their size.
+ * - A layout of blocks, and a capacity. Programs see neither on a healthy disk. Faults damage records, cells and
+ *   sectors of files directly, and `disk-full` sets a capacity.
  *
  * Writes are numbered. A write is durable once `durableCount` has reached its number.
  */
@@ -23,7 +23,7 @@ import { SECOND, WIDEST_SPREAD, type Micros } from '../values/time.ts';
 import { DiskConditions } from './disk-conditions.ts';
 import { bytesOf, DiskGate } from './disk-gate.ts';
 import type { DiskOwner } from './disk-owner.ts';
-import { durableImageOf, type DiskContents, type DiskImage, type DiskSave } from './disk-save.ts';
+import { durableImageOf, type DiskImage, type DiskSave } from './disk-save.ts';
 import type { Cell, Disk, File, Log } from './disk.ts';
 import { DurableImage } from './durable-image.ts';
 import { ExternalDisk, type ExternalFiles } from './external-files.ts';
@@ -356,17 +356,6 @@ export class SimDisk implements Disk {
 
   allFiles(): SimFile[] {
     return [...this.#files.values()];
-  }
-
-  /** The contents by name, for the debugger. */
-  contents(): DiskContents {
-    return {
-      logs: Object.fromEntries(Array.from(this.#logs, ([name, log]) => [name, log.save()])),
-      cells: Object.fromEntries(Array.from(this.#cells, ([name, cell]) => [name, cell.save()])),
-      files: Object.fromEntries(Array.from(this.#files, ([name, file]) => [name, file.save()])),
-      unsyncedWrites: this.writtenCount - this.durableCount,
-      syncInProgress: this.#syncCovers >= 0,
-    };
   }
 
   save(): DiskSave {

@@ -1,5 +1,4 @@
 /** Tools for unit tests of a node program, without a simulation. */
 export { ScriptedDisk } from './scripted-disk.ts';
-export { ScriptedHost, type PendingTimer, type Sent } from './scripted-host.ts';
+export { ScriptedHost, type Sent } from './scripted-host.ts';
 export { scriptNode, ScriptedNode } from './scripted-node.ts';
-export { ScriptedRandom } from './scripted-random.ts';

@@ -39,19 +39,6 @@ export class CheckpointStore {
     this.#nextAt = world.eventCount + Math.max(this.#interval, Math.ceil(bytes / BYTES_PER_EVENT));
   }
 
-  /** Returns a store with the checkpoints up to the last accepted one, for a run that continues there in another way. */
-  continueWith(
-    accepts: (checkpoint: Checkpoint) => boolean,
-    adapt: (checkpoint: Checkpoint) => Checkpoint,
-  ): CheckpointStore {
-    const store = new CheckpointStore(this.#interval, this.#maxBytes);
-    const last = this.#checkpoints.findLastIndex(({ checkpoint }) => accepts(checkpoint));
-    const kept = this.#checkpoints.slice(0, last + 1);
-    store.#checkpoints = kept.map(({ checkpoint, bytes }) => ({ checkpoint: adapt(checkpoint), bytes }));
-    if (last >= 0) store.#nextAt = this.#checkpoints[last]!.checkpoint.eventCount + this.#interval;
-    return store;
-  }
-
   /** Returns the last checkpoint that is accepted. */
   findLast(accepts: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
     return this.#checkpoints.findLast(({ checkpoint }) => accepts(checkpoint))?.checkpoint;

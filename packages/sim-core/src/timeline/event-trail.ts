@@ -30,7 +30,6 @@ export interface EventWindow {
 export interface TrailEvent {
   /** Counted from 1. Index 0 is the start of the run, when all nodes boot. */
   readonly index: number;
-  readonly atMicros: Micros;
   /** The trace line of the event itself. Undefined for the start. */
   readonly header: TraceLine | undefined;
   /** The other trace lines since the previous event. */
@@ -160,12 +159,11 @@ class TrailBuilder {
   }
 
   #describeEvent(index: number, node: SimNode | undefined, before: readonly unknown[], streams: number): TrailEvent {
-    const { nodes, nowMicros, secrets } = this.#world;
+    const { nodes, secrets } = this.#world;
     const byName = (states: readonly unknown[]): unknown =>
       Object.fromEntries(nodes.map(({ name }, id) => [name, states[id]]));
     return {
       index,
-      atMicros: nowMicros,
       header: this.#header,
       lines: this.#lines.filter((line) => line !== this.#header),
       node: node?.name,

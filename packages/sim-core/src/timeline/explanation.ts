@@ -73,11 +73,13 @@ function findReads(timeline: Timeline, index: number): StateWrite[] | undefined 
   const { node } = world.queue;
   world.dispose();
   const paths = tracker.take().reads;
-  const writes = new Map<number, StatePath[]>();
-  for (const [position, write] of findLastWrites(timeline, node, paths, index - 1, index - READS_SEARCH).entries()) {
-    writes.set(write, [...(writes.get(write) ?? []), paths[position] as StatePath]);
-  }
-  return [...writes].sort(([a], [b]) => b - a).map(([write, written]) => ({ index: write, paths: written }));
+  return groupByWriter(paths, findLastWrites(timeline, node, paths, index - 1, index - READS_SEARCH));
+}
+
+/** `writers` has the event that last changed each path. The latest event comes first. */
+export function groupByWriter(paths: readonly StatePath[], writers: readonly number[]): StateWrite[] {
+  const events = [...new Set(writers)].sort((a, b) => b - a);
+  return events.map((index) => ({ index, paths: paths.filter((_, at) => writers[at] === index) }));
 }
 
 /**

@@ -5,7 +5,6 @@ import { digest } from '../fingerprint/digest.ts';
 import type { ReportedViolation, Violation } from '../properties/observer.ts';
 import { execute, NO_EXCEPTION } from '../run/run-seed.ts';
 import type { Micros } from '../values/time.ts';
-import type { EventHashes } from './event-hashes.ts';
 
 /** The run is nondeterministic: executing an event again gave another result. */
 export class DivergenceError extends Error {
@@ -20,7 +19,7 @@ const MAX_SEARCHED_EVENTS = 10_000;
 
 interface FirstExecution {
   readonly untilMicros: Micros;
-  readonly hashes: EventHashes;
+  readonly hashes: readonly number[];
   /** The violation that ended the run, or null if the run ended at its time. */
   readonly ending: Violation | null;
   readonly violation: ReportedViolation | undefined;

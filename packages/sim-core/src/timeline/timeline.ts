@@ -26,8 +26,6 @@ import { AccessTracker, type Accesses } from './access-tracker.ts';
 import { CauseFinder, type Cause } from './causes.ts';
 import { CheckpointStore } from './checkpoint-store.ts';
 import { loadWorld } from './checkpoint.ts';
-import { EventHashes } from './event-hashes.ts';
-import { PlanChange } from './plan-change.ts';
 import { hashOf, Repetition } from './repetition.ts';
 
 export interface TimelineOptions extends Pick<RunOptions, 'plan' | 'bug' | 'untilMicros' | 'shortOvertime'> {
@@ -104,17 +102,15 @@ export class Timeline {
   readonly fingerprint: string;
   readonly #source: WorldSource;
   readonly #repetition: Repetition;
-  #hashes = new EventHashes();
+  /** For each event, a hash of all events up to it. */
+  readonly #hashes: number[] = [];
   /** Undefined if a kind of node cannot be checkpointed. */
-  #checkpoints: CheckpointStore | undefined;
+  readonly #checkpoints: CheckpointStore | undefined;
   readonly #windowSize: number;
   #window: readonly TimelineEvent[] = [];
 
-  /**
-   * Executes the whole run once. Throws what `runSeed` throws. `withPlan` passes `origin`, a run of the same seed with
-   * another plan, to skip the events that both have.
-   */
-  constructor(scenario: Scenario, seed: string, options: TimelineOptions = {}, origin?: Timeline) {
+  /** Executes the whole run once. Throws what `runSeed` throws. */
+  constructor(scenario: Scenario, seed: string, options: TimelineOptions = {}) {
     this.#source = withTimedFaults(new WorldSource(scenario, seed, options), options);
     this.scenario = scenario;
     this.seed = seed;
@@ -127,10 +123,8 @@ export class Timeline {
     this.#windowSize = options.windowSize ?? (world.canCheckpoint ? 64 : 50_000);
     try {
       this.exception = execute(world, () => {
-        if (origin === undefined || !this.#continueFrom(origin, world)) {
-          world.bootAll();
-          this.#hashes.push(0);
-        }
+        world.bootAll();
+        this.#hashes.push(0);
         this.#checkpoints?.update(world);
         while (world.step(this.untilMicros)) {
           this.#hashes.push(hashOf(world));
@@ -160,21 +154,6 @@ export class Timeline {
     } finally {
       world.dispose();
     }
-  }
-
-  /** Loads the last state of the other run that does not depend on the difference between the plans, if there is one. */
-  #continueFrom(origin: Timeline, world: World): boolean {
-    const change = new PlanChange(origin.plan, this.#source.plan);
-    const checkpoints = origin.#checkpoints?.continueWith(
-      (checkpoint) => change.isAfter(checkpoint) && checkpoint.nowMicros < this.untilMicros,
-      change.adapterFor(world),
-    );
-    const last = checkpoints?.findLast(() => true);
-    if (last === undefined) return false;
-    loadWorld(world, last);
-    this.#checkpoints = checkpoints;
-    this.#hashes = new EventHashes(origin.#hashes, last.eventCount + 1);
-    return true;
   }
 
   /**
@@ -235,12 +214,13 @@ export class Timeline {
   /** Returns the timeline of the same seed with another plan. */
   withPlan(plan: Plan, untilMicros: Micros = this.untilMicros): Timeline {
     const bug = this.bug === undefined ? {} : { bug: this.bug };
-    return new Timeline(this.scenario, this.seed, { ...bug, plan, untilMicros }, this);
+    return new Timeline(this.scenario, this.seed, { ...bug, plan, untilMicros });
   }
 
   /** Returns the index of the first event that differs from the other run, or undefined if none does. */
   firstDifference(other: Timeline): number | undefined {
-    return this.#hashes.firstDifference(other.#hashes);
+    const longer = this.#hashes.length > other.#hashes.length ? this.#hashes : other.#hashes;
+    return [...longer.keys()].find((index) => this.#hashes[index] !== other.#hashes[index]);
   }
 
   /** Without checkpoints, going back executes the run from its start, and events come with their causes. */

@@ -88,10 +88,8 @@ describe('a disk', () => {
           }
           expectCached(disk, model.cached);
           expectDurable(disk, model.durable);
-          expect(disk.contents()).toMatchObject({
-            unsyncedWrites: model.unsyncedWrites,
-            syncInProgress: model.isSyncing,
-          });
+          expect(disk.writtenCount - disk.durableCount).toBe(model.unsyncedWrites);
+          expect(disk.save().syncCovers >= 0).toBe(model.isSyncing);
           expect(disk.isClean).toBe(model.unsyncedWrites === 0);
         }
       }),

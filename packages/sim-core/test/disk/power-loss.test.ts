@@ -249,7 +249,7 @@ describe('a stalled disk', () => {
     world.runUntil(10);
     write(world);
     world.runUntil(9_000);
-    expect([world.view.durableDiskOf(0).readCell('term'), world.nodes[0]!.disk.contents().syncInProgress]).toEqual([
+    expect([world.view.durableDiskOf(0).readCell('term'), world.nodes[0]!.disk.save().syncCovers >= 0]).toEqual([
       undefined,
       false,
     ]);

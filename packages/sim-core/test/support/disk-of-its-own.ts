@@ -32,5 +32,5 @@ export function diskOfItsOwn(seed = 'disk', options: Partial<DiskOptions> = {}):
 /** Syncs all writes. Returns false if the sync failed. */
 export function syncNow(disk: SimDisk): boolean {
   disk.sync();
-  return disk.contents().syncInProgress ? disk.endSync() : true;
+  return disk.save().syncCovers >= 0 ? disk.endSync() : true;
 }

@@ -19,7 +19,7 @@ const FAULTS: readonly Fault[] = [
 ];
 const scenario = ringScenario({ tokens: 16, faults: FAULTS });
 const UNTIL = 1_500_000;
-const timeline = new Timeline(scenario, '5', { untilMicros: UNTIL, checkpointEvery: 100 });
+const timeline = new Timeline(scenario, '5', { untilMicros: UNTIL });
 const { plan } = timeline;
 
 const CHANGES: readonly (readonly [name: string, change: Partial<Plan>])[] = [

@@ -1,13 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Fault } from '../../src/index.ts';
-import {
-  faultStatuses,
-  messagesInFlight,
-  messagesWaiting,
-  nodeClocks,
-  nodeStatuses,
-  pendingTimers,
-} from '../../src/internal.ts';
+import { faultStatuses, messagesInFlight, messagesWaiting, nodeStatuses, pendingTimers } from '../../src/internal.ts';
 import { hostOf, note, worldOf } from '../support/inbox-worlds.ts';
 
 const faults: readonly Fault[] = [
@@ -94,13 +87,6 @@ describe('the inspection of a world', () => {
       ['n1', 'Tick', 6_600],
       ['n1', 'Alarm', 7_600],
       ['n2', 'Saved', 9_100],
-    ]);
-  });
-
-  it('shows the readings and drift of each clock', () => {
-    expect(nodeClocks(world()).slice(0, 2)).toEqual([
-      { node: 'n1', wallMicros: 1_868, monotonicMicros: 1_818, driftPpm: 10_000, wallOffsetMicros: 50 },
-      { node: 'n2', wallMicros: 1_800, monotonicMicros: 1_800, driftPpm: 0, wallOffsetMicros: 0 },
     ]);
   });
 

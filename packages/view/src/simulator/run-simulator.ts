@@ -3,7 +3,6 @@ import {
   DebugCursor,
   describeDetails,
   failureIn,
-  openBranch,
   buildOverview,
   runBranch,
   storyOf,
@@ -71,7 +70,7 @@ class RunSimulator implements Simulator {
     const { cursor, origin } = this.#open[run]!;
     const branch = runBranch(cursor.timeline, change);
     const { description, sentence, firstDifference } = branch;
-    return { ...this.#add(openBranch(cursor.timeline, branch), origin), description, sentence, firstDifference };
+    return { ...this.#add(branch.timeline, origin), description, sentence, firstDifference };
   }
 
   save(run: number): FailureFile {

@@ -5,12 +5,12 @@ import {
   didYouMean,
   FAULT_KINDS,
   formatFailure,
-  SECOND,
+  parseMicros,
   type Fault,
   type Plan,
   type Timeline,
 } from '@barksim/sim-core';
-import type { Branch } from '../../branches/run-branch.ts';
+import { runBranch } from '../../branches/run-branch.ts';
 import { ChangeError, faultKindOf, type BranchChange } from '../../branches/change.ts';
 import { failureIn } from '../../failure-in.ts';
 import { describeEvent } from '../../rendering/trace-lines.ts';
@@ -38,7 +38,9 @@ const branch: Command = {
   examples: ['branch drop', 'branch delay 200ms', 'branch crash n2'],
   run(context, words) {
     try {
-      const name = context.branches.run(parseChange(context, words));
+      const change = parseChange(context, words);
+      const name = nameBranch(context, change);
+      context.branches.set(name, runBranch(context.cursor.timeline, change));
       return [describeBranch(context, name)];
     } catch (error) {
       if (error instanceof ChangeError) throw new CommandError(error.message);
@@ -78,13 +80,10 @@ function parseChange(context: CommandContext, [action, detail]: readonly string[
   }
 }
 
-const UNITS: Readonly<Record<string, number>> = { us: 1, ms: SECOND / 1_000, s: SECOND };
-
-function parseDelay(word: string | undefined): number {
-  const [, count, unit] = /^(\d+(?:\.\d+)?)(us|ms|s)$/.exec(word ?? '') ?? [];
-  if (count === undefined || unit === undefined)
-    throw new CommandError(`invalid delay '${word ?? ''}': expected a time such as 200ms or 1.5s`);
-  return Math.round(Number(count) * UNITS[unit]!);
+function parseDelay(word = ''): number {
+  const micros = parseMicros(word);
+  if (Number.isNaN(micros)) throw new CommandError(`invalid delay '${word}': expected a time such as 200ms or 1.5s`);
+  return micros;
 }
 
 function faultKindsIn({ faults, interventions = [] }: Plan): string[] {
@@ -111,8 +110,20 @@ function findFault({ cursor }: CommandContext, kind: string | undefined): number
   throw new CommandError(`${problem}: expected one of ${kinds.join(', ')}`);
 }
 
+/** The name says what has changed, such as `drop-357`. */
+function nameBranch({ cursor }: CommandContext, change: BranchChange): string {
+  if (change.action === 'crash') return `crash-${cursor.nameOf(change.node)}-${change.event}`;
+  if (change.action !== 'without') return `${change.action}-${change.event}`;
+  if (typeof change.fault === 'string') return `without-${change.fault}`;
+  return `without-${cursor.timeline.plan.faults[change.fault]!.kind}-${change.fault}`;
+}
+
+function listBranches(context: CommandContext): string[] {
+  return [...context.branches.keys()];
+}
+
 function describeBranch({ branches, style }: CommandContext, name: string): string {
-  return `${style.palette.strong(name)}  ${branches.find(name)!.sentence}`;
+  return `${style.palette.strong(name)}  ${branches.get(name)!.sentence}`;
 }
 
 const branches: Command = {
@@ -124,7 +135,7 @@ const branches: Command = {
   details: [],
   examples: ['branches'],
   run(context) {
-    const { names } = context.branches;
+    const names = listBranches(context);
     return names.length === 0
       ? ['No branches yet (see help branch).']
       : names.map((name) => describeBranch(context, name));
@@ -140,10 +151,9 @@ const compare: Command = {
   details: [],
   examples: ['compare drop-357', 'compare drop-357 delay-357'],
   run(context, [left, right]) {
-    const { cursor, branches: list } = context;
-    const first = list.open(findBranch(context, left));
-    const [second, name] =
-      right === undefined ? [cursor.timeline, 'run'] : [list.open(findBranch(context, right)), right];
+    const first = findBranch(context, left);
+    const second = right === undefined ? context.cursor.timeline : findBranch(context, right);
+    const name = right ?? 'run';
     const index = first.firstDifference(second);
     if (index === undefined) return ['All events are the same.'];
     const width = Math.max(left!.length, name.length);
@@ -152,20 +162,19 @@ const compare: Command = {
       `${name.padEnd(width)}  ${describeAt(context, second, index)}`,
     ];
   },
-  complete: ({ branches: list }) => list.names,
+  complete: listBranches,
 };
 
 function describeAt({ style }: CommandContext, timeline: Timeline, index: number): string {
   return index > timeline.totalEvents ? 'has ended' : describeEvent(timeline.eventAt(index).header, style);
 }
 
-function findBranch({ branches: list }: CommandContext, name: string | undefined): Branch {
-  const found = name === undefined ? undefined : list.find(name);
-  if (found !== undefined) return found;
-  if (list.names.length === 0) throw new CommandError('no branches yet; see help branch');
-  throw new CommandError(
-    `${name === undefined ? 'missing branch' : `unknown branch '${name}'`}: expected one of ${list.names.join(', ')}`,
-  );
+function findBranch(context: CommandContext, name: string | undefined): Timeline {
+  const found = name === undefined ? undefined : context.branches.get(name);
+  if (found !== undefined) return found.timeline;
+  if (context.branches.size === 0) throw new CommandError('no branches yet; see help branch');
+  const problem = name === undefined ? 'missing branch' : `unknown branch '${name}'`;
+  throw new CommandError(`${problem}: expected one of ${listBranches(context).join(', ')}`);
 }
 
 const save: Command = {
@@ -177,7 +186,7 @@ const save: Command = {
   details: [],
   examples: ['save drop-357 drop-357.json'],
   run(context, [name, file]) {
-    const failure = failureIn(context.branches.open(findBranch(context, name)));
+    const failure = failureIn(findBranch(context, name));
     if (file === undefined) throw new CommandError(`missing file; usage: ${save.usage}`);
     if (failure === undefined) throw new CommandError(`${name} violates no property: only failures can be saved`);
     if (fs.existsSync(file)) throw new CommandError(`${file} exists: expected the name of a new file`);
@@ -189,7 +198,7 @@ const save: Command = {
     }
     return [`Wrote ${file}.`];
   },
-  complete: ({ branches: list }) => list.names,
+  complete: listBranches,
 };
 
 export const BRANCHES: readonly Command[] = [branch, branches, compare, save];

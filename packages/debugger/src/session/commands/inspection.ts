@@ -6,7 +6,6 @@ import {
   lookUp,
   messagesInFlight,
   messagesWaiting,
-  nodeClocks,
   nodeStatuses,
   pendingTimers,
   shownState,
@@ -241,14 +240,15 @@ const clocks: Command = {
   details: ['The offset in parentheses is relative to virtual time. Drift is in parts per million.'],
   examples: ['clocks'],
   run({ cursor, style }) {
-    const rows = nodeClocks(cursor.world).map(({ node, wallMicros, monotonicMicros, driftPpm }) => [
-      style.palette.node(node),
-      `wall ${formatMicros(wallMicros)}`,
-      `(${signed(wallMicros - cursor.world.nowMicros)})`,
-      `monotonic ${formatMicros(monotonicMicros)}`,
-      driftPpm === 0 ? '' : `drifts ${driftPpm} ppm`,
+    const { nodes, nowMicros } = cursor.world;
+    const rows = nodes.map(({ name, clock }) => [
+      style.palette.node(name),
+      `wall ${formatMicros(clock.wall(nowMicros))}`,
+      `(${signed(clock.wall(nowMicros) - nowMicros)})`,
+      `monotonic ${formatMicros(clock.monotonic(nowMicros))}`,
+      clock.driftPpm === 0 ? '' : `drifts ${clock.driftPpm} ppm`,
     ]);
-    return [`virtual time ${style.palette.time(formatMicros(cursor.world.nowMicros))}`, ...inColumns(rows)];
+    return [`virtual time ${style.palette.time(formatMicros(nowMicros))}`, ...inColumns(rows)];
   },
 };
 

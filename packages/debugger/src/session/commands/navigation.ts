@@ -1,5 +1,5 @@
 /** Commands that go to another event, and show it. */
-import { didYouMean, SECOND } from '@barksim/sim-core';
+import { didYouMean, parseMicros } from '@barksim/sim-core';
 import type { EventCriterion } from '../../cursor/event-criterion.ts';
 import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
 import { parseCall } from './calls.ts';
@@ -65,11 +65,8 @@ export function parseDestination(context: CommandContext, word: string | undefin
   if (word === 'start') return 0;
   if (word === 'end') return cursor.end;
   if (/^c\d+$/.test(word)) return parseCall(context, word).start.eventIndex;
-  const time = /^(\d+)(?:\.(\d{1,6}))?s$/.exec(word);
-  if (time !== null) {
-    const [, seconds, fraction = ''] = time;
-    return cursor.timeline.indexAt(Number(seconds) * SECOND + Number(fraction.padEnd(6, '0')));
-  }
+  const atMicros = parseMicros(word);
+  if (!Number.isNaN(atMicros)) return cursor.timeline.indexAt(atMicros);
   if (!/^\d+$/.test(word)) {
     throw new CommandError(
       `invalid destination '${word}': expected an event number, a time such as 12.5s, start or end`,
@@ -93,14 +90,7 @@ const next: Command = {
   summary: 'go to the next event of a node, kind or type',
   details: SEARCH_DETAILS,
   examples: ['next n2', 'next fault', 'n n2 message'],
-  run(context, words) {
-    const found = isCallSearch(context, words)
-      ? context.cursor.findCall('next', words.slice(1))
-      : context.cursor.findNext(parseCriterion(context, words, this.usage));
-    if (found === undefined) return [`No later event matches: ${words.join(' ')}.`];
-    context.cursor.moveTo(found);
-    return showPosition(context);
-  },
+  run: (context, words) => search(context, 'next', words, next.usage),
   complete: completeCriterion,
 };
 
@@ -111,20 +101,26 @@ const previous: Command = {
   summary: 'go back to the previous event of a node, kind or type',
   details: SEARCH_DETAILS,
   examples: ['previous n2', 'p crash'],
-  run(context, words) {
-    const found = isCallSearch(context, words)
-      ? context.cursor.findCall('previous', words.slice(1))
-      : context.cursor.findPrevious(parseCriterion(context, words, this.usage));
-    if (found === undefined) return [`No earlier event matches: ${words.join(' ')}.`];
-    context.cursor.moveTo(found);
-    return showPosition(context);
-  },
+  run: (context, words) => search(context, 'previous', words, previous.usage),
   complete: completeCriterion,
 };
 
-/** A state machine may have a message of the type `call`. */
-function isCallSearch({ cursor }: CommandContext, words: readonly string[]): boolean {
-  return words[0] === 'call' && cursor.model.activity.calls.length > 0;
+function search(
+  context: CommandContext,
+  direction: 'next' | 'previous',
+  words: readonly string[],
+  usage: string,
+): string[] {
+  const { cursor } = context;
+  // A state machine may have a message of the type `call`.
+  const isCallSearch = words[0] === 'call' && cursor.model.activity.calls.length > 0;
+  const found = isCallSearch
+    ? cursor.findCall(direction, words.slice(1))
+    : cursor.findEvent(direction, parseCriterion(context, words, usage));
+  if (found === undefined)
+    return [`No ${direction === 'next' ? 'later' : 'earlier'} event matches: ${words.join(' ')}.`];
+  cursor.moveTo(found);
+  return showPosition(context);
 }
 
 export function parseCriterion(

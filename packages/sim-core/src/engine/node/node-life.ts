@@ -24,10 +24,10 @@ export function losePower(node: SimNode, world: World): void {
   const endRecord = node.hasPower ? world.activity?.beginCrash(node, 'power') : undefined;
   // The record of the crash has the files of a process.
   const isTraced = world.tracer !== null && node.nodeKind.inspector.filesOf === undefined;
-  const contents = isTraced ? node.disk.contents() : undefined;
+  const contents = isTraced ? node.disk.save() : undefined;
   node.disk.losePower();
   endRecord?.();
-  const writes = contents === undefined ? [] : findLostWrites(contents, node.disk.contents());
+  const writes = contents === undefined ? [] : findLostWrites(contents, node.disk.save());
   const external = node.disk.external?.losePower() ?? [];
   if (writes.length + external.length > 0) {
     const fact: LostWritesFact = { type: 'lost-writes', writes: [...writes, ...external] };
