@@ -4,17 +4,18 @@
  */
 import {
   ContractError,
+  parseTaggedJson,
   SECOND,
+  type ExploreScope,
   type Micros,
   type NodeId,
   type NodeSpec,
-  type ExploreScope,
   type TimerId,
   type Typed,
 } from '@barksim/sim-core';
 import { Choices } from './choices.ts';
 import { NodeRun, type StepViolation, type NodeSnapshot, type HistoryStep } from './node-run.ts';
-import { decode, encode } from './plain-data.ts';
+import { encode } from './plain-data.ts';
 
 /** The state of a node before it has booted. */
 export const UNBOOTED = 0;
@@ -95,8 +96,6 @@ export class NodeStates {
   readonly #numbers = new Map<string, number>();
   readonly messages: KnownMessage[] = [];
   readonly #messageNumbers = new Map<string, number>();
-  /** Number of handlers that ran. */
-  handlerCount = 0;
 
   constructor(nodes: readonly NodeSpec[], scope: ExploreScope, onHandled: OnHandled) {
     this.#nodes = nodes;
@@ -108,17 +107,13 @@ export class NodeStates {
     return this.#bytes > MAX_BYTES;
   }
 
-  get count(): number {
-    return this.#texts.length - 1;
-  }
-
   timersOf(state: number): readonly TimerId[] {
     return this.#timers[state]!;
   }
 
   /** Returns the node in this state, for properties. Do not change it. */
   snapshotOf(state: number): NodeSnapshot {
-    return (this.#snapshots[state] ??= decode(this.#texts[state]!) as NodeSnapshot);
+    return (this.#snapshots[state] ??= parseTaggedJson(this.#texts[state]!) as NodeSnapshot);
   }
 
   /** Returns the ways in which the node can handle the event. Of an unbooted node, `state` does not tell which it is. */
@@ -189,8 +184,7 @@ export class NodeStates {
   }
 
   #execute({ node, state, event }: NodeEvent, choices: Choices, nowMicros: Micros = 0): NodeRun {
-    this.handlerCount += 1;
-    const snapshot = state === UNBOOTED ? undefined : (decode(this.#texts[state]!) as NodeSnapshot);
+    const snapshot = state === UNBOOTED ? undefined : (parseTaggedJson(this.#texts[state]!) as NodeSnapshot);
     const run = new NodeRun(node, this.#nodes[node]!, this.#nodes.length, choices, snapshot);
     run.nowMicros = nowMicros;
     if (event === BOOT) {
@@ -201,7 +195,7 @@ export class NodeStates {
       run.handleTimer(timerOf(event));
     } else {
       const { from, text } = this.messages[event]!;
-      run.handleMessage(from, decode(text) as Typed);
+      run.handleMessage(from, parseTaggedJson(text) as Typed);
     }
     return run;
   }

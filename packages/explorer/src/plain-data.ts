@@ -1,16 +1,14 @@
-/** Converts plain data to text and back. Equal data gives equal text. The order of keys counts, because programs see it. */
-import { checkPlainData, containerOf, parseTaggedJson, toTaggedJson } from '@barksim/sim-core';
+/**
+ * Converts plain data to text that `parseTaggedJson` reads. Equal data gives equal text. The order of keys counts,
+ * because programs see it.
+ */
+import { checkPlainData, containerOf, toTaggedJson } from '@barksim/sim-core';
 
 /** Throws ContractError if the value is not plain data. */
 export function encode(value: unknown): string {
   if (isJson(value)) return JSON.stringify(value);
   checkPlainData(value, 'value');
   return JSON.stringify(toTaggedJson(value));
-}
-
-/** Returns a new copy of the data. */
-export function decode(text: string): any {
-  return parseTaggedJson(text);
 }
 
 /** Whether the value needs no tags. Most do not, and this is faster than a copy. */

@@ -54,9 +54,6 @@ export interface SearchResult extends SearchProgress {
   readonly reachesBounds: boolean;
   /** Whether clients recorded operations. */
   readonly hasOperations: boolean;
-  /** Number of states of single nodes. */
-  readonly nodeStates: number;
-  readonly handlerCalls: number;
 }
 
 /** States between two reports of progress. */
@@ -126,7 +123,7 @@ export class Search {
   }
 
   #report(end: SearchResult['end'], violation?: FoundViolation): SearchResult {
-    const { nodes, histories } = this.#options;
+    const { histories } = this.#options;
     return {
       end,
       violation,
@@ -134,8 +131,6 @@ export class Search {
       undecidedStates: this.#undecidedStates,
       reachesBounds: this.#space.cutCount > 0,
       hasOperations: histories.count > 1,
-      nodeStates: nodes.count,
-      handlerCalls: nodes.handlerCount,
     };
   }
 

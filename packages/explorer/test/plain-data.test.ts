@@ -1,12 +1,13 @@
+import { parseTaggedJson } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
-import { decode, encode } from '../src/plain-data.ts';
+import { encode } from '../src/plain-data.ts';
 
 it.each([
   [{ a: [1, null, 'x'], b: { c: undefined } }],
   [new Map<unknown, unknown>([[1, new Set(['a', -0])]])],
   [[NaN, Infinity, -Infinity, 1.5, true]],
 ])('%o survives', (value) => {
-  expect(decode(encode(value))).toEqual(value);
+  expect(parseTaggedJson(encode(value))).toEqual(value);
 });
 
 it('tells values apart that JSON confuses', () => {

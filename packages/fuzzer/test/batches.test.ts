@@ -1,7 +1,7 @@
 import { runSeed, type RunReport } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { BatchSize } from '../src/campaign/batch-size.ts';
-import { addRemarks, type CountedRemark } from '../src/seeds/remark-tally.ts';
+import { RunSum, type CountedRemark } from '../src/seeds/run-totals.ts';
 import { firstSeeds } from '../src/seeds/seed-sequence.ts';
 import { findMismatches } from '../src/seeds/verify-batch.ts';
 import { Verifier } from '../src/verify/verifier.ts';
@@ -27,10 +27,9 @@ it('remarks with one title add up, and keep their first seed', () => {
     seed,
     seeds,
   });
-  expect(addRemarks([remark('b', '10', 2)], [remark('b', '9', 3), remark('a', '11', 1)])).toEqual([
-    remark('a', '11', 1),
-    remark('b', '9', 5),
-  ]);
+  const sum = new RunSum();
+  for (const each of [remark('b', '10', 2), remark('b', '9', 3), remark('a', '11', 1)]) sum.addRemark(each);
+  expect(sum.totals().remarks).toEqual([remark('a', '11', 1), remark('b', '9', 5)]);
 });
 
 it('a seed is a mismatch if its second run differs, or its run through Immer if it gets one', () => {

@@ -3,6 +3,7 @@ import { nodeKindsOf, SECOND, SeededStreams, type Scenario } from '@barksim/sim-
 import { sized, SLOW } from '../../../testing/test-kit.ts';
 import { runCampaign, type CampaignOptions } from '../src/campaign/run-campaign.ts';
 import { verdictOf, type CampaignResult } from '../src/campaign/campaign-result.ts';
+import { replayFailure } from '../src/failure/replay-failure.ts';
 import { PoolRunner, type WorkerPool } from '../src/seeds/batch-runner.ts';
 import {
   firstSeeds,
@@ -16,10 +17,11 @@ import { shrinkFailure } from '../src/shrink/shrink-failure.ts';
 import { endless, sometimesEndless, tokenRing } from './support/token-ring.mjs';
 
 const CATALOG = new URL('./support/token-ring.mjs', import.meta.url).href;
-const WORKER = new URL('../dist/seeds/worker.js', import.meta.url).href;
+
+const costly: Scenario = { ...tokenRing, nodeKinds: [{ ...nodeKindsOf(tokenRing)[0]!, eventCost: 50 }] };
 
 function workers(count: number): CampaignOptions['workers'] {
-  return { count, catalogUrl: CATALOG, entryUrl: WORKER };
+  return { count, catalogUrl: CATALOG };
 }
 
 /** Omits the wall-clock time, which differs between equal campaigns. */
@@ -206,6 +208,17 @@ describe('a campaign', () => {
     );
   });
 
+  it('runs only the first seed of a finding again if runs are costly, and keeps the other failures', async () => {
+    const { failures } = await runCampaign({ scenario: costly, seeds: firstSeeds(60), run: { bug: 'D1' } });
+    const [first, ...others] = failures.map(({ failure }) => failure!);
+    expect(first!.lastEvents).not.toEqual([]);
+    expect(others).not.toEqual([]);
+    for (const failure of others) {
+      expect(failure.lastEvents).toEqual([]);
+      expect(replayFailure(costly, failure)).toMatchObject({ outcome: 'reproduced', isSameRun: true });
+    }
+  });
+
   it('stops at a seed that cannot run, and names it', async () => {
     const broken: Scenario = {
       ...tokenRing,
@@ -301,8 +314,6 @@ describe('a campaign', () => {
 });
 
 describe('the sample of a campaign', () => {
-  const costly: Scenario = { ...tokenRing, nodeKinds: [{ ...nodeKindsOf(tokenRing)[0]!, eventCost: 50 }] };
-
   it('has only the third of the first seeds of processes, or the last one of a shorter campaign', () => {
     const firstOf = (count: number): string[] =>
       ['no-faults', ...seedsAt(firstSeeds(count), 0, count)].filter((seed) =>

@@ -1,4 +1,4 @@
-import { MINUTE, runSeed, type Scenario } from '@barksim/sim-core';
+import { MINUTE, runSeed, type NodeSpec, type RuntimeProbe, type Scenario } from '@barksim/sim-core';
 import { defineScenario, eventually, program } from '@barksim/authoring';
 import { examineFailure, firstRunOf } from '../src/index.ts';
 import { expect, it } from 'vitest';
@@ -27,4 +27,28 @@ it('a repetition without the overtime notices a difference before the violation'
   let runs = 0;
   expect(examine(stuck(() => 1)).divergence).toBeUndefined();
   expect(examine(stuck(() => (runs += 1))).divergence).toBeDefined();
+});
+
+it('a run with `endsAtFocus` ends at the finding in focus, and not at an earlier one', () => {
+  const base = stuck(() => 1);
+  const findingAt = (subject: string, atMicros: number): NodeSpec => ({
+    name: subject,
+    options: {},
+    program: {
+      kind: 'reporter',
+      messageTypes: [],
+      timerTypes: ['report'],
+      start: (host) => ({ timer: host.after(atMicros, { type: 'report' }) }),
+      onMessage() {},
+      onTimer: (_state, _timer, host) =>
+        (host.probe as RuntimeProbe).report({ rule: 'operations/succeed', subject, expected: '', seen: '' }),
+    },
+  });
+  const nodes = [findingAt('a', 100), findingAt('b', 200), findingAt('c', 300)];
+  const scenario: Scenario = { ...base, build: (plan) => ({ ...base.build(plan), nodes, deadlines: [] }) };
+  const options = { focus: 'operations/succeed: b', untilMicros: 1_000 };
+  const whole = runSeed(scenario, '1', options);
+  const short = runSeed(scenario, '1', { ...options, endsAtFocus: true });
+  expect([whole.events, short.events]).toEqual([3, 2]);
+  expect(short.violations[0]).toEqual(whole.violations[0]);
 });

@@ -1,7 +1,7 @@
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { runCampaign } from '../src/campaign/run-campaign.ts';
-import { FingerprintSum } from '../src/seeds/fingerprint-sum.ts';
+import { RunSum } from '../src/seeds/run-totals.ts';
 import { runBatch } from '../src/seeds/run-batch.ts';
 import { bySeed, firstSeeds, seedsOfShard } from '../src/seeds/seed-sequence.ts';
 import { tokenRing } from './support/token-ring.mjs';
@@ -37,13 +37,13 @@ const scenario = withNamedSeeds(tokenRing);
 const deadlines = [{ property: 'sum', atMicros: 0, expected: '', check: () => 'it is violated' }];
 
 it('named seeds are part of the fingerprint, and not of the number of seeds, their coverage or their checks', async () => {
-  const sum = new FingerprintSum();
+  const sum = new RunSum();
   for (const seed of ['again-0', 'again-1', 'again-2', '7']) sum.addRun(runSeed(scenario, seed));
   const seeds = { first: 7n, count: 1 };
   const { faults, coverage, tested } = await runCampaign({ scenario: tokenRing, seeds });
   const result = await runCampaign({ scenario, seeds });
   expect(result.tested.checks).toEqual(tested.checks);
-  expect(result).toMatchObject({ fingerprint: sum.result(), seedsRun: 1, faults, coverage });
+  expect(result).toMatchObject({ fingerprint: sum.totals().fingerprint, seedsRun: 1, faults, coverage });
 });
 
 it('a named seed is verified like any other', () => {

@@ -29,7 +29,6 @@ export { asHarness, type Device } from './guest/device.ts';
 export { copyDatabases, queryCopy, type SqliteQuery } from './sqlite/database-copies.ts';
 export { createDatabase } from './sqlite/create-database.ts';
 export type { GuestOptions } from './guest/guest-options.ts';
-export type { AddonUse } from './guest/guest-options.ts';
 export { parseNodeOptions } from './guest/node-options.ts';
 
 // Its inputs from the real machine.

@@ -1,8 +1,7 @@
-export { httpKeyValue, type HttpKeyValueOptions } from './cluster-clients/http-key-value.ts';
+export { httpKeyValue } from './cluster-clients/http-key-value.ts';
 export { nodeProcess, stub, type NodeProcess, type ProcessOptions } from './node-process.ts';
 export { recordedRequests } from './recorded-requests/recorded-requests.ts';
 export type { RecordingOptions } from './recorded-requests/recording.ts';
-export type { ErrorPolicy } from './watch/watched-process.ts';
 export type { StepContext, WorkloadOptions } from './workload/test-options.ts';
 
 // These modules add to the types of the engine.

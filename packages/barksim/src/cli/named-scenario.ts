@@ -8,7 +8,7 @@ import path from 'node:path';
 import { findLayout, findScenarioFiles, unknownName, UsageError } from '@barksim/project';
 import type { FaultKind } from '@barksim/sim-core';
 import type { InferredOptionTypes } from 'yargs';
-import { asMicros } from '../input/option-values.ts';
+import { asInteger, asMicros } from '../input/option-values.ts';
 import { quoted } from '../output/command-lines.ts';
 import type { Terminal } from '../output/terminal.ts';
 import { findScenario, isSourceFile, type FoundScenario } from '../project/catalog.ts';
@@ -26,6 +26,7 @@ export const SCENARIO_ARGUMENT = {
   },
 } as const;
 
+const MAX_NODES = 100;
 const group = 'For program files:';
 
 export const PROGRAM_OPTIONS = {
@@ -34,7 +35,7 @@ export const PROGRAM_OPTIONS = {
     type: 'string',
     describe: 'Run a program for Maelstrom with a workload: echo, unique-ids, broadcast, g-counter or lin-kv',
   },
-  nodes: { group, coerce: asNodeCount, describe: 'Number of nodes for --maelstrom' },
+  nodes: { group, coerce: asInteger(1, MAX_NODES), describe: 'Number of nodes for --maelstrom' },
   env: {
     group,
     type: 'string',
@@ -81,13 +82,6 @@ export type ScenarioArguments = Partial<InferredOptionTypes<typeof SCENARIO_OPTI
 
 /** These kinds need versions or a capacity, which processes do not have. */
 const UNAVAILABLE_FAULTS = ['restart-as', 'slow-service', 'lost-workers'];
-
-const MAX_NODES = 100;
-
-function asNodeCount(typed: string): number {
-  if (/^[1-9]\d*$/.test(typed) && Number(typed) <= MAX_NODES) return Number(typed);
-  throw new UsageError(`invalid --nodes ${JSON.stringify(typed)}: expected an integer from 1 to ${MAX_NODES}`);
-}
 
 function asFaultKinds(typed: string): FaultKind[] {
   const available = ALL_FAULTS.map(({ kind }) => kind).filter((kind) => !UNAVAILABLE_FAULTS.includes(kind));

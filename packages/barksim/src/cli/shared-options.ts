@@ -3,7 +3,7 @@ import type { InferredOptionTypes } from 'yargs';
 import { SEED_LIMIT_MILLIS, type SeedOptions } from '@barksim/fuzzer';
 import { DEFAULT_OUT_DIRECTORY, UsageError } from '@barksim/project';
 import { LAST_EVENTS_KEPT, type Scenario } from '@barksim/sim-core';
-import { asInteger, asMicros, asMillis, asPath, expected } from '../input/option-values.ts';
+import { asInteger, asMicros, asMillis, asPath, asSeed, expected } from '../input/option-values.ts';
 import { findBug, requireHarms } from '../project/catalog.ts';
 
 export const FILE_ARGUMENT = { file: { type: 'string', demandOption: true, describe: 'A failure file' } } as const;
@@ -70,6 +70,15 @@ export const RUN_OPTIONS = {
     describe: 'Go on after a broken rule, and fail only for harm, such as lost data or an impossible result',
   },
   strict: { type: 'boolean', describe: 'Run twice, and compare all messages and states' },
+} as const;
+
+/** These choose a run, for commands that take either a scenario or a file. */
+export const SEED_OPTIONS = {
+  seed: { coerce: asSeed, describe: 'Any text or number', defaultDescription: '0' },
+  until: RUN_OPTIONS.until,
+  bug: RUN_OPTIONS.bug,
+  liveness: RUN_OPTIONS.liveness,
+  'only-harm': RUN_OPTIONS['only-harm'],
 } as const;
 
 export function seedOptions(

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import type { InferredOptionTypes } from 'yargs';
 import { EXPORT_FORMATS, exportFailure, MAX_EXPORTED_EVENTS, type ExportOptions } from '@barksim/debugger';
-import { describeFileError, writeAtomically } from '@barksim/fuzzer';
+import { describeFileError, SHRUNK_ENDING, shrunkFileOf, writeAtomically } from '@barksim/fuzzer';
 import { asHarnessError, UsageError } from '@barksim/project';
 import {
   failureOf,
@@ -21,22 +21,16 @@ import { isFailureFile, readFailure } from '../cli/failure-file.ts';
 import { runLimited } from '../cli/limited-run.ts';
 import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../cli/named-scenario.ts';
 import { pageFileOf, renderFailurePage, renderSeedPage } from '../cli/page/failure-page.ts';
-import { JSON_OPTION, RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../cli/shared-options.ts';
+import { JSON_OPTION, SEED_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../cli/shared-options.ts';
 import { EXIT } from '../exit-status.ts';
-import { asPath, asSeed } from '../input/option-values.ts';
+import { asPath } from '../input/option-values.ts';
 import { checkWritable } from '../output/out-directory.ts';
 import { withRunProgress } from '../output/progress.ts';
 import { print, printJson, type Terminal } from '../output/terminal.ts';
 import type { Catalog } from '../project/catalog.ts';
 
-const SMALL_ENDING = '.small.json';
-
 const OPTIONS = {
-  seed: { coerce: asSeed, describe: 'Any text or number', defaultDescription: '0' },
-  until: RUN_OPTIONS.until,
-  bug: RUN_OPTIONS.bug,
-  liveness: RUN_OPTIONS.liveness,
-  'only-harm': RUN_OPTIONS['only-harm'],
+  ...SEED_OPTIONS,
   format: {
     choices: ['html', ...EXPORT_FORMATS],
     default: 'html',
@@ -188,15 +182,11 @@ function exportWithinLimit(scenario: Scenario, failure: Failure, exported: Expor
 
 /** A page shows the shrunk run first, and then the run as found. Throws UsageError if the other file is invalid. */
 async function filesOfPage(catalog: Catalog, file: string): Promise<[string, ...string[]]> {
-  const other = otherFile(file);
+  const isShrunk = file.endsWith(SHRUNK_ENDING);
+  const other = isShrunk ? file.replace(SHRUNK_ENDING, '.json') : shrunkFileOf(file);
   if (!fs.existsSync(other)) return [file];
   await readFailure(catalog, other);
-  return other.endsWith(SMALL_ENDING) ? [other, file] : [file, other];
-}
-
-/** The shrinker writes `FILE.small.json` beside `FILE.json`. */
-function otherFile(file: string): string {
-  return file.endsWith(SMALL_ENDING) ? file.replace(SMALL_ENDING, '.json') : file.replace(/(\.json)?$/, SMALL_ENDING);
+  return isShrunk ? [file, other] : [other, file];
 }
 
 const OPENERS: Readonly<Partial<Record<NodeJS.Platform, readonly string[]>>> = {

@@ -40,16 +40,22 @@ export function alignedRows(rows: readonly (readonly string[])[], rightAligned: 
 export function coverageTable(coverage: Readonly<Record<string, number>>, width: number): string {
   const entries = Object.entries(coverage).sort(([left], [right]) => (left < right ? -1 : 1));
   if (entries.length === 0) return '  none';
-  const cells = entries.map(([name, count]) => [name, grouped(count)] as const);
-  const nameWidth = Math.max(...cells.map(([name]) => name.length));
-  const countWidth = Math.max(...cells.map(([, count]) => count.length));
-  const pairs = Math.max(1, Math.floor(width / (nameWidth + countWidth + 4)));
-  const height = Math.ceil(cells.length / pairs);
-  const rows = Array.from({ length: height }, (_, row) =>
-    Array.from({ length: pairs }, (__, pair) => cells[pair * height + row] ?? ['', '']).flat(),
+  const rows = entries.map(([name, count]) => [name, grouped(count)]);
+  return sideBySide(rows, width);
+}
+
+/** Splits rows with a name and counts into as many blocks as fit into `width`. Each block starts with `headers`. */
+export function sideBySide(rows: readonly string[][], width: number, headers: readonly string[][] = []): string {
+  const all = [...headers, ...rows];
+  const columnWidths = all[0]!.map((_, column) => Math.max(...all.map((row) => row[column]!.length)));
+  const blockWidth = columnWidths.reduce((sum, each) => sum + each + 2, 0);
+  const blockCount = Math.max(1, Math.min(rows.length, Math.floor(width / blockWidth)));
+  const height = Math.ceil(rows.length / blockCount);
+  const blocks = Array.from({ length: blockCount }, (_, at) =>
+    headers.concat(rows.slice(at * height, (at + 1) * height)),
   );
-  return alignedRows(
-    rows,
-    Array.from({ length: pairs }, (_, pair) => 2 * pair + 1),
-  );
+  const blank = columnWidths.map(() => '');
+  const lines = blocks[0]!.map((_, line) => blocks.flatMap((block) => block[line] ?? blank));
+  const countColumns = [...lines[0]!.keys()].filter((column) => column % blank.length > 0);
+  return alignedRows(lines, countColumns);
 }

@@ -133,7 +133,7 @@ describe('an output path that cannot be written is refused before the run', () =
   it('if --trace is in a missing directory, or is a directory', async () => {
     fs.mkdirSync(path.join(workingDirectory(), 'folder'));
     expect(await refusal(['run', 'raft/swarm', '--trace', 'absent/run.jsonl'])).toBe(
-      '--trace: cannot write absent/run.jsonl: no such directory',
+      '--trace: cannot write absent/run.jsonl: no such file or directory',
     );
     expect(await refusal(['run', 'raft/swarm', '--trace', 'folder'])).toBe(
       '--trace: cannot write folder: it is a directory',

@@ -1,19 +1,8 @@
 /** Adds up the results of the batches of a campaign. */
-import {
-  addCounts,
-  NO_FAULTS,
-  NOTHING_TESTED,
-  type CodeCoverage,
-  type Failure,
-  type Gap,
-  type Tested,
-  type Severity,
-} from '@barksim/sim-core';
-import { FaultCounter, type FaultTallies } from '../seeds/fault-tally.ts';
-import { FingerprintSum } from '../seeds/fingerprint-sum.ts';
-import { addRemarks, type CountedRemark } from '../seeds/remark-tally.ts';
+import { NO_FAULTS, type Failure, type Gap, type Severity } from '@barksim/sim-core';
 import type { BrokenSeed } from '../seeds/broken-seed.ts';
-import type { BatchResult, UndecidedSeed } from '../seeds/run-batch.ts';
+import type { UndecidedSeed } from '../seeds/run-batch.ts';
+import { RunSum, type RunTotals } from '../seeds/run-totals.ts';
 import type { NondeterministicSeed } from '../verify/verifier.ts';
 
 /**
@@ -37,29 +26,17 @@ export interface CampaignFailure {
 }
 
 /** The result of a campaign. */
-export interface CampaignResult {
+export interface CampaignResult extends RunTotals {
   readonly scenario: string;
   readonly endedBy: CampaignEnd;
-  readonly seedsRun: number;
   readonly failures: readonly CampaignFailure[];
-  /** Warnings, and the findings that the scenario accepts, by title. */
-  readonly remarks: readonly CountedRemark[];
   readonly undecided: readonly UndecidedSeed[];
   readonly broken: BrokenSeed | undefined;
   readonly nondeterministic: readonly NondeterministicSeed[];
   /** Number of seeds that also ran through Immer and in another process. 0 without `verify`. */
   readonly verifiedSeeds: number;
-  readonly events: number;
-  readonly simulatedMicros: number;
-  readonly coverage: Readonly<Record<string, number>>;
-  /** Undefined without the option of this name. */
-  readonly codeCoverage: CodeCoverage | undefined;
-  readonly faults: FaultTallies;
-  readonly tested: Tested;
   /** The reasons why too little was tested. If a seed has failed, only those of the run without faults. */
   readonly gaps: readonly Gap[];
-  /** Depends on the fingerprints of all seeds, but not on their order. 16 hexadecimal digits. */
-  readonly fingerprint: string;
   readonly wallMillis: number;
 }
 
@@ -106,77 +83,33 @@ export function countFailedSeeds(failures: readonly Pick<CampaignFailure, 'seed'
   return new Set(failures.map(({ seed }) => seed).filter((seed) => seed !== NO_FAULTS)).size;
 }
 
-/** The fields that a batch and a shard share. */
-type BatchTotals = Pick<
-  BatchResult & CampaignResult,
-  | 'seedsRun'
-  | 'events'
-  | 'simulatedMicros'
-  | 'remarks'
-  | 'undecided'
-  | 'broken'
-  | 'coverage'
-  | 'codeCoverage'
-  | 'faults'
-  | 'tested'
-  | 'gaps'
-  | 'fingerprint'
->;
-
-export class CampaignTotals {
-  seedsRun = 0;
+export class CampaignTotals extends RunSum {
   verifiedSeeds = 0;
-  events = 0;
-  simulatedMicros = 0;
   broken: BrokenSeed | undefined = undefined;
-  tested = NOTHING_TESTED;
-  remarks: readonly CountedRemark[] = [];
   readonly gaps: Gap[] = [];
   readonly failures: CampaignFailure[] = [];
   readonly undecided: UndecidedSeed[] = [];
   readonly nondeterministic: NondeterministicSeed[] = [];
-  readonly #coverage = new Map<string, number>();
-  #codeCoverage: CodeCoverage | undefined = undefined;
-  readonly #faults = new FaultCounter();
-  readonly #fingerprint = new FingerprintSum();
 
-  add(batch: BatchTotals): void {
-    this.seedsRun += batch.seedsRun;
-    this.events += batch.events;
-    this.simulatedMicros += batch.simulatedMicros;
-    this.remarks = addRemarks(this.remarks, batch.remarks);
-    this.undecided.push(...batch.undecided);
-    this.tested = addCounts(this.tested, batch.tested);
-    this.gaps.push(...batch.gaps);
-    this.broken ??= batch.broken;
-    for (const [name, count] of Object.entries(batch.coverage)) {
-      this.#coverage.set(name, (this.#coverage.get(name) ?? 0) + count);
-    }
-    if (batch.codeCoverage !== undefined) this.#codeCoverage = addCounts(this.#codeCoverage ?? {}, batch.codeCoverage);
-    this.#faults.addAll(batch.faults);
-    this.#fingerprint.addAll(batch.fingerprint);
+  /** Adds a batch or a shard. */
+  override add(part: RunTotals & Pick<CampaignResult, 'undecided' | 'gaps' | 'broken'>): void {
+    super.add(part);
+    this.undecided.push(...part.undecided);
+    this.gaps.push(...part.gaps);
+    this.broken ??= part.broken;
   }
 
   result(scenario: string, endedBy: CampaignEnd, wallMillis: number): CampaignResult {
     return {
       scenario,
       endedBy,
-      seedsRun: this.seedsRun,
+      ...this.totals(),
       failures: this.failures,
-      remarks: this.remarks,
       undecided: this.undecided,
       broken: this.broken,
       nondeterministic: this.nondeterministic,
       verifiedSeeds: this.verifiedSeeds,
-      events: this.events,
-      simulatedMicros: this.simulatedMicros,
-      // Sorted, so that the result does not depend on the order of the seeds.
-      coverage: Object.fromEntries([...this.#coverage].sort(([left], [right]) => (left < right ? -1 : 1))),
-      codeCoverage: this.#codeCoverage,
-      faults: this.#faults.result(),
-      tested: this.tested,
       gaps: this.gaps,
-      fingerprint: this.#fingerprint.result(),
       wallMillis,
     };
   }

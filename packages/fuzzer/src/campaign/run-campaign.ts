@@ -10,7 +10,14 @@
  * A time budget or an interruption changes only which seeds run.
  */
 import { performance } from 'node:perf_hooks';
-import { callFromEventLoop, NO_FAULTS, type Gap, type NamedGroup, type Scenario } from '@barksim/sim-core';
+import {
+  callFromEventLoop,
+  NO_FAULTS,
+  NOTHING_TESTED,
+  type Gap,
+  type NamedGroup,
+  type Scenario,
+} from '@barksim/sim-core';
 import { divergenceWithoutDetails } from '../divergence/compare-trails.ts';
 import { findDivergence } from '../divergence/find-divergence.ts';
 import { rejectBrokenSeed } from '../seeds/broken-seed.ts';
@@ -58,7 +65,10 @@ export interface CampaignOptions {
    * named group and the first numbered seed always run.
    */
   readonly timeBudgetMillis?: number;
-  /** Stop at the first seed that fails, or whose runs differ. A string is the only property or title that counts as a failure. */
+  /**
+   * Stop at the first seed that fails, or whose runs differ. A string is the only property or title that counts as a
+   * failure.
+   */
   readonly bail?: boolean | string;
   /** Counts the lines and error handlers that processes reach. */
   readonly codeCoverage?: boolean;
@@ -195,7 +205,7 @@ class Campaign {
       this.#namedGroups[timeBudgetMillis < Infinity ? 'before' : group.turn].push(group.seeds);
     const { before, after, deferred } = this.#namedGroups;
     this.#laterCount = after.flat().length;
-    this.#totals.tested = { ...this.#totals.tested, deferredSeeds: deferred.flat().length };
+    this.#totals.tested.add({ ...NOTHING_TESTED, deferredSeeds: deferred.flat().length });
     this.#enter(before.length > 0 ? 'named' : 'numbered', before.flat().length);
   }
 
@@ -217,7 +227,7 @@ class Campaign {
     if (mayGoOn && isTestable && nondeterministic.length === 0 && broken === undefined) {
       this.#totals.gaps.push(...gaps);
       for (const gap of gaps) this.#options.onGap?.(gap);
-      this.#totals.remarks = remarks.map((remark) => ({ ...remark, seeds: 0 }));
+      for (const remark of remarks) this.#totals.addRemark({ ...remark, seeds: 0 });
       return callFromEventLoop(() => failing.forEach((each) => this.#addFailure(each)));
     }
     await callFromEventLoop(() => this.#add(batch));

@@ -26,13 +26,8 @@ import {
   type Schema,
 } from '@barksim/sim-core/schema';
 import { readFailureFile } from '../failure/failure-file.ts';
-import {
-  describeReadError,
-  InputFileError,
-  readVersionedFile,
-  writeWithDirectory,
-  type FileFormat,
-} from '../failure/versioned-file.ts';
+import { describeFileError } from '../failure/file-errors.ts';
+import { InputFileError, readVersionedFile, writeWithDirectory, type FileFormat } from '../failure/versioned-file.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { seedsAt, type SeedSequence, type Shard } from '../seeds/seed-sequence.ts';
 import { runStoppable } from '../seeds/stoppable.ts';
@@ -179,7 +174,7 @@ export function readShardFiles(directory: string): Map<string, ShardResult> {
   try {
     names = fs.readdirSync(directory).filter((name) => name.endsWith(EXTENSION));
   } catch (error) {
-    throw new InputFileError(`cannot read ${directory}: ${describeReadError(error)}; ${expected}`);
+    throw new InputFileError(`cannot read ${directory}: ${describeFileError(error)}; ${expected}`);
   }
   if (names.length === 0) throw new InputFileError(`no shards in ${directory}; ${expected}`);
   return new Map(names.sort().map((name) => [path.join(directory, name), readShardFile(path.join(directory, name))]));

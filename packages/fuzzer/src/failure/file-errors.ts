@@ -1,4 +1,4 @@
-/** Says why a file cannot be written. */
+/** Explains why a file cannot be read or written. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { temporaryName } from './atomic-file.ts';
@@ -15,24 +15,19 @@ export function findWriteProblem(file: string): string | undefined {
   }
 }
 
-/** Describes an error of the file system in words. */
+const REASONS: Readonly<Record<string, string>> = {
+  EACCES: 'permission denied',
+  EPERM: 'permission denied',
+  EROFS: 'the file system is read-only',
+  ENOTDIR: 'part of the path is a file',
+  EEXIST: 'part of the path is a file',
+  ENOSPC: 'no space left on device',
+  ENOENT: 'no such file or directory',
+  EISDIR: 'it is a directory',
+};
+
+/** Describes a file system error in words. */
 export function describeFileError(error: unknown): string {
-  switch ((error as NodeJS.ErrnoException).code) {
-    case 'EACCES':
-    case 'EPERM':
-      return 'permission denied';
-    case 'EROFS':
-      return 'the file system is read-only';
-    case 'ENOTDIR':
-    case 'EEXIST':
-      return 'part of the path is a file';
-    case 'ENOSPC':
-      return 'no space left on device';
-    case 'ENOENT':
-      return 'no such directory';
-    case 'EISDIR':
-      return 'it is a directory';
-    default:
-      return (error as Error).message;
-  }
+  const { code = '', message } = error as NodeJS.ErrnoException;
+  return REASONS[code] ?? message;
 }

@@ -4,6 +4,7 @@ import path from 'node:path';
 import type { FormatVersion } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { writeAtomically } from './atomic-file.ts';
+import { describeFileError } from './file-errors.ts';
 import { makeDirectory } from './make-directory.ts';
 
 export interface FileFormat extends FormatVersion {
@@ -30,7 +31,7 @@ export function readVersionedFile(file: string, format: FileFormat): object {
     text = fs.readFileSync(file, 'utf8');
   } catch (error) {
     throw new InputFileError(
-      `cannot read ${file}: ${describeReadError(error)}; expected ${format.description} written by barksim`,
+      `cannot read ${file}: ${describeFileError(error)}; expected ${format.description} written by barksim`,
     );
   }
   let content: unknown;
@@ -45,21 +46,6 @@ export function readVersionedFile(file: string, format: FileFormat): object {
   if (problem !== undefined) throw new InputFileError(`${file} ${problem}`);
   const { format: _format, version: _version, ...fields } = content as { format: unknown; version: unknown };
   return fields;
-}
-
-export function describeReadError(error: unknown): string {
-  switch ((error as NodeJS.ErrnoException).code) {
-    case 'ENOENT':
-      return 'no such file or directory';
-    case 'EISDIR':
-      return 'it is a directory';
-    case 'ENOTDIR':
-      return 'it is not a directory';
-    case 'EACCES':
-      return 'permission denied';
-    default:
-      return (error as Error).message;
-  }
 }
 
 function envelopeProblem(content: unknown, { name, version: newest, description }: FileFormat): string | undefined {

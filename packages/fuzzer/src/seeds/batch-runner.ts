@@ -71,11 +71,11 @@ export interface WorkerOptions {
   readonly count: number;
   /** URL of a module that exports `findScenario(name)`. Each worker imports it. */
   readonly catalogUrl: string;
-  /** URL of the compiled `worker.js`. Only needed if this package runs from its sources. */
-  readonly entryUrl?: string;
   /** Processor time for one run, with its real servers. Default: one minute. */
   readonly seedLimitMillis?: number;
-  /** If set, only as many threads go on after the first batch as fit into memory. Gets their number, if it is smaller. */
+  /**
+   * If set, only as many threads go on after the first batch as fit into memory. Gets their number, if it is smaller.
+   */
   readonly onFewerWorkers?: (count: number) => void;
 }
 
@@ -115,7 +115,7 @@ export class PoolRunner implements BatchRunner, WorkerPool {
       workers.onFewerWorkers(count);
     };
     this.#pool = new Tinypool({
-      filename: workers.entryUrl ?? new URL('./worker.js', import.meta.url).href,
+      filename: new URL('../../dist/seeds/worker.js', import.meta.url).href,
       minThreads: workers.count,
       maxThreads: workers.count,
       // Reuse the threads, so that their code stays optimized.

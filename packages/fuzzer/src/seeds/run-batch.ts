@@ -3,15 +3,12 @@
  */
 import { performance } from 'node:perf_hooks';
 import {
-  CountSum,
   NO_FAULTS,
-  NOTHING_TESTED,
   runSeed,
   severityOf,
   titleOf,
   type Severity,
   trapModules,
-  type CodeCoverage,
   type Gap,
   type NamedGroup,
   type Plan,
@@ -20,26 +17,22 @@ import {
   type RunPlan,
   type RunReport,
   type Scenario,
-  type Tested,
 } from '@barksim/sim-core';
 import { deferFreezing, withGuards } from '@barksim/sim-core/internal';
 import { BranchingSearch, branchOptions, RUNS_WITH_SAME_SEED } from '../branching/branching-search.ts';
 import { judgeBlindChecks } from '../obligations/extra-runs.ts';
-import { coverageOfWritten } from '../obligations/faults.ts';
 import { findGapsWithoutFaults } from '../obligations/first-run.ts';
 import type { SeedOptions } from '../seed-options.ts';
 import { brokenSeed, describeError, type BrokenSeed } from './broken-seed.ts';
 import { coldRunOf, findColdMismatch, type ColdRun } from './cold-run.ts';
 import { firstRunOf, type FirstRun } from './examine-failure.ts';
-import { FaultCounter, type FaultTallies } from './fault-tally.ts';
-import { FingerprintSum } from './fingerprint-sum.ts';
-import { addRemarks, remarksOf, type CountedRemark } from './remark-tally.ts';
+import { RunSum, type RunTotals } from './run-totals.ts';
 import { hasCostlyRuns, sampledEventsOf } from './seed-sequence.ts';
 import { findMismatches } from './verify-batch.ts';
 
 /**
- * One of the first seeds gets no strict runs if it has more work than this, which takes about five seconds. Wall-clock time
- * would make a verdict depend on the machine.
+ * One of the first seeds gets no strict runs if it has more work than this, which takes about five seconds. Wall-clock
+ * time would make a verdict depend on the machine.
  */
 const MAX_FIRST_WORK = 12_000;
 
@@ -91,25 +84,13 @@ export interface UndecidedSeed {
   readonly reasons: readonly string[];
 }
 
-export interface BatchResult {
-  /** Number of seeds of the task that have run, including failing ones, but not `broken` or named ones. */
-  readonly seedsRun: number;
+export interface BatchResult extends RunTotals {
   readonly namedRun: number;
   /** Only with `listsNamed`. */
   readonly namedGroups?: NamedGroup[] | undefined;
-  readonly events: number;
-  readonly simulatedMicros: number;
-  readonly coverage: Readonly<Record<string, number>>;
-  /** Undefined unless the task asks for it. */
-  readonly codeCoverage: CodeCoverage | undefined;
-  readonly faults: FaultTallies;
-  readonly tested: Tested;
   /** Those of the seed `no-faults`. */
   readonly gaps: readonly Gap[];
-  /** See `FingerprintSum`. */
-  readonly fingerprint: string;
   readonly failing: readonly ViolatingSeed[];
-  readonly remarks: readonly CountedRemark[];
   readonly undecided: readonly UndecidedSeed[];
   /** Seeds whose two strict runs differ. */
   readonly nondeterministic: readonly string[];
@@ -164,11 +145,7 @@ class Batch {
   readonly #task: Task;
   readonly #runInBatch: RunInBatch;
   readonly #thread: Required<ThreadOptions>;
-  readonly #coverage = new CountSum<BatchResult['coverage']>();
-  readonly #codeCoverage: CountSum<CodeCoverage> | undefined;
-  readonly #tested = new CountSum<Tested>().add(NOTHING_TESTED);
-  readonly #faults = new FaultCounter();
-  readonly #fingerprint = new FingerprintSum();
+  readonly #sum: RunSum;
   readonly #failing: ViolatingSeed[] = [];
   readonly #undecided: UndecidedSeed[] = [];
   readonly #nondeterministic: string[] = [];
@@ -178,12 +155,8 @@ class Batch {
   #coldRun: BatchResult['coldRun'];
   #warmRun: BatchResult['warmRun'];
   #gaps: readonly Gap[] = [];
-  #remarks: readonly CountedRemark[] = [];
   #namedGroups: BatchResult['namedGroups'];
   #namedRun = 0;
-  #seedsRun = 0;
-  #events = 0;
-  #simulatedMicros = 0;
 
   constructor(scenario: Scenario, task: Task, run: RunInBatch, thread: ThreadOptions) {
     const { limit = (_position, work) => work(), sharesProfile = false } = thread;
@@ -191,7 +164,7 @@ class Batch {
     this.#task = task;
     this.#runInBatch = run;
     this.#thread = { limit, sharesProfile };
-    this.#codeCoverage = task.codeCoverage === true ? new CountSum() : undefined;
+    this.#sum = new RunSum(task.codeCoverage);
   }
 
   run(): BatchResult {
@@ -204,19 +177,11 @@ class Batch {
     }
     const verified = this.#verify();
     return {
-      seedsRun: this.#seedsRun,
+      ...this.#sum.totals(),
       namedRun: this.#namedRun,
       namedGroups: this.#namedGroups,
-      events: this.#events,
-      simulatedMicros: this.#simulatedMicros,
-      coverage: this.#coverage.result(),
-      codeCoverage: this.#codeCoverage?.result(),
-      faults: this.#faults.result(),
-      tested: this.#tested.result(),
       gaps: this.#gaps,
-      fingerprint: this.#fingerprint.result(),
       failing: this.#failing,
-      remarks: this.#remarks,
       undecided: this.#undecided,
       nondeterministic: this.#nondeterministic,
       profile: profile === undefined ? this.#scenario.learning?.profile : undefined,
@@ -258,7 +223,7 @@ class Batch {
     const { seed, position } = each;
     const { options, throughImmer } = this.#task;
     const strictEvents = strictEventsOf(this.#scenario, seed, this.#task);
-    const chosen = this.#codeCoverage ? { ...options, codeCoverage: true } : options;
+    const chosen = this.#task.codeCoverage === true ? { ...options, codeCoverage: true } : options;
     const run = (given: RunOptions): RunReport =>
       found?.verdict === 'pass' && Object.keys(given).length === 0 ? found : this.#run(each, given);
     const runs = runChecked(this.#scenario, run, chosen, strictEvents);
@@ -271,19 +236,7 @@ class Batch {
     if (isMismatch) this.#nondeterministic.push(seed);
     if (throughImmer !== undefined) this.#finished.set(seed, { ...each, fingerprint: report.fingerprint });
     if (found !== undefined) this.#namedRun += 1;
-    else {
-      this.#seedsRun += 1;
-      // The faults of a named seed are not drawn, and must not hide what the drawn ones fail to reach.
-      this.#faults.addRun(report);
-      this.#coverage.add(report.coverage).add(coverageOfWritten(report));
-    }
-    this.#events += report.events;
-    this.#simulatedMicros += report.simulatedMicros;
-    this.#fingerprint.addRun(report);
-    // A check that only named seeds reach has never met the drawn faults.
-    this.#tested.add(found === undefined ? report.tested : { ...report.tested, checks: {} });
-    this.#codeCoverage?.add(report.codeCoverage ?? {});
-    this.#remarks = addRemarks(this.#remarks, remarksOf(report));
+    this.#sum.addRun(report, found !== undefined);
     this.#failing.push(...violationsOf(this.#scenario, judged, options));
     if (judged.violations.length > 0) return;
     const reasons = [...report.inconclusive];
@@ -311,7 +264,7 @@ class Batch {
     const maxRuns = BRANCHES_PER_SEED[hasCostlyRuns(this.#scenario) ? 'costly' : 'cheap'];
     let found: RunReport | undefined;
     while (found === undefined && search.hasLeads && search.runs < maxRuns && !this.#isCanceled) found = search.step();
-    this.#events += search.events;
+    this.#sum.events += search.events;
     reasons.push(...search.inconclusive.map((reason) => `in a branch from this seed, ${reason}`));
     return found ?? search.otherFailure;
   }
@@ -332,7 +285,7 @@ class Batch {
     if (!isMismatch && this.#gaps.length === 0) {
       const { remarks, gaps } = judgeBlindChecks(scenario, report, runAgain);
       this.#gaps = gaps;
-      this.#remarks = addRemarks(this.#remarks, remarksOf({ ...report, remarks }));
+      for (const remark of remarks) this.#sum.addRemark({ ...remark, seed: report.seed, seeds: 1 });
     }
     // This seed may not have needed the profile, and each worker would then learn it on its own.
     if (this.#gaps.every(({ isIsolated }) => isIsolated) && this.#thread.sharesProfile && hasCostlyRuns(scenario))

@@ -1,7 +1,7 @@
 /** Shrinks a failure that comes from the capture of a real cluster. */
 import { MILLISECOND } from '@barksim/sim-core';
 import { movedEarlier, timesOf } from './earlier-times.ts';
-import { changePlan, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
+import { changePlan, withoutParts, type Candidate, type FailingRun, type Stage } from './failing-run.ts';
 
 const SEEDS_WITHOUT_SCHEDULE = 200;
 /** With other inputs, other nodes may lead or store the data. The faults then miss them, except with another seed. */
@@ -18,12 +18,8 @@ export function* leaveSchedule(start: FailingRun): Stage {
 /** Removes halves, quarters, …, single inputs. */
 export function* removeInputs(start: FailingRun): Stage {
   let smallest = start;
-  for (let size = start.plan.inputs?.length ?? 0; size >= 1; size >>= 1) {
-    for (let end = smallest.plan.inputs!.length; end > 0; end -= size) {
-      const inputs = smallest.plan.inputs!.filter((_, position) => position < end - size || position >= end);
-      smallest = (yield* withAnySeed(changePlan(smallest, { inputs }), SEEDS_PER_CHANGE)) ?? smallest;
-    }
-  }
+  for (const inputs of withoutParts(() => smallest.plan.inputs ?? []))
+    smallest = (yield* withAnySeed(changePlan(smallest, { inputs }), SEEDS_PER_CHANGE)) ?? smallest;
   return smallest;
 }
 

@@ -43,11 +43,11 @@ export interface FailingRun {
 }
 
 /**
- * A stage of the shrinker. Yields candidates, and receives the failing run, or undefined if the candidate does not count.
- * Returns the smallest run.
+ * A stage of the shrinker. Yields candidates, and receives the failing run, or undefined if the candidate does not
+ * count. Returns the smallest run.
  *
- * A stage has no side effects, because the shrinker starts it again to predict its candidates. A run may come from another
- * thread, so it shares no objects with its candidate.
+ * A stage has no side effects, because the shrinker starts it again to predict its candidates. A run may come from
+ * another thread, so it shares no objects with its candidate.
  */
 export type Stage = Generator<Candidate, FailingRun, FailingRun | undefined>;
 
@@ -90,6 +90,17 @@ export function changePlan(
   maxEvents: number = Math.ceil(events * 1.1) + 5,
 ): Candidate {
   return { seed, plan: { ...plan, ...change }, maxEvents };
+}
+
+/**
+ * Yields a list without each of its halves, quarters, …, single items, from the last to the first. `current` returns
+ * the list as it is after the removals that have succeeded so far.
+ */
+export function* withoutParts<Item>(current: () => readonly Item[], firstSize = current().length): Generator<Item[]> {
+  for (let size = firstSize; size >= 1; size >>= 1) {
+    for (let end = current().length; end > 0; end -= size)
+      yield current().filter((_, position) => position < end - size || position >= end);
+  }
 }
 
 /** Returns the first candidate that counts, or `start` if none does. */

@@ -4,6 +4,7 @@ import { timesOf } from './earlier-times.ts';
 import {
   changePlan,
   firstFailing,
+  withoutParts,
   type Candidate,
   type FailingRun,
   type Stage,
@@ -19,13 +20,8 @@ export function* removeFaults(start: FailingRun): Stage {
   let smallest = start;
   const { plan, faultsFired } = start;
   if (faultsFired.length < plan.faults.length) smallest = (yield changePlan(start, { faults: faultsFired })) ?? start;
-  // Halves, quarters, …, single faults, each from the last fault to the first.
-  for (let size = smallest.plan.faults.length; size >= 1; size >>= 1) {
-    for (let end = smallest.plan.faults.length; end > 0; end -= size) {
-      const faults = smallest.plan.faults.filter((_, position) => position < end - size || position >= end);
-      smallest = (yield changePlan(smallest, { faults })) ?? smallest;
-    }
-  }
+  for (const faults of withoutParts(() => smallest.plan.faults))
+    smallest = (yield changePlan(smallest, { faults })) ?? smallest;
   return smallest;
 }
 
@@ -85,8 +81,8 @@ function variantsOf(fault: Fault): Fault[] {
 }
 
 /**
- * Replaces power losses of real servers by kills. Such a server nearly always loses some unsynced writes, which the story
- * would tell although the failure does not need them.
+ * Replaces power losses of real servers by kills. Such a server nearly always loses some unsynced writes, which the
+ * story would tell although the failure does not need them.
  */
 export function* keepPower(start: FailingRun, { scenario }: StageContext): Stage {
   let smallest = start;

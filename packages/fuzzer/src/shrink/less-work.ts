@@ -1,6 +1,13 @@
 /** Removes and simplifies the planned work of a scenario, as far as a failure does not need it. */
 import type { PlannedWork, SimplerItems, WorkItem } from '@barksim/sim-core';
-import { changePlan, firstFailing, type FailingRun, type Stage, type StageContext } from './failing-run.ts';
+import {
+  changePlan,
+  firstFailing,
+  withoutParts,
+  type FailingRun,
+  type Stage,
+  type StageContext,
+} from './failing-run.ts';
 
 export function* removeWork(start: FailingRun, { work }: StageContext): Stage {
   if (work === undefined) return start;
@@ -23,15 +30,9 @@ export function* overlapWork(start: FailingRun, { work }: StageContext): Stage {
   );
 }
 
-/** Removes halves, quarters, …, single items, each from the last item to the first. */
 function* removeParts(all: readonly WorkItem[]): SimplerItems<WorkItem> {
   let items = all;
-  for (let size = all.length; size >= 1; size >>= 1) {
-    for (let end = items.length; end > 0; end -= size) {
-      const fewer = items.filter((_, position) => position < end - size || position >= end);
-      if (yield fewer) items = fewer;
-    }
-  }
+  for (const fewer of withoutParts(() => items)) if (yield fewer) items = fewer;
 }
 
 function* tryItems(start: FailingRun, work: PlannedWork, lists: SimplerItems<WorkItem>): Stage {

@@ -7,6 +7,7 @@ import { applyChange } from '../simpler-plan.ts';
 import {
   firstFailing,
   sizeOf,
+  withoutParts,
   type Candidate,
   type FailingRun,
   type Stage,
@@ -46,12 +47,8 @@ export function removeTriggers(start: FailingRun): Stage {
 
 function* removeWith(start: FailingRun, otherSeeds: OtherSeeds): Stage {
   let smallest = yield* tryChange(start, otherSeeds, (plan) => ({ ...plan, faults: [] }));
-  for (let size = countTriggers(smallest) >> 1; size >= 1; size >>= 1) {
-    for (let end = countTriggers(smallest); end > 0; end -= size) {
-      const change = withTriggers((all) => all.filter((_, position) => position < end - size || position >= end));
-      smallest = yield* tryChange(smallest, otherSeeds, change);
-    }
-  }
+  for (const triggers of withoutParts(() => smallest.plan.drawn?.triggers ?? [], countTriggers(smallest) >> 1))
+    smallest = yield* tryChange(smallest, otherSeeds, (plan) => ({ ...plan, triggers }));
   return smallest;
 }
 

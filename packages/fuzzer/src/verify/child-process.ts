@@ -2,8 +2,8 @@
  * Runs seeds in a child process, so that modules are loaded again. The process may have another time zone and language.
  */
 import { spawn, spawnSync } from 'node:child_process';
-import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { deserialize } from 'node:v8';
 import type { EventTrail, EventWindow } from '@barksim/sim-core';
@@ -63,35 +63,23 @@ export function recordInChildProcess(request: ProcessRequest, environment: Envir
   return deserialize(output[REPLY] as unknown as Buffer) as EventTrail;
 }
 
-/** Runs seeds in a child process, and calls `onRun` after each of them. Rejects if the process fails. */
-export function runInChildProcess(
-  request: ProcessRequest,
-  environment: Environment,
-  onRun: (seed: string, fingerprint: string) => void,
-  signal: AbortSignal,
-): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const child = spawn(process.execPath, [MAIN], {
-      env: variablesOf(environment),
-      stdio: ['pipe', 'ignore', 'pipe', 'pipe'],
-    });
-    let errors = '';
-    child.stderr?.on('data', (chunk: Buffer) => (errors = (errors + String(chunk)).slice(-4_000)));
-    const replies = createInterface({ input: child.stdio[REPLY] as Readable });
-    replies.on('line', (line) => onRun(...(JSON.parse(line) as [string, string])));
-    const allRead = new Promise<void>((done) => replies.on('close', () => done()));
-    const stop = (): void => void child.kill('SIGKILL');
-    if (signal.aborted) stop();
-    signal.addEventListener('abort', stop, { once: true });
-    child.on('error', reject);
-    child.stdin?.on('error', () => {
-      // The process ended before it had read the request. The `close` event reports its status.
-    });
-    child.stdin?.end(JSON.stringify(request));
-    child.on('close', (status) => {
-      signal.removeEventListener('abort', stop);
-      if (status === 0 || signal.aborted) void allRead.then(resolve);
-      else reject(new Error(`runs in a child process ended with status ${status}: ${errors.trim().split('\n')[0]}`));
-    });
+/** Runs seeds in a foreign environment, and returns their fingerprints. After an interruption, returns those so far. */
+export async function runInChildProcess(request: ProcessRequest, signal?: AbortSignal): Promise<Map<string, string>> {
+  const child = spawn(process.execPath, [MAIN], {
+    env: variablesOf('foreign'),
+    stdio: ['pipe', 'ignore', 'pipe', 'pipe'],
+    signal,
+    killSignal: 'SIGKILL',
   });
+  let errors = '';
+  child.stderr!.on('data', (chunk: Buffer) => (errors = (errors + String(chunk)).slice(-4_000)));
+  child.on('error', (error) => (errors = error.message));
+  // The process may end before it has read the request. Its status reports that.
+  child.stdin!.on('error', () => {}).end(JSON.stringify(request));
+  const closed = new Promise<number | null>((resolve) => child.on('close', resolve));
+  const [status, replies] = await Promise.all([closed, text(child.stdio[REPLY] as Readable)]);
+  if (status !== 0 && signal?.aborted !== true)
+    throw new Error(`runs in a child process ended with status ${status}: ${errors.trim().split('\n')[0]}`);
+  const lines = replies.split('\n').slice(0, -1);
+  return new Map(lines.map((line) => JSON.parse(line)));
 }

@@ -51,12 +51,8 @@ export class Verifier {
     // In reverse order, so that each seed follows different seeds than before.
     const work = { kind: 'fingerprints', seeds: [...fingerprints.keys()].toReversed() } as const;
     const request = { catalogUrl: this.#options.catalogUrl, scenario: this.#scenario.name, options: this.#run, work };
-    const mismatches: string[] = [];
-    const compare = (seed: string, fingerprint: string): void => {
-      if (fingerprint !== fingerprints.get(seed)) mismatches.unshift(seed);
-    };
-    await runInChildProcess(request, 'foreign', compare, signal ?? new AbortController().signal);
-    return mismatches;
+    const others = await runInChildProcess(request, signal);
+    return [...fingerprints.keys()].filter((seed) => others.has(seed) && others.get(seed) !== fingerprints.get(seed));
   }
 
   /** Finds the cause of a mismatch. Blocks while it runs the seed in several processes. */

@@ -5,7 +5,7 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { ignoringErrors } from '@barksim/processes';
+import { ignoringErrors, isInside, toSimulatedPath } from '@barksim/processes';
 import {
   createServerDirectory,
   inTemporaryFolder,
@@ -117,7 +117,7 @@ export class ProjectCopy {
   #owns(file: string): boolean {
     const nearest = foldersAbove(file).find(isPresent)!;
     const isFolder = fs.statSync(nearest, { throwIfNoEntry: false })?.isDirectory() === true;
-    return isFolder && isInside(fs.realpathSync(nearest), this.directory);
+    return isFolder && isInside(toSimulatedPath(fs.realpathSync(nearest)), toSimulatedPath(this.directory));
   }
 
   #mirror(real: string): string {
@@ -133,7 +133,7 @@ export class ProjectCopy {
       if (link.includes(`${path.sep}node_modules`) || !fs.existsSync(link)) continue;
       const target = fs.realpathSync(link);
       const isShared = /[/\\](?:node_modules|\.git)(?:[/\\]|$)/.test(target);
-      if (isShared || folders.some((folder) => isInside(folder, target))) continue;
+      if (isShared || folders.some((folder) => isInside(toSimulatedPath(folder), toSimulatedPath(target)))) continue;
       for (const file of [target, ...SQLITE_SUFFIXES.map((suffix) => target + suffix).filter(isPresent)])
         this.#copyTree(file);
     }
@@ -243,10 +243,6 @@ export function isOfSqlite(file: string): boolean {
 export function foldersAbove(file: string): string[] {
   const parent = path.dirname(file);
   return parent === file ? [] : [parent, ...foldersAbove(parent)];
-}
-
-function isInside(file: string, folder: string): boolean {
-  return file === folder || foldersAbove(file).includes(folder);
 }
 
 /** Unlike `existsSync`, this is true for a dangling link. */

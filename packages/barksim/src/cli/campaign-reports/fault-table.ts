@@ -1,7 +1,7 @@
 /** A table of the faults of a campaign: in how many runs each kind was drawn, fired and had an effect. */
 import type { FaultTallies } from '@barksim/fuzzer';
 import { grouped } from '@barksim/sim-core';
-import { alignedRows } from '../../output/tables.ts';
+import { sideBySide } from '../../output/tables.ts';
 
 const HEADER = ['', 'drawn', 'fired', 'had effect'];
 
@@ -11,20 +11,7 @@ export function faultTable(tallies: FaultTallies, width: number): string {
     kind,
     ...[drawn, fired, mattered].map(grouped),
   ]);
-  const columns = HEADER.map((title, column) =>
-    Math.max(title.length, ...rows.map((row) => (row[column] as string).length)),
-  );
-  const blockWidth = columns.reduce((sum, each) => sum + each + 2, 0);
-  const blocks = Math.max(1, Math.min(rows.length, Math.floor(width / blockWidth)));
-  const height = Math.ceil(rows.length / blocks);
-  const lines = Array.from({ length: height }, (_, line) =>
-    Array.from({ length: blocks }, (__, block) => rows[block * height + line] ?? HEADER.map(() => '')).flat(),
-  );
-  const header = Array.from({ length: blocks }, () => HEADER).flat();
-  return alignedRows(
-    [header, ...lines],
-    header.map((_, at) => at).filter((at) => at % HEADER.length > 0),
-  );
+  return sideBySide(rows, width, [HEADER]);
 }
 
 /** Removes the coverage that the table of faults already shows. */

@@ -18,23 +18,15 @@ import { completeOption, defineCommand, refuseOptions, type CommandContext } fro
 import { isFailureFile, readFailure } from '../../cli/failure-file.ts';
 import { runLimited } from '../../cli/limited-run.ts';
 import { openScenario, SCENARIO_OPTIONS, withScenarioOptions } from '../../cli/named-scenario.ts';
-import { RUN_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
+import { SEED_OPTIONS, SEED_TIME_OPTION, seedOptions } from '../../cli/shared-options.ts';
 import { EXIT, type ExitStatus } from '../../exit-status.ts';
-import { asSeed } from '../../input/option-values.ts';
 import { entryFilesOf } from '../../project/catalog.ts';
 import { findChangedSources } from '../../project/changed-sources.ts';
 import { installExtension } from './install-extension.ts';
 import { lineSourceOf } from '../../cli/lines/line-source.ts';
 
 /** These choose the run. An editor sends them in its launch request. */
-const TARGET_OPTIONS = {
-  seed: { coerce: asSeed, describe: 'Any text or number', defaultDescription: '0' },
-  until: RUN_OPTIONS.until,
-  bug: RUN_OPTIONS.bug,
-  liveness: RUN_OPTIONS.liveness,
-  'only-harm': RUN_OPTIONS['only-harm'],
-  ...SCENARIO_OPTIONS,
-} as const;
+const TARGET_OPTIONS = { ...SEED_OPTIONS, ...SCENARIO_OPTIONS } as const;
 
 type TargetArguments = Partial<InferredOptionTypes<typeof TARGET_OPTIONS>>;
 

@@ -70,7 +70,7 @@ describe('barksim check', () => {
     [['FILE', '--model', 'tree'], /"tree".*expected one of register/],
     [['FILE', '--format', 'xml'], /"xml".*expected one of jsonl/],
     [['FILE', '--max-steps', 'many'], /invalid --max-steps "many": expected an integer/],
-    [['FILE', '--out', '/no/such/directory/page.html'], /--out: cannot write .*: no such directory/],
+    [['FILE', '--out', '/no/such/directory/page.html'], /--out: cannot write .*: no such file or directory/],
   ])('refuses %j', async (args, message) => {
     const { status, stdout, stderr } = await barksim(['check', ...args.map((arg) => (arg === 'FILE' ? file : arg))]);
     expect([status, stdout]).toEqual([2, '']);

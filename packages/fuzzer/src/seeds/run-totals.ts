@@ -1,0 +1,124 @@
+/** Adds up runs, batches and shards. The totals don't depend on the order or the grouping of the runs. */
+import { hash } from 'node:crypto';
+import {
+  CountSum,
+  NOTHING_TESTED,
+  type CodeCoverage,
+  type Remark,
+  type RunReport,
+  type Tested,
+} from '@barksim/sim-core';
+import { coverageOfWritten } from '../obligations/faults.ts';
+import { bySeed } from './seed-sequence.ts';
+
+export interface RunTotals {
+  /** Includes failing seeds, but not named ones, or one that cannot run. */
+  readonly seedsRun: number;
+  readonly events: number;
+  readonly simulatedMicros: number;
+  readonly coverage: Readonly<Record<string, number>>;
+  /** Undefined without the `codeCoverage` option. */
+  readonly codeCoverage: CodeCoverage | undefined;
+  readonly faults: FaultTallies;
+  readonly tested: Tested;
+  /** Warnings, and the findings that the scenario accepts. There is one for each title. */
+  readonly remarks: readonly CountedRemark[];
+  /** The sum of one hash per run, as 16 hexadecimal digits. */
+  readonly fingerprint: string;
+}
+
+interface FaultTally {
+  /** Runs whose plan has a fault of this kind. */
+  readonly drawn: number;
+  /** Runs in which one started: a node had its role, the run lasted long enough, and the budget allowed it. */
+  readonly fired: number;
+  /** Runs in which one had an effect. */
+  readonly mattered: number;
+}
+
+/** Keyed by the kind of fault. Shows which faults test nothing. */
+export type FaultTallies = Readonly<Record<string, FaultTally>>;
+
+/** A remark, with the first seed that has it. */
+export interface CountedRemark extends Remark {
+  readonly seed: string;
+  /** Number of seeds that have it. */
+  readonly seeds: number;
+}
+
+export class RunSum {
+  seedsRun = 0;
+  events = 0;
+  readonly tested = new CountSum<Tested>().add(NOTHING_TESTED);
+  #simulatedMicros = 0;
+  #fingerprint = 0n;
+  #codeCoverage: CountSum<CodeCoverage> | undefined;
+  readonly #coverage = new CountSum<RunTotals['coverage']>();
+  readonly #faults = new CountSum<FaultTallies>();
+  readonly #remarks = new Map<string, CountedRemark>();
+
+  constructor(hasCodeCoverage = false) {
+    if (hasCodeCoverage) this.#codeCoverage = new CountSum();
+  }
+
+  /** A named seed's faults aren't drawn, so its coverage and checks must not hide what the drawn ones fail to reach. */
+  addRun(report: RunReport, isNamed = false): void {
+    const { seed, fingerprint, remarks, tested } = report;
+    this.events += report.events;
+    this.#simulatedMicros += report.simulatedMicros;
+    this.#fingerprint += BigInt(`0x${hash('sha256', `${fingerprint} ${seed}`).slice(0, 16)}`);
+    this.#codeCoverage?.add(report.codeCoverage ?? {});
+    this.tested.add(isNamed ? { ...tested, checks: {} } : tested);
+    for (const remark of remarks) this.addRemark({ ...remark, seed, seeds: 1 });
+    if (isNamed) return;
+    this.seedsRun += 1;
+    this.#faults.add(tallyFaults(report));
+    this.#coverage.add(report.coverage).add(coverageOfWritten(report));
+  }
+
+  add(totals: RunTotals): void {
+    this.seedsRun += totals.seedsRun;
+    this.events += totals.events;
+    this.#simulatedMicros += totals.simulatedMicros;
+    this.#fingerprint += BigInt(`0x${totals.fingerprint}`);
+    this.#coverage.add(totals.coverage);
+    this.#faults.add(totals.faults);
+    this.tested.add(totals.tested);
+    if (totals.codeCoverage !== undefined) (this.#codeCoverage ??= new CountSum()).add(totals.codeCoverage);
+    for (const remark of totals.remarks) this.addRemark(remark);
+  }
+
+  addRemark(remark: CountedRemark): void {
+    const known = this.#remarks.get(remark.title) ?? { ...remark, seeds: 0 };
+    const first = bySeed(remark, known) < 0 ? remark : known;
+    this.#remarks.set(remark.title, { ...first, seeds: known.seeds + remark.seeds });
+  }
+
+  totals(): RunTotals {
+    return {
+      seedsRun: this.seedsRun,
+      events: this.events,
+      simulatedMicros: this.#simulatedMicros,
+      coverage: sortByKey(this.#coverage.result()),
+      codeCoverage: this.#codeCoverage?.result(),
+      faults: sortByKey(this.#faults.result()),
+      tested: this.tested.result(),
+      remarks: [...this.#remarks.values()].sort((left, right) => (left.title < right.title ? -1 : 1)),
+      fingerprint: BigInt.asUintN(64, this.#fingerprint).toString(16).padStart(16, '0'),
+    };
+  }
+}
+
+function tallyFaults({ plan, coverage }: RunReport): FaultTallies {
+  const triggered = (plan.drawn?.triggers ?? []).map(({ fault }) => fault);
+  const tallies: Record<string, FaultTally> = {};
+  for (const kind of new Set([...plan.faults, ...triggered].map((fault) => fault.kind))) {
+    const isFired = `fault/${kind}` in coverage;
+    tallies[kind] = { drawn: 1, fired: Number(isFired), mattered: Number(isFired && `effect/${kind}` in coverage) };
+  }
+  return tallies;
+}
+
+function sortByKey<Value>(record: Readonly<Record<string, Value>>): Record<string, Value> {
+  return Object.fromEntries(Object.entries(record).sort(([left], [right]) => (left < right ? -1 : 1)));
+}
