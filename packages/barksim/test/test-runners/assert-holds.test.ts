@@ -172,9 +172,9 @@ dice ran 20 seeds, but none reached these names of mustCover:
     [{ seed: 5 }, "unknown option 'seed' of the test; did you mean seeds or seedLimitMillis?"],
     [
       { mustCover: 'dice/six' },
-      "invalid option 'mustCover' of the test: expected a list of names, such as ['fault/crash'], not 'dice/six'",
+      '`mustCover` of the test is "dice/six"; expected a list of names, such as [\'fault/crash\']',
     ],
-    [{ violates: true }, "invalid option 'violates' of the test: expected the name of a property, not true"],
+    [{ violates: true }, '`violates` of the test is true; expected the name of a property'],
     [{ violates: 'dice/fair', mustCover: ['dice/six'] }, 'before mustCover is checked: write two tests'],
   ])('refuses the options %j', async (options, message) => {
     expect((await errorOf(dice(), options as SimulationOptions)).message).toContain(message);
@@ -185,7 +185,7 @@ dice ran 20 seeds, but none reached these names of mustCover:
       'SimulationError: the scenario is undefined; expected a scenario, such as the result of defineScenario()',
     );
     expect((await errorOf(dice(), { seeds: 0 })).stack).toBe(
-      "SimulationError: invalid option 'seeds' of the test: expected an integer >= 1, not 0",
+      'SimulationError: `seeds` of the test is 0; expected an integer >= 1',
     );
     expect((await errorOf(dice(), { bug: 'laoded' })).stack).toBe(
       'SimulationError: unknown bug "laoded" of dice; did you mean loaded?',

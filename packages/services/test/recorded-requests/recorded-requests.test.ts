@@ -142,7 +142,9 @@ describe('a recording', () => {
   it('refuses unreadable files and invalid options', () => {
     const [file, baseUrl] = [`${folder}/visits.har`, 'http://shop'];
     expect(() => recordedRequests('.', { baseUrl })).toThrow('cannot read the recording .');
-    expect(() => recordedRequests(file, { baseUrl: 'shop:80' })).toThrow('invalid `baseUrl`');
+    expect(() => recordedRequests(file, { baseUrl: 'shop:80' })).toThrow(
+      '`baseUrl` of recordedRequests() is "shop:80"; expected an address without a query',
+    );
     expect(() => recordedRequests(file, { baseUrl, openApi: 'package.json' })).toThrow('cannot read the OpenAPI');
   });
 });

@@ -293,17 +293,20 @@ describe('defineScenario', () => {
   const workload = { add: () => seen.push('x') };
 
   it.each([
-    [{ workload: async () => {} }, 'invalid `workload`: expected steps by name'],
+    [{ workload: async () => {} }, '`workload` of defineScenario() is a function; expected steps by name'],
     [{ workload, duration: '5s' }, 'ends by itself, and has no `duration`'],
-    [{ workload: { ...workload, finalCheck: () => false } }, '`finalCheck` is in `workload`'],
+    [
+      { workload: { ...workload, finalCheck: () => false } },
+      '`workload` of defineScenario() has the key "finalCheck"; expected it beside `workload`, because here it would be a step',
+    ],
     [{ rules: { disable: ['steps/succeed:ad'] } }, "unknown step 'ad' in 'steps/succeed:ad'"],
     [{ faults: { on: ['test'] } }, "unknown group 'test' in `faults.on`"],
-    [{ workload, test: { clients: 0 } }, 'invalid `test.clients` 0'],
+    [{ workload, test: { clients: 0 } }, '`test.clients` of defineScenario() is 0; expected an integer >= 1'],
     [
       { workload, checks: [eventually('few', () => seen.length < 5)] },
       'eventually() in `checks` runs outside of the simulation',
     ],
-    [{ workload, load: {} }, 'expected `test`'],
+    [{ workload, clients: 2 }, 'did you mean test.clients?'],
     [{ workload, nodes: { test: nodes.store } }, 'a group is named test'],
     [
       { workload, nodes: { idle: program({ start: () => ({}) }) } },

@@ -287,5 +287,7 @@ it('refuses a negative delay in its options', () => {
   expect(() => diskOfItsOwn('latency', { readDelay: { kind: 'constant', micros: -1 } })).toThrow(
     'disk.readDelay.micros is -1; expected microseconds, an integer >= 0',
   );
-  expect(() => diskOfItsOwn('latency', { restartMicros: -1 })).toThrow("a disk's restartMicros is -1");
+  expect(() => diskOfItsOwn('latency', { restartMicros: -1 })).toThrow(
+    'disk.restartMicros is -1; expected microseconds, an integer >= 0',
+  );
 });

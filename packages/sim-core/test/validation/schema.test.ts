@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import * as s from '../../src/validation/schema.ts';
+
+const OPTIONS = s.object(
+  {
+    command: s.text,
+    mode: s.oneOf(['fast', 'safe']),
+    env: s.recordOf(s.text, 'strings by name', s.matching(/^\w+$/, 'a variable name')),
+    retry: s.either([s.trueOrFalse, s.object({ delays: s.listOf(s.count) })], 'true, false or { delays }'),
+  },
+  { required: ['command'] },
+);
+const problemOf = (options: unknown) => s.findProblem(options, OPTIONS, { owner: 'run()' });
+
+it('treats an undefined option as absent', () => {
+  expect(problemOf({ command: 'a', mode: undefined })).toBeUndefined();
+});
+
+it('reports a misspelled key rather than the missing one', () => {
+  expect(problemOf({ cmd: 'a' })).toBe("unknown option 'cmd' of run(); did you mean command?");
+});
+
+it.each<[string, object]>([
+  ['`command` of run() is missing; expected a string', { command: undefined }],
+  ['`command` of run() is of type Array; expected a string', { command: [1n] }],
+  ['`mode` of run() is "save"; expected one of fast, safe; did you mean safe?', { mode: 'save' }],
+  ['`env` of run() is ["A=1"]; expected strings by name', { env: ['A=1'] }],
+  ['`env` of run() is of type Map; expected strings by name', { env: new Map() }],
+  ['`env` of run() has the key "A B"; expected a variable name', { env: { 'A B': '' } }],
+  ['`env.constructor` of run() is 1; expected a string', { env: { constructor: 1 } }],
+  ['`retry` of run() is 3; expected true, false or { delays }', { retry: 3 }],
+  ['`retry.delays[1]` of run() is -1; expected an integer >= 0', { retry: { delays: [1, -1] } }],
+  ["unknown option 'delays' of run(); did you mean retry.delays?", { delays: [] }],
+  ["unknown option 'valueOf' of run(); expected one of command, mode, env, retry", { valueOf: 1 }],
+])('reports: %s', (problem, options) => {
+  expect(problemOf({ command: 'a', ...options })).toBe(problem);
+});
