@@ -297,7 +297,7 @@ describe('defineScenario', () => {
     [{ workload, duration: '5s' }, 'ends by itself, and has no `duration`'],
     [
       { workload: { ...workload, finalCheck: () => false } },
-      '`workload` of defineScenario() has the key "finalCheck"; expected it beside `workload`, because here it would be a step',
+      '`workload` of defineScenario() has the key "finalCheck"; expected it beside `workload`',
     ],
     [{ rules: { disable: ['steps/succeed:ad'] } }, "unknown step 'ad' in 'steps/succeed:ad'"],
     [{ faults: { on: ['test'] } }, "unknown group 'test' in `faults.on`"],
