@@ -1,4 +1,4 @@
-/** The directory in which barksim keeps what is slow to compute. Each kind of file has a folder in it. */
+/** The on-disk cache for results that are slow to compute. Each kind of file has its own subdirectory. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import os from 'node:os';
@@ -7,7 +7,7 @@ import { threadId } from 'node:worker_threads';
 
 const FOLDERS = ['servers', 'profiles', 'modules'] as const;
 
-/** A build is a folder that processes read while they run, so `cachedBuild` removes old ones by itself. */
+/** Returns a cache subdirectory. `cachedBuild` evicts builds itself, because running processes still read from them. */
 export function findCache(folder: (typeof FOLDERS)[number] | 'builds'): string {
   const { BARKSIM_CACHE, XDG_CACHE_HOME } = process.env;
   return path.resolve(
@@ -16,30 +16,30 @@ export function findCache(folder: (typeof FOLDERS)[number] | 'builds'): string {
   );
 }
 
-/** Whether the file is in one of the cache's folders. The cache directory itself may have other files. */
+/** Whether the file is in one of the cache's subdirectories. The top level may contain unrelated files. */
 export function isInCache(file: string): boolean {
   return [...FOLDERS, 'builds' as const].some((folder) => path.resolve(file).startsWith(findCache(folder) + path.sep));
 }
 
-/** Returns 16 hexadecimal digits that depend on all parts. */
+/** Hashes the arguments to 16 hexadecimal digits. */
 export function digestOf(...parts: readonly unknown[]): string {
   return createHash('sha256').update(JSON.stringify(parts)).digest('hex').slice(0, 16);
 }
 
-/** The size limit of all folders together. */
+/** The limit on the combined size of `FOLDERS`. */
 const MAX_BYTES = 1 << 30;
-/** A smaller file counts as this size, which limits the number of files. */
-const LEAST_FILE_BYTES = 1 << 20;
-/** The names that barksim gives to its files. The suffix marks one that a process is writing. */
+/** Smaller files are rounded up to this size, which limits the number of files. */
+const MIN_FILE_BYTES = 1 << 20;
+/** Patterns for barksim's own file names. The optional suffix marks a file that is still being written. */
 const OWN_NAMES = {
   servers: /^[a-z][\w-]*-[\da-f]{16}\.(?:bin|image)(\.\d+-\d+)?$/,
   profiles: /^(?:profile|survey|longer-run|start)-[\da-f]{16}\.json(\.\d+-\d+)?$/,
   modules: /^module-[\da-f]{64}\.bin(\.\d+-\d+)?$/,
 };
-/** After this time, the process that was writing a file must have been killed. */
+/** If a file is still unfinished after this long, we assume that its writer was killed. */
 const ABANDONED_MILLIS = 3_600_000;
 
-/** Writes a file as a whole, or not at all. A cache that cannot be written only costs time. */
+/** Writes a file atomically. Errors are ignored, because an unwritable cache only slows things down. */
 export function storeInCache(file: string, content: string | Uint8Array): void {
   const unfinished = `${file}.${process.pid}-${threadId}`;
   ignoringErrors(() => {
@@ -50,21 +50,21 @@ export function storeInCache(file: string, content: string | Uint8Array): void {
   removeLeastUsed(file);
 }
 
-/** Keeps a file longer than those that were used before. */
+/** Marks a file as recently used, so that it is evicted later. */
 export function markUsed(file: string): void {
   ignoringErrors(() => fs.utimesSync(file, new Date(), new Date()));
 }
 
 /**
- * Removes the files that were used longest ago, until the cache is within its size limit. `newest` always stays. Another
- * process reads a file at once and as a whole, and builds a missing one again.
+ * Evicts the least recently used files, except `newest`, until the cache is within its size limit. This is safe for
+ * other processes, because they read each file in one go and rebuild any that are missing.
  */
 export function removeLeastUsed(newest: string): void {
   const files = FOLDERS.flatMap((folder) => listOwnFiles(findCache(folder), OWN_NAMES[folder]));
   const rankOf = ({ file, usedMillis }: CachedFile): number => (file === newest ? Number.MAX_VALUE : usedMillis);
   let totalBytes = 0;
   for (const { file, bytes, usedMillis, isUnfinished } of files.sort((left, right) => rankOf(right) - rankOf(left))) {
-    if (!isUnfinished) totalBytes += Math.max(bytes, LEAST_FILE_BYTES);
+    if (!isUnfinished) totalBytes += Math.max(bytes, MIN_FILE_BYTES);
     const isRemoved = isUnfinished ? Date.now() - usedMillis > ABANDONED_MILLIS : totalBytes > MAX_BYTES;
     if (isRemoved && file !== newest) ignoringErrors(() => fs.unlinkSync(file));
   }
@@ -77,12 +77,13 @@ interface CachedFile {
   readonly isUnfinished: boolean;
 }
 
-/** The directory may be one in which the user has other files. */
+/** Lists only the files that barksim wrote, because the user may keep other files in the same directory. */
 function listOwnFiles(directory: string, ownName: RegExp): CachedFile[] {
   const files: CachedFile[] = [];
   ignoringErrors(() => {
     for (const name of fs.readdirSync(directory)) {
-      const [file, match] = [path.join(directory, name), ownName.exec(name)];
+      const file = path.join(directory, name);
+      const match = ownName.exec(name);
       const status = match === null ? undefined : fs.lstatSync(file, { throwIfNoEntry: false });
       if (status?.isFile() !== true) continue;
       files.push({ file, bytes: status.size, usedMillis: status.mtimeMs, isUnfinished: match![1] !== undefined });
@@ -91,7 +92,7 @@ function listOwnFiles(directory: string, ownName: RegExp): CachedFile[] {
   return files;
 }
 
-/** For work that fails if the cache is read-only or if another process does the same. */
+/** Runs cache maintenance that can fail harmlessly, for example on a read-only disk or in a race between processes. */
 export function ignoringErrors(tidy: () => void): void {
   try {
     tidy();

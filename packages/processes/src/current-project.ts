@@ -1,19 +1,19 @@
 /**
- * The project that this thread works in, and what it remembers about that project's files. A thread reads most files only
- * once, so it has to forget them before it runs another command.
+ * Tracks the project that this thread is working in, and the caches that depend on its files. A thread reads most files
+ * only once, so it has to clear those caches before it runs another command.
  *
- * The command line loads this module by itself, so it imports nothing else from this package.
+ * The CLI loads this module on its own, so it doesn't import anything else from this package.
  */
 
 let directory = process.cwd();
 const listeners: (() => void)[] = [];
 
-/** Returns barksim's working directory. During a run, `process.cwd()` returns that of a simulated process instead. */
+/** Returns barksim's working directory. During a run, `process.cwd()` returns the simulated process's instead. */
 export function projectDirectory(): string {
   return directory;
 }
 
-/** Registers a function that drops whatever depends on the project's files or environment variables. */
+/** Registers a callback that clears state derived from the project's files or environment variables. */
 export function onProjectChange(forget: () => void): void {
   listeners.push(forget);
 }

@@ -1,4 +1,4 @@
-/** Turns the options that a user gives for a program into those of its process. */
+/** Converts the user's options for a program into the runtime options for its process. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { checkName, ContractError } from '@barksim/sim-core';
@@ -21,90 +21,94 @@ import { absolutePathOf, findFile, isBarksimBuild, packageDirectoryOf } from './
 
 /** The nodes of a scenario. Their names are the host names of the simulated network. */
 export interface ProcessCluster {
-  /** By node id. */
+  /** The node names, indexed by node id. */
   readonly names: readonly string[];
-  /** The node ids by group. */
+  /** The ids of the nodes in each group. */
   readonly groups: Readonly<Record<string, readonly number[]>>;
 }
 
-/** The surroundings of a process, for its settings. */
+/** Describes a process's place in the cluster. Passed to options that are functions, such as `env` and `args`. */
 export interface ProcessContext {
-  /** The names of the nodes in the group of this process. */
+  /** The names of all nodes in this process's group, including its own. */
   readonly peers: readonly string[];
-  /** The position of its node in `peers`, from 0. */
+  /** This node's index in `peers`. */
   readonly index: number;
-  /** The names of all nodes by group. */
+  /** The names of the nodes in each group. */
   readonly hosts: Readonly<Record<string, readonly string[]>>;
 }
 
 export type Environment = Readonly<Record<string, string>>;
 
 export interface ProgramOptions {
-  /** Environment variables. The process sees no others, except `HOME=/app`, `PATH` and those of its env files. */
+  /** Environment variables. Apart from these, the process only sees `HOME=/app`, `PATH` and what its env files set. */
   readonly env?: Environment | ((context: ProcessContext) => Environment);
   /**
-   * The result of `cachedBuild` of `barksim/servers`. The process sees its outputs among the files of the project, and
-   * the program file may be one of them.
+   * A build step created with `cachedBuild` from `barksim/servers`. The process sees the build's output alongside the
+   * project's files, so the program itself can be a built file.
    */
   readonly build?: Build;
   /** Command-line arguments. */
   readonly args?: readonly string[] | ((context: ProcessContext) => readonly string[]);
   /**
-   * Options of Node.js itself: `--import`, `--require`, `--loader`, `--env-file` and `--env-file-if-exists`. Their
-   * paths are relative to the package of the program. `NODE_OPTIONS` in `env` works too.
+   * Command-line options for Node.js itself: `--import`, `--require`, `--loader`, `--env-file` and
+   * `--env-file-if-exists`. Paths are relative to the program's package. You can also set `NODE_OPTIONS` in `env`.
    */
   readonly nodeOptions?: readonly string[];
   /**
-   * Files and folders that the process may read although git ignores them, relative to the program's package. They are
-   * hidden by default, because a fresh checkout lacks them.
+   * Git-ignored files and directories that the process is allowed to read, relative to the program's package. Ignored
+   * files are hidden by default, because they wouldn't exist in a fresh checkout.
    */
   readonly visibleFiles?: readonly string[];
   /**
-   * Files that the process and its packages get in place of modules, such as `{ level: 'sim/level.ts' }`. The paths are
-   * relative, like that of the program. The substitute itself can import the original.
+   * Replaces modules with your own files, in both the program and its dependencies: `{ level: 'sim/level.ts' }`. Paths
+   * are resolved the same way as the program's path. A substitute can still import the module that it replaces.
    */
   readonly substitutes?: Readonly<Record<string, string | URL>>;
   /**
-   * Native addons that barksim does not know, by the name of their package, or of their file if they are in none.
-   * `run`: the addon runs, and you vouch that it uses no files, sockets, clocks or randomness. `hide`: loading it
-   * fails, so that its package falls back to JavaScript. By default, such an addon loads, and each call of it throws.
+   * How to handle native addons that barksim doesn't know about, keyed by package name (or by file name for an addon
+   * outside a package). Use `run` if you're sure that the addon doesn't use files, sockets, clocks or randomness. Use
+   * `hide` to make loading fail, so that the package falls back to JavaScript. By default, an unknown addon appears to
+   * load, but every call to it throws.
    */
   readonly addons?: Readonly<Record<string, AddonUse>>;
   /**
-   * The limit of open files and sockets, like `ulimit -n`. Beyond it, calls fail with `EMFILE`. A low limit makes a
-   * leak show within a short run. Node.js itself uses 20. Default: 524,288.
+   * The maximum number of open files and sockets, like `ulimit -n`. Opening more fails with `EMFILE`, so a low limit
+   * can expose a leak in a short run. Node.js itself uses 20. Default: 524,288.
    */
   readonly maxDescriptors?: number;
   /**
-   * The program starts only when these servers accept connections:
-   * `({ hosts }) => hosts.server.map((name) => name + ':80')`. After a crash, it starts at once.
+   * Delays the program's first start until these servers accept connections, for example
+   * `({ hosts }) => hosts.server.map((name) => name + ':80')`. Restarts after a crash don't wait.
    */
   readonly waitFor?: readonly string[] | ((context: ProcessContext) => readonly string[]);
   /**
-   * Plants a known bug: replaces texts in the program file, such as `{ 'await file.sync();': '' }`. The file has each
-   * text exactly once.
+   * Plants a known bug by replacing code in the program file, for example `{ 'await file.sync();': '' }`. Each key must
+   * appear in the file exactly once.
    */
   readonly replace?: Readonly<Record<string, string>>;
   /**
-   * Tries a fix in a dependency: replaces texts in files of packages, such as
-   * `{ 'steno/lib/index.js': { 'old text': 'new text' } }`. Each file has each text exactly once. Only this process
-   * sees the change.
+   * Lets you try out a fix in a dependency by replacing code in its files, for example
+   * `{ 'steno/lib/index.js': { 'old text': 'new text' } }`. Each string to replace must appear in its file exactly
+   * once. Only this process sees the change.
    */
   readonly patch?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
 export const ARGUMENTS = s.listOf(s.text, "a list of strings, such as ['--port', '80']");
-export const ENVIRONMENT = s.recordOf(s.text, "strings by name, such as { PORT: '80' }");
+export const ENVIRONMENT = s.recordOf(s.text, "an object with string values, such as { PORT: '80' }");
 const SERVERS = s.listOf(
   s.matching(/^[^:]+:\d+$/, "a node and a port, such as 'server:80'"),
   "a list such as ['server:80']",
 );
-const WORDS = "a list with one string for each word, such as ['--require', './setup.cjs']";
-const REPLACEMENTS = s.recordOf(s.text, "new code by old code, such as { 'await file.sync();': '' }");
+const WORDS = "a list with one string per argument, such as ['--require', './setup.cjs']";
+const REPLACEMENTS = s.recordOf(
+  s.text,
+  "an object that maps old code to new code, such as { 'await file.sync();': '' }",
+);
 const FILE = s.satisfying((file) => typeof file === 'string' || file instanceof URL, 'a path or a URL');
 
 export const PROGRAM_OPTIONS: s.Entries<ProgramOptions> = {
-  env: s.orFunction(s.anObject("strings by name, such as { PORT: '80' }")),
+  env: s.orFunction(s.anObject("an object with string values, such as { PORT: '80' }")),
   build: s.satisfying(
     (build) => 'prepare' in Object(build),
     "cachedBuild({ command: 'npm run build' }) from barksim/servers",
@@ -112,25 +116,29 @@ export const PROGRAM_OPTIONS: s.Entries<ProgramOptions> = {
   args: s.orFunction(ARGUMENTS),
   nodeOptions: s.listOf(s.matching(/^(?!-[\w-]+ )/, WORDS), WORDS),
   visibleFiles: s.listOf(s.text, "a list of files, such as ['.env']"),
-  substitutes: s.recordOf(FILE, "files by module, such as { level: 'sim/level.ts' }"),
-  addons: s.recordOf(s.oneOf(['run', 'hide']), "'run' or 'hide' by package, such as { farmhash: 'run' }"),
+  substitutes: s.recordOf(FILE, "an object that maps modules to files, such as { level: 'sim/level.ts' }"),
+  addons: s.recordOf(
+    s.oneOf(['run', 'hide']),
+    "an object that maps packages to 'run' or 'hide', such as { farmhash: 'run' }",
+  ),
   maxDescriptors: s.integer(RESERVED_DESCRIPTORS + 1),
   waitFor: s.orFunction(SERVERS),
   replace: REPLACEMENTS,
-  patch: s.recordOf(REPLACEMENTS, 'replacements by file'),
+  patch: s.recordOf(REPLACEMENTS, 'an object that maps files to replacements'),
 };
-/**
- * Only what every shell has. Any other default would hide the value of an env file, which never replaces a variable.
- */
+/** Kept minimal because env files never override an existing variable, so any default would shadow their value. */
 const DEFAULT_ENVIRONMENT: Environment = { HOME: WORKING_DIRECTORY, PATH: '/usr/bin:/bin' };
 
-/** Throws ScenarioError if this Node.js cannot run simulated processes. */
+/** Throws ScenarioError if this Node.js version can't run simulated processes. */
 export function checkRuntime(): void {
   withoutGuards(() => checkNodeVersion());
   checkPrivateParts();
 }
 
-/** Returns a function that places the program in a group. Paths are relative to `base`. Both throw ContractError. */
+/**
+ * Returns a function that builds the program's runtime options for a group of nodes. Paths are relative to `base`. Both
+ * functions throw ContractError for invalid options.
+ */
 export function describeProgram(
   file: string | URL,
   options: ProgramOptions,
@@ -196,8 +204,8 @@ export function visibleFilesOf(file: string | URL, options: ProgramOptions, base
 }
 
 /**
- * Runs the build, unless it is cached. Throws ContractError if the program is missing even then, or if a fresh checkout
- * has the file `caller` that names the program, but not the program.
+ * Runs the build unless it is cached. Throws ContractError if the program is still missing afterward, or if git ignores
+ * the program but not `caller`, the scenario file that refers to it.
  */
 export function prepareProgram(file: string | URL, options: ProgramOptions, base: string, caller = base): void {
   const program = absolutePathOf(file, base);
@@ -208,7 +216,7 @@ export function prepareProgram(file: string | URL, options: ProgramOptions, base
     const scenarioFile = toSimulatedPath(caller);
     if (!isInside(scenarioFile, toSimulatedPath(base))) return;
     const declared = visibleFilesOf(file, options, base).flatMap((each) => [each, fs.realpathSync(each)]);
-    // Git may keep a link, but not its target.
+    // Git might track a symlink but ignore its target.
     for (const place of new Set([program, fs.realpathSync(program)])) {
       // A build may have its own `package.json`.
       const part = findUndeclaredPart(place, declared, [workingPackageOf(place, options, base), base]);
@@ -218,7 +226,7 @@ export function prepareProgram(file: string | URL, options: ProgramOptions, base
       const remedy =
         options.build === undefined
           ? "Run its source, or add `build: cachedBuild({ command: 'npm run build' })`"
-          : `Your \`build\` doesn't create ${String(file)}: check its command, or name the file that it creates`;
+          : `Your \`build\` doesn't create ${String(file)}: check its command, or use the file that it creates`;
       throw new ContractError(
         `git ignores the program ${name}, so it may be stale here and missing in CI. ${remedy}. ` +
           `If you build it before each test, add \`visibleFiles: ['${folder}']\``,
@@ -227,7 +235,7 @@ export function prepareProgram(file: string | URL, options: ProgramOptions, base
   });
 }
 
-/** Returns the absolute path of the ignored folder or file that has the program, unless it is installed or declared. */
+/** Returns the git-ignored path that contains the program, unless the program is installed or in `visibleFiles`. */
 function findUndeclaredPart(program: string, declared: string[], packages: string[]): string | undefined {
   const place = toSimulatedPath(program);
   const isDeclared = declared.some((each) => isInside(place, toSimulatedPath(each)));
@@ -247,8 +255,8 @@ function checkServers(servers: readonly string[], names: readonly string[]): rea
 }
 
 /**
- * Returns the package that a program sees as its working directory. An installed command runs in the user's, as with
- * `npx`.
+ * Returns the package that a program sees as its working directory. As with `npx`, a command from `node_modules` runs
+ * in the user's package.
  */
 function workingPackageOf(file: string, { build }: ProgramOptions, base: string): string {
   if (build !== undefined) return build.packageDirectory;

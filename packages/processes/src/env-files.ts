@@ -1,4 +1,4 @@
-/** Finds the files with variables in a project, and tells the masker which of their values are private. */
+/** Finds a project's env files, and tells the secret masker which of their values are private. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { declareOrigins } from '@barksim/wire';
@@ -12,16 +12,16 @@ const FOLDERS = ['', 'config', 'configs', 'env', 'envs', 'environment', 'environ
 const ENV_FILE = /^\.env|^env[._-]|\.env(?:\.|$)/;
 const OTHER_FORMAT = /\.(?:[cm]?[jt]sx?|json|ya?ml|md)$/;
 const TEMPLATE = /(?:^|[._-])(?:examples?|sample|template|dist|defaults?|tm?pl)(?:$|[._-])/i;
-/** Such files are shared only if git has them, because they may have the secrets of one developer. */
+/** Files with these names only count as shared if git tracks them. Otherwise, they may hold a developer's secrets. */
 const FOR_DEVELOPMENT = /(?:^|[._-])(?:dev|development|test|testing|ci|docker)(?:$|[._-])/;
-/** The credentials in `.npmrc`, without the registry before their names. */
+/** Matches a credential in `.npmrc`, without its registry prefix. */
 const NPM_CREDENTIAL = /\b_(?:authToken|auth|password)[ \t]*=.*/g;
 
 /** The directories and files that have been read. */
 const declared = new Set<string>();
 onProjectChange(() => declared.clear());
 
-/** Returns the files with variables in a directory and its usual folders, the shortest path first. */
+/** Returns the env files in a directory and its conventional subdirectories, shortest path first. */
 export function listEnvFiles(directory: string): string[] {
   const files = FOLDERS.map((folder) => path.join(directory, folder)).flatMap((folder) =>
     orElse([], () => fs.readdirSync(folder))
@@ -34,10 +34,10 @@ export function listEnvFiles(directory: string): string[] {
     .sort((left, right) => left.length - right.length);
 }
 
-/** Returns the settings files of the whole repository that git doesn't ignore. Processes and builds can read them. */
+/** Returns all of the repository's settings files that git doesn't ignore, and that processes and builds can read. */
 export function listVisibleEnvFiles(directory: string): string[] {
   const top = findRepository(directory) ?? directory;
-  // Git cannot list new files and the files of submodules in one call.
+  // Git can't list untracked files and submodule files in a single call.
   const names = ['--others', '--recurse-submodules'].flatMap((option) =>
     Array.from(listGitFiles(top, option, ':(glob)**/.env*', ':(glob)**/.npmrc') ?? []),
   );
@@ -45,11 +45,11 @@ export function listVisibleEnvFiles(directory: string): string[] {
 }
 
 export function isTemplate(file: string): boolean {
-  // It may be a link to `.env`.
+  // Resolve symlinks, because a file that is named like a template could point to `.env`.
   return isFile(file) && TEMPLATE.test(path.basename(fs.realpathSync(file)));
 }
 
-/** Whether the values of a file are meant for every developer. */
+/** Whether the file's values are meant to be shared by all developers. */
 export function isShared(file: string): boolean {
   if (!isFile(file)) return false;
   if (isTemplate(file)) return true;
@@ -57,7 +57,10 @@ export function isShared(file: string): boolean {
   return FOR_DEVELOPMENT.test(base) && listGitFiles(dir, '--', base)?.has(base) === true;
 }
 
-/** Declares the files of a directory, those above it in its repository, and `others`. Reads each of them only once. */
+/**
+ * Registers env files with the masker: those in `directory` and its ancestors up to the project root, plus `others`.
+ * Each file is only read once.
+ */
 export function declareEnvFiles(directory: string, others: readonly string[] = []): void {
   const directories = declared.has(directory) ? [] : directoriesUpToRoot(directory).filter(isNew);
   const npmFiles = directories.map((each) => path.join(each, '.npmrc'));
@@ -77,15 +80,16 @@ function isNew(name: string): boolean {
 }
 
 function directoriesUpToRoot(directory: string): string[] {
-  const [found, root] = [[directory], findProjectRoot(directory) ?? directory];
+  const found = [directory];
+  const root = findProjectRoot(directory) ?? directory;
   while (found.at(-1)!.length > root.length) found.push(path.dirname(found.at(-1)!));
   return found;
 }
 
-/** No program of this user can leak a file that barksim cannot read. */
+/** Reads an env file. Unreadable files count as empty, because the user's programs can't leak them either. */
 function readTexts(file: string): string[] {
   const text = orElse('', () => fs.readFileSync(file, 'utf8'));
-  // Several registries use the same name, so each credential is a text of its own.
+  // Different registries use the same key names, so parse each credential separately.
   return path.basename(file) === '.npmrc' ? (text.match(NPM_CREDENTIAL) ?? []) : [text];
 }
 

@@ -1,17 +1,17 @@
-/** Loaders disagree about the syntax of `.env`, and the masker must know the values of each. */
+/** Parses env files. Loaders disagree about the syntax, so the secret masker needs every possible interpretation. */
 import { parseEnv } from 'node:util';
 import { parse } from 'dotenv';
 
 type Variables = Readonly<Record<string, string>>;
 
-/** A shell and Docker keep a `#` inside of a word. Other loaders start a comment there. */
+/** Shells and Docker keep a `#` in the middle of a word, while other loaders treat it as the start of a comment. */
 const WORD_WITH_HASH = /^[ \t]*(?:export +)?(\w+)=([^\s'"`#]*#\S*)/gm;
-/** Matches `\$`, `$NAME`, `${NAME}`, and forms such as `${NAME:-default}`, whose default may have references too. */
+/** Matches `\$`, `$NAME`, `${NAME}`, and forms such as `${NAME:-default}`, whose default can contain references. */
 const REFERENCE = /\\\$|\$([A-Za-z_]\w*)|\$\{([\w.]+)(?::?([-+])((?:[^{}]|\{[^{}]*\})*))?\}/g;
 
 /**
- * Returns each variable that dotenv or Node.js reads from the texts, also with its references replaced. A reference may
- * lead to any of the texts, or to one of `others`.
+ * Returns every variable that dotenv or Node.js could read from `texts`, both with and without references expanded.
+ * References can point to variables in any of `texts` or `others`.
  */
 export function possibleVariables(texts: readonly string[], others: readonly string[] = []): Variables[] {
   const all: Variables = Object.assign({}, ...[...others, ...texts].map((text) => parse(text)));
@@ -24,7 +24,7 @@ export function possibleVariables(texts: readonly string[], others: readonly str
   return [...found.values()];
 }
 
-/** Replaces references such as `${PORT:-80}`. The variables of this process take no part. */
+/** Expands references such as `${PORT:-80}`, without consulting `process.env`. */
 export function expandVariables(variables: Variables): Variables {
   const scope = new Map(Object.entries(variables));
   return Object.fromEntries(Array.from(scope, ([name, text]) => [name, expand(text, scope, [name])]));
@@ -35,7 +35,7 @@ function readingsOf(text: string): Variables[] {
   return [parse(text), parseEnv(text) as Variables, Object.fromEntries(words)];
 }
 
-/** Works like dotenv-expand, which never returns for some passwords, such as one with `$&`. `outer` breaks cycles. */
+/** Like dotenv-expand, except that it doesn't hang on passwords that contain `$&`. `outer` breaks cycles. */
 function expand(text: string, scope: ReadonlyMap<string, string>, outer: readonly string[]): string {
   return text.replaceAll(REFERENCE, (_, bare?: string, braced?: string, operator?: string, other: string = '') => {
     const name = bare ?? braced;

@@ -1,6 +1,6 @@
-/** The runtime of Node.js programs. A package above it describes a program, gives it a listener, and makes it a node. */
+/** The runtime for Node.js programs. Higher-level packages use it to run a program as a node and observe its events. */
 
-// A program as a node.
+// Running a program as a node.
 export {
   checkRuntime,
   describeProgram,
@@ -31,7 +31,7 @@ export { createDatabase } from './sqlite/create-database.ts';
 export type { GuestOptions } from './guest/guest-options.ts';
 export { parseNodeOptions } from './guest/node-options.ts';
 
-// Its inputs from the real machine.
+// Inputs from the real machine.
 export { expandVariables } from './env-syntax.ts';
 export { digestInputs } from './loader/input-digest.ts';
 export { foldersAboveOutputs, type Build, type BuildOutputs } from './paths/build-overlay.ts';
@@ -41,7 +41,7 @@ export { findProjectRoot } from './paths/project-boundary.ts';
 export { noteInput, recordInputs, type RealInput } from './paths/real-inputs.ts';
 export { findIgnoredPart, HIDDEN_SETTINGS, INSTALLED, Visibility } from './paths/visibility.ts';
 
-// Its events.
+// Process events.
 export type * from './guest/guest-listener.ts';
 export type { ConnectionError, ConnectionEvents, Interceptor } from './tcp/tcp-connection.ts';
 
@@ -57,12 +57,12 @@ export { HIDDEN_FILE, WORKING_DIRECTORY, WORKSPACE } from './guest/project.ts';
 export { addressOfNode, HostNames } from './guest/host-names.ts';
 export type { TcpConnection } from './tcp/tcp-connection.ts';
 
-// Its packets.
+// Network packets.
 export type { Segment } from './tcp/segment.ts';
 export { FIRST_EPHEMERAL_PORT } from './tcp/tcp-stack.ts';
 export type { Datagram } from './udp/udp-stack.ts';
 
-// The lines of the program in stacks and errors.
+// Source locations in stack traces and errors.
 export {
   currentCalls,
   currentStack,

@@ -4,7 +4,7 @@
  */
 import type { HistoryWriter } from '@barksim/sim-core';
 
-/** The functions of a simulated process. The exports below explain each function. */
+/** The functions available inside a simulated process. See the exports below for details. */
 export interface Inside {
   readonly history: HistoryWriter;
   readonly always: (condition: boolean | string, name: string, seen?: string) => void;
@@ -13,15 +13,15 @@ export interface Inside {
   readonly expose: (name: string, read: () => unknown) => void;
 }
 
-/** The `process` object of a simulated process has the functions under this symbol. */
+/** The symbol under which a simulated `process` object provides the `Inside` functions. */
 export const INSIDE: unique symbol = Symbol.for('barksim.inside');
 
-/** Does nothing in production. During a run, doing nothing would let every check pass. */
+/** Does nothing in production, but throws during a run, where doing nothing would make every check pass. */
 function outside(): 0 {
   const isRunning = Reflect.get(globalThis, Symbol.for('barksim.isRunning')) as (() => boolean) | undefined;
   if (isRunning?.() !== true) return 0;
   throw new Error(
-    'barksim/inside works only in a nodeProcess(): expected `node.probe` in a handler, or a result in a check',
+    'barksim/inside works only in a nodeProcess(): use `node.probe` in a handler, or return a result from a check',
   );
 }
 
@@ -35,11 +35,12 @@ const OUTSIDE: Inside = {
 
 const inside = (process as { [INSIDE]?: Inside })[INSIDE] ?? OUTSIDE;
 
-/** Records the operations of this client, for the properties of the scenario. */
+/** Records this client's operations so that the scenario's checks can examine them. */
 export const history = inside.history;
 /**
- * Checks the property `name`. It holds if the condition is true. It is violated if the condition is false, for which `seen`
- * says what is wrong, or a string that says so. Any other condition is a usage error, also `undefined`.
+ * Asserts the property called `name`. Pass `true` if it holds. To report a violation, pass either a string that
+ * describes the problem, or `false` with the description in `seen`. Any other value, including `undefined`, is a usage
+ * error.
  *
  * @example
  * import { always } from 'barksim/inside';
@@ -48,8 +49,8 @@ export const history = inside.history;
  */
 export const always = inside.always;
 /**
- * The `attempt` that steps get, for a client that several steps share. Returns the result of the call, or passes its
- * rejection on. If that rejection ends a step, the outcome of the step is unknown.
+ * The same `attempt` that workload steps receive, for use in client code that several steps share. It returns the
+ * call's result or rethrows its error. If the step doesn't catch that error, its outcome is recorded as unknown.
  *
  * @example
  * import { attempt } from 'barksim/inside';
@@ -58,7 +59,7 @@ export const always = inside.always;
  */
 export const attempt = inside.attempt;
 /**
- * Counts that an interesting state was reached.
+ * Records that the run reached an interesting state.
  *
  * @example
  * import { sometimes } from 'barksim/inside';
@@ -67,7 +68,7 @@ export const attempt = inside.attempt;
  */
 export const sometimes = inside.sometimes;
 /**
- * Shows a value to the properties of the scenario: `node.state.exposed[name]`. `read` returns plain data.
+ * Makes a value available to the scenario's checks as `node.state.exposed[name]`. `read` must return plain data.
  *
  * @example
  * import { expose } from 'barksim/inside';

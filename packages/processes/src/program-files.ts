@@ -1,4 +1,4 @@
-/** Finds the files that a scenario names. A scenario may name them while it builds a run, when guards forbid real files. */
+/** Finds the files that a scenario refers to. This can happen during a run, so it bypasses the guards on real files. */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
@@ -8,12 +8,12 @@ import { withoutGuards } from '@barksim/sim-core/internal';
 
 const OWN_PACKAGES = withoutGuards(() => path.dirname(packageDirectoryOf(fileURLToPath(import.meta.url))));
 
-/** Whether a file is barksim's compiled code. That counts as installed, even in barksim's own repository. */
+/** Whether a file is part of barksim's compiled code, which counts as installed even in barksim's own repository. */
 export function isBarksimBuild(file: string): boolean {
   return /^[\w-]+[/\\](?:dist|bundle)(?:[/\\]|$)/.test(path.relative(OWN_PACKAGES, file));
 }
 
-/** Returns the directory that the paths in the current call of `callee` are relative to: the package of its caller. */
+/** Returns the base directory for relative paths passed to `callee`, which is its caller's package. */
 export function baseDirectoryOf(callee: Function): string {
   const [caller] = filesAmong(listCallers(callee));
   return withoutGuards(() => (caller === undefined ? undefined : findPackage(caller)) ?? process.cwd());
@@ -30,13 +30,13 @@ export function findFile(what: string, file: string | URL, base: string): string
   throw new ContractError(`unknown ${what} ${String(file)}: expected a path relative to ${base}`);
 }
 
-/** Returns the path of a package or of a file in it, as seen from the file `importer`. */
+/** Resolves a package, or a file inside one, from the file `importer`. */
 export function findInstalled(importer: string, name: string): string | undefined {
   const directories = createRequire(importer).resolve.paths(`${name}/`) ?? [];
   return directories.map((directory) => path.join(directory, name)).find((each) => fs.existsSync(each));
 }
 
-/** Throws ContractError unless each package is installed for the program, or for another one of these packages. */
+/** Throws ContractError unless every package can be resolved from the program or from another listed package. */
 export function checkInstalled(option: string, names: readonly string[], program: string): void {
   const missing = new Set(names);
   const searchFrom = (importer: string): void => {
@@ -51,16 +51,17 @@ export function checkInstalled(option: string, names: readonly string[], program
   const [name] = missing;
   if (name !== undefined)
     throw new ContractError(
-      `unknown package ${name} in ${option}: expected one that is installed for ${program}, or for another package of the list`,
+      `unknown package ${name} in ${option}: ` +
+        `expected an installed dependency of ${program} or of another package in the list`,
     );
 }
 
-/** Returns the nearest directory with a `package.json`, or the directory of the file. */
+/** Returns the nearest directory with a `package.json`, falling back to the file's own directory. */
 export function packageDirectoryOf(file: string): string {
   return findPackage(file) ?? path.dirname(file);
 }
 
-/** Returns the paths of those modules that are files. */
+/** Converts module names to absolute paths, dropping any that aren't files. */
 export function filesAmong(modules: readonly string[]): string[] {
   return modules
     .map((name) => (name.startsWith('file:') ? fileURLToPath(name) : name))

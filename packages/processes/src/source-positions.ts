@@ -1,4 +1,4 @@
-/** Maps positions in compiled code back to the files of the user. */
+/** Maps positions in compiled code back to the user's source files. */
 import fs from 'node:fs';
 import { SourceMap, type SourceMapPayload } from 'node:module';
 import path from 'node:path';
@@ -10,16 +10,16 @@ import { projectDirectory } from './current-project.ts';
 import { isOfPromiseHooks } from './node-internals/ticks.ts';
 import { toProjectPath } from './paths/build-overlay.ts';
 
-/** The source maps of each loaded file. The first one belongs to the code that runs. Empty for unchanged files. */
+/** Each loaded file's source maps, starting with the one for the code that runs. Empty if it wasn't transformed. */
 const mapsByFile = new Map<string, readonly SourceMapPayload[]>();
-/** Few files ever appear in a stack trace. */
+/** Source maps are parsed on demand, because few files ever appear in a stack trace. */
 const parsedMaps = new WeakMap<SourceMapPayload, SourceMap>();
 
 export function registerSource(file: string, maps: readonly SourceMapPayload[]): void {
   mapsByFile.set(file, maps);
 }
 
-/** Leads from a place in an output of a build to the real path of its source. Lines and columns count from 1. */
+/** Maps a position in a build output to its source location, with a real path. Lines and columns start at 1. */
 type LocateSource = (line: number, column: number) => SourcePlace;
 
 const bundles = new Map<string, LocateSource>();
@@ -32,7 +32,7 @@ export function isBundle(file: string): boolean {
   return bundles.has(file);
 }
 
-/** Counted from 0. */
+/** A zero-based line and column. */
 export interface Position {
   readonly line: number;
   readonly column: number;
@@ -49,12 +49,12 @@ export function locateOriginal(file: string, compiled: Position): Position {
   return position;
 }
 
-/** Matches `(/path/server.ts:12:7)` and `at /path/server.ts:12:7`. Frameworks have folders such as `(shop)`. */
+/** Matches `(/path/server.ts:12:7)` and `at /path/server.ts:12:7`. Allows directories with names like `(shop)`. */
 const PLACE = /(?<=\(|at |async )(?:file:\/\/)?(\/(?:[^():]|(?<=\/)\([\w.-]+\))+):(\d+):(\d+)/g;
 
 const FIRST_PLACE = new RegExp(PLACE.source);
 
-/** Replaces the positions in a stack trace by those in the original files. */
+/** Maps the positions in a stack trace back to the original files. */
 export function mapStack(stack: string): string {
   return stack.replace(PLACE, (place, file: string, line: string, column: string) => {
     const maps = mapsByFile.get(file);
@@ -64,12 +64,12 @@ export function mapStack(stack: string): string {
   });
 }
 
-/** Replaces the files in the frames of stack traces. Processes see other paths than barksim. */
+/** Rewrites the file paths in stack frames, for converting between simulated and real paths. */
 export function mapFiles(text: string, map: (file: string) => string): string {
   return text.replace(PLACE, (place, file: string) => place.replace(file, () => map(file)));
 }
 
-/** Moves the positions in a new stack trace to where they are without the counters of code coverage. */
+/** Adjusts the columns in a freshly captured stack trace to hide code coverage counters. */
 export function hideCounters(stack: string): string {
   if (!hasMarks()) return stack;
   return stack.replace(
@@ -81,10 +81,10 @@ export function hideCounters(stack: string): string {
 
 const MAX_FRAMES = 50;
 
-/** Node.js would look up each frame in source maps, if they are enabled. That is slow, and only maps the frames of barksim. */
+/** Formats a stack without Node's source map lookups, which are slow and would only cover barksim's frames. */
 const formatCalls = (_error: Error, calls: NodeJS.CallSite[]): string => ['Error', ...calls].join('\n    at ');
 
-/** Most frames are those of Node.js and barksim, and their texts take long to write. */
+/** Formats only the program's frames. Most frames belong to Node.js or barksim, and formatting them is slow. */
 function formatProgramCalls(error: Error, calls: NodeJS.CallSite[]): string {
   const isOfProgram = (call: NodeJS.CallSite): boolean => {
     const file = call.getFileName();
@@ -93,17 +93,17 @@ function formatProgramCalls(error: Error, calls: NodeJS.CallSite[]): string {
   return formatCalls(error, calls.filter(isOfProgram));
 }
 
-/** Returns the frames of the program on the stack, even if the program has changed how Node.js writes them. */
+/** Returns a stack trace of the program's frames, ignoring any custom formatter that the program has installed. */
 export function currentStack(): string {
   return captureStack(currentStack, formatProgramCalls);
 }
 
-/** The same for the call of `callee`, with the frames of Node.js and barksim. */
+/** Like `currentStack`, but starts at the caller of `callee` and includes frames from Node.js and barksim. */
 export function wholeStackOf(callee: Function): string {
   return captureStack(callee, formatCalls);
 }
 
-/** Returns `currentStack()`, or an empty string if the run can do without. */
+/** Returns `currentStack()`, or an empty string if the run doesn't need it. */
 export function stackUnlessSkipped({ shortcuts }: RuntimeProbe, shortcut: Shortcut): string {
   return shortcuts.maySkip(shortcut) ? '' : currentStack();
 }
@@ -118,12 +118,12 @@ function captureStack(callee: Function, format: typeof formatCalls): string {
   return hideCounters(stack ?? '');
 }
 
-/** The frames of barksim come before those of asynchronous callers. */
+/** High enough that barksim's frames don't crowd out the async callers that come after them. */
 const MAX_CALLS = 100;
 
 const listCalls = (_error: Error, calls: NodeJS.CallSite[]): NodeJS.CallSite[] => calls;
 
-/** Returns the calls of the running process that are on the stack, innermost first, and then those that await them. */
+/** Returns the current process's call sites, innermost first, followed by its async callers. */
 export function currentCalls(): NodeJS.CallSite[] {
   const { stackTraceLimit, prepareStackTrace } = Error;
   Object.assign(Error, { stackTraceLimit: MAX_CALLS, prepareStackTrace: listCalls });
@@ -134,31 +134,31 @@ export function currentCalls(): NodeJS.CallSite[] {
   return callsInProcess(stack);
 }
 
-/** Whether a function of this file is taking a stack trace. */
+/** Whether this module is currently capturing a stack trace. */
 export function isCapturingStack(): boolean {
   const { prepareStackTrace: format } = Error;
   return format === formatCalls || format === formatProgramCalls || format === listCalls;
 }
 
-/** Leaves out the calls that have led to the current event of a process. */
+/** Drops the simulator frames that led up to the process's current event. */
 export function callsInProcess(stack: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
-  // `Guest.enter` starts all code of a process.
+  // A process's code always runs inside `Guest.enter`.
   const entry = stack.findIndex((call) => call.getFunctionName() === 'enter' && ownerOfCall(call) === undefined);
   return stack.filter((call, at) => entry < 0 || at < entry || call.isAsync());
 }
 
-/** Each error of a process has many frames of barksim, whose files are URLs. */
+/** Caches URL-to-path conversions, because every stack trace contains many barksim frames with file URLs. */
 const filesByUrl = new Map<string, string>();
 
 function fileOfCall(call: NodeJS.CallSite): string {
-  // A call that a program has seen has its own method, with the path inside the simulation.
+  // Use the prototype's method, because call sites shown to the program override it to return the simulated path.
   const file: string = Object.getPrototypeOf(call).getFileName?.call(call) ?? call.getFileName() ?? '';
   if (!file.startsWith('file:')) return file;
   if (!filesByUrl.has(file)) filesByUrl.set(file, fileURLToPath(file));
   return filesByUrl.get(file)!;
 }
 
-/** Returns undefined for code of Node.js and barksim. The code of `ownPackages` is the user's. */
+/** Returns whose code a frame is in, or undefined for Node.js and barksim. `ownPackages` count as the user's code. */
 export function ownerOfCall(
   call: NodeJS.CallSite,
   ownPackages: readonly string[] = [],
@@ -170,7 +170,7 @@ export function ownerOfCall(
   return isInPackage(file) || file.startsWith(BARKSIM_DIRECTORY) ? 'package' : 'user';
 }
 
-/** Returns the line in the original file, from 1. */
+/** Returns a frame's 1-based line number in the original file. */
 export function lineOfCall(call: NodeJS.CallSite): number {
   return sourceOfCall(call).line;
 }
@@ -189,17 +189,17 @@ function sourceOfCall(call: NodeJS.CallSite): SourcePlace {
   return sourceAt(file, line + 1, column + 1);
 }
 
-/** Takes a place in a loaded file, counted from 1. Returns a real path. */
+/** Maps a 1-based position in a loaded file to its source location, with a real path. */
 function sourceAt(file: string, line: number | string, column: number | string): SourcePlace {
   return bundles.get(file)?.(Number(line), Number(column)) ?? { file, line: Number(line) };
 }
 
-/** Shortens a text that a program has printed. Omits the frames of Node.js and barksim in the stack traces of errors. */
+/** Collapses a program's output to one line, dropping Node.js and barksim frames from any stack traces. */
 export function inOneLine(text: string): string {
   return withProgramFrames(text).replace(/\s*\n\s*/g, ' ');
 }
 
-/** Returns a text that a program has printed, with only its own frames in stack traces. */
+/** Removes all but the program's own frames from any stack traces in its output. */
 export function withProgramFrames(text: string): string {
   const describe = (frame: string): string =>
     programFrames(frame).length === 0
@@ -211,20 +211,21 @@ export function withProgramFrames(text: string): string {
   return text.replace(/\n +at .*/g, describe);
 }
 
-/** Node's own message asks for a callback, which the program cannot give. */
+/** Replaces Node's message, which asks for a callback that the program can't provide. */
 const IMPORT_IN_EVAL =
-  'import() in code from node:vm, or in computed code of eval or new Function: not available in a simulated process; call import() in a module';
+  'import() in node:vm, or in dynamically built code passed to eval or new Function: ' +
+  'not available in a simulated process; call import() in a module';
 
 interface ErrorParts {
-  /** With that of the cause. */
+  /** The error's message, followed by its cause's message. */
   readonly message: string;
-  /** Names the real files. */
+  /** The stack trace, with real file paths. */
   readonly stack: string;
-  /** The innermost line of the program. */
+  /** The program's innermost source line. */
   readonly place: SourcePlace | undefined;
 }
 
-/** Returns the message. An `AggregateError` without one, as from a failed connect, gets those of its errors. */
+/** Returns an error's message. A failed connect's `AggregateError` has none, so its inner messages are joined. */
 export function messageOfError(error: Error): string {
   if (error.message !== '' || !(error instanceof AggregateError) || !Array.isArray(error.errors)) return error.message;
   const messages = error.errors.flatMap((each: unknown) => (each instanceof Error ? each.message : []));
@@ -241,10 +242,10 @@ export function partsOfError(error: Error, toHost: (file: string) => string): Er
   return { message: (isImport ? IMPORT_IN_EVAL : message) + cause, stack, place };
 }
 
-/** Adds the cause and the line of the program to the message of an error, and names the real files in its stack. */
+/** Returns a copy of an error with its cause and source line in the message, and real paths in the stack trace. */
 export function withPlace(error: Error, { message: plain, stack, place }: ReturnType<typeof partsOfError>): Error {
   const message = textAt(plain, place);
-  // The getters of a DOMException refuse any other object.
+  // DOMException's getters throw when called on any other object.
   const { name, code } = error as NodeJS.ErrnoException;
   const inherited = error instanceof DOMException ? { name: { value: name }, code: { value: code } } : {};
   return Object.create(error, { ...inherited, message: { value: message }, stack: { value: stack } }) as Error;
@@ -253,34 +254,34 @@ export function withPlace(error: Error, { message: plain, stack, place }: Return
 const unchanged = (text: string): string => text;
 const isInPackage = (file: string): boolean => file.includes('/node_modules/');
 
-/** Returns the innermost line of the program in a `currentStack`, such as `src/server.ts:12`. */
+/** Returns the program's innermost source line in a `currentStack` result, such as `src/server.ts:12`. */
 export function locateCaller(stack: string): string | undefined {
   return describeFrame(findCaller(stack));
 }
 
-/** The same as data. */
+/** Like `locateCaller`, but returns the file and line as an object. */
 export function placeInStack(stack: string): SourcePlace | undefined {
   return placeOfFrame(findCaller(stack));
 }
 
-/** The same for the stack of an error, which already has the original lines. */
+/** Like `locateCaller`, but for an error's stack trace, which is already source-mapped. */
 export function locateError(stack: string): string | undefined {
   return describeFrame(findCaller(stack, unchanged), unchanged);
 }
 
-/** Like `locateError`, but never names a line of a package. */
+/** Like `locateError`, but never returns a line in a dependency. */
 export function locateOwnError(stack: string): string | undefined {
   const frame = findCaller(stack, unchanged);
   return frame !== undefined && isOwnFrame(frame, unchanged) ? describeFrame(frame, unchanged) : undefined;
 }
 
-/** Prefers frames outside of packages. */
+/** Returns the innermost frame in the user's own code, falling back to the innermost one in a dependency. */
 function findCaller(stack: string, toOriginal = mapStack): Frame | undefined {
   const frames = programFrames(stack);
   return frames.find((frame) => isOwnFrame(frame, toOriginal)) ?? frames[0];
 }
 
-/** A bundle also has the code of packages. */
+/** Whether a frame is in the user's own code. Bundles include dependencies, so check their source maps. */
 function isOwnFrame(frame: Frame, toOriginal: typeof mapStack): boolean {
   return !isInPackage(isBundle(frame.file) ? sourceOfFrame(frame, toOriginal).file : frame.file);
 }
@@ -290,33 +291,33 @@ function sourceOfFrame({ text }: Frame, toOriginal: typeof mapStack): SourcePlac
   return sourceAt(file!, line!, column!);
 }
 
-/** Returns a text that is the same for all stacks with the same lines of the program. */
+/** Returns a key that is equal for all stack traces with the same program frames. */
 export function identifyCaller(stack: string): string {
   return programFrames(stack)
     .map(({ text }) => text.slice(text.lastIndexOf('/')))
     .join();
 }
 
-/** Returns the innermost line of the program, also if it belongs to a package. */
+/** Returns the program's innermost source line, even if it is in a dependency. */
 export function locateCall(stack: string): string | undefined {
   return describeFrame(programFrames(stack)[0]);
 }
 
-/** Given the stack of a new promise: returns the line at the top level of `main` that has called an async function. */
+/** Given a new promise's stack trace, returns the top-level line in `main` that called an async function, if any. */
 export function locateTopLevelCall(stack: string, main: string): string | undefined {
   const [called, caller, ...others] = programFrames(stack);
   if (caller?.file !== main || others.length > 0 || isInPackage(called!.file)) return undefined;
-  // Otherwise the function has only created the promise, for example with `new Promise` or `fetch`.
+  // Ignore promises that the function merely created, for example with `new Promise` or `fetch`.
   const [, creator] = stack.split('\n').filter((line) => !isOfPromiseHooks(line));
   return creator === called!.text ? describeFrame(caller) : undefined;
 }
 
-/** Returns the package that has the innermost line of the program, or undefined if that line is not in a package. */
+/** Returns the name of the dependency that contains the program's innermost frame, if any. */
 export function findCallingPackage(stack: string): string | undefined {
   return packageOf(programFrames(stack)[0]?.file ?? '');
 }
 
-/** Returns the name of the installed package that has this file. */
+/** Returns the name of the installed package that contains this file. */
 export function packageOf(file: string): string | undefined {
   return /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1];
 }
@@ -326,7 +327,7 @@ interface Frame {
   readonly text: string;
 }
 
-/** The frames of loaded modules, without those of Node.js and barksim. */
+/** Returns the frames in the program's modules, leaving out Node.js and barksim. */
 function programFrames(stack: string): Frame[] {
   return stack.split('\n').flatMap((text) => {
     const [, file] = FIRST_PLACE.exec(text) ?? [];
@@ -350,17 +351,17 @@ function describePlace(file: string, line: number | string): string {
 }
 
 function nameFile(file: string): string {
-  // The paths of pnpm fill a whole line. The name of the package is enough.
+  // pnpm's paths are very long, so start at the package name.
   return path.relative(projectDirectory(), toProjectPath(file)).replace(/^.*\/\.pnpm\/.*\/node_modules\//, '');
 }
 
-/** Positions as debuggers give them. Line numbers start at 0. */
+/** A position as reported by the inspector. Line numbers start at 0. */
 type DebuggerPosition = readonly [
   url: string,
   position: { readonly lineNumber: number; readonly columnNumber?: number },
 ];
 
-/** The fuzzer calls this through the inspector, to name the function in which a thread hangs. */
+/** The fuzzer calls this through the inspector to report where a thread is hanging. */
 function placesOf(positions: readonly DebuggerPosition[]): (string | null)[] {
   return positions.map(([url, { lineNumber, columnNumber = 0 }]) => {
     const file = url.startsWith('file:') ? fileURLToPath(url) : url;
@@ -371,7 +372,7 @@ function placesOf(positions: readonly DebuggerPosition[]): (string | null)[] {
 
 Object.defineProperty(globalThis, Symbol.for('barksim.placesOf'), { value: placesOf, configurable: true });
 
-/** Returns the line of a loaded module that assigns to this property, or that mentions it. */
+/** Returns the first line in a loaded module that assigns to this property or, failing that, mentions it. */
 export function findAssignment(name: string): string | undefined {
   const escaped = name.replace(/\W/g, String.raw`\$&`);
   const mention = new RegExp(`(?<![\\w$])${escaped}(?![\\w$])`);

@@ -88,9 +88,9 @@ it("says that a build doesn't create its ignored program", () => {
 it.each([
   [
     { nodeOptions: '--require a' },
-    '`nodeOptions` of nodeProcess() is "--require a"; expected a list with one string for each word',
+    '`nodeOptions` of nodeProcess() is "--require a"; expected a list with one string per argument',
   ],
-  [{ nodeOptions: ['--require a'] }, 'one string for each word'],
+  [{ nodeOptions: ['--require a'] }, 'one string per argument'],
   [{ addons: { a: true } }, '`addons.a` of nodeProcess() is true; expected one of run, hide'],
   [{ substitutes: { pg: {} } }, '`substitutes.pg` of nodeProcess() is {}; expected a path or a URL'],
   [{ maxDescriptors: '64' }, '`maxDescriptors` of nodeProcess() is "64"; expected an integer >= 21'],

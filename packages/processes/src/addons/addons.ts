@@ -1,4 +1,4 @@
-/** Loads the `.node` files of a process. An addon that no table names is never loaded, because it could do anything. */
+/** Loads a process's `.node` files. Unknown addons are never loaded, because native code could do anything. */
 import path from 'node:path/posix';
 import { notSimulated } from '../errors/not-simulated.ts';
 import { outsideOfGuests } from '../guest/current-guest.ts';
@@ -30,20 +30,20 @@ export function loadAddon(guest: Guest, file: string): unknown {
   return exports;
 }
 
-/** Programs look for these members on any object. */
+/** Members that programs check for on arbitrary objects, so they have to stay undefined. */
 const PROBED_MEMBERS: ReadonlySet<string> = new Set(['then', 'default', '__esModule', 'toJSON']);
 
-/** Gives `target` any member that the program reads: a function or class that throws when it is called. */
+/** Returns a proxy for `target` in which every missing member is a function that throws when it is called. */
 function refuseMembers(target: object, addon: string, prefix = ''): object {
-  const wayOut =
-    `if it only computes, add \`addons: { '${addon}': 'run' }\` to the options of nodeProcess. ` +
-    'Otherwise, replace its package with the option `substitutes`';
-  const isMade = (key: string | symbol): key is string => typeof key === 'string' && !PROBED_MEMBERS.has(key);
+  const advice =
+    `if it only does computation, add \`addons: { '${addon}': 'run' }\` to the nodeProcess options. ` +
+    'Otherwise, replace its package using the `substitutes` option';
+  const isRefused = (key: string | symbol): key is string => typeof key === 'string' && !PROBED_MEMBERS.has(key);
   return new Proxy(target, {
-    has: (members, key) => key in members || isMade(key),
+    has: (members, key) => key in members || isRefused(key),
     get(members: any, key) {
-      if (!(key in members) && isMade(key)) {
-        const refuse = notSimulated(`${prefix}${key} of the native addon ${addon}`, wayOut);
+      if (!(key in members) && isRefused(key)) {
+        const refuse = notSimulated(`${prefix}${key} of the native addon ${addon}`, advice);
         members[key] = refuseMembers(refuse, addon, `${prefix}${key}.`);
       }
       return members[key];

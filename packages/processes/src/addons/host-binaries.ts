@@ -1,4 +1,4 @@
-/** A process takes its machine for Linux on x64, and asks for those binaries. The real machine may need others. */
+/** Finds native binaries for the real machine. A simulated process always asks for the Linux x64 builds. */
 import fs from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
@@ -7,7 +7,7 @@ type Machine = Pick<NodeJS.Process, 'platform' | 'arch'>;
 
 const LIBRARY_SUFFIXES: Readonly<Record<string, string>> = { linux: '-gnu', win32: '-msvc' };
 
-/** Turns a name such as `@scope/hash-linux-x64-gnu` into that of the package for the real machine. */
+/** Maps a package name such as `@scope/hash-linux-x64-gnu` to its equivalent for the real machine. */
 export function toHostPackage(specifier: string, { platform, arch }: Machine = process): string {
   return specifier.replace(
     /^((?:@[^/]+\/)?\w[^/]*-|@[^/]+\/)linux-x64(-gnu)?(?=\/|$)/,
@@ -16,7 +16,7 @@ export function toHostPackage(specifier: string, { platform, arch }: Machine = p
   );
 }
 
-/** Turns a real file in `prebuilds/linux-x64` into its neighbor for the real machine, if there is one. */
+/** Maps a file in `prebuilds/linux-x64` to the matching binary for the real machine, if there is one. */
 export function toHostBinary(file: string, { platform, arch }: Machine = process): string {
   const given = path.dirname(file);
   const folder = path.join(path.dirname(given), `${platform}-${arch}`);

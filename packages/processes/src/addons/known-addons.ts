@@ -1,4 +1,4 @@
-/** The native addons that barksim knows. The option `addons` of `nodeProcess` adds to this table. */
+/** The native addons that barksim knows about. Users extend this table with `nodeProcess`'s `addons` option. */
 import fs from 'node:fs';
 import { namesIn } from '../confinement/classification.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
@@ -9,14 +9,14 @@ import { createSqliteAddon } from '../sqlite/addon-database.ts';
 import { createLibsqlAddon } from '../sqlite/libsql-addon.ts';
 import { createSqlite3Addon } from '../sqlite/sqlite3-addon.ts';
 
-/** Takes the place of a function of an addon. */
+/** Wraps one of an addon's functions. */
 type Adapter = (original: (...args: any[]) => any, ...args: any[]) => unknown;
 
 export type AddonEntry =
   | AddonUse
-  /** The addon runs, except for what these functions would take from the real machine. */
+  /** The addon is loaded, but adapters keep the listed functions from using real randomness or real files. */
   | { readonly adapters: Readonly<Record<string, Adapter>> }
-  /** The addon is not loaded. */
+  /** The addon isn't loaded. `imitate` provides its exports instead. */
   | { readonly imitate: (guest: Guest) => object };
 
 const drawSalt = (): Buffer => drawBytes(16);
@@ -29,23 +29,23 @@ const withSaltArgument: Adapter = (hash, password, cost, salt, ...rest) =>
 
 const BCRYPT_DIGITS = './ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
 
-/** A salt such as `$2b$12$…` ends with 22 digits. The last one has only two bits. */
+/** Replaces the 22 random digits in a salt such as `$2b$12$…` with seeded ones. The last digit holds only two bits. */
 function redrawBcryptSalt(salt: string): string {
   const digits = [...drawBytes(22)].map((byte, at) => BCRYPT_DIGITS[byte & (at < 21 ? 63 : 48)]);
   return salt.replace(/[^$]+$/, digits.join(''));
 }
 
-/** Options of images that lead to real files, fonts or randomness. */
+/** The sharp options that would use real files, fonts or randomness. */
 const REFUSED_IMAGE_OPTIONS = namesIn('fileOut textValue createNoiseType');
 
-/** Returns the options with the content of each simulated file in place of its name. */
+/** Returns a copy of sharp's options in which each file name is replaced by the simulated file's contents. */
 function withImagesInMemory(options: any): unknown {
   if (Array.isArray(options)) return options.map(withImagesInMemory);
   if (Object(options) !== options || Object.getPrototypeOf(options) !== Object.prototype) return options;
   const { file, ...others } = options;
   const refused = REFUSED_IMAGE_OPTIONS.find((name) => Boolean(others[name]));
   if (refused !== undefined || !/^(?:|srgb|p3|cmyk)$/.test(others.withIccProfile ?? ''))
-    notSimulated(`an image with the option ${refused ?? 'withIccProfile'}`, 'convert from and to buffers')();
+    notSimulated(`the ${refused ?? 'withIccProfile'} image option`, 'use buffers for input and output')();
   const copy = Object.fromEntries(Object.entries(others).map(([name, value]) => [name, withImagesInMemory(value)]));
   return file === undefined ? copy : { ...copy, buffer: fs.readFileSync(file) };
 }
@@ -55,7 +55,7 @@ const withoutRealFiles: Adapter = (work, options, ...rest) => work(withImagesInM
 const each = (names: string, entry: AddonEntry): Record<string, AddonEntry> =>
   Object.fromEntries(namesIn(names).map((name) => [name, entry]));
 
-/** By the name of the package, without a suffix for the platform. */
+/** How each addon is handled, keyed by package name without the platform suffix. */
 export const KNOWN_ADDONS: Readonly<Record<string, AddonEntry>> = {
   ...each('argon2 bcrypt @node-rs/crc32 @node-rs/xxhash', 'run'),
   ...each('bufferutil cbor-extract @cbor-extract/cbor-extract cpu-features keccak secp256k1 ssh2', 'hide'),

@@ -1,6 +1,6 @@
 /**
- * Lets a class be called without `new`, like the older classes of Node.js. `initialize` is the constructor that older
- * subclasses call on their own object: `net.Socket.call(this)`.
+ * Makes a class callable without `new`, like Node's older classes. `initialize` runs when an ES5-style subclass calls
+ * the constructor on its own instance, as in `net.Socket.call(this)`.
  */
 export function callableClass<Class extends new (...args: any[]) => object>(
   target: Class,

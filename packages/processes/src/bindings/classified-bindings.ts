@@ -1,7 +1,7 @@
 /**
  * Classifies the members of the real objects that all processes share: Node's native bindings, and namespaces such as
- * `Atomics`. A program can reach a real socket without any refused function, for example through the parent of a simulated
- * class. It then fails here.
+ * `Atomics`. A program could reach a real socket without calling any refused function, for example through a simulated
+ * class's base class. This table blocks those routes.
  */
 import { findDenials, type Classification } from '../confinement/classification.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
@@ -10,9 +10,9 @@ import { binding } from '../node-internals/private-parts.ts';
 import { SIMULATED_FILE_CALLS } from './fs/file-binding.ts';
 
 export interface SharedObject extends Classification {
-  /** Names it in errors. */
+  /** The name to use in error messages. */
   readonly name: string;
-  /** Undefined if this version of Node.js does not have it. */
+  /** The real object, or undefined if this Node.js version doesn't have it. */
   readonly owner: object | undefined;
 }
 
@@ -24,7 +24,7 @@ function ofClass(bindingName: string, name: string, classification: Classificati
   return { name: `Node's native ${name}`, owner: binding(bindingName)[name]?.prototype, ...classification };
 }
 
-const wayOut = 'use the classes that the modules of Node.js export, not their parents';
+const advice = 'use the classes that Node.js modules export, not their base classes';
 
 export function listSharedObjects(): readonly SharedObject[] {
   return [
@@ -46,25 +46,26 @@ export function listSharedObjects(): readonly SharedObject[] {
     ofClass('cares_wrap', 'ChannelWrap', {
       passed: 'cancel getServers',
       refused: `
-        getHostByAddr queryA queryAaaa queryAny queryCaa queryCname queryMx queryNaptr queryNs queryPtr querySoa querySrv
-        queryTlsa queryTxt setLocalAddress setServers`,
+        getHostByAddr queryA queryAaaa queryAny queryCaa queryCname queryMx queryNaptr queryNs queryPtr querySoa
+        querySrv queryTlsa queryTxt setLocalAddress setServers`,
     }),
     ofBinding('zlib', { passed: 'BrotliDecoder BrotliEncoder Zlib ZstdCompress ZstdDecompress crc32 crc32c' }),
     ofClass('tcp_wrap', 'TCP', {
-      passed:
-        'getTypeOfService getpeername getsockname owner reset setKeepAlive setNoDelay setSimultaneousAccepts setTypeOfService',
+      passed: `
+        getTypeOfService getpeername getsockname owner reset setKeepAlive setNoDelay setSimultaneousAccepts
+        setTypeOfService`,
       refused: 'bind bind6 connect connect6 listen open',
-      wayOut,
+      advice,
     }),
-    ofClass('pipe_wrap', 'Pipe', { passed: 'fchmod setPendingInstances', refused: 'bind connect listen open', wayOut }),
+    ofClass('pipe_wrap', 'Pipe', { passed: 'fchmod setPendingInstances', refused: 'bind connect listen open', advice }),
     ofClass('udp_wrap', 'UDP', {
       passed: `
         bufferSize disconnect fd getSendQueueCount getSendQueueSize getpeername getsockname owner recvStop setBroadcast
         setMulticastInterface setMulticastLoopback setMulticastTTL setTTL`,
       refused: `
-        addMembership addSourceSpecificMembership bind bind6 connect connect6 dropMembership dropSourceSpecificMembership
-        open recvStart send send6`,
-      wayOut,
+        addMembership addSourceSpecificMembership bind bind6 connect connect6 dropMembership
+        dropSourceSpecificMembership open recvStart send send6`,
+      advice,
     }),
     ofClass('process_wrap', 'Process', { refused: 'kill spawn' }),
     ofBinding('spawn_sync', { refused: 'spawn' }),
@@ -78,11 +79,11 @@ export function listSharedObjects(): readonly SharedObject[] {
       name: 'WebAssembly',
       owner: WebAssembly,
       passed: `
-        CompileError Exception Global Instance JSTag LinkError Memory Module RuntimeError SuspendError Suspending Table Tag
-        promising validate`,
+        CompileError Exception Global Instance JSTag LinkError Memory Module RuntimeError SuspendError Suspending Table
+        Tag promising validate`,
       simulated: 'compile instantiate',
       refused: 'compileStreaming instantiateStreaming',
-      wayOut: 'use `WebAssembly.instantiate`',
+      advice: 'use `WebAssembly.instantiate`',
     },
     {
       name: 'Blob',
@@ -102,7 +103,7 @@ export function listSharedObjects(): readonly SharedObject[] {
 
 type Replacement = readonly [owner: object, values: Readonly<Record<string, unknown>>];
 
-/** Returns a function or class that works as before, except in a process. */
+/** Wraps a function or class so that it throws inside a simulated process, but works normally elsewhere. */
 function outsideOfProcessesOnly(original: Function, refuse: () => never): Function {
   return new Proxy(original, {
     apply: (target, self, args) => (isProgramRunning() ? refuse() : Reflect.apply(target, self, args)),
@@ -117,14 +118,14 @@ function denyFunctions(shared: SharedObject): Replacement[] {
     const { name } = denial;
     const { value } = Object.getOwnPropertyDescriptor(owner, name)!;
     if (typeof value !== 'function') return [];
-    const refuse = notSimulated(`${name} of ${shared.name}`, denial.wayOut);
-    // Node's library may have taken a class from the binding before the run, so its methods are denied too.
+    const refuse = notSimulated(`${name} of ${shared.name}`, denial.advice);
+    // Node.js may have saved a reference to the class before the run, so deny its methods too.
     const methods = /^[A-Z]/.test(name) ? denyFunctions({ name: `Node's native ${name}`, owner: value.prototype }) : [];
     return [[owner, { [name]: outsideOfProcessesOnly(value, refuse) }], ...methods];
   });
 }
 
-/** Returns replacements for the denied functions of all shared objects, by owner. */
+/** Returns replacements for all denied functions, each paired with the shared object that it belongs to. */
 export function denySharedFunctions(): Replacement[] {
   return listSharedObjects().flatMap(denyFunctions);
 }

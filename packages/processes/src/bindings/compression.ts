@@ -1,8 +1,9 @@
 /**
- * Node's own `zlib` compresses in its thread pool, whose work would end after the run. During a run, its native objects do
- * the work at once, and call back later.
+ * Node's `zlib` compresses on the real thread pool, so its work wouldn't finish until after the run. During a run, its
+ * native objects therefore do the work synchronously and only defer the callback.
  *
- * Assumes that `write` and `writeSync` take the same arguments, and that the only function passed to `init` is the callback.
+ * Assumes that `write` and `writeSync` take the same arguments, and that the only function passed to `init` is the
+ * callback.
  */
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import { callBackLater } from '../guest/thread-pool.ts';
@@ -18,7 +19,7 @@ interface Compressor {
   onerror: Method;
 }
 
-/** The functions of Node.js that the native objects call after each write. */
+/** The Node.js callback that each native object invokes after a write. */
 const callbacks = new WeakMap<Compressor, Method>();
 
 function simulate({ init, write }: Compressor): Pick<Compressor, 'init' | 'write'> {
@@ -46,7 +47,7 @@ function simulate({ init, write }: Compressor): Pick<Compressor, 'init' | 'write
   };
 }
 
-/** The prototypes of the native classes, with the methods that take the place of their own. */
+/** The prototype of each native compressor class, paired with its replacement methods. */
 export const SIMULATED_COMPRESSORS = Object.values(
   binding<Record<string, { prototype?: Compressor }>>('zlib', 'Zlib'),
 ).flatMap(({ prototype }) =>

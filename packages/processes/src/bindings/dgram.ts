@@ -1,6 +1,6 @@
 /**
- * `node:dgram`: Node's own sockets, over simulated handles. Assumes that a socket has its handle in an object under the
- * symbol `state symbol`, and reads it from there for each call.
+ * `node:dgram`: Node's own sockets, running on simulated handles. Assumes that a socket stores its handle in an object
+ * under the `state symbol` key, and looks it up there on every call.
  */
 import dgram from 'node:dgram';
 import { findSymbol } from '../node-internals/private-parts.ts';
@@ -19,14 +19,14 @@ function stateOf(socket: dgram.Socket): SocketState {
 export function createDgram(context: HandleContext): typeof dgram {
   const member = context.guest.options.child?.member;
 
-  /** Takes the place of the handle that Node has created, which has not opened a real socket yet. */
+  /** Replaces the handle that Node.js created, which hasn't opened a real socket yet. */
   function replaceHandle(socket: dgram.Socket): void {
     const state = stateOf(socket);
     const { handle: native } = state;
     // An aborted signal has already closed the socket.
     if (native === null) return;
     const handle = new UdpHandle(context) as unknown as NonNullable<SocketState['handle']>;
-    // The owner and the function that looks up host names.
+    // Copy the handle's owner and its `lookup` function.
     for (const key of Reflect.ownKeys(native)) if (!(key in handle)) handle[key] = native[key];
     native.close();
     state.handle = handle;

@@ -1,6 +1,6 @@
 /**
- * Subscribers and stores of `node:diagnostics_channel` belong to one life of a process. Node.js has one list for all, so
- * they are in it only while their process handles an event.
+ * Keeps `node:diagnostics_channel` subscribers and stores private to the process that added them. Node.js keeps one
+ * global list, so they are only registered while their process is handling an event.
  */
 import { channel } from 'node:diagnostics_channel';
 import { findShownChanges } from '../isolation/own-changes.ts';
@@ -10,7 +10,7 @@ type ActiveChannel = Record<
   (entry: object, ...rest: unknown[]) => unknown
 >;
 
-/** The class of channels that have subscribers. Node.js does not export it. Assumes that a channel changes to it. */
+/** Returns Node's unexported prototype for active channels. Assumes that subscribing switches a channel to it. */
 function findActivePrototype(): ActiveChannel {
   const active = channel('barksim');
   const ignore = (): void => {};
@@ -22,7 +22,7 @@ function findActivePrototype(): ActiveChannel {
 
 export const activeChannelPrototype = findActivePrototype();
 
-/** Returns the two methods that add an entry to a channel, and remove it. */
+/** Wraps a pair of add and remove methods so that they track the current process's entries. */
 function registering(add: keyof ActiveChannel, remove: keyof ActiveChannel): Partial<ActiveChannel> {
   const { [add]: addEntry, [remove]: removeEntry } = activeChannelPrototype;
   return {

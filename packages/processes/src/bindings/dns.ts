@@ -10,7 +10,7 @@ type Functions = Record<string, (...args: any[]) => any>;
 /** Assumes that a resolver sends each query to its `_handle`, so that two resolvers can share one. */
 type Resolver = (dns.Resolver | dns.promises.Resolver) & { _handle: unknown };
 
-/** Returns the functions of a resolver, such as `resolve4`, so that they work without it. */
+/** Returns a resolver's methods, such as `resolve4`, as bound functions. */
 function functionsOf(resolver: Resolver): Functions {
   const functions: Functions = {};
   for (let each = Object.getPrototypeOf(resolver); each !== Object.prototype; each = Object.getPrototypeOf(each))
@@ -20,27 +20,27 @@ function functionsOf(resolver: Resolver): Functions {
 }
 
 export function createDns(): typeof dns {
-  // Node's own module has a default resolver for the whole process.
+  // Node's default resolver is global, so each simulated process needs its own.
   const resolver = new dns.Resolver() as Resolver;
   const promised = new dns.promises.Resolver() as Resolver;
   promised._handle = required('_handle of dns.Resolver', resolver._handle);
   let order = 'verbatim';
   const shared = {
-    /** A new resolver, because queries in progress keep their servers. */
+    /** Switches to a new handle, because queries in flight keep using the old servers. */
     setServers(servers: readonly string[]) {
       const next = new dns.Resolver() as Resolver;
       next.setServers(servers);
       resolver._handle = promised._handle = next._handle;
     },
-    // No name has addresses of both families, so the order changes no result.
+    // The order is only stored. Simulated lookups always list IPv4 addresses first.
     setDefaultResultOrder(given: Parameters<typeof dns.setDefaultResultOrder>[0]) {
-      // Node's own function reports an invalid order.
+      // Let Node.js throw its own error for an invalid order.
       if (!['verbatim', 'ipv4first', 'ipv6first'].includes(given)) dns.setDefaultResultOrder(given);
       order = given;
     },
     getDefaultResultOrder: () => order,
   };
-  // Node's own functions may have kept the binding from before the run.
+  // Node's promise-based functions may still hold references to the real binding.
   const lookup = promisify(dns.lookup);
   const promises = {
     ...dns.promises,

@@ -1,8 +1,8 @@
 /**
- * Gives each life its own HTTP parsers, and closes them at its end. Native code keeps a parser alive until it is closed,
- * and with it the socket, the process and the whole run.
+ * Gives each process its own HTTP parsers, and closes them when it exits. Native code keeps a parser alive until it is
+ * closed, which would leak the socket, the process and the whole run.
  *
- * Assumes that Node.js gets each parser from `alloc` of its free list, and returns it with `free`.
+ * Assumes that Node.js takes every parser from its free list with `alloc`, and returns it with `free`.
  */
 import { realModule } from '../confinement/modules.ts';
 import { currentGuest } from '../guest/current-guest.ts';
@@ -16,7 +16,7 @@ interface Parser {
 interface FreeList {
   ctor(): Parser;
   alloc(): Parser;
-  /** Returns whether the list has taken the parser. */
+  /** Returns whether the list kept the parser for reuse. */
   free(parser: Parser): boolean;
 }
 

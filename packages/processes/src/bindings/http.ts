@@ -1,11 +1,11 @@
 /**
  * `node:http`: Node's own client, server and parser, over simulated sockets. Assumes that:
  *
- * - `_storeHeader` writes the text of all headers to `_header`;
- * - a request without an agent uses the option `_defaultAgent`;
- * - a listening server keeps its parsers and its real interval under the symbols that `findInternal` gets;
- * - it lists these parsers only with `all`, `idle` and `active`;
- * - the listener of a socket that answers errors is named `socketOnError`.
+ * - `_storeHeader` serializes all headers into `_header`;
+ * - a request without an agent uses the `_defaultAgent` option;
+ * - a listening server stores its parsers and its real interval timer under the symbols passed to `findInternal`;
+ * - it only lists those parsers through `all`, `idle` and `active`;
+ * - the socket listener that responds to errors is named `socketOnError`.
  */
 import http from 'node:http';
 import type net from 'node:net';
@@ -31,21 +31,21 @@ interface Parser {
   readonly socket: net.Socket | null;
   readonly incoming: http.IncomingMessage | null;
 }
-/** The parsers of the connections of a server. Node's own list of expired ones uses real time. */
+/** The parsers for a server's connections. Node's `expired` method is left out, because it uses wall-clock time. */
 type ConnectionsList = Record<'all' | 'idle' | 'active', () => Parser[]>;
 interface ServerInternals {
   readonly connectionsCheckingInterval: number;
   [internal: symbol]: unknown;
 }
 
-/** The position of the connection of each parser, among all that servers have accepted. */
+/** The order in which connections were accepted across all servers, keyed by parser. */
 const positions = new WeakMap<object, number>();
 let acceptedCount = 0;
 
-/** When a parser has started to wait for a request, or for the rest of it. */
+/** When each parser started waiting for a request, or for the rest of one. */
 const waitingSince = new WeakMap<object, Micros>();
 
-/** Shared by all parsers, because Node uses them again for other connections. */
+/** Records when a request starts. All parsers share this function, because Node.js reuses them across connections. */
 function noteMessageBegin(this: Parser): void {
   const guest = findCurrentGuest();
   if (guest !== null) waitingSince.set(this, guest.clock.uptimeMicros);
@@ -53,7 +53,7 @@ function noteMessageBegin(this: Parser): void {
 
 const DATE = '\r\nDate: ';
 
-/** `headers` is an object, a list of pairs, or a list of names and values in turns. */
+/** Whether there is a `Date` header. `headers` is an object, a list of pairs, or a flat list of names and values. */
 function hasDate(headers: unknown): boolean {
   const names = Array.isArray(headers) ? headers.flat() : Object.keys(headers ?? {});
   return names.some((name) => String(name).toLowerCase() === 'date');
@@ -62,7 +62,7 @@ function hasDate(headers: unknown): boolean {
 const isChunk = (chunk: unknown): chunk is string | Uint8Array =>
   typeof chunk === 'string' || chunk instanceof Uint8Array;
 
-/** Not a member of the response, because programs may call the methods below on other objects. */
+/** Stored outside the response, because programs can call the methods below on other objects. */
 const responseListeners = new WeakMap<object, ResponseListener>();
 const requestListeners = new WeakMap<object, ClientRequestListener>();
 
@@ -101,7 +101,7 @@ class ServerResponse extends http.ServerResponse {
     return super.emit(event, ...args);
   }
 
-  /** Node caches the `Date` header in real time. Replaces it in the text of the headers, so that their order remains. */
+  /** Node's cached `Date` header uses wall-clock time, so overwrite it in place, which preserves the header order. */
   _storeHeader(firstLine: string, headers: unknown): void {
     const internals = http.ServerResponse.prototype as unknown as { _storeHeader(first: string, all: unknown): void };
     internals._storeHeader.call(this, firstLine, headers);
@@ -114,9 +114,9 @@ class ServerResponse extends http.ServerResponse {
   }
 }
 
-/** The class `ServerResponse` of all processes. */
+/** The `ServerResponse` class, shared by all processes. */
 export const SimulatedResponse = callableClass(ServerResponse);
-// During a run, this would count as a process's change to a shared class.
+// Do this at load time. During a run, it would look as if a process had modified a shared class.
 imitate(ServerResponse, http.ServerResponse);
 
 /** Closes connections whose requests do not arrive within `headersTimeout` and `requestTimeout`, in virtual time. */
@@ -130,13 +130,13 @@ function checkTimeouts(server: http.Server, guest: Guest): void {
     const limits = [server.requestTimeout, hasHeaders ? 0 : server.headersTimeout];
     if (socket === null || !limits.some((limit) => limit > 0 && waitedMillis > limit)) continue;
     const error = Object.assign(new Error('Request timeout'), { code: 'ERR_HTTP_REQUEST_TIMEOUT' });
-    // Node's listener answers with status 408, or emits `clientError`.
+    // Node's listener responds with a 408, or emits `clientError`.
     const handleError = socket.listeners('error').find(({ name }) => name === 'socketOnError');
     handleError?.call(socket, error);
   }
 }
 
-/** Lists the oldest connection first. Node.js sorts idle ones by their address in memory, and closes them in that order. */
+/** Sorts connections oldest first. Node.js would close idle ones by memory address, which isn't deterministic. */
 function sortConnections(connections: ConnectionsList): void {
   const unsorted: ConnectionsList = Object.getPrototypeOf(connections);
   const byPosition = (left: Parser, right: Parser): number => positions.get(left)! - positions.get(right)!;
@@ -147,7 +147,7 @@ function sortConnections(connections: ConnectionsList): void {
     });
 }
 
-/** Call this when a server listens. Replaces the real interval that Node.js starts, and the order of its connections. */
+/** Makes a server's timeout checks and connection order deterministic. Call this when the server starts listening. */
 export function replaceConnectionTracking(server: http.Server, guest: Guest): void {
   sortConnections(findInternal(server, 'http.server.connections') as ConnectionsList);
   (findInternal(server, 'http.server.connectionsCheckingInterval') as NodeJS.Timeout).close();
@@ -157,7 +157,7 @@ export function replaceConnectionTracking(server: http.Server, guest: Guest): vo
   server.once('close', () => interval.close());
 }
 
-/** Records the position of a new connection, and when requests begin on it. */
+/** Gives a new connection its sequence number, and tracks when its requests start. */
 export function watchParser({ parser }: { parser?: Parser & Record<number, unknown> }): void {
   if (parser === undefined) return;
   acceptedCount += 1;
@@ -171,7 +171,7 @@ function findInternal(server: http.Server, description: string): unknown {
 }
 
 export function createHttp(guest: Guest, { module: simulatedNet, simulateServer }: SimulatedNet): typeof http {
-  /** Returns the arguments of the constructor of a server, with our class of responses. */
+  /** Adds our `ServerResponse` class to a server's constructor arguments. */
   const withResponseClass = ([options, listener]: readonly any[]): [any, any] => {
     if (typeof options === 'function') return [{ ServerResponse }, options];
     const isValid = options === undefined || (typeof options === 'object' && !Array.isArray(options));
@@ -190,7 +190,7 @@ export function createHttp(guest: Guest, { module: simulatedNet, simulateServer 
     }
   }
 
-  /** For older subclasses, which call the constructor on their own object. */
+  /** Supports ES5-style subclasses, which call the constructor on their own instance. */
   function initializeServer(this: http.Server, ...args: any[]): void {
     Reflect.apply(http.Server, this, withResponseClass(args));
     simulateTimeouts(this);
@@ -199,10 +199,10 @@ export function createHttp(guest: Guest, { module: simulatedNet, simulateServer 
   class Agent extends http.Agent {
     constructor(options?: http.AgentOptions) {
       super(options);
-      // Node.js connects to the proxy in its own `createConnection`.
+      // Node's proxy support is in `createConnection`, which this class replaces.
       const variables = Object.entries((options as { proxyEnv?: object } | undefined)?.proxyEnv ?? {});
       if (variables.some(([name, value]) => /^https?_proxy$/i.test(name) && value))
-        notSimulated('the option proxyEnv of an agent', 'set no proxy in the simulation')();
+        notSimulated('the proxyEnv agent option', 'do not configure a proxy in the simulation')();
     }
 
     override createConnection(...args: any[]): net.Socket {
@@ -232,7 +232,7 @@ export function createHttp(guest: Guest, { module: simulatedNet, simulateServer 
   const module = {
     ...http,
     Agent: callableClass(Agent),
-    /** Programs may replace it. */
+    /** Programs can replace this agent. */
     globalAgent: new Agent({ keepAlive: true, scheduling: 'lifo', timeout: KEEP_ALIVE_MILLIS }) as http.Agent,
     Server: callableClass(Server, initializeServer),
     ServerResponse: SimulatedResponse,

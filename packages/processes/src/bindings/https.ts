@@ -1,4 +1,4 @@
-/** `node:https`: the simulated `http`, on connections that only look encrypted. Assumes `_defaultAgent`, like `http.ts`. */
+/** `node:https`: the simulated `http` over connections that only look encrypted. Also relies on `_defaultAgent`. */
 import type http from 'node:http';
 import type https from 'node:https';
 import type net from 'node:net';
@@ -43,7 +43,7 @@ export function createHttps(simulatedHttp: typeof http, simulatedTls: typeof tls
 
   const module = {
     Agent: callableClass(Agent),
-    /** Programs may replace it. */
+    /** Programs can replace this agent. */
     globalAgent: new Agent({ keepAlive: true, scheduling: 'lifo', timeout: 5_000 }),
     Server: callableClass(Server),
     createServer: (...args: any[]) => new Server(...args),

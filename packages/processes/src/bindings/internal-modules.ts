@@ -1,9 +1,9 @@
 /**
- * Node's internal modules, and copies of them that run on other modules and bindings.
+ * Gives access to Node's internal modules, and creates copies of them with their dependencies replaced.
  *
- * No function gives access to these. Assumes that `process._linkedBinding` is a closure of Node's internal loader, whose
- * variables the inspector can read. That opens no port and enables no debugger. `process.binding` is such a closure too,
- * but traps, guards and `--pending-deprecation` wrap it.
+ * Node.js has no API for this. We assume that `process._linkedBinding` is a closure inside Node's internal loader, and
+ * read its variables with the inspector, which doesn't open a port or enable the debugger. `process.binding` would work
+ * too, except that traps, guards and `--pending-deprecation` wrap it.
  */
 import process from 'node:process';
 import vm from 'node:vm';
@@ -17,16 +17,16 @@ interface InternalLoader {
   readonly primordials: object;
 }
 
-/** The inspector returns no objects, so it stores its result in this member of `process` for a moment. */
+/** The inspector can't return live objects, so it briefly stores its result in this property of `process`. */
 const RESULT = 'barksimScopes';
 
 function readScopes(): readonly { readonly object: object }[] {
   const session = new (realModule('inspector').Session)();
   const post = (method: string, parameters: object): any => {
     let reply: unknown;
-    // The reply comes at once.
+    // The callback runs synchronously.
     session.post(method, parameters, (_error: unknown, result: unknown) => (reply = result));
-    return required(`${method} of the inspector`, reply);
+    return required(`the inspector's ${method}`, reply);
   };
   session.connect();
   try {
@@ -57,7 +57,7 @@ function findLoader(): InternalLoader {
   return loader;
 }
 
-/** `id` is such as `internal/timers`. */
+/** Returns one of Node's internal modules, such as `internal/timers`. */
 export function internalModule(id: string): any {
   const { requireBuiltin } = findLoader();
   return outsideOfGuests(() => requireBuiltin(id));
@@ -67,7 +67,7 @@ export function internalBinding(name: string): any {
   return findLoader().internalBinding(name);
 }
 
-/** The modules and bindings that a copy gets instead of Node's own, by name. */
+/** The modules and bindings that a copy uses instead of Node's own, keyed by name. */
 interface Replacements {
   readonly modules: Readonly<Record<string, unknown>>;
   readonly bindings: Readonly<Record<string, unknown>>;
@@ -76,7 +76,7 @@ interface Replacements {
 const PARAMETERS = ['exports', 'require', 'module', 'process', 'internalBinding', 'primordials'];
 const compiled = new Map<string, Function>();
 
-/** Evaluates the source of a module of the running Node.js again, and returns its exports. */
+/** Evaluates a fresh copy of one of Node's internal modules, and returns its exports. */
 export function copyInternalModule(id: string, { modules, bindings }: Replacements): any {
   if (!compiled.has(id)) {
     const compile = (): Function =>

@@ -1,6 +1,6 @@
 /**
- * `node:module` and `require`, for one life of a process. Tracers, bundlers and test tools replace the members with an
- * underscore. So each `require` goes through them, with the arguments and in the order of Node.js.
+ * `node:module` and `require` for one process. Tracers, bundlers and test tools patch private members such as `_load`,
+ * so every `require` calls them in the same order and with the same arguments as Node.js does.
  */
 import RealModule, { builtinModules, isBuiltin, SourceMap } from 'node:module';
 import path from 'node:path/posix';
@@ -24,7 +24,7 @@ export interface CommonJsModule {
 /** What `Module` needs from the loader. */
 export interface ModuleSystem {
   readonly process: { argv: readonly string[]; cwd(): string; mainModule?: CommonJsModule };
-  /** Returns a file, or the specifier itself if it is builtin. */
+  /** Returns a file path, or the specifier itself for a built-in module. */
   resolve(specifier: string, importer: string): string;
   isBuiltin(specifier: string): boolean;
   getBuiltin(specifier: string): unknown;
@@ -47,7 +47,7 @@ export interface CommonJs {
 const WRAPPER = ['(function (exports, require, module, __filename, __dirname) { ', '\n});'];
 
 export function createCommonJs(system: ModuleSystem): CommonJs {
-  // Not a class, because programs call it on objects of their own.
+  // This can't be a class, because programs call it on their own objects.
   const Module: any = function Module(this: CommonJsModule, id = '', parent?: CommonJsModule | null) {
     Object.assign(this, { id, path: path.dirname(id), exports: {}, filename: null, loaded: false, children: [] });
     Object.defineProperty(this, 'parent', { value: parent, writable: true, configurable: true });
@@ -85,7 +85,7 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     const importers = options?.paths?.map(importerIn) ?? [parent?.filename ?? importerIn('.')];
     let firstError: unknown;
     for (const importer of importers.length === 0 ? [importerIn('.')] : importers) {
-      // The loader knows the first three extensions. Programs add others.
+      // The loader already tries the first three extensions. Any others were registered by the program.
       for (const extension of ['', ...Object.keys(Module._extensions).slice(3)]) {
         try {
           return system.resolve(request + extension, importer);
@@ -112,7 +112,8 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     const text = String(name).startsWith('file:') ? textOf(new URL(name)) : name;
     if (typeof text !== 'string' || !path.isAbsolute(text))
       throw invalidValue(
-        `The argument 'filename' must be a file URL object, file URL string, or absolute path string. Received ${inspect(name)}`,
+        "The argument 'filename' must be a file URL object, file URL string, or absolute path string. " +
+          `Received ${inspect(name)}`,
       );
     const filename = text.endsWith('/') ? `${text}noop.js` : text;
     return requireOf(Object.assign(new Module(filename), { filename, paths: nodeModulePaths(path.dirname(filename)) }));
@@ -158,11 +159,11 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
     wrap: (source: string) => WRAPPER.join(source),
     // Imports of builtin modules always read the current value.
     syncBuiltinESMExports() {},
-    // barksim maps the positions in its reports itself.
+    // barksim applies source maps itself when it writes reports.
     findSourceMap: () => undefined,
     getSourceMapsSupport: () => ({ enabled: false, nodeModules: false, generatedCode: false }),
     setSourceMapsSupport() {},
-    // Programs must expect that the cache cannot be enabled.
+    // Report the compile cache as disabled, which programs have to handle anyway.
     constants: { compileCacheStatus: { FAILED: 0, ENABLED: 1, ALREADY_ENABLED: 2, DISABLED: 3 } },
     enableCompileCache: () => ({ status: 3 }),
     getCompileCacheDir: () => undefined,
@@ -188,7 +189,7 @@ export function createCommonJs(system: ModuleSystem): CommonJs {
         try {
           return system.resolve(path.resolve(directory, request), path.resolve(directory, 'noop.js'));
         } catch {
-          // It may be in the next directory.
+          // Try the next directory.
         }
       }
       return false;

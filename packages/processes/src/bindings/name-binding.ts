@@ -1,8 +1,8 @@
 /**
- * Node's own `dns` module runs on the functions of an internal binding. During a run, these functions use the names of the
- * simulated network instead. Node's `net` and `dgram` look names up in this way too.
+ * Node's `dns` module is built on an internal binding. During a run, the binding's functions resolve host names on the
+ * simulated network. This also covers lookups by `net` and `dgram`.
  *
- * Assumes that Node.js looks these functions up in the binding for each call, and waits for `oncomplete` of its request.
+ * Assumes that Node.js looks these functions up on every call, and waits for the request's `oncomplete`.
  */
 import { V4MAPPED } from 'node:dns';
 import { isIP } from 'node:net';
@@ -25,15 +25,15 @@ export const nameBinding = binding<{ ChannelWrap: { prototype: object } }>(
   'getnameinfo',
 );
 
-/** As in glibc. */
+/** glibc's default. */
 const RESOLVER_TIMEOUT_MILLIS = 5_000;
-/** Short, so that a cache that respects it follows a deploy within a run. */
+/** Kept short so that DNS caches can pick up a deploy within a single run. */
 const TTL_SECONDS = 1;
 const DEFAULT_SERVER: Server = ['10.0.0.0', 53];
-/** The error number of `setServers` during a query. */
+/** The error that `setServers` returns while a query is pending. */
 const PENDING_QUERIES = -1_000;
 
-/** Completes a request in a tick, or with `failure` after a timeout if a fault prevents the node from looking up names. */
+/** Completes a request on the next tick. During a DNS fault, it times out with `failure` instead. */
 function answer(request: Request, failure: string | number, results: readonly unknown[], timeoutMillis: number): void {
   const guest = currentGuest();
   if (!guest.resolvesNames) guest.timers.setTimer(() => request.oncomplete(failure), timeoutMillis, []);
@@ -62,7 +62,7 @@ function getnameinfo(request: Request, address: string, port: number): number {
   return 0;
 }
 
-/** Answers the queries of a `Resolver`. Names have addresses, and no other records. */
+/** Answers a `Resolver`'s queries. Only address records exist. */
 class Channel {
   readonly #hostNames = new HostNames(currentGuest());
   readonly #timeoutMillis: number;
@@ -76,14 +76,14 @@ class Channel {
   #answer(request: Request, ...results: unknown[]): number {
     this.#pending.add(request);
     const oncomplete = (...outcome: unknown[]): void => {
-      // A cancelled request is complete already.
+      // A canceled request has already been completed.
       if (this.#pending.delete(request)) request.oncomplete(...(outcome as [null]));
     };
     answer({ oncomplete }, 'ETIMEOUT', results, this.#timeoutMillis);
     return 0;
   }
 
-  /** Answers with what `describe` returns for the addresses of the name. */
+  /** Looks up the name's addresses and replies with the records that `describe` builds from them. */
   #find(request: Request, name: string, describe: (addresses: string[]) => readonly unknown[] | undefined): number {
     const addresses = this.#hostNames.find(name);
     if (addresses.length === 0) return this.#answer(request, 'ENOTFOUND');

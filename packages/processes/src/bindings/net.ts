@@ -1,6 +1,6 @@
 /**
- * `node:net`: Node's own sockets and servers, over simulated handles. Assumes that `connect` and `_listen2` create a real
- * handle only if `_handle` is empty, and that `connect` resets a destroyed socket as `renewHandle` does.
+ * `node:net`: Node's own sockets and servers, over simulated handles. Assumes that `connect` and `_listen2` create a
+ * real handle only if `_handle` is empty, and that `connect` resets a destroyed socket as `renewHandle` does.
  */
 import net from 'node:net';
 import { errnoOf } from '../errors/system-error.ts';
@@ -32,18 +32,18 @@ const normalize: (args: readonly unknown[]) => NormalizedArgs = required(
 );
 const IS_NORMALIZED = required('the symbol of normalized arguments', Object.getOwnPropertySymbols(normalize([]))[0]);
 
-/** Node passes on arguments that it has already normalized. */
+/** Like `normalize`, but also accepts arguments that Node.js has already normalized. */
 function normalizeArgs(args: readonly any[]): NormalizedArgs {
   return Array.isArray(args[0]) && IS_NORMALIZED in args[0] ? (args[0] as NormalizedArgs) : normalize(args);
 }
 
-/** Node's `net` keeps the timer of a socket under this symbol, and refreshes it after each read and write. */
+/** Node's `net` stores a socket's idle timer under this symbol, and refreshes it after each read and write. */
 const TIMEOUT = findSymbol(new net.Socket(), 'timeout');
-/** The buffer of the option `onread`, and the function that returns the next one. */
+/** The symbols for the `onread` option's buffer, and for the function that supplies the next buffer. */
 const BUFFER = findSymbol(new net.Socket(), 'kBuffer');
 const NEXT_BUFFER = findSymbol(new net.Socket(), 'kBufferGen');
 
-/** Node.js 20 ignores the option `reusePort`. */
+/** Node.js 20 ignores the `reusePort` option. */
 const HAS_REUSE_PORT = 'UV_TCP_REUSEPORT' in binding('tcp_wrap', 'constants').constants;
 
 const MAX_TIMEOUT_MILLIS = 2 ** 31 - 1;
@@ -53,11 +53,11 @@ type AnyServer = new (...args: any[]) => net.Server;
 export interface SimulatedNet {
   /** The module, as programs see it. */
   readonly module: typeof net;
-  /** Lets a server class of Node.js, of `net` or `http`, listen in the simulation. */
+  /** Subclasses a `net` or `http` server class so that it listens on the simulated network. */
   simulateServer<Base extends AnyServer>(base: Base): Base;
 }
 
-/** Returns a function that connects a handle to its socket, as the constructor does for a handle that it is given. */
+/** Returns a function that attaches a handle to its socket, the way the `Socket` constructor does. */
 function findAdoption(context: HandleContext): (socket: net.Socket) => void {
   const handle = new ConnectionHandle(context) as any;
   const socket = new net.Socket({ handle } as object);
@@ -77,7 +77,7 @@ export function createNet(context: HandleContext): SimulatedNet {
   const adoptHandle = findAdoption(context);
   const settings = createSettings();
 
-  /** Without a handle, Node would create a real one. */
+  /** Makes sure that the socket has a simulated handle, because Node.js would otherwise create a real one. */
   function renewHandle(socket: net.Socket): void {
     const internals = socket as unknown as SocketInternals;
     if (socket.destroyed) {
@@ -100,7 +100,7 @@ export function createNet(context: HandleContext): SimulatedNet {
     return lookUpAll({ guest, socket, attemptMillis }, lookup ?? undefined);
   }
 
-  // Without private members, because accepted sockets only get the prototype of this class.
+  // This class can't have private members, because accepted sockets get its prototype without being constructed by it.
   class Socket extends net.Socket {
     override connect(...args: any[]): this {
       const normalized = normalizeArgs(args);
@@ -108,12 +108,12 @@ export function createNet(context: HandleContext): SimulatedNet {
       if (options.autoSelectFamilyAttemptTimeout !== undefined)
         checkAttemptTimeout(options.autoSelectFamilyAttemptTimeout);
       const isAutomatic = options.autoSelectFamily ?? settings.getDefaultAutoSelectFamily!();
-      // Node.js reports other values.
+      // Leave invalid values for Node.js to reject.
       if (typeof isAutomatic === 'boolean')
         normalized[0] = { ...options, autoSelectFamily: false, lookup: chooseLookup(this, options, isAutomatic) };
       if (options.port !== undefined || options.path) renewHandle(this);
       super.connect(normalized as any);
-      // Node's `connect` has replaced `write` with that of its own class.
+      // Node's `connect` resets `write` to the base class's method, so restore ours.
       Reflect.deleteProperty(this, 'write');
       if (this.write !== Socket.prototype.write) this.write = Socket.prototype.write;
       return this;
@@ -130,7 +130,7 @@ export function createNet(context: HandleContext): SimulatedNet {
       const isValid = Number.isFinite(delayMillis) && delayMillis >= 0;
       const internals = this as any;
       if (isValid) internals[TIMEOUT]?.close();
-      // Node's implementation reports invalid arguments, and removes the callback.
+      // Let Node.js handle invalid arguments, and a zero delay, which removes the callback.
       if (delayMillis === 0 || !isValid) return super.setTimeout(delayMillis, callback);
       if (callback !== undefined) super.setTimeout(0, callback);
       if (this.destroyed) return this;
@@ -148,9 +148,9 @@ export function createNet(context: HandleContext): SimulatedNet {
     }
   }
 
-  /** Servers that do not share their port with the other workers of a cluster. */
+  /** Servers that don't share their port with other cluster workers. */
   const exclusiveServers = new WeakSet<net.Server>();
-  /** Servers with `reusePort`, which share it with any process of the machine that has this option too. */
+  /** Servers that set `reusePort`. They share their port with any process on the machine that also sets it. */
   const reusingServers = new WeakSet<net.Server>();
   const listenStacks = new WeakMap<net.Server, string>();
 
@@ -176,14 +176,14 @@ export function createNet(context: HandleContext): SimulatedNet {
         return super.listen(...args);
       }
 
-      /** Node calls this to create the handle, unless there is one. */
+      /** Node.js creates a real handle here unless the server already has one. */
       _listen2(address: string | null, port: number, type: number, backlog: number, fd?: number, flags?: number): void {
         const server = this as any;
         const listen = (...args: unknown[]): void => (base.prototype as any)._listen2.apply(this, args);
         if (server._handle) {
           listen(address, port, type, backlog, fd, flags);
         } else if (typeof fd === 'number' && fd >= 0) {
-          // No descriptor of a simulated process is a socket.
+          // In a simulated process, a file descriptor never refers to a socket.
           server._handle = { listen: () => errnoOf('EINVAL'), close() {} };
           listen(address, port, type, backlog, fd, flags);
         } else if (port < 0) {
@@ -228,7 +228,8 @@ export function createNet(context: HandleContext): SimulatedNet {
 
 /** Settings that Node keeps for the whole process. Each simulated process has its own. */
 function createSettings(): Partial<typeof net> {
-  let [isAutomatic, attemptMillis] = [true, 250];
+  let isAutomatic = true;
+  let attemptMillis = 250;
   return {
     getDefaultAutoSelectFamily: () => isAutomatic,
     setDefaultAutoSelectFamily(value) {

@@ -1,4 +1,4 @@
-/** Passes a connection to another process. Assumes that a socket has its handle in `_handle`, and accepts one as an option. */
+/** Passes a connection to another process. Relies on `net.Socket`'s `_handle` property and `handle` option. */
 import dgram from 'node:dgram';
 import net from 'node:net';
 import { codedError } from '../errors/argument-errors.ts';
@@ -7,7 +7,7 @@ import { HostNames } from '../guest/host-names.ts';
 import type { Life } from '../guest/life.ts';
 import type { ConnectionHandle } from './handles/connection-handle.ts';
 
-const WAY_OUT = 'let the workers of `cluster` listen on the same port';
+const ADVICE = 'have `cluster` workers listen on the same port';
 
 /** Returns a function that creates the socket in the receiver, or undefined if there is no connection to pass. */
 export function sendSocket(
@@ -16,10 +16,10 @@ export function sendSocket(
   receiver: Life | undefined,
 ): ((module: typeof net) => net.Socket) | undefined {
   if (socket instanceof net.Server || socket instanceof dgram.Socket)
-    notSimulated('sending a server or a UDP socket to another process', WAY_OUT)();
+    notSimulated('sending a server or a UDP socket to another process', ADVICE)();
   if (!(socket instanceof net.Socket))
     throw codedError('ERR_INVALID_HANDLE_TYPE', 'This handle type cannot be sent', TypeError);
-  if (keepOpen === true) notSimulated('sending a socket with `keepOpen`', WAY_OUT)();
+  if (keepOpen === true) notSimulated('sending a socket with `keepOpen`', ADVICE)();
   const own = (socket as { _handle?: ConnectionHandle | null })._handle;
   const isReceived = receiver?.guest.isDead === false;
   const handle = isReceived ? own?.moveTo({ ...receiver, hostNames: new HostNames(receiver.guest) }) : undefined;

@@ -1,8 +1,9 @@
 /**
- * The option `autoSelectFamily`: a socket tries the addresses of a name in turn (RFC 8305). Node's own implementation uses
- * real handles and timers. Here, Node.js connects to the first address, and the handle goes on to the others.
+ * Implements `autoSelectFamily`, which makes a socket try each of a host's addresses in turn (RFC 8305). Node's own
+ * implementation uses real handles and timers. Here, Node.js connects to the first address, and the simulated handle
+ * falls back to the others.
  *
- * Assumes that Node.js calls `connect` or `connect6` of the handle right after the lookup.
+ * Assumes that Node.js calls the handle's `connect` or `connect6` right after the lookup.
  */
 import dns, { type LookupAddress } from 'node:dns';
 import { isIP, type BlockList, type LookupFunction, type Socket } from 'node:net';
@@ -15,11 +16,11 @@ import type { PendingRequest } from './handles/stream-handle.ts';
 interface Attempts {
   readonly guest: Guest;
   readonly socket: Socket;
-  /** Time for each address but the last. */
+  /** The connection timeout for every address but the last. */
   readonly attemptMillis: number;
 }
 
-/** Returns the valid addresses, each once. The families take turns. */
+/** Returns the valid addresses without duplicates, alternating between address families. */
 function sortAddresses(found: readonly LookupAddress[]): LookupAddress[] {
   const valid = found.filter(
     ({ address, family }, index) =>
@@ -31,7 +32,7 @@ function sortAddresses(found: readonly LookupAddress[]): LookupAddress[] {
   return valid.toSorted((left, right) => rankOf(left) - rankOf(right));
 }
 
-/** Returns the function with which the socket looks its host up. */
+/** Returns a `lookup` function that makes the socket try all of the host's addresses. */
 export function lookUpAll(attempts: Attempts, lookup: LookupFunction = dns.lookup as LookupFunction): LookupFunction {
   const { socket } = attempts;
   return (host, options, callback) =>

@@ -1,6 +1,6 @@
 /**
- * The handshake of the TLS model: each side sends one line of text. It carries what programs can observe, so it also works
- * through proxies, and fails between a TLS socket and a plain one.
+ * The simulated TLS handshake, in which each side sends one line of text with everything that programs can observe.
+ * Because it really goes over the connection, it works through proxies and fails if only one side uses TLS.
  */
 import process from 'node:process';
 import type { Duplex } from 'node:stream';
@@ -8,15 +8,15 @@ import { TLS_HELLO_START } from '@barksim/wire';
 
 export interface Hello {
   readonly servername?: string | undefined;
-  /** Those that the client offers, or the one that the server has chosen (ALPN, RFC 7301). */
+  /** The protocols that the client offers, or the one that the server chose (ALPN, RFC 7301). */
   readonly protocols?: readonly string[] | undefined;
-  /** In PEM format. */
+  /** The sender's certificate, in PEM format. */
   readonly certificate?: string | undefined;
-  /** Why the server refuses the client, in the words of OpenSSL. */
+  /** Why the server rejected the client, using OpenSSL's wording. */
   readonly alert?: string | undefined;
 }
 
-/** Returns an error like those of OpenSSL. `reason` is such as `wrong version number`. */
+/** Returns an OpenSSL-style error for a reason such as `wrong version number`. */
 export function sslError(reason: string): Error {
   const code = `ERR_SSL_${reason.toUpperCase().replaceAll(' ', '_')}`;
   return Object.assign(new Error(`SSL routines: ${reason}`), { library: 'SSL routines', reason, code });
@@ -26,7 +26,7 @@ export function sendHello(socket: Duplex, hello: Hello): void {
   socket.write(`${TLS_HELLO_START}${JSON.stringify(hello)}\n`, 'latin1');
 }
 
-/** Holds back what the program writes before the handshake. `replay` sends it, after `stop`. */
+/** Buffers the program's writes during the handshake. Call `stop` and then `replay` to send them. */
 export function holdWrites(socket: Duplex): { stop(): void; replay(): void } {
   const held: (() => void)[] = [];
   const hold =
@@ -48,21 +48,22 @@ function parseHello(line: string): Hello | Error {
   try {
     return { ...JSON.parse(line.slice(TLS_HELLO_START.length)) };
   } catch {
-    // A fault has damaged it.
+    // A fault corrupted the line.
     return sslError('decryption failed or bad record mac');
   }
 }
 
 /**
- * Reads the peer's line before the stream's listeners can see it. `onHello` gets undefined if the stream ends first. It calls
- * `release` to let the later bytes through.
+ * Reads the peer's handshake line before the stream's listeners can see it. `onHello` receives undefined if the stream
+ * ends first. It must call `release` to let the remaining bytes through.
  */
 export function receiveHello(
   socket: Duplex,
   onHello: (hello: Hello | Error | undefined, release: () => void) => void,
 ): void {
   let text = '';
-  let [hasEnded, isComplete] = [false, false];
+  let hasEnded = false;
+  let isComplete = false;
   const release = (): void => {
     Reflect.deleteProperty(socket, 'push');
     const rest = text.slice(text.indexOf('\n') + 1);

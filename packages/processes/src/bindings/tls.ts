@@ -1,6 +1,6 @@
 /**
- * `node:tls` without encryption, so that traces stay readable. A handshake takes one round trip, in which both sides agree
- * on a protocol and exchange their certificates. Nobody verifies these.
+ * `node:tls` without encryption, so that traces stay readable. A handshake takes one round trip, in which the two sides
+ * agree on a protocol and exchange certificates. The certificates aren't verified.
  */
 import { X509Certificate } from 'node:crypto';
 import type net from 'node:net';
@@ -16,13 +16,13 @@ type Options = tls.TlsOptions & tls.ConnectionOptions;
 
 const HANDSHAKE_TIMEOUT_MILLIS = 120_000;
 
-/** Options whose whole purpose needs real TLS. */
+/** Options that can't work without real TLS. */
 const REFUSED_OPTIONS = ['onread', 'pskCallback', 'requestOCSP', 'enableTrace'];
 
 const refused = (owner: string, names: string): object =>
   Object.fromEntries(names.split(' ').map((name) => [name, notSimulated(`${name} of ${owner}`)]));
 
-/** The members of an encrypted connection. */
+/** The members that make a plain socket look like a TLS socket. */
 const SECURE_SOCKET: Readonly<Record<string, unknown>> = {
   encrypted: true,
   authorized: true,
@@ -41,7 +41,7 @@ const SECURE_SOCKET: Readonly<Record<string, unknown>> = {
   ...refused('a TLS socket', 'enableTrace getSharedSigalgs setKeyCert setMaxSendFragment setSession'),
 };
 
-/** The certificates of secure contexts. */
+/** Each secure context's certificate. */
 const certificates = new WeakMap<object, string | undefined>();
 
 function certificateOf({ secureContext, cert }: Options): string | undefined {
@@ -56,7 +56,7 @@ function createSecureContext(options: Options = {}): tls.SecureContext {
   return context;
 }
 
-/** Returns the names in the option `ALPNProtocols`, which may be in the format of the wire. */
+/** Returns the protocol names in the `ALPNProtocols` option, which may be in wire format. */
 function protocolsOf({ ALPNProtocols: given }: Options): string[] | undefined {
   if (!ArrayBuffer.isView(given)) return given?.map(String);
   const bytes = Buffer.from(given.buffer, given.byteOffset, given.byteLength);
@@ -67,13 +67,13 @@ function protocolsOf({ ALPNProtocols: given }: Options): string[] | undefined {
 }
 
 function checkOptions(options: Options): void {
-  for (const name of REFUSED_OPTIONS) if (Reflect.get(options, name)) notSimulated(`the option ${name} of TLS`)();
-  // Node's own class reports this mistake.
+  for (const name of REFUSED_OPTIONS) if (Reflect.get(options, name)) notSimulated(`the ${name} TLS option`)();
+  // Let Node.js throw its own error if both options are set.
   const { ALPNCallback, ALPNProtocols } = options;
   if (ALPNCallback && ALPNProtocols) tls.createServer({ ALPNCallback, ALPNProtocols });
 }
 
-/** Shows the outcome of the handshake to the program. `own` has its own certificate. */
+/** Exposes the result of the handshake on the socket. `own` describes this side of the connection. */
 function finishHandshake(socket: Duplex, own: Hello, peerCertificate: string | undefined): void {
   const parse = (text?: string) => (text === undefined ? undefined : new X509Certificate(text));
   Object.assign(socket, {
@@ -112,7 +112,7 @@ function startClient(socket: Duplex, options: Options): void {
   sendHello(socket, { servername, protocols: protocolsOf(options), certificate });
 }
 
-/** Returns the protocol for a client, in a list. Returns undefined if the server must refuse the client. */
+/** Negotiates ALPN. Returns a list with at most one protocol, or undefined if the server must reject the client. */
 function chooseProtocol(socket: Duplex, options: Options, { servername, protocols = [] }: Hello): string[] | undefined {
   const own = protocolsOf(options) ?? [];
   if (protocols.length === 0 || (own.length === 0 && options.ALPNCallback === undefined)) return [];
@@ -158,7 +158,7 @@ function startServer(socket: Duplex, options: Options, onSecure?: () => void): v
 /** The options of each server, and its secure contexts by host name. */
 const servers = new WeakMap<object, { options: Options; readonly contexts: Map<string, tls.SecureContext> }>();
 
-/** The methods of the servers that `acceptTls` gets. */
+/** The extra methods for servers that are passed to `acceptTls`. */
 export const SECURE_SERVER = {
   addContext(this: object, name: string, context: Options & tls.SecureContext): void {
     servers.get(this)!.contexts.set(name, certificates.has(context) ? context : createSecureContext(context));
@@ -170,7 +170,7 @@ export const SECURE_SERVER = {
   ...refused('a TLS server', 'getTicketKeys setTicketKeys'),
 };
 
-/** Lets a server emit `secureConnection` or `tlsClientError` for each connection. */
+/** Makes a server perform a handshake on each connection, and emit `secureConnection` or `tlsClientError`. */
 export function acceptTls(server: net.Server, given: Options): void {
   checkOptions(given);
   const contexts = new Map<string, tls.SecureContext>();
@@ -195,7 +195,8 @@ export function acceptTls(server: net.Server, given: Options): void {
 /** Merges the arguments of `tls.connect`: a port, a host or a path, options and a callback, all of them optional. */
 function mergeArguments(args: readonly unknown[]): any {
   const [first, host] = args.filter((each) => typeof each === 'number' || typeof each === 'string');
-  const target = first === undefined ? {} : Number(first) >= 0 ? { port: first } : { path: first };
+  const portOrPath = Number(first) >= 0 ? { port: first } : { path: first };
+  const target = first === undefined ? {} : portOrPath;
   return Object.assign(target, host !== undefined && { host }, ...args.filter((each) => typeof each === 'object'));
 }
 
@@ -207,10 +208,10 @@ export function createTls(simulatedNet: typeof net): typeof tls {
 
     constructor(socket?: net.Socket, options: tls.TLSSocketOptions = {}) {
       super();
-      // Packages find private classes of Node.js in a TLS socket over another stream.
+      // Some packages wrap a plain stream in a TLS socket just to get at Node's private classes.
       if (socket && !(socket instanceof simulatedNet.Socket)) return new tls.TLSSocket(socket) as unknown as this;
       checkOptions(options);
-      // A connection that becomes encrypted stays the same one.
+      // Upgrade the existing socket in place instead of wrapping it.
       const secure = Object.assign(socket ?? this, SECURE_SOCKET) as this;
       if (options.isServer === true) startServer(secure, options);
       else if (socket) startClient(socket, options);
@@ -246,7 +247,7 @@ export function createTls(simulatedNet: typeof net): typeof tls {
     connect,
     createServer: (...args: any[]) => new Server(...args),
     createSecureContext,
-    // Node's own function also reads the certificates of the machine.
+    // Node's own function would also read the real machine's certificates.
     getCACertificates: (type = 'default') => (type === 'default' || type === 'bundled' ? tls.rootCertificates : []),
   });
 }

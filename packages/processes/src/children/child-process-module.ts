@@ -30,7 +30,7 @@ type Options = Record<PropertyKey, any>;
 export function createChildProcess(life: Life, getNet: () => typeof net): object {
   const { guest } = life;
   const classes = {
-    // Each life has a class of its own, because programs change it.
+    // Each process gets its own subclass, because programs patch it.
     ChildProcess: class extends ChildProcess {
       constructor() {
         super(life, getNet);
@@ -59,7 +59,7 @@ export function createChildProcess(life: Life, getNet: () => typeof net): object
     return child;
   }
 
-  /** No process can wait for another. But packages probe for system tools, and expect that these may be missing. */
+  /** Simulated processes can't block on each other, but packages that probe for system tools can handle ENOENT. */
   function spawnSync(file: string, ...rest: unknown[]): object {
     checkText('file', file);
     const [args, options] = splitArguments(rest);
@@ -110,7 +110,7 @@ export function createChildProcess(life: Life, getNet: () => typeof net): object
   return imitateMembers({ ...classes, spawn, spawnSync, fork, ...promising }, real);
 }
 
-/** Programs may leave out the arguments before the options. */
+/** Separates `args` from `options`. Programs can omit either one. */
 function splitArguments([first, second]: readonly unknown[]): [args: string[], options: Options] {
   const hasArguments = Array.isArray(first) || typeof first !== 'object' || first === null;
   const [args, options] = hasArguments ? [first ?? [], second ?? {}] : [[], first];
@@ -130,7 +130,7 @@ function checkPath(name: string, file: unknown): string {
   throw invalidType(name, 'of type string or an instance of Buffer or URL', file);
 }
 
-/** Inherited variables count too. */
+/** Returns the environment as `NAME=value` strings, including properties inherited from its prototype. */
 function listVariables(env: Options): string[] {
   const pairs: string[] = [];
   for (const name in env)
@@ -138,7 +138,7 @@ function listVariables(env: Options): string[] {
   return pairs;
 }
 
-/** Checks the options `timeout` and `signal`. Returns a function that applies them to a child. */
+/** Validates the `timeout` and `signal` options, and returns a function that applies them to a child. */
 function prepareStop(guest: Guest, { timeout, signal, killSignal }: Options): (child: ChildProcess) => void {
   const timeoutMillis = timeout ?? 0;
   if (!Number.isInteger(timeoutMillis) || timeoutMillis < 0)
@@ -162,7 +162,7 @@ function prepareStop(guest: Guest, { timeout, signal, killSignal }: Options): (c
   };
 }
 
-/** Lets `util.promisify` return both outputs. */
+/** Adds a custom `util.promisify` version that resolves to `{ stdout, stderr }`. */
 function withPromise(start: (file: string, ...rest: any[]) => ChildProcess, original: Function): unknown {
   function value(...args: Parameters<typeof start>): Promise<unknown> {
     let settle: OnOutput;

@@ -1,4 +1,4 @@
-/** The class `ChildProcess`. The child is another guest on the machine of its parent. */
+/** The `ChildProcess` class. A child runs as another guest on its parent's machine. */
 import { EventEmitter } from 'node:events';
 import fs from 'node:fs';
 import type net from 'node:net';
@@ -20,14 +20,14 @@ import { connectStdio, type ChildStdio } from './child-stdio.ts';
 import { findNodeCommand } from './command-line.ts';
 import { connectChannel, type IpcMessage } from './ipc-channel.ts';
 
-/** The option with which `cluster` forks a worker. */
+/** The private option that `cluster` passes when it forks a worker. */
 export const MEMBER = Symbol('member of a cluster');
 
 export interface SpawnOptions {
   readonly file: string;
-  /** They start with the name of the program. */
+  /** The arguments, starting with the program name. */
   readonly args?: readonly string[];
-  /** Texts such as `PORT=80`. */
+  /** Environment variables, as strings such as `PORT=80`. */
   readonly envPairs?: readonly string[];
   readonly cwd?: string;
   readonly stdio?: unknown;
@@ -53,9 +53,9 @@ export class ChildProcess extends EventEmitter {
   readonly #parent: Life;
   readonly #getNet: () => typeof net;
   readonly #handle = { keepsRunning: true, resource: 'ProcessWrap' };
-  /** Undefined unless the child has started, and the parent has not learned of its end. */
+  /** Set from when the child starts until the parent is notified that it exited. */
   #child: Life | undefined = undefined;
-  /** The event `close` waits for the exit, the outputs and the channel. */
+  /** How many things `close` is still waiting for: the child's exit, its output streams and the IPC channel. */
   #openCount = 1;
 
   constructor(parent: Life, getNet: () => typeof net) {
@@ -99,7 +99,7 @@ export class ChildProcess extends EventEmitter {
       if (member !== undefined) getBuiltin('cluster');
     };
     const onEnd = (): void => {
-      // As in libuv, a signal such as SIGCHLD comes after the other events of its turn.
+      // As in libuv, SIGCHLD is handled after the other events in the same turn of the event loop.
       for (const mailbox of [ownEnd.inbox, ...pipes]) mailbox.deliver();
       parent.enter(() => this.#onExit(child!.guest));
     };
@@ -124,7 +124,7 @@ export class ChildProcess extends EventEmitter {
     return 0;
   }
 
-  /** Returns a function that `close` waits for. */
+  /** Delays the `close` event until the returned function is called. */
   #addToClose(): () => void {
     this.#openCount += 1;
     return () => this.#closeOne();
@@ -159,7 +159,7 @@ export class ChildProcess extends EventEmitter {
   #finish(event: 'exit' | 'error', ...args: unknown[]): void {
     this.stdin?.destroy();
     this.emit(event, ...args);
-    // Outputs that the program does not read would never close.
+    // Drain the output streams, which would never close if the program doesn't read them.
     process.nextTick(() => [this.stdout, this.stderr].forEach((stream) => stream?.resume()));
     this.#closeOne();
   }

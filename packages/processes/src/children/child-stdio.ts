@@ -1,4 +1,4 @@
-/** Connects the standard streams of a child process, as the option `stdio` says. */
+/** Connects a child process's standard streams according to the `stdio` option. */
 import fs from 'node:fs';
 import type { Readable, Writable } from 'node:stream';
 import { systemCallsOf } from '../bindings/fs/system-calls.ts';
@@ -8,19 +8,19 @@ import type { Guest } from '../guest/guest.ts';
 import { Pipe, readPipe, writePipe } from '../guest/ipc/pipe.ts';
 import { stdioOf, type Output, type Stdio } from '../guest/process/standard-streams.ts';
 
-/** A number is a descriptor of the parent. */
+/** One entry in the `stdio` option. A number is one of the parent's file descriptors. */
 type Choice = 'pipe' | 'ignore' | 'ipc' | number;
 
 export interface ChildStdio {
   readonly ofChild: Stdio;
-  /** By descriptor of the child. */
+  /** The parent's end of each pipe, indexed by the child's file descriptor. */
   readonly ofParent: (Readable | Writable | null)[];
   readonly hasChannel: boolean;
-  /** Gives the child the files that it writes to. */
+  /** Passes the child any open files that its output is redirected to. */
   passFiles(child: Guest): void;
 }
 
-/** Turns a single word into one for each standard stream. */
+/** Expands a shorthand such as `'pipe'` into one entry per standard stream. */
 export function listStdio(stdio: unknown): unknown[] {
   if (Array.isArray(stdio)) return stdio;
   if (!['pipe', 'overlapped', 'ignore', 'inherit'].includes(stdio as string)) throw invalidValue('stdio', stdio);
@@ -28,13 +28,15 @@ export function listStdio(stdio: unknown): unknown[] {
 }
 
 function choose(given: any, fd: number): Choice {
-  const named = given === 'inherit' ? fd : given === 'overlapped' ? 'pipe' : (given ?? (fd < 3 ? 'pipe' : 'ignore'));
+  let named = given ?? (fd < 3 ? 'pipe' : 'ignore');
+  if (given === 'inherit') named = fd;
+  if (given === 'overlapped') named = 'pipe';
   const choice = typeof named.fd === 'number' ? named.fd : named;
   if (choice === 'ignore' || choice === 'ipc') return choice;
   if (typeof choice.pipe === 'function')
-    notSimulated('a stream without a descriptor in the option `stdio`', "use 'pipe', and `pipe` of the streams")();
+    notSimulated('a stream without a file descriptor in `stdio`', "use 'pipe', and pipe the streams yourself")();
   if (choice !== 'pipe' && typeof choice !== 'number') throw invalidValue('stdio', given);
-  if (fd > 2) notSimulated(`the descriptor ${fd} in the option \`stdio\``, "use 'ipc' or the standard streams")();
+  if (fd > 2) notSimulated(`file descriptor ${fd} in \`stdio\``, "use 'ipc' or the standard streams")();
   return choice;
 }
 
@@ -62,7 +64,7 @@ export function connectStdio(parent: Guest, stdio: unknown): ChildStdio {
     if (choice !== 'pipe') return { put() {} };
     const pipe = new Pipe();
     const stream = readPipe(parent, pipe);
-    // Node.js reads from the start, also if the program does not.
+    // Node.js starts reading right away, even if the program doesn't.
     stream.read(0);
     ofParent[fd] = stream;
     return pipe;

@@ -1,4 +1,4 @@
-/** `node:cluster`, for the primary and for a worker. They talk over the channel of `fork`. */
+/** `node:cluster`, for both the primary and its workers. They communicate over the IPC channel that `fork` sets up. */
 import { EventEmitter } from 'node:events';
 import process from 'node:process';
 import { callableClass } from '../bindings/callable-class.ts';
@@ -7,7 +7,7 @@ import { ClusterMember, SharedPorts, type SharedAddress } from '../guest/ipc/clu
 import { MEMBER, type ChildProcess } from './child-process.ts';
 import type { IpcTarget } from './ipc-channel.ts';
 
-/** `leaving`: the worker disconnects by itself. `leave`: the primary asks it to. */
+/** A control message. The primary sends `leave` to disconnect a worker, and a worker sends `leaving` as it does so. */
 type Notice = { readonly act: 'online' | 'leaving' | 'leave' } | { readonly act: 'listening'; address: SharedAddress };
 
 const COMMAND = 'NODE_CLUSTER';
@@ -24,7 +24,7 @@ function onNotice(target: IpcTarget, listener: (notice: Notice) => void): void {
   target.on('internalMessage', (message) => message.cmd === COMMAND && listener(message));
 }
 
-/** The members of `Worker` that the primary and a worker both have. */
+/** The `Worker` members that exist in both the primary and the worker process. */
 abstract class BaseWorker extends EventEmitter {
   readonly id: number;
   declare readonly process: WorkerProcess;
@@ -68,7 +68,7 @@ export function createCluster(guest: Guest, fork: Fork): object {
 
 function createPrimary({ process: own }: Guest, fork: Fork): object {
   const ports = new SharedPorts();
-  /** The callbacks of `disconnect`. */
+  /** Pending `disconnect` callbacks. */
   const waiting: (() => void)[] = [];
   let lastId = 0;
 
@@ -94,7 +94,7 @@ function createPrimary({ process: own }: Guest, fork: Fork): object {
     if (Object.keys(cluster.workers).length === 0) for (const callback of waiting.splice(0)) callback();
   }
 
-  /** Both the worker and the cluster emit the event. */
+  /** Updates the worker's state, and emits the event on both the worker and the cluster. */
   function announce(worker: Worker, state: string, event: string, ...args: unknown[]): void {
     worker.state = state;
     worker.emit(event, ...args);
@@ -134,7 +134,7 @@ function createPrimary({ process: own }: Guest, fork: Fork): object {
     settings: {} as Record<string, any>,
     SCHED_NONE,
     SCHED_RR,
-    // An operating system may take turns too, so both policies are the same here.
+    // Both policies use round-robin here, which a real operating system is also free to do.
     schedulingPolicy: own.env['NODE_CLUSTER_SCHED_POLICY'] === 'none' ? SCHED_NONE : SCHED_RR,
     setupPrimary,
     setupMaster: setupPrimary,
@@ -195,7 +195,7 @@ function createWorker(guest: Guest, member: ClusterMember): object {
   const worker = new Worker({ id: member.id, state: 'online', process: own });
   own.once('disconnect', () => {
     worker.emit('disconnect');
-    // The primary has ended.
+    // An unexpected disconnect means that the primary has exited.
     if (worker.exitedAfterDisconnect !== true) own.exit(0);
   });
   onNotice(own, leave);

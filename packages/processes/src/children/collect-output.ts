@@ -1,4 +1,4 @@
-/** Collects what a child prints, for the callback of `exec` and `execFile`. */
+/** Collects a child's output for the `exec` and `execFile` callbacks. */
 import { getSystemErrorName } from 'node:util';
 import { codedError } from '../errors/argument-errors.ts';
 import type { ChildProcess } from './child-process.ts';
@@ -6,12 +6,12 @@ import type { ChildProcess } from './child-process.ts';
 export type OnOutput = (error: Error | null, stdout: string | Buffer, stderr: string | Buffer) => void;
 
 interface CollectOptions {
-  /** Names the child in errors. */
+  /** The command to show in error messages. */
   readonly command: string;
-  /** The child is killed if one of its outputs has more bytes. */
+  /** The child is killed if stdout or stderr exceeds this many bytes. */
   readonly maxBuffer: number;
   readonly killSignal: unknown;
-  /** The outputs are buffers unless this is the name of an encoding. */
+  /** How to decode the output. If this isn't a valid encoding, the callback receives buffers. */
   readonly encoding: string;
 }
 
@@ -21,7 +21,7 @@ export function collectOutput(child: ChildProcess, options: CollectOptions, call
   let failure: Error | undefined;
   let hasFinished = false;
 
-  /** Returns a function that returns the output so far. */
+  /** Starts collecting a stream, and returns a getter for the output so far. */
   function collect(name: 'stdout' | 'stderr'): () => string | Buffer {
     const chunks: Buffer[] = [];
     let length = 0;
@@ -40,12 +40,14 @@ export function collectOutput(child: ChildProcess, options: CollectOptions, call
     };
   }
 
-  const [readOutput, readErrors] = [collect('stdout'), collect('stderr')];
+  const readOutput = collect('stdout');
+  const readErrors = collect('stderr');
 
   function finish(): void {
     if (hasFinished) return;
     hasFinished = true;
-    const [stdout, stderr] = [readOutput(), readErrors()];
+    const stdout = readOutput();
+    const stderr = readErrors();
     const { exitCode, signalCode: signal, killed } = child;
     if (exitCode !== 0) {
       const code = exitCode !== null && exitCode < 0 ? getSystemErrorName(exitCode) : exitCode;

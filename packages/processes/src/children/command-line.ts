@@ -1,4 +1,4 @@
-/** Finds out what a command runs. The only program of a simulated machine is Node.js, and its shell only starts that. */
+/** Works out what a command runs. A simulated machine only has Node.js, plus a minimal shell that can start it. */
 import fs from 'node:fs';
 import path from 'node:path/posix';
 import { notSimulated, reportRefusal } from '../errors/not-simulated.ts';
@@ -7,13 +7,13 @@ import { takesValue } from '../guest/node-options.ts';
 
 export interface Command {
   readonly file: string;
-  /** Without the name of the program. */
+  /** The arguments, without the program name. */
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly cwd: string;
 }
 
-/** A start of Node.js. */
+/** A parsed Node.js command line. */
 export interface NodeCommand extends Pick<Command, 'args' | 'env'> {
   readonly entry: Entry;
   readonly nodeOptions: readonly string[];
@@ -22,7 +22,7 @@ export interface NodeCommand extends Pick<Command, 'args' | 'env'> {
 const NODE = /(?:^|\/)node(?:js)?$/;
 const SHELL = /^(?:(?:\/usr)?\/bin\/)?(?:ba)?sh$/;
 
-/** Returns undefined if the machine does not have the program. */
+/** Resolves a command to a Node.js invocation. Returns undefined if it runs any other program. */
 export function findNodeCommand(command: Command): NodeCommand | undefined {
   const { file, args, cwd } = command;
   if (NODE.test(file)) return parseArguments(command);
@@ -82,7 +82,7 @@ const WORD = /(?:[^\s'"\\]|\\.|'[^']*'|"(?:[^"\\]|\\.)*")+/gs;
 const PART_OF_WORD = /'([^']*)'|"((?:[^"\\]|\\.)*)"|\\(.)|([^'"\\]+)/gs;
 const ESCAPE_OR_VARIABLE = /\\([$`"\\])|\$\{(\w+)\}|\$(\w+)/g;
 
-/** Returns undefined if the line needs more of a shell than quotes and variables. */
+/** Splits a shell command into words. Returns undefined if it uses anything beyond quoting and variables. */
 function splitWords(line: string, env: Command['env']): string[] | undefined {
   let isPlain = /^[ \t]*$/.test(line.trim().replace(WORD, ''));
   const expand = (text: string, operators: RegExp): string => {

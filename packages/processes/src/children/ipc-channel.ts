@@ -1,4 +1,4 @@
-/** The channel between a process and the one that has forked it: `send`, `disconnect` and their events. */
+/** The IPC channel between a forked process and its parent: `send`, `disconnect` and their events. */
 import type { EventEmitter } from 'node:events';
 import type net from 'node:net';
 import process from 'node:process';
@@ -20,14 +20,14 @@ export interface IpcOptions {
   readonly end: ChannelEnd<IpcMessage>;
   readonly isAdvanced: boolean;
   getNet(): typeof net;
-  /** Undefined if the other process has not started. */
+  /** Returns the process at the other end, or undefined if it hasn't started. */
   findPeer(): Life | undefined;
   /** Whether the channel keeps the process running, unless the program has called `ref` or `unref`. */
   isNeeded(): boolean;
   onClose?(): void;
 }
 
-/** A `ChildProcess`, or the `process` of the child. */
+/** One end of the channel: a `ChildProcess`, or the child's `process` object. */
 export interface IpcTarget extends EventEmitter {
   connected: boolean;
   channel: { ref(): void; unref(): void } | null;
@@ -35,7 +35,7 @@ export interface IpcTarget extends EventEmitter {
   disconnect(): void;
 }
 
-/** Gives the target the members of a channel. */
+/** Adds the `IpcTarget` members to an emitter, and connects it to the channel. */
 export function connectChannel(emitter: EventEmitter, options: IpcOptions): void {
   const target = emitter as IpcTarget;
   const { guest } = options.life;
@@ -47,7 +47,7 @@ export function connectChannel(emitter: EventEmitter, options: IpcOptions): void
     },
     dispose: () => outbox.end(),
   };
-  /** Messages that have arrived before the first listener. */
+  /** Messages that arrived before there was a listener. */
   const early: (readonly unknown[])[] = [];
 
   function send(message: unknown, ...rest: any[]): boolean {

@@ -1,8 +1,9 @@
 /**
- * Adds counters to the compiled code of a module. All lines stay as they are, and each inserted text is marked, so that
+ * Adds coverage counters to a module's compiled code. Line numbers are preserved, and every insertion is marked so that
  * it can be hidden from the program.
  *
- * V8 has counters too, but for blocks. It counts the statements after a call that has thrown, and faults make calls throw.
+ * We can't use V8's counters because they work per block. They count the statements after a call even if that call
+ * threw, and faults often make calls throw.
  */
 import { parse, type Program } from 'acorn';
 import { applyWraps, type Wrap } from '../instrumentation/wraps.ts';
@@ -10,14 +11,14 @@ import { findErrorHandlers } from './error-handlers.ts';
 import type { Locate, Place } from './own-sources.ts';
 import { findStatements, withoutLinking, type Site } from './sites.ts';
 
-/** Counted modules get their `Counters` under this name. */
+/** The variable through which an instrumented module accesses its `Counters`. */
 const COUNTERS = '__barksim_counters__';
 
-/** Marks a text that barksim inserts. */
+/** Wraps inserted code in marker comments. */
 export const mark = (text: string): string => (text === '' ? '' : `/*barksim(*/${text}/*)barksim*/`);
 const MARKED = /\/\*barksim\(\*\/.*?\/\*\)barksim\*\//g;
 
-/** The last parameter of the function around a counted module. */
+/** The last parameter of an instrumented module's wrapper function. */
 export const COUNTERS_PARAMETER = mark(`, ${COUNTERS}`);
 
 const INSERTIONS: Readonly<Record<Site['form'], (id: number) => readonly [before: string, after: string]>> = {
@@ -34,11 +35,11 @@ export interface CountedPlace extends Place {
 
 export interface CountedCode {
   readonly code: string;
-  /** By the number of their counter. */
+  /** The source location of each counter, indexed by counter id. */
   readonly places: readonly CountedPlace[];
 }
 
-/** Returns undefined if the parser does not know the syntax. */
+/** Instruments a module. Returns undefined if it can't be parsed. */
 export function addCounters(code: string, sourceType: 'module' | 'commonjs', locate: Locate): CountedCode | undefined {
   let program: Program;
   try {
@@ -61,7 +62,7 @@ export function addCounters(code: string, sourceType: 'module' | 'commonjs', loc
   return { code: applyWraps(code, wraps), places };
 }
 
-/** Undoes `addCounters` for a part of the code. */
+/** Removes everything that `addCounters` inserted from a piece of code. */
 export function withoutCounters(code: string): string {
   return code.replace(MARKED, '');
 }

@@ -1,16 +1,16 @@
 /**
- * Counts the lines and error handlers that the processes of a run reach. All lives and all nodes share the counters of a
- * module.
+ * Counts how often a run's processes reach each line and error handler. A module's counters are shared across nodes and
+ * restarts.
  *
- * A program may send its stack traces or the text of its functions. These do not show the counters, so that the run
- * stays the same.
+ * Programs can send stack traces or function source code over the network, so the counters are hidden from both.
+ * Otherwise, collecting coverage would change the run.
  */
 import { addCounts, type CodeCoverage } from '@barksim/sim-core';
 import { withoutCounters, type CountedPlace } from './add-counters.ts';
 
 export interface CountedModule {
   readonly file: string;
-  /** The lines of the script that runs. */
+  /** The lines of the instrumented script. */
   readonly lines: readonly string[];
   readonly places: readonly CountedPlace[];
 }
@@ -22,7 +22,7 @@ class Counters {
     this.counts = new Float64Array(count);
   }
 
-  /** Returns a function that counts its calls. Another value is no error handler, so reports must not miss it. */
+  /** Wraps a callback to count its calls. A non-function isn't really a handler, so it is counted as covered. */
   wrap(id: number, callback: unknown): unknown {
     if (typeof callback !== 'function') {
       this.counts[id]! += 1;
@@ -37,7 +37,7 @@ class Counters {
   }
 }
 
-/** The modules that the run has loaded. Undefined unless a run counts. */
+/** The modules that the run has loaded, or undefined if coverage isn't being collected. */
 let loaded: Map<CountedModule, Counters> | undefined;
 const linesByFile = new Map<string, readonly string[]>();
 
@@ -47,17 +47,17 @@ export function isCounting(): boolean {
 
 let hidesAlways = false;
 
-/** For the thread of the line debugger, whose stops are marked like counters. */
+/** Hides inserted code even when coverage is off. The line debugger needs this, as its stops use the same markers. */
 export function hideMarksAlways(): void {
   hidesAlways = true;
 }
 
-/** Whether the code of programs has marked texts, which they must not see. */
+/** Whether programs contain inserted code that has to be hidden from them. */
 export function hasMarks(): boolean {
   return hidesAlways || isCounting();
 }
 
-/** `lines` are those of the script that runs. */
+/** Remembers the lines of an instrumented script, so that columns in stack traces can be corrected. */
 export function noteMarkedLines(file: string, lines: readonly string[]): void {
   linesByFile.set(file, lines);
 }
@@ -66,7 +66,7 @@ export function startCounting(): void {
   loaded = new Map();
 }
 
-/** Returns what the run has reached. */
+/** Stops counting and returns the run's code coverage. */
 export function endCounting(): CodeCoverage {
   const modules = [...(loaded ?? [])];
   loaded = undefined;
@@ -74,7 +74,7 @@ export function endCounting(): CodeCoverage {
   return modules.reduce((sum, [{ places }, { counts }]) => addCounts(sum, coverageOf(places, counts)), {});
 }
 
-/** A line has the count of its most frequent statement. */
+/** Converts counters to coverage. Each line gets the count of its most frequently executed statement. */
 function coverageOf(places: readonly CountedPlace[], counts: Float64Array): CodeCoverage {
   const files: Record<string, Record<'lines' | 'handlers', Record<string, number>>> = {};
   for (const [id, { file, line, column, handler }] of places.entries()) {
@@ -92,7 +92,7 @@ export function countersOf(module: CountedModule): Counters {
   return loaded!.get(module)!;
 }
 
-/** Returns the column that a frame of a stack trace would have without counters. Lines and columns start at 1. */
+/** Returns the column that a stack frame would have without counters. Lines and columns start at 1. */
 export function columnWithoutCounters(file: string, line: number, column: number): number {
   const text = linesByFile.get(file)?.[line - 1];
   return text === undefined ? column : withoutCounters(text.slice(0, column - 1)).length + 1;
@@ -101,7 +101,7 @@ export function columnWithoutCounters(file: string, line: number, column: number
 // oxlint-disable-next-line typescript/unbound-method -- is called with a receiver
 const { toString: textOfFunction } = Function.prototype;
 
-/** Replaces `Function.prototype.toString` while a run counts. Unlike a function, a proxy has the text of native code. */
+/** Replaces `Function.prototype.toString` to hide the counters. It is a proxy so that it still looks native itself. */
 export const textWithoutCounters = new Proxy(textOfFunction, {
   apply: (target, receiver) => withoutCounters(Reflect.apply(target, receiver, []) as string),
 });

@@ -1,11 +1,11 @@
-/** Finds the error handlers in compiled code, by their syntax and by the usual names. */
+/** Finds the error handlers in compiled code, based on syntax and naming conventions. */
 import type { AnyNode, CallExpression, ConditionalExpression, IfStatement, Program } from 'acorn';
 import { simple } from 'acorn-walk';
 import { entryOf, siteOf, type Site } from './sites.ts';
 
 const ERROR_NAME = /^_?(?:err?|error)\d*$|[a-z](?:Err|Error)$/;
 const ADDS_LISTENER = /^(?:on|once|addListener|prepend(?:Once)?Listener|addEventListener)$/;
-/** A call that removes a listener, unless it names another event. */
+/** Matches calls that might remove an `error` listener. */
 const REMOVES_LISTENER = /\.(?:off|remove(?:Event)?Listener)(?:\?\.)?\((?!\s*['"`](?!error['"`]))/;
 /** Expressions whose value may be a function that is defined elsewhere. */
 const REFERENCE = /^(?:Identifier|(?:Member|Call)Expression)$/;
@@ -15,7 +15,7 @@ export function findErrorHandlers(program: Program, code: string): Site[] {
   const add = (handler: string, named: AnyNode, site: Site | undefined): void => {
     if (site !== undefined) sites.push({ ...site, named, handler });
   };
-  // A counted callback is another function, which the program could not remove.
+  // Wrapping a listener changes its identity, so the program would no longer be able to remove it.
   const mayWrapListeners = !REMOVES_LISTENER.test(code);
   const addCall = ({ callee, arguments: args }: CallExpression): void => {
     if (callee.type !== 'MemberExpression') return;
@@ -43,7 +43,7 @@ export function findErrorHandlers(program: Program, code: string): Site[] {
     AssignmentExpression({ left, right }) {
       if (memberOf(left) === 'onerror') add('.onerror', left, callbackOf(right, false));
     },
-    // As in Express.
+    // Express-style error middleware: `(error, request, response, next)`.
     Function(node) {
       const [error = '', request = '', ...others] = node.params.map(nameOf);
       if (others.length === 2 && ERROR_NAME.test(error) && /^_?req/.test(request))
@@ -60,7 +60,7 @@ function callbackOf(node: AnyNode | undefined, mayWrap: boolean): Site | undefin
     : undefined;
 }
 
-/** Returns the variable of a condition such as `error`, `!error`, `error !== null` or `error && …`. */
+/** Returns the variable tested by a condition such as `error`, `!error`, `error !== null` or `error && …`. */
 function testOf(test: AnyNode): { name: string; isSet: boolean } {
   if (test.type === 'UnaryExpression' && test.operator === '!') return { name: nameOf(test.argument), isSet: false };
   if (test.type === 'BinaryExpression' && /^[!=]==?$/.test(test.operator) && isNothing(test.right))
@@ -74,12 +74,12 @@ function isNothing(node: AnyNode): boolean {
   return node.type === 'Literal' ? node.raw === 'null' : nameOf(node) === 'undefined';
 }
 
-/** Returns an empty text unless the node is an identifier. */
+/** Returns an identifier's name, or an empty string for other nodes. */
 function nameOf(node: AnyNode): string {
   return node.type === 'Identifier' ? node.name : '';
 }
 
-/** Returns `b` for `a.b`, and an empty text for other nodes. */
+/** Returns `b` for `a.b`, or an empty string for other nodes. */
 function memberOf(node: AnyNode): string {
   return node.type === 'MemberExpression' && !node.computed ? nameOf(node.property) : '';
 }

@@ -1,8 +1,9 @@
 /**
- * Adds the stops of the line debugger to compiled code: calls of a `StopTracker` before each line, and wherever a function
- * starts, waits or ends. Like the counters of code coverage, they keep all lines and are hidden from the program.
+ * Instruments compiled code for the line debugger. It inserts a `StopTracker` call before each line, and wherever a
+ * function starts, suspends or returns. Like coverage counters, these preserve line numbers and are hidden from the
+ * program.
  *
- * The hooks of Node.js load this module by itself, so it imports only small files of this package.
+ * Node's module hooks load this module on its own, so it only imports small files from this package.
  */
 import { parse, type AnyNode, type Function as FunctionNode, type Program } from 'acorn';
 import { fullAncestor } from 'acorn-walk';
@@ -14,9 +15,9 @@ import { entryOf, findStatements, withoutLinking, type Site } from './sites.ts';
 
 export { followMaps, readSourceMap, type Locate } from './own-sources.ts';
 
-/** The name of the tracker in all scripts of the thread. */
+/** The global variable through which instrumented code accesses the tracker. */
 export const TRACKER = '__barksim_lines__';
-/** The local variable with the `Call`. The debugger recognizes the user's frames by it. */
+/** The local variable that holds the `Call`. The debugger uses it to recognize the user's stack frames. */
 const CALL = '__barksim_call__';
 
 export interface StopTracker<Call = any> {
@@ -24,29 +25,29 @@ export interface StopTracker<Call = any> {
   enter(file: string, functionName: string, firstLine: number, lastLine: number): Call;
   /** Runs before a line. */
   reach(call: Call, line: number): void;
-  /** Only with `tracksReads`. Returns `value`. */
+  /** Reports a value that the line read, and returns it. Only called if `tracksReads` is set. */
   read<Value>(call: Call, site: { id: number; line: number; label: string; isCondition: boolean }, value: Value): Value;
-  /** The call ends, or waits. Returns `value`. */
+  /** Runs when the call returns or suspends. Returns `value`. */
   leave<Value>(call: Call, value?: Value): Value | undefined;
-  /** The call goes on. Returns `value`. */
+  /** Runs when the call resumes. Returns `value`. */
   resume<Value>(call: Call, value: Value): Value;
 }
 
 export interface StoppingModule {
-  /** By absolute path: the first and last line of each statement with a stop, from 1. */
+  /** The 1-based line range of each statement that has a stop, keyed by absolute path. */
   readonly statements: Readonly<Record<string, readonly (readonly [first: number, last: number])[]>>;
-  /** By absolute path. */
+  /** Keyed by absolute path. */
   readonly compiledNames: Readonly<Record<string, CompiledNames>>;
 }
 
-/** The expressions that a compiler or a bundler has written for the names of a module, such as imported ones. */
+/** Maps a module's identifiers, such as imports, to the expressions that a compiler or bundler replaced them with. */
 export type CompiledNames = Readonly<Record<string, string>>;
 
 export interface StopOptions {
   readonly sourceType: 'module' | 'commonjs';
-  /** Returns absolute paths. */
+  /** Maps compiled code to its source. Must return absolute paths. */
   readonly locate: Locate;
-  /** Whether the top level runs during a run. */
+  /** Whether to add stops to top-level code, which is only useful if the module is evaluated during a run. */
   readonly stopsAtTopLevel: boolean;
   /**
    * Reports conditions and reads to the tracker, instead of keeping variables for the inspector. This changes the code
@@ -58,14 +59,14 @@ export interface StopOptions {
 
 type Body = FunctionNode | Program;
 
-/** Statements without statements of their own, except in functions. */
+/** Statements that can't contain other statements, except inside nested functions. */
 const SIMPLE = /^(?:(?:Expression|Return|Throw)Statement|VariableDeclaration)$/;
 const LOOP = /^(?:For(?:In|Of)?|While|DoWhile)Statement$/;
 const WAITING = /^(?:(?:Await|Yield)Expression|ForOfStatement)$/;
 
 const isBody = ({ type }: AnyNode): boolean => type === 'Program' || type.includes('Function');
 
-/** Returns the code unchanged if the parser does not know its syntax. */
+/** Adds stops to a module. Returns the code unchanged if it can't be parsed. */
 export function addLineStops(code: string, options: StopOptions): string {
   let program: Program;
   try {
@@ -84,7 +85,7 @@ class StopWriter {
   readonly #wraps: Wrap[] = [];
   readonly #statements: Record<string, [number, number][]> = {};
   readonly #parents = new Map<AnyNode, AnyNode | undefined>();
-  /** The declarations of functions and with `var`, by name. */
+  /** Function and `var` declarations, keyed by name. */
   readonly #hoisted = new Map<string, AnyNode[]>();
 
   constructor(code: string, options: StopOptions) {
@@ -121,7 +122,7 @@ class StopWriter {
     return applyWraps(this.#code, [...reads, ...this.#wraps]);
   }
 
-  /** `files` has the file of each body with stops. */
+  /** Instruments reads and conditions. `files` maps each body that has stops to its source file. */
   #wrapReads(files: ReadonlyMap<AnyNode, string | undefined>): Wrap[] {
     const sites = [...this.#parents.keys()].flatMap((parent) => findReadSites(parent, this.#code));
     return sites.flatMap(({ node, ...site }, id) => {
@@ -142,7 +143,7 @@ class StopWriter {
     return isBody(parent) ? parent : this.#bodyAround(parent);
   }
 
-  /** The top level of a function may declare such a name again. The `try` block that it becomes may not. */
+  /** Whether the name is declared twice. That is legal in a function body, but not once we wrap it in a `try` block. */
   #isRedeclared(declaration: Extract<AnyNode, { type: 'FunctionDeclaration' }>): boolean {
     const block = this.#parents.get(declaration)!;
     const owner = this.#parents.get(block);
@@ -166,7 +167,7 @@ class StopWriter {
     return this.#options.locate(line - 1, side === 'start' ? column : column - 1);
   }
 
-  /** Returns the places of a body's stops, which are all in one file. */
+  /** Adds the stops for one body and returns their source locations, which are all in the same file. */
   #addStops(sites: readonly Site[]): Place[] {
     const places: Place[] = [];
     for (const site of sites.toSorted((one, other) => one.start - other.start)) {
@@ -191,7 +192,7 @@ class StopWriter {
     return LOOP.test(parent.type);
   }
 
-  /** `eval` is never called. It makes V8 keep all variables, also those that no code reads any more. */
+  /** Returns the code for a stop. The `eval` never runs, but it keeps V8 from optimizing unused variables away. */
   #stopAt({ file, line }: Place, end?: Place): string {
     (this.#statements[file] ??= []).push([line + 1, Math.max(line, end?.line ?? 0) + 1]);
     return `${TRACKER}.reach(${CALL},${line + 1})${this.#options.tracksReads ? '' : '&&eval("")'}`;
@@ -208,13 +209,13 @@ class StopWriter {
     }
   }
 
-  /** Like `#wrap`, but inside of the stop of a statement with the same range. */
+  /** Like `#wrap`, but nests inside any statement stop that covers the same range. */
   #wrapInside(node: AnyNode, before: string, after: string): void {
     this.#wraps.unshift(this.#wrapOf(node, before, after));
   }
 
   #wrapOf(node: AnyNode, before: string, after: string): Wrap {
-    // A division and the mark would start a comment.
+    // Without a space, a division operator followed by the marker would start a line comment.
     const gap = this.#code[node.start - 1] === '/' ? ' ' : '';
     return { ...rangeOf(node), before: gap + mark(before), after: mark(after) };
   }
@@ -236,7 +237,7 @@ class StopWriter {
     }
     const block = (body as FunctionNode).body;
     if (block.type !== 'BlockStatement') return this.#wrap(block, `{${enter}try{return `, `}finally{${leave}}}`);
-    // A last stop at the closing brace shows what the last line has done.
+    // A final stop at the closing brace lets the user see the effect of the last line.
     const last = block.body.at(-1)!;
     const brace = /^(?:Return|Throw)/.test(last.type) ? undefined : this.#placeOf(block, 'end');
     const isOwnLine = brace?.file === file && brace.line > (this.#placeOf(last, 'end')?.line ?? Infinity);
@@ -245,7 +246,7 @@ class StopWriter {
     this.#wrap(range, `;${enter}try{`, `${stop}}finally{${leave}}`);
   }
 
-  /** Returns the first and the last line of a body. A compiler may have added its start or its end, which have none. */
+  /** Returns a body's line range. Also considers its stops, because a generated start or end has no source line. */
   #linesOf(body: Body, stops: readonly Place[]): [first: number, last: number] {
     const ends = [this.#placeOf(body as AnyNode, 'start'), this.#placeOf(body as AnyNode, 'end')];
     const lines = [...ends, ...stops].flatMap((place) => (place?.file === stops[0]!.file ? place.line + 1 : []));
@@ -289,7 +290,7 @@ function lastNameOf(expression: string): string {
   return /([\w$#]+)\)*$/.exec(expression)?.[1] ?? '(anonymous)';
 }
 
-/** Returns code on one line, which cannot end a mark. */
+/** Serializes a value as a single-line literal. Escapes `*` so that the literal can't be mistaken for a marker. */
 function literalOf(value: unknown): string {
   return JSON.stringify(value).replaceAll('*', String.raw`\x2a`);
 }

@@ -1,11 +1,11 @@
-/** Decides which modules are the user's own code, and maps their compiled code to the files that the user has written. */
+/** Decides which modules are the user's own code, and maps their compiled code back to the source files. */
 import fs from 'node:fs';
 import { SourceMap, type SourceMapPayload, type SourceMapping } from 'node:module';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { projectDirectory } from '../current-project.ts';
 
-/** Has the programs of simulated servers. It is not in `node_modules` if the package is linked. */
+/** barksim's own code, which is excluded by path because a linked package isn't in `node_modules`. */
 export const BARKSIM_DIRECTORY = path.dirname(fileURLToPath(import.meta.url)) + path.sep;
 
 const PACKAGE = /[\\/]node_modules[\\/]/;
@@ -13,19 +13,19 @@ const TEST = /\.(?:sim|test|spec)\.\w+$/;
 const MAP_COMMENT = /^\/\/[#@] sourceMappingURL=(\S+)\s*$/gm;
 const INLINE_MAP = /^data:[^,]*;base64,/;
 
-/** Counted from 0. */
+/** A source location. Lines and columns start at 0. */
 export interface Place {
   readonly file: string;
   readonly line: number;
   readonly column: number;
 }
 
-/** Returns the place in a file of the user, whose path is relative. Returns undefined for other code. */
+/** Maps a position in compiled code to the user's source. Returns undefined for code that the user didn't write. */
 export type Locate = (line: number, column: number) => Place | undefined;
 
 /**
- * `text` is the module before barksim compiles it, and `maps` lead back to it. Returns undefined unless the module is
- * the user's, and its lines are known.
+ * Returns a locator with project-relative paths, or undefined if the module isn't the user's or its lines can't be
+ * mapped. `text` is the module before barksim compiled it, and `maps` are the source maps that lead back to it.
  */
 export function locatorOf(
   file: string,
@@ -36,7 +36,7 @@ export function locatorOf(
   const isWanted = (each: string): boolean => isOwnFile(each) && (includesTests || !TEST.test(each));
   if (!isWanted(file)) return undefined;
   const sources = readSourceMap(file, text, isWanted);
-  // A hook, a planted bug or the process itself may have changed the text.
+  // A hook, a planted bug or the process itself may have changed the source.
   if (sources === undefined && countLines(text) !== countLines(fs.readFileSync(file, 'utf8'))) return undefined;
   const steps = maps.map((map) => new SourceMap(map));
   const name = nameOf(file);
@@ -58,10 +58,12 @@ export function followMaps({ map, files }: Sources): Locate {
   };
 }
 
-/** Maps skip some tokens, such as imported names, or the `if` of `else if`. The next token then has the right line. */
+/**
+ * How far to look for the next mapped token. Source maps skip some, such as imported names or the `if` in `else if`.
+ */
 const LOOKAHEAD_COLUMNS = 120;
 
-/** Returns undefined for code that a compiler has added. */
+/** Looks a location up in a source map. Returns undefined for compiler-generated code. */
 function follow(map: SourceMap, { line, column }: Place): Place | undefined {
   const entryAt = (at: number): SourceMapping | undefined => {
     const entry = map.findEntry(line, at);
@@ -78,11 +80,11 @@ function follow(map: SourceMap, { line, column }: Place): Place | undefined {
 
 export interface Sources {
   readonly map: SourceMap;
-  /** The absolute paths of the wanted files, by their name in the map. */
+  /** The absolute paths of the files that passed `isWanted`, keyed by their name in the source map. */
   readonly files: ReadonlyMap<string, string>;
 }
 
-/** Returns undefined unless the module names a valid source map that leads to a wanted file. */
+/** Reads a module's source map. Returns undefined if it is missing or invalid, or if no source passes `isWanted`. */
 export function readSourceMap(file: string, text: string, isWanted: (source: string) => boolean): Sources | undefined {
   const [, url] = [...text.matchAll(MAP_COMMENT)].at(-1) ?? [];
   if (url === undefined) return undefined;

@@ -1,9 +1,9 @@
-/** Finds the expressions whose values explain what a line has done: its conditions, and the values that it reads. */
+/** Finds the expressions that explain what a line did: its conditions and the values that it reads. */
 import type { AnyNode } from 'acorn';
 
 export interface ReadSite {
   readonly node: AnyNode;
-  /** The code of a read, or the keyword of a condition or a result. */
+  /** The expression's source code or, for a condition or return value, its keyword. */
   readonly label: string;
   readonly isCondition: boolean;
 }
@@ -17,9 +17,9 @@ const KEYWORDS: Readonly<Record<string, string>> = {
 };
 
 const READ = /^(?:Identifier|(?:Member|Chain|Call|Await)Expression)$/;
-/** Such a value is shown only as the result of a function, which may be a decision. */
+/** These expressions are only shown as return values, where they often represent a decision. */
 const COMPUTED = /^(?:Binary|Logical|Unary)Expression$/;
-/** The parts that a compiler or a bundler has added to names. */
+/** Matches what compilers and bundlers add to identifiers. */
 const COMPILED = /\(0,\s*__vite_ssr_import_\d+__\.([\w$]+)\)|__vite_ssr_import_\d+__\.|\b\$\d+\b/g;
 const MAX_LABEL_LENGTH = 48;
 
@@ -36,7 +36,7 @@ export function findReadSites(parent: AnyNode, code: string): ReadSite[] {
   return test ? [...reads, { node: test, label: keyword!, isCondition: true }] : reads;
 }
 
-/** Returns the children of which a node only takes the value. Passing them through a function changes no result. */
+/** Returns the children that are only used for their value, and so can safely be wrapped in a function call. */
 function listOperands(node: AnyNode): readonly (AnyNode | null | undefined)[] {
   switch (node.type) {
     case 'BinaryExpression':
@@ -78,7 +78,7 @@ function listOperands(node: AnyNode): readonly (AnyNode | null | undefined)[] {
   }
 }
 
-/** Whether the node has a `?.` that also skips what follows it. */
+/** Whether the node contains a `?.` that could short-circuit the rest of the chain. */
 function mayEndChain(node: AnyNode): boolean {
   if (node.type === 'MemberExpression') return node.optional || mayEndChain(node.object);
   return node.type === 'CallExpression' && (node.optional || mayEndChain(node.callee));
@@ -88,7 +88,7 @@ function withoutParentheses(node: AnyNode): AnyNode {
   return node.type === 'ParenthesizedExpression' ? withoutParentheses(node.expression) : node;
 }
 
-/** A long call is shortened to the name of its function. */
+/** Returns an expression's source code for display. Long calls are shortened to the function name. */
 function labelOf(node: AnyNode, code: string): string {
   if (node.type === 'AwaitExpression') return `await ${labelOf(node.argument, code)}`;
   if (node.type === 'ChainExpression') return labelOf(node.expression, code);

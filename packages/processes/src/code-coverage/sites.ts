@@ -1,28 +1,28 @@
-/** Finds the places in compiled code that get a counter for their line. */
+/** Finds where line counters belong in compiled code. */
 import type { AnyNode, Function as FunctionNode, Program } from 'acorn';
 import { full } from 'acorn-walk';
 
 /** A range of the code that gets a counter. */
 export interface Site {
   /**
-   * - `statement`: is in a list of statements.
+   * - `statement`: an entry in a statement list.
    * - `branch`: a statement that stands alone, such as the body of `if`.
-   * - `expression`: counts when it is evaluated.
-   * - `callback`: an expression that counts when its value is called.
+   * - `expression`: counted when it is evaluated.
+   * - `callback`: an expression that is counted when its value is called.
    */
   readonly form: 'statement' | 'branch' | 'expression' | 'callback';
   readonly start: number;
   readonly end: number;
-  /** The node whose line the reports name. */
+  /** The node whose line appears in reports. */
   readonly named: AnyNode;
-  /** The kind of the error handler, such as `catch`. Without it, the site counts for its line. */
+  /** The kind of error handler, such as `catch`. If omitted, the site counts toward line coverage. */
   readonly handler?: string;
 }
 
 /** Statements that do nothing when they are reached. */
 const NOT_EXECUTED = /^(?:(?:Block|Empty)Statement|FunctionDeclaration)$/;
 
-/** The start of the statements that the compiler writes for imports and exports. */
+/** Matches the start of the statements that the compiler generates for imports and exports. */
 const LINKING = /^(?:(?:const \w+ = )?(?:await | +)?__vite_ssr_(?:import|exportAll)__|\w+\(__vite_ssr_exports__)/;
 const LINKING_LENGTH = 80;
 
@@ -30,20 +30,20 @@ export function siteOf(form: Site['form'], node: AnyNode): Site {
   return { form, start: node.start, end: node.end, named: node };
 }
 
-/** Returns the site that counts the calls of a function. */
+/** Returns the site that counts calls to a function. */
 export function entryOf({ body }: FunctionNode): Site {
   if (body.type !== 'BlockStatement') return siteOf('expression', body);
   const start = body.body.findLast(isDirective)?.end ?? body.start + 1;
   return { form: 'statement', start, end: start, named: body };
 }
 
-/** Returns the program without the statements for imports and exports. */
+/** Returns the program without its generated import and export statements. */
 export function withoutLinking(program: Program, code: string): Program {
   const body = program.body.filter(({ start }) => !LINKING.test(code.slice(start, start + LINKING_LENGTH)));
   return { ...program, body };
 }
 
-/** Returns all statements, and the bodies of arrow functions that are expressions. */
+/** Returns all statements, plus the expression bodies of arrow functions. */
 export function findStatements(program: Program): Site[] {
   const sites: Site[] = [];
   const add = (form: Site['form'], nodes: readonly (AnyNode | null | undefined)[]): void => {
@@ -56,14 +56,14 @@ export function findStatements(program: Program): Site[] {
     else if (node.type === 'SwitchStatement') for (const { consequent } of node.cases) add('statement', consequent);
     else if (node.type === 'IfStatement') add('branch', [node.consequent, node.alternate]);
     else if (node.type === 'ArrowFunctionExpression') add('expression', [node.body]);
-    // Loops. The body of a label must stay next to it.
+    // Loop bodies. Labeled statements are skipped, because nothing can come between a label and its loop.
     else if (node.type.endsWith('Statement') && node.type !== 'LabeledStatement' && 'body' in node)
       add('branch', [node.body as AnyNode]);
   });
   return sites;
 }
 
-/** Whether a statement is a text such as `'use strict'`, which must stay the first one. */
+/** Whether a statement is a directive such as `'use strict'`, which has to stay at the top. */
 function isDirective(node: AnyNode): boolean {
   return node.type === 'ExpressionStatement' && node.directive !== undefined;
 }

@@ -1,20 +1,20 @@
 /**
- * The tables in this folder say what a simulated process gets for each part of Node.js. A part that no table names is
- * refused, so that an addition to Node.js cannot reach the real disk, network or clock unnoticed.
+ * The tables in this folder define how each Node.js API behaves in a simulated process. Anything that isn't listed is
+ * refused, so that a new API can't silently reach the real disk, network or clock.
  */
 import process from 'node:process';
 import { notSimulated, notSimulatedObject, USE_SUBSTITUTE } from '../errors/not-simulated.ts';
 
-/** The members of an object. Each list has names, separated by white space. Constants such as numbers need no entry. */
+/** Sorts an object's members into whitespace-separated lists. Primitive constants don't need to be listed. */
 export interface Classification {
-  /** Node's own. They have no effect outside of the program, or run on a simulated binding. */
+  /** Members that are passed through, because they have no outside effects or run on a simulated binding. */
   readonly passed?: string;
-  /** barksim replaces them. */
+  /** Members that barksim replaces. */
   readonly simulated?: string;
-  /** They throw an error that names them. */
+  /** Members that throw an error when they are used. */
   readonly refused?: string;
   /** What to do instead of using a refused member. */
-  readonly wayOut?: string;
+  readonly advice?: string;
 }
 
 export function namesIn(list = ''): string[] {
@@ -23,7 +23,7 @@ export function namesIn(list = ''): string[] {
 
 const classifiedNames = new WeakMap<Classification, ReadonlySet<string>>();
 
-/** Returns the own members of `owner` that the classification does not name. Does not call getters. */
+/** Returns the own properties of `owner` that the classification doesn't list. Doesn't invoke getters. */
 export function findUnclassified(owner: object, classification: Classification): string[] {
   let known = classifiedNames.get(classification);
   if (known === undefined) {
@@ -44,29 +44,29 @@ function isConstant(property: PropertyDescriptor): boolean {
 /** A member that a process must not use. */
 export interface Denial {
   readonly name: string;
-  readonly wayOut: string | undefined;
-  /** Whether programs call it. Otherwise, it may be an object. */
+  readonly advice: string | undefined;
+  /** Whether the member is a function or class, as opposed to an object. */
   readonly isFunction: boolean;
 }
 
 const UNCLASSIFIED = `barksim does not know whether it is safe on Node.js ${process.versions.node}: ${USE_SUBSTITUTE}`;
 
-/** Returns the refused members that `owner` has, and its unclassified ones. */
+/** Returns the members of `owner` that are refused or unclassified. */
 export function findDenials(owner: object, classification: Classification): Denial[] {
-  const deny = (name: string, wayOut: string | undefined): Denial => {
+  const deny = (name: string, advice: string | undefined): Denial => {
     const property = Object.getOwnPropertyDescriptor(owner, name)!;
-    // Node.js loads many classes in getters.
+    // Node.js loads many classes lazily through getters, so go by the name for those.
     const isFunction = 'value' in property ? typeof property.value === 'function' : /^[A-Z]/.test(name);
-    return { name, wayOut, isFunction };
+    return { name, advice, isFunction };
   };
   const refused = namesIn(classification.refused).filter((name) => Object.hasOwn(owner, name));
   return [
-    ...refused.map((name) => deny(name, classification.wayOut)),
+    ...refused.map((name) => deny(name, classification.advice)),
     ...findUnclassified(owner, classification).map((name) => deny(name, UNCLASSIFIED)),
   ];
 }
 
-/** Returns the value that takes the place of a denied member. `what` names it in the error. */
-export function refusalOf(what: string, { wayOut, isFunction }: Denial): unknown {
-  return isFunction ? notSimulated(what, wayOut) : notSimulatedObject(what, wayOut);
+/** Returns the replacement for a denied member. `what` is its name in the error message. */
+export function refusalOf(what: string, { advice, isFunction }: Denial): unknown {
+  return isFunction ? notSimulated(what, advice) : notSimulatedObject(what, advice);
 }

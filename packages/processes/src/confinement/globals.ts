@@ -23,6 +23,7 @@ export const GLOBALS: Classification = {
     crypto fetch global globalThis localStorage navigator performance process queueMicrotask setImmediate setInterval
     setTimeout structuredClone
 
-    BroadcastChannel CloseEvent ErrorEvent EventSource FormData Headers MessageEvent MessagePort Request Response WebSocket`,
+    BroadcastChannel CloseEvent ErrorEvent EventSource FormData Headers MessageEvent MessagePort Request Response
+    WebSocket`,
   refused: 'PerformanceMark sessionStorage',
 };

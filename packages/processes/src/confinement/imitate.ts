@@ -1,6 +1,6 @@
 /** Makes the functions that barksim replaces look like their originals. */
 
-// Taken before a process can replace them.
+// Saved before a process can replace them.
 const { apply, defineProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;
 
 /** Returns the replacement with the original's name and length. It allows `new` if the original does. */
@@ -13,14 +13,14 @@ export function imitate(replacement: Function, original: unknown): Function {
   return result;
 }
 
-/** Node.js assigns most methods, so `for...in` finds them. An override in a class would hide them from mixins. */
+/** Makes overrides enumerable, like most of Node's own methods, so that mixins that use `for...in` still find them. */
 function showOverrides({ prototype }: Function, original: Function): void {
   if (prototype === undefined || prototype === original.prototype) return;
   for (const key in original.prototype)
     if (getOwnPropertyDescriptor(prototype, key)) defineProperty(prototype, key, { enumerable: true });
 }
 
-/** Most of Node's functions allow `new`, unlike arrow functions and methods. Programs write `new http.createServer()`. */
+/** Makes a function work with `new`, as most of Node's do. Some programs write `new http.createServer()`. */
 function allowingNew(call: Function): Function {
   function wrapper(this: unknown, ...args: unknown[]): unknown {
     return apply(call, this, args);
@@ -31,7 +31,7 @@ function allowingNew(call: Function): Function {
 
 /** Applies `imitate` to each member of a module, and returns the module. Does not call getters. */
 export function imitateMembers<Module extends object>(module: Module, originals: object): Module {
-  // Aliases such as `net.connect` and `net.createConnection` stay one function.
+  // Aliases such as `net.connect` and `net.createConnection` must remain the same function.
   const imitations = new Map<unknown, unknown>();
   for (const key of ownKeys(module)) {
     const value: unknown = getOwnPropertyDescriptor(module, key)!.value;

@@ -4,7 +4,7 @@ import { findDenials, namesIn, refusalOf, type Classification, type Denial } fro
 
 const realRequire = createRequire(import.meta.url);
 
-/** Modules that are the same as another one, for a process. Old packages import those that start with `_`. */
+/** Modules that resolve to another module in a simulated process. Old packages still import the `_` names. */
 export const MODULE_ALIASES: Readonly<Record<string, string>> = {
   _http_agent: 'http',
   _http_client: 'http',
@@ -14,7 +14,7 @@ export const MODULE_ALIASES: Readonly<Record<string, string>> = {
   sys: 'util',
 };
 
-/** Modules whose import throws. So does the import of a module that this file does not name. */
+/** Modules that throw when they are imported, as does any built-in module that this file doesn't list. */
 export const REFUSED_MODULES = namesIn('_stream_wrap _tls_common _tls_wrap ffi sea test test/reporters');
 
 const ASSERT = `
@@ -34,16 +34,16 @@ const PATH = `
   _makeLong basename dirname extname format isAbsolute join matchesGlob normalize parse posix relative resolve
   toNamespacedPath win32`;
 
-/** Returns the names of these functions, each with its synchronous version. */
+/** Adds the `Sync` variant of each function name in the list. */
 const withSync = (list: string): string => list.replace(/\S+/g, '$& $&Sync');
 
 const FILE_CALLS = `
-  access chmod chown copyFile glob lchmod lchown link lstat lutimes mkdir mkdtemp mkdtempDisposable open readdir readlink
-  realpath rename rm rmdir stat statfs symlink truncate unlink utimes appendFile readFile writeFile`;
+  access chmod chown copyFile glob lchmod lchown link lstat lutimes mkdir mkdtemp mkdtempDisposable open readdir
+  readlink realpath rename rm rmdir stat statfs symlink truncate unlink utimes appendFile readFile writeFile`;
 
 /**
- * By name, without `node:`. A module without `passed` has nothing of Node's own module, which is not even loaded. It has
- * only the members that barksim gives it, and the refused ones.
+ * Keyed by module name, without `node:`. If an entry has no `passed` list, Node's own module isn't even loaded, and the
+ * process only sees barksim's members and the refused ones.
  */
 export const MODULES: Readonly<Record<string, Classification>> = {
   _http_common: {
@@ -75,18 +75,18 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   },
   child_process: {
     refused: 'execFileSync execSync',
-    wayOut: 'use the asynchronous function',
+    advice: 'use the asynchronous function',
   },
   cluster: {},
   console: {},
   constants: { passed: 'defaultCipherList' },
   crypto: {
     passed: `
-      Certificate Cipher Cipheriv Decipher Decipheriv Hash Hmac KeyObject Verify X509Certificate argon2Sync checkPrimeSync
-      constants createCipher createCipheriv createDecipher createDecipheriv createHash createHmac createMac
-      createPrivateKey createPublicKey createSecretKey createVerify fips getCipherInfo getCiphers getCurves getFips
-      getHashes getMacs hash hkdfSync parsePKCS12 pbkdf2Sync privateDecrypt privateEncrypt publicDecrypt scryptSync
-      timingSafeEqual`,
+      Certificate Cipher Cipheriv Decipher Decipheriv Hash Hmac KeyObject Verify X509Certificate argon2Sync
+      checkPrimeSync constants createCipher createCipheriv createDecipher createDecipheriv createHash createHmac
+      createMac createPrivateKey createPublicKey createSecretKey createVerify fips getCipherInfo getCiphers getCurves
+      getFips getHashes getMacs hash hkdfSync parsePKCS12 pbkdf2Sync privateDecrypt privateEncrypt publicDecrypt
+      scryptSync timingSafeEqual`,
     simulated: `
       ${withSync('generateKey generateKeyPair generatePrime randomFill')} DiffieHellman DiffieHellmanGroup ECDH Sign
       argon2 checkPrime createDiffieHellman createDiffieHellmanGroup createECDH createSign decapsulate diffieHellman
@@ -100,7 +100,7 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   },
   dns: DNS,
   'dns/promises': DNS,
-  // Loading Node's own module would change all emitters.
+  // Loading Node's own module would patch every event emitter.
   domain: { simulated: 'Domain create createDomain' },
   events: {
     passed: `
@@ -109,8 +109,8 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   },
   fs: {
     passed: `
-      ${withSync(`${FILE_CALLS} close exists fchmod fchown fdatasync fstat fsync ftruncate futimes read readv write writev`)}
-      Dir Dirent F_OK R_OK Stats W_OK X_OK _toUnixTimestamp constants watch`,
+      ${withSync(`${FILE_CALLS} close exists fchmod fchown fdatasync fstat fsync ftruncate futimes`)}
+      ${withSync('read readv write writev')} Dir Dirent F_OK R_OK Stats W_OK X_OK _toUnixTimestamp constants watch`,
     simulated: `
       FileReadStream FileWriteStream ReadStream WriteStream cp cpSync createReadStream createWriteStream opendir
       opendirSync promises unwatchFile watchFile`,
@@ -198,8 +198,9 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   trace_events: { refused: 'createTracing getEnabledCategories' },
   tty: {},
   url: {
-    passed:
-      'URL URLPattern URLSearchParams Url domainToASCII domainToUnicode format parse resolve resolveObject urlToHttpOptions',
+    passed: `
+      URL URLPattern URLSearchParams Url domainToASCII domainToUnicode format parse resolve resolveObject
+      urlToHttpOptions`,
     simulated: 'fileURLToPath fileURLToPathBuffer pathToFileURL',
   },
   util: {
@@ -229,8 +230,8 @@ export const MODULES: Readonly<Record<string, Classification>> = {
     simulated: 'cachedDataVersionTag getHeapCodeStatistics getHeapSpaceStatistics getHeapStatistics',
     refused: `
       GCProfiler getCppHeapStatistics getHeapSnapshot promiseHooks queryObjects setFlagsFromString
-      setHeapProfileNearHeapLimit setHeapSnapshotNearHeapLimit startCpuProfile startHeapProfile stopCoverage takeCoverage
-      writeHeapSnapshot`,
+      setHeapProfileNearHeapLimit setHeapSnapshotNearHeapLimit startCpuProfile startHeapProfile stopCoverage
+      takeCoverage writeHeapSnapshot`,
   },
   vm: {
     passed: 'constants isContext',
@@ -241,19 +242,21 @@ export const MODULES: Readonly<Record<string, Classification>> = {
   worker_threads: {
     passed: 'isMarkedAsUntransferable markAsUncloneable markAsUntransferable',
     simulated: `
-      BroadcastChannel MessageChannel MessagePort Worker getEnvironmentData parentPort receiveMessageOnPort resourceLimits
-      setEnvironmentData workerData`,
+      BroadcastChannel MessageChannel MessagePort Worker getEnvironmentData parentPort receiveMessageOnPort
+      resourceLimits setEnvironmentData workerData`,
     refused: 'locks moveMessagePortToContext postMessageToThread',
-    wayOut: 'use a MessageChannel',
+    advice: 'use a MessageChannel',
   },
   zlib: {
     passed: `
-      ${withSync('brotliCompress brotliDecompress deflate deflateRaw gunzip gzip inflate inflateRaw unzip zstdCompress zstdDecompress')}
-      BrotliCompress BrotliDecompress Deflate DeflateRaw Gunzip Gzip Inflate InflateRaw Unzip ZstdCompress ZstdDecompress
-      codes constants crc32 crc32c createBrotliCompress createBrotliDecompress createDeflate createDeflateRaw createGunzip
-      createGzip createInflate createInflateRaw createUnzip createZstdCompress createZstdDecompress`,
+      ${withSync('brotliCompress brotliDecompress deflate deflateRaw gunzip gzip inflate inflateRaw unzip')}
+      ${withSync('zstdCompress zstdDecompress')} BrotliCompress BrotliDecompress Deflate DeflateRaw Gunzip Gzip Inflate
+      InflateRaw Unzip ZstdCompress ZstdDecompress codes constants crc32 crc32c createBrotliCompress
+      createBrotliDecompress createDeflate createDeflateRaw createGunzip createGzip createInflate createInflateRaw
+      createUnzip createZstdCompress createZstdDecompress`,
     refused: `
-      ZipBuffer ZipEntry ZipFile createZipArchive createZipArchiveSync getMaxZipContentSize setMaxZipContentSize zipFiles`,
+      ZipBuffer ZipEntry ZipFile createZipArchive createZipArchiveSync getMaxZipContentSize setMaxZipContentSize
+      zipFiles`,
   },
 };
 
@@ -261,23 +264,23 @@ export function realModule(name: string): any {
   return realRequire(`node:${name}`);
 }
 
-/** Found once, because programs may add members to Node's own modules. */
+/** Computed only once, because programs can add members to Node's own modules later. */
 const denialsByModule = new Map<string, readonly Denial[]>();
 
 function denialsOf(name: string): readonly Denial[] {
   let denials = denialsByModule.get(name);
   if (denials !== undefined) return denials;
   const classification = MODULES[name]!;
-  const { passed, refused, wayOut } = classification;
+  const { passed, refused, advice } = classification;
   denials =
     passed === undefined
-      ? namesIn(refused).map((member) => ({ name: member, wayOut, isFunction: true }))
+      ? namesIn(refused).map((member) => ({ name: member, advice, isFunction: true }))
       : findDenials(realModule(name), classification);
   denialsByModule.set(name, denials);
   return denials;
 }
 
-/** Replaces the denied members in a module that belongs to one process, and returns it. */
+/** Replaces the denied members in a process's own copy of a module, and returns the module. */
 export function denyMembers<Module extends object>(name: string, module: Module): Module {
   for (const denial of denialsOf(name)) {
     const value = refusalOf(name === 'process' ? `process.${denial.name}` : `${denial.name} of node:${name}`, denial);
@@ -286,7 +289,7 @@ export function denyMembers<Module extends object>(name: string, module: Module)
   return module;
 }
 
-/** Returns a copy of a module with other members, if it has them on this version of Node.js. Does not call getters. */
+/** Copies a module, overriding any of `members` that exist in this Node.js version. Doesn't invoke getters. */
 export function copyModule<Module extends object>(module: Module, members: object = {}): Module {
   const copy = {} as Module;
   for (const [key, property] of Object.entries(Object.getOwnPropertyDescriptors(module))) {
@@ -299,7 +302,7 @@ export function copyModule<Module extends object>(module: Module, members: objec
   return copy;
 }
 
-/** Returns a module of which barksim simulates nothing: Node's own, without the denied members. */
+/** Returns Node's own module with only its denied members replaced, for modules that need no simulation. */
 export function passModule(name: string, module: object = realModule(name)): object {
   if (denialsOf(name).length === 0) return module;
   if (typeof module !== 'function') return denyMembers(name, copyModule(module));

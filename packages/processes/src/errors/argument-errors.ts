@@ -1,4 +1,4 @@
-/** The errors that the functions of Node.js throw for invalid arguments. */
+/** The errors that Node.js functions throw for invalid arguments. */
 import { inspect } from 'node:util';
 
 export function codedError(code: string, message: string, Class: new (message: string) => Error = Error): Error {
@@ -16,7 +16,7 @@ function describeValue(value: unknown): string {
 
 const roleOf = (name: string): string => (name.includes('.') ? 'property' : 'argument');
 
-/** `expected` is a text such as `of type string`. */
+/** Creates an ERR_INVALID_ARG_TYPE error. `expected` is a phrase such as `of type string`. */
 export function invalidType(name: string, expected: string, value: unknown): Error {
   const message = `The "${name}" ${roleOf(name)} must be ${expected}. Received ${describeValue(value)}`;
   return codedError('ERR_INVALID_ARG_TYPE', message, TypeError);
@@ -34,13 +34,14 @@ export function outOfRange(name: string, range: string, value: unknown): Error {
 
 type Type = 'array' | 'boolean' | 'function' | 'number' | 'object' | 'string';
 
-/** Throws ERR_INVALID_ARG_TYPE unless the value has the type. */
+/** Throws ERR_INVALID_ARG_TYPE unless the value is of the given type. */
 export function checkType(name: string, value: unknown, type: Type): void {
-  const actual = Array.isArray(value) ? 'array' : value === null ? 'null' : typeof value;
+  const basicType = value === null ? 'null' : typeof value;
+  const actual = Array.isArray(value) ? 'array' : basicType;
   if (actual !== type) throw invalidType(name, type === 'array' ? 'an instance of Array' : `of type ${type}`, value);
 }
 
-/** The same for the members of `options`, unless they are null or undefined. */
+/** Applies `checkType` to each listed option that isn't null or undefined. */
 export function checkOptionTypes(options: object, types: Readonly<Record<string, Type>>): void {
   for (const [name, type] of Object.entries(types)) {
     const value: unknown = Reflect.get(options, name);

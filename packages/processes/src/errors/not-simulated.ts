@@ -1,18 +1,18 @@
 import { currentStack, findCallingPackage } from '../source-positions.ts';
 
-export const USE_SUBSTITUTE = 'replace the module that needs it, with the option `substitutes` of nodeProcess';
+export const USE_SUBSTITUTE = "use nodeProcess's `substitutes` option to replace the module that needs it";
 
-/** `call` is `what`, with the package that has called it. */
+/** `what` describes the refused operation. `call` adds the name of the calling package, if any. */
 type OnRefusal = (what: string, call: string) => void;
 
 let onRefusal: OnRefusal | undefined;
 
-/** Sets the function that learns of each refused call. */
+/** Sets the listener that is notified of each refused call. */
 export function watchRefusals(listener: OnRefusal): void {
   onRefusal = listener;
 }
 
-/** Adds the line `barksim refused …` to the output. Returns the calling package, and `what` with its name. */
+/** Adds a `barksim refused …` line to the output. Returns the calling package and a description of the call. */
 export function reportRefusal(what: string): { readonly caller: string | undefined; readonly call: string } {
   const caller = findCallingPackage(currentStack());
   const call = caller === undefined ? what : `${what}, called by the package ${caller}`;
@@ -21,25 +21,25 @@ export function reportRefusal(what: string): { readonly caller: string | undefin
 }
 
 /**
- * Returns a function or class that says that a simulated process cannot do this. `what` names the call, and `wayOut` says
- * what to do.
+ * Returns a stand-in for an unsupported function or class, which throws when it is used. In the error message, `what`
+ * describes the call and `advice` says what to do instead.
  */
-export function notSimulated(what: string, wayOut = USE_SUBSTITUTE): () => never {
+export function notSimulated(what: string, advice = USE_SUBSTITUTE): () => never {
   // Not an arrow function, so that `new` throws this error too.
   return function refuse(): never {
-    // The program may catch the error.
+    // Report the call first, because the program might catch the error.
     const { caller, call } = reportRefusal(what);
     const orSubstitute =
-      caller === undefined || wayOut.includes('`substitutes`')
+      caller === undefined || advice.includes('`substitutes`')
         ? ''
-        : `, or replace ${caller} with the option \`substitutes\` of nodeProcess`;
-    throw new Error(`${call}: not available in a simulated process; ${wayOut}${orSubstitute}`);
+        : `, or replace ${caller} using nodeProcess's \`substitutes\` option`;
+    throw new Error(`${call}: not available in a simulated process; ${advice}${orSubstitute}`);
   };
 }
 
-/** Like `notSimulated`, for an object: reading a member throws. So does a call, in case it stands for a function. */
-export function notSimulatedObject(what: string, wayOut?: string): object {
-  const refuse = notSimulated(what, wayOut);
+/** Like `notSimulated`, but for an object. Reading a property throws, as does calling it in case it is a function. */
+export function notSimulatedObject(what: string, advice?: string): object {
+  const refuse = notSimulated(what, advice);
   // `await` looks for `then`.
   return new Proxy(refuse, {
     get: (_refuse, key) => (typeof key === 'symbol' || key === 'then' ? undefined : refuse()),

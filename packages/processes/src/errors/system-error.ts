@@ -1,25 +1,25 @@
-/** Errors of system calls, with the texts and properties that Node.js gives them. */
+/** System call errors, with the same messages and properties as in Node.js. */
 import { getSystemErrorMap } from 'node:util';
 import type { DiskError } from '@barksim/sim-core';
 
 const SYSTEM_ERRORS = getSystemErrorMap();
 const numbers = new Map([...SYSTEM_ERRORS].map(([errno, [code]]) => [code, errno]));
-// Errors of the resolver, not of the system.
+// These codes come from the resolver rather than the operating system.
 numbers.set('ENOTFOUND', -3008);
 numbers.set('EAI_AGAIN', -3001);
 
-/** Returns the negative number of an error code such as `ECONNRESET`. */
+/** Returns the negative errno for an error code such as `ECONNRESET`. */
 export function errnoOf(code: string): number {
   return numbers.get(code) ?? -1;
 }
 
 interface FileErrorDetails {
   readonly path?: string;
-  /** The second path of `rename`. */
+  /** The destination path, for calls such as `rename`. */
   readonly dest?: string;
 }
 
-/** Such as `ENOENT: no such file or directory, open 'a'`. `cause` is set if a fault caused the error. */
+/** Creates an error like `ENOENT: no such file or directory, open 'a'`. `cause` is set if a fault caused it. */
 export function fileError(
   code: string,
   syscall: string,
@@ -34,7 +34,7 @@ export function fileError(
   return Object.assign(error, { errno, code, syscall }, details);
 }
 
-/** Such as `connect ECONNREFUSED 10.0.0.1:80`. */
+/** Creates an error like `connect ECONNREFUSED 10.0.0.1:80`. */
 export function networkError(code: string, syscall: string, address?: string): NodeJS.ErrnoException {
   const error = new Error(`${syscall} ${code}${address === undefined ? '' : ` ${address}`}`);
   return Object.assign(error, { errno: errnoOf(code), code, syscall });

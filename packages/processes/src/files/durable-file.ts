@@ -1,12 +1,13 @@
-/** Lets properties read the files of a process, as `Volume` stores them. */
+/** Lets checks read a process's files from the on-disk format that `Volume` uses. */
 import path from 'node:path';
 import type { DurableView } from '@barksim/sim-core';
 import { WORKING_DIRECTORY } from '../guest/project.ts';
 import type { Table } from './volume.ts';
 
 /**
- * Returns what a power loss would leave of a file that a process has written, or undefined if the file would not exist. A
- * relative path starts at the first working directory of the process. Symbolic links are not followed.
+ * Returns the contents that a file written by a process would have after a power loss, or undefined if the file
+ * wouldn't exist. Relative paths are resolved against the process's initial working directory. Symbolic links aren't
+ * followed.
  *
  * @example
  * import { durableFile, type NodeView } from 'barksim';

@@ -1,9 +1,9 @@
-/** Changes of files and directories, as watches get them. */
+/** The file and directory changes that are reported to watchers. */
 import path from 'node:path';
 
 export type ChangeType = 'rename' | 'change';
 
-/** A change of an entry in a directory. */
+/** A change to a directory entry. */
 export interface FileChange {
   /** `rename` if the entry was added or removed, and `change` if only the file was changed. */
   readonly type: ChangeType;
@@ -13,22 +13,24 @@ export interface FileChange {
   readonly inode: number;
 }
 
-/** Returns the entries that were added to directories or removed from them. `names` has the inodes by path. */
+/** Returns the directory entries that were added or removed. Both arguments map paths to inode numbers. */
 export function findChangedEntries(
   before: Readonly<Record<string, number>>,
   after: Readonly<Record<string, number>>,
 ): FileChange[] {
-  const [old, current] = [entriesOf(before), entriesOf(after)];
+  const old = entriesOf(before);
+  const current = entriesOf(after);
   const removed = [...old].filter(([key, { inode }]) => current.get(key)?.inode !== inode);
   const added = [...current].filter(([key, { inode }]) => old.get(key)?.inode !== inode);
   return [...removed, ...added].map(([, entry]) => entry);
 }
 
-/** By directory and name, so that the entries of a directory stay the same when it moves. */
+/** Keys entries by directory inode and name, so that moving a directory doesn't count as changing its entries. */
 function entriesOf(names: Readonly<Record<string, number>>): Map<string, FileChange> {
   return new Map(
     Object.entries(names).map(([file, inode]) => {
-      const [directory, name] = [names[path.posix.dirname(file)]!, path.posix.basename(file)];
+      const directory = names[path.posix.dirname(file)]!;
+      const name = path.posix.basename(file);
       return [`${directory}/${name}`, { type: 'rename', name, directory, inode }];
     }),
   );

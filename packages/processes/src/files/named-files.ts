@@ -1,4 +1,4 @@
-/** Reads the files of a machine from its disk, as `Volume` stores them. For reports and the debugger. */
+/** Lists a machine's files for reports and the debugger, by decoding the on-disk format that `Volume` uses. */
 import type { EntryChange, NamedFile } from '@barksim/sim-core';
 import type { DiskSave } from '@barksim/sim-core/internal';
 import type { Table } from './volume.ts';
@@ -13,7 +13,8 @@ export function filesOf({ cells, files }: DiskSave): NamedFile[] {
   const read = (inode: number, image: 'bytes' | 'durable'): Uint8Array =>
     contents.get(`inode ${inode}`)?.[image] ?? EMPTY;
   const isSynced = (inode: number): boolean => Buffer.compare(read(inode, 'bytes'), read(inode, 'durable')) === 0;
-  const [addedNames, removedNames] = [namesOnlyIn(current, durable), namesOnlyIn(durable, current)];
+  const addedNames = namesOnlyIn(current, durable);
+  const removedNames = namesOnlyIn(durable, current);
   const findUnsyncedEntry = (path: string): EntryChange | undefined => {
     if (current.get(path) === durable.get(path)) return undefined;
     const inode = current.get(path) ?? durable.get(path)!;
@@ -32,12 +33,12 @@ export function filesOf({ cells, files }: DiskSave): NamedFile[] {
   });
 }
 
-/** Leaves out directories and links. */
+/** Maps the paths of regular files to their inode numbers. */
 function inodesByPath(table: Table | undefined): Map<string, number> {
   return new Map(Object.entries(table?.names ?? {}).filter(([, inode]) => table!.inodes[inode]?.type === 'file'));
 }
 
-/** Returns the paths that lead to another inode in `other`, or to none, by their inode. */
+/** Returns the paths that are missing from `other` or point to a different inode there, keyed by inode. */
 function namesOnlyIn(inodes: ReadonlyMap<string, number>, other: ReadonlyMap<string, number>): Map<number, string> {
   return new Map([...inodes].flatMap(([path, inode]) => (other.get(path) === inode ? [] : [[inode, path]])));
 }

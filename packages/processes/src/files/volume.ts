@@ -1,11 +1,11 @@
 /**
- * The files of a simulated machine, on the disk of its node. Data and names survive a power failure only if they were
- * synced before it.
+ * A simulated machine's file system, stored on its node's disk. Data and names are only guaranteed to survive a power
+ * loss once they have been synced.
  *
- * All names are in one cell of the disk, whose writes are atomic. So a rename has happened completely or not at all. A
- * disk fault can make a name durable before the data of its file, like the journal of a file system.
+ * All names live in a single disk cell. Cell writes are atomic, so renames are too. As on a journaling file system, a
+ * disk fault can make a file's name durable before its data.
  *
- * The real files of `project.ts` lie below the disk. A process that changes one of them gets a copy on its disk.
+ * The disk is a copy-on-write overlay on top of the project's real files (see `project.ts`).
  */
 import path from 'node:path';
 import { DiskError, type Cell, type Disk, type File } from '@barksim/sim-core';
@@ -20,7 +20,7 @@ import { findChangedEntries, type FileChange } from './file-changes.ts';
 export const BLOCK_BYTES = 4_096;
 /** Maximum number of symbolic links in a path, as in Linux. */
 const MAX_LINKS = 40;
-/** Copies of real files have their own numbers, so that no new file gets the data of a copy that a crash has undone. */
+/** Copies of real files use a separate range, so a new file can't inherit data from a copy that a crash rolled back. */
 const FIRST_COPY_INODE = 2 ** 29;
 
 type FileType = 'file' | 'directory' | 'link' | 'device' | 'socket';
@@ -36,27 +36,27 @@ export interface Inode extends FileTimes {
   readonly mode: number;
   readonly changedMillis: number;
   readonly createdMillis: number;
-  /** Of a symbolic link. */
+  /** The path that a symbolic link points to. */
   readonly target?: string;
 }
 
-/** The names of all files, in a cell of the disk. The contents of a file are in the disk's file `inode <number>`. */
+/** The file system's metadata, stored in one disk cell. File contents are in disk files named `inode <number>`. */
 export interface Table {
   readonly nextInode: number;
   readonly inodes: Readonly<Record<number, Inode>>;
-  /** The numbers of the inodes, by absolute path. */
+  /** Maps absolute paths to inode numbers. */
   readonly names: Readonly<Record<string, number>>;
   /** Real files and directories that the process no longer sees. */
   readonly removed?: readonly string[];
 }
 
-/** A path without symbolic links, and the number of its inode if it exists. */
+/** A path with its symbolic links resolved, and its inode number if it exists. */
 interface Place {
   readonly path: string;
   readonly inode: number | undefined;
 }
 
-/** The age of the real files at the start of a run. Their real times differ between checkouts. */
+/** How old real files appear to be when a run starts. Their actual timestamps differ between checkouts. */
 const PROJECT_AGE_MILLIS = 24 * 60 * 60 * 1_000;
 
 function timesAt(millis: number): Omit<Inode, 'type' | 'mode'> {
@@ -72,7 +72,7 @@ function createTable(millis: number): Table {
   };
 }
 
-/** Faults of the disk do not affect the search for modules, as they do not affect real files. */
+/** `peek` bypasses disk faults, so that module resolution is as reliable here as it is for real files. */
 type SimulatedCell = Cell<unknown> & { peek(): Table | undefined };
 
 function isRemoved(file: string, { removed }: Table): boolean {
@@ -84,19 +84,19 @@ function peekTable(guest: Guest): Table | undefined {
     try {
       return disk.cellNames().includes('names') ? (disk.cell('names') as SimulatedCell).peek() : undefined;
     } catch (error) {
-      // The program still starts, and gets the error from its first system call.
+      // Let the program start anyway. It will see the error on its first system call.
       if (error instanceof DiskError) return undefined;
       throw error;
     }
   });
 }
 
-/** Tells the loader whether `findChange` can find anything. */
+/** Whether the machine has changed any files. If not, the loader can skip `findChange`. */
 export function hasChanges(guest: Guest): boolean {
   return peekTable(guest) !== undefined;
 }
 
-/** Tells the loader whether a file is on the disk, or is a real file that was removed. This is not a system call. */
+/** Tells the loader whether a file was written or removed in the simulation. Doesn't count as a system call. */
 export function findChange(guest: Guest, file: string): 'written' | 'removed' | undefined {
   const table = peekTable(guest);
   if (table === undefined) return undefined;
@@ -104,13 +104,13 @@ export function findChange(guest: Guest, file: string): 'written' | 'removed' | 
   return isRemoved(file, table) ? 'removed' : undefined;
 }
 
-/** The state of the files that all processes of a machine share, besides the disk. */
+/** The in-memory file system state that all of a machine's processes share. */
 class SharedFileState {
-  /** When processes have written to files. The disk gets these times with the next change of its names. */
+  /** When each inode was last written. These times are saved to disk with the next metadata change. */
   readonly writtenMillis = new Map<number, number>();
-  /** Files on the disk that may have no name any more. Unknown until the first sync. */
+  /** Inodes that may have been unlinked but still take up disk space. Undefined until the first sync. */
   unnamed: Set<number> | undefined = undefined;
-  /** They get every change of a file or name. */
+  /** Listeners that are notified of every change to a file or directory. */
   readonly listeners = new Set<(change: FileChange) => void>();
 }
 
@@ -126,11 +126,11 @@ export class Volume {
   readonly #shared: SharedFileState;
   /** The real files that the process has used. Their inodes are -1, -2 and so on. */
   readonly #packageFiles: string[];
-  /** The time of the real files and of the first directories. */
+  /** The timestamp of the real files and the initial directories. */
   readonly #installedMillis: number;
   readonly #firstTable: Table;
 
-  /** A worker thread passes the volume of its main thread. */
+  /** For a worker thread, pass its main thread's volume. */
   constructor(guest: Guest, ofMainThread?: Volume) {
     this.#guest = guest;
     this.#shared = sharedFileStateOf(guest.machine);
@@ -139,7 +139,7 @@ export class Volume {
     this.#firstTable = createTable(this.#installedMillis);
   }
 
-  /** Uses the disk. The program gets a disk error as an error of the system call, like from Linux. */
+  /** Accesses the disk, and converts disk errors to the system call errors that Linux would report. */
   #use<Result>(syscall: string, name: string | undefined, call: (disk: Disk) => Result): Result {
     const outcome = this.#guest.use(({ disk }) => {
       try {
@@ -169,7 +169,7 @@ export class Volume {
     if (this.#shared.listeners.size > 0 && names !== table.names) this.#report(findChangedEntries(names, table.names));
   }
 
-  /** The inode has lost a name. Without another one, it is gone. */
+  /** Saves a table from which a link to `inode` was removed. If that was its last link, the inode is deleted too. */
   #saveWithout(syscall: string, name: string, table: Table, inode: number | undefined): void {
     if (inode === undefined || Object.values(table.names).includes(inode)) {
       this.#save(syscall, name, table);
@@ -202,7 +202,7 @@ export class Volume {
 
   // Names.
 
-  /** Follows the symbolic links in a path. Throws ENOTDIR if it leads through a file. */
+  /** Resolves the symbolic links in a path. Throws ENOTDIR if an intermediate component is a file. */
   #locate(syscall: string, name: string, table: Table, followsLast = true): Place {
     const { names, inodes } = table;
     let at = '/';
@@ -232,7 +232,9 @@ export class Volume {
     return this.#guest.project.lookUp(file) ? -this.#packageFiles.push(file) : undefined;
   }
 
-  /** Like `inodeOf`, but first copies a file of the project to the disk. Other real files stay read-only. */
+  /**
+   * Like `inodeOf`, but first copies a project file to the disk to make it writable. Other real files aren't copied.
+   */
   own(syscall: string, name: string, followsLast = true): number {
     const table = this.#table(syscall, name);
     const { path: file, inode } = this.#locate(syscall, name, table, followsLast);
@@ -245,7 +247,7 @@ export class Volume {
       if (bytes !== undefined) {
         disk.file(`inode ${copy}`).truncate(0);
         disk.file(`inode ${copy}`).write(0, bytes);
-        // The original is durable, so no crash may leave the name of the copy without its data.
+        // The original was durable, so a crash must never leave the copy's name without its data.
         disk.barrier();
       }
       disk.cell<Table>('names').write({
@@ -258,7 +260,7 @@ export class Volume {
     return copy;
   }
 
-  /** Replaces a file or a whole directory of the project by a copy, so that its name can go away. */
+  /** Replaces a project file or directory tree with a copy, so that it can be renamed or removed. */
   #detach(syscall: string, name: string): void {
     const { project } = this.#guest;
     const before = this.#table(syscall, name);
@@ -270,7 +272,7 @@ export class Volume {
     this.#save(syscall, name, { ...table, removed: [...(table.removed ?? []), file] });
   }
 
-  /** Prepares a directory of the project for a change of its entries. */
+  /** Makes the parent directory writable if it is one of the project's real directories. */
   #ownParent(syscall: string, name: string): void {
     const table = this.#table(syscall, name);
     const parent = path.posix.dirname(this.#locate(syscall, name, table, false).path);
@@ -278,26 +280,26 @@ export class Volume {
       this.own(syscall, parent);
   }
 
-  /** Returns undefined if there is no such file or directory. */
+  /** Returns a path's inode number, or undefined if the path doesn't exist. */
   find(syscall: string, name: string, followsLast = true): number | undefined {
     return this.#locate(syscall, name, this.#table(syscall, name), followsLast).inode;
   }
 
-  /** Throws ENOENT if there is no such file or directory. */
+  /** Like `find`, but throws ENOENT if the path doesn't exist. */
   inodeOf(syscall: string, name: string, followsLast = true): number {
     const inode = this.find(syscall, name, followsLast);
     if (inode === undefined) throw fileError('ENOENT', syscall, { path: name });
     return inode;
   }
 
-  /** Returns the path without symbolic links. */
+  /** Returns the path with all symbolic links resolved. */
   realPath(name: string): string {
     const place = this.#locate('realpath', name, this.#table('realpath', name));
     if (place.inode === undefined) throw fileError('ENOENT', 'realpath', { path: name });
     return place.path;
   }
 
-  /** Returns undefined if the inode has no name any more. */
+  /** Returns an inode's metadata, or undefined if its last link has been removed. */
   inode(number: number): Inode | undefined {
     const packageFile = this.#packageFiles[-1 - number];
     if (packageFile !== undefined) {
@@ -316,7 +318,7 @@ export class Volume {
     return Math.max(1, Object.values(this.#table('stat').names).filter((inode) => inode === number).length);
   }
 
-  /** Creates a file, directory or symbolic link. Returns the number of its inode. */
+  /** Creates a file, directory or symbolic link, and returns its inode number. */
   create(syscall: string, name: string, type: FileType, mode: number, target?: string): number {
     this.#ownParent(syscall, name);
     const table = this.#table(syscall, name);
@@ -386,10 +388,10 @@ export class Volume {
     this.#saveWithout('rename', from, { ...table, names }, target.inode);
   }
 
-  /** Removes the name of a file, or an empty directory. */
+  /** Unlinks a file or removes an empty directory. */
   remove(syscall: 'unlink' | 'rmdir', name: string): void {
     const found = this.find(syscall, name, false);
-    // Before `#detach`, which would copy all of it.
+    // Check this before `#detach`, which would copy the whole directory.
     if (found !== undefined && this.inode(found)?.type === 'directory' && this.list(name).length > 0)
       throw fileError(syscall === 'rmdir' ? 'ENOTEMPTY' : 'EISDIR', syscall, { path: name });
     this.#detach(syscall, name);
@@ -418,7 +420,7 @@ export class Volume {
     return [...new Set([...packageNames, ...names])].sort();
   }
 
-  /** Changes the permissions or times of a file. */
+  /** Changes a file's permissions or timestamps. */
   setAttributes(syscall: string, number: number, attributes: Partial<Inode>): void {
     if (number < 0) throw fileError('EROFS', syscall);
     const table = this.#table(syscall);
@@ -449,7 +451,7 @@ export class Volume {
     return this.#file('read', inode, (file) => file.read(offset, length));
   }
 
-  /** Returns the number of bytes written, which is smaller if the disk is nearly full. */
+  /** Returns the number of bytes written, which can be fewer than requested if the disk is nearly full. */
   write(inode: number, offset: number, bytes: Uint8Array): number {
     const length = this.#file('write', inode, (file) => writeWhatFits(file, offset, bytes));
     if (length < bytes.length)
@@ -469,8 +471,8 @@ export class Volume {
   }
 
   /**
-   * Calls back once all earlier changes are durable, or with an error. Then frees the space of deleted files, unless they
-   * are open. Earlier, a power failure could have restored their names.
+   * Calls back once all earlier changes are durable, or with an error. On success, it also frees the space used by
+   * deleted files that aren't open. That can't happen sooner, because a power loss could bring them back.
    */
   sync(isOpen: (inode: number) => boolean, callback: (error?: DiskError) => void): void {
     const { inodes } = this.#table('fsync');
@@ -478,7 +480,7 @@ export class Volume {
     const deleted = [...this.#shared.unnamed].filter((inode) => inodes[inode] === undefined);
     this.#guest.syncs.whenDurable((error) => {
       if (error === undefined) this.#free(deleted, isOpen);
-      // The disk may have lost changes of names.
+      // The failed sync may have lost metadata changes, so rebuild the set next time.
       else this.#shared.unnamed = undefined;
       callback(error);
     });
@@ -488,7 +490,7 @@ export class Volume {
     const { inodes } = this.#table('fsync');
     this.#use('fsync', undefined, (disk) => {
       for (const inode of deleted) {
-        // A new file may have got the number of a deleted one.
+        // A new file may have reused a deleted file's inode number.
         const isInUse = inodes[inode] !== undefined || isOpen(inode);
         if (isInUse || this.#shared.unnamed?.delete(inode) !== true) continue;
         disk.file(`inode ${inode}`).remove();
@@ -519,7 +521,7 @@ function writeWhatFits(file: File, offset: number, bytes: Uint8Array): number {
   }
 }
 
-/** Returns how many of the bytes from `offset` end with a whole block. */
+/** Rounds `length` down so that a write at `offset` ends on a block boundary. */
 function wholeBlocks(offset: number, length: number): number {
   return Math.floor((offset + length) / BLOCK_BYTES) * BLOCK_BYTES - offset;
 }

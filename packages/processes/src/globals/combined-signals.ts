@@ -1,6 +1,6 @@
 /**
- * Releases the signals of `AbortSignal.any` at the end of a life. Node.js keeps such a signal alive while it has a
- * listener, and with it the whole run.
+ * Releases `AbortSignal.any` signals when their process exits. Node.js keeps these signals alive as long as they have a
+ * listener, which would leak the whole run.
  */
 import { getEventListeners } from 'node:events';
 import { findCurrentGuest } from '../guest/current-guest.ts';
@@ -24,7 +24,8 @@ function signalsOf(guest: Guest): AbortSignal[] {
 
 /** Like `AbortSignal.any`. */
 export function combineSignals(signals: AbortSignal[]): AbortSignal {
-  const [signal, guest] = [realAny(signals), findCurrentGuest()];
+  const signal = realAny(signals);
+  const guest = findCurrentGuest();
   if (guest !== null) signalsOf(guest).push(signal);
   return signal;
 }

@@ -1,6 +1,6 @@
 /**
- * The moments at which code that computes with dates often fails. They are within half a year of the usual start of a
- * run, so that fixtures with dates stay valid as far as possible.
+ * Points in time that often break date arithmetic. They are all within six months of the default start date, so that
+ * dates in fixtures are likely to stay valid.
  */
 import type { DateChange } from '@barksim/sim-core';
 import { DEFAULT_START_MILLIS } from '../guest/guest-clock.ts';
@@ -9,7 +9,7 @@ import { TimeZone } from './time-zone.ts';
 const DAY_MILLIS = 86_400_000;
 const DAYS_AROUND_START = 182;
 
-/** The local times are given as if they were in UTC. */
+/** Local times, written as if they were UTC. */
 const MIDNIGHTS: readonly DateChange[] = [
   { millis: Date.UTC(2023, 10, 16), name: 'midnight' },
   { millis: Date.UTC(2023, 11, 1), name: 'the end of a month' },
@@ -17,7 +17,7 @@ const MIDNIGHTS: readonly DateChange[] = [
   { millis: Date.UTC(2024, 1, 29), name: 'February 29' },
 ];
 
-/** Returns nothing for an unknown zone. */
+/** Returns the date changes in a time zone, or an empty list if the zone is unknown. */
 export function findDateChanges(zoneName: string): DateChange[] {
   let zone: TimeZone;
   try {
@@ -29,12 +29,13 @@ export function findDateChanges(zoneName: string): DateChange[] {
   return [...midnights, ...findOffsetChanges(zone)].map((each) => ({ ...each, name: `${each.name} in ${zoneName}` }));
 }
 
-/** Returns each change of summer time, and the end of its day, which does not have 24 hours. */
+/** Returns each daylight saving transition, along with the end of that unusually short or long day. */
 function findOffsetChanges(zone: TimeZone): DateChange[] {
   const changes: DateChange[] = [];
   for (let day = -DAYS_AROUND_START; day < DAYS_AROUND_START; day += 1) {
     const fromMillis = DEFAULT_START_MILLIS + day * DAY_MILLIS;
-    const [before, after] = [zone.offsetMillisAt(fromMillis), zone.offsetMillisAt(fromMillis + DAY_MILLIS)];
+    const before = zone.offsetMillisAt(fromMillis);
+    const after = zone.offsetMillisAt(fromMillis + DAY_MILLIS);
     if (before === after) continue;
     const millis = findFirst(fromMillis, fromMillis + DAY_MILLIS, (each) => zone.offsetMillisAt(each) === after);
     const name = `summer time ${after > before ? 'begins' : 'ends'}`;
@@ -47,7 +48,7 @@ function findOffsetChanges(zone: TimeZone): DateChange[] {
   return changes;
 }
 
-/** Returns the first time after `low` for which the condition holds. It holds from then until `high`. */
+/** Binary-searches for the first time after `low` at which `holds` is true. It must stay true until `high`. */
 function findFirst(low: number, high: number, holds: (millis: number) => boolean): number {
   if (high - low <= 1) return high;
   const middle = Math.floor((low + high) / 2);

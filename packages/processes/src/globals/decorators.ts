@@ -1,8 +1,8 @@
-/** The functions behind decorators, as with `experimentalDecorators` of TypeScript. Compiled code calls them. */
+/** The runtime helpers that compiled code calls for TypeScript's `experimentalDecorators`. */
 type Decorator = (...args: unknown[]) => unknown;
 
 export const DECORATOR_HELPERS = {
-  /** Applies the decorators of a class, or of a member if there is a `key`. The last one comes first. */
+  /** Applies decorators in reverse order to a class, or to one of its members if `key` is given. */
   decorate(
     decorators: readonly (Decorator | undefined)[],
     target: object,
@@ -10,8 +10,9 @@ export const DECORATOR_HELPERS = {
     given?: object | null,
   ): unknown {
     const isMember = key !== undefined;
-    let result = isMember && given === null ? Object.getOwnPropertyDescriptor(target, key) : isMember ? given : target;
-    // Like the code of tsc, prefers the function of `reflect-metadata`. Decorators find their file by its stack frame.
+    let result = isMember ? given : target;
+    if (isMember && given === null) result = Object.getOwnPropertyDescriptor(target, key);
+    // Like tsc, prefer `Reflect.decorate`. Some decorators look for its stack frame to find their source file.
     const reflect = Reflect as { decorate?: (...args: unknown[]) => object };
     if (reflect.decorate !== undefined)
       result = reflect.decorate(decorators, target, key, isMember ? result : undefined);
@@ -27,7 +28,7 @@ export const DECORATOR_HELPERS = {
     (target, key) =>
       void decorator(target, key, index),
 
-  /** The package `reflect-metadata` adds this function. */
+  /** Calls `Reflect.metadata` if the `reflect-metadata` package has defined it. */
   decorateMetadata: (key: string, value: unknown): Decorator | undefined =>
     (Reflect as { metadata?: (key: string, value: unknown) => Decorator }).metadata?.(
       key,
@@ -36,17 +37,18 @@ export const DECORATOR_HELPERS = {
 };
 
 /**
- * Returns the constructor that tsc emits for a type. The compiler sees one file at a time, so for an imported type it passes
- * the value of that name: a class, an enum, or a member of an enum.
+ * Returns the constructor that tsc would emit for a type. Our compiler only sees one file at a time, so for an imported
+ * type it passes whatever value has that name: a class, an enum or an enum member.
  */
 function designTypeOf(value: unknown): unknown {
   if (value === undefined || typeof value === 'function') return value;
   const members = typeof value === 'object' ? membersOf({ ...value }) : [value];
   const types = [...new Set(members.map((member) => typeof member))].join();
-  return types === 'string' ? String : types === 'number' ? Number : Object;
+  if (types === 'string') return String;
+  return types === 'number' ? Number : Object;
 }
 
-/** Leaves out the entries that map the numbers of an enum back to their names. */
+/** Returns an enum's values, without the reverse mappings from numbers to names. */
 function membersOf(entries: Record<string, unknown>): unknown[] {
   return Object.entries(entries)
     .filter(([key, member]) => typeof member !== 'string' || entries[member] !== Number(key))

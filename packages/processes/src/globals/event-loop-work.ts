@@ -1,18 +1,18 @@
-/** Replaces functions that continue on the real event loop. They would resume the program after the run. */
+/** Replaces functions that rely on the real event loop, and so wouldn't resume the program until after the run. */
 import { types } from 'node:util';
 import { notSimulated } from '../errors/not-simulated.ts';
 
 const { structuredClone: realClone } = globalThis;
 
-/** Node.js connects a transferred stream or signal to its copy with a real message port. */
+/** Like `structuredClone`, but refuses to transfer streams or signals, for which Node.js uses a real message port. */
 export function cloneInPlace(...args: Parameters<typeof structuredClone>): unknown {
   const transfer = args[1]?.transfer;
   if (Array.isArray(transfer) && transfer.some((each) => typeof each === 'object' && !types.isArrayBuffer(each)))
-    notSimulated('transferring other objects than ArrayBuffers')();
+    notSimulated('transferring objects other than ArrayBuffers')();
   return realClone(...args);
 }
 
-/** Like `Blob.stream`, which waits for real immediates since Node.js 24. */
+/** Replaces `Blob.stream`, which uses real immediates in Node.js 24 and later. */
 export function streamBlob(this: Blob): ReadableStream<Uint8Array> {
   return new ReadableStream({
     type: 'bytes',

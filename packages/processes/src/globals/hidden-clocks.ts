@@ -8,7 +8,7 @@ import { createVirtualDate, wallMillis } from './virtual-date.ts';
 
 export type Property = readonly [owner: object, key: string, property: PropertyDescriptor];
 
-/** Also makes each function look like the one that it replaces. */
+/** Converts values to replacement properties, and makes each function look like the one it replaces. */
 export function valueProperties(owner: object, values: object): Property[] {
   return Object.entries(values).map(([key, given]) => {
     const value = typeof given === 'function' ? imitate(given, Reflect.get(owner, key)) : given;
@@ -16,7 +16,7 @@ export function valueProperties(owner: object, values: object): Property[] {
   });
 }
 
-/** Without an argument, these functions format the present time. */
+/** Replaces `format` and `formatToParts`, which default to the current time. */
 function dateFormatProperties({ prototype }: typeof Intl.DateTimeFormat): Property[] {
   const { get: boundFormat } = Object.getOwnPropertyDescriptor(prototype, 'format')!;
   const { formatToParts } = prototype;
@@ -52,7 +52,7 @@ function temporalProperties({ Now, Instant }: any): Property[] {
   });
 }
 
-/** Never calls back, as the standard allows. The garbage collector would run code of the program after the run. */
+/** Disables finalization callbacks, as the standard allows. They could otherwise run program code after the run. */
 function withoutCallbacks(Registry: FinalizationRegistryConstructor): FinalizationRegistryConstructor {
   return new Proxy(Registry, {
     construct: (target, [callback], newTarget) =>
@@ -60,7 +60,7 @@ function withoutCallbacks(Registry: FinalizationRegistryConstructor): Finalizati
   });
 }
 
-/** Returns replacements for the built-in objects of JavaScript in a context. `owns` says which globals are its own. */
+/** Returns replacements for a context's JavaScript built-ins. `owns` says which globals belong to that context. */
 export function languageClocks(global: typeof globalThis, owns: (name: string) => boolean = () => true): Property[] {
   const replacements: Readonly<Record<string, (original: any) => Property[]>> = {
     Date(original: DateConstructor) {
@@ -85,7 +85,7 @@ export function languageClocks(global: typeof globalThis, owns: (name: string) =
   );
 }
 
-/** Returns replacements for the classes of Node.js that note when they were created. */
+/** Returns replacements for the Node.js classes that record their creation time. */
 export function platformClocks(): Property[] {
   const File = new Proxy(buffer.File, {
     construct(target, args, newTarget) {
@@ -95,7 +95,7 @@ export function platformClocks(): Property[] {
       return Reflect.construct(target, complete, newTarget) as object;
     },
   });
-  // Node.js creates events too, so the time is that of the first reading.
+  // We can't intercept the events that Node.js creates internally, so use the time of the first read.
   const stamps = new WeakMap<Event, number>();
   const timeStamp = {
     get(this: Event) {

@@ -1,4 +1,4 @@
-/** The parts of `Date` and `Intl` that use local time, in the time zone and the language of the running process. */
+/** Makes `Date` and `Intl` use the current process's time zone and locale. */
 import { findCurrentGuest } from '../guest/current-guest.ts';
 import { LANGUAGE } from './locale.ts';
 import { findTimeZone, type TimeZone } from './time-zone.ts';
@@ -10,7 +10,7 @@ const { getTime, setTime } = Date.prototype as unknown as Record<'getTime' | 'se
 
 const millisOf = (date: Date): number => getTime.call(date) as number;
 
-/** Returns a date whose fields in UTC are the local ones of `date`. */
+/** Returns a date whose UTC fields match the local fields of `date`. */
 function toLocal(date: Date, zone: TimeZone): Date {
   return new RealDate(millisOf(date) + zone.offsetMillisAt(millisOf(date)));
 }
@@ -19,14 +19,14 @@ function offsetMinutesOf(date: Date, zone: TimeZone | undefined): number {
   return Math.trunc((zone?.offsetMillisAt(millisOf(date)) ?? 0) / 60_000);
 }
 
-/** Returns the end of a text such as `12:00:00 GMT+0100 (Central European Standard Time)`. */
+/** Returns the time zone part of a date string, such as `GMT+0100 (Central European Standard Time)`. */
 function describeZone(date: Date, zone: TimeZone | undefined): string {
   const minutes = offsetMinutesOf(date, zone);
   const digits = String(Math.trunc(Math.abs(minutes) / 60) * 100 + (Math.abs(minutes) % 60)).padStart(4, '0');
   return `GMT${minutes < 0 ? '-' : '+'}${digits} (${zone?.nameAt(millisOf(date)) ?? 'Coordinated Universal Time'})`;
 }
 
-/** Returns the arguments of a formatting function, with the defaults of the process. */
+/** Fills in the process's locale and time zone in a formatting function's arguments. */
 function withDefaults([language = LANGUAGE, options]: readonly any[]): unknown[] {
   if (typeof options?.timeZone === 'string') findCurrentGuest()?.machine.dates.namedZones.add(options.timeZone);
   const zone = options?.timeZone === undefined && options !== null ? findTimeZone() : undefined;
@@ -35,7 +35,7 @@ function withDefaults([language = LANGUAGE, options]: readonly any[]): unknown[]
 
 const FIELDS = ['Date', 'FullYear', 'Hours', 'Milliseconds', 'Minutes', 'Month', 'Seconds', 'Year'];
 
-/** Each gets the original method, which takes UTC for the local time, and returns its replacement. */
+/** Wrappers for `Date` methods. The original methods always treat UTC as the local time zone. */
 const WRAPPERS: readonly (readonly [names: readonly string[], wrap: (original: Method) => Method])[] = [
   [
     [...FIELDS.map((field) => `get${field}`), 'getDay', 'toDateString'],
@@ -79,7 +79,7 @@ const WRAPPERS: readonly (readonly [names: readonly string[], wrap: (original: M
   ],
 ];
 
-/** Returns the methods that take the place of those of this `Date.prototype`. */
+/** Returns replacements for the local-time methods of a `Date.prototype`. */
 export function localDateMethods(prototype: Date): Record<string, Method> {
   const methods = WRAPPERS.flatMap(([names, wrap]) =>
     names.map((name) => [name, Object.defineProperty(wrap(Reflect.get(prototype, name)), 'name', { value: name })]),
@@ -94,16 +94,16 @@ export function localDateTimeFormat(original: typeof Intl.DateTimeFormat): typeo
   });
 }
 
-/** Takes a time in UTC that was meant as a local time. Returns the right one. */
+/** Converts a local time that was parsed as UTC to the correct timestamp. */
 export function fromLocal(millis: number): number {
   return findTimeZone()?.fromLocal(millis) ?? millis;
 }
 
 const ISO_DATE = /^(?:[+-]\d\d)?\d{4}(?:-\d\d){0,2}$/;
-/** A name that V8 knows, or an offset after the time. */
+/** Matches a time zone abbreviation that V8 recognizes, or an offset after the time. */
 const ZONE = /(?<![a-z])(?:z|utc?|gmt|[ecmp][sd]t)(?![a-z])|:[\d.]+\s*(?:[ap]m\s*)?[+-]\d/i;
 
-/** Like `Date.parse`. A text without a zone is a local time, except for a date in the format of ISO 8601. */
+/** Like `Date.parse`. A string without a time zone is local time, unless it is a date-only ISO 8601 string. */
 export function parseLocal(given: unknown): number {
   const text = String(given);
   const millis = RealDate.parse(text);

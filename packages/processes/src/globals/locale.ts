@@ -1,10 +1,10 @@
-/** Gives processes the language `en-US` on machines with another one. `local-dates.ts` does it for dates. */
+/** Makes `en-US` the default locale for processes on any machine. `local-dates.ts` does the same for dates. */
 export const LANGUAGE = 'en-US';
 
 type AnyFunction = (...args: any[]) => unknown;
 type AnyClass = new (...args: any[]) => object;
 
-/** Returns a method whose argument at this position says the language, with another default. */
+/** Wraps a method so that its locale argument, at index `at`, defaults to `LANGUAGE`. */
 function withLanguage(owner: object, name: string, at = 0): AnyFunction {
   const original = (owner as Record<string, AnyFunction>)[name]!;
   return function method(this: unknown, ...args: unknown[]): unknown {
@@ -31,7 +31,7 @@ function methods(owner: object, names: readonly string[], at?: number): [object,
 
 type Replacements = readonly (readonly [owner: object, values: Readonly<Record<string, unknown>>])[];
 
-/** Returns replacements for a run, by owner. */
+/** Returns the replacements to install during a run, each paired with the object to patch. */
 export function languageReplacements(): Replacements {
   if (new Intl.NumberFormat().resolvedOptions().locale === LANGUAGE) return [];
   const classes = CLASSES.map((name) => [

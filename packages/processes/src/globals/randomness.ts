@@ -1,4 +1,4 @@
-/** Random numbers of the running process. They come from the random stream of its node. */
+/** Random values for the current process, drawn from its node's random stream. */
 import { currentGuest } from '../guest/current-guest.ts';
 import { wallMillis } from './virtual-date.ts';
 
@@ -8,7 +8,7 @@ export function drawFloat(): number {
   return (guest.randomUint32() * 2 ** 21 + (guest.randomUint32() >>> 11)) / 2 ** 53;
 }
 
-/** Returns an integer from `min` to `max`, without `max`. */
+/** Returns an integer from `min` (inclusive) to `max` (exclusive). */
 export function drawInt(min: number, max: number): number {
   return min + Math.floor(drawFloat() * (max - min));
 }
@@ -31,12 +31,12 @@ export function drawBytes(length: number): Buffer {
   return fillWithRandomBytes(Buffer.alloc(length));
 }
 
-/** Like `crypto.randomUUID`: a UUID of version 4. */
+/** Returns a version 4 UUID, like `crypto.randomUUID`. */
 export function drawUuid(): string {
   return formatUuid(drawBytes(16), 4);
 }
 
-/** Like `crypto.randomUUIDv7`: a UUID that starts with the time. */
+/** Returns a UUID that starts with a timestamp, like `crypto.randomUUIDv7`. */
 export function drawTimedUuid(): string {
   const bytes = drawBytes(16);
   bytes.writeUIntBE(wallMillis(), 0, 6);

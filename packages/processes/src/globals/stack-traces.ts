@@ -1,6 +1,6 @@
 /**
- * Leaves the frames of barksim out of the stack traces of a process. Programs send and store stack traces, so these must
- * not depend on which part of barksim has started the run, or on where the project is. They have the original lines.
+ * Removes barksim's frames from a process's stack traces, and maps the rest to their source lines. Programs send and
+ * store stack traces, so they must not depend on how the run was started or where the project is checked out.
  */
 import { internalBinding, internalModule } from '../bindings/internal-modules.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
@@ -14,7 +14,7 @@ import {
   ownerOfCall,
 } from '../source-positions.ts';
 
-/** The frames of barksim come before those of asynchronous callers, which would be cut off. */
+/** High enough that barksim's frames don't crowd out the async callers that come after them. */
 const STACK_TRACE_LIMIT = 100;
 
 // oxlint-disable-next-line typescript/unbound-method -- does not use `this`
@@ -24,21 +24,21 @@ function isOfProgram(call: NodeJS.CallSite): boolean {
   return ownerOfCall(call) !== undefined;
 }
 
-/** The modules of barksim have URLs. Code from `eval` and `node:vm` belongs to neither barksim nor a loaded module. */
+/** Recognizes barksim's frames by their `file:` URLs, which code from `eval` and `node:vm` doesn't have. */
 function isOfBarksim(call: NodeJS.CallSite): boolean {
   return call.getFileName()?.startsWith('file:') === true && !isOfProgram(call);
 }
 
 /**
- * Removes the frames before Node.js passes them to `Error.prepareStackTrace`, which packages such as source-map-support
- * replace. Returns a function that ends this.
+ * Filters out barksim's frames before Node.js passes them to `Error.prepareStackTrace`, which packages such as
+ * source-map-support replace. Returns a function that undoes this.
  */
 export function hideBarksimFrames(): () => void {
   const { prepareStackTraceCallback, overrideStackTrace } = internalModule('internal/errors');
   const original = required('prepareStackTraceCallback', prepareStackTraceCallback);
   const setCallback = required('setPrepareStackTraceCallback', internalBinding('errors').setPrepareStackTraceCallback);
   setCallback((global: object, error: Error, calls: NodeJS.CallSite[]): unknown => {
-    // barksim and Node.js also take stack traces for themselves.
+    // barksim and Node.js also capture stack traces for their own use.
     const isForProgram = findCurrentGuest() !== null && !isCapturingStack() && !overrideStackTrace.has(error);
     if (!isForProgram) return original(global, error, calls);
     const shown = callsInProcess(calls).filter((call) => !isOfBarksim(call));
@@ -48,7 +48,7 @@ export function hideBarksimFrames(): () => void {
   return () => setCallback(original);
 }
 
-/** For a program that formats its stacks itself. The package bindings compares these paths with `__filename`. */
+/** Shows simulated paths to custom stack formatters. The `bindings` package compares them with `__filename`. */
 function showSimulatedPath(call: NodeJS.CallSite): void {
   const { project } = findCurrentGuest()!;
   const file = project.toInside(call.getFileName()!);
@@ -63,7 +63,7 @@ function prepareStackTrace(error: Error, calls: NodeJS.CallSite[]): unknown {
   const guest = findCurrentGuest();
   if (guest === null) return formatLikeNode(error, calls);
   const shown = calls.filter((call) => isOfProgram(call) || (call.getFileName() ?? 'node:').startsWith('node:'));
-  // Node.js would apply the source map of its own copy of a file, such as that of the scenario.
+  // Format the frames here. Node.js would apply the wrong source map to files it also loaded, such as the scenario.
   const frames = mapStack(hideCounters(shown.map((call) => `\n    at ${String(call)}`).join('')));
   return mapFiles(String(formatLikeNode(error, [])) + frames, (file) => guest.project.toInside(file));
 }

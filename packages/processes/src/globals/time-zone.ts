@@ -1,6 +1,6 @@
 /**
- * The time zone of the running process, from its variable `TZ`. All threads share the real time zone, so it stays UTC, and
- * this file computes local times from the data of `Intl`.
+ * The current process's time zone, from its `TZ` environment variable. The real time zone is shared by all threads, so
+ * it stays at UTC and we compute local times from `Intl` data.
  */
 import { notSimulated } from '../errors/not-simulated.ts';
 import { findCurrentGlobals, findCurrentGuest } from '../guest/current-guest.ts';
@@ -23,7 +23,7 @@ export class TimeZone {
     this.id = this.#offsets.resolvedOptions().timeZone;
   }
 
-  /** Returns by how much the local time is ahead of UTC. */
+  /** Returns how far local time is ahead of UTC. */
   offsetMillisAt(millis: number): number {
     if (!(Math.abs(millis) <= MAX_MILLIS)) return 0;
     const [, sign = '+', hours = 0, minutes = 0, seconds = 0] =
@@ -31,7 +31,7 @@ export class TimeZone {
     return (sign === '+' ? 1_000 : -1_000) * (Number(hours) * 3_600 + Number(minutes) * 60 + Number(seconds));
   }
 
-  /** A local time that is skipped or repeated has the offset from before the change. */
+  /** Converts a local time to UTC. Skipped or repeated times use the offset from before the transition. */
   fromLocal(localMillis: number): number {
     const [before, after] = [-DAY_MILLIS, DAY_MILLIS].map((shift) => this.offsetMillisAt(localMillis + shift));
     const fits = (offset: number): boolean => this.offsetMillisAt(localMillis - offset) === offset;
@@ -44,7 +44,7 @@ export class TimeZone {
   }
 }
 
-/** By the value of `TZ`. */
+/** Cached time zones, keyed by the value of `TZ`. */
 const zones = new Map<string, TimeZone | undefined>();
 
 function readZone(variable: string): TimeZone | undefined {
@@ -58,9 +58,9 @@ function readZone(variable: string): TimeZone | undefined {
   }
 }
 
-/** Returns undefined for UTC. */
+/** Returns the current process's time zone, or undefined for UTC. */
 export function findTimeZone(): TimeZone | undefined {
-  // A worker thread has a copy of the environment, but the zone of its process.
+  // A worker thread has its own copy of the environment, but shares its process's time zone.
   const process =
     findCurrentGuest()?.mainThread.process ?? (findCurrentGlobals()?.['process'] as GuestProcess | undefined);
   const variable = process?.env['TZ'];

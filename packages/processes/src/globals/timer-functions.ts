@@ -1,4 +1,4 @@
-/** The functions of `node:timers` and `node:timers/promises`, for the running process. */
+/** `node:timers` and `node:timers/promises` for the current process. */
 import realPromises from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { imitateMembers } from '../confinement/imitate.ts';
@@ -29,7 +29,7 @@ function setImmediate(callback: unknown, ...args: unknown[]): unknown {
 
 const clear = (timer: unknown): void => currentGuest().timers.clear(timer);
 
-/** Each of the three functions gets a name of its own. */
+/** Creates a separate function each time, so that the three `clear…` functions can have different names. */
 function createClear(): typeof clear {
   return function (timer) {
     clear(timer);
@@ -69,7 +69,7 @@ const sleep = <Value>(delayMillis?: number, value?: Value, options?: WaitOptions
 const nextImmediate = <Value>(value?: Value, options?: WaitOptions): Promise<Value | undefined> =>
   wait((callback) => setImmediate(callback), value, options);
 
-/** The interval goes on while the program handles a value, so that it does not fall behind. */
+/** The promise version of `setInterval`. It keeps ticking while the program handles a value, so it doesn't drift. */
 async function* everyInterval<Value>(
   delayMillis?: number,
   value?: Value,
@@ -120,7 +120,7 @@ export const TIMER_FUNCTIONS = {
 export function abortAfter(delayMillis: number): AbortSignal {
   const controller = new AbortController();
   const expire = (): void => {
-    // The stack has no frame of the program, and takes longer than everything else here.
+    // Skip the stack trace, which is slow to capture and wouldn't contain any of the program's frames.
     const { stackTraceLimit } = Error;
     Error.stackTraceLimit = 0;
     const reason = new DOMException('The operation was aborted due to timeout', 'TimeoutError');

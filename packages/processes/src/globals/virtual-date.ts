@@ -1,4 +1,4 @@
-/** `Date` with the wall clock and the time zone of the running process. */
+/** A `Date` that uses the current process's clock and time zone. */
 import { currentGuest } from '../guest/current-guest.ts';
 import { fromLocal, parseLocal } from './local-dates.ts';
 
@@ -8,9 +8,9 @@ export function wallMillis(): number {
   return Math.floor(clock.dateMicros() / 1_000);
 }
 
-/** The result shares its prototype with `RealDate`, so that `instanceof` accepts the dates of both. */
+/** Creates the simulated `Date`. It shares its prototype with `RealDate`, so `instanceof` works across both. */
 export function createVirtualDate(RealDate: DateConstructor): object {
-  /** A function, because `Date()` without `new` returns text. */
+  /** Not a class, because calling `Date()` without `new` has to return a string. */
   function construct(...args: unknown[]): string | object {
     if (!new.target) return new RealDate(wallMillis()).toString();
     const target = new.target === construct ? RealDate : new.target;
@@ -26,7 +26,7 @@ export function createVirtualDate(RealDate: DateConstructor): object {
   Object.setPrototypeOf(construct, RealDate);
   const now = (): number => wallMillis();
   const parse = (text: string): number => parseLocal(text);
-  // Wrappers of `Date` copy only its own members.
+  // Define these directly, because libraries that wrap `Date` don't copy inherited members.
   for (const [name, value] of Object.entries({ now, parse, UTC: RealDate.UTC }))
     Object.defineProperty(construct, name, { value, writable: true, configurable: true });
   return Object.assign(construct, { prototype: RealDate.prototype });

@@ -1,4 +1,4 @@
-/** Compiles WebAssembly in place. Node.js uses its thread pool, whose work would not end within a run. */
+/** Compiles WebAssembly synchronously. Node.js would use real threads, which wouldn't finish during the run. */
 export async function compileNow(source: BufferSource): Promise<WebAssembly.Module> {
   return new WebAssembly.Module(source);
 }

@@ -1,12 +1,12 @@
 import { AsyncResource } from 'node:async_hooks';
 import type { Guest } from './guest.ts';
 
-/** Calls a function in the async context of an earlier moment. */
+/** Calls a function in a previously captured async context. */
 export type AsyncScope = (callback: Function, self: unknown, args: readonly unknown[]) => void;
 
 /**
- * Keeps the current async context for a callback of the event loop. As in Node.js, an error of the callback is handled in
- * that context: listeners of `uncaughtException` see its stores, and its domain gets the error.
+ * Captures the current async context for an event loop callback. As in Node.js, exceptions are handled in that context
+ * too, so `uncaughtException` listeners see its stores and its domain receives the error.
  */
 export function keepAsyncScope(guest: Guest, type: string): AsyncScope {
   const resource = new AsyncResource(type);

@@ -1,6 +1,6 @@
 /**
- * Detects processes that loop, or do nothing but call themselves. They would never wait for a message or a timer. The
- * listener of the process decides whether that ends it.
+ * Detects processes that spin in a loop or keep rescheduling themselves without ever waiting for a message or timer.
+ * The process's listener decides whether to terminate it.
  */
 import type { CheckLoop } from '../instrumentation/loop-counters.ts';
 import { stopReactions } from '../node-internals/promise-reactions.ts';
@@ -9,11 +9,11 @@ import type { BusyStep } from './guest-listener.ts';
 import type { Guest } from './guest.ts';
 import { ProcessEnded } from './process-ended.ts';
 
-/** Number of immediates, microtasks or ticks in a row after which a process counts as busy. */
+/** How many consecutive immediates, microtasks or ticks it takes for a process to count as busy. */
 const MAX_TURNS = 100_000;
-/** The same for promises. A single event may create many, for example for the lines of a large file. */
+/** The limit for promises. One event can legitimately create many, such as one per line of a large file. */
 const MAX_PROMISES = 1_000_000;
-/** The same for the iterations of one loop. */
+/** The limit for iterations of a single loop. */
 const MAX_ITERATIONS = 100_000_000;
 
 export const checkLoop: CheckLoop = (iterations) => findCurrentGuest()?.busyLoops.checkIterations(iterations);
@@ -28,19 +28,19 @@ export class BusyLoops {
     this.#guest = guest;
   }
 
-  /** Call this for each event from outside, such as a message or a timer. */
+  /** Resets the counts. Call this for every external event, such as a message or a timer. */
   reset(): void {
     this.#turns = 0;
     this.#promises = 0;
   }
 
-  /** Throws if the process is busy, and its listener has ended it. */
+  /** Counts a scheduled callback. Throws if that exceeds the limit and the listener terminates the process. */
   countTurn(kind: 'immediates' | 'microtasks' | 'ticks'): void {
     this.#turns += 1;
     if (this.#turns > MAX_TURNS && this.#isStopped(kind, MAX_TURNS)) throw new ProcessEnded();
   }
 
-  /** The same for promises. An error would not stop code that awaits in a loop. */
+  /** Counts a promise. Stops the running reaction instead of throwing, which wouldn't break an `await` loop. */
   countPromise(): void {
     this.#promises += 1;
     if (this.#promises <= MAX_PROMISES || this.#guest.isDead || !this.#isStopped('promises', MAX_PROMISES)) return;
@@ -48,7 +48,7 @@ export class BusyLoops {
     stopReactions();
   }
 
-  /** The same for a loop. Also ends the loops of a dead process, which may catch the error that has ended it. */
+  /** Checks a loop's iteration count. Also breaks loops in a dead process, which may have caught `ProcessEnded`. */
   checkIterations(iterations: number): void {
     if (this.#guest.isDead) throw new ProcessEnded();
     if (iterations > MAX_ITERATIONS && this.#isStopped('iterations', MAX_ITERATIONS)) throw new ProcessEnded();
@@ -58,7 +58,7 @@ export class BusyLoops {
     return this.#guest.listener.onBusy?.(step, limit) === true;
   }
 
-  /** Throws if a promise reaction was stopped. Node.js must handle this like an error: it still counts the reaction. */
+  /** Throws if a promise reaction was stopped, so that Node's error handling cleans up after it. */
   checkReactions(): void {
     if (!this.#hasStoppedReaction) return;
     this.#hasStoppedReaction = false;

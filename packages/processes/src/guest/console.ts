@@ -5,7 +5,7 @@ import { currentStack, locateCaller } from '../source-positions.ts';
 import type { Guest } from './guest.ts';
 
 export function createConsole(guest: Guest): globalThis.Console {
-  /** Node's own timers of the console read a real clock. */
+  /** Overrides the timing methods, because Node's versions read the real clock. */
   class Console extends RealConsole {
     readonly #startMicros = new Map<string, number>();
 

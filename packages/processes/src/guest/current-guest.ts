@@ -1,6 +1,6 @@
 /**
- * Says whose code is running. The code of all processes runs in this realm. Each event runs until nothing is left that could
- * run at once, so the code of two processes never mixes.
+ * Tracks which process is currently running. All processes share one JavaScript realm, but their code never
+ * interleaves, because each event drains all ticks and microtasks before the next one starts.
  */
 import { REFUSED } from '@barksim/sim-core';
 import { watchRefusals } from '../errors/not-simulated.ts';
@@ -18,7 +18,7 @@ export function findCurrentGuest(): Guest | null {
   return current;
 }
 
-/** The process whose exposed values are being read. Its functions may use its globals, but no clock or timer. */
+/** The process whose exposed values are being read. Its callbacks can use its globals, but not clocks or timers. */
 let exposing: Guest | null = null;
 
 export function setCurrentGuest(guest: Guest | null): void {
@@ -29,7 +29,7 @@ export function setExposingGuest(guest: Guest | null): void {
   exposing = guest;
 }
 
-/** Whether a function that a program has passed to `expose` is running. */
+/** Whether an `expose` callback is running. */
 export function isExposing(): boolean {
   return exposing !== null;
 }
@@ -39,22 +39,24 @@ export function findCurrentGlobals(): GuestGlobals | undefined {
   return (current ?? exposing)?.globals;
 }
 
-/** Whether code of a program is running: that of the current process, or a function that it has passed to `expose`. */
+/** Whether a program's code is running, either as the current process or in an `expose` callback. */
 export function isProgramRunning(): boolean {
   return (current ?? exposing) !== null;
 }
 
-/** The process that has called `outsideOfGuests`. */
+/** The process that called `outsideOfGuests`. */
 let waiting: Guest | null = null;
 
-/** Returns the process whose code is running, or waits for a call of `outsideOfGuests`. */
+/** Returns the process that is running, or that is waiting for `outsideOfGuests` to return. */
 export function findGuestOnStack(): Guest | null {
   return current ?? exposing ?? waiting;
 }
 
-/** Runs code of barksim that needs the real platform, while a process is running. */
+/** Temporarily leaves the current process to run barksim code that needs the real platform. */
 export function outsideOfGuests<Result>(body: () => Result): Result {
-  const [before, exposingBefore, waitingBefore] = [current, exposing, waiting];
+  const before = current;
+  const exposingBefore = exposing;
+  const waitingBefore = waiting;
   waiting = findGuestOnStack();
   current = exposing = null;
   try {
@@ -70,13 +72,14 @@ export function outsideOfGuests<Result>(body: () => Result): Result {
 export function currentGuest(): Guest {
   if (current === null) {
     throw new Error(
-      'time, timers or randomness were used outside of any simulated process: expected only virtual time and named random streams in scenarios and properties',
+      'time, timers or randomness were used outside of any simulated process: ' +
+        'scenarios and checks can only use virtual time and named random streams',
     );
   }
   return current;
 }
 
-/** Ends the code that is running if its execution was terminated, which skips the ends of all calls. */
+/** Cleans up after V8 terminates execution, which skips all `finally` blocks. */
 export function endTerminatedCode(): void {
   current = findGuestOnStack();
   exposing = waiting = null;

@@ -1,13 +1,13 @@
-/** The limit of open files and sockets. The threads of a process share it. */
+/** The limit on open files and sockets, which all of a process's threads share. */
 import type { Guest } from './guest.ts';
 
-/** Node.js raises its limit to the hard one at its start. This is the hard limit under systemd. */
+/** systemd's default hard limit. Node.js raises its soft limit to the hard limit at startup. */
 const DEFAULT_MAX_DESCRIPTORS = 524_288;
-/** Real programs have the first descriptors open: input, output and some of Node's own. */
+/** The descriptors that a real process starts out with: the standard streams and some that Node.js uses internally. */
 export const RESERVED_DESCRIPTORS = 20;
 
 export class Descriptors {
-  /** The open files of the process, once it has used any. */
+  /** The process's open files. Replaced with the real table when it first uses the file system. */
   files: { readonly size: number } = { size: 0 };
   readonly #process: Guest;
 
@@ -20,7 +20,7 @@ export class Descriptors {
     const { machine, options } = this.#process;
     const room = (options.maxDescriptors ?? DEFAULT_MAX_DESCRIPTORS) - RESERVED_DESCRIPTORS - this.files.size;
     const threads = machine.lives.map(({ guest }) => guest).filter(({ mainThread }) => mainThread === this.#process);
-    // Most processes are far from the limit.
+    // Fast path: most processes are nowhere near the limit.
     if (threads.reduce((sum, { handles }) => sum + handles.size, 0) < room) return false;
     return threads.flatMap(({ handles }) => [...handles]).filter(({ hasDescriptor }) => hasDescriptor).length >= room;
   }

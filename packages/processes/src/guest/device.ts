@@ -1,15 +1,15 @@
 /**
- * A device is an object outside of a simulated process that its program can call, such as the link to a real database
- * server. Only the servers of barksim have one.
+ * A device is an object outside the simulated process that the program can call into, such as the connection to a real
+ * database server. Only barksim's own servers use devices.
  */
 import { ContractError } from '@barksim/sim-core';
 import { OutsideError } from '@barksim/sim-core/internal';
 import { outsideOfGuests } from './current-guest.ts';
 import type { Guest } from './guest.ts';
 
-/** Each life of the process gets a new one. The program calls `process[Symbol.for('barksim.device')](input)`. */
+/** Created again on each restart. The program calls it with `process[Symbol.for('barksim.device')](input)`. */
 export interface Device<Input = any, Output = unknown> {
-  /** Runs as code of barksim. An error is one of the harness, and ends the run. */
+  /** Runs outside the simulated process. If it throws, the run aborts with a harness error. */
   handle(input: Input): Output;
 }
 
@@ -21,14 +21,14 @@ export function callDevice(guest: Guest, input: unknown): unknown {
   return asHarness(guest, () => (guest.device ??= guest.options.createDevice!(guest)).handle(input));
 }
 
-/** Runs `body` as code of barksim, on behalf of a running process. An error ends the run. */
+/** Runs `body` outside the simulation on behalf of a process. If it throws, the run aborts. */
 export function asHarness<Result>(guest: Guest, body: () => Result): Result {
   return guest.use(() =>
     outsideOfGuests(() => {
       try {
         return body();
       } catch (error) {
-        // Another error would count as an exception of the node, which is a violation.
+        // Any other type of error would be blamed on the node and reported as a violation.
         throw error instanceof ContractError
           ? error
           : new OutsideError(`${guest.hostName}: ${error}`, { cause: error });

@@ -1,4 +1,4 @@
-/** Holds back the events of a thread that is blocked, while the other threads and processes of its machine go on. */
+/** Queues a blocked thread's events while the machine's other threads and processes keep running. */
 import type { Micros } from '@barksim/sim-core';
 import type { Guest } from './guest.ts';
 
@@ -19,7 +19,7 @@ export class GuestBlocking {
     return this.isBlocked || this.#parked.length > 0;
   }
 
-  /** Keeps an event for later. */
+  /** Queues an event until the thread is unblocked. */
   park(event: () => void): void {
     this.#parked.push(event);
   }
@@ -28,7 +28,7 @@ export class GuestBlocking {
     this.#blockCount += 1;
   }
 
-  /** Undoes `block`. The thread continues with `resume`, and then with the parked events. Call this in a task. */
+  /** Undoes `block`. The thread runs `resume` first, followed by the parked events. Call this from a task. */
   unblock(resume: () => void): void {
     this.#blockCount -= 1;
     this.#parked.unshift(() => this.#guest.enter(resume));

@@ -1,30 +1,30 @@
 /**
- * The clocks of a process. Code takes no virtual time, but each reading is later than the one before, so that a loop that
- * polls the clock ends. Such a loop holds up its process (`guest-stalls.ts`).
+ * A process's clocks. Running code takes no virtual time, but each reading is later than the previous one so that loops
+ * that poll the clock terminate. Such a loop stalls its process (see `guest-stalls.ts`).
  */
 import type { Micros, NodeClock } from '@barksim/sim-core';
 
-/** The wall clock of a node starts at 0. Programs expect a date of the present. */
+/** Added to a node's wall clock, which starts at 0, because programs expect a recent date. */
 export const DEFAULT_START_MILLIS = 1_700_000_000_000;
 
-/** Shorter leads come from ordinary readings of the clock. */
+/** How far a process's clock must run ahead to count as a stall. Ordinary clock reads stay below this. */
 export const MIN_STALL_MICROS: Micros = 1_000;
 
-/** Returns the time that passes between two readings of one event. `dateMicros` is set if both are of the date. */
+/** Returns how much time passes between two clock reads in one event. `dateMicros` is set if both read the date. */
 type FindStall = (dateMicros: number | undefined) => Micros;
 
 export class GuestClock {
-  /** The date at which the run starts, without the skew of this clock. */
+  /** The run's start date, ignoring clock skew. */
   readonly startMillis: number;
-  /** The monotonic clock of the node when the process started. */
+  /** The node's monotonic time when the process started. */
   readonly bootMicros: number;
   readonly #clock: NodeClock;
   readonly #startMicros: number;
   readonly #findStall: FindStall;
   #lastReadingMicros = 0;
-  /** The time of the event that has made the last reading. */
+  /** The time of the last event that read any clock. */
   #readInMicros = -1;
-  /** The same for the date. */
+  /** The time of the last event that read the date. */
   #dateReadInMicros = -1;
 
   constructor(clock: NodeClock, findStall: FindStall, startMillis = DEFAULT_START_MILLIS) {
@@ -35,17 +35,17 @@ export class GuestClock {
     this.bootMicros = clock.monotonic();
   }
 
-  /** The monotonic clock of the node at the current event. For barksim itself: no program notices this reading. */
+  /** The node's monotonic time at the current event. Reading it doesn't advance the clock that the program sees. */
   get eventMicros(): number {
     return this.#clock.monotonic();
   }
 
-  /** How far the readings of the program are ahead of the node's clock. */
+  /** How far the program's clock has run ahead of the node's. */
   get leadMicros(): number {
     return Math.max(0, this.#lastReadingMicros - this.#clock.monotonic());
   }
 
-  /** Microseconds on the monotonic clock of the node. */
+  /** Reads the monotonic clock on behalf of the program. */
   monotonicMicros(): number {
     return this.#read(false);
   }
@@ -69,7 +69,7 @@ export class GuestClock {
     return this.#toWall(this.monotonicMicros());
   }
 
-  /** The same for a program that asks for the date. Stalls target these readings. */
+  /** Like `wallMicros`, for when the program itself reads the date. Stalls target these reads. */
   dateMicros(): number {
     const isAgain = this.#dateReadInMicros === this.eventMicros;
     this.#dateReadInMicros = this.eventMicros;

@@ -1,8 +1,8 @@
 /**
- * The events of a simulated process. The runtime judges nothing and records nothing: a listener does that.
+ * The events that a simulated process emits. The runtime leaves all checking and recording to a listener.
  *
- * Each method is optional, and an event that has none costs nothing. An event that opens something, such as a socket or a
- * file, returns the listener for its later events. Most events run as code of the process, with its stack.
+ * Every method is optional, and unhandled events cost nothing. A method that reports a new resource, such as a socket
+ * or a file, returns the listener for that resource's events. Most methods run inside the process, on its call stack.
  */
 import type { IncomingMessage } from 'node:http';
 import type { Micros, NodeId } from '@barksim/sim-core';
@@ -10,91 +10,91 @@ import type { ConnectionError, TcpConnection } from '../tcp/tcp-connection.ts';
 import type { Timeout } from './guest-timers.ts';
 
 export interface GuestListener {
-  // The life of the process.
+  // Lifecycle.
 
-  /** The program file has been evaluated. */
+  /** Called once the program file has been evaluated. */
   onLoaded?(): void;
-  /** Runs before a message leaves the process, and after the code of each event. It may end the process. */
+  /** Called before a message leaves the process, and after each event's code has run. Can terminate the process. */
   beforeEffect?(): void;
-  /** Runs after each event, also if the process has ended in it. */
+  /** Called after every event, even if the process exited during it. */
   onEventEnd?(): void;
-  /** The process has gone on for `limit` steps without waiting for an event. Returns true if it has ended the process. */
+  /** Called after `limit` steps without waiting for an event. Returns true if the listener terminated the process. */
   onBusy?(step: BusyStep, limit: number): boolean;
-  /** The program calls `process.exit`. */
+  /** Called when the program calls `process.exit`. */
   onExitCall?(): void;
-  /** The process has ended, while its node was up. Worker threads have no such event. */
+  /** Called when the process exits while its node is up. Not called for worker threads. */
   onEnd?(): void;
-  /** Runs after any end, also after a crash of the node and at the end of the run. It may run twice. */
+  /** Called however the process ends, including a node crash or the end of the run. Can be called twice. */
   onDispose?(): void;
 
   // Output and errors.
 
-  /** `text` has no colors. A detail is a line that barksim adds, such as `sends GET /`. */
+  /** Receives output with colors stripped. `isDetail` marks lines that barksim adds, such as `sends GET /`. */
   onOutput?(text: string, isDetail: boolean): void;
-  /** Node.js prints an error that nothing has caught. */
+  /** Called when Node.js would print an uncaught error. */
   onUncaughtPrinted?(description: string): void;
-  /** `console.assert` has failed. */
+  /** Called when a `console.assert` fails. */
   onAssertionFailed?(text: string): void;
-  /** A call inside `attempt` of `barksim/inside` has thrown. */
+  /** Called when a function passed to `attempt` from `barksim/inside` throws. */
   onAttemptFailed?(error: unknown): void;
 
   // Timers.
 
-  /** Gets the timers of the program and of Node.js. The result runs when the timer is cleared, moved or unreferenced. */
+  /** Called for all timers, including Node's own. The returned callback runs on clear, refresh, `ref` and `unref`. */
   onTimerSet?(timer: Timeout): (() => void) | undefined;
-  /** Follows `onTimerSet` if the program has called `setInterval`. */
+  /** Called after `onTimerSet` if the program used `setInterval`. */
   onIntervalSet?(timer: Timeout): void;
   onTimerCleared?(timer: Timeout): void;
-  /** Runs before the callback. */
+  /** Called before the timer's callback. */
   onTimerFired?(timer: Timeout): void;
   /**
-   * The process reads a clock again within one event. Returns the time that has passed. If it has read the date before, and
-   * does so again, `dateMicros` is the date without a stall.
+   * Called when the process reads a clock more than once in an event. Returns how much time should pass in between. For
+   * repeated reads of the date, `dateMicros` is what the process would see without a stall.
    */
   stallMicros?(dateMicros: number | undefined): Micros;
-  /** Returns the extra time of the next call in the thread pool. */
+  /** Returns the extra delay for the next thread pool call. */
   poolDelayMicros?(): Micros;
 
   // The network.
 
-  /** Returns the time for which data from another machine stays unread. */
+  /** Returns how long data from another machine should wait before it is read. */
   readDelayMicros?(): Micros;
-  /** Whether the name that the program looks up has IPv6 addresses too. */
+  /** Whether the host name being looked up should also resolve to IPv6 addresses. */
   findsIpv6?(): boolean;
-  /** The program has begun to connect. `stack` is that of its call. */
+  /** Called when the program starts connecting. `stack` is the stack trace of its call. */
   onConnect?(connection: TcpConnection, stack: string): SocketListener | undefined;
-  /** The result gets each accepted connection. `stack` is empty for a connection that another process hands over. */
+  /** Returns a callback for accepted connections. `stack` is empty for a connection passed from another process. */
   onListen?(stack: string): AcceptListener;
-  /** The program uses a name or an address that no node has. */
+  /** Called when the program uses a host name or address that doesn't belong to any node. */
   onUnknownHost?(name: string): void;
-  /** A connection or a datagram from this node, or to `localhost`, has arrived at a port on which nothing listens. */
+  /** Called when a connection or datagram from this node, or addressed to `localhost`, arrives at a closed port. */
   onClosedLocalPort?(port: number): void;
-  /** The program has sent a UDP datagram. */
+  /** Called when the program sends a UDP datagram. */
   onDatagram?(to: NodeId, bytes: string): void;
-  /** The machine receives TCP data, or a datagram for a port that has a socket. */
+  /** Called when the machine receives TCP data, or a datagram for an open port. */
   onReceive?(from: NodeId): void;
 
   // HTTP.
 
-  /** Runs before a server of the program gets a request. */
+  /** Called before one of the program's servers receives a request. */
   onRequest?(request: ServedRequest): ResponseListener;
-  /** `node:http` or `node:http2` starts a request, which may not have a connection yet. */
+  /** Called when `node:http` or `node:http2` starts a request, possibly before it has a connection. */
   onClientRequest?(method: string, host: string, path: string): ClientRequestListener | undefined;
-  /** The same for the global `fetch`. */
+  /** Called when the global `fetch` starts a request. */
   onFetch?(method: string, url: string): ClientRequestListener | undefined;
-  /** Follows `onFetch`. Reactions to `response` run before those of the program. */
+  /** Called after `onFetch`. Handlers attached to `response` run before the program's own. */
   onFetchSent?(response: Promise<Response>, url: string, signal: AbortSignal | null | undefined): void;
-  /** Gets each error of the global `fetch`, and of the body of its response. */
+  /** Receives every error from the global `fetch`, including errors while reading a response body. */
   readonly onFetchError?: ((error: unknown) => void) | undefined;
 
   // Files.
 
-  /** Runs before each system call. Returns its fault, or undefined if it works. */
+  /** Called before each system call. Returns the fault to inject, or undefined to let the call proceed. */
   onFileCall?(call: FileCall, written?: Uint8Array): FileCallFault | undefined;
-  /** `stack` is that of the program's call. The event comes again if a stream has opened the file. */
+  /** Called with the program's stack trace when it opens a file. Called a second time if a stream opened it. */
   onFileOpen?(path: string, stack: string): OpenFileListener;
   readonly files?: FileListener | undefined;
-  /** The program has opened a database of SQLite. */
+  /** Called when the program opens a SQLite database. */
   onDatabaseOpen?(database: SqliteDatabase, name: string): DatabaseListener | undefined;
 }
 
@@ -102,19 +102,19 @@ export type BusyStep = 'immediates' | 'microtasks' | 'ticks' | 'promises' | 'ite
 
 export type AcceptListener = (connection: TcpConnection) => SocketListener;
 
-/** The events of a connection come before the program learns of them. */
+/** Receives a connection's events before the program does. */
 export interface SocketListener {
-  /** Only of a connection that the program has begun. */
+  /** Only called for outgoing connections. */
   onOpen(): void;
   onData(length: number): void;
-  /** The peer sends no more data, or the connection has failed. */
+  /** Called when the peer closes its side, or the connection fails. */
   onBreak(code: 'EOF' | ConnectionError): void;
-  /** The program calls `write`. The socket may queue the data. */
+  /** Called when the program calls `write`. The socket might only queue the data. */
   onWriteCall(socket: WriteQueue): void;
-  /** The socket passes bytes to the connection. */
+  /** Called when the socket passes bytes to the connection. */
   onTransmit(bytes: string): void;
   onClose(): void;
-  /** The socket has given up this connection for another address of the same name. No more events follow. */
+  /** Called when the socket abandons this connection to try the host's next address. No more events follow. */
   onReplaced(): void;
 }
 
@@ -123,32 +123,32 @@ export interface WriteQueue {
   readonly writableNeedDrain: boolean;
 }
 
-/** A request of HTTP/1 or HTTP/2 at its server. */
+/** An HTTP/1 or HTTP/2 request, as seen by the server. */
 export interface ServedRequest {
-  /** Such as `GET /orders/7`. */
+  /** The method and path, such as `GET /orders/7`. */
   readonly name: string;
-  /** Only of HTTP/1: the object that the program gets. */
+  /** The request object that the program receives. HTTP/1 only. */
   readonly message?: IncomingMessage;
-  /** Whether the process has room for more of the body of the request, and the client has not sent it yet. */
+  /** Whether the process is ready for more of the request body, but the client hasn't sent it yet. */
   awaitsBody?(): boolean;
-  /** Whether a write waits for the window of its HTTP/2 stream. */
+  /** Whether a write is blocked by HTTP/2 flow control. */
   isBlocked?(): boolean;
-  /** Only of HTTP/1. Unless the close is silent, the response has `Connection: close`. */
+  /** Closes the connection after the response, sending `Connection: close` unless `isSilent`. HTTP/1 only. */
   readonly closeAfterResponse?: (isSilent: boolean) => void;
 }
 
 export interface ResponseListener {
-  /** `length` is the header `Content-Length`. */
+  /** Called when the headers are written. `length` is the `Content-Length` header. */
   onHead(status: number, length: string | undefined): void;
   onWrite(chunk: string | Uint8Array, isLast: boolean): void;
   onEnd(): void;
-  /** Its connection or its HTTP/2 stream has closed, before or after its end. */
+  /** Called when the connection or HTTP/2 stream closes, whether or not the response was complete. */
   onClose(what: 'connection' | 'stream'): void;
 }
 
 export interface ClientRequestListener {
   onError(error: unknown): void;
-  /** Only of `node:http`. */
+  /** Only called for `node:http` requests. */
   onClose(): void;
 }
 
@@ -156,7 +156,7 @@ export interface ClientRequestListener {
 export interface FileCall {
   readonly syscall: string;
   readonly path: string;
-  /** The new name of `rename` and `link`. */
+  /** The destination path for `rename` and `link`. */
   readonly dest?: string;
   /** Number of bytes to write. */
   readonly bytes?: number;
@@ -166,26 +166,26 @@ export interface FileCall {
 
 export interface FileCallFault {
   readonly code: 'EIO' | 'ENOSPC';
-  /** A write on a nearly full disk writes this many bytes, and fails only if it is 0. */
+  /** How many bytes still fit on a nearly full disk. The write only fails if this is 0. */
   readonly fittingBytes?: number;
 }
 
 export interface OpenFileListener {
   onUse(): void;
   onClose(): void;
-  /** Another listener follows the file from now on. */
+  /** Called when another listener takes over this file. */
   onReplaced(): void;
 }
 
-/** Learns what the system calls on files do. The events are about the last call that `onFileCall` has got. */
+/** Observes the effects of file system calls. Each event refers to the last call passed to `onFileCall`. */
 export interface FileListener {
-  /** The program calls a function of `fs`. The result runs in place of `body`, which makes the system calls, maybe later. */
+  /** Called for each `fs` call. Returns a wrapper for `body`, which makes the system calls, possibly later. */
   follow(body: () => unknown): () => unknown;
-  /** `open` has removed the content of its file. */
+  /** Called when `open` truncates the file. */
   onTruncated(): void;
   onRead(bytes: Uint8Array, offset: number): void;
   onWritten(length: number): void;
-  /** `fsync` goes on in the background. The result runs at its end. */
+  /** Called when an `fsync` continues in the background. The returned callback runs when it finishes. */
   onPostponed(): (isFailed: boolean) => void;
 }
 
@@ -193,26 +193,26 @@ export type SqliteValue = null | bigint | number | string | Uint8Array;
 
 export interface SqliteDatabase {
   readonly isInTransaction: boolean;
-  /** Number of rows that the last statement has changed. */
+  /** The number of rows that the last statement changed. */
   readonly changes: number | bigint;
 }
 
 export interface SqliteStatement {
   readonly sql: string;
-  /** Their names, or null for `?`. */
+  /** The parameter names, with null for each `?` placeholder. */
   readonly parameters: readonly (string | null)[];
   readonly columns: readonly { readonly name: string }[];
 }
 
 export interface DatabaseListener {
-  /** One execution of a statement starts. */
+  /** Called each time a statement starts executing. */
   onExecute(statement: SqliteStatement, values: readonly SqliteValue[]): ExecutionListener;
 }
 
-/** It does not wrap the execution, because the stack traces of errors must be the same without a listener. */
+/** Observes one execution. It doesn't wrap the call, because having a listener must not change stack traces. */
 export interface ExecutionListener {
   onRow(row: readonly SqliteValue[]): void;
   onError(error: unknown): void;
-  /** Also runs after `onError`. */
+  /** Always called, even after `onError`. */
   onEnd(): void;
 }

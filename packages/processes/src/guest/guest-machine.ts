@@ -1,4 +1,4 @@
-/** The machine, as its processes and threads see it. The machine itself passes the events of the node on to them. */
+/** A machine as seen by its processes and threads. The machine dispatches its node's events to them. */
 import type { Host, Micros } from '@barksim/sim-core';
 import type { ExposedQueue } from './guest-syncs.ts';
 import type { GuestOptions } from './guest-options.ts';
@@ -6,30 +6,30 @@ import type { Guest } from './guest.ts';
 import type { Tasks } from './ipc/tasks.ts';
 import type { Life } from './life.ts';
 
-/** Returns a builtin module of one guest, such as `net`. */
+/** Returns a guest's instance of a built-in module, such as `net`. */
 export type GetBuiltin = (name: string) => any;
 
 export interface GuestMachine {
-  /** The host of the current event. It changes while a crash at one of its calls is armed. */
+  /** The host for the current event. It is a different object while a fault is waiting to crash the node mid-event. */
   readonly host: Host;
-  /** All threads of all processes, in the order of their start. */
+  /** Every thread of every process, in the order they started. */
   readonly lives: readonly Life[];
   readonly main: Life;
   readonly tasks: Tasks;
   readonly exposedQueue: ExposedQueue;
   /** Whether a program has opened a port. */
   hasListened: boolean;
-  /** Number of datagrams and segments with data that have arrived. */
+  /** The number of datagrams and TCP data segments received. */
   readonly inputCount: number;
-  /** Whether a program has asked `Date` for the time, and the zones that programs have named to `Intl`. */
+  /** Whether any program has read the date, and which time zones programs have passed to `Intl`. */
   readonly dates: { areRead: boolean; readonly namedZones: Set<string> };
-  /** When the main process has got SIGTERM from a deploy. */
+  /** When a deploy sent SIGTERM to the main process. */
   readonly stopMicros: Micros | undefined;
-  /** Adds a process, or a thread of the process `mainThread`. No code runs yet. */
+  /** Adds a process, or a worker thread if `mainThread` is given. Doesn't run any code yet. */
   add(options: GuestOptions, mainThread?: Guest): Life;
   choosePid(): number;
-  /** Runs the program of a guest. Call this as code of that guest. `prepare` can use its modules before the program. */
+  /** Runs a guest's program. Call this inside that guest. `prepare` runs first, and can use its built-in modules. */
   runProgram(life: Life, prepare?: (getBuiltin: GetBuiltin) => void): void;
-  /** Uses the host. All processes end if the host throws. */
+  /** Calls into the host. If the host throws, all processes are terminated. */
   use<Result>(call: (host: Host) => Result, host?: Host): Result;
 }

@@ -5,8 +5,10 @@ import type { ChildOptions } from './ipc/launch.ts';
 import type { ProjectOptions } from './project.ts';
 
 /**
- * `run`: the addon runs. Its results must follow from its arguments, without files, sockets, clocks or randomness.
- * `hide`: loading it fails, so that its package falls back to JavaScript.
+ * How to handle a native addon.
+ *
+ * - `run` loads it. Its results must depend only on its arguments, and not on files, sockets, clocks or randomness.
+ * - `hide` makes loading fail, so that the addon's package falls back to JavaScript.
  */
 export type AddonUse = 'run' | 'hide';
 
@@ -18,39 +20,39 @@ export interface NodeSettings {
   readonly waitFor: readonly string[];
 }
 
-/** The program of a simulated process, and its surroundings. */
+/** A simulated process's program and the environment it runs in. */
 export interface GuestOptions extends ProjectOptions, NodeSettings {
   /** The program file. */
   readonly file: string;
-  /** The names of all nodes, which are their host names, by node id. */
+  /** Every node's name, which is also its host name, indexed by node id. */
   readonly hostNames: readonly string[];
-  /** The node ids by group. The name of a group has the addresses of all its nodes. */
+  /** The ids of the nodes in each group. A group's name resolves to the addresses of all its nodes. */
   readonly groups?: Readonly<Record<string, readonly number[]>>;
-  /** The node ids by port of `localhost`. At all other ports, `localhost` is the own node. */
+  /** Maps `localhost` ports to node ids. On any other port, `localhost` is the process's own node. */
   readonly localhost?: ReadonlyMap<number, number> | undefined;
-  /** The settings of further nodes with this program, by node id. */
+  /** The settings for the other nodes that run this program, keyed by node id. */
   readonly byNode?: ReadonlyMap<number, NodeSettings>;
-  /** The limit of open files and sockets. */
+  /** The maximum number of open files and sockets. */
   readonly maxDescriptors?: number | undefined;
-  /** Returns the listener for one life of the process, or of one of its children and threads. */
+  /** Creates a listener each time the process, or one of its children or threads, starts. */
   readonly createListener?: (guest: Guest) => GuestListener;
-  /** Whether `Guest.topLevelCalls` follows the promises of the program file. */
+  /** Whether `Guest.topLevelCalls` tracks the promises that the program file creates. */
   readonly watchesTopLevelCalls?: boolean;
   /** Other programs on the same machine. */
   readonly sidecars?: readonly GuestOptions[];
-  /** Only of a child process or a worker thread. Its `file` is that of its parent. */
+  /** Only set for child processes and worker threads. In that case, `file` is still the parent's program. */
   readonly child?: ChildOptions;
   readonly createDevice?: CreateDevice;
-  /** Returns the module that the program gets instead of the installed one, if any. */
+  /** Returns a module to use instead of the installed one, if any. */
   readonly substitute?: ((specifier: string) => object | undefined) | undefined;
-  /** Real files that the program gets instead of modules, by specifier without `node:`. */
+  /** Real files to load instead of modules, keyed by specifier without `node:`. */
   readonly substituteFiles?: ReadonlyMap<string, string>;
-  /** Additions to the table of native addons, by the name of their package or file. */
+  /** Additions to the table of native addons, keyed by package or file name. */
   readonly addons?: Readonly<Record<string, AddonUse>>;
   /** The date at the start of the run, in milliseconds since 1970. */
   readonly startDateMillis?: number | undefined;
-  /** Options of Node.js, such as `--import`. */
+  /** Node.js command-line options, such as `--import`. */
   readonly nodeOptions?: readonly string[];
-  /** Texts to replace in files, by absolute path. */
+  /** String replacements to apply to files, keyed by absolute path. */
   readonly replacements?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }

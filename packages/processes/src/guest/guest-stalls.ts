@@ -1,8 +1,9 @@
 /**
- * Busy code holds up its process. Code that polls the clock moves it ahead of the node's. Until the node's clock has
- * caught up, the process handles no event, and the messages wait that it has sent since.
+ * Models the time that a process spends busy. Code that polls the clock moves it ahead of the node's clock. Until the
+ * node catches up, the process doesn't handle events and its outgoing messages are held back.
  *
- * The engine can only hold up a whole node. A guest that shares its machine is blocked instead, so that the others go on.
+ * The engine can only stall a whole node, so a guest that shares its machine is blocked instead. That lets the other
+ * guests keep running.
  */
 import { MIN_STALL_MICROS } from './guest-clock.ts';
 import type { Guest } from './guest.ts';
@@ -25,7 +26,7 @@ export class GuestStalls {
     else send();
   }
 
-  /** Call this before each event, and when the process exits. */
+  /** Sends any held messages. Call this before each event, and when the process exits. */
   release(): void {
     if (this.#heldSends.length === 0) return;
     const sends = this.#heldSends;
@@ -33,7 +34,7 @@ export class GuestStalls {
     for (const send of sends) send();
   }
 
-  /** Call this after each event. */
+  /** Starts a stall if the clock has run far enough ahead. Call this after each event. */
   endEvent(): void {
     if (!this.#isStalled) return;
     const guest = this.#guest;

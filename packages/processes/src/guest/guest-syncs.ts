@@ -1,9 +1,9 @@
-/** The syncs that a process waits for, and the exposed values that wait with it. */
+/** Tracks a process's pending disk syncs, and holds back its exposed values until they finish. */
 import type { DiskError, Typed } from '@barksim/sim-core';
 import { fileError } from '../errors/system-error.ts';
 import type { Guest } from './guest.ts';
 
-/** Fires when the writes are durable that the process waits for. */
+/** Fires once the writes that the process is waiting for are durable. */
 export interface DurabilityTimer extends Typed {
   readonly type: 'durable';
   readonly wait: number;
@@ -13,7 +13,7 @@ export class GuestSyncs {
   readonly #guest: Guest;
   readonly #waits = new Map<number, (error?: DiskError) => void>();
   #lastWait = 0;
-  /** Number of synchronous syncs that have not ended. */
+  /** The number of synchronous syncs in progress. */
   #synchronousSyncs = 0;
 
   constructor(guest: Guest) {
@@ -24,7 +24,7 @@ export class GuestSyncs {
     return this.#waits.size > 0;
   }
 
-  /** Whether the program would still be blocked in a synchronous sync. */
+  /** Whether a real program would still be blocked in a call such as `fsyncSync`. */
   get isBlocked(): boolean {
     return this.#synchronousSyncs > 0;
   }
@@ -69,13 +69,13 @@ export class GuestSyncs {
 type Values = Readonly<Record<string, unknown>>;
 
 /**
- * Holds back a machine's exposed values during synchronous syncs. A simulated process runs on after `fsyncSync`, but a
- * real one would not have reached that state yet.
+ * Holds back a machine's exposed values during synchronous syncs. A simulated process keeps running after `fsyncSync`,
+ * so it reaches states that a real process wouldn't be in yet.
  *
- * Values never appear later than a message of their event, because checks compare senders with receivers.
+ * Values never appear later than a message sent in the same event, because checks compare senders with receivers.
  */
 export class ExposedQueue {
-  /** The values after each event, with the number of the sync that they wait for. */
+  /** The values after each event, with the sequence number of the sync that they are waiting for. */
   readonly #waiting: { readonly sync: number; readonly values: Values }[] = [];
   #lastStarted = 0;
   #lastEnded = 0;
@@ -88,7 +88,7 @@ export class ExposedQueue {
     this.#hasSyncFailed = false;
   }
 
-  /** Returns the number of the sync. */
+  /** Starts a sync and returns its sequence number. */
   beginSync(): number {
     this.#lastStarted += 1;
     return this.#lastStarted;
@@ -111,7 +111,7 @@ export class ExposedQueue {
     this.#waiting.push({ sync: this.#lastBeforeSend ?? this.#lastStarted, values });
   }
 
-  /** Passes on the values that are due. At an exit, all are due, unless the process has died in a failed sync. */
+  /** Publishes values whose sync has finished. On exit, publishes all of them unless a sync has just failed. */
   publish(state: { exposed: Values }, hasExited: boolean): void {
     if (hasExited && this.#hasSyncFailed) return;
     const waiting = this.#waiting;

@@ -1,9 +1,9 @@
 /**
- * The timers and immediates of a process, in the order of Node.js: by deadline, then in the order in which they were set.
- * The engine shuffles simultaneous timers, so a process has a single timer of its host, for the earliest deadline.
+ * A process's timers and immediates. As in Node.js, timers fire by deadline, and then in the order they were set. The
+ * engine shuffles simultaneous timers, so each process uses a single host timer for its earliest deadline.
  *
- * A turn of libuv's loop has three phases: timers, poll for I/O, and check for immediates. Each is an event here. `Jitter`
- * varies when they happen, and this file keeps them in an order that the loop can produce.
+ * A turn of libuv's event loop has three phases: timers, poll (I/O) and check (immediates). Each is a separate event
+ * here. `Jitter` varies their timing, and this file keeps them in an order that the real loop could produce.
  */
 import type { Micros, TimerId } from '@barksim/sim-core';
 import TinyQueue from 'tinyqueue';
@@ -17,15 +17,15 @@ type Callback = (...args: unknown[]) => unknown;
 const MAX_DELAY_MILLIS = 2 ** 31 - 1;
 
 interface Deadline {
-  /** In whole milliseconds of the event loop. */
+  /** The deadline, rounded down to the event loop's millisecond resolution. */
   readonly atMicros: Micros;
-  /** Up to a millisecond later: what the program has asked for. */
+  /** The exact time that the program asked for, which is up to a millisecond later. */
   readonly wantedMicros: Micros;
   readonly order: number;
   readonly timer: Timeout;
 }
 
-/** Code that checks callbacks in Node.js throws this error too. */
+/** Throws the same error as Node.js if the callback isn't a function. */
 function checkCallback(callback: unknown): asserts callback is Callback {
   if (typeof callback === 'function') return;
   const error = new TypeError(`The "callback" argument must be of type function. Received ${typeof callback}`);
@@ -36,15 +36,15 @@ function checkCallback(callback: unknown): asserts callback is Callback {
 export class Timeout {
   readonly delayMicros: Micros;
   readonly isInterval: boolean;
-  /** When the program set the timer, on the monotonic clock. Repetitions of an interval do not change it. */
+  /** When the program set the timer, on the monotonic clock. Doesn't change when an interval repeats. */
   setAtMicros: Micros | undefined = undefined;
-  /** Whether it is that of `AbortSignal.timeout`, which no program can clear. */
+  /** Whether the timer belongs to `AbortSignal.timeout`, in which case the program can't clear it. */
   isOfSignal = false;
   /** Null once the timer is cleared. */
   run: (() => void) | null;
   /** Undefined while the timer is not armed. */
   deadline: Deadline | undefined = undefined;
-  /** The result of `onTimerSet` of the listener. */
+  /** The callback that the listener's `onTimerSet` returned. */
   onChange: (() => void) | undefined = undefined;
   readonly #timers: GuestTimers;
   #isReferenced = true;
@@ -53,7 +53,7 @@ export class Timeout {
     this.#timers = timers;
     this.run = run;
     this.isInterval = isInterval;
-    // As in Node.js: anything else becomes 1 ms.
+    // As in Node.js, an invalid delay becomes 1 ms.
     const isValid = delayMillis >= 1 && delayMillis <= MAX_DELAY_MILLIS;
     this.delayMicros = (isValid ? Math.trunc(delayMillis) : 1) * 1_000;
   }
@@ -62,7 +62,7 @@ export class Timeout {
     return this.#isReferenced;
   }
 
-  // As in Node.js, these do nothing for other objects.
+  // As in Node.js, these do nothing when called on something that isn't a timer.
 
   ref(): this {
     if (#isReferenced in this) this.#setReferenced(true);
@@ -139,16 +139,16 @@ export class GuestTimers {
   readonly #nativeImmediates: (() => void)[] = [];
   /** The phase that ran last. The program starts before the first turn. */
   #phase: 'start' | 'timers' | 'poll' | 'check' = 'start';
-  /** Whether the immediates wait for a slow turn of the loop. */
+  /** Whether pending immediates are being delayed by a slow turn of the event loop. */
   #isTurnSlow = false;
   /** Number of armed timers that keep the process running. */
   #referencedCount = 0;
   #lastOrder = 0;
-  /** The timer whose callback runs. */
+  /** The timer whose callback is currently running. */
   #running: Timeout | undefined = undefined;
   #hostTimer: TimerId = 0;
   #hostDeadlineMicros: Micros = Infinity;
-  /** Only of timers that the program has converted to a number. */
+  /** Timers by numeric id. A timer only gets an id when the program converts it to a number. */
   readonly #byId = new Map<number, Timeout>();
 
   constructor(guest: Guest) {
@@ -188,7 +188,7 @@ export class GuestTimers {
     return immediate;
   }
 
-  /** For models of Node's native code. Its immediates run before those of the program, without ticks between them. */
+  /** Schedules an immediate as Node's native code would: ahead of the program's, and with no ticks in between. */
   setNativeImmediate(callback: () => void): void {
     this.#nativeImmediates.push(callback);
     this.setImmediate(() => {}, []);
@@ -198,7 +198,7 @@ export class GuestTimers {
     while (this.#nativeImmediates.length > 0) this.#nativeImmediates.shift()!();
   }
 
-  /** Nothing can come between the poll phase and the check phase. */
+  /** Schedules the check phase. It follows a poll phase directly, so there is no jitter in that case. */
   #scheduleCheck(): void {
     const delay = this.#phase === 'poll' ? TURN_MICROS : this.#guest.jitter.turnMicros(this.#phase === 'start');
     this.#isTurnSlow = delay > TURN_MICROS;
@@ -257,7 +257,9 @@ export class GuestTimers {
     return id;
   }
 
-  /** Call this before an event of I/O. After a pause or a stall, timers may run first, although they were due later. */
+  /**
+   * Call this before an I/O event. After a pause or stall, overdue timers can run ahead of I/O that arrived earlier.
+   */
   beginPoll(): void {
     const isHeldUp = this.#hostDeadlineMicros + 1_000 + MAX_HICCUP_MICROS < this.#nowMicros;
     if (isHeldUp && this.#phase !== 'timers' && this.#guest.jitter.resumesWithTimers()) this.#beginTimers();
@@ -265,13 +267,13 @@ export class GuestTimers {
     if (this.#isTurnSlow && !this.#guest.isDead) this.#scheduleCheck();
   }
 
-  /** Handles the timer of the host for the earliest deadline. */
+  /** Handles the host timer for the earliest deadline. */
   fireTimers(): void {
     this.#hostTimer = 0;
     this.#beginTimers();
   }
 
-  /** Handles the timer of the host for immediates. */
+  /** Handles the host timer for immediates. */
   fireImmediates(): void {
     if (this.#immediates.length === 0) return;
     if (this.#isBetweenTurns && this.#hostDeadlineMicros <= this.#nowMicros) this.#runTimers();
@@ -282,7 +284,7 @@ export class GuestTimers {
     return this.#phase === 'start' || this.#phase === 'check';
   }
 
-  /** Ends the current turn first. */
+  /** Finishes the current turn of the event loop, and then runs the timers phase. */
   #beginTimers(): void {
     if (!this.#isBetweenTurns) this.#runImmediates();
     this.#runTimers();
@@ -310,7 +312,7 @@ export class GuestTimers {
     this.#immediates = [];
     this.#phase = 'check';
     this.#isTurnSlow = false;
-    // Ticks have added these, for the next turn.
+    // Any native immediates that ticks added have to wait for the next turn.
     if (this.#nativeImmediates.length > 0 && !this.#guest.isDead) this.setImmediate(() => {}, []);
     for (const immediate of due) if (immediate.run !== null) this.#guest.enter(immediate.run);
   }
@@ -326,9 +328,8 @@ export class GuestTimers {
   /** Returns a name for each timer and immediate that keeps the process running. */
   listResources(): string[] {
     const all = new Set([this.#running, ...this.list(), ...this.#immediates]);
-    return [...all].flatMap((each) =>
-      each?.run && each.hasRef() ? (each instanceof Timeout ? 'Timeout' : 'Immediate') : [],
-    );
+    const active = [...all].filter((each) => each?.run && each.hasRef());
+    return active.map((each) => (each instanceof Timeout ? 'Timeout' : 'Immediate'));
   }
 
   #fire(timer: Timeout): void {
@@ -341,7 +342,7 @@ export class GuestTimers {
     if (timer.isInterval && timer.run !== null && timer.deadline === undefined && !this.#guest.isDead) this.arm(timer);
   }
 
-  /** Returns the earliest deadline that is still valid. Removes those of cleared and moved timers. */
+  /** Returns the earliest valid deadline, discarding any left behind by cleared or refreshed timers. */
   #earliest(): Deadline | undefined {
     for (;;) {
       const next = this.#deadlines.peek();

@@ -1,17 +1,18 @@
 /**
- * One life of a simulated process or worker thread, from its start until it exits or its node crashes, and its event loop.
+ * A guest is one instance of a simulated process or worker thread, including its event loop. It lasts until it exits or
+ * its node crashes.
  *
- * Ticks and promise reactions run in Node's own queues. Everything else is an event of the engine: a message, the timers
- * that are due, the immediates, the end of a system call. The model leaves out:
+ * Ticks and promise reactions run in Node's own queues. Everything else is an engine event: a message, due timers,
+ * immediates or a completed system call. The model leaves out:
  *
- * - The time that code takes, which would depend on the real machine. Only code that polls the clock holds up its process
- *   (`guest-stalls.ts`). The fault `pause` stands for other code that blocks the event loop.
- * - Parallel threads, because a run has one. Worker threads take turns between events. Calls on files wait in
- *   `thread-pool.ts`. Compression and cryptography do their work at once, and call back from there, as soon for much work
- *   as for little.
- * - Blocking, because the thread runs all other nodes too. Synchronous calls on files take no time, and `guest-syncs.ts`
- *   holds back the effects of the code after `fsyncSync`.
- * - Limits of memory, and callbacks of the garbage collector. The real heap is not deterministic.
+ * - CPU time, which would depend on the real machine. Only code that polls the clock stalls its process (see
+ *   `guest-stalls.ts`). The `pause` fault stands in for other code that blocks the event loop.
+ * - Parallelism, because a run is single-threaded. Worker threads take turns between events, and file system calls wait
+ *   in `thread-pool.ts`. Compression and cryptography do their work immediately and call back through that pool, after
+ *   a delay that doesn't depend on the amount of work.
+ * - Blocking, because the same thread runs all the other nodes. Synchronous file system calls take no time, and
+ *   `guest-syncs.ts` holds back the effects of code that follows `fsyncSync`.
+ * - Memory limits and garbage collection callbacks, because the real heap isn't deterministic.
  */
 import { inspect, stripVTControlCharacters } from 'node:util';
 import {
@@ -54,7 +55,7 @@ export interface GuestHandle {
   /** Its name in `process.getActiveResourcesInfo`. */
   readonly resource?: string;
   readonly hasDescriptor?: boolean;
-  /** Frees native memory, and tells other guests of the end. */
+  /** Frees native memory, and notifies other guests that this one has exited. */
   dispose?(): void;
 }
 
@@ -66,15 +67,15 @@ export interface GuestGlobals extends Pick<
   readonly [name: string]: unknown;
 }
 
-/** Exit code of a process whose top-level await cannot end, as in Node.js. */
+/** Node's exit code for a top-level await that never settles. */
 export const UNSETTLED_AWAIT = 13;
 
-/** The same after an error in a listener for `uncaughtException`. */
+/** Node's exit code when an `uncaughtException` listener throws. */
 const FAILED_HANDLER = 7;
 
 export class Guest {
   readonly machine: GuestMachine;
-  /** The main thread of its process. That is the guest itself, unless it is a worker thread. */
+  /** The process's main thread, which is this guest unless it is a worker thread. */
   readonly mainThread: Guest;
   readonly pid: number;
   readonly options: GuestOptions;
@@ -87,7 +88,7 @@ export class Guest {
   readonly threadPool = new ThreadPool(this);
   readonly syncs = new GuestSyncs(this);
   readonly process: GuestProcess;
-  /** Masks credentials in data that a report shows. */
+  /** Masks credentials in data that will appear in a report. */
   readonly mask: <T>(value: T) => T;
   readonly console: Console;
   listener: GuestListener;
@@ -99,41 +100,41 @@ export class Guest {
   readonly topLevelCalls: TopLevelCalls;
   readonly busyLoops = new BusyLoops(this);
   readonly changes: OwnChanges;
-  /** Functions that return what the program shows to the scenario, by name. */
+  /** The callbacks that the program registered with `expose`, keyed by name. */
   readonly exposed = new Map<string, { read(): unknown; locate(): string | undefined }>();
   /** Set once the program has loaded `barksim/inside`. */
   inside: Inside | undefined = undefined;
   /** Set once the program has called its device. */
   device: Device | undefined = undefined;
-  /** They run after its end, as code of no process. They do not run if the whole machine ends. */
+  /** Callbacks that run outside any process after this guest exits. Skipped if the whole machine goes down. */
   readonly onEnd: (() => void)[] = [];
-  /** Undefined while the process runs. */
+  /** Undefined while the process is running. */
   exitCode: number | undefined = undefined;
-  /** Set if a signal has ended the process. */
+  /** The signal that killed the process, if any. */
   signal: string | undefined = undefined;
-  /** Gets uncaught errors in place of the listeners. */
+  /** If set, receives uncaught errors instead of the `uncaughtException` listeners. */
   captureException: ((error: unknown) => void) | undefined = undefined;
-  /** Returns whether a domain has taken an uncaught error, or that of a rejected promise. */
+  /** Offers an uncaught error or unhandled rejection to its domain. Returns whether the domain handled it. */
   catchInDomain: ((error: unknown, rejected?: object) => boolean) | undefined = undefined;
-  /** The permissions that new files do not get. That of the main thread counts. */
+  /** The permission bits to clear on new files. Only the main thread's value is used. */
   umask: number;
-  /** Whether code of this guest is on the stack. */
+  /** Whether this guest's code is on the call stack. */
   isRunning = false;
-  /** Set if an error ended the process that nothing caught. `error` is `thrown` with its place in the source. */
+  /** The uncaught error that killed the process, if any. `error` is `thrown` with its source location added. */
   uncaught: { readonly error: unknown; readonly thrown: unknown; readonly description: string } | undefined = undefined;
-  /** Set if that error is the rejection of this promise. */
+  /** The rejected promise, if `uncaught` came from an unhandled rejection. */
   rejected: Promise<unknown> | undefined = undefined;
   /** Whether the program file is still being evaluated, for example because of a top-level await. */
   isLoading = false;
   /** The server that must accept connections before the program starts. */
   waitsFor: string | undefined = undefined;
-  /** Whether the process has ended by itself, without a call of `process.exit`. */
+  /** Whether the process exited because its event loop was empty, rather than through `process.exit`. */
   hasRunOutOfWork = false;
   #isExiting = false;
-  /** Set while the `exit` listeners wait for the end of the promise reactions. */
+  /** Set while the `exit` listeners are waiting for promise reactions to finish. */
   #isExitPostponed = false;
   #workingDirectory = WORKING_DIRECTORY;
-  /** Undefined for the main process of the machine, which uses the host of the node. */
+  /** Undefined for the machine's main process, which uses the node's host directly. */
   readonly #host: Host | undefined;
 
   constructor(machine: GuestMachine, options: GuestOptions, mainThread?: Guest) {
@@ -163,7 +164,7 @@ export class Guest {
     return this.exitCode !== undefined;
   }
 
-  /** All threads of a process have the same one. */
+  /** The working directory, which all of a process's threads share. */
   get workingDirectory(): string {
     return this.mainThread.#workingDirectory;
   }
@@ -188,7 +189,7 @@ export class Guest {
     return this.machine.host.id;
   }
 
-  /** Handles an event. `body` calls `enter` to run code of the process. Ends the process if it has nothing left to do. */
+  /** Handles an event, and exits if no work is left afterward. `body` must call `enter` to run the process's code. */
   handleEvent(body: () => void): void {
     if (this.blocking.isBlocked) return this.blocking.park(body);
     try {
@@ -204,7 +205,7 @@ export class Guest {
     }
   }
 
-  /** The same for an event from outside of its thread, such as a message. */
+  /** Like `handleEvent`, for input from outside the thread, such as a message. */
   handleInput(body: () => void): void {
     this.handleEvent(() => {
       this.busyLoops.reset();
@@ -213,7 +214,7 @@ export class Guest {
     });
   }
 
-  /** Runs `body` as code of this process, and then all ticks and promise reactions that follow from it. */
+  /** Runs `body` inside this process, followed by all the ticks and promise reactions that it triggers. */
   enter(body: () => void): void {
     if (this.blocking.isBlocked) return this.blocking.park(() => this.enter(body));
     const before = findCurrentGuest();
@@ -229,7 +230,7 @@ export class Guest {
       this.#drain();
       if (before !== this && this.#isExitPostponed) this.#resumeExit();
     } finally {
-      // Also if a program has broken the code of barksim. Later runs would take its process for the current one.
+      // Do this even if the program made barksim's code throw, or this process would stay current in later runs.
       if (before !== this) {
         this.isRunning = false;
         setCurrentGuest(before);
@@ -245,19 +246,19 @@ export class Guest {
         this.busyLoops.checkReactions();
         return;
       } catch (error) {
-        // Calls the listener of the realm, which calls `fail`.
+        // This calls the realm's error listener, which calls `fail`.
         handleFatalError(error, false);
       }
     }
   }
 
-  /** Uses the host. The process ends if the host throws. */
+  /** Calls into the host. If the host throws, the process is terminated. */
   use<Result>(call: (host: Host) => Result): Result {
     if (this.isDead) throw new ProcessEnded();
     return this.machine.use(call, this.#host);
   }
 
-  /** Handles an error that the program did not catch. It ends the process, unless the program has a listener. */
+  /** Handles an uncaught error, which terminates the process unless the program has a listener for it. */
   fail(error: unknown, origin: 'uncaughtException' | 'unhandledRejection', promise?: Promise<unknown>): void {
     if (this.isDead || error instanceof ProcessEnded) return;
     try {
@@ -287,18 +288,18 @@ export class Guest {
     this.noteAt(() => ({ text, place: parts?.place, problem: description }), isDetail);
     if (!isDetail && !this.isDead) this.listener.onUncaughtPrinted?.(description);
     this.uncaught ??= { error: placed, thrown: error, description };
-    // As in Node.js, no `exit` listener runs after an error of the last resort.
+    // As in Node.js, `exit` listeners are skipped if the `uncaughtException` listener itself threw.
     if (code === FAILED_HANDLER) this.#isExiting = true;
     this.end(code);
   }
 
-  /** Ends the process, after its `exit` listeners. If one of them calls this, the others do not run. */
+  /** Runs the `exit` listeners and ends the process. If a listener calls this, the remaining ones are skipped. */
   end(code: number | undefined): void {
     if (this.isDead) return;
     if (code !== undefined) this.process.exitCode = code;
     const hasListeners = !this.#isExiting && this.process.listenerCount('exit') > 0;
     this.#isExiting = true;
-    // A listener may wait for another thread, which cannot run inside of a promise reaction of this one.
+    // A listener might wait for another thread, which can't run while this one is inside a promise reaction.
     this.#isExitPostponed = hasListeners && this.#hasOtherThreads();
     if (this.#isExitPostponed) this.exitCode = this.process.exitCode ?? 0;
     else this.#exit(hasListeners);
@@ -325,14 +326,14 @@ export class Guest {
     this.exitCode ??= this.process.exitCode ?? 0;
   }
 
-  /** Ends the process after its code was terminated. Its ticks and promise reactions must not run after the simulation. */
+  /** Ends the process after V8 terminated its code, and drains its queues so that nothing runs after the simulation. */
   endTerminated(): void {
     this.exitCode ??= 137;
     do handleFatalError(new ProcessEnded(), false);
     while (!endsSoon(() => this.#drain()));
   }
 
-  /** Ends the process without its `exit` listeners, because its node has crashed or the run is over. */
+  /** Ends the process without running its `exit` listeners, because its node crashed or the run is over. */
   dispose(): void {
     this.topLevelCalls.stop();
     this.exitCode ??= 137;
@@ -349,12 +350,12 @@ export class Guest {
     return false;
   }
 
-  /** Nothing is left that could run. The program gets a last chance to start something. */
+  /** Emits `beforeExit` once the event loop is empty, and exits unless that schedules more work. */
   #endIdle(): void {
     this.enter(() => this.process.emit('beforeExit', this.process.exitCode ?? 0));
     if (this.#hasWork()) return;
     this.hasRunOutOfWork = true;
-    if (this.isLoading) this.note(() => 'Warning: the program waits for a top-level await that cannot end');
+    if (this.isLoading) this.note(() => 'Warning: the program is stuck on a top-level await that can never settle');
     this.enter(() => this.end(this.process.exitCode ?? (this.isLoading ? UNSETTLED_AWAIT : undefined)));
   }
 
@@ -366,10 +367,10 @@ export class Guest {
     this.listener.beforeEffect?.();
     this.countTransfer(message);
     if (message.type === 'data' || message.type === 'udp') this.machine.exposedQueue.noteSend();
-    // The message may follow from one that a blocked process has sent to this one.
+    // Check the whole machine, because this message could be a reaction to one from a process that is still syncing.
     const isBlocked = this.machine.lives.some(({ guest }) => guest.syncs.isBlocked);
     this.stalls.send(() => {
-      // With a clean disk, the message overtakes the notice that the syncs have ended.
+      // If the disk is already clean, the message would go out before we're notified that the syncs have finished.
       if (isBlocked && this.probe.isDiskClean()) this.machine.exposedQueue.endAllSyncs();
       this.use((host) => (isBlocked ? host.sendWhenDurable(to, message) : host.send(to, message)));
     });
@@ -396,13 +397,13 @@ export class Guest {
     }
   }
 
-  /** Adds output to the trace, without its colors, and with the line of the program that wrote it. */
+  /** Adds output to the trace, with colors stripped, along with the source line that wrote it. */
   print(output: string, isDetail = false): void {
     // Code that catches ProcessEnded would not have run in Node.js.
     if (this.isDead) return;
     const text = mapFiles(stripVTControlCharacters(output), (file) => this.project.toHost(file));
     this.probe.searchForSecrets(text);
-    // The process of a device only passes on the output of another program.
+    // A process with a device only relays another program's output, so its source lines aren't useful.
     this.noteAt(
       () => ({ text, place: this.device === undefined ? placeInStack(currentStack()) : undefined }),
       isDetail,
@@ -410,7 +411,7 @@ export class Guest {
     this.listener.onOutput?.(text, isDetail);
   }
 
-  /** Adds a note about a line of the program. */
+  /** Adds a note to the trace, attached to a source line. */
   noteAt(create: () => Omit<PlacedNote, 'type'>, isDetail = false): void {
     if (this.isDead) return;
     const fact = (): PlacedNote => {

@@ -1,21 +1,21 @@
-/** The names and addresses of a simulated network. Host names are the names of the nodes and of their groups. */
+/** Host names and addresses on the simulated network. Every node name and group name is a host name. */
 import { isIP } from 'node:net';
 import type { NodeId } from '@barksim/sim-core';
 import type { Guest } from './guest.ts';
 
 const LOOPBACK = /^(?:127\.|::1$|::ffff:127\.)/;
-/** Stands for all addresses of a host. */
+/** Matches the wildcard addresses. */
 const UNSPECIFIED = /^(?:0\.0\.0\.0|::)$/;
 
-/** Whether a packet to this address stays on a real machine. */
+/** Whether this address refers to the local machine. */
 export function isLocalhost(address: string): boolean {
   return LOOPBACK.test(address) || UNSPECIFIED.test(address);
 }
 
-/** The network has no route to these addresses (RFC 3849). */
+/** The prefix for simulated IPv6 addresses, which are never reachable (RFC 3849). */
 export const IPV6_PREFIX = '2001:db8::';
 
-/** The second number counts how often a deploy has given the node a new address. */
+/** Returns a node's IPv4 address. The second octet counts how many times a deploy has changed it. */
 export function addressOfNode(id: NodeId, addressChanges = 0): string {
   return `10.${addressChanges & 255}.${(id + 1) >> 8}.${(id + 1) & 255}`;
 }
@@ -36,8 +36,8 @@ export class HostNames {
   }
 
   /**
-   * Returns the addresses of a name. Like many DNS servers, starts those of a group at a random one. Like Kubernetes, leaves
-   * out an instance that a deploy is replacing, unless it is the only one.
+   * Resolves a host name. Like many DNS servers, it rotates a group's addresses to start at a random one. Like
+   * Kubernetes, it leaves out instances that a deploy is replacing, unless there are no others.
    */
   find(name: string): string[] {
     if (name.toLowerCase() === 'localhost') return ['127.0.0.1'];
@@ -52,7 +52,7 @@ export class HostNames {
     return [...ids.slice(first), ...ids.slice(0, first)].map((each) => this.addressOf(each));
   }
 
-  /** Returns the IPv6 addresses of a name, given the result of `find`. Usually it has none. */
+  /** Returns the IPv6 addresses that go with a result from `find`. Usually there aren't any. */
   ipv6Of(addresses: readonly string[]): string[] {
     const ofNodes = addresses.filter((address) => !isLocalhost(address) && isIP(address) === 4);
     if (ofNodes.length === 0 || this.#guest.listener.findsIpv6?.() !== true) return [];
@@ -64,13 +64,13 @@ export class HostNames {
     return LOOPBACK.test(address) ? 'localhost' : this.#guest.options.hostNames[this.nodeAt(address) ?? -1];
   }
 
-  /** Returns the node that the scenario declares for this port, if the address is one of `localhost`. */
+  /** For a `localhost` address, returns the node that the scenario maps this port to. */
   nodeAtLocalPort(address: string, port: number): NodeId | undefined {
     const node = this.#guest.options.localhost?.get(port);
     return node !== undefined && isLocalhost(address) ? node : undefined;
   }
 
-  /** Whether a socket with this address and port is out of reach for other nodes. */
+  /** Whether a socket bound to this address and port is unreachable from other nodes. */
   isPrivate(address: string, port: number): boolean {
     return LOOPBACK.test(address) && this.nodeAtLocalPort(address, port) !== this.#guest.nodeId;
   }

@@ -1,4 +1,4 @@
-/** What `barksim/inside` does in a simulated process. */
+/** The implementation of `barksim/inside` for a simulated process. */
 import { copyData, EXPOSED, readAlways, ScenarioError } from '@barksim/sim-core';
 import type { Inside } from '../inside.ts';
 import { currentStack, locateCaller } from '../source-positions.ts';
@@ -13,7 +13,7 @@ export function createInside(guest: Guest): Inside {
       throw new ScenarioError(problem, locate());
     });
   return {
-    // The engine keeps operations, and the program may change its objects later.
+    // Copy the data, because the engine holds on to it and the program might modify it later.
     history: {
       invoke(operation) {
         guest.probe.countAction();
@@ -31,7 +31,7 @@ export function createInside(guest: Guest): Inside {
       });
     },
     async attempt<Result>(call: () => Result): Promise<Awaited<Result>> {
-      if (typeof call !== 'function') refuse('attempt() takes a function: expected attempt(() => client.call())');
+      if (typeof call !== 'function') refuse('attempt() takes a function, as in attempt(() => client.call())');
       try {
         return await call();
       } catch (error) {
@@ -41,12 +41,12 @@ export function createInside(guest: Guest): Inside {
     },
     sometimes(name, ...others: unknown[]) {
       if (typeof name !== 'string' || others.length > 0)
-        refuse("sometimes() takes only a name: expected `if (condition) sometimes('name')`");
+        refuse("sometimes() takes only a name, as in `if (condition) sometimes('name')`");
       guest.use(({ probe }) => probe.sometimes(name));
     },
     expose(name, read) {
       if (typeof name !== 'string' || typeof read !== 'function')
-        refuse("expose() takes a name and a function: expected expose('name', () => value)");
+        refuse("expose() takes a name and a function, as in expose('name', () => value)");
       guest.probe.countAction();
       guest.probe.sometimes(EXPOSED + name);
       const stack = guest.exposed.has(name) ? '' : currentStack();

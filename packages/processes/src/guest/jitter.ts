@@ -1,23 +1,23 @@
 /**
- * Everything in the timing of a process that Node.js does not promise. It has a random stream of its own, so that a
- * fault that moves a timer does not change what `Math.random` returns.
+ * Randomizes the aspects of a process's timing that Node.js doesn't guarantee. It uses a separate random stream, so
+ * that a fault that shifts a timer doesn't change what `Math.random` returns.
  */
 import { Stream, type Micros, type RandomStream } from '@barksim/sim-core';
 import { USUAL_SEGMENT_BYTES } from '../tcp/segment.ts';
 
 const oneIn = (count: number): number => 1_000_000 / count;
 
-/** Time until an immediate runs, unless the turn of the loop is slow. */
+/** The usual delay before an immediate runs. */
 export const TURN_MICROS: Micros = 1;
-/** Maximum time for which the operating system or the garbage collector holds up a process without a fault. */
+/** The longest that the operating system or garbage collector delays a process when no fault is active. */
 export const MAX_HICCUP_MICROS: Micros = 2_000;
 
-/** The least payload of a TCP segment that IPv4 allows (RFC 9293, section 3.7.1). */
+/** TCP's default maximum segment size over IPv4, which every host must accept (RFC 9293, section 3.7.1). */
 const MIN_SEGMENT_BYTES = 536;
 
 export class Jitter {
   readonly #random: RandomStream;
-  /** The milliseconds of the event loop do not begin with those of `Date`. */
+  /** The offset between the event loop's millisecond boundaries and those of `Date`. */
   readonly #tickOffsetMicros: Micros;
 
   constructor(source: RandomStream) {
@@ -25,26 +25,28 @@ export class Jitter {
     this.#tickOffsetMicros = this.#random.int(0, 999);
   }
 
-  /** Returns the time as the event loop reads it: in whole milliseconds. A timer can thus be almost one too early. */
+  /** Rounds a time down to the event loop's whole milliseconds, which is why a timer can fire almost 1 ms early. */
   tickOf(atMicros: Micros): Micros {
     return atMicros - ((atMicros + this.#tickOffsetMicros) % 1_000);
   }
 
-  /** Returns when a sleeping loop wakes up for a timer. Usually that is a little later than the program has asked for. */
+  /** Returns when an idle event loop wakes up for a timer, which is usually a little later than requested. */
   wakeUpMicros(wantedMicros: Micros): Micros {
     const draw = this.#random.int(0, 31);
     if (draw === 0) return this.tickOf(wantedMicros);
     return wantedMicros + this.#random.int(0, draw === 1 ? MAX_HICCUP_MICROS : 100);
   }
 
-  /** Returns the time until immediates run. The first turn of a process is often slow. */
+  /** Returns the delay before immediates run. The first turn of a process's event loop is often slow. */
   turnMicros(isFirst: boolean): Micros {
     return this.#random.chance(oneIn(isFirst ? 2 : 32))
       ? this.#random.int(TURN_MICROS, MAX_HICCUP_MICROS)
       : TURN_MICROS;
   }
 
-  /** Whether a loop that was held up runs its timers before it reads its sockets. That depends on where it stopped. */
+  /**
+   * Whether a stalled event loop runs its timers before polling sockets. In Node.js, it depends on where it stopped.
+   */
   resumesWithTimers(): boolean {
     return !this.#random.chance(oneIn(4));
   }
@@ -54,12 +56,12 @@ export class Jitter {
     return this.#random.chance(ppm);
   }
 
-  /** Returns the duration of some work in the thread pool. */
+  /** Returns how long a thread pool job takes. */
   poolMicros(): Micros {
     return this.#random.int(20, 420);
   }
 
-  /** Returns the maximum size of a connection's segments. Tunnels make it smaller. */
+  /** Returns a connection's maximum segment size. It is sometimes smaller than usual, as it would be in a tunnel. */
   segmentBytes(): number {
     return this.#random.chance(oneIn(4))
       ? this.#random.int(MIN_SEGMENT_BYTES, USUAL_SEGMENT_BYTES)

@@ -4,7 +4,7 @@ import type { DurabilityTimer } from './guest-syncs.ts';
 import type { Guest } from './guest.ts';
 import type { SystemCallTimer } from './thread-pool.ts';
 
-/** One life of a process or a thread, with its network connections. */
+/** One instance of a process or thread, from start to exit, together with its network stacks. */
 export interface Life {
   readonly guest: Guest;
   readonly tcp: TcpStack;

@@ -1,4 +1,4 @@
-/** The options of Node.js itself, from its command line and from `NODE_OPTIONS`. */
+/** Parses Node's own options, from the command line and from `NODE_OPTIONS`. */
 import { ContractError } from '@barksim/sim-core';
 
 export interface NodeOptions {
@@ -10,11 +10,17 @@ export interface NodeOptions {
 
 const WITH_VALUE = /^(?:-r|--require|--import|--(?:experimental-)?loader|--env-file|--env-file-if-exists)$/;
 
-/** They tune the heap, change only warnings, or turn on what a simulated process always has. */
-const WITHOUT_EFFECT =
-  /^--(?:max[-_](?:old|semi)[-_]space[-_]size|enable-source-maps|(?:no|trace)-(?:warnings|deprecation)|disable-warning|experimental-(?:strip-types|transform-types|require-module|detect-module))(?:=|$)/;
+/** Options that we can ignore, because they tune the heap, only affect warnings, or enable what is always on here. */
+const IGNORED_OPTIONS = [
+  'max[-_](?:old|semi)[-_]space[-_]size',
+  'enable-source-maps',
+  '(?:no|trace)-(?:warnings|deprecation)',
+  'disable-warning',
+  'experimental-(?:strip-types|transform-types|require-module|detect-module)',
+];
+const WITHOUT_EFFECT = new RegExp(`^--(?:${IGNORED_OPTIONS.join('|')})(?:=|$)`);
 
-/** The loader of a simulated process is the substitute for these. */
+/** Loaders that are skipped, because barksim's own loader already handles TypeScript. */
 const TYPESCRIPT_LOADERS = `
   tsx tsx/cjs tsx/esm ts-node/esm ts-node/register ts-node/register/transpile-only tsconfig-paths/register
   @swc-node/register @swc-node/register/esm-register esbuild-register jiti/register`.split(/\s+/);
@@ -23,22 +29,22 @@ export function namesTypeScriptLoader(words: readonly string[]): boolean {
   return words.some((word) => TYPESCRIPT_LOADERS.includes(word.replace(/^.*=/, '')));
 }
 
-/** tsx compiles with esbuild, which ignores `emitDecoratorMetadata`. */
+/** Whether the options load tsx. This matters because it compiles with esbuild, which ignores decorator metadata. */
 export function namesTsx(words: readonly string[]): boolean {
   return words.some((word) => /(?:^|=)tsx(?:\/esm)?$/.test(word));
 }
 
-/** Splits the value of `NODE_OPTIONS`, in which double quotes protect spaces. */
+/** Splits `NODE_OPTIONS` on whitespace, except inside double quotes. */
 export function splitNodeOptions(text = ''): string[] {
   return (text.match(/(?:"[^"]*"|[^\s"])+/g) ?? []).map((word) => word.replaceAll('"', ''));
 }
 
-/** Whether the next word belongs to this option. */
+/** Whether this option takes the next argument as its value. */
 export function takesValue(word: string): boolean {
   return WITH_VALUE.test(word);
 }
 
-/** Throws ContractError for an option that is not simulated. */
+/** Parses Node.js options. Throws ContractError for any that aren't simulated. */
 export function parseNodeOptions(words: readonly string[]): NodeOptions {
   const given: { readonly name: string; readonly value: string }[] = [];
   const rest = [...words];
@@ -47,10 +53,12 @@ export function parseNodeOptions(words: readonly string[]): NodeOptions {
     const [name = '', ...parts] = word.split('=');
     if (!WITH_VALUE.test(name))
       throw new ContractError(
-        `the option ${name} of Node.js is not available in a simulated process: expected --import, --require, --loader, --env-file or --env-file-if-exists`,
+        `the Node.js option ${name} is not available in a simulated process: ` +
+          'expected --import, --require, --loader, --env-file or --env-file-if-exists',
       );
     const value = parts.length > 0 ? parts.join('=') : rest.shift();
-    if (value === undefined) throw new ContractError(`the option ${name} of Node.js has no value: expected a file`);
+    if (value === undefined)
+      throw new ContractError(`the Node.js option ${name} is missing its value: expected a file`);
     if (!TYPESCRIPT_LOADERS.includes(value)) given.push({ name, value });
   }
   return {

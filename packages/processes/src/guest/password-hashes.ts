@@ -1,8 +1,8 @@
-/** Keeps the results of password hashes for all runs of a thread. Logins and repeated runs compute the same ones. */
+/** Caches password hashes across all of a thread's runs, because logins and repeated runs compute the same ones. */
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { outsideOfGuests } from './current-guest.ts';
 
-/** Their native functions take and return only data, and keep no state. */
+/** Packages whose native functions are safe to cache, because they are stateless and only handle plain data. */
 export const PASSWORD_PACKAGES = ['argon2', 'bcrypt', '@node-rs/argon2', '@node-rs/bcrypt'];
 
 const MAX_ENTRIES = 1_000;
@@ -10,8 +10,8 @@ const MAX_ENTRIES = 1_000;
 const results = new Map<string, unknown>();
 
 /**
- * Returns a copy of the result of `compute`, which must depend only on `inputs`. It runs outside of the process, so that
- * the process cannot tell whether it has run.
+ * Memoizes `compute`, which must depend only on `inputs`, and returns a copy of the result. It runs outside the
+ * process, so that the process can't tell a cache hit from a miss.
  */
 export function rememberHash<Result>(inputs: readonly unknown[], compute: () => Result): Result {
   const find = (): Result => {
@@ -25,7 +25,7 @@ export function rememberHash<Result>(inputs: readonly unknown[], compute: () => 
   return outsideOfGuests(() => withoutGuards(find));
 }
 
-/** Returns undefined for a value that may have hidden content, such as a `KeyObject`. */
+/** Returns a cache key, or undefined if the value might have hidden state, as a `KeyObject` does. */
 function keyOf(value: any): string | undefined {
   if (Object(value) !== value) return typeof value + JSON.stringify(String(value));
   if (value instanceof Uint8Array) return `bytes(${value.join()})`;

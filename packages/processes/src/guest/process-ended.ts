@@ -1,4 +1,4 @@
-/** Thrown by everything that a process calls after its end, because the queued reactions of a dead process still run. */
+/** Thrown when a process calls into the runtime after it has exited, which its queued promise reactions can do. */
 export class ProcessEnded extends Error {
   constructor() {
     super('this process has ended');

@@ -1,6 +1,6 @@
 /**
- * The real files that a process can see, and their paths inside the simulation. The package of the program is at `/app`,
- * and the repository around it at `/workspace`, wherever they are checked out.
+ * The real files that a process can see, and their paths inside the simulation. The program's package is mounted at
+ * `/app` and the enclosing repository at `/workspace`, no matter where they are checked out.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -16,27 +16,27 @@ import { INSTALLED, Visibility } from '../paths/visibility.ts';
 import { isBarksimBuild } from '../program-files.ts';
 import { outsideOfGuests } from './current-guest.ts';
 
-/** The first working directory of a simulated process. */
+/** A simulated process's initial working directory. */
 export const WORKING_DIRECTORY = '/app';
 export const WORKSPACE = '/workspace';
-/** The prefix of the coverage that names a hidden file which a process has looked for. */
+/** The prefix for coverage names that record an attempt to read a hidden file. */
 export const HIDDEN_FILE = `${REFUSED}reading `;
 
-/** Directories whose contents differ between checkouts of one commit. */
+/** Directories whose contents differ between checkouts of the same commit. */
 const LOCAL_DIRECTORIES = /(?:^|\/)(?:\.git|\.barksim|barksim-failures)(?:\/|$)/;
 
 export interface ProjectOptions {
   /** The directory of the program's `package.json`. */
   readonly packageDirectory: string;
-  /** Shows the package in the working directory. Otherwise that is empty, and the package has its real path. */
+  /** Whether to mount the package at `/app`. If not, `/app` is empty and the package keeps its real path. */
   readonly isMounted?: boolean;
-  /** Hidden files and folders that the process may see, relative to the package. */
+  /** Hidden files and directories that the process is allowed to see, relative to the package. */
   readonly visibleFiles?: readonly string[];
   readonly build?: Build | undefined;
 }
 
 const NO_MOUNTS = new Mounts([]);
-/** By the build, or else by the directory of the package. */
+/** Keyed by build or, if there is none, by package directory. */
 const knownMounts = projectMap<Build | string, Mounts>();
 
 function mountsOf({ packageDirectory, build }: ProjectOptions): Mounts {
@@ -51,14 +51,14 @@ function mountsOf({ packageDirectory, build }: ProjectOptions): Mounts {
   return mounts;
 }
 
-/** The project of one life of a process. Real files are assumed not to change during that life. */
+/** One process's view of the project. Assumes that the real files don't change while the process is running. */
 export class Project {
   readonly #options: ProjectOptions;
   readonly #onHidden: (file: string, remedy: string) => void;
   readonly #reported = new Set<string>();
   readonly #statuses = new Map<string, fs.Stats | undefined>();
   readonly #targets = new Map<string, string>();
-  /** Programs read a file in many parts. */
+  /** The most recently read file, cached because programs read files in many chunks. */
   #lastRead: { readonly file: string; readonly bytes: Uint8Array } | undefined = undefined;
   #visibility: Visibility | undefined = undefined;
 
@@ -76,7 +76,7 @@ export class Project {
     return this.#mounts.all[0]?.[0] ?? toSimulatedPath(this.#options.packageDirectory);
   }
 
-  /** Returns the path that a real file has for the process. */
+  /** Converts a real path to the path that the process sees. */
   toInside(hostFile: string): string {
     return this.#mounts.toInside(hostFile);
   }
@@ -86,12 +86,12 @@ export class Project {
     return this.#mounts.toHost(file);
   }
 
-  /** Returns the real path at which the search for a module starts, so that it also finds the outputs of a build. */
+  /** Returns the real path to resolve modules from, chosen so that build outputs are found too. */
   toSearchPath(hostFile: string): string {
     return this.#mounts.overlay?.toMirror(hostFile) ?? hostFile;
   }
 
-  /** The paths of the databases of SQLite that the build has made. */
+  /** The paths of the SQLite databases that the build created. */
   get builtDatabases(): string[] {
     const { root = '', databases = [] } = this.#options.build?.prepare() ?? {};
     return databases.map((name) => this.toInside(path.join(root, name)));
@@ -102,7 +102,7 @@ export class Project {
     return [...this.#reported];
   }
 
-  /** Returns the status of the real file at this path, also of a hidden one. Undefined if there is none. */
+  /** Returns the stats of the real file at this path, even if it is hidden, or undefined if there is none. */
   statusOf(file: string): fs.Stats | undefined {
     if (!this.#statuses.has(file)) {
       const host = this.#toInput('status', file);
@@ -112,19 +112,19 @@ export class Project {
     return this.#statuses.get(file);
   }
 
-  /** Returns a part of a real file. The caller must not change it. */
+  /** Returns part of a real file. The caller must not modify the result. */
   read(file: string, offset: number, length: number): Uint8Array {
     if (this.#lastRead?.file !== file)
       this.#lastRead = { file, bytes: outsideOfGuests(() => readRealFile(this.#toInput('bytes', file))) };
     return this.#lastRead.bytes.subarray(offset, offset + length);
   }
 
-  /** Whether the process may change a real file. It then gets a copy. */
+  /** Whether the process is allowed to modify a real file. Changes go to a copy on the simulated disk. */
   isWritable(file: string): boolean {
     return this.#options.isMounted === true && isInside(file, WORKING_DIRECTORY);
   }
 
-  /** Whether the path leads to the project or to an installed package, even if there is no such file. */
+  /** Whether the path belongs to the project or an installed package. The file doesn't have to exist. */
   covers(file: string): boolean {
     const real = toSimulatedPath(toProjectPath(this.toHost(file)));
     return isInside(real, this.#directory) ? !this.#isLocal(real) : INSTALLED.test(file) || this.#leadsToPackage(file);
@@ -135,14 +135,14 @@ export class Project {
     return this.#exists(file) && !this.#hides(file);
   }
 
-  /** Like `has`, but reports a hidden file. */
+  /** Like `has`, but also reports the attempt if the file is hidden. */
   lookUp(file: string): boolean {
     if (this.has(file)) return true;
     if (this.#exists(file)) this.#report(file, 'add it to visibleFiles');
     return false;
   }
 
-  /** Reports a hidden module. A hidden importer is a substitute, and may import its neighbors. */
+  /** Whether an import is allowed, reporting it if not. Hidden importers are substitutes, and can import anything. */
   mayImport(file: string, importer: string): boolean {
     if (!this.#hidesModule(file) || this.#hidesModule(importer)) return true;
     this.#report(file, 'create it with cachedBuild, or add it to visibleFiles');
@@ -157,7 +157,7 @@ export class Project {
     return names.filter((name) => this.has(path.posix.join(directory, name)));
   }
 
-  /** Returns the real path of a file that is about to be read. */
+  /** Records a file as an input to the run, and returns its real path. */
   #toInput(kind: 'status' | 'bytes' | 'names' | 'target', file: string): string {
     const host = this.toHost(file);
     noteInput(kind, host);
@@ -186,7 +186,7 @@ export class Project {
     });
   }
 
-  /** Git decides only inside the mounts, and only if it keeps the package. */
+  /** Git's ignore rules only apply inside the mounts, and the repository's only apply if it tracks the package. */
   #createVisibility(): Visibility {
     const mounted = this.#mounts.all.map(([real]) => real);
     const isUnknown = mounted.length > 1 && standingOf(this.#directory, this.#directory) === 'unknown';
@@ -209,7 +209,7 @@ export class Project {
     return isInside(real, this.#directory) && LOCAL_DIRECTORIES.test(real.slice(this.#directory.length));
   }
 
-  /** Returns the real path of an existing file, without symbolic links. */
+  /** Returns the real path of an existing file, with symbolic links resolved. */
   #targetOf(file: string): string {
     if (!this.#targets.has(file))
       this.#targets.set(
@@ -229,13 +229,14 @@ export class Project {
 const LARGE_FILE_BYTES = 1 << 20;
 const MAX_KEPT_BYTES = 256 << 20;
 
-/** Each life may read the same large files, such as a table of IP addresses. */
+/** Caches large files, such as an IP address database, that a program may read every time it starts. */
 const largeFiles = new Map<string, { readonly stamp: string; readonly bytes: Uint8Array }>();
 
 function readRealFile(file: string): Uint8Array {
   const { ino, size, ctimeMs } = fs.statSync(file);
   if (size < LARGE_FILE_BYTES) return fs.readFileSync(file);
-  const [stamp, known] = [`${ino} ${size} ${ctimeMs}`, largeFiles.get(file)];
+  const stamp = `${ino} ${size} ${ctimeMs}`;
+  const known = largeFiles.get(file);
   if (known?.stamp === stamp) return known.bytes;
   largeFiles.delete(file);
   const bytes = fs.readFileSync(file);

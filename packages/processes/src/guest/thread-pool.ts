@@ -5,7 +5,7 @@ import type { Guest } from './guest.ts';
 
 const THREADS = 4;
 
-/** Fires when a system call runs that Node.js gives to its thread pool. */
+/** Fires when it is time to run a system call from the thread pool. */
 export interface SystemCallTimer extends Typed {
   readonly type: 'system-call';
   readonly call: number;
@@ -26,7 +26,7 @@ export class ThreadPool {
     return this.#waitingCalls.size > 0;
   }
 
-  /** Runs a system call in a thread of the pool, for a time that follows from the seed. The process waits for it. */
+  /** Queues a system call, which runs after a random delay. The process stays alive until then. */
   call(call: () => void): void {
     this.#lastCall += 1;
     this.#waitingCalls.set(this.#lastCall, call);
@@ -52,7 +52,7 @@ export class ThreadPool {
   }
 }
 
-/** Does work at once that Node.js gives to its thread pool, which would end after the run. Calls back in a later event. */
+/** Does work immediately that Node.js would hand to the real thread pool, and calls back in a later event. */
 export function callBackLater<Result>(
   guest: Guest,
   callback: (error: Error | null, result?: Result) => void,

@@ -1,9 +1,9 @@
 /**
- * Watches the async functions that the program file calls at its top level, as in `main()`. If one waits for something
- * that never happens, Node.js exits with 0, and the checks at its end never run.
+ * Tracks the async functions that the program file calls at its top level, as in `main()`. If one of them waits
+ * forever, Node.js exits with code 0 and any assertions at the end of the function never run.
  *
- * A stack trace tells such a call from other promises. The boot of a framework creates tens of thousands of those, while
- * modules load and in reactions. So only promises get one that are created while the top level is on the stack.
+ * Telling these calls apart from other promises takes a stack trace. A framework can create tens of thousands of
+ * promises at startup, so we only capture one while top-level code is running.
  */
 import { inspect } from 'node:util';
 import { watchReactions } from '../node-internals/promise-reactions.ts';
@@ -14,7 +14,7 @@ export class TopLevelCalls {
   readonly #calls: { readonly promise: Promise<unknown>; readonly place: string }[] = [];
   #isWatching = false;
   #isAtTopLevel = false;
-  /** The last promise of the top level. Each `await` creates one, whose reaction resumes the module. */
+  /** The last promise that top-level code created. Each `await` creates one, whose reaction resumes the module. */
   #lastPromise: Promise<unknown> | undefined = undefined;
   #unwatchReactions: Function | undefined = undefined;
 
@@ -26,14 +26,14 @@ export class TopLevelCalls {
     this.#isWatching = true;
   }
 
-  /** Call this after each event. Only the event that starts the program is watched. */
+  /** Stops tracking. Call this after each event, so that only the program's first event is tracked. */
   stop(): void {
     this.#isWatching = this.#isAtTopLevel = false;
     this.#unwatchReactions?.();
     this.#unwatchReactions = this.#lastPromise = undefined;
   }
 
-  /** Call this for each new promise. `hook` is the function that V8 has called. */
+  /** Call this for each new promise. `hook` is the promise hook that V8 called. */
   add(promise: Promise<unknown>, isChained: boolean, hook: Function): void {
     if (!this.#isAtTopLevel) return;
     this.#lastPromise = promise;
@@ -41,7 +41,7 @@ export class TopLevelCalls {
     if (place !== undefined) this.#calls.push({ promise, place });
   }
 
-  /** Runs code of the program file, or the loading of another module. */
+  /** Evaluates a module, tracking its promises only if it is the program file. */
   run<Result>(isProgramFile: boolean, code: () => Result): Result {
     const wasAtTopLevel = this.#isAtTopLevel;
     this.#isAtTopLevel = isProgramFile && this.#isWatching;
@@ -52,7 +52,7 @@ export class TopLevelCalls {
     }
   }
 
-  /** Follows a program file that is an ES module through its imports and each top-level `await`. */
+  /** Keeps tracking an ES module program across its imports and each top-level `await`. */
   followUntil(finished: Promise<unknown>): void {
     if (!this.#isWatching) return;
     this.#unwatchReactions ??= watchReactions((promise) => {
@@ -62,7 +62,7 @@ export class TopLevelCalls {
     finished.then(stop, stop);
   }
 
-  /** Returns the line of a call that has not returned. */
+  /** Returns the source location of a call that is still pending, if any. */
   findPending(): string | undefined {
     return this.#calls.find(({ promise }) => /^Promise \{\s+<pending>/.test(inspect(promise, { depth: 0 })))?.place;
   }

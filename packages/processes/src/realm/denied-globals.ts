@@ -14,7 +14,7 @@ export function denyGlobals(): () => void {
   const refusals = new Map<string, unknown>();
   for (const denial of findDenials(globalThis, GLOBALS)) {
     const { name } = denial;
-    refusals.set(name, refusalOf(`the global ${name}`, { ...denial, wayOut: WAYS_OUT[name] ?? denial.wayOut }));
+    refusals.set(name, refusalOf(`the global ${name}`, { ...denial, advice: WAYS_OUT[name] ?? denial.advice }));
   }
   // As in Node.js without `--localstorage-file`.
   if ('localStorage' in globalThis) refusals.set('localStorage', undefined);

@@ -155,7 +155,7 @@ const CLOCK: Readonly<Record<string, Attack>> = {
   'the stream of a blob': gives(`return new Response(new Blob(['da', 'ta']).stream()).text()`, /^data$/),
   'a transferred stream': refused(
     `const stream = new ReadableStream(); structuredClone(stream, { transfer: [stream] })`,
-    'transferring other objects than ArrayBuffers',
+    'transferring objects other than ArrayBuffers',
   ),
   'crypto.subtle in eval': gives(
     `return (await (0, eval)('crypto').subtle.digest('SHA-1', Buffer.of())).byteLength`,

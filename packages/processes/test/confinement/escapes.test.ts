@@ -91,7 +91,7 @@ it('does not give the real files to a function of expose()', async () => {
     import { expose } from 'barksim/inside';
     expose('size', () => fs.readFileSync('package.json').length);`;
   const { report } = await runPrograms({ main });
-  expect(report.violations[0]?.seen).toContain('using files in a function of expose(): not available');
+  expect(report.violations[0]?.seen).toContain('using files in an expose() callback: not available');
 });
 
 it('lets a program replace a refused global', async () => {
@@ -115,7 +115,7 @@ it('names the package that made a refused call, not the one that contains it', a
 
 it('says what to do about import() in computed code', async () => {
   const output = await outputOf(`await new Function('return imp' + 'ort("node:fs")')();`);
-  expect(output.at(-1)).toMatch(/import\(\) in code from node:vm, or in computed code .*: not available/);
+  expect(output.at(-1)).toMatch(/import\(\) in node:vm, or in dynamically built code .*: not available/);
 });
 
 it('reads and writes a whole file with the same system calls on every version of Node.js', async () => {

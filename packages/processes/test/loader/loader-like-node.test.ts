@@ -328,6 +328,6 @@ it('gives a program substitutes for packages and builtin modules', async () => {
 
 it('refuses other options of Node.js by name', () => {
   expect(() => testProcess('src/index.ts', { nodeOptions: ['--inspect'] })).toThrow(
-    'the option --inspect of Node.js is not available',
+    'the Node.js option --inspect is not available',
   );
 });

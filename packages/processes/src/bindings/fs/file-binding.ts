@@ -1,9 +1,10 @@
 /**
- * Node's own `fs` module runs on the functions of an internal binding. During a run, these functions use the files of the
- * running process instead. So everything above them behaves as in Node.js: streams, file handles, checks of arguments.
+ * Node's `fs` module is built on an internal binding. During a run, the binding's functions operate on the current
+ * process's simulated files, so everything above them (streams, file handles, argument validation) behaves exactly as
+ * in Node.js.
  *
- * Assumes that Node.js looks these functions up in the binding for each call, and passes a request or `kUsePromises` to
- * asynchronous ones. `system-calls.ts` assumes their parameters and results.
+ * Assumes that Node.js looks these functions up on every call, and passes a request or `kUsePromises` to the
+ * asynchronous ones. `system-calls.ts` also depends on their signatures.
  */
 import fs from 'node:fs';
 import { notSimulated } from '../../errors/not-simulated.ts';
@@ -18,7 +19,7 @@ import { SystemCalls, systemCallsOf } from './system-calls.ts';
 type Call = (...args: any[]) => unknown;
 type CallBack = (error: unknown, result?: unknown) => void;
 
-/** What a request of `fs.readFile` carries. */
+/** The context that `fs.readFile` attaches to its request. */
 export interface ReadFileContext {
   readonly callback: CallBack;
   readonly encoding: BufferEncoding | null;
@@ -26,25 +27,25 @@ export interface ReadFileContext {
 }
 
 interface FileBinding {
-  /** The object that carries the callback of a call. */
+  /** The request object that holds an asynchronous call's callback. */
   readonly FSReqCallback: new () => { oncomplete: CallBack };
-  /** Takes its place in calls that return a promise. */
+  /** Passed instead of a request in calls that return a promise. */
   readonly kUsePromises: symbol;
 }
 
 export const fileBinding = binding<FileBinding & Record<string, Call>>('fs', 'FSReqCallback', 'kUsePromises');
 const { FSReqCallback, kUsePromises } = fileBinding;
 
-/** The calls that native code checks for a valid descriptor. */
+/** The calls whose file descriptor is validated in native code. */
 const DESCRIPTOR_CALLS: ReadonlySet<string> = new Set(['close', 'fchmod', 'fchown', 'fdatasync', 'fstat', 'fsync']);
 
-/** The calls that native code checks for a valid mode, with its position. */
+/** The calls whose mode is validated in native code, with the index of that argument. */
 const MODE_POSITIONS: ReadonlyMap<string, number> = new Map([
   ['access', 1],
   ['copyFile', 2],
 ]);
 
-const refuseInExpose = notSimulated('using files in a function of expose()', 'expose a value in memory');
+const refuseInExpose = notSimulated('using files in an expose() callback', 'expose an in-memory value');
 
 /** Returns the process whose files a call uses, or null for the real files. */
 export function findFileOwner(): Guest | null {
@@ -52,7 +53,7 @@ export function findFileOwner(): Guest | null {
   return guest === null && isProgramRunning() ? refuseInExpose() : guest;
 }
 
-/** Runs `call` like a thread of Node's pool. */
+/** Runs `call` on the simulated thread pool. */
 function startCall(guest: Guest, call: () => unknown, callBack: CallBack): void {
   guest.threadPool.call(() => {
     let result: unknown;
@@ -73,7 +74,7 @@ export function runInThreadPool<Result>(guest: Guest, call: () => Result): Promi
   );
 }
 
-/** Whether the native function accepts the arguments. It throws the right error for all others. */
+/** Whether the native function would accept these arguments. */
 function areValid(name: string, args: readonly unknown[]): boolean {
   const [target] = args;
   const mode = args[MODE_POSITIONS.get(name) ?? -1];
@@ -83,13 +84,13 @@ function areValid(name: string, args: readonly unknown[]): boolean {
   );
 }
 
-function isIntegerUpTo(most: number, value: unknown): boolean {
-  return Number.isInteger(value) && (value as number) >= 0 && (value as number) <= most;
+function isIntegerUpTo(max: number, value: unknown): boolean {
+  return Number.isInteger(value) && (value as number) >= 0 && (value as number) <= max;
 }
 
 /**
- * Completes `fs.readFile`, which has kept the functions of the binding from before the run. It opens the file itself, or
- * asks for the length of an open one.
+ * Takes over an `fs.readFile` call, whose later steps would use saved references to the real binding. It is intercepted
+ * at its first step, when it opens the file or asks for the size of an open one.
  */
 export function finishReadFile(
   guest: Guest,
@@ -100,7 +101,7 @@ export function finishReadFile(
     typeof file === 'number'
       ? runInThreadPool(guest, () => fs.readFileSync(file, encoding))
       : fs.promises.readFile(file, { encoding, flag, signal });
-  // In a tick, so that an error of the callback is not a rejected promise.
+  // Use `nextTick` so that an exception in the callback doesn't become a promise rejection.
   result.then(
     (data) => process.nextTick(callback, null, data),
     (error: unknown) => process.nextTick(callback, error),
@@ -112,7 +113,7 @@ function simulate(name: string): Call {
   return (...args) => {
     const guest = findFileOwner();
     if (guest === null) return original(...args);
-    // Lets the native function throw its error. It gets no path, in case it accepts the other arguments.
+    // Let the native function throw its own error. Pass an empty path in case it does accept the arguments.
     if (!areValid(name, args))
       return original(MODE_POSITIONS.has(name) && isPath(args[0]) ? '' : args[0], ...args.slice(1));
     const calls = systemCallsOf(guest);
@@ -147,7 +148,7 @@ function simulate(name: string): Call {
   };
 }
 
-/** The functions of the binding that access files. Outside of processes, they access the real ones. */
+/** Replacements for the binding's file functions. Outside a simulated process, they still access real files. */
 export const SIMULATED_FILE_CALLS: Readonly<Record<string, Call>> = Object.fromEntries(
   Object.getOwnPropertyNames(SystemCalls.prototype)
     .filter((name) => name !== 'constructor' && name in fileBinding)

@@ -1,8 +1,8 @@
 /**
- * Node.js 26 reads or writes a whole file in one native job. During a run, a job makes the separate system calls of earlier
- * versions instead, so that a seed gives the same run on all of them.
+ * Node.js 26 reads or writes a whole file in one native job. During a run, these jobs make the same separate system
+ * calls as earlier versions, so that a seed produces the same run on every version.
  *
- * Assumes that Node.js creates a job, sets its `ondone`, and calls `run` before the function of `fs` returns.
+ * Assumes that Node.js creates the job, sets its `ondone` and calls `run` before the `fs` function returns.
  */
 import fs from 'node:fs';
 import { notSimulated } from '../../errors/not-simulated.ts';
@@ -13,21 +13,22 @@ type AnyFunction = (...args: any[]) => any;
 
 interface Job {
   ondone(error: unknown, ...results: unknown[]): void;
-  /** Only the job of `fs.readFile` has it. */
+  /** Only set for `fs.readFile` jobs. */
   readonly context: ReadFileContext;
 }
 
-/** The call of `fs.readFile`, `fs.writeFile` or `fs.appendFile` that is starting a job. Native jobs hide their arguments. */
+/** The arguments of the `fs` call that is currently starting a job. They can't be read back from a native job. */
 let starting: { readonly file: string; readonly data: any; readonly options: any } | undefined;
 
-/** Returns the functions of `node:fs` that start a native job. They keep their arguments for it. */
+/** Wraps the `node:fs` functions that start a native job, so that they save their arguments in `starting`. */
 export function functionsWithJobs(): object {
   if (!('WriteFileJob' in fileBinding)) return {};
   const keep = (original: AnyFunction, flag: string, optionsAt: number): AnyFunction =>
     new Proxy(original, {
       apply(target, self, args) {
         const given = args[optionsAt];
-        const options = typeof given === 'string' ? { encoding: given } : typeof given === 'object' ? given : {};
+        const givenObject = typeof given === 'object' ? given : {};
+        const options = typeof given === 'string' ? { encoding: given } : givenObject;
         starting = { file: args[0], data: args[1], options: { ...options, flag: options?.flag || flag } };
         try {
           return Reflect.apply(target, self, args);
@@ -56,7 +57,7 @@ function runWrite(job: Job, { file, data, options }: NonNullable<typeof starting
   });
 }
 
-/** `use` gets the open file, and the further arguments of the job. It returns the results of the job. */
+/** Returns a job factory. `use` receives the job's constructor arguments and returns its results. */
 function promiseJob(use: (...args: any[]) => Promise<readonly unknown[]>): (...args: unknown[]) => object {
   return (...args) => ({
     run(this: Job) {
@@ -84,7 +85,7 @@ const JOBS = [
   {
     name: 'ReadFileJob',
     run: runRead,
-    // The descriptor -1 says that the file is closed.
+    // A descriptor of -1 tells Node.js that the file is already closed.
     create: promiseJob((file, flags) =>
       withFile(fs.promises.open(file, flags), async (handle) => [await handle.readFile(), -1]),
     ),
@@ -99,8 +100,8 @@ const JOBS = [
 ];
 
 /**
- * Replacements by owner. `node:fs/promises` looks the classes up in the binding. `node:fs` has kept them from before the
- * run, so their method `run` is replaced too.
+ * The replacements, each paired with the object to patch. `node:fs/promises` looks the classes up in the binding, but
+ * `node:fs` saved references to them before the run, so their `run` method is replaced too.
  */
 export const SIMULATED_FILE_JOBS = JOBS.flatMap(({ name, run, create }) => {
   const Native = fileBinding[name] as any;

@@ -1,8 +1,8 @@
 /**
- * `fs.watch`: Node's own watchers, over simulated handles. They have the limits of Linux. For example, a watch on a file
- * ends when another file is renamed to its name.
+ * `fs.watch`: Node's own watchers, running on simulated handles. They have the same limitations as on Linux. For
+ * example, a file is no longer watched once another file is renamed over it.
  *
- * Assumes that a watcher calls `start` of a native `FSEvent`, and gets changes through its `onchange`.
+ * Assumes that a watcher calls `start` on a native `FSEvent`, and receives changes through its `onchange`.
  */
 import path from 'node:path/posix';
 import { notSimulated } from '../../errors/not-simulated.ts';
@@ -16,13 +16,13 @@ import { systemCallsOf } from './system-calls.ts';
 
 /** A handle that Node.js has created, but not started. */
 interface WatchHandle {
-  /** Undefined after the end of the watch. */
+  /** Undefined once the watcher is closed. */
   onchange?(status: number, type: ChangeType, name: string | Buffer): void;
 }
 
 export const watchPrototype: object = binding('fs_event_wrap', 'FSEvent').FSEvent.prototype;
 
-/** Takes the place of `FSEvent.start` during a run. Returns an error number, or 0. */
+/** Replaces `FSEvent.start` during a run. Returns an errno, or 0 on success. */
 function start(
   this: WatchHandle,
   name: string | Uint8Array,
@@ -30,7 +30,7 @@ function start(
   isRecursive: boolean,
   encoding: BufferEncoding | 'buffer' = 'utf8',
 ): number {
-  // On Linux, Node.js watches each directory by itself.
+  // On Linux, Node.js implements recursion in JavaScript and never passes this flag.
   if (isRecursive) notSimulated('a recursive watch, unless barksim runs on Linux', 'watch each directory')();
   const guest = currentGuest();
   const text = textOf(name);
@@ -47,11 +47,11 @@ function start(
   }
 }
 
-/** Hides the methods of a native handle, which has nothing to do. */
+/** Overrides the methods of a native handle, which is never really started. */
 function simulateHandle(handle: object, guest: Guest, keepsRunning: boolean, stop: () => void): void {
   const guestHandle = {
     keepsRunning,
-    /** Native code keeps the handle forever, but must not keep the process. */
+    /** Clears the handle. Native code holds on to it forever, which would otherwise leak the process. */
     dispose() {
       for (const key of Reflect.ownKeys(handle)) Reflect.deleteProperty(handle, key);
     },

@@ -1,4 +1,4 @@
-/** Assumes that the constructor of `fs.Dir` takes a handle, whose `read` returns names and types in turns. */
+/** Opens simulated directories. Assumes that `fs.Dir` takes a handle whose `read` alternates names and types. */
 import fs from 'node:fs';
 import { textOf } from '../../paths/paths.ts';
 import { ENTRY_TYPES } from './system-calls.ts';
@@ -30,10 +30,11 @@ export function openDirectory(name: fs.PathLike, options?: any): fs.Dir {
   return recursive === true ? withEntries(directory, entries) : directory;
 }
 
-/** Node.js would open the inner directories itself. So the directory gives these entries, which know their parents. */
+/** Makes a directory return the entries of a recursive listing, so that Node.js doesn't open subdirectories itself. */
 function withEntries(directory: fs.Dir, entries: fs.Dirent[]): fs.Dir {
   const withParent = (entry: fs.Dirent | null): fs.Dirent | null => entry && entries.shift()!;
-  const [read, readSync] = [directory.read.bind(directory), directory.readSync.bind(directory)];
+  const read = directory.read.bind(directory);
+  const readSync = directory.readSync.bind(directory);
   const iterate = directory[Symbol.asyncIterator].bind(directory);
   return Object.assign(directory, {
     readSync: () => withParent(readSync()),

@@ -1,6 +1,6 @@
 /**
- * The system calls on files of one process. The methods have the names and parameters of the functions in Node's internal
- * `fs` binding, which `file-binding.ts` replaces by them.
+ * The file system calls of one process. The methods have the same names and parameters as the functions in Node's
+ * internal `fs` binding, and `file-binding.ts` installs them in their place.
  */
 import { constants } from 'node:fs';
 import path from 'node:path/posix';
@@ -17,7 +17,7 @@ import { readInput, writeOutput } from '../../guest/process/standard-streams.ts'
 import { textOf } from '../../paths/paths.ts';
 import { stackUnlessSkipped } from '../../source-positions.ts';
 
-/** Receives the parts of a file that is read at once. */
+/** A reusable buffer for reading whole files. */
 const SCRATCH = new Uint8Array(BLOCK_BYTES * 16);
 
 type Path = string | Uint8Array;
@@ -26,14 +26,14 @@ type Encoding = BufferEncoding | 'buffer' | undefined;
 interface OpenFile {
   readonly path: string;
   readonly number: number;
-  /** As it was when the file was opened. It may have no name any more. */
+  /** The inode as it was when the file was opened. The file may have been unlinked since. */
   readonly inode: Inode;
   readonly flags: number;
   position: number;
   listener?: OpenFileListener | undefined;
 }
 
-/** The numbers that programs see for real files start here, above those of simulated files. */
+/** Programs see inode numbers from here up for real files, so they never collide with those of simulated files. */
 const FIRST_REAL_INODE = 2 ** 31;
 const EXT4_TYPE = 0xef53;
 const MAX_TEMPORARY_NAMES = 36 ** 6;
@@ -51,7 +51,7 @@ const TYPE_BITS = {
 /** The types of directory entries in Node's binding. */
 export const ENTRY_TYPES = { file: 1, directory: 2, link: 3, socket: 5, device: 6 } as const;
 
-/** Standard input, which is empty, and both outputs. */
+/** The file descriptors of stdin, stdout and stderr. */
 const STANDARD_STREAMS: ReadonlySet<number> = new Set([0, 1, 2]);
 const STANDARD_STREAM: Inode = {
   type: 'device',
@@ -94,7 +94,7 @@ export class SystemCalls {
     guest.descriptors.files = this.#files;
   }
 
-  /** Starts a system call. Throws its error if a fault affects it. Returns the number of bytes that a write may write. */
+  /** Starts a system call, and throws if a fault makes it fail. For a write, returns how many bytes fit. */
   #begin(
     syscall: string,
     name: Path,
@@ -155,12 +155,12 @@ export class SystemCalls {
     return this.#nextDescriptor;
   }
 
-  /** Returns the stack for `announceOpen`. It's empty if the run can do without. */
+  /** Returns the stack trace for `announceOpen`, or an empty string if the run doesn't need it. */
   stackOfOpen(): string {
     return stackUnlessSkipped(this.#guest.probe, 'file-stack');
   }
 
-  /** Tells the listener which call of the program has opened a file. */
+  /** Tells the listener where in the program a file was opened. */
   announceOpen(descriptor: number, stack: string): void {
     const file = this.#files.get(descriptor);
     if (file === undefined) return;
@@ -168,18 +168,18 @@ export class SystemCalls {
     file.listener = this.#guest.listener.onFileOpen?.(file.path, stack);
   }
 
-  /** False for standard streams that are not files. */
+  /** Whether the descriptor refers to an open file. Standard streams only count if they are redirected to one. */
   isOpen(descriptor: number): boolean {
     return this.#files.has(descriptor);
   }
 
-  /** Gives this process a file that its parent has open, if there is one. Both have the same position in it. */
+  /** Shares one of the parent's open files with this process, including its position. Does nothing if it isn't open. */
   inherit(descriptor: number, parent: SystemCalls, ofParent: number): void {
     const file = parent.#files.get(ofParent);
     if (file !== undefined) this.#files.set(descriptor, file);
   }
 
-  /** Returns what the class `FileHandle` of Node.js needs. */
+  /** Opens a file and returns the native handle that Node's `FileHandle` class expects. */
   openFileHandle(name: Path, flags: number, mode: number): object {
     const fd = this.open(name, flags, mode);
     return {
@@ -206,7 +206,7 @@ export class SystemCalls {
     const isPositioned = position !== null && position >= 0;
     const offset = isPositioned ? Number(position) : file.position;
     const bytes = this.#volume.read(file.number, offset, target.length);
-    // Real files, which have negative numbers, are the code of the project.
+    // Don't report reads of real files (negative inode numbers), which are just the project's code.
     if (file.number >= 0) this.#guest.listener.files?.onRead(bytes, offset);
     target.set(bytes);
     if (!isPositioned) file.position += bytes.length;
@@ -266,7 +266,7 @@ export class SystemCalls {
     return this.#write(descriptor, Buffer.from(text, encoding), position);
   }
 
-  /** Like in Node.js, several system calls. */
+  /** Reads a whole file. As in Node.js, this takes several system calls. */
   readFileUtf8(file: Path | number, flags: number): string {
     return this.#withFile(file, flags, 0o666, (descriptor) => this.#readAll(descriptor).toString());
   }
@@ -303,9 +303,9 @@ export class SystemCalls {
     try {
       const bytes = this.#withFile(from, O_RDONLY, 0, (descriptor) => this.#readAll(descriptor));
       const source = this.#volume.inodeOf('stat', textOf(from));
-      // Files of packages only seem to be read-only.
+      // Package files only appear read-only, so make the copy writable.
       const permissions = source < 0 ? 0o644 : this.#volume.inode(source)!.mode;
-      // As on ext4.
+      // ext4 doesn't support reflinks.
       if ((mode & COPYFILE_FICLONE_FORCE) !== 0) throw fileError('ENOTSUP', 'copyfile');
       this.#withFile(to, flags, permissions, (descriptor) => {
         if (this.#files.get(descriptor)!.inode.mode !== permissions) this.fchmod(descriptor, permissions);
@@ -324,7 +324,10 @@ export class SystemCalls {
     this.#volume.truncate(file.number, length);
   }
 
-  /** Returns before the data is durable, because time does not pass during a call. Until then, nothing is sent. */
+  /**
+   * Returns before the data is durable, because virtual time can't pass during a call. To compensate, the process's
+   * outgoing messages are held back until it is.
+   */
   fsync(descriptor: number): void {
     this.#beginOn('fsync', descriptor);
     this.#guest.syncs.syncWithoutWaiting();
@@ -400,7 +403,7 @@ export class SystemCalls {
     return this.#statusOf(number, this.#volume.inode(number) ?? inode, isBig);
   }
 
-  /** Returns the status of a disk of a terabyte, which only a fault fills. `binding.statfs` has one more value since Node.js 24. */
+  /** Reports a 1 TB disk that only a fault can fill. Since Node.js 24, the result contains one extra value. */
   statfs(name: Path, isBig: boolean): Float64Array | BigInt64Array {
     this.#begin('statfs', name);
     this.#volume.inodeOf('statfs', textOf(name));
@@ -411,7 +414,7 @@ export class SystemCalls {
     return isBig ? BigInt64Array.from(values, BigInt) : Float64Array.from(values);
   }
 
-  /** Returns 1 for directories, 0 for files and a negative number if there is nothing. */
+  /** Returns 1 for a directory, 0 for a file, or a negative number if the path doesn't exist. */
   internalModuleStat(...args: unknown[]): number {
     const number = this.#volume.find('stat', textOf(args.at(-1) as Path));
     if (number === undefined) return -2;
@@ -447,7 +450,7 @@ export class SystemCalls {
     this.#volume.create('symlink', textOf(name), 'link', 0o777, textOf(target));
   }
 
-  /** Creates the file of a Unix socket. */
+  /** Creates a Unix socket file. */
   bind(name: string): undefined {
     this.#begin('bind', name);
     this.#volume.create('bind', name, 'socket', 0o777 & ~this.#guest.mainThread.umask);
@@ -489,7 +492,7 @@ export class SystemCalls {
     this.rmdir(text);
   }
 
-  /** Returns the first directory that it has created. */
+  /** Creates a directory. In recursive mode, returns the first directory that had to be created. */
   mkdir(name: Path, mode: number, isRecursive: boolean): string | undefined {
     const text = textOf(name);
     this.#begin('mkdir', text);
@@ -518,7 +521,7 @@ export class SystemCalls {
     return encode(name, encoding);
   }
 
-  /** Returns the names, and also their types if `withTypes` is true. */
+  /** Returns the names of a directory's entries, along with their types if `withTypes` is set. */
   readdir(name: Path, encoding: Encoding, withTypes: boolean): unknown[] {
     const text = textOf(name);
     this.#begin('scandir', text);
@@ -532,9 +535,12 @@ export class SystemCalls {
     return [names, types];
   }
 
-  /** Node.js 26: lists a whole tree. With types, it also returns the directories, and the number of entries in each. */
+  /** Lists a whole tree (Node.js 26). With `withTypes`, also returns the directories and their entry counts. */
   readdirRecursive(name: Path, encoding: Encoding, withTypes: boolean): unknown[] {
-    const [names, types, counts, directories]: [unknown[], number[], number[], string[]] = [[], [], [], ['']];
+    const names: unknown[] = [];
+    const types: number[] = [];
+    const counts: number[] = [];
+    const directories = [''];
     for (const directory of directories) {
       const text = directory === '' ? textOf(name) : path.join(textOf(name), directory);
       const [children, childTypes] = this.readdir(text, 'utf8', true) as [string[], number[]];
@@ -550,8 +556,8 @@ export class SystemCalls {
   }
 
   /**
-   * Reports changes of a file or directory, until the returned function is called. `changed` is the name of the changed
-   * entry of a directory.
+   * Reports changes to a file or directory until the returned function is called. For a directory, `changed` is the
+   * name of the affected entry.
    */
   watch(name: Path, report: (type: ChangeType, changed?: string) => void): () => void {
     const text = textOf(name);
@@ -559,7 +565,7 @@ export class SystemCalls {
     let watched = this.#volume.inodeOf('watch', text);
     const listener = ({ type, directory, name: changed, inode }: FileChange): void => {
       if (this.#guest.isDead) return;
-      // The first change of a file of the project gives it an inode on the disk.
+      // A project file moves to a new inode on the simulated disk when it is first modified.
       if (watched < 0) watched = this.#volume.find('watch', text) ?? watched;
       if (inode === watched) report(type);
       else if (directory === watched) report(type, changed);
@@ -618,7 +624,7 @@ export class SystemCalls {
   }
 }
 
-/** -1 means no change. */
+/** Whether these user and group ids leave the owner as it is. An id of -1 means "don't change". */
 function keepsOwner(...ids: readonly number[]): boolean {
   return ids.every((id) => id === USER_ID || (id | 0) === -1);
 }

@@ -1,8 +1,9 @@
 /**
- * What all handles share. Node's `net` and `dgram` use handles of libuv. The handles in this folder have the same methods,
- * return values and callbacks, over simulated connections. Everything above is Node's own code.
+ * The base class for simulated handles. Node's `net` and `dgram` are built on libuv handles. The handles in this folder
+ * provide the same methods, return values and callbacks for simulated connections, so everything above them is Node's
+ * own code.
  *
- * Assumes that Node.js needs no native object behind a handle, as long as it is an instance of `TCP`.
+ * Assumes that Node.js doesn't need a native object behind a handle, as long as it is an instance of `TCP`.
  */
 import { notSimulated } from '../../errors/not-simulated.ts';
 import type { Guest } from '../../guest/guest.ts';
@@ -14,7 +15,7 @@ import type { UdpStack } from '../../udp/udp-stack.ts';
 
 const NativeTcp: { prototype: object } = binding('tcp_wrap', 'TCP').TCP;
 
-/** Everything that handles of a process use. */
+/** The parts of a process that its handles need. */
 export interface HandleContext {
   readonly guest: Guest;
   readonly tcp: TcpStack;
@@ -22,7 +23,7 @@ export interface HandleContext {
   readonly hostNames: HostNames;
 }
 
-/** Where Node.js wants the address of a socket. */
+/** The object that Node.js passes in to receive a socket's address. */
 export interface AddressOutput {
   address?: string;
   port?: Port;
@@ -59,8 +60,8 @@ export class BaseHandle {
 }
 
 /**
- * Makes `handle instanceof TCP` hold, because Node checks it. Hides all native methods and accessors, which do not work
- * with other objects.
+ * Makes `handle instanceof TCP` true, because Node.js checks for it. Hides the inherited native methods and accessors,
+ * which only work on native objects.
  */
 function inheritFromNativeTcp(): void {
   const { prototype } = BaseHandle;
@@ -71,12 +72,12 @@ function inheritFromNativeTcp(): void {
   Object.setPrototypeOf(prototype, NativeTcp.prototype);
 }
 
-// In another context, the modules of Node.js use other globals than those that a run replaces. A process would then
-// reach the real clock and network.
+// Inside a `node:vm` context, a run would replace that context's globals rather than the ones Node's modules use, so
+// processes could reach the real clock and network.
 if (!(NativeTcp.prototype instanceof Object))
   throw new Error(
-    "barksim cannot be loaded in a context of node:vm, in which jest and vitest's vmThreads run their tests. " +
-      "Do not import the scenario in the test. Import { assertHolds } from 'barksim/jest', and pass the name or the file " +
-      "of the scenario: assertHolds('sim/store.sim.ts')",
+    "barksim cannot be loaded in a node:vm context, which is where Jest and Vitest's vmThreads pool run tests. " +
+      "Instead of importing the scenario in your test, import { assertHolds } from 'barksim/jest' and pass it the " +
+      "scenario's name or file: assertHolds('sim/store.sim.ts')",
   );
 inheritFromNativeTcp();

@@ -1,4 +1,4 @@
-/** The handle of a TCP connection, or of a connection to a Unix socket. */
+/** The handle for a TCP or Unix socket connection. */
 import { errnoOf } from '../../errors/system-error.ts';
 import type { AcceptListener, SocketListener } from '../../guest/guest-listener.ts';
 import type { GuestHandle } from '../../guest/guest.ts';
@@ -13,21 +13,21 @@ import { StreamHandle, type PendingRequest, type WriteOutcome } from './stream-h
 export class ConnectionHandle extends StreamHandle implements GuestHandle {
   readonly resource = 'TCPSocketWrap';
   readonly hasDescriptor = true;
-  /** Undefined before it connects. */
+  /** Undefined until the socket starts connecting. */
   listener: SocketListener | undefined = undefined;
-  /** The stack of the call of `connect`. */
+  /** The stack trace of the `connect` call. */
   stack = '';
   readonly #context: HandleContext;
   #connection: TcpConnection | undefined;
   #localPort: number | undefined = undefined;
   #connectRequest: PendingRequest | undefined = undefined;
   readonly #pendingRequests = new Set<PendingRequest>();
-  /** Data that arrived while the process did not read. */
+  /** Data that arrived while the process wasn't reading. */
   #unread = Buffer.alloc(0);
-  /** The end of the data or an error. The process learns it after everything else. */
+  /** `EOF` or an error code, to be delivered after all buffered data. */
   #lastRead: string | undefined = undefined;
   #hasReadAll = false;
-  /** Where the process wants its data, if it has provided a buffer. */
+  /** The buffer to read into, if the program provided one. */
   #userBuffer: Uint8Array | undefined = undefined;
   #typeOfService = 0;
   #isClosed = false;
@@ -42,12 +42,12 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     this.listener = onAccept?.(accepted);
   }
 
-  /** Undefined after `process.exit`: the `catch` and `finally` blocks that still run must not change the connection. */
+  /** Undefined after `process.exit`, so that `catch` and `finally` blocks that still run can't affect the peer. */
   get #liveConnection(): TcpConnection | undefined {
     return this.#context.guest.isDead ? undefined : this.#connection;
   }
 
-  /** As in libuv, an idle connection that nobody reads does not count. */
+  /** As in libuv, an idle connection that isn't being read doesn't keep the process alive. */
   get keepsRunning(): boolean {
     const isReading = this.reading && !this.#hasReadAll;
     return this.hasRef() && (isReading || this.#connectRequest !== undefined || this.#pendingRequests.size > 0);
@@ -92,7 +92,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     for (const request of requests) request.oncomplete(status, this, undefined);
   }
 
-  /** Passes on what has arrived, as long as the process reads. */
+  /** Delivers buffered data for as long as the process keeps reading. */
   #passOn(): void {
     while (this.#canPassOn && this.#unread.length > 0) {
       const part = this.#unread.subarray(0, this.#userBuffer?.length ?? this.#unread.length);
@@ -124,7 +124,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     this.#passOn();
   }
 
-  /** Binds to a local port. As in libuv, a port that is in use only shows in `getsockname`. */
+  /** Binds to a local port. As in libuv, a port conflict doesn't fail here, and only shows up in `getsockname`. */
   bind(address: string, port: number): number {
     const { guest, tcp, hostNames } = this.#context;
     if (hostNames.nodeAt(address) !== guest.nodeId) return errnoOf('EADDRNOTAVAIL');
@@ -141,7 +141,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     const { guest, tcp, hostNames } = this.#context;
     if (!guest.handles.has(this) && guest.descriptors.areUsedUp) return errnoOf('EMFILE');
     guest.handles.add(this);
-    // An earlier attempt, to another address of the name.
+    // Abort any earlier attempt to reach another of the host's addresses.
     this.#connection?.reset();
     this.#connection = undefined;
     if (address.startsWith(IPV6_PREFIX)) return errnoOf('ENETUNREACH');
@@ -181,13 +181,13 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
   /** Node.js calls this again when the connection opens. */
   setKeepAlive(isOn: boolean, idleSeconds: number, intervalSeconds?: number, maxProbes?: number): number {
     const connection = this.#connection;
-    // Within a machine, no peer vanishes unnoticed.
+    // Keep-alive probes are pointless here, because a peer on the same machine can't disappear unnoticed.
     if (connection?.endpoints.peer === this.#context.guest.nodeId) return 0;
     connection?.setKeepAlive(isOn ? keepAliveSettings(idleSeconds, intervalSeconds, maxProbes) : undefined);
     return 0;
   }
 
-  /** The network has no classes of traffic. */
+  /** Only stores the value, because the simulated network has no traffic classes. */
   setTypeOfService(type: number): number {
     this.#typeOfService = type;
     return 0;
@@ -227,7 +227,7 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     return 'pending';
   }
 
-  /** Number of bytes that the operating system has not accepted. */
+  /** The number of bytes that the operating system hasn't accepted yet. */
   get writeQueueSize(): number {
     return this.#connection?.pendingBytes ?? 0;
   }
@@ -239,12 +239,12 @@ export class ConnectionHandle extends StreamHandle implements GuestHandle {
     const complete = (): void => {
       if (this.#pendingRequests.delete(request)) request.oncomplete(0, this, undefined);
     };
-    // At the end of this event, like libuv.
+    // Like libuv, wait until the end of the current event.
     process.nextTick(() => !this.#isClosed && this.#liveConnection?.end(complete));
     return 0;
   }
 
-  /** Passes the connection to another process. Returns its handle there, or undefined if it is not open. */
+  /** Transfers the connection to another process. Returns the new handle, or undefined if the connection isn't open. */
   moveTo(context: HandleContext): ConnectionHandle | undefined {
     const connection = this.#connection;
     if (connection?.isOpen !== true || connection.isClosed) return undefined;

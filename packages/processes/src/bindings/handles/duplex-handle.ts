@@ -1,6 +1,6 @@
 /**
- * The handle of a socket that runs on any `Duplex`, in place of the native `JSStream`. Assumes that Node's `JSStreamSocket`
- * sets the callbacks below, and calls the methods after them.
+ * Replaces the native `JSStream`, the handle for a socket that wraps an arbitrary `Duplex`. Assumes that Node's
+ * `JSStreamSocket` only uses the callbacks and methods below.
  */
 import { errnoOf } from '../../errors/system-error.ts';
 import { StreamHandle, type PendingRequest, type WriteOutcome } from './stream-handle.ts';

@@ -12,21 +12,21 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
   fd = -1;
   readonly resource = 'TCPServerWrap';
   readonly hasDescriptor = true;
-  /** Set for a port that processes share. */
+  /** Identifies the group of processes that share the port, if any. */
   sharedBy: object | undefined = undefined;
-  /** The stack of the call of `listen`. */
+  /** The stack trace of the `listen` call. */
   stack = '';
   readonly #context: HandleContext;
   readonly #address: string;
   #port: Port;
 
-  /** `port` is the path of a Unix socket if there is no address. */
+  /** For a Unix socket, `port` is its path. */
   constructor(context: HandleContext, address: string, port: Port) {
     super();
     this.#context = context;
     this.#address = address;
     this.#port = port === 0 ? context.tcp.choosePort() : port;
-    // Without this method, `address()` of the server returns the path.
+    // `server.address()` only returns the path if the handle has no `getsockname`.
     if (typeof port === 'string') Object.assign(this, { getsockname: undefined });
   }
 
@@ -48,7 +48,7 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
       isLocal: typeof port === 'string' || hostNames.isPrivate(this.#address, port),
       sharedBy: this.sharedBy,
       accept: (connection) => {
-        // Without a free descriptor, libuv closes the connection and tells nobody.
+        // When it runs out of file descriptors, libuv silently closes the connection.
         if (guest.descriptors.areUsedUp) connection.close();
         else this.onconnection?.(0, new ConnectionHandle(this.#context, connection, onAccept));
       },
@@ -57,7 +57,7 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     return 0;
   }
 
-  /** The workers of a cluster share the file that the first one has created. */
+  /** Creates the socket file. Cluster workers reuse the file that the first worker created. */
   #bindPath(path: string): string | number {
     const { guest, tcp } = this.#context;
     const existing = this.sharedBy && findSocketFile(guest, path);
@@ -70,7 +70,7 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
     return 0;
   }
 
-  /** Permissions of a Unix socket. */
+  /** Does nothing, because Unix socket permissions aren't simulated. */
   fchmod(): number {
     return 0;
   }
@@ -81,7 +81,7 @@ export class ListeningHandle extends BaseHandle implements GuestHandle {
       tcp.stopListening(this.#port);
       if (typeof this.#port === 'string' && !tcp.isListening(this.#port)) removeSocketFile(guest, this.#port);
     }
-    // As in libuv, closing takes a turn of the loop.
+    // As in libuv, closing takes one turn of the event loop.
     guest.timers.setImmediate(() => callback?.call(this), []);
   }
 }

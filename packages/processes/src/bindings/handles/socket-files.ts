@@ -1,4 +1,4 @@
-/** The files of Unix sockets. A server removes its file when it closes, but not when its process is killed. */
+/** Unix socket files. A server removes its file when it closes, but not when its process is killed. */
 import { errnoOf } from '../../errors/system-error.ts';
 import type { Guest } from '../../guest/guest.ts';
 import { systemCallsOf } from '../fs/system-calls.ts';
@@ -6,13 +6,13 @@ import { systemCallsOf } from '../fs/system-calls.ts';
 /** libuv reports a missing directory as `EACCES`. */
 const BIND_ERRORS: Readonly<Record<string, string>> = { EEXIST: 'EADDRINUSE', ENOENT: 'EACCES' };
 
-/** Returns the name under which the socket listens, or an errno. */
+/** Creates a socket file. Returns its canonical path, or an errno. */
 export function createSocketFile(guest: Guest, path: string): string | number {
   const errno = isAbstract(path) ? undefined : errnoFrom(() => systemCallsOf(guest).bind(path), BIND_ERRORS);
   return errno ?? findSocketFile(guest, path);
 }
 
-/** Returns the name under which a socket with this path would listen, or an errno. */
+/** Returns the canonical path of a socket file, or an errno. */
 export function findSocketFile(guest: Guest, path: string): string | number {
   return isAbstract(path) ? path : errnoFrom(() => systemCallsOf(guest).realpath(path) as string);
 }
@@ -21,7 +21,7 @@ export function removeSocketFile(guest: Guest, path: string): void {
   if (!isAbstract(path)) errnoFrom(() => systemCallsOf(guest).unlink(path));
 }
 
-/** Such sockets of Linux have no file. */
+/** Whether the path is in Linux's abstract namespace, where sockets don't have files. */
 function isAbstract(path: string): boolean {
   return path.startsWith('\0');
 }

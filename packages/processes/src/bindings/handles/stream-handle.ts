@@ -1,9 +1,9 @@
-/** The methods with which Node's stream code writes to the handle of a byte stream, and reads from it. */
+/** The base class for byte stream handles, with the read and write methods that Node's stream code calls. */
 import { binding } from '../../node-internals/private-parts.ts';
 import { BaseHandle } from './base-handle.ts';
 
 interface StreamBinding {
-  /** Assumes that Node's stream code takes the outcome of the last read or write from here, at the indexes below. */
+  /** Assumes that Node.js reads the result of the last read or write from this array, at the indexes below. */
   readonly streamBaseState: Int32Array;
   readonly kReadBytesOrError: number;
   readonly kArrayBufferOffset: number;
@@ -21,12 +21,12 @@ const { streamBaseState, kReadBytesOrError, kArrayBufferOffset, kBytesWritten, k
     'kLastWriteWasAsync',
   );
 
-/** A request of Node's stream code, which is completed later. */
+/** An asynchronous request from Node's stream code. */
 export interface PendingRequest {
   oncomplete(status: number, handle: unknown, request: unknown, ...rest: unknown[]): void;
 }
 
-/** 0 if a write is complete, or the number of an error. `pending`: the request completes later. */
+/** 0 if the write completed, an errno if it failed, or `pending` if the request will complete later. */
 export type WriteOutcome = number | 'pending';
 
 export abstract class StreamHandle extends BaseHandle {
@@ -39,7 +39,7 @@ export abstract class StreamHandle extends BaseHandle {
   isStreamBase = false;
   _externalStream = undefined;
 
-  /** Gets the data instead of `onread`, as a session of HTTP/2 does. */
+  /** If set, receives the data instead of `onread`. HTTP/2 sessions use this. */
   consumer: ((bytes: Buffer) => void) | undefined = undefined;
 
   abstract transmit(bytes: Buffer, request: PendingRequest): WriteOutcome;
@@ -76,7 +76,7 @@ export abstract class StreamHandle extends BaseHandle {
     return this.#write(request, Buffer.from(text, 'utf16le'));
   }
 
-  /** `chunks` has buffers, or pairs of a chunk and its encoding. */
+  /** `chunks` contains only buffers if `areBuffers` is set. Otherwise, each chunk is followed by its encoding. */
   writev(request: PendingRequest | null, chunks: readonly any[], areBuffers: boolean): unknown {
     const buffers = areBuffers
       ? (chunks as Uint8Array[])
@@ -88,8 +88,8 @@ export abstract class StreamHandle extends BaseHandle {
   }
 
   /**
-   * Node.js 20 and 22 pass a request, and read from the shared state whether the write continues. Node.js 24 passes null,
-   * and expects a request if the write continues.
+   * Node.js 20 and 22 pass a request, and check the shared state to see whether the write is pending. Node.js 24 passes
+   * null, and expects a request back if the write is pending.
    */
   #write(given: PendingRequest | null, bytes: Buffer): unknown {
     const request = given ?? ({ writeStatus: null } as unknown as PendingRequest);

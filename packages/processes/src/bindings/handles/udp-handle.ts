@@ -23,7 +23,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   port = 0;
   readonly hasDescriptor = true;
   readonly groups = new Set<string>();
-  /** Set for a port that the workers of a cluster share. `share` returns the port. */
+  /** These two are set if cluster workers share the port. `share` returns the port to bind to. */
   sharedBy: object | undefined = undefined;
   share: ((address: string, port: number) => number) | undefined = undefined;
   readonly #context: HandleContext;
@@ -31,7 +31,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
   #peer: { readonly address: string; readonly port: number } | undefined = undefined;
   #isReceiving = false;
   #canBroadcast = false;
-  /** Whether its multicast datagrams reach its own machine, and others. */
+  /** Whether multicast datagrams reach this machine (`isLooped`) and other machines (`leaves`). */
   readonly #multicast = { isLooped: true, leaves: true };
   readonly #bufferBytes = new Map<boolean, number>();
 
@@ -44,7 +44,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     return this.hasRef() && this.#isReceiving;
   }
 
-  /** Node passes on whatever the program gave as the port. */
+  /** `givenPort` can be of any type, because Node.js passes on whatever the program supplied. */
   bind(address: string, givenPort: unknown, flags: number): number {
     const port = Number(givenPort) >>> 0;
     const { guest, tcp, udp, hostNames } = this.#context;
@@ -82,11 +82,10 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     const loopback = this.#address.includes(':') ? '::1' : '127.0.0.1';
     const address = isLocal ? loopback : hostNames.addressOf(from);
     const peer = this.#peer;
-    if (
-      peer !== undefined &&
-      (peer.port !== fromPort || (isLocal ? !isLocalhost(peer.address) : peer.address !== address))
-    )
-      return;
+    if (peer !== undefined) {
+      const isPeerAddress = isLocal ? isLocalhost(peer.address) : peer.address === address;
+      if (!isPeerAddress || peer.port !== fromPort) return;
+    }
     const data = Buffer.from(bytes, 'latin1');
     this.onmessage?.(data.length, this, data, { address, family: address === '::1' ? 'IPv6' : 'IPv4', port: fromPort });
   }
@@ -105,7 +104,7 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     return 0;
   }
 
-  /** A connected socket passes no address. Returns the number of bytes plus one: the datagram is sent at once. */
+  /** Connected sockets omit the address. Returns the byte count plus one, which signals a synchronous send. */
   send(
     _request: object,
     chunks: readonly Uint8Array[],
@@ -127,8 +126,10 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     const route = isLocal && peer !== guest.nodeId ? ({ isToLocalhost: true } as const) : group;
     const datagram: Datagram = { type: 'udp', port: target.port, fromPort: this.port, ...route, bytes };
     const { isLooped, leaves } = this.#multicast;
-    const reaches = (node: NodeId): boolean =>
-      'group' in group ? (node === guest.nodeId ? isLooped : leaves) : isBroadcast || node === peer;
+    const reaches = (node: NodeId): boolean => {
+      if ('group' in group) return node === guest.nodeId ? isLooped : leaves;
+      return isBroadcast || node === peer;
+    };
     for (const node of guest.options.hostNames.keys()) if (reaches(node)) udp.send(node, datagram);
     return bytes.length + 1;
   }
@@ -205,13 +206,13 @@ export class UdpHandle extends BaseHandle implements GuestHandle, UdpSocket {
     return this.#checkOption(isIP(address) !== 0 && !MULTICAST.test(address));
   }
 
-  /** Only bound sockets have options. */
+  /** Returns the status of setting an option, which fails unless the socket is bound. */
   #checkOption(isValid: boolean): number {
     if (this.port === 0) return errnoOf('EBADF');
     return isValid ? 0 : errnoOf('EINVAL');
   }
 
-  /** Returns the size of a buffer. Like Linux, doubles the size that a program sets. */
+  /** Gets or sets a buffer's size. Like Linux, it doubles the requested size. */
   bufferSize(size: number, isReceiving: boolean): number {
     if (size > 0) this.#bufferBytes.set(isReceiving, 2 * size);
     return this.#bufferBytes.get(isReceiving) ?? BUFFER_BYTES;

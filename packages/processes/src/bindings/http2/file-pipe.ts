@@ -1,5 +1,5 @@
 /**
- * Copies a file to an HTTP/2 stream, for `respondWithFile` and `respondWithFD`. The classes take the place of the native
+ * Copies a file to an HTTP/2 stream, for `respondWithFile` and `respondWithFD`. These classes replace the native
  * `FileHandle` and `StreamPipe`. Assumes that Node's callbacks only use the members below.
  */
 import fs from 'node:fs';
@@ -10,11 +10,11 @@ import type { Http2StreamHandle } from './http2-stream-handle.ts';
 const CHUNK_BYTES = 65_536;
 
 export class FileSource extends StreamHandle {
-  /** Null for the current position of the file. */
+  /** The offset to read from, or null to use the file's current position. */
   #position: number | null;
   #remainingBytes: number;
 
-  /** A negative number stands for the current position, and for the rest of the file. */
+  /** A negative `offset` means the current position, and a negative `length` means the rest of the file. */
   constructor(descriptor: number, offset: number, length: number) {
     super();
     this.fd = descriptor;
@@ -22,7 +22,7 @@ export class FileSource extends StreamHandle {
     this.#remainingBytes = length < 0 ? Infinity : length;
   }
 
-  /** Calls back with no bytes at the end, and after an error. */
+  /** Reads the next chunk. The callback receives an empty buffer at the end of the file or after an error. */
   readChunk(callback: (bytes: Buffer) => void): void {
     const chunk = Buffer.alloc(Math.min(CHUNK_BYTES, this.#remainingBytes));
     fs.read(this.fd, chunk, 0, chunk.length, this.#position, (error, length) => {
@@ -35,14 +35,14 @@ export class FileSource extends StreamHandle {
   }
 
   transmit(): never {
-    throw new Error('a response only reads its file');
+    throw new Error('cannot write to a file that is being sent as a response');
   }
 
   close(): Promise<void> {
     return promisify(fs.close)(this.fd);
   }
 
-  /** The descriptor belongs to the program. */
+  /** Does nothing, because the program owns the descriptor. */
   releaseFD(): void {}
 }
 

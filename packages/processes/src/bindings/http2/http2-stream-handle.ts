@@ -1,4 +1,4 @@
-/** The handle of an HTTP/2 stream, in place of the native `Http2Stream`. */
+/** The handle for an HTTP/2 stream. Replaces the native `Http2Stream`. */
 import { AsyncResource } from 'node:async_hooks';
 import { ERROR, FRAME, type Field } from '@barksim/wire/http2';
 import { errnoOf } from '../../errors/system-error.ts';
@@ -10,24 +10,24 @@ import type { Stream } from '../../http2/stream.ts';
 import { StreamHandle, type PendingRequest, type WriteOutcome } from '../handles/stream-handle.ts';
 import type { SessionDriver } from './session-driver.ts';
 
-/** Assumes that Node.js passes fields as one text. Each has a name, a zero, a value, a zero, and a byte with flags. */
+/** Headers as Node.js passes them: one string in which each field is a name, NUL, a value, NUL and a flags byte. */
 export type PackedFields = readonly [text: string, count: number];
 
-/** Bits in the options of requests and responses. */
+/** Option flags for requests and responses. */
 const HAS_NO_BODY = 1;
 const EXPECTS_TRAILERS = 2;
 
-/** The errors of nghttp2 that Node.js turns into its own. */
+/** The nghttp2 error codes that Node.js translates into its own errors. */
 export const NO_STREAM_ID = -509;
 const STREAM_CLOSED = -510;
-/** What `shutdown` returns if it is complete. */
+/** The value that `shutdown` returns when it completes synchronously. */
 const IS_COMPLETE = 1;
 const DEFAULT_WEIGHT = 16;
 
 export function unpackFields([text, count]: PackedFields): Field[] {
   // oxlint-disable-next-line no-control-regex -- The format is binary.
   const matches = [...text.matchAll(/([^\0]*)\0([^\0]*)\0([^])/g)];
-  // A zero in a value makes the whole message invalid.
+  // A NUL byte in a value makes the whole message invalid.
   if (matches.length !== count || matches.some((match) => match[3]! > '\x01')) return [{ name: '\0', value: '\0' }];
   return matches.map(([, name, value, flags]) => ({ name: name!, value: value!, isSensitive: flags !== '\0' }));
 }
@@ -35,18 +35,18 @@ export function unpackFields([text, count]: PackedFields): Field[] {
 export class Http2StreamHandle extends StreamHandle {
   readonly #driver: SessionDriver;
   readonly #stream: Stream;
-  /** Those of the session that are not destroyed. */
+  /** All of the session's stream handles that haven't been destroyed. */
   readonly #handles: Map<Stream, Http2StreamHandle>;
   readonly #pendingWrites = new Set<PendingRequest>();
-  /** Gives the listeners of the stream the asynchronous context of its start. */
+  /** Runs the stream's listeners in the async context that the stream was created in. */
   readonly #context = new AsyncResource('HTTP2STREAM');
   #isReading = false;
-  /** Received while the program did not read. They keep their part of the window. */
+  /** Bytes received while the program wasn't reading. They still count against the flow control window. */
   #unreadBytes = 0;
-  /** Only at a server, until the request ends or gets an answer. */
+  /** The request headers. Only set on the server side, until the request ends or the response starts. */
   #requestFields: readonly Field[] | undefined = undefined;
   #listener: ResponseListener | undefined = undefined;
-  /** Whether the listener has got the head of the response. */
+  /** Whether the listener has been told about the response headers. */
   #hasAnswered = false;
 
   constructor(driver: SessionDriver, stream: Stream, handles: Map<Stream, Http2StreamHandle>) {
@@ -66,7 +66,7 @@ export class Http2StreamHandle extends StreamHandle {
     this.#requestFields = fields;
   }
 
-  /** A server may wait for the end of a request as long as its client streams. */
+  /** Reports the request once it is complete. A server doesn't have to respond while the client is still streaming. */
   noteRequestEnd(): void {
     const fields = this.#requestFields;
     if (fields === undefined) return;
@@ -110,7 +110,7 @@ export class Http2StreamHandle extends StreamHandle {
     return 0;
   }
 
-  /** Node.js 24 reports here what it has buffered. The limit of memory does not count that. */
+  /** Node.js 24 reports its buffered bytes here. They don't count toward the simulated memory limit. */
   consumeInbound(): void {}
 
   // Writing.
@@ -120,7 +120,7 @@ export class Http2StreamHandle extends StreamHandle {
     return 0;
   }
 
-  /** Applies the options of a request or a response. Returns what follows its fields. */
+  /** Applies a request's or response's options. Returns what comes after its headers. */
   applyOptions(options: number): AfterFields {
     const stream = this.#stream;
     stream.expectsTrailers = (options & EXPECTS_TRAILERS) !== 0;
@@ -198,13 +198,14 @@ export class Http2StreamHandle extends StreamHandle {
   }
 
   destroy(): void {
-    const [driver, stream] = [this.#driver, this.#stream];
+    const driver = this.#driver;
+    const stream = this.#stream;
     if (!this.#handles.delete(stream)) return;
     this.#listener?.onClose('stream');
     driver.queuePostponedReset(stream);
     if (this.#pendingWrites.size === 0) return;
     driver.callLater(() => {
-      // The peer must not take a part of the body for all of it.
+      // Reset the stream so that the peer doesn't mistake a partial body for a complete one.
       if (stream.writes.splice(0).length > 0) driver.sender.queueReset(stream, ERROR.internal);
       this.#scheduleFlush();
       for (const request of this.#pendingWrites) this.#completeWrite(request, errnoOf('ECANCELED'));
@@ -216,9 +217,10 @@ export class Http2StreamHandle extends StreamHandle {
     const { phase, hasSentEnd, hasReceivedEnd, receiveWindow } = this.#stream;
     const isKnown = phase === 'open' || phase === 'reserved';
     // The values of `NGHTTP2_STREAM_STATE_…`.
-    const ofOpen = hasSentEnd ? 5 : hasReceivedEnd ? 6 : 2;
+    const stateWhileSending = hasReceivedEnd ? 6 : 2;
+    const open = hasSentEnd ? 5 : stateWhileSending;
     return {
-      state: { idle: 1, open: ofOpen, reserved: this.#driver.session.isServer ? 3 : 4, closed: 7 }[phase],
+      state: { idle: 1, open, reserved: this.#driver.session.isServer ? 3 : 4, closed: 7 }[phase],
       weight: isKnown ? DEFAULT_WEIGHT : 0,
       sumDependencyWeight: 0,
       localClose: Number(hasSentEnd),

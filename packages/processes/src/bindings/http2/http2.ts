@@ -1,6 +1,7 @@
 /**
- * `node:http2`: a copy of Node's own JavaScript for each life of a process, over simulated modules and a model of its
- * binding. Assumes that `internal/http2/core` gets all sockets, timers and native objects from what is replaced here.
+ * `node:http2`: each process gets a copy of Node's own JavaScript, running on simulated modules and a model of the
+ * native binding. Assumes that `internal/http2/core` only obtains sockets, timers and native objects through the
+ * modules replaced here.
  */
 import type { EventEmitter } from 'node:events';
 import type http from 'node:http';
@@ -53,7 +54,7 @@ export function createHttp2(guest: Guest, get: GetBuiltin): object {
   return Object.fromEntries(Object.keys(realModule('http2')).map((name) => [name, core[name]]));
 }
 
-/** For the option `allowHTTP1`. Adds what `http.ts` adds to the servers of `node:http`. */
+/** Supports the `allowHTTP1` option by making the same changes that `http.ts` makes to `node:http` servers. */
 function modulesForHttp1(guest: Guest, get: GetBuiltin): Record<string, object> {
   const server = internalModule('_http_server');
   return {
@@ -77,7 +78,7 @@ function modulesForHttp1(guest: Guest, get: GetBuiltin): Record<string, object> 
   };
 }
 
-/** Node.js wraps each socket without a native handle. Simulated sockets need no wrapper. */
+/** Replaces the wrapper that Node.js puts around sockets without a native handle. Simulated sockets don't need it. */
 function createSocketWrapper(get: GetBuiltin): Function {
   return function JSStreamSocket(stream: { _handle?: unknown }): object {
     if (stream._handle instanceof StreamHandle) return stream;
@@ -87,7 +88,7 @@ function createSocketWrapper(get: GetBuiltin): Function {
   };
 }
 
-/** Returns `setTimeout` of sessions and streams. Node's own implementation uses a real timer. */
+/** Returns the `setTimeout` method for sessions and streams. Node's own implementation uses a real timer. */
 function createSetTimeout(guest: Guest): Function {
   const { kTimeout, getTimerDuration } = internalModule('internal/timers');
   const { kSession, kUpdateTimer } = internalModule('internal/stream_base_commons');

@@ -1,4 +1,4 @@
-/** Passes the events of a session on to the callbacks that Node's `http2` gives to its binding. */
+/** Forwards session events to the callbacks that Node's `http2` registers with its binding. */
 import type { Micros } from '@barksim/sim-core';
 import { FLAG, FRAME, MAX_INT31, type Field } from '@barksim/wire/http2';
 import { errnoOf } from '../../errors/system-error.ts';
@@ -9,7 +9,7 @@ import { internalBinding } from '../internal-modules.ts';
 import { Http2StreamHandle } from './http2-stream-handle.ts';
 import type { SessionHandle } from './session-handle.ts';
 
-/** Assumes that `setCallbackFunctions` gets them in this order. */
+/** Assumes that `setCallbackFunctions` receives the callbacks in this order. */
 const CALLBACKS = [
   'error',
   'priority',
@@ -27,7 +27,7 @@ const CALLBACKS = [
 /** The values of `NGHTTP2_HCAT_…`. */
 const CATEGORIES: Readonly<Record<FieldsKind, number>> = { request: 0, response: 1, 'pushed response': 2, other: 3 };
 
-/** The number of nghttp2's error, and the code of Node's if it has one of its own. */
+/** The nghttp2 error number for each failure, plus the Node.js error code if there is a specific one. */
 const ERRORS: Readonly<Record<Failure, readonly [number, string?]>> = {
   protocol: [-505],
   'flow control': [-524],
@@ -38,7 +38,7 @@ const ERRORS: Readonly<Record<Failure, readonly [number, string?]>> = {
 export class NodeCallbacks implements SessionEvents {
   readonly #handle: SessionHandle;
   readonly #functions: readonly Function[];
-  /** Has the positions in `fields` of a session, where Node.js notes which events have listeners. */
+  /** Provides the indexes into a session's `fields`, where Node.js records which events have listeners. */
   readonly #binding = internalBinding('http2');
 
   constructor(handle: SessionHandle, functions: readonly Function[]) {
@@ -111,14 +111,14 @@ export class NodeCallbacks implements SessionEvents {
       const args = [streamId, payload.readUInt32BE(0) & MAX_INT31, payload[4]! + 1, payload[0]! >= 128];
       if (fields[kSessionPriorityListenerCount]! > 0) this.#call('priority', args);
     } else if (type === FRAME.altsvc) {
-      const [origin = ''] = readTexts(payload);
+      const [origin = ''] = readStrings(payload);
       const args = [streamId, origin, payload.toString('latin1', 2 + origin.length)];
       // The frame names either an origin or a stream.
       const isValid =
         streamId === 0 ? origin !== '' : origin === '' && this.#handle.driver.session.streams.has(streamId);
       if (isValid && this.#hasBit(this.#binding.kSessionHasAltsvcListeners)) this.#call('altsvc', args);
     } else {
-      this.#call('origin', [readTexts(payload)]);
+      this.#call('origin', [readStrings(payload)]);
     }
   }
 
@@ -132,8 +132,8 @@ export class NodeCallbacks implements SessionEvents {
   }
 }
 
-/** Reads texts that each follow their length. */
-function readTexts(payload: Buffer): string[] {
+/** Reads a sequence of length-prefixed strings. */
+function readStrings(payload: Buffer): string[] {
   const texts: string[] = [];
   for (let at = 0; at + 2 <= payload.length; at += 2 + texts.at(-1)!.length)
     texts.push(payload.toString('latin1', at + 2, at + 2 + payload.readUInt16BE(at)));

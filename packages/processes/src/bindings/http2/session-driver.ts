@@ -1,6 +1,6 @@
 /**
- * Moves bytes between a session and its socket, at the same moments as Node's native code: after each read, and in an
- * immediate after each call of the program. The order of events depends on these moments.
+ * Moves bytes between a session and its socket with the same timing as Node's native code: after each read, and in an
+ * immediate after each call from the program. The order of events depends on this timing.
  */
 import { ERROR } from '@barksim/wire/http2';
 import type { Guest } from '../../guest/guest.ts';
@@ -15,18 +15,18 @@ export class SessionDriver {
   readonly session: Session;
   readonly sender: FrameSender;
   isDestroyed = false;
-  /** Number of writes to the socket. Node.js uses it to see whether a slow transfer makes progress. */
+  /** The number of writes to the socket. Node.js uses it to check whether a slow transfer is making progress. */
   writeCount = 0;
   readonly #receiver: FrameReceiver;
   readonly #onFlushed: () => void;
   #socket: StreamHandle | undefined = undefined;
   #isFlushScheduled = false;
-  /** From the start of a flush until the socket has taken the bytes. */
+  /** True from the start of a flush until the socket accepts the bytes. */
   #isFlushing = false;
   #isReceiving = false;
-  /** Whether no JavaScript of the process is on the stack. */
+  /** Whether the call came straight from the event loop, with none of the process's JavaScript on the stack. */
   #isAtTop = false;
-  /** Resets that wait for earlier frames, with their codes. */
+  /** The error codes of stream resets that are waiting for earlier frames to be sent. */
   readonly #postponedResets = new Map<Stream, number>();
 
   constructor(guest: Guest, session: Session, onFlushed: () => void) {
@@ -41,7 +41,7 @@ export class SessionDriver {
     return this.#isFlushing;
   }
 
-  /** `isNetwork`: whether the reads come from the event loop, not from other JavaScript. */
+  /** Starts reading from a socket. `isNetwork` means that reads come from the event loop rather than JavaScript. */
   attach(socket: StreamHandle, isNetwork: boolean): void {
     this.#socket = socket;
     socket.consumer = (bytes) => {
@@ -51,7 +51,7 @@ export class SessionDriver {
     };
   }
 
-  /** Calls JavaScript as native code does: ticks and promise reactions follow at once, unless JavaScript is below. */
+  /** Calls JavaScript the way native code does: ticks and microtasks run right afterward, unless the call is nested. */
   call(callback: () => void): void {
     if (this.#isAtTop) {
       this.#isAtTop = false;
@@ -72,7 +72,7 @@ export class SessionDriver {
 
   receive(bytes: Buffer): void {
     if (this.isDestroyed) return;
-    // A pair of streams in memory delivers during a write.
+    // An in-memory stream pair delivers data in the middle of a write, so guard against reentrancy.
     if (this.#isReceiving) return this.callLater(() => this.receive(bytes));
     this.#isReceiving = true;
     this.#receiver.receive(bytes);
@@ -113,7 +113,7 @@ export class SessionDriver {
     this.#onFlushed();
   }
 
-  /** Resets a stream, after the data that can be sent now. */
+  /** Sends whatever data it can, and then resets the stream. */
   reset(stream: Stream, code: number): void {
     const isPostponed = (this.#isReceiving && code === ERROR.cancel) || !this.flush();
     this.#postponedResets.set(stream, code);

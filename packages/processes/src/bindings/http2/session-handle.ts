@@ -1,4 +1,4 @@
-/** The handle of an HTTP/2 session, in place of the native `Http2Session`. */
+/** The handle for an HTTP/2 session. Replaces the native `Http2Session`. */
 import process from 'node:process';
 import type { Readable } from 'node:stream';
 import type { Micros } from '@barksim/sim-core';
@@ -20,7 +20,7 @@ export type SessionOptions = Partial<Limits> & { readonly remoteCustomSettings?:
 
 type OnAcknowledged = (isAcknowledged: boolean, durationMillis: number, payload?: Buffer) => void;
 
-/** A PING or SETTINGS frame without an acknowledgement. */
+/** A PING or SETTINGS frame that hasn't been acknowledged yet. */
 interface Outstanding {
   readonly sentMicros: Micros;
   readonly callback: OnAcknowledged;
@@ -52,14 +52,14 @@ export class SessionHandle {
 
   consume(socket: StreamHandle): void {
     this.driver.attach(socket, !(socket instanceof DuplexHandle));
-    // Frames that have arrived together with a TLS handshake are in the buffer of the socket by then.
+    // Frames that arrived along with the TLS handshake will be in the socket's buffer by the next tick.
     process.nextTick(() => {
       const owner: Readable = Reflect.get(socket, internalModule('internal/async_hooks').symbols.owner_symbol);
       while (owner.readableLength > 0) this.receive(owner.read());
     });
   }
 
-  /** Takes bytes that the socket had read before the session started. */
+  /** Processes bytes that the socket read before the session started. */
   receive(bytes: Buffer): void {
     this.driver.receive(bytes);
   }
@@ -122,7 +122,7 @@ export class SessionHandle {
     this.#send(FRAME.altsvc, Buffer.concat([encodeText(origin), Buffer.from(value, 'latin1')]), streamId);
   }
 
-  /** A zero follows each origin. */
+  /** Sends an ORIGIN frame. Each entry in `origins` is NUL-terminated. */
   origin(origins: string): void {
     this.#send(FRAME.origin, Buffer.concat(origins.split('\0').slice(0, -1).map(encodeText)));
   }
@@ -159,7 +159,7 @@ export class SessionHandle {
     return this.driver.session.expectsFrames || this.driver.sender.hasOutput;
   }
 
-  /** Takes the next step of closing, once the socket has all frames. */
+  /** Continues closing the session once all frames have been written to the socket. */
   closeIfDone(): void {
     const { driver } = this;
     if (driver.isFlushing) return;
@@ -174,7 +174,7 @@ export class SessionHandle {
     for (const { callback } of this.#pings.splice(0)) driver.callLater(() => callback(false, 0));
   }
 
-  // For the getters of a session.
+  // These back the session's getters.
 
   describeSettings(isRemote: boolean): object {
     const { remoteSettings, localSettings, announcedSettings } = this.driver.session;

@@ -1,22 +1,22 @@
 /**
- * A worker of a cluster, as its sockets see it. In Node.js, the primary accepts connections and passes
- * them on. Here the workers listen on the same port, and the machine gives each new connection to the next one.
+ * A cluster worker, as seen by its sockets. In Node.js, the primary accepts connections and hands them to workers.
+ * Here, all workers listen on the same port, and the machine distributes new connections round-robin.
  */
 import type { EventEmitter } from 'node:events';
 
 /** The ports that the workers of one cluster share. */
 export class SharedPorts {
-  /** The ports that workers get when they ask for the port 0: for their first such server, their second, and so on. */
+  /** The ports assigned to servers that listen on port 0. Every worker's Nth such server gets the Nth entry. */
   readonly chosen: number[] = [];
 }
 
-/** A server of `net`, or a socket of `dgram`. */
+/** A `net` server or a `dgram` socket. */
 export interface SharedServer extends EventEmitter {
   address(): unknown;
   close(callback: () => void): unknown;
 }
 
-/** Where a server has asked to listen. The address of a Unix socket is its path, and its port is -1. */
+/** The address that a server asked to listen on. For a Unix socket, `address` is the path and `port` is -1. */
 export interface SharedAddress {
   readonly addressType: number | string;
   readonly address: string | null;
@@ -26,9 +26,9 @@ export interface SharedAddress {
 export class ClusterMember {
   readonly id: number;
   readonly ports: SharedPorts;
-  /** The worker closes them when it disconnects. */
+  /** The shared servers, which the worker closes when it disconnects. */
   readonly servers = new Set<SharedServer>();
-  /** Tells the primary. */
+  /** Notifies the primary that a server is listening. */
   onListening: (address: SharedAddress) => void = () => {};
   #chosenCount = 0;
 
@@ -37,7 +37,7 @@ export class ClusterMember {
     this.ports = ports;
   }
 
-  /** Call this before a server listens. Returns its port. `choosePort` returns a free one. */
+  /** Registers a server that is about to listen, and returns its port. `choosePort` must return a free port. */
   share(server: SharedServer, wanted: SharedAddress, choosePort: () => number): number {
     const port = wanted.port === 0 ? (this.ports.chosen[this.#chosenCount++] ??= choosePort()) : wanted.port;
     server.once('listening', () => {

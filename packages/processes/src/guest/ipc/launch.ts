@@ -1,4 +1,4 @@
-/** Starts child processes and worker threads. Both are guests that another guest has started. */
+/** Starts child processes and worker threads, both of which run as additional guests. */
 import path from 'node:path/posix';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import type { GetBuiltin } from '../guest-machine.ts';
@@ -11,29 +11,29 @@ import type { ClusterMember } from './cluster-member.ts';
 import { Pipe } from './pipe.ts';
 import { wakeMicrosAfter } from './tasks.ts';
 
-/** The program of a child: a file, or code that has no file. */
+/** A child's program: either a file or inline source code. */
 export interface Entry {
-  /** An absolute path inside the simulation. It may lack the extension. */
+  /** An absolute path inside the simulation. The extension is optional. */
   readonly path: string;
   readonly source?: string;
 }
 
-/** Returns the entry for code that has no file. Its imports are relative to `directory`. */
+/** Returns the entry for inline source code, whose imports are resolved relative to `directory`. */
 export function entryOfCode(directory: string, name: string, source: string, format?: string): Entry {
   const extension = { module: '.mjs', commonjs: '.cjs' }[format ?? ''] ?? '';
   return { path: path.join(directory, name + extension), source };
 }
 
-/** The options that only a child process or a worker thread has. */
+/** Options that only apply to child processes and worker threads. */
 export interface ChildOptions {
   readonly parent: Guest;
   readonly entry: Entry;
   readonly stdio: Stdio;
-  /** Whether it leads a process group. */
+  /** Whether the child starts its own process group. */
   readonly isDetached?: boolean;
-  /** Only of a worker of a cluster. */
+  /** Only set for cluster workers. */
   readonly member?: ClusterMember | undefined;
-  /** Only of a worker thread. */
+  /** Only set for worker threads. */
   readonly threadId?: number;
 }
 
@@ -41,17 +41,17 @@ export interface Launch extends ChildOptions {
   readonly env: Readonly<Record<string, string>>;
   readonly args: readonly string[];
   readonly nodeOptions: readonly string[];
-  /** Runs as code of the child, before its program. */
+  /** Runs inside the child, before its program starts. */
   prepare(life: Life, getBuiltin: GetBuiltin): void;
-  /** Runs in an event of the parent, after the end of the child. It calls `enter` to run code of the parent. */
+  /** Runs as an event in the parent after the child exits. Must call `enter` to run the parent's code. */
   onEnd(): void;
 }
 
-/** The time that Node.js takes until it runs a program. */
+/** The minimum and maximum time that Node.js takes to start up. */
 const PROCESS_START_MICROS = [20_000, 60_000] as const;
 const THREAD_START_MICROS = [10_000, 30_000] as const;
 
-/** Stops a program that starts itself again and again, before the real memory is full. */
+/** Stops a fork bomb before it exhausts real memory. */
 const MAX_GUESTS = 256;
 
 export function launch({ env, args, nodeOptions, prepare, onEnd, ...child }: Launch): Life {

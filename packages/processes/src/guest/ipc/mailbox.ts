@@ -1,15 +1,15 @@
 /**
- * A queue from one thread or process to another one: a pipe, or one direction of a channel. An item is in the queue at
- * once. The event loop of the reader notices it after a delay from the seed. The queue has no limit.
+ * An unbounded queue between two threads or processes: a pipe, or one direction of a channel. Items are enqueued
+ * immediately, but the reader's event loop only notices them after a seeded random delay.
  */
 import type { Guest } from '../guest.ts';
 
 export interface Reader<Item> {
   readonly guest: Guest;
-  /** Default: always. Call `wakeReader` when it starts to read. */
+  /** Whether the reader wants items now. Defaults to true. Call `wakeReader` when it resumes reading. */
   isReading?(): boolean;
   onItem(item: Item): void;
-  /** Follows the last item. */
+  /** Called after the last item. */
   onEnd?(): void;
 }
 
@@ -17,7 +17,7 @@ export class Mailbox<Item> {
   readonly #items: Item[] = [];
   #hasEnded = false;
   #reader: Reader<Item> | undefined = undefined;
-  /** The reader that has an event coming. */
+  /** The reader that already has a wake-up scheduled. */
   #woken: Reader<Item> | undefined = undefined;
 
   get hasEnded(): boolean {
@@ -59,7 +59,7 @@ export class Mailbox<Item> {
     });
   }
 
-  /** Passes on the items that are there now. Call this in an event of the reader. */
+  /** Delivers the items that are currently queued. Call this during one of the reader's events. */
   deliver(): void {
     const reader = this.#reader;
     if (reader === undefined) return;
@@ -76,14 +76,15 @@ export class Mailbox<Item> {
   }
 }
 
-/** One end of a channel in both directions. */
+/** One end of a bidirectional channel. */
 export interface ChannelEnd<Item> {
   readonly inbox: Mailbox<Item>;
   readonly outbox: Mailbox<Item>;
 }
 
 export function createChannel<Item>(): readonly [ChannelEnd<Item>, ChannelEnd<Item>] {
-  const [one, other] = [new Mailbox<Item>(), new Mailbox<Item>()];
+  const one = new Mailbox<Item>();
+  const other = new Mailbox<Item>();
   return [
     { inbox: one, outbox: other },
     { inbox: other, outbox: one },

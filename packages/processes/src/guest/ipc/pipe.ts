@@ -6,7 +6,7 @@ import { Mailbox } from './mailbox.ts';
 export class Pipe extends Mailbox<Buffer> {
   #writerCount = 0;
 
-  /** The pipe ends after the last guest that may write to it. */
+  /** Registers a writer. The pipe closes once all its writers have exited. */
   addWriter(guest: Guest): void {
     this.#writerCount += 1;
     guest.onEnd.push(() => {
@@ -16,7 +16,7 @@ export class Pipe extends Mailbox<Buffer> {
   }
 }
 
-/** The stream keeps the guest running while it is read, unless `isReferenced` is false. */
+/** Returns a stream that reads from a pipe. Reading keeps the guest alive, unless `isReferenced` is false. */
 export function readPipe(guest: Guest, pipe: Pipe, isReferenced = true): Readable {
   let isOpen = false;
   const handle = {

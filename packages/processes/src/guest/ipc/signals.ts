@@ -1,10 +1,10 @@
-/** Signals between the processes of a machine. */
+/** Signals between processes on the same machine. */
 import { codedError } from '../../errors/argument-errors.ts';
 import { notSimulated } from '../../errors/not-simulated.ts';
 import type { Guest } from '../guest.ts';
 import { ProcessEnded } from '../process-ended.ts';
 
-/** The signals of Linux, by number. */
+/** Linux signal names, indexed by number. */
 const SIGNALS = `
   0 HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU
   XFSZ VTALRM PROF WINCH IO PWR SYS`
@@ -12,7 +12,7 @@ const SIGNALS = `
   .split(/\s+/)
   .map((name) => `SIG${name}`);
 
-/** Without a listener, all other signals end the process. */
+/** Signals that are ignored by default, instead of terminating the process. */
 const IGNORED = /^SIG(?:0|CHLD|CONT|PIPE|URG|WINCH|XFSZ)$/;
 const REFUSED = /^SIG(?:STOP|TSTP|TTIN|TTOU|USR1)$/;
 
@@ -29,7 +29,7 @@ export function checkSignal(signal: unknown): number {
   return number;
 }
 
-/** Returns the processes that `kill` reaches with this id. 0 and negative ids stand for process groups. */
+/** Returns the processes that `kill` would signal for this pid. Zero and negative values refer to process groups. */
 export function findProcesses(sender: Guest, pid: number): Guest[] {
   const processes = sender.machine.lives.flatMap(({ guest }) =>
     guest.mainThread === guest && !guest.isDead ? guest : [],
@@ -42,7 +42,7 @@ function groupOf({ pid, options: { child } }: Guest): number {
   return child === undefined || child.isDetached === true ? pid : groupOf(child.parent);
 }
 
-/** Does not return if the signal ends the process of the sender. */
+/** Sends a signal to each target. Throws `ProcessEnded` if it kills the sender's own process. */
 export function sendSignal(sender: Guest, targets: readonly Guest[], number: number): void {
   if (sender.isDead) throw new ProcessEnded();
   const name = SIGNALS[number]!;
@@ -51,7 +51,7 @@ export function sendSignal(sender: Guest, targets: readonly Guest[], number: num
     if (target.process.listenerCount(name) > 0) {
       sender.machine.tasks.wake(target, () => target.enter(() => target.process.emit(name, name, number)));
     } else if (REFUSED.test(name)) {
-      notSimulated(`the signal ${name} without a listener`, 'use the fault `pause` to stop a node')();
+      notSimulated(`the signal ${name} without a listener`, 'use the `pause` fault to stop a node')();
     } else if (!IGNORED.test(name)) {
       target.signal = name;
       target.exitCode = 128 + number;

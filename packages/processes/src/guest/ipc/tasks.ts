@@ -1,30 +1,30 @@
-/** Events for a particular thread of a machine. The timers of the engine only say which node they are for. */
+/** Schedules events for a specific thread on a machine. The engine's timers only identify the node. */
 import type { Host, Micros, TimerId, Typed } from '@barksim/sim-core';
 import { findCurrentGuest } from '../current-guest.ts';
 import type { GuestMachine } from '../guest-machine.ts';
 import type { Guest } from '../guest.ts';
 import { fireTimer, type ProcessTimer } from '../life.ts';
 
-/** The timer of a task. The type `ipc` stands for a message or a signal from another process or thread. */
+/** A task's timer. The `ipc` type is for messages and signals from another process or thread. */
 export type TaskTimer = (ProcessTimer | { readonly type: 'ipc' }) & { readonly task: number };
 
 interface Task {
   readonly guest: Guest;
   readonly type: string;
-  /** 0 while it waits for the disk. */
+  /** 0 if the task is waiting for the disk. */
   readonly timerId: TimerId;
   run(): void;
 }
 
-type Range = readonly [least: Micros, most: Micros];
+type Range = readonly [min: Micros, max: Micros];
 
-/** Returns the time until a thread notices a message or a signal. The sender may have been busy before. */
+/** Returns the range of delays before a thread notices a message or signal, including the sender's busy time. */
 export function wakeMicrosAfter(sender: Guest | null): Range {
   const leadMicros = sender?.clock.leadMicros ?? 0;
   return [leadMicros + 10, leadMicros + 500];
 }
 
-/** The types of tasks that wait for no particular time, and not for the disk. */
+/** The task types that aren't waiting for a specific time or for the disk. */
 const CAN_RUN_EARLY: ReadonlySet<string> = new Set(['ipc', 'setImmediate', 'system-call']);
 
 export class Tasks {
@@ -36,20 +36,20 @@ export class Tasks {
     this.#machine = machine;
   }
 
-  /** Gives a guest an event, after a delay from the seed. `body` calls `enter` to run code of the guest. */
+  /** Schedules an event for a guest after a random delay. `body` must call `enter` to run the guest's code. */
   wake(guest: Guest, body: () => void, delay?: Range): void {
     this.schedule(guest, () => guest.handleInput(body), delay);
   }
 
-  /** Like `wake`, but also runs while the guest is blocked. `run` starts an event by itself. */
-  schedule(guest: Guest, run: () => void, [least, most] = wakeMicrosAfter(findCurrentGuest())): void {
+  /** Like `wake`, but runs even if the guest is blocked. `run` is responsible for starting the event. */
+  schedule(guest: Guest, run: () => void, [min, max] = wakeMicrosAfter(findCurrentGuest())): void {
     if (guest.isDead) return;
     this.#machine.use((host) =>
-      this.#add(guest, { type: 'ipc' }, run, (timer) => host.after(host.random.int(least, most), timer)),
+      this.#add(guest, { type: 'ipc' }, run, (timer) => host.after(host.random.int(min, max), timer)),
     );
   }
 
-  /** Like `schedule`, for a timeout. Returns the id of the task. */
+  /** Like `schedule`, but with a fixed delay. Returns the task id. */
   after(guest: Guest, delayMicros: Micros, run: () => void): number {
     return guest.use(() =>
       this.#add(guest, { type: 'setTimeout' }, run, (timer) => this.#machine.host.after(delayMicros, timer)),
@@ -70,7 +70,7 @@ export class Tasks {
     task?.run();
   }
 
-  /** Returns a function that runs the oldest task of a process before its time, or undefined if none can. */
+  /** Returns a function that runs a process's oldest eligible task ahead of schedule, or undefined if there is none. */
   findEarly(mainThread: Guest): (() => void) | undefined {
     for (const [id, { guest, type, run }] of this.#pending) {
       if (guest.mainThread !== mainThread || guest.isRunning || !CAN_RUN_EARLY.has(type)) continue;
@@ -91,7 +91,7 @@ export class Tasks {
     for (const [id, task] of this.#pending) if (task.guest === guest) this.cancel(id);
   }
 
-  /** Returns the host for another guest than the main one. Its timers become tasks, and their ids are those of the tasks. */
+  /** Returns a host for a guest other than the main one. Its timers become tasks, and its timer ids are task ids. */
   createHost(guest: Guest): Host {
     const machine = this.#machine;
     const add = (timer: Typed, start: (timer: Typed) => TimerId | void): number => {

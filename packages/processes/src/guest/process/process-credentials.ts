@@ -1,8 +1,8 @@
-/** The user and the group of a process. It is not root, so it cannot change them. */
+/** A process's user and group. Processes don't run as root, so they can't change either one. */
 import { codedError, invalidType } from '../../errors/argument-errors.ts';
 import { errnoOf } from '../../errors/system-error.ts';
 
-/** The id of the user and of the group. */
+/** Used as both the user id and the group id. */
 export const USER_ID = 1_000;
 
 const IDS: Readonly<Record<string, number>> = { root: 0, node: USER_ID, nobody: 65_534, nogroup: 65_534 };

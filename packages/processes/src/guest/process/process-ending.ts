@@ -1,4 +1,4 @@
-/** The members of `process` that end a process, or that run at its end. */
+/** The `process` members that deal with exiting. */
 import process from 'node:process';
 import { checkType, codedError, invalidType, outOfRange } from '../../errors/argument-errors.ts';
 import { networkError } from '../../errors/system-error.ts';
@@ -60,7 +60,7 @@ export function createEnding(guest: Guest): object {
   };
 }
 
-/** No object is ever collected, so each callback runs. */
+/** Creates `process.finalization`. Objects are never treated as garbage collected, so every callback runs. */
 function createFinalization(guest: Guest): object {
   const removals = new WeakMap<object, (() => void)[]>();
   const registerFor = (event: string) => (target: object, callback: (target: object, event: string) => void) => {

@@ -3,17 +3,17 @@ import { inspect } from 'node:util';
 
 export type Environment = Record<string, string | undefined>;
 
-/** It has accessors and is not a proxy, because `structuredClone` and `postMessage` accept it in Node.js. */
+/** Creates `process.env`. It uses accessors because a proxy wouldn't work with `structuredClone` or `postMessage`. */
 export function createEnvironment(variables: Readonly<Record<string, string>>): Environment {
   const define = (name: string | symbol, given: unknown): void => {
-    // A template throws for symbols, like Node.js.
+    // A template literal throws for symbols, just as Node.js does.
     let value = `${given as string}`;
     const set = (next: unknown): void => void (value = `${next as string}`);
     if (`${name as string}` !== '')
       Object.defineProperty(environment, name, { get: () => value, set, enumerable: true, configurable: true });
   };
   const base = Object.defineProperty({}, inspect.custom, { value: () => ({ ...environment }) });
-  // Gets the assignments to new names.
+  // Intercepts assignments to variables that don't exist yet.
   const prototype = new Proxy(base, {
     set(target, name, value, receiver) {
       if (receiver !== environment) return Reflect.set(target, name, value, receiver);

@@ -105,7 +105,7 @@ export function createProcess(guest: Guest): GuestProcess {
   }) as unknown as GuestProcess;
 }
 
-/** Returns the part of `argv` that names the program. */
+/** Returns the script's entry in `argv`, if it has one. */
 function listScript({ options: { file, child }, project }: Guest): string[] {
   if (child === undefined) return [project.toInside(file)];
   if (child.entry.source === undefined) return [child.entry.path];

@@ -1,4 +1,4 @@
-/** The members of `process` that measure time and resources. Code takes no time, and the memory has a fixed size. */
+/** The `process` members that measure time and resources. CPU time is always zero, and memory usage is constant. */
 import { namesIn } from '../../confinement/classification.ts';
 import { checkType, codedError, outOfRange } from '../../errors/argument-errors.ts';
 import type { Guest } from '../guest.ts';
@@ -28,8 +28,8 @@ export function createUsage(guest: Guest): object {
       ...[...guest.handles].flatMap(({ keepsRunning, resource }) => (keepsRunning ? (resource ?? []) : [])),
       ...guest.timers.listResources(),
     ],
-    cpuUsage: (since?: object) => measureProcessor(since),
-    threadCpuUsage: (since?: object) => measureProcessor(since),
+    cpuUsage: (since?: object) => readCpuUsage(since),
+    threadCpuUsage: (since?: object) => readCpuUsage(since),
     resourceUsage: () => ({
       ...Object.fromEntries(RESOURCE_COUNTERS.map((name) => [name, 0])),
       maxRSS: Math.round(MEMORY.rss / 1_024),
@@ -37,7 +37,7 @@ export function createUsage(guest: Guest): object {
   };
 }
 
-function measureProcessor(since: object | undefined): object {
+function readCpuUsage(since: object | undefined): object {
   if (since) checkType('prevValue', since, 'object');
   for (const name of since ? ['user', 'system'] : []) {
     const value = Reflect.get(since!, name) as number;

@@ -11,7 +11,7 @@ export function emitWarning(guest: Guest, warning: unknown, ...rest: readonly un
   if (isDeprecation && noDeprecation === true) return;
   const isThrown = isDeprecation && throwDeprecation === true;
   const isSilent = isThrown || env['NODE_NO_WARNINGS'] === '1' || execArgv.includes('--no-warnings');
-  // At once, so that the stack still has the line of the program.
+  // Print synchronously, while the calling line is still on the stack.
   if (!isSilent) writeOutput(guest, 2, `${error.name}: ${error.message}\n`);
   process.nextTick(() => {
     if (isThrown) throw error;
@@ -19,7 +19,7 @@ export function emitWarning(guest: Guest, warning: unknown, ...rest: readonly un
   });
 }
 
-/** `rest` has options, or a type and a code. A function ends it. */
+/** Builds the warning from an options object, or from a type and a code. A trailing constructor is ignored. */
 function toError(warning: unknown, [first, second]: readonly unknown[]): Error {
   const hasOptions = typeof first === 'object' && first !== null && !Array.isArray(first);
   const listed =

@@ -1,4 +1,4 @@
-/** The standard input and output of a guest. By default, the input is empty and the output goes to the trace. */
+/** A guest's standard streams. By default, stdin is empty and all output goes to the trace. */
 import process from 'node:process';
 import { Readable, Writable } from 'node:stream';
 import { notSimulated } from '../../errors/not-simulated.ts';
@@ -9,14 +9,14 @@ export interface Output {
   put(bytes: Buffer): void;
 }
 
-/** By descriptor. Undefined stands for the default. */
+/** The standard streams, indexed by file descriptor. Undefined means the default. */
 export type Stdio = readonly [input: Pipe | undefined, output: Output | undefined, error: Output | undefined];
 
 export function stdioOf(guest: Guest): Stdio {
   return guest.options.child?.stdio ?? [undefined, undefined, undefined];
 }
 
-/** Writes as code of `guest` to an output of `owner`. */
+/** Writes to `owner`'s stdout or stderr on behalf of `guest`. */
 export function writeOutput(guest: Guest, fd: 1 | 2, chunk: string | Uint8Array, owner = guest): void {
   const output = stdioOf(owner)[fd];
   if (output === undefined)
@@ -24,7 +24,7 @@ export function writeOutput(guest: Guest, fd: 1 | 2, chunk: string | Uint8Array,
   else if (!guest.isDead) output.put(Buffer.from(chunk));
 }
 
-/** Like `read` on the descriptor 0. */
+/** Implements the `read` system call for stdin. */
 export function readInput(guest: Guest, target: Uint8Array): number {
   const [pipe] = stdioOf(guest.mainThread);
   const bytes = pipe?.take();
@@ -42,7 +42,7 @@ export function createInput(guest: Guest): Readable {
 }
 
 export function createOutput(guest: Guest, fd: 1 | 2): Writable {
-  // Unlike a stream, this prints at once, so that the stack still has the line of the program.
+  // Bypass stream buffering and print synchronously, while the calling line is still on the stack.
   const write = (chunk: unknown, encoding?: unknown, callback?: unknown): boolean => {
     const isEncoded = typeof chunk === 'string' && Buffer.isEncoding(encoding as string);
     const bytes = isEncoded ? Buffer.from(chunk, encoding as BufferEncoding) : chunk;
