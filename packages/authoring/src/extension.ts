@@ -50,7 +50,7 @@ export interface ExtendedScenario {
 }
 
 /** The extension of the engine, with the functions that help to draw and build runs. */
-export interface ScenarioExtension extends Omit<Extension, 'faultKinds'>, FaultExtension {
+export interface ScenarioExtension extends Extension, FaultExtension {
   readonly driver: Driver | undefined;
   /** Throws ContractError if the nodes or the checks of a run contradict its options. */
   check(cluster: Cluster, checks: CheckList): void;

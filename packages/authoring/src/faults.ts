@@ -14,6 +14,7 @@ import {
   type Micros,
   type NodeId,
   type Plan,
+  type ProgramFaultKind,
   type RandomStreams,
   type Simplification,
 } from '@barksim/sim-core';
@@ -21,9 +22,9 @@ import { toMicros, type Duration } from './duration.ts';
 import type { Cluster } from './groups.ts';
 import type { Role } from './node-view.ts';
 import type { PerRun } from './per-run.ts';
-import { BUILT_IN_KINDS } from './random-faults/kinds/built-in.ts';
+import { BUILT_IN_KINDS, withGenerator } from './random-faults/kinds/built-in.ts';
 import { hasFeature } from './random-faults/kinds/drawing.ts';
-import type { AddedFaultKind, DrawableKind } from './random-faults/kinds/generator.ts';
+import type { DrawableKind } from './random-faults/kinds/generator.ts';
 import type { ActivityProfile } from './random-faults/profile.ts';
 import type { AllowedFaults, FaultSteering } from './random-faults/steering.ts';
 import { DEFAULT_FAULTS } from './random-faults/default-faults.ts';
@@ -105,9 +106,9 @@ export function readFaultOptions(choice: FaultChoice = {}): FaultOptions {
 
 /** An extension, as far as drawn faults depend on it. */
 export interface FaultExtension {
-  readonly faultKinds: readonly AddedFaultKind[];
+  readonly faultKinds: readonly ProgramFaultKind[];
   readonly steering: FaultSteering;
-  /** Returns what else faults need to know about the cluster. `steering` gets it back as part of the targets. */
+  /** Returns what else faults need to know about the cluster. */
   findTargets(cluster: Cluster): Partial<FaultTargets>;
 }
 
@@ -159,7 +160,7 @@ export class FaultPlan implements AllowedFaults {
 
   /** All kinds that the scenario knows, in the order in which swarms draw them. */
   get definitions(): readonly DrawableKind[] {
-    const added = this.#extension()?.faultKinds;
+    const added = this.#extension()?.faultKinds.map(withGenerator);
     return added === undefined ? BUILT_IN_KINDS : sortFaultKinds<DrawableKind>([...BUILT_IN_KINDS, ...added]);
   }
 

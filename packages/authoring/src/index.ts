@@ -1,4 +1,6 @@
 /** The names that most scenarios need. The entries in `entries/` have the others. All of them are public. */
+// Adds its fault kinds to the `Fault` type.
+import './random-faults/kinds/programs.ts';
 
 // Scenarios
 export { defineScenario } from './define-scenario.ts';

@@ -37,7 +37,7 @@ export function extendScenario(
   });
   const driver =
     scenario.test &&
-    new WorkloadTest(scenario, createTester(scenario.test), (plan, streams) => steering.needsOf(plan, streams));
+    new WorkloadTest(scenario, createTester(scenario.test), (plan, { seed }) => steering.needsOf(plan, seed));
   const steps = Object.keys(scenario.test?.functions.workload ?? {});
   const calledGroup = findStore(scenario.options)?.group;
   // The nodes may depend on the settings, so `check` is the first to see them.

@@ -5,9 +5,6 @@ export type { RecordingOptions } from './recorded-requests/recording.ts';
 export type { StepContext, WorkloadOptions } from './workload/test-options.ts';
 
 // These modules add to the types of the engine.
-import './faults/kinds/databases.ts';
-import './faults/kinds/processes.ts';
-import './faults/kinds/threads.ts';
 import './profile/usual-behavior.ts';
 import './rules/rule-names.ts';
 import './workload/planned-steps.ts';

@@ -18,6 +18,6 @@ export { SERVICE_RULES } from './rules/rule-names.ts';
 export type { DataSource, IdVariant, Row, Snapshot, Tables } from './serial-runs/snapshots/snapshot.ts';
 export { noteFailedRace, prepareSnapshots, readSnapshot } from './serial-runs/snapshots/read-snapshot.ts';
 export type { ServiceStatus } from './watch/service-status.ts';
-export type { ReplicatedProgram } from './faults/targeting/failover-runs.ts';
+export type { ReplicatedProgram } from './faults/targeting/fault-targets.ts';
 export { isLostMember } from './faults/kinds/lost-member.ts';
 export { LastOutput } from './watch/last-output.ts';

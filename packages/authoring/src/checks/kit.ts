@@ -1,18 +1,17 @@
 /** A kit gives a group of nodes what its protocol needs for testing: roles, faults and words for stories. */
 import {
   checkName,
-  type Fault,
   type FaultKind,
   type Micros,
   type Moments,
   type Narrator,
   type NodeId,
   type NodeKind,
-  type RandomStreams,
 } from '@barksim/sim-core';
 import type { Role } from '../node-view.ts';
 import type { Roster } from '../program.ts';
 import type { TriggerOptions } from '../random-faults/draw-triggers.ts';
+import type { Situation } from '../random-faults/situations.ts';
 
 /** The parts that a check such as `raftKit` adds to a scenario besides its observer. */
 export interface Kit {
@@ -36,8 +35,8 @@ export interface Kit {
   survives(kind: FaultKind): boolean;
   /** Replaces the kinds of faults of a scenario that names none. */
   readonly defaultFaults?: readonly FaultKind[];
-  /** Returns situations, each of which is a list of faults. A run gets those whose kinds the scenario allows. */
-  drawSituations(streams: RandomStreams, cluster: KitCluster): readonly (readonly Fault[])[];
+  /** Returns the situations to pick from. A run skips any that need a fault kind that the scenario doesn't allow. */
+  listSituations(cluster: KitCluster): readonly Situation<undefined>[];
 }
 
 /** The cluster, as far as the faults of a kit depend on it. */

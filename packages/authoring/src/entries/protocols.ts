@@ -47,7 +47,7 @@ export {
   type SwarmExceptions,
 } from '../random-faults/draw-swarm-faults.ts';
 export { drawSeries, type SeriesOptions } from '../random-faults/series.ts';
-export { pickSituations, type Situation } from '../random-faults/situations.ts';
+export { pickSituations, pickSpecialRun, type Situation } from '../random-faults/situations.ts';
 export type { DrawPurpose, Trigger, TriggerOf } from '@barksim/sim-core';
 export {
   drawTriggers,

@@ -1,37 +1,16 @@
 /** Draws the plan of a seed: its settings, the work of a driver, faults, and triggers or rounds. */
-import {
-  ContractError,
-  SECOND,
-  type DrawPurpose,
-  type FaultKind,
-  type Micros,
-  type Plan,
-  type RandomStream,
-  type RandomStreams,
-  type Rounds,
-  type Trigger,
-} from '@barksim/sim-core';
-import { areProcesses, serversOf, type Kit, type KitCluster } from '../checks/kit.ts';
+import { ContractError, SECOND, type DrawPurpose, type Micros, type Plan, type RandomStreams } from '@barksim/sim-core';
+import { areProcesses, serversOf } from '../checks/kit.ts';
 import { drawsPhase, withPhase } from '../checks/liveness.ts';
 import { drawClientMix } from '../clients/client-mix.ts';
 import type { Definition } from '../definition.ts';
-import { drawBlackBoxTriggers, drawRunFaults, runMixOf } from '../random-faults/draw-run-faults.ts';
+import { drawRunFaults } from '../random-faults/draw-run-faults.ts';
+import type { KnownProtocol } from '../random-faults/steering.ts';
 import { isAllowedInKit, roundScopeOf } from './round-scope.ts';
 import { moveFaults } from '../simplifications.ts';
-import { drawsTriggers, drawTriggers } from '../random-faults/draw-triggers.ts';
 import type { FaultTargets } from '../random-faults/fault-targets.ts';
 
-interface GuidedCluster extends KitCluster {
-  readonly kit: Kit;
-}
-
 const LATE_CALLS: Micros = 4 * SECOND;
-/** The share of a state machine's runs that have rounds. */
-const ROUNDS_PPM = 667_000;
-/** Rounds restart nodes, and a process takes long to boot. */
-const MAX_PROCESS_ROUNDS = 30;
-/** A kit doesn't see a black box's syncs and replies, so this share of the runs with triggers still targets those. */
-const BLACK_BOX_TRIGGERS_PPM = 250_000;
 
 export function drawPlan(definition: Definition, streams: RandomStreams, purpose: DrawPurpose): Plan {
   definition.sample();
@@ -39,9 +18,9 @@ export function drawPlan(definition: Definition, streams: RandomStreams, purpose
   if (drawn.faults.length > 0) definition.faults.checkSupport(definition.clusterFor(drawn), drawn.faults);
   const faults = [...definition.faults.fixed, ...drawn.faults];
   const run = withWork(definition, { ...drawn, faults }, streams, true);
-  const { faults: ofKinds, triggers, rounds } = drawKinds(definition, run, streams, purpose);
+  const { faults: randomFaults, triggers, rounds } = drawKinds(definition, run, streams, purpose);
   const hasTriggers = triggers.length + (run.triggers?.length ?? 0) > 0;
-  const withFaults = withDrawn(definition, run, ofKinds);
+  const withFaults = withDrawn(definition, run, randomFaults);
   const plan = {
     ...(definition.driver?.addWorkForFaults(withFaults) ?? withFaults),
     ...(hasTriggers && { triggers: [...(run.triggers ?? []), ...triggers] }),
@@ -105,24 +84,12 @@ function drawKinds(
   if (targets.servers.length === 0)
     throw new ContractError('the groups in `faults.on` have no nodes for some settings: expected at least one');
   const profile = definition.profile;
-  const ofKit = kitClusterOf(definition, plan, targets.endMicros, faults.decisiveMicros(targets, profile));
-  const random = streams.stream('faults/triggers');
-  const mix = runMixOf(faults, streams.seed, targets);
-  const blackBoxSort = targets.areBlackBoxes ? mix.sort : undefined;
-  const hasTriggers = blackBoxSort === undefined ? drawsTriggers(random, purpose) : blackBoxSort === 'triggers';
-  const triggers = hasTriggers ? drawRunTriggers(definition, random, targets, ofKit) : [];
-  const rounds = ofKit === undefined ? drawRounds(definition, plan, streams, targets) : undefined;
-  // Rounds stand still once a protocol without timers is idle, and do little without partitions.
-  const hasPartitions = rounds !== undefined && rounds.nodes.length > 1 && rounds.kinds.includes('partition');
-  const mayBeAlone = triggers.length > 0 || (hasPartitions && profile.timers.length > 0);
-  // Other faults often spoil what triggers and rounds set up. Some bugs need both.
-  const isAlone = mayBeAlone && random.chance(500_000);
-  // Targeted faults go through all calls from seed to seed, so no turn may be left out.
-  const hasUsual = !isAlone || ('turn' in mix && faults.draws('call-fault'));
-  const timed = [
-    ...(hasUsual ? drawRunFaults(streams, faults, targets, profile) : []),
-    ...(isAlone || blackBoxSort === 'failovers' ? [] : drawSituations(definition, streams, ofKit)),
-  ];
+  const protocol = describeProtocol(definition, plan, targets);
+  // A kit's triggers, or the scenario's own, take the place of rounds.
+  const allowsRounds = protocol === undefined && (plan.triggers ?? []).length === 0;
+  const findRoundScope = () => (allowsRounds ? roundScopeOf(definition, plan) : undefined);
+  const run = { allowed: faults, targets, profile, protocol, findRoundScope };
+  const { timed, triggers, rounds } = drawRunFaults(streams, run, purpose);
   return {
     faults: moveFaults(timed, startMicros),
     ...(rounds && { rounds }),
@@ -130,68 +97,26 @@ function drawKinds(
   };
 }
 
-/** Triggers need named moments, which only a kit or an extension has. */
-function drawRunTriggers(
-  { faults }: Definition,
-  random: RandomStream,
-  targets: FaultTargets,
-  ofKit: GuidedCluster | undefined,
-): Trigger[] {
-  if (targets.areBlackBoxes && (ofKit === undefined || random.chance(BLACK_BOX_TRIGGERS_PPM)))
-    return drawBlackBoxTriggers(random, faults, targets);
-  if (ofKit === undefined) return [];
-  const { kit, servers: nodes } = ofKit;
-  const allows = (kind: FaultKind): boolean => isAllowedInKit(faults, ofKit, targets, kind);
-  return drawTriggers(random, { nodes, allows, ...kit.triggerMoments, timeoutMicros: kit.timeoutOf(ofKit) });
-}
-
-/** State machines get rounds, and so do processes that talk to each other. The scenario's own triggers replace them. */
-function drawRounds(
-  definition: Definition,
-  plan: Plan,
-  streams: RandomStreams,
-  targets: FaultTargets,
-): Rounds | undefined {
-  const { peers } = targets;
-  if (peers?.length === 0 || (plan.triggers ?? []).length > 0) return undefined;
-  const random = streams.stream('faults/rounds');
-  const hasProcesses = peers !== undefined;
-  // The other runs of processes each set up one situation, which rounds would spoil.
-  const hasRounds = hasProcesses
-    ? runMixOf(definition.faults, streams.seed, targets).sort === 'targeted-and-swarm'
-    : random.chance(ROUNDS_PPM);
-  if (!hasRounds) return undefined;
-  const scope = roundScopeOf(definition, plan);
-  return scope && { ...scope, style: random.next() >>> 0, ...(hasProcesses && { count: MAX_PROCESS_ROUNDS }) };
-}
-
 function withWork(definition: Definition, plan: Plan, streams: RandomStreams, hasFaults = false): Plan {
   return definition.driver?.addWork(plan, streams, hasFaults) ?? plan;
 }
 
 /** Returns undefined if the scenario has no kit. */
-function kitClusterOf(
-  definition: Definition,
-  plan: Plan,
-  endMicros: Micros,
-  timeouts: readonly Micros[],
-): GuidedCluster | undefined {
+function describeProtocol(definition: Definition, plan: Plan, targets: FaultTargets): KnownProtocol | undefined {
+  const { faults, profile } = definition;
   const { kit, checkers } = definition.checksFor(plan.settings);
   if (kit === undefined) return undefined;
   const { roster, clients, nodeKinds } = definition.clusterFor(plan);
   const servers = serversOf(kit, roster);
   const hasProcesses = areProcesses(servers, nodeKinds);
-  const mayLoseServers =
-    checkers.length === 1 && definition.driver === undefined && definition.faults.allowsInKit('crash');
-  return { kit, servers, hasProcesses, mayLoseServers, clients, endMicros, timeouts };
-}
-
-/** Draws the faults of the kit. */
-function drawSituations(
-  definition: Definition,
-  streams: RandomStreams,
-  cluster: GuidedCluster | undefined,
-): Plan['faults'] {
-  const situations = cluster?.kit.drawSituations(streams, cluster) ?? [];
-  return situations.filter((faults) => faults.every(({ kind }) => definition.faults.allowsInKit(kind))).flat();
+  const mayLoseServers = checkers.length === 1 && definition.driver === undefined && faults.allowsInKit('crash');
+  const timeouts = faults.decisiveMicros(targets, profile);
+  const cluster = { servers, hasProcesses, mayLoseServers, clients, endMicros: targets.endMicros, timeouts };
+  return {
+    ...kit.triggerMoments,
+    nodes: servers,
+    timeoutMicros: kit.timeoutOf(cluster),
+    allows: (kind) => isAllowedInKit(faults, { kit, servers }, targets, kind),
+    situations: kit.listSituations(cluster),
+  };
 }

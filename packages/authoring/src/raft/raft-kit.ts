@@ -11,7 +11,7 @@ import { raftNarrator } from './narrator.ts';
 import { HARMS_OF_RAFT, PROPERTIES, PROPERTY_NAMES, type RaftProperty } from './properties.ts';
 import { observeStates, RaftObserver } from './raft-observer.ts';
 import { replicaReader } from './replicas.ts';
-import { drawSituations, electionTimeoutOf } from './situations.ts';
+import { electionTimeoutOf, listSituations } from './situations.ts';
 import { withKitSpelling } from './spellings.ts';
 import type { KitOptions, RaftDiskView, RaftKitOptions, RaftView } from './views.ts';
 
@@ -91,7 +91,7 @@ export function raftKit<State = any, Entry = any, Message = any>(
     replica: replicaReader(kit),
     // A node without a disk cannot be safe after a restart.
     ...(disk === 'none' && { defaultFaults: ['pause', 'partition', 'connection-reset', 'slow-link'] }),
-    drawSituations: (streams, cluster) => drawSituations(streams, cluster, electionMicros, disk !== 'none'),
+    listSituations: (cluster) => listSituations(cluster, electionMicros, disk !== 'none'),
     triggerMoments: raftMoments,
     timeoutOf: (cluster) => electionTimeoutOf(cluster, electionMicros),
     survives: (kind) => disk !== 'none' || (kind !== 'crash' && kind !== 'kill'),

@@ -6,12 +6,12 @@ import {
   type Fault,
   type Micros,
   type RandomStream,
-  type RandomStreams,
   type Target,
 } from '@barksim/sim-core';
 import type { KitCluster } from '../checks/kit.ts';
 import { guessTimeout } from '../random-faults/draw-triggers.ts';
-import { pickSituations, type Situation } from '../random-faults/situations.ts';
+import { drawSeries } from '../random-faults/series.ts';
+import type { Situation } from '../random-faults/situations.ts';
 
 interface Drawing extends KitCluster {
   readonly random: RandomStream;
@@ -54,20 +54,19 @@ const SITUATIONS: readonly RaftSituation[] = [
 ];
 
 /** `electionMicros` is undefined if the user has not given it. */
-export function drawSituations(
-  streams: RandomStreams,
+export function listSituations(
   cluster: KitCluster,
   electionMicros: Micros | undefined,
   mayRestart: boolean,
-): Fault[][] {
+): Situation<undefined>[] {
   if (cluster.servers.length < 2) return [];
   const timeoutMicros = electionTimeoutOf(cluster, electionMicros);
-  const situations = SITUATIONS.filter(({ restarts }) => mayRestart || !restarts).map((situation) => ({
+  return SITUATIONS.filter(({ restarts }) => mayRestart || !restarts).map((situation) => ({
     ...situation,
     name: `raft/${situation.name}`,
+    suits: () => situation.suits?.(cluster) ?? true,
     draw: (random: RandomStream) => situation.draw({ ...cluster, random, timeoutMicros }),
   }));
-  return pickSituations(streams, situations, cluster);
 }
 
 /** Returns the time to which the lengths of faults are scaled. */
@@ -142,12 +141,11 @@ function drawSlowElections(drawing: Drawing): Fault[] {
 function drawQuickRestarts(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros } = drawing;
   const { at, until } = drawWindow(drawing, 2, 4);
-  const faults: Fault[] = [];
-  for (let next = at; next + 1 < until; next += random.int(timeoutMicros >> 3, timeoutMicros) + 1) {
-    const node = next === at ? 'leader' : random.pick(['leader', 'best-follower', ...servers]);
-    faults.push({ kind: 'crash', nodes: [node], at: next, until: next + 1 });
-  }
-  return faults;
+  const gap = [timeoutMicros >> 3, timeoutMicros] as const;
+  return drawSeries(random, { first: at, length: 1, gap, endMicros: until - 1 }, (window) => {
+    const node = window.at === at ? 'leader' : random.pick(['leader', 'best-follower', ...servers]);
+    return [{ kind: 'crash', nodes: [node], ...window }];
+  });
 }
 
 /** The leader is cut off. The election is slow enough for copies of its requests and votes to arrive before it ends. */
@@ -190,10 +188,10 @@ function drawUnheardFollower(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros } = drawing;
   const nodes = [random.pick(servers)];
   const { at, until } = drawWindow(drawing, 6, 16);
-  const faults: Fault[] = [{ kind: 'one-way-partition', from: nodes, to: servers, at, until }];
-  for (let next = at + timeoutMicros; next + 1 < until; next += random.int(timeoutMicros, 3 * timeoutMicros))
-    faults.push({ kind: 'crash', nodes, at: next, until: next + 1 });
-  return faults;
+  const gap = [timeoutMicros, 3 * timeoutMicros] as const;
+  const times = { first: at + timeoutMicros, length: 1, gap, overlaps: true, endMicros: until - 1 };
+  const crashes = drawSeries(random, times, (window) => [{ kind: 'crash', nodes, ...window }]);
+  return [{ kind: 'one-way-partition', from: nodes, to: servers, at, until }, ...crashes];
 }
 
 /** A follower misses entries, and the leader restarts. The next leader gets the replies of that follower very late. */

@@ -1,24 +1,45 @@
 /** Draws the faults of a run from the kinds that its scenario allows. `run-mix.ts` decides which sort of run it is. */
 import {
   shuffled,
+  type DrawPurpose,
   type Fault,
   type Micros,
   type RandomStream,
   type RandomStreams,
+  type Rounds,
+  type RoundScope,
   type Trigger,
 } from '@barksim/sim-core';
-import { drawTriggers } from './draw-triggers.ts';
+import { drawsTriggers, drawTriggers } from './draw-triggers.ts';
 import { drawFailovers, FAILOVER_KINDS } from './failovers.ts';
 import { supportsFault } from './fault-support.ts';
 import type { FaultTargets } from './fault-targets.ts';
+import { listFailovers } from './focused/client-failovers.ts';
+import { drawFocusedRun, FOCUSES, type FocusOptions } from './focused/focused-runs.ts';
 import { drawOutageChains, OUTAGE_KINDS } from './outage-chains.ts';
 import type { ActivityProfile } from './profile.ts';
 import { mixOf, mixOfBlackBoxes, takeTurn, type RunMix } from './run-mix.ts';
 import { drawScenarioSwarm } from './scenario-swarm.ts';
-import type { AllowedFaults, RunTargets } from './steering.ts';
+import { pickSituations } from './situations.ts';
+import type { AllowedFaults, KnownProtocol } from './steering.ts';
 import { CallTargeter } from './targeted-faults.ts';
 
 const RARE_MOMENTS_PER_RUN = 4;
+/** The share of state machine runs that use rounds. */
+const ROUNDS_PPM = 667_000;
+/** Processes get a limited number of rounds, because rounds restart nodes and processes are slow to boot. */
+const MAX_PROCESS_ROUNDS = 30;
+/** A kit can't see a black box's syncs and replies, so this share of trigger runs bypasses the kit to target them. */
+const BLACK_BOX_TRIGGERS_PPM = 250_000;
+
+interface RunOptions {
+  readonly allowed: AllowedFaults;
+  readonly targets: FaultTargets;
+  readonly profile: ActivityProfile;
+  readonly protocol: KnownProtocol | undefined;
+  /** Returns undefined if the run can't use rounds. */
+  readonly findRoundScope: () => RoundScope | undefined;
+}
 
 /** Returns the sources of faults that a seed has. */
 export function runMixOf(
@@ -26,32 +47,71 @@ export function runMixOf(
   seed: string,
   { replicated = [], areBlackBoxes }: Pick<FaultTargets, 'replicated' | 'areBlackBoxes'>,
 ): RunMix {
-  const kinds = [...FAILOVER_KINDS, ...(allowed.steering?.failoverKinds ?? [])];
+  const kinds = [...FAILOVER_KINDS, 'lost-member'] as const;
   const hasFailovers = replicated.length > 0 && kinds.some((kind) => allowed.draws(kind));
   return (areBlackBoxes === true ? mixOfBlackBoxes : mixOf)(seed, hasFailovers);
 }
 
 export function drawRunFaults(
   streams: RandomStreams,
-  allowed: AllowedFaults,
-  targets: FaultTargets,
-  profile: ActivityProfile,
-): Fault[] {
-  const { steering } = allowed;
+  run: RunOptions,
+  purpose: DrawPurpose,
+): { timed: Fault[]; triggers: Trigger[]; rounds: Rounds | undefined } {
+  const { allowed, targets, profile, protocol } = run;
+  const random = streams.stream('faults/triggers');
+  const mix = runMixOf(allowed, streams.seed, targets);
+  const blackBoxSort = targets.areBlackBoxes ? mix.sort : undefined;
+  const hasTriggers = blackBoxSort === undefined ? drawsTriggers(random, purpose) : blackBoxSort === 'triggers';
+  const triggers = hasTriggers ? drawRunTriggers(random, run) : [];
+  const rounds = drawRounds(streams, mix, run);
+  // Rounds achieve little without partitions, and stop advancing once a protocol without timers goes idle.
+  const hasPartitions = rounds !== undefined && rounds.nodes.length > 1 && rounds.kinds.includes('partition');
+  const mayBeAlone = triggers.length > 0 || (hasPartitions && profile.timers.length > 0);
+  // Timed faults often spoil what triggers and rounds set up, but some bugs need both.
+  const isAlone = mayBeAlone && random.chance(500_000);
+  // Consecutive seeds work through all the calls, so skipping a targeted run would leave some untested.
+  const hasTimed = !isAlone || ('turn' in mix && allowed.draws('call-fault'));
+  const timed = hasTimed ? drawTimedFaults(streams, mix, run) : [];
+  if (protocol !== undefined && !isAlone && blackBoxSort !== 'failovers') {
+    const situations = pickSituations(streams, protocol.situations, undefined);
+    timed.push(...situations.filter((faults) => faults.every(({ kind }) => allowed.allowsInKit(kind))).flat());
+  }
+  return { timed, triggers, rounds };
+}
+
+/** Triggers need named moments, which only a kit or an extension provides. */
+function drawRunTriggers(random: RandomStream, { allowed, targets, protocol }: RunOptions): Trigger[] {
+  if (targets.areBlackBoxes && (protocol === undefined || random.chance(BLACK_BOX_TRIGGERS_PPM)))
+    return drawBlackBoxTriggers(random, allowed, targets);
+  return protocol === undefined ? [] : drawTriggers(random, protocol);
+}
+
+/** Rounds apply to state machines, and to processes that talk to each other. */
+function drawRounds(streams: RandomStreams, mix: RunMix, { targets, findRoundScope }: RunOptions): Rounds | undefined {
+  const scope = targets.peers?.length === 0 ? undefined : findRoundScope();
+  if (scope === undefined) return undefined;
+  const random = streams.stream('faults/rounds');
+  const hasProcesses = targets.peers !== undefined;
+  // With processes, most other sorts of run set up a specific situation, which rounds would spoil.
+  const hasRounds = hasProcesses ? mix.sort === 'targeted-and-swarm' : random.chance(ROUNDS_PPM);
+  if (!hasRounds) return undefined;
+  return { ...scope, style: random.next() >>> 0, ...(hasProcesses && { count: MAX_PROCESS_ROUNDS }) };
+}
+
+function drawTimedFaults(streams: RandomStreams, mix: RunMix, { allowed, targets, profile }: RunOptions): Fault[] {
   const runTargets = runTargetsOf(allowed, targets, profile);
   const targeter = allowed.draws('call-fault') ? new CallTargeter(runTargets) : undefined;
-  const mix = runMixOf(allowed, streams.seed, targets);
   const random = streams.stream('faults/aims');
   let targeted: Fault[] = [];
   if ('turn' in mix) targeted = targeter?.drawRun(random, mix.turn) ?? [];
   if (mix.sort === 'failovers') targeted = drawFailoverRun(random, mix.place, allowed, runTargets);
-  if (mix.sort === 'focus')
-    targeted = steering?.drawFocus(random, takeTurn(steering.focuses, mix.place), runTargets) ?? [];
+  if (mix.sort === 'focus' && allowed.steering !== undefined)
+    targeted = drawFocusedRun(random, takeTurn(FOCUSES, mix.place), runTargets);
   if (targeted.length > 0 && mix.sort !== 'targeted-and-swarm') return targeted;
   return [...targeted, ...drawScenarioSwarm(streams, targets, { allowed, profile, targeter })];
 }
 
-function runTargetsOf(allowed: AllowedFaults, targets: FaultTargets, profile: ActivityProfile): RunTargets {
+function runTargetsOf(allowed: AllowedFaults, targets: FaultTargets, profile: ActivityProfile): FocusOptions {
   // A program that survives a crash survives a kill too.
   const impliesKills = allowed.draws('crash') && !allowed.excludes('kill');
   return {
@@ -62,11 +122,17 @@ function runTargetsOf(allowed: AllowedFaults, targets: FaultTargets, profile: Ac
     ),
     proxyCodes: allowed.steering?.proxyCodes ?? [],
     stopsKnownNodes: allowed.limitsImpairment,
+    dependencies: targets.dependencies ?? [],
+    definitions: allowed.definitions,
+    draws: (kind) => allowed.draws(kind) && (kind !== 'lost-member' || targets.awaitsFailovers === true),
+    // A scenario that can't survive a sudden clock correction might not survive a gradual one either.
+    slewsClocks: allowed.allowsInKit('clock-slew') && allowed.allowsInKit('clock-correction'),
+    trustsMonotonicClocks: false,
   };
 }
 
 /** `place` counts the runs with failovers. They take the sorts that the scenario can have in turn. */
-function drawFailoverRun(random: RandomStream, place: number, allowed: AllowedFaults, targets: RunTargets): Fault[] {
+function drawFailoverRun(random: RandomStream, place: number, allowed: AllowedFaults, targets: FocusOptions): Fault[] {
   if (targets.areBlackBoxes === true)
     return drawOutageChains(random, place, {
       ...targets,
@@ -75,7 +141,7 @@ function drawFailoverRun(random: RandomStream, place: number, allowed: AllowedFa
       timeoutMicros: drawBlackBoxTimeout(random, allowed),
     });
   const kinds = FAILOVER_KINDS.filter((kind) => allowed.draws(kind));
-  const sorts = allowed.steering!.listFailovers(targets);
+  const sorts = listFailovers({ ...targets, memberGroups: targets.memberGroups! });
   if (kinds.length > 0) sorts.unshift((stream, turn) => drawFailovers(stream, turn, kinds, targets));
   if (sorts.length === 0) return [];
   const { item: draw, turn } = takeTurn(sorts, place);
@@ -86,7 +152,7 @@ function drawBlackBoxTimeout(random: RandomStream, allowed: AllowedFaults): Micr
   return random.pick(allowed.timeoutsOf(allowed.steering!.describeBlackBoxes()));
 }
 
-export function drawBlackBoxTriggers(random: RandomStream, allowed: AllowedFaults, targets: FaultTargets): Trigger[] {
+function drawBlackBoxTriggers(random: RandomStream, allowed: AllowedFaults, targets: FaultTargets): Trigger[] {
   const { servers } = targets;
   const { moments, rareMoments, progress, minUptimeMicros } = allowed.steering!.describeBlackBoxes();
   const rare = shuffled(random, rareMoments).slice(0, RARE_MOMENTS_PER_RUN);

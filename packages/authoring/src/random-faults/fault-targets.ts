@@ -19,4 +19,40 @@ export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'
   readonly usesLocalTime?: boolean;
   /** The duration of a run. No timeout counts as longer. */
   readonly durationMicros: Micros;
+  /** The groups that the user's programs connect to. */
+  readonly dependencies?: readonly Dependency[];
+  /** The groups that make up `replicated`. */
+  readonly memberGroups?: readonly MemberGroup[];
+  readonly longTimers?: LongTimers | undefined;
+  /** The group that runs the scenario's workload. */
+  readonly testGroup?: string;
+  /** Whether the run waits for a failover to finish. If not, no member is lost permanently. */
+  readonly awaitsFailovers?: boolean;
+}
+
+/** A group of processes that other nodes connect to. */
+export interface Dependency {
+  readonly nodes: readonly NodeId[];
+  readonly callers: readonly NodeId[];
+}
+
+/** One group of a replicated server. */
+export interface MemberGroup {
+  readonly nodes: readonly NodeId[];
+  /** All of the server's nodes, across its groups. */
+  readonly members: readonly NodeId[];
+  /** The subset of `nodes` that the server can afford to lose. */
+  readonly replaceable: readonly NodeId[];
+  /** The non-members that connect to the group, including the test process. */
+  readonly clients: readonly NodeId[];
+}
+
+/** Timers that fire after most runs have ended. Times are relative to the end of setup. */
+export interface LongTimers {
+  /** When each timer first fires, in ascending order. Only includes timers that a run can afford to wait for. */
+  readonly dueMicros: readonly Micros[];
+  /** The source locations that set the remaining timers, such as `src/jobs.ts:7`. */
+  readonly unreached: readonly string[];
+  /** The longest that a run can afford to wait. The busier the system, the shorter this is. */
+  readonly affordableMicros: Micros;
 }

@@ -2,7 +2,14 @@
  * Draws chains of outages for a cluster of black boxes. In a chain, each outage takes away the members that know most
  * about the one before. A campaign affords only a few such runs, so it cannot wait for rounds to do that by chance.
  */
-import { shuffled, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/sim-core';
+import {
+  shuffled,
+  type Fault,
+  type Micros,
+  type NodeId,
+  type RandomStream,
+  type RandomStreams,
+} from '@barksim/sim-core';
 import { drawShare } from './draw-triggers.ts';
 
 export const OUTAGE_KINDS = ['crash', 'kill', 'partition', 'pause'] as const;
@@ -99,4 +106,25 @@ function toFault(random: RandomStream, outage: Outage, options: OutageOptions): 
   const kind = kinds.includes(wanted) ? wanted : random.pick(kinds);
   if (kind !== 'partition') return { kind, nodes, ...times };
   return { kind, groups: [nodes, members.filter((node) => !nodes.includes(node))], ...times };
+}
+
+/** Fills the run with unrelated outages, each of up to half the members. For clusters whose timeouts are unknown. */
+export function drawMinorityOutages(
+  streams: RandomStreams,
+  { members, kinds, endMicros }: Pick<OutageOptions, 'members' | 'kinds' | 'endMicros'>,
+): Fault[] {
+  if (kinds.length === 0) return [];
+  const random = streams.stream('outages');
+  const longestMicros = Math.ceil(endMicros / random.pick([2, 4, 8]));
+  const drawGap = (): Micros => random.int(0, Math.floor(longestMicros / 2));
+  const faults: Fault[] = [];
+  for (let at = drawGap(); at < endMicros;) {
+    const others = shuffled(random, members);
+    const nodes = others.splice(0, random.int(1, Math.max(1, members.length >> 1)));
+    const kind = random.pick(kinds);
+    const until = Math.min(at + random.int(1, longestMicros), endMicros);
+    faults.push(kind === 'partition' ? { kind, groups: [nodes, others], at, until } : { kind, nodes, at, until });
+    at = until + drawGap();
+  }
+  return faults;
 }

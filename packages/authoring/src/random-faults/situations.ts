@@ -47,3 +47,19 @@ export function pickSituations<Cluster>(
   }
   return picked;
 }
+
+/**
+ * Picks at most one special run from a table. Entries are tried in order, each with its probability in `ppm`.
+ *
+ * @example
+ * import type { RandomStream } from 'barksim';
+ * import { pickSpecialRun } from 'barksim/protocols';
+ *
+ * const countClients = (random: RandomStream) => pickSpecialRun(random, [{ ppm: 100_000, clients: 20 }])?.clients ?? 3;
+ */
+export function pickSpecialRun<Run extends { readonly ppm: number }>(
+  random: RandomStream,
+  runs: readonly Run[],
+): Run | undefined {
+  return runs.find(({ ppm }) => random.chance(ppm));
+}

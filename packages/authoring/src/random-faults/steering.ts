@@ -1,10 +1,10 @@
 /** What a scenario and its extension declare about their random faults. `draw-run-faults.ts` does the rest. */
-import type { Fault, FaultKind, Micros, NodeId, RandomStream } from '@barksim/sim-core';
+import type { FaultKind, Micros, NodeId } from '@barksim/sim-core';
 import type { TriggerMoment, TriggerOptions } from './draw-triggers.ts';
 import type { FaultTargets } from './fault-targets.ts';
 import type { DrawableKind } from './kinds/generator.ts';
 import type { ActivityProfile } from './profile.ts';
-import type { Turn } from './run-mix.ts';
+import type { Situation } from './situations.ts';
 import type { TargetingOptions } from './targeted-faults.ts';
 
 /** The option `faults`, as far as random faults depend on it. `FaultPlan` implements it, and describes each member. */
@@ -24,24 +24,18 @@ export interface AllowedFaults {
 
 export type RunTargets = FaultTargets & TargetingOptions;
 
-/** Returns the faults of one sort of run. `turn` counts the runs of that sort, from 0. */
-export type DrawTurn = (random: RandomStream, turn: number) => Fault[];
-
 /** What only an extension knows about its nodes. */
 export interface FaultSteering {
   /** See `TargetingOptions.proxyCodes`. */
   readonly proxyCodes: readonly number[];
   /** Whether the swarms of the default faults have this kind. */
   isInSwarms(kind: FaultKind, targets: FaultTargets): boolean;
-  /** The situations that get runs of their own, in turn. One that is listed twice gets twice as many. */
-  readonly focuses: readonly string[];
-  /** Returns the faults of such a run, or none if it gets a swarm instead. */
-  drawFocus(random: RandomStream, focus: Turn<string>, targets: RunTargets): Fault[];
-  /** Further kinds for which replicated servers get runs with failovers. */
-  readonly failoverKinds: readonly FaultKind[];
-  /** Returns further sorts of runs with failovers. They take turns with those of `failovers.ts`. */
-  listFailovers(targets: RunTargets): DrawTurn[];
   describeBlackBoxes(): BlackBoxes;
+}
+
+/** What a kit knows about its protocol: the moments worth targeting, and its scripted situations. */
+export interface KnownProtocol extends TriggerOptions {
+  readonly situations: readonly Situation<undefined>[];
 }
 
 /** What can be seen of programs whose protocol is unknown. */

@@ -4,7 +4,8 @@ import { describe, expect, it } from 'vitest';
 import type { KitCluster } from '../../src/checks/kit.ts';
 import { raftKit, type RaftView } from '../../src/entries/raft.ts';
 import { raftMomentsOf } from '../../src/raft/moments.ts';
-import { drawSituations, electionTimeoutOf } from '../../src/raft/situations.ts';
+import { electionTimeoutOf, listSituations } from '../../src/raft/situations.ts';
+import { pickSituations } from '../../src/random-faults/situations.ts';
 import { entries } from './scripted-cluster.ts';
 
 it('each step in the life of a node has its moments', () => {
@@ -77,7 +78,8 @@ describe('with an election timeout of 1 s', () => {
       pick: (items) => items[0]!,
       chance: () => names.includes(name.replace('faults/raft/', '')),
     });
-    const faults = drawSituations({ stream } as RandomStreams, { ...CLUSTER, ...changes }, SECOND, mayRestart);
+    const situations = listSituations({ ...CLUSTER, ...changes }, SECOND, mayRestart);
+    const faults = pickSituations({ stream } as RandomStreams, situations, undefined);
     return [...new Set(faults.flat().map(describeFault))].join(', ');
   }
 

@@ -1,5 +1,5 @@
 import { defineScenario, liveness, type Scenario } from '@barksim/authoring';
-import { drawsTriggers } from '@barksim/authoring/protocols';
+import { drawsTriggers, pickSpecialRun } from '@barksim/authoring/protocols';
 import { PHASE_PPM, phaseMayLack } from '../swarm-phase.ts';
 import { barkfsChecks, barkfsCluster } from './cluster.ts';
 import { barkfsLiveness } from './liveness.ts';
@@ -16,6 +16,12 @@ import { LEASE_PRESSURE_PPM, withLeasePressure } from './swarm/lease-pressure.ts
 import { SCATTERED_ROT_COVERAGE, SCATTERED_ROT_PPM, withScatteredRot } from './swarm/scattered-rot.ts';
 import { withTriggers } from './swarm/triggers.ts';
 import { barkfsZoo } from './zoo/index.ts';
+
+const SPECIAL_RUNS = [
+  { ppm: LEASE_PRESSURE_PPM, adapt: withLeasePressure },
+  { ppm: EXPIRY_PRESSURE_PPM, adapt: withExpiryPressure },
+  { ppm: CHAIN_PPM, adapt: withFaultChains },
+];
 
 export const barkfsSwarm: Scenario = defineScenario({
   ...barkfsCluster,
@@ -94,9 +100,8 @@ export const barkfsSwarm: Scenario = defineScenario({
       const rot = streams.stream('plan/rot');
       if (rot.chance(SCATTERED_ROT_PPM)) return withScatteredRot(rot, plan);
       const random = streams.stream('plan/focus');
-      if (random.chance(LEASE_PRESSURE_PPM)) return withLeasePressure(random, plan);
-      if (random.chance(EXPIRY_PRESSURE_PPM)) return withExpiryPressure(random, plan);
-      if (random.chance(CHAIN_PPM)) return withFaultChains(random, plan);
+      const special = pickSpecialRun(random, SPECIAL_RUNS);
+      if (special !== undefined) return special.adapt(random, plan);
       return drawsTriggers(random, purpose) ? withTriggers(random, plan) : plan;
     },
     on: ['m', 'cs'],

@@ -3,6 +3,7 @@ import { defineScenario, liveness, type Check, type Scenario } from '@barksim/au
 import {
   drawsTriggers,
   pickSituations,
+  pickSpecialRun,
   type DrawPurpose,
   type Plan,
   type RandomStreams,
@@ -33,10 +34,14 @@ interface SwarmSettings extends RaftSettings {
   readonly focus?: 'lease-reads' | 'bare-majority';
 }
 
+const SPECIAL_RUNS = [
+  { focus: 'lease-reads', ppm: LEASE_READS_PPM, draw: (streams: RandomStreams) => drawLeaseReads(streams, true) },
+  { focus: 'bare-majority', ppm: BARE_MAJORITY_PPM, draw: drawBareMajority },
+] as const;
+
 function draw(streams: RandomStreams, _settings: unknown, purpose: DrawPurpose): Plan<SwarmSettings> {
-  const focus = streams.stream('plan/focus');
-  if (focus.chance(LEASE_READS_PPM)) return withFocus('lease-reads', drawLeaseReads(streams, true));
-  if (focus.chance(BARE_MAJORITY_PPM)) return withFocus('bare-majority', drawBareMajority(streams));
+  const special = pickSpecialRun(streams.stream('plan/focus'), SPECIAL_RUNS);
+  if (special !== undefined) return withFocus(special.focus, special.draw(streams));
   const random = streams.stream('plan/triggers');
   const hasTriggers = drawsTriggers(random, purpose);
   const usual = drawSettings(streams);

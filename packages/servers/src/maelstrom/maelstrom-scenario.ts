@@ -6,14 +6,12 @@ import {
   MINUTE,
   SECOND,
   type Check,
-  type Fault,
   type Micros,
   type NodeView,
-  type RandomStream,
   type Scenario,
 } from '@barksim/authoring';
-import { checkOf } from '@barksim/authoring/internal';
-import { ScenarioError, shuffled, type Plan } from '@barksim/sim-core';
+import { checkOf, drawMinorityOutages } from '@barksim/authoring/internal';
+import { ScenarioError, type Plan } from '@barksim/sim-core';
 import { describeProgram, type LinuxProgramOptions } from '../linux/linux-program.ts';
 import { NO_PORT, type ServerSetup } from '../supervised/launch.ts';
 import { clientOf, SETTLING_MICROS, type ClientState } from './client.ts';
@@ -58,11 +56,12 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
   const settlingMicros = workload.finalRead === undefined ? 0 : SETTLING_MICROS;
   const node = programNode(() => setupOf(program), workload.introduce);
   const services = Object.entries(KEY_VALUE_SERVICES).map(([id, each]) => [id, group(each, { names: [id], narrator })]);
+  const members = Array.from({ length: nodeCount }, (_, id) => id);
   return defineScenario<any, Settings>({
     name,
     settings: () => ({ loadMicros }),
     nodes: (settings: Settings) => ({
-      n: group(node, { names: Array.from({ length: nodeCount }, (_, at) => `n${at}`) }),
+      n: group(node, { names: members.map((id) => `n${id}`) }),
       c: group(clientOf(workload, settings.loadMicros), {
         count: nodeCount * (workload.clientsPerNode ?? 1),
         narrator,
@@ -72,7 +71,8 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
     faults: {
       on: ['n'],
       until: loadMicros + settlingMicros,
-      draw: (streams) => drawOutages(streams.stream('outages'), faults, nodeCount, loadMicros),
+      // As in Maelstrom, clients and services can always reach every node. Programs rely on that.
+      draw: (streams) => drawMinorityOutages(streams, { members, kinds: faults, endMicros: loadMicros }),
       simplifications: [(plan) => withHalfLoad(plan, settlingMicros)],
     },
     // A program may well need no other node.
@@ -92,27 +92,6 @@ export function maelstromScenario(options: MaelstromOptions): Scenario {
 function setupOf(program: LinuxProgramOptions): ServerSetup {
   const caller = { base: process.cwd(), locate: () => undefined };
   return { ...describeProgram(program, { port: NO_PORT, hasStreams: true }, caller)(), project: '/' };
-}
-
-/** As in Maelstrom, clients and services reach all nodes. Programs rely on that. */
-function drawOutages(
-  random: RandomStream,
-  kinds: readonly OutageKind[],
-  nodeCount: number,
-  endMicros: Micros,
-): Fault[] {
-  if (kinds.length === 0) return [];
-  const longestMicros = Math.ceil(endMicros / random.pick([2, 4, 8]));
-  const drawGap = (): Micros => random.int(0, Math.floor(longestMicros / 2));
-  const faults: Fault[] = [];
-  for (let at = drawGap(); at < endMicros;) {
-    const others = shuffled(random, [...Array.from({ length: nodeCount }).keys()]);
-    const nodes = others.splice(0, random.int(1, Math.max(1, nodeCount >> 1)));
-    const [kind, until] = [random.pick(kinds), Math.min(at + random.int(1, longestMicros), endMicros)];
-    faults.push(kind === 'partition' ? { kind, groups: [nodes, others], at, until } : { kind, nodes, at, until });
-    at = until + drawGap();
-  }
-  return faults;
 }
 
 function withHalfLoad(plan: Plan<Settings>, settlingMicros: Micros): Plan<Settings> | undefined {

@@ -11,6 +11,7 @@ import {
   type ActivityProfile,
   type Cluster,
   type ExtendedScenario,
+  type LongTimers,
   type ProfilingSetup,
 } from '@barksim/authoring/internal';
 import { MINUTE, ScenarioError, SECOND, type Micros, type Plan } from '@barksim/sim-core';
@@ -20,7 +21,7 @@ import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
 import { progressOf, type TesterOptions } from '../workload/test-contract.ts';
 import { findBlackBoxClusters, measureElectionTimeout } from './election-timeout.ts';
 import { LineKinds } from './line-kinds.ts';
-import { LongTimerWatch, type LongTimers } from './long-timers.ts';
+import { LongTimerWatch } from './long-timers.ts';
 import { PortWatch } from './ports.ts';
 import { refuseUnmetReady } from './unmet-ready.ts';
 import { findReplicated, learnTraffic, type Traffic } from './traffic.ts';

@@ -1,17 +1,8 @@
 /** Learns when the long timers of the programs fire. Most runs end before that, so no fault would meet their work. */
+import type { LongTimers } from '@barksim/authoring/internal';
 import type { Timeout } from '@barksim/processes';
 import { HOUR, SECOND, type Micros } from '@barksim/sim-core';
 import type { OpenRun } from '@barksim/sim-core/internal';
-
-/** Times count from the end of the setup. */
-export interface LongTimers {
-  /** The first turn of each timer that a run can afford to wait for, earliest first. */
-  readonly dueMicros: readonly Micros[];
-  /** The places that set the other timers, such as `src/jobs.ts:7`. */
-  readonly unreached: readonly string[];
-  /** The longest wait that a run can afford. A busy system has a short one. */
-  readonly affordableMicros: Micros;
-}
 
 /** Shorter timers fire during the faults of most runs. */
 const SHORTEST_MICROS: Micros = 5 * SECOND;

@@ -1,8 +1,7 @@
-import { takeTurn } from '@barksim/authoring/internal';
+import { listFailovers, takeTurn, type FailoverOptions } from '@barksim/authoring/internal';
 import { expect, it } from 'vitest';
 import { defineScenario, type ScenarioOptions } from '@barksim/authoring';
 import { callFromEventLoop, learnAndDraw, SECOND, SeededStreams, type Fault } from '@barksim/sim-core';
-import { listFailovers, type FailoverOptions } from '../../src/faults/targeting/failover-runs.ts';
 import { drawSteps, type FaultNeeds } from '../../src/workload/draw-workload.ts';
 import { processOf } from '../support/run-programs.ts';
 

@@ -1,12 +1,20 @@
 /** The faults of focused runs and failover runs, at both ends of their random ranges. */
-import { drawKind, takeTurn } from '@barksim/authoring/internal';
+import {
+  drawFocusedRun,
+  drawKind,
+  FOCUSES,
+  listFailovers,
+  planOutages,
+  stallsMicrosFor,
+  takeTurn,
+  withGenerator,
+  type Focus,
+} from '@barksim/authoring/internal';
 import { HOUR, MINUTE, SECOND } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
-import { findMemberGroups, listFailovers } from '../../src/faults/targeting/failover-runs.ts';
-import { drawFocusedRun, FOCUSES, stallsMicrosFor, type Focus } from '../../src/faults/targeting/focused-runs.ts';
-import { planOutages } from '../../src/faults/targeting/lasting-outage.ts';
 import { SERVICE_FAULTS } from '../../src/faults/kinds/all.ts';
 import { databaseLoadOf } from '../../src/faults/kinds/databases.ts';
+import { findMemberGroups } from '../../src/faults/targeting/fault-targets.ts';
 import { HIGHEST, LOWEST } from '../support/extreme-random.ts';
 
 const during = (from: number, until: number) => ({ at: Math.round(from * SECOND), until: Math.round(until * SECOND) });
@@ -31,6 +39,8 @@ const SHOP = {
   groups: { shop: [0], test: [4] },
   nodeKinds: [[], ['database'], ['database'], []].map((features) => ({ features })),
   dateReaders: [0],
+  testGroup: 'test',
+  definitions: SERVICE_FAULTS.map(withGenerator),
   dependencies: [
     { nodes: [1, 2], callers: [0] },
     { nodes: [3], callers: [0] },
@@ -204,7 +214,7 @@ it.each([
   ['stalled-threads', { ppm: 50_000, maxMicros: 5_000 }, 'of 0,1,2 stall for up to 1s'],
   ['batched-inputs', { maxMicros: 5_000, ...during(0, 60) }, 'of 0,1,2 wait for up to 100ms'],
 ])('the fault %s ranges from %j to "%s"', (kind, lowest, highest) => {
-  const definition = SERVICE_FAULTS.find((each) => each.kind === kind)!;
+  const definition = SHOP.definitions.find((each) => each.kind === kind)!;
   const [low, high] = [LOWEST, HIGHEST].flatMap((random) =>
     drawKind(definition, { random, cluster: SHOP, ...during(1, 2) } as never),
   );

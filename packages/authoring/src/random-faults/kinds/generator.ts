@@ -30,8 +30,8 @@ export type Generators = { readonly [Kind in FaultKind]?: FaultGenerator<Fault &
 /** A kind of fault with its generator. */
 export type DrawableKind = FaultDefinition & FaultGenerator;
 
-/** A kind that an extension adds. It declares its generator beside its definition. */
-export type AddedFaultKind<F = any> = ProgramFaultKind<F> & FaultGenerator<F>;
+/** The definition of a fault kind that an extension adds. Its generator is in `programs.ts`. */
+export type AddedFaultKind<Kind extends FaultKind> = ProgramFaultKind<Extract<Fault, { kind: Kind }>>;
 
 /** Runs the generator of a kind. */
 export function drawKind(definition: DrawableKind, drawing: FaultDrawing): readonly Fault[] {

@@ -14,6 +14,7 @@
 import { MILLISECOND, SECOND, type Fault, type FaultKind, type NodeId, type RandomStream } from '@barksim/authoring';
 import {
   drawnKinds,
+  drawSeries,
   drawSwarmFaults,
   pickSituations,
   shuffled,
@@ -41,10 +42,7 @@ function exceptionsFor({ masters, chunkServers }: Pick<BarkfsOptions, 'masters' 
     'restart-as': false,
     // `drawClockDrift` draws this kind, within the bound.
     'clock-drift': false,
-    'crash-and-wipe': {
-      frequency: 'often',
-      draw: ({ random, at, until }) => [{ kind: 'crash-and-wipe', nodes: [random.pick(chunkServers)], at, until }],
-    },
+    'crash-and-wipe': { frequency: 'often', servers: chunkServers },
     'wipe-disk': { servers: chunkServers },
     'latent-sector': { servers: chunkServers },
     'bit-rot': { frequency: 'often', draw: (drawing) => drawChunkRot(drawing, chunkServers) },
@@ -163,12 +161,11 @@ function drawClientRestarts(random: RandomStream, { masters, chunkServers, nodeC
   const from = random.int(SECOND, QUIET_FROM_MICROS - 3 * SECOND);
   const until = from + random.int(1_000, 3_000) * MILLISECOND;
   const afterMicros = random.pick([100, 400, 1_000]) * MILLISECOND;
-  const faults: Fault[] = [
+  const times = { first: from, gap: [200, 1_000, MILLISECOND], endMicros: until } as const;
+  return [
     { kind: 'replay', ppm: 200_000, afterMicros, spreadMicros: afterMicros, from: [client], at: from, until },
+    ...drawSeries(random, times, ({ at }) => [{ kind: 'restart', nodes: [client], loss: 'process', at }]),
   ];
-  for (let at = from; at < until; at += random.int(200, 1_000) * MILLISECOND)
-    faults.push({ kind: 'restart', nodes: [client], loss: 'process', at });
-  return faults;
 }
 
 /** Draws at most one drift per node, because drifts add up. The sum stays within the bound. */

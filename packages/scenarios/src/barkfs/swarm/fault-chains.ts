@@ -3,7 +3,7 @@
  * Faults that are drawn independently rarely do.
  */
 import { MILLISECOND, SECOND, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/authoring';
-import { findFaultDefinition, type Plan } from '@barksim/authoring/protocols';
+import { drawSeries, findFaultDefinition, type Plan } from '@barksim/authoring/protocols';
 import { REPLICA_FILE_PREFIX } from '@barksim/barkfs-nodes/barkfs';
 import { changeWorkloads, clusterOptions, type BarkfsSettings } from '../settings.ts';
 import { QUIET_FROM_MICROS } from './draw-settings.ts';
@@ -86,7 +86,7 @@ function drawLateMessages({ random, server, masters }: Target): Fault[] {
   const replay = { kind: 'replay', ppm: 1_000_000, afterMicros, spreadMicros: afterMicros, ...window } as const;
   const faults: Fault[] = [{ ...replay, from: masters, to: [server] }];
   if (random.chance(300_000)) faults.push({ ...replay, from: [server], to: masters });
-  for (let at = SECOND; at < window.until; at += random.int(50, 400) * MILLISECOND)
-    faults.push({ kind: 'bit-rot', node: server, filePrefix: REPLICA_FILE_PREFIX, at });
-  return faults;
+  const times = { first: SECOND, gap: [50, 400, MILLISECOND], endMicros: window.until } as const;
+  const rot = { kind: 'bit-rot', node: server, filePrefix: REPLICA_FILE_PREFIX } as const;
+  return [...faults, ...drawSeries(random, times, ({ at }) => [{ ...rot, at }])];
 }

@@ -3,7 +3,7 @@
  */
 import { RAFT_MESSAGE_TYPES } from '@barksim/barkfs-nodes/raft';
 import { MILLISECOND, SECOND, type Fault, type NodeId, type RandomStream } from '@barksim/authoring';
-import { CRASH_POINTS, type Situation } from '@barksim/authoring/protocols';
+import { CRASH_POINTS, drawSeries, type Situation } from '@barksim/authoring/protocols';
 import type { RaftSettings } from '../settings.ts';
 import { FAULTS_END_MICROS } from '../settings.ts';
 
@@ -40,13 +40,11 @@ function drawClientRestarts(random: RandomStream, { raft, clientCount }: RaftSet
   const until = Math.min(from + random.int(500, 3_000) * MILLISECOND, FAULTS_END_MICROS);
   const afterMicros = random.pick([50, 150, 400]) * MILLISECOND;
   const ppm = random.pick([100_000, 500_000]);
-  const faults: Fault[] = [
+  const times = { first: from, gap: [100, 600, MILLISECOND], endMicros: until } as const;
+  return [
     { kind: 'replay', ppm, afterMicros, spreadMicros: afterMicros, from: [client], at: from, until },
+    ...drawSeries(random, times, ({ at }) => [{ kind: 'restart', nodes: [client], loss: drawLoss(random), at }]),
   ];
-  for (let at = from; at < until; at += random.int(100, 600) * MILLISECOND) {
-    faults.push({ kind: 'restart', nodes: [client], loss: drawLoss(random), at });
-  }
-  return faults;
 }
 
 /** Erases the disk of a node around the time when an operator removes it. A later task may add the node again. */
@@ -100,12 +98,11 @@ function drawVoterWithoutLeader(random: RandomStream, { raft }: RaftSettings): F
   for (let node = 0; node < raft.clusterSize; node += 1) if (node !== voter) others.push(node);
   const at = random.int(300 * MILLISECOND, FAULTS_END_MICROS - 2 * SECOND);
   const until = at + random.int(500, 2_000) * MILLISECOND;
-  const faults: Fault[] = [{ kind: 'partial-partition', pairs: [['leader', voter]], at, until }];
-  for (let next = at; next < until; next += random.int(20, 200) * MILLISECOND) {
+  const restarts = drawSeries(random, { first: at, gap: [20, 200, MILLISECOND], endMicros: until }, (window) => {
     const node = random.chance(500_000) ? 'best-follower' : random.pick(others);
-    faults.push({ kind: 'restart', nodes: [node], loss: drawLoss(random), at: next });
-  }
-  return faults;
+    return [{ kind: 'restart', nodes: [node], loss: drawLoss(random), at: window.at }];
+  });
+  return [{ kind: 'partial-partition', pairs: [['leader', voter]], at, until }, ...restarts];
 }
 
 function drawLoss(random: RandomStream): 'process' | 'power' {

@@ -1,11 +1,11 @@
 /** The kinds of faults that services add to those of the engine. */
-import type { AddedFaultKind } from '@barksim/authoring/internal';
+import type { ProgramFaultKind } from '@barksim/sim-core';
 import { DATABASE_FAULTS } from './databases.ts';
 import { lostMember } from './lost-member.ts';
 import { PROCESS_FAULTS } from './processes.ts';
 import { THREAD_FAULTS } from './threads.ts';
 
-export const SERVICE_FAULTS: readonly AddedFaultKind[] = [
+export const SERVICE_FAULTS: readonly ProgramFaultKind[] = [
   ...DATABASE_FAULTS,
   ...PROCESS_FAULTS,
   lostMember,

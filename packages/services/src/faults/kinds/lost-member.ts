@@ -1,18 +1,12 @@
 /** The only drawn fault that never ends. The checks at the end of its run judge the service without the member. */
 import type { AddedFaultKind } from '@barksim/authoring/internal';
 import type { ProcessState } from '@barksim/processes';
-import { NODES_FIELD, type Micros, type Target } from '@barksim/sim-core';
-
-export interface LostMemberFault {
-  readonly kind: 'lost-member';
-  readonly at: Micros;
-  readonly nodes: readonly Target[];
-}
+import { NODES_FIELD } from '@barksim/sim-core';
 
 const lostStates = new WeakSet<ProcessState>();
 
 /** The connections close first, so that clients need no timeout to notice. `dead-connection` tests that. */
-export const lostMember: AddedFaultKind<LostMemberFault> = {
+export const lostMember: AddedFaultKind<'lost-member'> = {
   kind: 'lost-member',
   family: 'processes',
   summary: 'a member of a replicated server closes its connections, and its machine never answers again',
@@ -20,8 +14,6 @@ export const lostMember: AddedFaultKind<LostMemberFault> = {
   fields: [NODES_FIELD],
   needs: 'connections',
   isMomentary: true,
-  // A swarm might lose several members. Only runs with failovers have this kind.
-  draw: () => [],
   impairs: ({ nodes }) => nodes,
   onShutdown: (state) => void lostStates.add(state),
   inWords: ({ nodes }, namesOf) => `${namesOf(nodes)} shuts down and never returns, so its clients must fail over`,
@@ -30,12 +22,4 @@ export const lostMember: AddedFaultKind<LostMemberFault> = {
 /** Whether the fault `lost-member` has hit the node with this state. */
 export function isLostMember(state: ProcessState): boolean {
   return lostStates.has(state);
-}
-
-declare global {
-  namespace Barksim {
-    interface Faults {
-      'lost-member': LostMemberFault;
-    }
-  }
 }

@@ -1,27 +1,15 @@
 /** Decides which services the drawn faults affect, from the options of a scenario and from its profile. */
-import type { Cluster, FaultPlan, FaultTargets } from '@barksim/authoring/internal';
+import type { Cluster, Dependency, FaultPlan, FaultTargets, MemberGroup } from '@barksim/authoring/internal';
 import type { FaultKind, NodeId } from '@barksim/sim-core';
 import { findBlackBoxClusters } from '../../profile/election-timeout.ts';
 import type { ServiceProfile } from '../../profile/learn-profile.ts';
 import { findReplicated, groupsWith, withoutReadyMade, type GroupPath, type Traffic } from '../../profile/traffic.ts';
 import { TEST_NODE } from '../../workload/planned-steps.ts';
-import type { MemberGroup } from './failover-runs.ts';
 
-/** A group of processes to which others connect. */
-export interface Dependency {
-  readonly nodes: readonly NodeId[];
-  readonly callers: readonly NodeId[];
-}
-
-/** The cluster, as far as the faults of services depend on it. */
-export interface ServiceTargets extends Pick<
-  FaultTargets,
-  'deployed' | 'paths' | 'dateReaders' | 'dateChanges' | 'usesLocalTime' | 'replicated' | 'areBlackBoxes' | 'peers'
-> {
-  /** The groups to which the user's programs connect. */
-  readonly dependencies?: readonly Dependency[];
-  /** The groups of `replicated`. */
-  readonly memberGroups?: readonly MemberGroup[];
+/** A server whose nodes take over from each other. */
+export interface ReplicatedProgram {
+  /** Returns the nodes that can be lost, one at most, because the others would take over their clients. */
+  listReplaceable(group: string, cluster: Pick<Cluster, 'roster' | 'programs'>): readonly NodeId[];
 }
 
 const OBSERVED_KINDS: readonly FaultKind[] = [
@@ -51,6 +39,28 @@ export function findFailoverTargets(
   return sets.filter((members) => members.some((node) => servers.includes(node)));
 }
 
+export function findMemberGroups(
+  replicated: readonly (readonly NodeId[])[],
+  { paths }: Traffic,
+  cluster: Cluster,
+): MemberGroup[] {
+  const { groups } = cluster.roster;
+  const replaceable = Object.entries(cluster.programs).flatMap(
+    ([group, program]) => (program as Partial<ReplicatedProgram>).listReplaceable?.(group, cluster) ?? [],
+  );
+  return Object.entries(groups).flatMap(([group, nodes]) => {
+    const members = replicated.find((each) => each.includes(nodes[0]!));
+    if (members === undefined) return [];
+    const callers = paths.flatMap(([from, to]) => (to === group ? (groups[from] ?? []) : []));
+    return {
+      nodes,
+      members,
+      replaceable: nodes.filter((node) => replaceable.includes(node)),
+      clients: callers.filter((node) => !members.includes(node)),
+    };
+  });
+}
+
 /** Returns the user's Node.js processes that call each other: within a group, or two groups in both directions. */
 export function findPeers({ on }: FaultPlan, contacts: readonly GroupPath[], cluster: Cluster): NodeId[] {
   const paths = withoutReadyMade(contacts, cluster);
@@ -67,7 +77,7 @@ export class TargetFinder {
   readonly #traffic: Traffic;
   /** The time zones whose calendar the start of a run may follow. */
   readonly #zones: readonly string[];
-  #dateChanges: ServiceTargets['dateChanges'];
+  #dateChanges: FaultTargets['dateChanges'];
 
   constructor(faults: FaultPlan, traffic: Traffic, hasStartDate: boolean) {
     this.#faults = faults;
@@ -76,7 +86,7 @@ export class TargetFinder {
     this.#zones = hasStartDate || !faults.allows('start-date') ? [] : [...new Set(zones)];
   }
 
-  find(cluster: Cluster): ServiceTargets {
+  find(cluster: Cluster): Partial<FaultTargets> {
     const { on } = this.#faults;
     const readyMade = cluster.readyMadeGroups;
     // The user does not deploy a server such as Redis, and relies on its clock.
@@ -102,7 +112,7 @@ export class TargetFinder {
     });
   }
 
-  #findPaths(cluster: Cluster): NonNullable<ServiceTargets['paths']> {
+  #findPaths(cluster: Cluster): NonNullable<FaultTargets['paths']> {
     const { groups } = cluster.roster;
     const { paths, idlePaths } = this.#traffic;
     return withoutReadyMade(paths, cluster).flatMap(([from, to]) => {
@@ -112,7 +122,7 @@ export class TargetFinder {
     });
   }
 
-  #findDateChanges({ nodeKinds }: Cluster): NonNullable<ServiceTargets['dateChanges']> {
+  #findDateChanges({ nodeKinds }: Cluster): NonNullable<FaultTargets['dateChanges']> {
     return [...new Set(nodeKinds)].flatMap((kind) => this.#zones.flatMap((zone) => kind.findDateChanges?.(zone) ?? []));
   }
 }

@@ -1,35 +1,25 @@
 /** Declares what random faults need to know about services, and what they need from a workload. */
 import {
+  FOCUSES,
+  planFirstOutage,
+  planOutages,
   runMixOf,
+  stallsMicrosFor,
   takeTurn,
   type BlackBoxes,
   type Cluster,
-  type DrawTurn,
   type ExtendedScenario,
   type FaultPlan,
   type FaultSteering,
   type FaultTargets,
-  type TargetingOptions,
 } from '@barksim/authoring/internal';
-import {
-  MILLISECOND,
-  SECOND,
-  type Fault,
-  type FaultKind,
-  type Plan,
-  type RandomStream,
-  type RandomStreams,
-} from '@barksim/sim-core';
+import { MILLISECOND, SECOND, type FaultKind, type Plan } from '@barksim/sim-core';
 import { profileOf } from '../../profile/learn-profile.ts';
 import type { FaultNeeds } from '../../workload/draw-workload.ts';
+import { TEST_NODE } from '../../workload/planned-steps.ts';
 import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
 import { PROCESS_FAULTS } from '../kinds/processes.ts';
-import { findMemberGroups, listFailovers } from './failover-runs.ts';
-import { findFailoverTargets, findPeers, needsProfile, TargetFinder, type ServiceTargets } from './fault-targets.ts';
-import { drawFocusedRun, FOCUSES, stallsMicrosFor, type FocusedRun } from './focused-runs.ts';
-import { planFirstOutage, planOutages } from './lasting-outage.ts';
-
-type Targets = FaultTargets & ServiceTargets;
+import { findFailoverTargets, findMemberGroups, findPeers, needsProfile, TargetFinder } from './fault-targets.ts';
 
 /** The default faults have these kinds only in runs with a focus. */
 const FOCUSED_KINDS: readonly FaultKind[] = [
@@ -39,7 +29,7 @@ const FOCUSED_KINDS: readonly FaultKind[] = [
   'lost-member',
 ];
 /** Among black boxes, these kinds would only test the test's own client. */
-const KINDS_OF_CLIENTS: readonly string[] = [
+const CLIENT_KINDS: readonly string[] = [
   'call-fault',
   'start-date',
   'idle-drop',
@@ -62,8 +52,6 @@ const BLACK_BOX_MOMENTS: BlackBoxes['moments'] = [
 const GUESSED_TIMEOUTS = [300 * MILLISECOND, SECOND, 2 * SECOND];
 
 export class ServiceFaults implements FaultSteering {
-  readonly focuses = FOCUSES;
-  readonly failoverKinds = ['lost-member'] as const;
   readonly proxyCodes: readonly number[] = [...PROXY_ANSWERS.keys()];
   readonly #scenario: ExtendedScenario;
   readonly #faults: FaultPlan;
@@ -74,13 +62,19 @@ export class ServiceFaults implements FaultSteering {
     this.#faults = scenario.faults;
   }
 
-  findTargets(cluster: Cluster): ServiceTargets {
+  findTargets(cluster: Cluster): Partial<FaultTargets> {
     const profile = profileOf(this.#scenario);
     const { traffic, contacts } = profile;
     const replicated = findFailoverTargets(this.#faults, profile, cluster);
-    const memberGroups = findMemberGroups(replicated, traffic, cluster);
-    const peers = findPeers(this.#faults, contacts, cluster);
-    const targets = { replicated, memberGroups, areBlackBoxes: cluster.hasOnlyBlackBoxes, peers };
+    const targets = {
+      replicated,
+      memberGroups: findMemberGroups(replicated, traffic, cluster),
+      areBlackBoxes: cluster.hasOnlyBlackBoxes,
+      peers: findPeers(this.#faults, contacts, cluster),
+      longTimers: profile.longTimers,
+      testGroup: TEST_NODE,
+      awaitsFailovers: profile.pace !== undefined,
+    };
     if (!needsProfile(this.#faults, cluster)) return targets;
     const hasStartDate = this.#scenario.startDateMillis !== undefined;
     this.#targetFinder ??= new TargetFinder(this.#faults, traffic, hasStartDate);
@@ -99,33 +93,14 @@ export class ServiceFaults implements FaultSteering {
     };
   }
 
-  isInSwarms(kind: FaultKind, targets: Targets): boolean {
+  isInSwarms(kind: FaultKind, targets: FaultTargets): boolean {
     // A swarm's delays are far below an election timeout. Triggers scale theirs.
     if (kind === 'slow-link') return profileOf(this.#scenario).electionMicros === undefined;
-    return !FOCUSED_KINDS.includes(kind) && !(targets.areBlackBoxes === true && KINDS_OF_CLIENTS.includes(kind));
-  }
-
-  drawFocus(random: RandomStream, run: FocusedRun, options: Targets & TargetingOptions): Fault[] {
-    return drawFocusedRun(random, run, {
-      ...options,
-      dependencies: options.dependencies ?? [],
-      longTimers: profileOf(this.#scenario).longTimers,
-      draws: (kind) => this.#faults.draws(kind),
-      // A scenario that does not survive a correction of its clocks may not survive a gradual one either.
-      slewsClocks: this.#faults.allowsInKit('clock-slew') && this.#faults.allowsInKit('clock-correction'),
-      trustsMonotonicClocks: false,
-    });
-  }
-
-  listFailovers(options: Targets & TargetingOptions): DrawTurn[] {
-    // Only a test waits for the end of a failover.
-    const draws = (kind: FaultKind): boolean =>
-      this.#faults.draws(kind) && (kind !== 'lost-member' || profileOf(this.#scenario).pace !== undefined);
-    return listFailovers({ ...options, memberGroups: options.memberGroups!, draws });
+    return !FOCUSED_KINDS.includes(kind) && !(targets.areBlackBoxes === true && CLIENT_KINDS.includes(kind));
   }
 
   /** Returns what the faults of a run need from its workload. */
-  needsOf(plan: Plan, { seed }: RandomStreams): FaultNeeds {
+  needsOf(plan: Plan, seed: string): FaultNeeds {
     if (!this.#faults.isDrawn) return { timeouts: [], load: 'usual' };
     const targets = this.findTargets(this.#scenario.clusterFor(plan));
     const { affordableMicros } = profileOf(this.#scenario).longTimers!;
@@ -138,7 +113,7 @@ export class ServiceFaults implements FaultSteering {
     };
   }
 
-  #needsOfMix(targets: ServiceTargets, seed: string): Partial<FaultNeeds> {
+  #needsOfMix(targets: Partial<FaultTargets>, seed: string): Partial<FaultNeeds> {
     const mix = runMixOf(this.#faults, seed, targets);
     const profile = profileOf(this.#scenario);
     if (profile.electionMicros !== undefined) {
@@ -148,11 +123,8 @@ export class ServiceFaults implements FaultSteering {
     if (mix.sort === 'failovers' || mix.sort === 'triggers')
       return { load: 'spread', minMicros: this.#faults.failoverMicros };
     const focus = mix.sort === 'focus' ? takeTurn(FOCUSES, mix.place).item : undefined;
-    if (
-      (focus === 'slow-calls' || focus === 'slow-sinks' || focus === 'busy-deploy') &&
-      this.#faults.draws('call-fault')
-    )
-      return { load: 'busy' };
+    const slowsCalls = focus === 'slow-calls' || focus === 'slow-sinks' || focus === 'busy-deploy';
+    if (slowsCalls && this.#faults.draws('call-fault')) return { load: 'busy' };
     if (focus === 'long-outage' && this.#hasOutages(targets)) return { load: 'long' };
     const longTimers = profile.longTimers!;
     if (focus === 'stalls' && this.#faults.draws('stalls') && (targets.dateReaders ?? []).length > 0)
@@ -163,7 +135,7 @@ export class ServiceFaults implements FaultSteering {
     return { minMicros: planOutages(longTimers).at(-1)!.until, unreachedTimers: longTimers.unreached };
   }
 
-  #hasOutages({ dependencies = [] }: ServiceTargets): boolean {
+  #hasOutages({ dependencies = [] }: Partial<FaultTargets>): boolean {
     return this.#faults.draws('refused-connections') && dependencies.length > 0;
   }
 }

@@ -1,30 +1,21 @@
 /**
- * The situations that get runs of their own. Some bugs need more than a fault at one call, and a swarm hides
- * them, because its crashes and deploys erase the state that has gone wrong.
+ * Draws focused runs, each of which sets up a single situation. Some bugs need more than a fault on one call, yet a
+ * swarm hides them, because its crashes and deploys wipe out the broken state.
  *
  * | focus | finds mistakes in |
  * |---|---|
  * | `outage` | reconnects, and retries that give up |
  * | `slow-calls` | the order of concurrent work (Node.fz: Davis et al., EuroSys 2017) |
  * | `slow-sinks` | the same, and code that starts to read a body after its connection has ended |
- * | `busy-deploy` | the handler of SIGTERM |
- * | `long-outage` | circuit breakers, backoff, and queues that fill |
- * | `start-in-outage` | the start of a program |
+ * | `busy-deploy` | SIGTERM handlers |
+ * | `long-outage` | circuit breakers, backoff, and queues that fill up |
+ * | `start-in-outage` | startup code |
  * | `lasting-outage` | periodic jobs, and the code after the last retry |
- * | `closing-outage` | retries that take an accepted connection for a success |
- * | `dead-connection` | heartbeats, timeouts that keep their connection, and the cleanup after half an upload |
- * | `stalls` | code that expects two readings of the date to agree, or a timer to be punctual by the date |
- * | `clocks-back` | durations that the wall clock measures |
+ * | `closing-outage` | retries that mistake an accepted connection for success |
+ * | `dead-connection` | heartbeats, timeouts that leave the connection open, and cleanup after a partial upload |
+ * | `stalls` | code that expects two clock reads to match, or timers to agree with the wall clock |
+ * | `clocks-back` | durations measured with the wall clock |
  */
-import {
-  builtInKind,
-  drawKind,
-  onNodesWith,
-  type ProfiledCall,
-  type SwarmCluster,
-  type TargetingOptions,
-  type Turn,
-} from '@barksim/authoring/internal';
 import {
   HOUR,
   MILLISECOND,
@@ -37,13 +28,17 @@ import {
   type Micros,
   type RandomStream,
 } from '@barksim/sim-core';
-import type { LongTimers } from '../../profile/long-timers.ts';
-import { TEST_NODE } from '../../workload/planned-steps.ts';
-import { deadConnection, dualStack, noKeepAlive, slowThreadPool } from '../kinds/processes.ts';
-import type { Dependency } from './fault-targets.ts';
+import { onNodesWith } from '../draw-swarm-faults.ts';
+import type { Dependency, LongTimers } from '../fault-targets.ts';
+import { builtInKind } from '../kinds/built-in.ts';
+import type { SwarmCluster } from '../kinds/drawing.ts';
+import { drawKind, type DrawableKind } from '../kinds/generator.ts';
+import type { ProfiledCall } from '../profile.ts';
+import type { Turn } from '../run-mix.ts';
+import type { RunTargets } from '../steering.ts';
 import { FIRST_OUTAGE_MICROS, planFirstOutage, planOutages } from './lasting-outage.ts';
 
-/** The runs with a focus take these in turn. */
+/** Focused runs cycle through this list. */
 export const FOCUSES = [
   'outage',
   'dead-connection',
@@ -61,30 +56,30 @@ export const FOCUSES = [
 
 export type Focus = (typeof FOCUSES)[number];
 
-/** The outages start their turns at different dependencies, so that early seeds reach more of them. */
+/** Each type of outage starts with a different dependency, so that the first few seeds cover more of them. */
 const FIRST_DEPENDENCY: Partial<Record<Focus, number>> = { 'long-outage': 2, 'start-in-outage': 4 };
 
 const MAX_ABORTED_UPLOADS = 12;
 const MAX_SLOW_CALLS = 24;
-/** A slow call takes at most this long, so that it seldom reaches a timeout that the profiling run has not shown. */
+/** Caps the delay of a slow call, so that it rarely hits a timeout that the profiling run didn't reveal. */
 const MAX_DELAY_MICROS: Micros = 900 * MILLISECOND;
 export const RESTART_MICROS: Micros = 50 * MILLISECOND;
-/** A timer of one second is then early by more than the millisecond in which dates count. */
+/** Enough for a one-second timer to look more than a millisecond early, which is the resolution of `Date`. */
 const SLEW_PPM = 3_000;
-/** A run with stalls lasts at least this long, and waits at most that long for a timer. */
+/** A run with stalls lasts for `least`, plus up to `most` to wait for long timers. */
 const STALLS_MICROS = { least: 30 * SECOND, most: 5 * MINUTE };
 
-export interface FocusOptions extends TargetingOptions, SwarmCluster {
+export interface FocusOptions extends RunTargets, Pick<SwarmCluster, 'trustsMonotonicClocks'> {
   readonly dependencies: readonly Dependency[];
-  readonly longTimers: LongTimers | undefined;
+  readonly definitions: readonly DrawableKind[];
   /** Whether the scenario draws this kind of fault. */
   readonly draws: (kind: FaultKind) => boolean;
   /** Whether the scenario lets a wall clock lose time gradually. */
   readonly slewsClocks: boolean;
 }
 
-/** `turn` counts the runs with this focus. They take the dependencies, or the deployed groups, in turn. */
-export type FocusedRun = Turn<Focus>;
+/** `turn` counts the earlier runs with this focus, and selects the dependency or the group to deploy. */
+type FocusedRun = Turn<Focus>;
 
 type DrawFocus = (random: RandomStream, options: FocusOptions, run: FocusedRun) => Fault[];
 
@@ -105,19 +100,19 @@ const GENERATORS: Record<Focus, DrawFocus> = {
   'clocks-back': drawClocksBack,
 };
 
-/** Returns the faults of a run, or none if the scenario cannot have that situation. */
+/** Returns the run's faults, or none if the situation isn't possible in this scenario. */
 export function drawFocusedRun(random: RandomStream, run: FocusedRun, options: FocusOptions): Fault[] {
   const faults = GENERATORS[run.item](random, options, run);
-  // `stops` decides about kills, and `slewsClocks` about slews.
+  // Kills and slews were already checked against `stops` and `slewsClocks`.
   if (!faults.every(({ kind }) => kind === 'kill' || kind === 'clock-slew' || options.draws(kind))) return [];
   const hasOutage = faults.some(({ kind }) => kind === 'refused-connections');
   return hasOutage ? [...drawDualStack(random, options, run), ...faults] : faults;
 }
 
-/** A second address changes the error of a refused connection. The first run of each focus has the usual error. */
+/** Sometimes adds IPv6 addresses, which change the error for a refused connection. Skips each focus's first run. */
 function drawDualStack(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): readonly Fault[] {
   if (turn === 0 || !options.draws('dual-stack') || !random.chance(500_000)) return [];
-  return drawKind(dualStack, { random, cluster: options, at: 0, until: options.endMicros });
+  return drawKind(findKind('dual-stack', options), { random, cluster: options, at: 0, until: options.endMicros });
 }
 
 /** Returns a time at which connections are open, and most steps are still to come. */
@@ -125,7 +120,7 @@ function drawEarlyTime(random: RandomStream, { endMicros }: FocusOptions): Micro
   return random.int(Math.ceil(endMicros / 20), Math.ceil(endMicros / 3));
 }
 
-/** A timer may call any dependency, so every other run has an outage of them all. */
+/** Draws outages that span the long timers. A timer might call any dependency, so every other run cuts off all. */
 function drawLastingOutage(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): Fault[] {
   const { dependencies, longTimers } = options;
   if (dependencies.length === 0 || longTimers === undefined) return [];
@@ -134,7 +129,7 @@ function drawLastingOutage(random: RandomStream, options: FocusOptions, { turn }
   return outages.map((outage) => ({ kind: 'refused-connections', nodes, ...outage }));
 }
 
-/** It lasts until retries have given up. A run of fixed length has it until the faults end. */
+/** Draws an outage that outlasts the retries. In a fixed-length run, it lasts until all faults end. */
 function drawClosingOutage(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): Fault[] {
   const { dependencies, longTimers } = options;
   if (dependencies.length === 0) return [];
@@ -146,16 +141,13 @@ function drawClosingOutage(random: RandomStream, options: FocusOptions, { turn }
   return [{ kind: 'refused-connections', nodes, closes: true, ...window }];
 }
 
-/**
- * Returns the time that the faults of a run with stalls need. Stalls hold up the steps, and schedulers have long
- * timers.
- */
+/** Returns how long the faults must last in a run with stalls, allowing for slower steps and for long timers. */
 export function stallsMicrosFor({ dueMicros, affordableMicros }: LongTimers): Micros {
   const awaited = dueMicros.filter((due) => due <= STALLS_MICROS.most);
   return Math.min(STALLS_MICROS.least + Math.max(0, ...awaited), affordableMicros);
 }
 
-/** The wall clocks also run a little slow. Timers are then early by the date, and a stall passes their deadlines. */
+/** Draws stalls, and slows the wall clocks slightly, so that timers seem early and a stall crosses their deadline. */
 function drawTargetedStalls(random: RandomStream, options: FocusOptions): Fault[] {
   const { dateReaders = [], stopsKnownNodes, slewsClocks, endMicros } = options;
   if (dateReaders.length === 0) return [];
@@ -165,18 +157,19 @@ function drawTargetedStalls(random: RandomStream, options: FocusOptions): Fault[
   return slewsClocks ? [stalls, { kind: 'clock-slew', ...where, slewMicros, ratePpm: SLEW_PPM }] : [stalls];
 }
 
-/** Returns one fault for each dependency. The timeouts of a stub are not under test. */
+/** Kills one connection to each dependency. Connections from stubs are spared, because stubs aren't under test. */
 function drawDeadConnections(random: RandomStream, options: FocusOptions): Fault[] {
   return options.dependencies.flatMap(({ nodes: peers, callers }) => {
     const servers = callers.filter((node) => options.servers.includes(node));
     if (servers.length === 0) return [];
     const window = { at: drawEarlyTime(random, options), until: options.endMicros };
-    const drawn = drawKind(deadConnection, { random, cluster: { ...options, servers }, ...window });
+    const cluster = { ...options, servers };
+    const drawn = drawKind(findKind('dead-connection', options), { random, cluster, ...window });
     return drawn.map((fault) => ({ ...fault, peers }));
   });
 }
 
-/** Clients leave while their bodies are still in flight. The other uploads show how the server usually cleans up. */
+/** Makes clients disconnect during up to half of the uploads. The rest show how the server normally cleans up. */
 function drawAbortedUploads(random: RandomStream, options: FocusOptions): CallFault[] {
   const { profile, groups, servers, draws, endMicros } = options;
   if (!draws('call-fault')) return [];
@@ -199,8 +192,8 @@ function drawAbortedUploads(random: RandomStream, options: FocusOptions): CallFa
 }
 
 /**
- * All servers step together, as with one time server. A correct system may rely on clocks that roughly agree. Its
- * stored deadlines are late by as much as the step, so the step is no longer than the run can wait.
+ * Sets all servers' clocks back together, as a shared time server would, because a correct system may rely on clocks
+ * that roughly agree. The step delays stored deadlines, so it's capped at what the run can afford to wait.
  */
 function drawClocksBack(random: RandomStream, options: FocusOptions): Fault[] {
   const { servers, dateReaders = [], longTimers, endMicros } = options;
@@ -228,15 +221,15 @@ function drawOutage(
   return [outage, { kind: 'kill', nodes: [random.pick(restartable)], at, until: Math.min(at + RESTART_MICROS, until) }];
 }
 
-/** Returns delays of many requests and replies, each within its own timeout, so that calls overtake each other. */
-function drawSlowCalls(random: RandomStream, { profile, groups, endMicros }: FocusOptions): CallFault[] {
+/** Delays many requests and replies, each by less than its timeout, so that calls overtake each other. */
+function drawSlowCalls(random: RandomStream, { profile, groups, testGroup, endMicros }: FocusOptions): CallFault[] {
   const sharePpm = random.pick([200_000, 400_000]);
   const calls = profile.calls.filter(
     ({ medium, group }) => (medium === 'proxied' || medium === 'stream') && (groups[group] ?? []).length > 0,
   );
-  // A client of the test waits for its slow call, and starts no step that could overtake it.
-  const ofServices = calls.filter(({ group }) => group !== TEST_NODE);
-  const slow = (ofServices.length > 0 ? ofServices : calls).flatMap((call) =>
+  // A test client waits for its slow call, so it never starts a step that could overtake it.
+  const serviceCalls = calls.filter(({ group }) => group !== testGroup);
+  const slow = (serviceCalls.length > 0 ? serviceCalls : calls).flatMap((call) =>
     // A frequent call, such as a poll, must not crowd out the others.
     shuffled(random, occurrencesOf(call))
       .filter(() => random.chance(sharePpm))
@@ -256,21 +249,20 @@ function drawSlowCalls(random: RandomStream, { profile, groups, endMicros }: Foc
     }));
 }
 
-/** While a program waits for a file or for another call, a whole body arrives, and then the end of its connection. */
+/** Keeps a program waiting for a file or another call while a whole body arrives and its connection closes. */
 function drawSlowSinks(random: RandomStream, options: FocusOptions): Fault[] {
   const slowCalls = drawSlowCalls(random, options);
   if (slowCalls.length === 0) return [];
   const drawing = { random, cluster: options, at: 0, until: options.endMicros };
-  const added = [slowThreadPool, noKeepAlive].flatMap((definition) => {
-    if (!options.draws(definition.kind as FaultKind)) return [];
+  const added = (['slow-thread-pool', 'no-keep-alive'] as const).flatMap((kind) => {
+    if (!options.draws(kind)) return [];
+    const definition = findKind(kind, options);
     return drawKind(definition, drawing).flatMap((fault) => onNodesWith(definition.needs!, fault, options));
   });
   return [...slowCalls, ...added];
 }
 
-/**
- * A request takes milliseconds, so a deploy at a random time seldom meets one. Slow calls keep requests in progress.
- */
+/** Deploys while slow calls keep requests in flight. Normal requests are so short that a deploy rarely hits one. */
 function drawBusyDeploy(random: RandomStream, options: FocusOptions, { turn }: FocusedRun): Fault[] {
   const { deployed = [], endMicros } = options;
   const slowCalls = drawSlowCalls(random, options);
@@ -278,6 +270,10 @@ function drawBusyDeploy(random: RandomStream, options: FocusOptions, { turn }: F
   const cluster = { ...options, deployed: [deployed[turn % deployed.length]!] };
   const at = drawEarlyTime(random, options);
   return [...slowCalls, ...drawKind(builtInKind('deploy'), { random, cluster, at, until: endMicros })];
+}
+
+function findKind(name: FaultKind, { definitions }: FocusOptions): DrawableKind {
+  return definitions.find(({ kind }) => kind === name)!;
 }
 
 function occurrencesOf(call: ProfiledCall): { call: ProfiledCall; occurrence: number }[] {

@@ -1,65 +1,29 @@
 /**
- * The runs that test the clients of replicated servers. They take turns with the outages of `drawFailovers`.
+ * Draws runs that test the clients of replicated servers. These alternate with the runs from `drawFailovers`.
  *
  * | sort | finds clients that |
  * |---|---|
  * | `lost-member` | wait for a member to return, and do not move to another one |
- * | `seed-outage` | give up, or forget the cluster, while the one member that they know is away |
+ * | `seed-outage` | give up, or forget the cluster, while the one member that they know is unreachable |
  */
-import { takeTurn, type Cluster, type DrawTurn, type Turn } from '@barksim/authoring/internal';
-import { SECOND, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/sim-core';
-import type { Traffic } from '../../profile/traffic.ts';
+import { SECOND, type Fault, type Micros, type RandomStream } from '@barksim/sim-core';
+import type { MemberGroup } from '../fault-targets.ts';
+import { takeTurn, type Turn } from '../run-mix.ts';
 import { RESTART_MICROS, type FocusOptions } from './focused-runs.ts';
 
-/** A server whose nodes take over from each other. */
-export interface ReplicatedProgram {
-  /** Returns the nodes of which any one may be lost, because the others then serve its clients. */
-  listReplaceable(group: string, cluster: Pick<Cluster, 'roster' | 'programs'>): readonly NodeId[];
-}
-
-/** One group of a replicated server. */
-export interface MemberGroup {
-  readonly nodes: readonly NodeId[];
-  /** The nodes of all groups of the server. */
-  readonly members: readonly NodeId[];
-  /** Those of `nodes` that may be lost. */
-  readonly replaceable: readonly NodeId[];
-  /** The other nodes that connect to the group, also the test. */
-  readonly clients: readonly NodeId[];
-}
+/** Returns the faults for one sort of run. `turn` counts the earlier runs of that sort. */
+type DrawTurn = (random: RandomStream, turn: number) => Fault[];
 
 export interface FailoverOptions extends Pick<FocusOptions, 'servers' | 'stops' | 'endMicros' | 'draws'> {
   readonly memberGroups: readonly MemberGroup[];
 }
 
-/** The member then has data that the others lack. */
+/** How often the member is partitioned off first, so that it's lost with data that the others don't have. */
 const CUT_OFF_PPM = 400_000;
-/** A process that starts has only the addresses that it was given. */
+/** How often the clients restart, which makes them forget every address except the configured ones. */
 const RESTART_PPM = 500_000;
 
-export function findMemberGroups(
-  replicated: readonly (readonly NodeId[])[],
-  { paths }: Traffic,
-  cluster: Cluster,
-): MemberGroup[] {
-  const { groups } = cluster.roster;
-  const replaceable = Object.entries(cluster.programs).flatMap(
-    ([group, program]) => (program as Partial<ReplicatedProgram>).listReplaceable?.(group, cluster) ?? [],
-  );
-  return Object.entries(groups).flatMap(([group, nodes]) => {
-    const members = replicated.find((each) => each.includes(nodes[0]!));
-    if (members === undefined) return [];
-    const callers = paths.flatMap(([from, to]) => (to === group ? (groups[from] ?? []) : []));
-    return {
-      nodes,
-      members,
-      replaceable: nodes.filter((node) => replaceable.includes(node)),
-      clients: callers.filter((node) => !members.includes(node)),
-    };
-  });
-}
-
-/** Returns the sorts that the scenario can have. */
+/** Returns a draw function for each sort of run that is possible in the scenario. */
 export function listFailovers(options: FailoverOptions): DrawTurn[] {
   const { memberGroups, servers, draws } = options;
   const losable = memberGroups.filter(({ replaceable }) => replaceable.some((node) => servers.includes(node)));
@@ -72,7 +36,7 @@ export function listFailovers(options: FailoverOptions): DrawTurn[] {
   return sorts;
 }
 
-/** Most steps come after the loss. */
+/** Removes a member permanently, early enough that most of the workload runs without it. */
 function drawLoss(random: RandomStream, { item: group, turn }: Turn<MemberGroup>, options: FailoverOptions): Fault[] {
   const member = takeTurn(group.replaceable, turn).item;
   const at = drawTime(random, options);
@@ -85,7 +49,7 @@ function drawLoss(random: RandomStream, { item: group, turn }: Turn<MemberGroup>
   ];
 }
 
-/** A client with one address usually has that of the first node. It needs the address again when it starts. */
+/** Makes one node refuse connections. The first node goes first, as it's usually the one that clients start from. */
 function drawSeedOutage(
   random: RandomStream,
   { item: group, turn }: Turn<MemberGroup>,

@@ -1,12 +1,12 @@
-/** Plans the outages of a run in which retries give up, and each long timer fires while its server is gone. */
+/** Schedules outages so that retries give up, and every long timer fires while its server is unreachable. */
 import { MINUTE, SECOND, type Micros } from '@barksim/sim-core';
-import type { LongTimers } from '../../profile/long-timers.ts';
+import type { LongTimers } from '../fault-targets.ts';
 
-/** A run without faults shows no retries, so this length is fixed. */
+/** This is a constant because the profiling run has no retries to measure. */
 const OUTAGE_MICROS: Micros = 2 * MINUTE;
-/** The steps of another seed set a timer at another time. */
+/** An outage starts this long before a timer is due, because the due time varies from seed to seed. */
 const LEAD_MICROS: Micros = 15 * SECOND;
-/** The first outage starts by this time, so that most steps meet it. */
+/** The first outage starts by this time, so that most steps run into it. */
 export const FIRST_OUTAGE_MICROS: Micros = 2 * SECOND;
 
 interface Outage {
@@ -14,17 +14,19 @@ interface Outage {
   until: Micros;
 }
 
-/** Returns the outage that meets the steps. */
+/** Returns the outage that overlaps the workload's steps. */
 export function planFirstOutage(timers: LongTimers, firstMicros = FIRST_OUTAGE_MICROS): Outage {
   return planOutages({ ...timers, dueMicros: [] }, firstMicros)[0]!;
 }
 
-/** Returns at least one outage. They are in order, and do not overlap. */
+/** Returns one or more non-overlapping outages in chronological order. */
 export function planOutages({ dueMicros, affordableMicros }: LongTimers, firstMicros = FIRST_OUTAGE_MICROS): Outage[] {
   const lengthMicros = Math.min(OUTAGE_MICROS, affordableMicros);
   const outages = [{ at: firstMicros, until: FIRST_OUTAGE_MICROS + lengthMicros }];
   for (const due of dueMicros) {
-    const [last, at, until] = [outages.at(-1)!, due - LEAD_MICROS, due + lengthMicros];
+    const last = outages.at(-1)!;
+    const at = due - LEAD_MICROS;
+    const until = due + lengthMicros;
     if (at > last.until) outages.push({ at, until });
     else last.until = Math.max(last.until, until);
   }
