@@ -29,7 +29,7 @@ it('lets the package of an unknown addon load, and refuses its calls by name', a
   const { output } = await runPrograms({ main }, { files: FILES });
   expect(output['main']![0]).toBe('loaded');
   expect(output['main']!.at(-1)).toMatch(
-    /^Reader of the native addon reader, called by the package reader: .*addons: { 'reader': 'run' }.*`substitutes`$/,
+    /^Reader of the native addon reader, called by the package reader: .*addons: { 'reader': 'run' }.*`substitutes` option$/,
   );
 });
 

@@ -77,7 +77,5 @@ it('counts files and sockets against one limit', async () => {
   `;
   const { output } = await runPrograms({ main }, { maxDescriptors: 24 });
   expect(output['main']).toEqual(['EMFILE 3', 'EMFILE', 'accepted']);
-  expect(() => processOf('main', '', { maxDescriptors: 3 })).toThrow(
-    'invalid maxDescriptors 3: expected an integer above 20',
-  );
+  expect(() => processOf('main', '', { maxDescriptors: 3 })).toThrow('is 3; expected an integer >= 21');
 });
