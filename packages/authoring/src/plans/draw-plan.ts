@@ -1,4 +1,4 @@
-/** Draws the plan of a seed: its settings, the work of a driver, faults, and triggers or rounds. */
+/** Assembles a seed's plan from its settings, the driver's work, and the faults that `random-faults` picks. */
 import { ContractError, SECOND, type DrawPurpose, type Micros, type Plan, type RandomStreams } from '@barksim/sim-core';
 import { areProcesses, serversOf } from '../checks/kit.ts';
 import { drawsPhase, withPhase } from '../checks/liveness.ts';
@@ -45,7 +45,7 @@ export function withLiveness(definition: Definition, plan: Plan, streams: Random
   return withPhase(plan, phase!, definition.faultsEndOf(plan) ?? definition.durationMicros, streams);
 }
 
-/** Faults hold up the work. In a run that ends by itself, those that target calls wait for the calls that come late. */
+/** Adds the drawn faults. Faults delay the work, so in an open-ended run, call faults stay active for late calls. */
 function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults']): Plan {
   const { waits, checks } = definition.sample();
   const mayWait = waits && definition.faultOptions.until === undefined && checks.phase === undefined;
@@ -56,14 +56,14 @@ function withDrawn(definition: Definition, plan: Plan, drawn: Plan['faults']): P
   return { ...plan, faults: [...plan.faults, ...waiting], faultsEndMicros: until };
 }
 
-/** The profiling run stands for all runs only if they have the same settings. */
+/** Returns the profiling run's behavior as a baseline, which is only valid if every run uses the same settings. */
 function usualBehavior(definition: Definition): Partial<Plan> {
   if (!definition.faults.isDrawn || (definition.options.settings ?? definition.faultOptions.draw) !== undefined)
     return {};
   return { ...definition.extension?.usualBehavior(), busyRoutes: definition.profile.busyRoutes };
 }
 
-/** Draws the kinds of faults that the option `faults` names. */
+/** Describes the run to `drawRunFaults`, and returns the faults, triggers and rounds that it picks. */
 function drawKinds(
   definition: Definition,
   plan: Plan,
@@ -72,7 +72,7 @@ function drawKinds(
 ): Required<Pick<Plan, 'faults' | 'triggers'>> & Pick<Plan, 'rounds'> {
   const { faults } = definition;
   if (!faults.isDrawn) return { faults: [], triggers: [] };
-  // Faults are drawn as if the run started with the work of its driver.
+  // Faults are drawn relative to the start of the driver's work, and shifted afterward.
   const startMicros = definition.driver?.startMicros ?? 0;
   const targets: FaultTargets = {
     ...faults.targetsIn(definition.clusterFor(plan)),

@@ -1,4 +1,4 @@
-/** Decides which nodes and kinds of faults rounds may use, so that they stay within what the scenario declares. */
+/** Limits rounds to the nodes and fault kinds that the scenario allows. */
 import { ROUND_KINDS, SeededStreams, type FaultKind, type NodeId, type Plan, type RoundScope } from '@barksim/sim-core';
 import { serversOf, type Kit } from '../checks/kit.ts';
 import type { Definition } from '../definition.ts';
@@ -10,9 +10,9 @@ import type { FaultTargets } from '../random-faults/fault-targets.ts';
 
 type Limits = Pick<RoundScope, 'nodes' | 'kinds' | 'timeoutMicros'>;
 
-/** The number of seeds that show which kinds of faults a scenario's own `draw` returns. */
+/** How many seeds are sampled to find out which fault kinds a custom `draw` returns. */
 const SAMPLE_SEEDS = 30;
-/** A scenario with its own `draw` has no profile. Its faults are assumed to last for this many timeouts. */
+/** A scenario with a custom `draw` has no profile, so its fault period is assumed to span this many timeouts. */
 const ASSUMED_TIMEOUTS = 20;
 
 const samples = new WeakMap<Definition, readonly DrawnRun<unknown>[]>();
@@ -28,8 +28,9 @@ export function roundScopeOf(definition: Definition, plan: Plan): RoundScope | u
 }
 
 /**
- * Whether a search may cut, move and add faults. Only the scenario knows which rules its own `draw` follows, unless it
- * declares what the system survives. The checks of a scripted run expect exactly its faults.
+ * Whether a search may shorten, move and add faults. A custom `draw` may follow rules that barksim can't see, so the
+ * scenario must declare what the system survives. Scripted runs never qualify, because their checks expect exactly the
+ * scripted faults.
  */
 export function allowsBranches(definition: Definition): boolean {
   const { draw, atMost, budget } = definition.faultOptions;
@@ -72,7 +73,7 @@ function sampleOf(definition: Definition): readonly DrawnRun<unknown>[] {
   return samples.get(definition)!;
 }
 
-/** Whether the servers of a kit may get faults of this kind. If `faults.on` spares any, only the network fails. */
+/** Whether this kind may target a kit's servers. If `faults.on` spares any of them, only network faults may. */
 export function isAllowedInKit(
   faults: FaultPlan,
   { kit, servers }: { readonly kit: Kit; readonly servers: readonly NodeId[] },

@@ -1,7 +1,7 @@
-/** The faults of a scenario that names no kinds. */
+/** The fault kinds used when a scenario doesn't list any. */
 import type { FaultKind } from '@barksim/sim-core';
 
-/** Common faults in production. A swarm leaves out those that the nodes cannot have. */
+/** Faults that are common in production. A swarm skips any that don't apply to the nodes. */
 export const DEFAULT_FAULTS: readonly FaultKind[] = [
   'crash',
   'pause',
@@ -16,5 +16,5 @@ export const DEFAULT_FAULTS: readonly FaultKind[] = [
   'call-fault',
 ];
 
-/** TCP hides these from a program, so they are common faults only for processes that use UDP. */
+/** TCP hides these faults from programs, so they're only on by default for processes that use UDP. */
 export const DATAGRAM_FAULTS: readonly FaultKind[] = ['loss', 'duplication', 'reorder'];

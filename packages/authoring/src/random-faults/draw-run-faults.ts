@@ -1,4 +1,4 @@
-/** Draws the faults of a run from the kinds that its scenario allows. `run-mix.ts` decides which sort of run it is. */
+/** Draws a run's timed faults, triggers and rounds from the kinds that its scenario allows. */
 import {
   shuffled,
   type DrawPurpose,
@@ -41,7 +41,7 @@ interface RunOptions {
   readonly findRoundScope: () => RoundScope | undefined;
 }
 
-/** Returns the sources of faults that a seed has. */
+/** Returns the sort of run that a seed gets. */
 export function runMixOf(
   allowed: AllowedFaults,
   seed: string,
@@ -131,7 +131,7 @@ function runTargetsOf(allowed: AllowedFaults, targets: FaultTargets, profile: Ac
   };
 }
 
-/** `place` counts the runs with failovers. They take the sorts that the scenario can have in turn. */
+/** Cycles through the sorts of failover run that the scenario supports. `place` counts the earlier failover runs. */
 function drawFailoverRun(random: RandomStream, place: number, allowed: AllowedFaults, targets: FocusOptions): Fault[] {
   if (targets.areBlackBoxes === true)
     return drawOutageChains(random, place, {
@@ -164,7 +164,7 @@ function drawBlackBoxTriggers(random: RandomStream, allowed: AllowedFaults, targ
     timeoutMicros,
     allows: (kind) => allowed.allowsInKit(kind) && servers.every((node) => supportsFault(targets, node, kind)),
   });
-  // Each fault causes new log lines and messages. Without a break, those would start the next one at once.
+  // Each fault causes new log lines and messages, which would immediately trigger another without a cooldown.
   return triggers.map(({ calmMicros = 0, ...trigger }) => {
     const bootMicros = ['crash', 'kill'].includes(trigger.fault.kind) ? minUptimeMicros : 0;
     return { ...trigger, calmMicros: Math.max(calmMicros, bootMicros, timeoutMicros) };

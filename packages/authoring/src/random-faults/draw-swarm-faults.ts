@@ -1,9 +1,9 @@
 /**
- * Draws the faults of a swarm run (swarm testing: Groce et al., ISSTA 2012). Each run uses a random subset of the fault
- * kinds. Without some kinds, a run reaches states that those kinds would prevent.
+ * Draws the faults for a swarm run (swarm testing: Groce et al., ISSTA 2012). Each run uses a random subset of the
+ * fault kinds, because leaving a kind out lets the run reach states that it would otherwise prevent.
  *
- * Each kind has its own random stream, `faults/<kind>`. A new kind therefore does not change the faults of the others,
- * except for those in chains (`fault-chains.ts`).
+ * Each kind has its own random stream, `faults/<kind>`, so adding a kind doesn't change the other kinds' faults, except
+ * in chains (`fault-chains.ts`).
  */
 import type {
   Fault,
@@ -23,45 +23,43 @@ import { hasFeature, type FaultDrawing, type SwarmCluster } from './kinds/drawin
 import { drawKind, type DrawableKind, type FaultFrequency } from './kinds/generator.ts';
 import { drawCalendar, drawInstant } from './storm-calendar.ts';
 
-/** The options of `drawSwarmFaults`. */
+/** Options for `drawSwarmFaults`. */
 export interface SwarmOptions extends SwarmCluster {
-  /** Timeouts after which the protocol acts, such as its election timeout. Many faults last about as long. */
+  /** The protocol's key timeouts, such as its election timeout. Many fault durations are scaled to these. */
   readonly decisiveMicros: readonly Micros[];
   readonly exceptions: SwarmExceptions;
-  /** The kinds to draw from, in their order. Default: the built-in ones. */
+  /** The kinds to draw from, in order. Default: the built-in ones. */
   readonly definitions?: readonly DrawableKind[];
 }
 
-/**
- * Kinds that a scenario draws in its own way, or not at all (`false`). It draws all other kinds as they are defined.
- */
+/** Overrides how individual fault kinds are drawn. `false` disables a kind, and unlisted kinds use their defaults. */
 export type SwarmExceptions = Readonly<Partial<Record<FaultKind, SwarmException | false>>>;
 
-/** How often a scenario draws a kind, and how. Default: as the kind is defined. */
+/** Overrides how often a fault kind is drawn, which servers it targets, or how it's generated. */
 export interface SwarmException {
   readonly frequency?: FaultFrequency;
-  /** The servers that may get this kind. Default: all. */
+  /** The servers that this kind may target. Default: all. */
   readonly servers?: readonly NodeId[];
   readonly draw?: DrawFaults;
 }
 
-/** Draws one fault, with the faults that it needs to have an effect. `drawDefault` draws the kind as it is defined. */
+/** Draws one fault, plus any others that it needs to take effect. Call `drawDefault` to use the built-in generator. */
 export type DrawFaults = (drawing: FaultDrawing, drawDefault: DrawDefault) => readonly Fault[];
-/** Draws a fault as other scenarios do. */
+/** Draws a fault with its kind's built-in generator. */
 export type DrawDefault = (drawing: FaultDrawing) => readonly Fault[];
 
-/** Probability that a run has faults of a family, in parts per million. */
+/** Probability that a fault family is enabled in a run, in parts per million. */
 const FAMILY_PPM = 700_000;
-/** Probability that a run has faults of a kind, if it has faults of the family. */
+/** Probability that a kind is enabled, given that its family is. */
 const KIND_PPM = { often: 570_000, rarely: 220_000 };
-const MAX_FAULTS_OF_A_KIND = { often: 6, rarely: 3 };
-/** Their faults always affect clients too. */
+const MAX_FAULTS_PER_KIND = { often: 6, rarely: 3 };
+/** Faults in these families can target clients, even with `sparesClients`. */
 const NETWORK_FAMILIES = ['partitions', 'links'];
-/** Minimum time from the start of a fault to the cluster's end. */
+/** Faults start at least this long before `endMicros`. */
 const MIN_LENGTH_MICROS: Micros = 100 * MILLISECOND;
 
 /**
- * Draws the faults of a run. Returns them in the order in which they start.
+ * Draws a run's faults from a random subset of the fault kinds, and returns them sorted by start time.
  *
  * @example
  * import { MILLISECOND, SECOND } from 'barksim';
@@ -94,7 +92,7 @@ export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): 
     const frequency = exception?.frequency ?? definition.frequency ?? 'rarely';
     if (!random.chance(KIND_PPM[frequency])) continue;
     kinds.add(definition);
-    const count = definition.isDrawnOnce === true ? 1 : random.int(1, MAX_FAULTS_OF_A_KIND[frequency]);
+    const count = definition.isDrawnOnce === true ? 1 : random.int(1, MAX_FAULTS_PER_KIND[frequency]);
     for (let left = count; left > 0; left -= 1)
       faults.push(...drawFault(random, definition, drawInstant(random, calendar, MIN_LENGTH_MICROS), options));
   }
@@ -110,7 +108,7 @@ export function drawSwarmFaults(streams: RandomStreams, options: SwarmOptions): 
     .sort((left, right) => left.at - right.at);
 }
 
-/** Draws one fault, with the faults that it needs to have an effect. */
+/** Draws one fault, plus any others that it needs to take effect. */
 function drawFault(
   random: RandomStream,
   definition: DrawableKind,
@@ -133,14 +131,14 @@ export function isOfNetwork(kind: FaultKind): boolean {
   return NETWORK_FAMILIES.includes(findFaultDefinition(kind)!.family);
 }
 
-/** Returns the fault without the nodes that lack the feature, or nothing if no node is left. */
+/** Restricts the fault to nodes with the given feature. Returns an empty list if there are none. */
 export function onNodesWith(feature: NodeFeature, fault: Fault, cluster: SwarmCluster): Fault[] {
   if (!('nodes' in fault)) return [fault];
   const nodes = (fault.nodes as readonly Target[]).filter((node) => hasFeature(cluster, feature, node));
   return nodes.length === 0 ? [] : [{ ...fault, nodes } as Fault];
 }
 
-/** Half of the faults last about as long as a timeout of the protocol. The others last for milliseconds or seconds. */
+/** Draws a duration. Half are close to one of the protocol's timeouts, and the rest are very short or fairly long. */
 function drawLength(random: RandomStream, decisiveMicros: readonly Micros[]): Micros {
   const share = random.int(0, 9);
   const decisive = random.pick(decisiveMicros);
@@ -151,7 +149,7 @@ function drawLength(random: RandomStream, decisiveMicros: readonly Micros[]): Mi
 }
 
 /**
- * The kinds that a swarm of state machines may draw.
+ * Returns the fault kinds that a swarm can draw for state machines, given these exceptions.
  *
  * @example
  * import { drawnKinds } from 'barksim/protocols';

@@ -1,6 +1,6 @@
 /**
- * Draws the triggers of a run: which moments start faults, how often, and which faults. As in a swarm, each run has its
- * own subset. No entry here knows a protocol or a bug.
+ * Draws a run's triggers: which moments start faults, how often, and which faults they start. As in a swarm, each run
+ * uses a different subset. Nothing here is specific to a protocol or a bug.
  */
 import {
   type DrawPurpose,
@@ -14,8 +14,8 @@ import {
 } from '@barksim/sim-core';
 
 /**
- * Decides whether a run gets triggers: a third of all seeds, and most runs of a search for harm. Some bugs need the
- * faults that the others get instead.
+ * Decides whether a run uses triggers. A third of ordinary runs do, as do most runs in a search for harm. The rest go
+ * without, because some bugs only show up under timed faults.
  *
  * @example
  * import { drawsTriggers, type FaultOptions } from 'barksim/protocols';
@@ -29,32 +29,32 @@ export function drawsTriggers(random: RandomStream, { onlyHarm }: DrawPurpose): 
   return random.chance(onlyHarm ? 850_000 : 333_000);
 }
 
-/** A moment at which a fault may show a bug. */
+/** A moment at which a fault might expose a bug. */
 export interface TriggerMoment {
   /** As in `Trigger.when`. */
   readonly when: string;
   /**
-   * The part of the node. One that `decides` is mostly cut off before the others learn of it. One that `promises`
-   * mostly crashes, or its reply is late. One that `asks` mostly gets its replies late, or never. Default: each run
-   * guesses.
+   * What the node is doing at this moment, which determines the most likely fault. A node that `decides` is cut off
+   * before the others find out. A node that `promises` crashes, or its reply is delayed. A node that `asks` gets its
+   * replies late or never. Default: picked at random for each run.
    */
   readonly does?: 'decides' | 'promises' | 'asks';
-  /** How often runs target it, compared with the other moments. Default: 1. */
+  /** How often runs target this moment, relative to the others. Default: 1. */
   readonly weight?: number;
-  /** Whether it may occur all the time. It then counts only now and then, or after a break. Default: false. */
+  /** Whether the moment occurs constantly. If so, it only fires occasionally, or after a lull. Default: false. */
   readonly isFrequent?: boolean;
 }
 
-/** The options of `drawTriggers`. */
+/** Options for `drawTriggers`. */
 export interface TriggerOptions {
-  /** The nodes that are watched, and that get the faults. */
+  /** The nodes to watch and inject faults into. */
   readonly nodes: readonly NodeId[];
   readonly moments: readonly TriggerMoment[];
-  /** Moments that show that the cluster works. One of them starts a fault if there has been none for a while. */
+  /** Moments that show the cluster is making progress. They start a fault if there hasn't been one for a while. */
   readonly progress: readonly string[];
-  /** The time after which the protocol gives up on a node, such as its election timeout. Faults last about as long. */
+  /** How long the protocol waits before giving up on a node, such as its election timeout. Scales fault durations. */
   readonly timeoutMicros: Micros;
-  /** Whether the system survives faults of a kind. Default: it survives partitions, pauses, crashes and slow parts. */
+  /** Whether triggers may use a fault kind. By default they use partitions, loss, pauses, crashes and slowdowns. */
   readonly allows?: (kind: FaultKind) => boolean;
 }
 
@@ -69,9 +69,9 @@ interface Action {
   readonly weight: number;
   /** The moments that it suits best. */
   readonly suits?: readonly TriggerMoment['does'][];
-  /** The least number of nodes. Default: 1. */
+  /** The minimum cluster size. Default: 1. */
   readonly needs?: number;
-  /** Returns the other fields of the fault. */
+  /** Returns the fault's remaining fields. */
   readonly draw: (drawing: Drawing) => object;
   /** Default: long enough for the other nodes to give up. */
   readonly drawLength?: (drawing: Drawing) => Micros;
@@ -93,7 +93,7 @@ const ACTIONS: readonly Action[] = [
     draw: ({ random, nodes }) => splitWith(random.int(1, (nodes.length >> 1) - 1)),
   },
   { kind: 'partition', weight: 2, needs: 3, draw: ({ nodes }) => splitWith(nodes.length >> 1) },
-  // Only the messages of this step are lost.
+  // A brief partition, which only drops the messages sent around this moment.
   {
     kind: 'partition',
     weight: 2,
@@ -129,7 +129,7 @@ const ACTIONS: readonly Action[] = [
 ];
 
 /**
- * Draws the triggers of a run. Returns none if `allows` leaves no fault, or if no moment shows progress.
+ * Draws a run's triggers. Returns an empty list if `allows` rejects every fault kind or `progress` is empty.
  *
  * @example
  * import { MILLISECOND } from 'barksim';
@@ -153,12 +153,12 @@ export function drawTriggers(random: RandomStream, options: TriggerOptions): Tri
   // If each new fault ends the earlier ones, most nodes stay healthy, and the cluster keeps working.
   const endsOthersPpm = random.pick([500_000, 1_000_000, 1_000_000]);
 
-  /** Returns one or two triggers, so that the moment may have different faults. `ppm` is their sum. */
+  /** Returns one trigger, or two so that the moment can cause different faults. `ppm` is the combined probability. */
   function drawFor({ when, does }: TriggerMoment, ppm: number, more: Partial<Trigger> = {}): Trigger[] {
     const guess = does ?? random.pick(['decides', 'decides', 'promises', 'asks'] as const);
     const suited = actions.filter(({ suits }) => suits?.includes(guess));
     const choice = suited.length > 0 && random.chance(700_000) ? suited : actions;
-    // The second trigger only gets the moments that the first one has passed up.
+    // The second trigger only sees the occurrences that the first one skipped.
     const shares = random.chance(600_000) ? [ppm] : [ppm / 2, Math.round((1e6 * ppm) / (2e6 - ppm))];
     return shares.map((share) => ({
       when,
@@ -179,7 +179,7 @@ export function drawTriggers(random: RandomStream, options: TriggerOptions): Tri
     return drawFor(moment, ppm, { rareMicros: drawShare(drawing, 0.5, 1.5) });
   }
 
-  // Many bugs need the same fault at the same moment several times in a row. Further moments would disturb that.
+  // Many bugs need the same fault at the same moment several times in a row, so too many moments get in the way.
   const candidates = moments.flatMap((moment) => Array.from({ length: moment.weight ?? 1 }, () => moment));
   const count = Math.ceil(moments.length * random.pick([0.1, 0.2, 0.3, 0.3, 0.4, 0.6]));
   const chosen = new Set(Array.from({ length: count }, () => random.pick(candidates)));
@@ -195,17 +195,17 @@ function drawResponse(drawing: Drawing, { kind, draw, drawLength }: Action): Res
   return { fault, lastsMicros: drawLength?.(drawing) ?? drawShare(drawing, 1, 4) };
 }
 
-/** Returns the groups of a partition in which the node keeps some peers. */
+/** Returns a partition that leaves `peerCount` peers on the node's side. */
 function splitWith(peerCount: number): object {
   return { groups: [[...IT, ...Array.from({ length: peerCount }, () => 'peer')], OTHERS] };
 }
 
-/** Replies arrive after the node that has asked has given up, and has asked again. */
+/** Delays messages by about a timeout, so that replies can arrive after the requester has given up and retried. */
 function drawDelay(drawing: Drawing, links: object): object {
   return { ...links, extraMicros: drawShare(drawing, 0.5, 2) };
 }
 
-/** Returns a time of `least` to `most` timeouts. */
+/** Returns a duration between `least` and `most` times the timeout. */
 export function drawShare(
   { random, timeoutMicros }: Pick<Drawing, 'random' | 'timeoutMicros'>,
   least: number,
@@ -214,18 +214,18 @@ export function drawShare(
   return random.int(Math.ceil(least * timeoutMicros), Math.ceil(most * timeoutMicros));
 }
 
-/** The node is back before the others notice, often at once. */
+/** Returns a downtime too short for the other nodes to notice. Half the time, the node restarts immediately. */
 function drawShortLength({ random, timeoutMicros }: Drawing): Micros {
   return random.chance(500_000) ? 1 : drawLogarithmic(random, timeoutMicros);
 }
 
-/** Returns a time that is as likely to be in any of the seven halvings of `mostMicros`. */
+/** Returns a roughly log-uniform duration between `mostMicros / 128` and `mostMicros`. */
 function drawLogarithmic(random: RandomStream, mostMicros: Micros): Micros {
   const most = Math.max(2, Math.floor(mostMicros / 2 ** random.int(0, 6)));
   return random.int(Math.floor(most / 2), most);
 }
 
-/** Takes the longest timeout that leaves time for several faults. */
+/** Returns the longest timeout that leaves time for several faults. */
 export function guessTimeout(timeouts: readonly Micros[], endMicros: Micros): Micros {
   const short = timeouts.filter((timeout) => timeout <= endMicros / 6);
   return Math.max(...short, Math.floor(endMicros / 40), 1);

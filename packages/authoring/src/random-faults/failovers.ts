@@ -1,34 +1,32 @@
 /**
- * Draws runs in which replicated servers lose one member after the other, so that another member takes over. A swarm
- * seldom does that: most of its faults end before the others notice, or leave no majority.
+ * Draws runs in which a replicated server loses one member after another, forcing failovers. A swarm rarely achieves
+ * that, because most of its faults either end before anyone notices or leave no majority.
  *
- * The leader is not known, so the members take turns.
+ * barksim doesn't know which member is the leader, so it targets each in turn.
  */
 import { SECOND, shuffled, type Fault, type Micros, type NodeId, type RandomStream } from '@barksim/sim-core';
 import type { FaultTargets } from './fault-targets.ts';
 
-/** A partition counts twice: with and without the clients. */
+/** Partitions are listed twice because they come in two forms: the member either keeps its clients or loses them. */
 export const FAILOVER_KINDS = ['partition', 'partition', 'crash', 'pause'] as const;
 
 type FailoverKind = (typeof FAILOVER_KINDS)[number];
 
-/** The least time for one member: its outage, and the time before it in which the servers recover. */
+/** The minimum time per member, covering both its outage and the recovery period before it. */
 const MIN_SLOT_MICROS: Micros = 5 * SECOND;
 const MAX_OUTAGES = 3;
 const OUTAGE_PERCENT = { least: 70, most: 85 };
-/** A leader that keeps its clients may go on serving them beside the next one. */
+/** A deposed leader that clients can still reach might keep serving them alongside its successor. */
 const KEEPS_CLIENTS_PPM = 750_000;
-/** It then has data that no other member has. A manager that still reaches it acts only if it fails too. */
+/** Such a leader holds unreplicated data, but a failover manager that can reach it only acts if it also crashes. */
 const THEN_CRASHES_PPM = 400_000;
 
-/** Returns the time that the faults of such a run need. A single outage then lasts twice as long as each timeout. */
+/** Returns how long a failover run's fault period must be for a single outage to last twice the longest timeout. */
 export function failoverMicrosFor(timeouts: readonly Micros[] = [MIN_SLOT_MICROS]): Micros {
   return Math.max(MIN_SLOT_MICROS, MAX_OUTAGES * Math.max(0, ...timeouts));
 }
 
-/**
- * `turn` counts these runs, and chooses the first member. `kinds` is not empty, and neither is `targets.replicated`.
- */
+/** `turn` counts these runs, and selects the first victim. `kinds` and `replicated` must not be empty. */
 export function drawFailovers(
   random: RandomStream,
   turn: number,
@@ -53,7 +51,7 @@ export function drawFailovers(
   return kinds.includes('crash') ? outages.flatMap((outage) => [outage, ...drawLateCrash(random, outage)]) : outages;
 }
 
-/** May crash a member for the second half of a partition in which it keeps its clients. */
+/** Sometimes crashes a member for the second half of a partition in which it keeps its clients. */
 function drawLateCrash(random: RandomStream, outage: Fault): Fault[] {
   if (outage.kind !== 'partition' || outage.othersJoin !== undefined || !random.chance(THEN_CRASHES_PPM)) return [];
   const until = outage.until!;

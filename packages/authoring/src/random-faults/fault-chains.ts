@@ -1,8 +1,8 @@
 /**
- * Draws chains: another fault on a node that is recovering from one. Recovery code runs only for a moment, so faults at
- * independent times rarely meet it (Gunawi et al., FATE and DESTINI, NSDI 2011).
+ * Draws fault chains, which hit a node again while it's recovering from an earlier fault. Recovery code runs so briefly
+ * that independently timed faults rarely interrupt it (Gunawi et al., FATE and DESTINI, NSDI 2011).
  *
- * Each link of a chain is an ordinary fault, of a kind that the run has anyway. The shrinker treats it like any other.
+ * Each link in a chain is an ordinary fault of a kind that the run already uses, so it shrinks like any other.
  */
 import type { Fault, Micros, NodeId, RandomStream, RandomStreams } from '@barksim/sim-core';
 import { MILLISECOND, shuffled, targetsOf } from '@barksim/sim-core';
@@ -14,17 +14,17 @@ export interface ChainOptions {
   readonly decisiveMicros: readonly Micros[];
   /** No fault starts after this time. */
   readonly latestMicros: Micros;
-  /** All kinds of the scenario. Default: those of the engine. */
+  /** Every fault kind available to the scenario. Default: the built-in kinds. */
   readonly definitions?: readonly DrawableKind[];
-  /** The kinds that the run has. */
+  /** The kinds enabled in this run. */
   readonly kinds: ReadonlySet<DrawableKind>;
-  /** Draws a fault as the scenario does, for nodes that it names by id. */
+  /** Draws a fault using the scenario's overrides, targeting nodes by id rather than by role. */
   draw(random: RandomStream, definition: DrawableKind, at: Micros): readonly Fault[];
 }
 
 /** Probability that a run has chains, in parts per million. */
 const CHAINS_PPM = 600_000;
-/** Probability that another fault follows one, in such a run. */
+/** In a run with chains, the probability that a fault gets a follow-up. */
 const FOLLOWS_PPM = 400_000;
 /** Faults of these families can interrupt the recovery of any kind of node. */
 const FOLLOWERS = BUILT_IN_KINDS.filter(
@@ -32,7 +32,7 @@ const FOLLOWERS = BUILT_IN_KINDS.filter(
     needs === undefined && isOptional !== true && ['processes', 'disks', 'partitions'].includes(family),
 );
 
-/** Returns the faults that follow these, and those that follow them in turn. */
+/** Returns the chains of follow-up faults for `faults`. */
 export function drawChains(streams: RandomStreams, faults: readonly Fault[], options: ChainOptions): Fault[] {
   if (!streams.stream('faults/chains').chance(CHAINS_PPM)) return [];
   return faults
@@ -51,16 +51,14 @@ function drawChain(random: RandomStream, first: Fault, options: ChainOptions): F
   return next.length === 0 ? [] : [...next, ...drawChain(random, next[0]!, options)];
 }
 
-/** Returns the nodes that have to recover at the end of the fault. The node of a role is not known in advance. */
+/** Returns the nodes that must recover when the fault ends. Skips roles, which are only resolved at run time. */
 function recoveringFrom(fault: Fault, { definitions = BUILT_IN_KINDS }: ChainOptions): NodeId[] {
   const definition = definitions.find(({ kind }) => kind === fault.kind);
   const targets = fault.kind === 'isolation' ? fault.nodes : definition?.impairs?.(fault);
   return (targets ?? []).filter((target) => typeof target === 'number');
 }
 
-/**
- * Draws faults until one names the node. A scenario that keeps a kind from some nodes therefore does so in chains too.
- */
+/** Redraws until a fault happens to target `node`, so that chains respect the scenario's limits on targets. */
 function drawFor(random: RandomStream, node: NodeId, at: Micros, options: ChainOptions): readonly Fault[] {
   for (const definition of shuffled(random, FOLLOWERS)) {
     if (!options.kinds.has(definition)) continue;

@@ -1,4 +1,4 @@
-/** Some kinds of nodes do not support all faults. For example, the disk of a real server is never full. */
+/** Not every kind of node supports every fault. For example, a real server's disk can't be made to fill up. */
 import { targetsOf, type Fault, type NodeId } from '@barksim/sim-core';
 import type { SwarmCluster } from './kinds/drawing.ts';
 
@@ -8,7 +8,7 @@ export function supportsFault({ nodeKinds }: Nodes, node: NodeId, kind: string):
   return nodeKinds?.[node]?.unsupportedFaults?.includes(kind) !== true;
 }
 
-/** Returns a target that does not support the fault. `names` are those of the nodes. Other roles are left out. */
+/** Returns a target that doesn't support the fault. Resolves node names through `names`, and ignores roles. */
 export function findUnsupportedTarget(nodes: Nodes, fault: Fault, names: readonly string[] = []): NodeId | undefined {
   if (nodes.nodeKinds?.some(({ unsupportedFaults }) => unsupportedFaults?.includes(fault.kind)) !== true)
     return undefined;

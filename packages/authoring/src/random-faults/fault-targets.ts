@@ -1,23 +1,23 @@
-/** The targets of the drawn faults of a scenario. */
+/** Describes what a scenario's random faults can target. The extension, if any, fills in the optional fields. */
 import type { Micros, NodeId } from '@barksim/sim-core';
 import type { SwarmCluster } from './kinds/drawing.ts';
 
-/** The cluster, as far as faults depend on it. */
+/** The facts about a cluster that are needed to draw its faults. */
 export interface FaultTargets extends Omit<SwarmCluster, 'trustsMonotonicClocks'> {
   readonly versions: readonly string[];
   /** Whether nodes limit how many messages they process. */
   readonly hasCapacity: boolean;
-  /** The nodes of each group. */
+  /** The nodes in each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
-  /** The sets of nodes that take over from each other. Each has one of `servers`. Only an extension finds them. */
+  /** Sets of nodes that can take over from each other. Each set includes at least one node from `servers`. */
   readonly replicated?: readonly (readonly NodeId[])[];
-  /** Whether all nodes but clients and stubs are black boxes. Only an extension targets them. */
+  /** Whether all nodes except clients and stubs are black boxes: programs that barksim can't see inside. */
   readonly areBlackBoxes?: boolean;
   /** The user's Node.js processes that talk to each other. Undefined if the scenario has only state machines. */
   readonly peers?: readonly NodeId[];
-  /** Whether `dateChanges` has those of another time zone than UTC. */
+  /** Whether `dateChanges` covers a time zone other than UTC. */
   readonly usesLocalTime?: boolean;
-  /** The duration of a run. No timeout counts as longer. */
+  /** The run's duration. Timeouts from the profile are capped at this value. */
   readonly durationMicros: Micros;
   /** The groups that the user's programs connect to. */
   readonly dependencies?: readonly Dependency[];

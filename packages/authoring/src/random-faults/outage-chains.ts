@@ -1,6 +1,6 @@
 /**
- * Draws chains of outages for a cluster of black boxes. In a chain, each outage takes away the members that know most
- * about the one before. A campaign affords only a few such runs, so it cannot wait for rounds to do that by chance.
+ * Draws outages for a cluster of black boxes. In a chain, each outage takes down the members that are most up to date
+ * after the previous one. These runs are too expensive for a campaign to wait until rounds do that by chance.
  */
 import {
   shuffled,
@@ -18,7 +18,7 @@ type OutageKind = (typeof OUTAGE_KINDS)[number];
 
 export interface OutageOptions {
   readonly members: readonly NodeId[];
-  /** The nodes that may get faults. */
+  /** The nodes that faults may target. */
   readonly servers: readonly NodeId[];
   readonly kinds: readonly OutageKind[];
   readonly timeoutMicros: Micros;
@@ -27,7 +27,7 @@ export interface OutageOptions {
 
 interface Outage {
   readonly nodes: readonly NodeId[];
-  /** If the scenario doesn't draw this kind, it gets another one. */
+  /** The preferred kind. Another is substituted if the scenario doesn't allow it. */
   readonly kind: OutageKind;
   readonly at: Micros;
   readonly until: Micros;
@@ -35,13 +35,13 @@ interface Outage {
 
 interface Drawing {
   readonly random: RandomStream;
-  /** The members, in random groups that each leave a majority. There are at least two. */
+  /** The members, split at random into two or more minorities. */
   readonly minorities: readonly NodeId[][];
-  /** Returns a time of `least` to `most` election timeouts. */
+  /** Returns a duration between `least` and `most` election timeouts. */
   readonly drawMicros: (least: number, most: number) => Micros;
 }
 
-/** In this many timeouts, a majority elects a leader and serves some requests. */
+/** How many election timeouts a majority needs to elect a leader and serve a few requests. */
 const TAKEOVER = [2, 4] as const;
 
 const CHAINS = [returnStaleMembersFirst, cutOffEachMinority, restartEveryone];
@@ -62,7 +62,7 @@ export function drawOutageChains(random: RandomStream, turn: number, options: Ou
   return outages.flatMap((outage) => toFault(random, outage, options) ?? []);
 }
 
-/** A minority misses writes. Then the others stop, and it asks for votes as they return. */
+/** A minority misses some writes. Then the other members crash, and the stale ones ask for votes as they come back. */
 function returnStaleMembersFirst({ random, minorities, drawMicros }: Drawing, at: Micros): Outage[] {
   const [stale, early, ...late] = minorities;
   const swapMicros = at + drawMicros(...TAKEOVER);
@@ -74,7 +74,7 @@ function returnStaleMembersFirst({ random, minorities, drawMicros }: Drawing, at
   ];
 }
 
-/** One of them has the leader. It still gets requests while the others replace it, and then it returns. */
+/** Cuts off each minority in turn. One includes the leader, which keeps receiving requests while it's replaced. */
 function cutOffEachMinority({ random, minorities, drawMicros }: Drawing, startMicros: Micros): Outage[] {
   let nextMicros = startMicros;
   return minorities.map((nodes) => {
@@ -85,7 +85,7 @@ function cutOffEachMinority({ random, minorities, drawMicros }: Drawing, startMi
   });
 }
 
-/** Requests then meet members that have only their disks, and don't know yet what is committed. */
+/** Restarts all members, so that requests arrive before they know which entries on their disks are committed. */
 function restartEveryone({ minorities, drawMicros }: Drawing, at: Micros): Outage[] {
   return minorities.map((nodes) => ({ nodes, kind: 'crash', at, until: at + drawMicros(0, 1) }));
 }
@@ -96,7 +96,7 @@ function drawMinorities(random: RandomStream, members: readonly NodeId[]): NodeI
   return Array.from({ length: Math.ceil(members.length / size) }, () => left.splice(0, size));
 }
 
-/** Clients reach both sides of a partition. */
+/** Converts an outage to a fault that the scenario allows. Clients can reach both sides of a partition. */
 function toFault(random: RandomStream, outage: Outage, options: OutageOptions): Fault | undefined {
   const { members, servers, kinds, endMicros } = options;
   const nodes = outage.nodes.filter((node) => servers.includes(node));

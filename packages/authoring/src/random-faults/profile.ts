@@ -1,21 +1,21 @@
-/** The activity of the nodes in a run without faults. Drawn faults target it. */
+/** What the nodes do in a fault-free run. Random faults use this to choose their targets. */
 import type { Call, Micros, Profile } from '@barksim/sim-core';
 
 export interface ActivityProfile extends Profile {
-  /** Estimates the cost of a run: the number of events of a process that would take as long. */
+  /** The estimated cost of a run, expressed as an equivalent number of process events. */
   readonly work: number;
-  /** One duration for each place in the code that sets a timeout, or any timer if there are no timeouts. Not empty. */
+  /** One duration per call site that sets a timeout, or that sets any timer if there are no timeouts. Never empty. */
   readonly timeouts: readonly Micros[];
-  /** The same for all timers. A protocol may notice a failure by a periodic one. */
+  /** Like `timeouts`, but for all timers, because a protocol might detect failures with a periodic timer. */
   readonly timers: readonly Micros[];
-  /** In the order of their first occurrence. */
+  /** Sorted by first occurrence. */
   readonly calls: readonly ProfiledCall[];
-  /** The groups of real servers, of processes that change files, and of state machines that touch their disks. */
+  /** The groups that use their disks: real servers, processes that modify files, and state machines that do I/O. */
   readonly diskUsers: readonly string[];
   readonly readsWallClock: boolean;
-  /** Whether any node has sent a message to another one. */
+  /** Whether any node sent a message to another. */
   readonly usesNetwork: boolean;
-  /** Whether a node sends a UDP datagram to another node. */
+  /** Whether any node sent a UDP datagram to another. */
   readonly sendsDatagrams: boolean;
   readonly opensConnections: boolean;
   /** The groups at both ends of each connection or datagram between two nodes. */
@@ -24,15 +24,15 @@ export interface ActivityProfile extends Profile {
   readonly busyRoutes: readonly string[];
 }
 
-/** The calls of one kind that the nodes of one group make. */
+/** All calls of one kind made by one group. */
 export interface ProfiledCall extends Omit<Call, 'isRead' | 'callee'> {
-  /** Whether the first one is known to change nothing. */
+  /** Whether the first call is known to be read-only. */
   readonly onlyReads: boolean;
   readonly group: string;
-  /** The group that gets the first one. Only calls on connections have it. */
+  /** The group that received the first call. Only set for calls over a connection. */
   readonly calleeGroup?: string;
-  /** When they were made. */
+  /** When each call was made. */
   readonly times: readonly Micros[];
-  /** The timeouts that the callers set for them. May be empty. */
+  /** The timeouts that the callers set for these calls. May be empty. */
   readonly timeouts: readonly Micros[];
 }

@@ -1,23 +1,23 @@
-/** Decides from the seed alone which sources of faults a run has. Campaigns therefore share nothing between runs. */
+/** Derives the sort of run from the seed alone, so that a campaign doesn't need to share state between runs. */
 import { SeededStreams } from '@barksim/sim-core';
 
-/** `turn` counts the targeted runs, and `place` those of its sort, from 0. Only an extension draws a focus. */
+/** `turn` is the index among targeted runs, and `place` among runs of the same sort. `focus` needs an extension. */
 export type RunMix =
   | { readonly sort: 'swarm' | 'triggers' }
   | { readonly sort: 'targeted' | 'targeted-and-swarm'; readonly turn: bigint }
   | { readonly sort: 'focus' | 'failovers'; readonly place: number };
 
-/** Consecutive seeds take these in turn. Every other `swarm` has a focus instead. */
+/** Consecutive seeds cycle through this list. Every other `swarm` becomes a `focus`. */
 const SORTS = ['swarm', 'targeted', 'targeted-and-swarm', 'focus', 'targeted', 'targeted-and-swarm'] as const;
 
-/** With failovers, the odd seeds have those, and the even seeds take the other sorts in turn. */
+/** If failovers are possible, odd seeds get failover runs and even seeds cycle through the other sorts. */
 export function mixOf(seed: string, hasFailovers: boolean): RunMix {
   const number = numberOf(seed);
   if (!hasFailovers) return mixAt(number);
   return number % 2n === 0n ? mixAt(number / 2n) : { sort: 'failovers', place: Number((number / 2n) % 2n ** 32n) };
 }
 
-/** Black boxes make no calls that faults could target. Their even seeds have triggers instead. */
+/** Black boxes don't make calls that faults can target, so even seeds use triggers instead. */
 export function mixOfBlackBoxes(seed: string, hasFailovers: boolean): RunMix {
   const number = Number(numberOf(seed) % 2n ** 32n);
   if (number % 2 === 0) return { sort: 'triggers' };
@@ -32,18 +32,18 @@ function numberOf(seed: string): bigint {
 function mixAt(number: bigint): RunMix {
   const sort = SORTS[Number(number % 6n)]!;
   if (number % 12n === 0n) return { sort: 'swarm' };
-  // Both targeted sorts work through the same rounds.
+  // Both targeted sorts share one counter, so together they cover every target.
   if (sort === 'targeted' || sort === 'targeted-and-swarm') return { sort, turn: number - number / 3n - 1n };
   return { sort: 'focus', place: Number((number / 3n - number / 12n - 1n) % 2n ** 32n) };
 }
 
 export interface Turn<Item> {
   readonly item: Item;
-  /** The number of turns that the item has had before. */
+  /** How many times the item has come up before. */
   readonly turn: number;
 }
 
-/** Goes through the items round by round, and returns the one at `place`. An item may be listed several times. */
+/** Cycles through the items and returns the one at index `place`. An item may be listed more than once. */
 export function takeTurn<Item>(items: readonly Item[], place: number): Turn<Item> {
   const round = Math.floor(place / items.length);
   const position = place % items.length;

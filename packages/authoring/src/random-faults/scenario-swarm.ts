@@ -1,4 +1,4 @@
-/** Fits a swarm to a scenario: derives its exceptions from the option `faults`, and from what the nodes do. */
+/** Tailors a swarm to a scenario, based on the `faults` option and on what the nodes did in the profiling run. */
 import type { Fault, FaultDefinition, FaultKind, NodeId, RandomStreams } from '@barksim/sim-core';
 import { DATAGRAM_FAULTS } from './default-faults.ts';
 import { drawSwarmFaults, type SwarmException } from './draw-swarm-faults.ts';
@@ -19,8 +19,8 @@ interface SwarmScenario {
 
 const ONLY_DATE_PPM = 330_000;
 const ONE_GROUP_PPM = 500_000;
-/** The other clock faults also change when timers fire. */
-const OF_WALL_CLOCKS: readonly FaultKind[] = ['clock-step', 'clock-slew', 'leap-second'];
+/** Faults that only affect the wall clock, and don't change when timers fire. */
+const WALL_CLOCK_KINDS: readonly FaultKind[] = ['clock-step', 'clock-slew', 'leap-second'];
 
 export function drawScenarioSwarm(
   streams: RandomStreams,
@@ -29,7 +29,7 @@ export function drawScenarioSwarm(
 ): readonly Fault[] {
   const { allowed, profile } = scenario;
   const cluster = { ...(allowed.isDefault ? drawVictims(streams, all) : all), trustsMonotonicClocks: false };
-  // A restart hides most date bugs, so some runs of programs with local times get no other fault than their date.
+  // Restarts hide most date bugs, so if a program uses local time, some runs only change the start date.
   if (cluster.usesLocalTime === true && allowed.draws('start-date')) {
     const random = streams.stream('faults/only-date');
     if (random.chance(ONLY_DATE_PPM))
@@ -45,8 +45,8 @@ export function drawScenarioSwarm(
 }
 
 /**
- * A restart erases what another node's failure has done to a process, such as a call that hangs. Some runs therefore
- * stop only one group of processes.
+ * Sometimes restricts faults to one group of processes. Restarting the others would wipe out the effects that the
+ * failure had on them, such as a hung call.
  */
 function drawVictims(streams: RandomStreams, targets: FaultTargets): FaultTargets {
   const { groups, servers, deployed = [] } = targets;
@@ -75,7 +75,7 @@ function exceptionFor(
   const usual: SwarmException =
     kind === 'call-fault' ? { draw: ({ random, at }) => targeter!.drawOne(random, at) } : {};
   if (allowed.namesKinds || allowed.isDefault) return { ...usual, frequency: 'often', servers: supporting };
-  // The scenario has all kinds, so only those are left out that it cannot have.
+  // The scenario asked for all kinds, so only skip the ones that can't apply to it.
   if (kind === 'restart-as') return versions.length > 0 && usual;
   if (kind === 'slow-service' || kind === 'lost-workers') return hasCapacity && usual;
   if (definition.damagesDurable?.({}) === true && allowed.mostDamaged(servers) === 0) return false;
@@ -89,7 +89,7 @@ function isInSwarm(kind: FaultKind, targets: FaultTargets, { allowed, profile }:
   return isDrawn && allowed.steering?.isInSwarms(kind, targets) !== false;
 }
 
-/** Whether the nodes don't use what this kind breaks. `writers` are the servers that use their disks. */
+/** Whether this kind only breaks something that the nodes never use. `writers` are the servers that use a disk. */
 function isFutile(
   { kind, family, needs }: FaultDefinition,
   { usesNetwork, sendsDatagrams, opensConnections, readsWallClock }: ActivityProfile,
@@ -99,5 +99,5 @@ function isFutile(
   const usesOnlyUdp = sendsDatagrams && !opensConnections;
   if (usesOnlyUdp && (needs === 'connections' || kind === 'dual-stack')) return true;
   if (family === 'links' || family === 'partitions' || needs === 'connections') return !usesNetwork;
-  return OF_WALL_CLOCKS.includes(kind as FaultKind) && !readsWallClock;
+  return WALL_CLOCK_KINDS.includes(kind as FaultKind) && !readsWallClock;
 }

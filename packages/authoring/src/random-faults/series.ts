@@ -1,18 +1,18 @@
-/** Draws the times of faults that follow each other. A scenario declares the ranges, and what happens each time. */
+/** Draws the times for a series of faults. The scenario supplies the ranges and the faults themselves. */
 import type { Fault, Micros, RandomStream } from '@barksim/sim-core';
 
-/** A fixed time, or a random one between two bounds. The bounds count in `unit`, by default in microseconds. */
+/** A fixed time, or a range to pick from. The bounds are multiples of `unit`, which defaults to one microsecond. */
 export type TimeRange = Micros | readonly [least: number, most: number, unit?: Micros];
 
-/** The options of `drawSeries`. */
+/** Options for `drawSeries`. */
 export interface SeriesOptions {
   /** When the first fault starts. */
   readonly first: TimeRange;
-  /** How long each fault lasts. Default: 0, for faults without an end. */
+  /** How long each fault lasts. Default: 0, for instantaneous faults. */
   readonly length?: TimeRange;
   /** The time from the end of one fault to the start of the next. */
   readonly gap: TimeRange;
-  /** Whether `gap` counts from the start of a fault instead, so that faults may overlap. Default: false. */
+  /** Whether `gap` is measured from the start of a fault instead, so that faults may overlap. Default: false. */
   readonly overlaps?: boolean;
   /** All faults end by this time. */
   readonly endMicros: Micros;
@@ -21,7 +21,7 @@ export interface SeriesOptions {
 }
 
 /**
- * Fills a run with faults, one after the other. It picks their times, and `faultsIn` returns the faults for each.
+ * Fills a run with a series of faults. It picks the time windows, and calls `faultsIn` to get the faults for each.
  *
  * @example
  * import { SECOND, type RandomStream } from 'barksim';

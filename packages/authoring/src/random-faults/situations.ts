@@ -1,23 +1,23 @@
-/** Picks the situations of a run from a table that a protocol declares. */
+/** Picks situations and special runs from the tables that a protocol declares. */
 import type { Fault, RandomStream, RandomStreams } from '@barksim/sim-core';
 
-/** Faults that together cause something that independent faults rarely do. */
+/** A scripted combination of faults that would rarely occur by chance. */
 export interface Situation<Cluster> {
-  /** Its random stream is `faults/<name>`, so adding a situation doesn't change the others. */
+  /** Names the random stream, `faults/<name>`, so that adding a situation doesn't change the others. */
   readonly name: string;
-  /** Probability that a run has the situation, in parts per million. */
+  /** Probability that a run includes the situation, in parts per million. */
   readonly ppm: number;
-  /** Maximum number of times that it occurs in a run. Default: once. */
+  /** The maximum number of occurrences per run. Default: 1. */
   readonly most?: number;
-  /** Whether it needs a cluster that works. Its runs have no other situation. Default: false. */
+  /** Whether to leave out all other situations, because this one needs a healthy cluster. Default: false. */
   readonly isAlone?: boolean;
-  /** Whether a cluster can have it. Default: any cluster can. */
+  /** Whether the situation applies to this cluster. Default: it always does. */
   readonly suits?: (cluster: Cluster) => boolean;
   readonly draw: (random: RandomStream, cluster: Cluster) => Fault[];
 }
 
 /**
- * Picks the situations of a run, and returns the faults of each. It passes `cluster` on to their functions.
+ * Picks a run's situations, and returns one list of faults per occurrence. `cluster` is passed to `suits` and `draw`.
  *
  * @example
  * import { SECOND } from 'barksim';

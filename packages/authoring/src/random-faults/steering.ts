@@ -1,4 +1,4 @@
-/** What a scenario and its extension declare about their random faults. `draw-run-faults.ts` does the rest. */
+/** The interfaces through which a scenario, its kit and its extension influence random faults. */
 import type { FaultKind, Micros, NodeId } from '@barksim/sim-core';
 import type { TriggerMoment, TriggerOptions } from './draw-triggers.ts';
 import type { FaultTargets } from './fault-targets.ts';
@@ -7,7 +7,7 @@ import type { ActivityProfile } from './profile.ts';
 import type { Situation } from './situations.ts';
 import type { TargetingOptions } from './targeted-faults.ts';
 
-/** The option `faults`, as far as random faults depend on it. `FaultPlan` implements it, and describes each member. */
+/** The parts of the `faults` option that affect random faults. See `FaultPlan` for what each member means. */
 export interface AllowedFaults {
   readonly definitions: readonly DrawableKind[];
   readonly steering: FaultSteering | undefined;
@@ -28,7 +28,7 @@ export type RunTargets = FaultTargets & TargetingOptions;
 export interface FaultSteering {
   /** See `TargetingOptions.proxyCodes`. */
   readonly proxyCodes: readonly number[];
-  /** Whether the swarms of the default faults have this kind. */
+  /** Whether swarms include this kind when the scenario uses the default faults. */
   isInSwarms(kind: FaultKind, targets: FaultTargets): boolean;
   describeBlackBoxes(): BlackBoxes;
 }
@@ -38,12 +38,12 @@ export interface KnownProtocol extends TriggerOptions {
   readonly situations: readonly Situation<undefined>[];
 }
 
-/** What can be seen of programs whose protocol is unknown. */
+/** What barksim can observe about programs whose protocol it doesn't know. */
 export interface BlackBoxes extends Pick<TriggerOptions, 'moments' | 'progress'> {
-  /** More moments, of which each run gets only a few. */
+  /** Additional moments. Each run uses only a few of them. */
   readonly rareMoments: readonly TriggerMoment[];
   /** Candidates for the election timeout. */
   readonly timeouts: readonly Micros[];
-  /** The least time without faults before a trigger stops a node. */
+  /** The minimum fault-free time before a trigger may crash or kill a node. */
   readonly minUptimeMicros: Micros;
 }

@@ -1,12 +1,12 @@
 /**
- * Draws when faults start. Most faults start in storms, which are separated by quiet times. The protocol therefore
- * meets faults in a stable state, during many other faults, and during recovery.
+ * Draws fault start times. Most faults start in bursts, called storms, with quiet periods in between. That way, faults
+ * hit the protocol when it's stable, when it's already struggling, and while it's recovering.
  */
 import type { Micros, RandomStream } from '@barksim/sim-core';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
 
 export interface StormCalendar {
-  /** In order, and not overlapping. If there are none, faults may start at any time. */
+  /** Sorted and non-overlapping. If there are none, faults may start at any time. */
   readonly storms: readonly Storm[];
   readonly endMicros: Micros;
 }
@@ -23,7 +23,7 @@ const IN_STORM_PPM = 800_000;
 /** Probability that any other fault starts while the nodes boot. */
 const AT_BOOT_PPM = 200_000;
 const BOOT_MICROS = 50 * MILLISECOND;
-/** These take about 40 minutes. A run of days would otherwise have so many storms that no two faults share one. */
+/** About 40 minutes' worth. Without a cap, a run lasting days would have so many storms that no faults shared one. */
 const MAX_STORMS = 1_000;
 
 export function drawCalendar(random: RandomStream, endMicros: Micros): StormCalendar {
@@ -38,7 +38,7 @@ export function drawCalendar(random: RandomStream, endMicros: Micros): StormCale
   return { storms, endMicros };
 }
 
-/** Draws the start of a fault, at least `minLengthMicros` before the end. */
+/** Draws a fault's start time, at least `minLengthMicros` before `endMicros`. */
 export function drawInstant(
   random: RandomStream,
   { storms, endMicros }: StormCalendar,

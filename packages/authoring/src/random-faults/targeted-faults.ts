@@ -1,12 +1,12 @@
 /**
- * Draws faults that target the calls that a profiling run has shown (Filibuster: Meiklejohn et al., SoCC 2021). The
- * bugs of services have windows of one round trip, which faults at random times seldom hit.
+ * Draws faults that target the calls seen in the profiling run (Filibuster: Meiklejohn et al., SoCC 2021). A service is
+ * often vulnerable for just one round trip, which randomly timed faults rarely hit.
  *
- * A target is a kind of call with one thing that can happen to it. Consecutive seeds work through all targets in
- * rounds, a few in each run. Every other round adds pairs: a second fault, on a call that follows the first.
+ * A target combines a kind of call with one thing that can go wrong with it. Consecutive seeds work through all the
+ * targets in rounds, a few per run. Every other round pairs each fault with a second one on a later call.
  *
- * Some runs also let callees lose power right after their replies to writes. Such a crash erases what other faults have
- * done to the callee, and the boot of a real server is costly, so these targets have a slower round of their own.
+ * Some runs also cut a callee's power right after it acknowledges a write. These targets have a separate, slower
+ * rotation, because the crash wipes out the effects of other faults and real servers are expensive to boot.
  */
 import {
   canAffect,
@@ -23,25 +23,25 @@ import {
 } from '@barksim/sim-core';
 import type { ActivityProfile, ProfiledCall } from './profile.ts';
 
-/** A round takes about this many runs, unless that needs more targets in each run than the maximum. */
-const RUNS_OF_ROUND = 16;
-/** The maximum grows with the cost of a run. Targets get in each other's way, so cheap runs have few. */
-const MAX_TARGETS_OF_RUN = { cheap: 4, costly: 16 };
+/** A round takes about this many runs, or more if they would exceed the limit on targets per run. */
+const RUNS_PER_ROUND = 16;
+/** Targets interfere with each other, so cheap runs get only a few. The limit grows with the cost of a run. */
+const MAX_TARGETS_PER_RUN = { cheap: 4, costly: 16 };
 const WORK_PER_TARGET = 1_500;
-/** Of `period` targeted runs, the one at `place` has `count` crashes of callees. It has no swarm. */
+/** In every `period` targeted runs, the one at index `place` crashes callees `count` times. That run has no swarm. */
 const CALLEE_CRASHES = { period: 8n, place: 6n, count: 4 };
 
 /** One thing that can happen to a call. */
 interface Variant {
-  /** A run picks one. */
+  /** Each run picks one of these actions. */
   readonly actions: readonly CallAction[];
-  /** Whether a round starts with it. These show the most common mistakes, and a large service has long rounds. */
+  /** Whether to try it early in a round, because it exposes common mistakes and a large service's rounds are long. */
   readonly isEarly?: true;
-  /** Whether the next call of the caller fails too, as in an outage. The most common pair, so every round has it. */
+  /** Whether the caller's next call fails too, as in an outage. This pair is so common that every round includes it. */
   readonly failsNext?: true;
-  /** Whether a hold waits for another kind of call. */
+  /** Whether a held call waits for a different kind of call. */
   readonly awaitsOther?: true;
-  /** Whether it lasts until others have noticed a timeout, taken over and finished. */
+  /** Whether the fault lasts long enough for other nodes to time out, take over and finish the work. */
   readonly isLong?: true;
 }
 
@@ -62,20 +62,20 @@ const VARIANTS: readonly Variant[] = [
   { actions: ['kill', 'crash'], isEarly: true },
 ];
 
-/** The actions of the second fault of a pair. */
+/** Possible actions for the second fault in a pair. */
 const SECOND_ACTIONS: readonly CallAction[] = ['fail', 'fail', 'fail', 'lose-reply', 'delay', 'crash'];
 
 export interface TargetingOptions {
   readonly profile: Pick<ActivityProfile, 'calls' | 'timeouts' | 'work' | 'diskUsers'>;
-  /** The nodes of each group. */
+  /** The nodes in each group. */
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
-  /** The nodes that may be stopped, or get an answer that their server never gives. The others belong to the test. */
+  /** The nodes that may be stopped or sent a made-up response. All other nodes are part of the test. */
   readonly servers: readonly NodeId[];
-  /** The ways in which the scenario lets faults stop a node. */
+  /** The actions that the scenario allows for stopping a node. */
   readonly stops: readonly CallAction[];
-  /** The codes with which a proxy answers. Not empty if a call is `proxied`. */
+  /** The status codes that a proxy can respond with. Must not be empty if any call is `proxied`. */
   readonly proxyCodes: readonly number[];
-  /** Whether a limit on impaired nodes needs to know in advance which node a fault stops. */
+  /** Whether a fault must say in advance which node it stops, so that a limit on impaired nodes can be enforced. */
   readonly stopsKnownNodes: boolean;
   /** All faults end by this time. */
   readonly endMicros: Micros;
@@ -85,7 +85,7 @@ interface CallTarget extends Variant {
   readonly call: ProfiledCall;
 }
 
-/** When a fault counts calls. */
+/** The period during which a fault counts calls. */
 interface Window {
   readonly at: Micros;
   readonly until: Micros;
@@ -94,13 +94,13 @@ interface Window {
 export class CallTargeter {
   readonly #options: TargetingOptions;
   readonly #targets: readonly CallTarget[];
-  /** The writes after whose replies the callee may lose power, most promising first. */
+  /** Writes whose callee can be crashed right after it replies, most promising first. */
   readonly #acknowledged: readonly ProfiledCall[];
   readonly #maxTargets: number;
 
   constructor(options: TargetingOptions) {
     this.#options = options;
-    const { cheap, costly } = MAX_TARGETS_OF_RUN;
+    const { cheap, costly } = MAX_TARGETS_PER_RUN;
     this.#maxTargets = Math.min(Math.max(Math.floor(options.profile.work / WORK_PER_TARGET), cheap), costly);
     const whole = { at: 0, until: options.endMicros };
     const calls = options.profile.calls.filter((call) => countIn(whole, call) > 0 && this.#callersOf(call).length > 0);
@@ -113,30 +113,28 @@ export class CallTargeter {
     this.#acknowledged = options.stops.includes('crash') ? this.#findAcknowledged(calls) : [];
   }
 
-  /**
-   * A callee can lose a write if it has a disk, or passes writes on. A commit says most clearly that data is durable.
-   */
+  /** Finds writes whose callee uses a disk or forwards writes. Commits come first, because they promise durability. */
   #findAcknowledged(calls: readonly ProfiledCall[]): ProfiledCall[] {
     const { diskUsers } = this.#options.profile;
     const writes = calls.filter(({ onlyReads }) => !onlyReads);
     const hasDisk = ({ calleeGroup }: ProfiledCall): boolean => diskUsers.includes(calleeGroup!);
-    const rank = (call: ProfiledCall): number => (call.isCommit === true ? 0 : hasDisk(call) ? 1 : 2);
+    const rank = (call: ProfiledCall): number => {
+      if (call.isCommit === true) return 0;
+      return hasDisk(call) ? 1 : 2;
+    };
     return writes
       .filter((call) => this.#calleesOf(call).length > 0)
       .filter((call) => hasDisk(call) || writes.some(({ group }) => group === call.calleeGroup))
       .sort((left, right) => rank(left) - rank(right));
   }
 
-  /**
-   * Returns the targeted faults of a run, or none if there are no calls. `targetedRun` counts the targeted runs, from
-   * 0.
-   */
+  /** Returns a run's targeted faults, or none if there are no calls. `targetedRun` is its index among targeted runs. */
   drawRun(random: RandomStream, targetedRun: bigint): CallFault[] {
     if (this.#targets.length === 0) return [];
     return [...this.#drawTurn(random, targetedRun), ...this.#drawCalleeCrashes(random, targetedRun)];
   }
 
-  /** With few kinds of writes, a kind gets several crashes. The other faults of the run may spoil one. */
+  /** If there are only a few kinds of writes, each gets several crashes, in case another fault spoils one. */
   #drawCalleeCrashes(random: RandomStream, targetedRun: bigint): CallFault[] {
     const { period, place, count } = CALLEE_CRASHES;
     const calls = this.#acknowledged;
@@ -155,7 +153,8 @@ export class CallTargeter {
 
   #drawTurn(random: RandomStream, targetedRun: bigint): CallFault[] {
     const runs = BigInt(splitIntoRuns(this.#targets, this.#maxTargets).length);
-    const [round, place] = [targetedRun / runs, Number(targetedRun % runs)];
+    const round = targetedRun / runs;
+    const place = Number(targetedRun % runs);
     const order = shuffled(new SeededStreams(`round ${round}`).stream('aims'), this.#targets);
     const whole = { at: 0, until: this.#options.endMicros };
     order.sort(
@@ -181,7 +180,7 @@ export class CallTargeter {
     return this.#options.groups[group] ?? [];
   }
 
-  /** Returns those that may be stopped. */
+  /** Returns the callees that faults are allowed to stop. */
   #calleesOf({ calleeGroup }: ProfiledCall): readonly NodeId[] {
     const { groups, servers } = this.#options;
     return calleeGroup === undefined ? [] : (groups[calleeGroup] ?? []).filter((node) => servers.includes(node));
@@ -192,7 +191,7 @@ export class CallTargeter {
     const isServer = servers.includes(this.#callersOf(call)[0]!);
     if (!canAffect(action, call)) return false;
     if (stopsCaller(action)) return isServer && stops.includes(action);
-    // An abort tests the receiver. To the caller, it is a lost reply.
+    // An abort tests the receiver. To the caller, it looks like a lost reply.
     if (action === 'abort') return !isServer;
     return isServer || !(call.medium === 'file' || action === 'answer');
   }
@@ -206,7 +205,7 @@ export class CallTargeter {
     const others = this.#options.profile.calls.filter((other) => other !== call && other.medium === call.medium);
     const nodes = this.#drawCallers(random, call, action);
     const callCount = Math.ceil((countIn(window, call) * nodes.length) / this.#callersOf(call).length);
-    // An effect needs time before the faults end, and the run may have fewer calls than the profiling run.
+    // Favor early calls: the fault needs time to take effect, and this run may make fewer calls than the profile shows.
     const occurrence = Math.min(random.int(1, callCount || 1), random.int(1, callCount || 1));
     return {
       kind: 'call-fault',
@@ -220,7 +219,9 @@ export class CallTargeter {
     };
   }
 
-  /** Retries, compensations and recoveries do not occur in the profiling run. The engine finds them during the run. */
+  /**
+   * Targets a follow-up call. Retries and recovery calls aren't in the profile, so the engine finds them at run time.
+   */
   #drawSecond(random: RandomStream, call: ProfiledCall, { at, until }: CallFault): CallFault[] {
     const action = random.pick(SECOND_ACTIONS);
     if (!this.#isPossible(call, action)) return [];
@@ -254,7 +255,7 @@ export class CallTargeter {
         if (random.chance(200_000)) return lasting(ownTimeout, 30, 99);
         return lasting(random.chance(600_000) ? ownTimeout : anyTimeout, 105, 200);
       case 'abort':
-        // The server is then often waiting for its own first call.
+        // This soon after the request, the server is often waiting for its own first call.
         return { durationMicros: random.int(100, random.pick([500, 500, 20 * MILLISECOND])) };
       case 'hold':
         return lasting(Math.max(ownTimeout, ...call.timeouts), 90, 95);
@@ -271,8 +272,8 @@ export class CallTargeter {
 }
 
 /**
- * May let the fault affect several calls in a row, so that retries give up. That holds up the clients, which then may
- * not reach the other targets of the run before the faults end.
+ * Sometimes extends the fault to several consecutive calls, to exhaust retries. This delays the clients, so they might
+ * not reach the run's other targets before the faults end.
  */
 function repeated(random: RandomStream, fault: CallFault): CallFault {
   const count = stopsCaller(fault.action) ? 1 : random.pick([1, 1, 1, 2, 5, 50]);
@@ -280,11 +281,11 @@ function repeated(random: RandomStream, fault: CallFault): CallFault {
 }
 
 /**
- * Returns the targets of each run of a round. A kill erases the retries and the state that other faults have caused, so
- * kills get runs of their own.
+ * Splits a round's targets into runs. Kills get separate runs, because they wipe out the retries and state that other
+ * faults have caused.
  */
 function splitIntoRuns(targets: readonly CallTarget[], maxTargets: number): CallTarget[][] {
-  const size = Math.min(Math.ceil(targets.length / RUNS_OF_ROUND), maxTargets);
+  const size = Math.min(Math.ceil(targets.length / RUNS_PER_ROUND), maxTargets);
   const kills = ({ actions }: CallTarget): boolean => actions.includes('kill') || actions.includes('crash');
   const runs: CallTarget[][] = [];
   for (const target of targets) {
@@ -295,14 +296,15 @@ function splitIntoRuns(targets: readonly CallTarget[], maxTargets: number): Call
   return runs;
 }
 
-/** A round has the targets with a lower rank first. Within a rank, writes come before reads. */
+/** Lower ranks come earlier in a round. Within a rank, writes come before reads. */
 function rankOf({ call, actions, isEarly, failsNext }: CallTarget): number {
   // The caller cannot know whether its transaction has committed.
   if (call.isCommit === true && actions.includes('lose-reply')) return -1;
-  return isEarly ? 0 : failsNext ? 1 : 2;
+  if (isEarly) return 0;
+  return failsNext ? 1 : 2;
 }
 
-/** Faults start after the boot. */
+/** Counts the calls strictly inside the window, which leaves out those made at boot, before faults start. */
 function countIn({ at, until }: Window, { times }: ProfiledCall): number {
   return times.filter((time) => time > at && time < until).length;
 }

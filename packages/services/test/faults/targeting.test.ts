@@ -203,16 +203,16 @@ describe('a failover run', () => {
 });
 
 it.each([
-  ['slow-commits', { nodes: [1], extraMicros: 20_000 }, 'each commit of 2 takes 2s longer'],
-  ['terminated-sessions', { nodes: [1], at: SECOND }, '2 ends the sessions'],
+  ['slow-commits', { nodes: [1], extraMicros: 20_000 }, 'each commit on 2 takes 2s longer'],
+  ['terminated-sessions', { nodes: [1], at: SECOND }, '2 terminates all client sessions'],
   ['too-many-connections', { nodes: [1], ...during(1, 2) }, '2 refuses new sessions'],
-  ['stalls', { nodes: [0], ppm: 20_000, stallMicros: 1_000 }, 'handlers of 0 stall for 2s'],
-  ['slow-thread-pool', { delayMicros: 30_000, ...during(1, 60) }, 'of 0,1,2 takes 120ms longer'],
+  ['stalls', { nodes: [0], ppm: 20_000, stallMicros: 1_000 }, 'handlers on 0 stall for 2s'],
+  ['slow-thread-pool', { delayMicros: 30_000, ...during(1, 60) }, 'on 0,1,2 takes 120ms longer'],
   ['dead-connection', { nodes: [0], peers: [1, 2, 3], occurrence: 1 }, 'from 2 to 0,1,3 dies'],
-  ['no-keep-alive', during(0, 60), 'of 0,1,2,3 closes its connection, without'],
+  ['no-keep-alive', during(0, 60), 'from 0,1,2,3 closes its connection, without'],
   ['slow-reader', { nodes: [0], delayMicros: 5_000 }, '3 reads its connections 150ms late'],
-  ['stalled-threads', { ppm: 50_000, maxMicros: 5_000 }, 'of 0,1,2 stall for up to 1s'],
-  ['batched-inputs', { maxMicros: 5_000, ...during(0, 60) }, 'of 0,1,2 wait for up to 100ms'],
+  ['stalled-threads', { ppm: 50_000, maxMicros: 5_000 }, 'on 0,1,2 stall for up to 1s'],
+  ['batched-inputs', { maxMicros: 5_000, ...during(0, 60) }, 'to 0,1,2 wait for up to 100ms'],
 ])('the fault %s ranges from %j to "%s"', (kind, lowest, highest) => {
   const definition = SHOP.definitions.find((each) => each.kind === kind)!;
   const [low, high] = [LOWEST, HIGHEST].flatMap((random) =>

@@ -1,4 +1,4 @@
-/** Joins the engine's kinds of faults with their generators. */
+/** Pairs fault definitions with their generators. */
 import { FAULT_DEFINITIONS, type FaultDefinition, type FaultKind } from '@barksim/sim-core';
 import { CLOCKS } from './clocks.ts';
 import { DISKS } from './disks.ts';

@@ -1,4 +1,4 @@
-/** The generators of clock faults. */
+/** Generators for clock faults. */
 import { formatDuration, MILLISECOND, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 import { drawNodes, hasFeature, type FaultDrawing } from './drawing.ts';
 import type { Generators } from './generator.ts';
@@ -17,7 +17,7 @@ export const CLOCKS: Generators = {
   'clock-jitter': {
     drawFields(drawing) {
       const clock = drawClock(drawing);
-      // An error of a whole timeout would make the monotonic clock useless.
+      // Jitter as large as a timeout would make the monotonic clock useless.
       const amplitudeMicros = drawing.random.pick(clock === 'wall' ? [1, 20, 200] : [1, 5, 20]) * MILLISECOND;
       const nodes = drawNodes(drawing);
       const intervalMicros = drawing.random.pick([1, 50]) * MILLISECOND;
@@ -38,9 +38,9 @@ export const CLOCKS: Generators = {
     isDrawnOnce: true,
     draw({ random, cluster: { servers, dateReaders = servers, endMicros }, at }) {
       if (dateReaders.length === 0) return [];
-      // A correct program waits longer for a stored deadline, by as much as the step. The run must leave it that time.
+      // The step delays stored deadlines even in a correct program, so it must be short enough to wait out.
       const longestMillis = Math.ceil(Math.min(LONGEST_STEP, endMicros / 3) / MILLISECOND);
-      // Most bugs that a short step shows, the longest one shows too.
+      // Prefer the largest step, because it exposes most of the bugs that a smaller one would.
       const millis = random.chance(600_000) ? longestMillis : random.int(Math.ceil(longestMillis / 10), longestMillis);
       const stepMicros = random.pick([-1, 1]) * millis * MILLISECOND;
       return [{ kind: 'clock-correction', nodes: [random.pick(dateReaders)], stepMicros, at }];

@@ -1,4 +1,4 @@
-/** The generators of disk faults. */
+/** Generators for disk faults. */
 import { MILLISECOND, SECOND, type DelayShape, type Fault, type Micros } from '@barksim/sim-core';
 import { drawServer, drawServerId, drawServers, hasFeature, type FaultDrawing } from './drawing.ts';
 import type { Generators } from './generator.ts';
@@ -39,7 +39,7 @@ export const DISKS: Generators = {
       const { cluster, random } = drawing;
       const fault: Fault = { kind: 'disk-full', nodes: drawServers(drawing), ...endBeforeRestarts(drawing) };
       if (!hasFeature(cluster, 'partial-writes') || random.chance(500_000)) return [fault];
-      // If a little space is left, a write stores only a part of its bytes.
+      // Leave a little space, so that a write can partially succeed.
       return [{ ...fault, capacityBytes: BLOCK_BYTES * random.int(1, random.pick([8, 64])) }];
     },
   },
@@ -91,7 +91,7 @@ export const DISKS: Generators = {
   },
 };
 
-/** Draws a fault that has no effect without a power loss, and up to two power losses while it lasts. */
+/** Draws a fault that only matters if power is lost, plus up to two power losses while it's active. */
 function drawWithPowerLosses(
   kind: 'partial-sync' | 'torn-write' | 'reordered-writes' | 'sync-lies',
   drawing: FaultDrawing,
@@ -108,8 +108,8 @@ function drawWithPowerLosses(
 }
 
 /**
- * Moves the fault to at least one second before the cluster's end. A program that stops on a disk error restarts after
- * one second by default, so it is up again by then.
+ * Shifts the fault so that it ends at least a second before `endMicros`. By default, a program that exits on a disk
+ * error restarts a second later, so it's back up in time.
  */
 function endBeforeRestarts({ at, until, cluster }: FaultDrawing): { at: Micros; until: Micros } {
   const latest = cluster.endMicros - SECOND;

@@ -1,9 +1,9 @@
-/** The input of a generator, and the ways in which generators pick nodes. */
+/** The input to fault generators, and the functions that they use to pick nodes. */
 import type { DateChange, Micros, NodeFeature, NodeId, NodeKind, RandomStream, Target } from '@barksim/sim-core';
 
-/** The request to draw one fault of a kind. */
+/** Everything that a generator needs to draw one fault. */
 export interface FaultDrawing {
-  /** The random stream of the fault kind. */
+  /** The fault kind's random stream. */
   readonly random: RandomStream;
   readonly cluster: SwarmCluster;
   readonly at: Micros;
@@ -16,7 +16,7 @@ export interface SwarmCluster {
   readonly nodeCount: number;
   /** Nodes whose disks matter. */
   readonly servers: readonly NodeId[];
-  /** Whether single nodes are drawn from the servers only. Default: no. */
+  /** Whether faults on individual nodes only target servers. Default: false. */
   readonly sparesClients?: boolean;
   /** Roles that faults may target. A role that is listed twice is targeted twice as often. */
   readonly roles: readonly string[];
@@ -31,20 +31,20 @@ export interface SwarmCluster {
   /** The groups that `deploy` replaces, with their other versions. Default: the servers, as one group. */
   readonly deployed?: readonly { readonly nodes: readonly NodeId[]; readonly versions: readonly string[] }[];
   /**
-   * The nodes that open connections, for `idle-drop`. `staysIdle`: whether all those to these peers stay idle for
-   * minutes without faults. Default: those of the first server do.
+   * The nodes that open connections, for `idle-drop`. `staysIdle` says whether all of the node's connections to `peers`
+   * sit idle for minutes in a fault-free run. Default: idle connections from the first server to all servers.
    */
   readonly paths?: readonly { readonly node: NodeId; readonly peers: readonly NodeId[]; readonly staysIdle: boolean }[];
-  /** The nodes that get a `clock-correction`. Default: the servers. */
+  /** The nodes that `clock-correction` and `stalls` may target. Default: the servers. */
   readonly dateReaders?: readonly NodeId[];
-  /** The moments shortly before which `start-date` lets a run start. Default: none. */
+  /** Calendar changes for `start-date`, which starts the run shortly before one of them. Default: none. */
   readonly dateChanges?: readonly DateChange[];
 }
 
 const ROLE_PPM = 480_000;
 const ANOTHER_NODE_PPM = 250_000;
 
-/** Whether a target can be a node with this feature. A role can be any node, which is also the default. */
+/** Whether the target has this feature. If it's a role or is omitted, checks whether any node does. */
 export function hasFeature(
   { nodeKinds = [] }: Pick<SwarmCluster, 'nodeKinds'>,
   feature: NodeFeature,
@@ -55,13 +55,13 @@ export function hasFeature(
   );
 }
 
-/** Any node, including clients, or a role. */
+/** Picks a role or a node, which can be a client unless `sparesClients` is set. */
 export function drawNode({ random, cluster }: FaultDrawing): Target {
   if (cluster.roles.length > 0 && random.chance(ROLE_PPM)) return random.pick(cluster.roles);
   return cluster.sparesClients === true ? random.pick(cluster.servers) : random.int(0, cluster.nodeCount - 1);
 }
 
-/** Usually one node, sometimes several. */
+/** Picks one node, or occasionally several. */
 export function drawNodes(drawing: FaultDrawing): Target[] {
   return drawSeveral(drawing, drawNode);
 }
@@ -71,12 +71,12 @@ export function drawServer({ random, cluster }: FaultDrawing): Target {
   return random.pick(cluster.servers);
 }
 
-/** Usually one server, sometimes several. */
+/** Picks one server, or occasionally several. */
 export function drawServers(drawing: FaultDrawing): Target[] {
   return drawSeveral(drawing, drawServer);
 }
 
-/** A server by id, never by role. For faults whose damage outlasts the role. */
+/** Picks a server by id rather than by role, for faults whose damage remains after the role has moved on. */
 export function drawServerId({ random, cluster }: FaultDrawing): NodeId {
   return random.pick(cluster.servers);
 }
@@ -87,7 +87,7 @@ function drawSeveral(drawing: FaultDrawing, draw: (drawing: FaultDrawing) => Tar
   return nodes;
 }
 
-/** All nodes, or all servers. */
+/** Picks either all nodes or all servers. */
 export function drawEveryNode({ random, cluster }: FaultDrawing): NodeId[] {
   if (!random.chance(400_000)) return [...cluster.servers];
   return Array.from({ length: cluster.nodeCount }, (_, node) => node);

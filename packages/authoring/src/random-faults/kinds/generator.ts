@@ -1,4 +1,4 @@
-/** A generator picks the targets and parameters of one kind of fault. Its caller picks the start and the end. */
+/** A generator picks the targets and parameters for one fault kind. Its caller picks the start and end times. */
 import type { Fault, FaultDefinition, FaultKind, ProgramFaultKind } from '@barksim/sim-core';
 import type { FaultDrawing } from './drawing.ts';
 
@@ -7,19 +7,19 @@ export type FaultFrequency = 'often' | 'rarely';
 interface Occurrence {
   /** How often swarms draw this kind. Default: rarely. */
   readonly frequency?: FaultFrequency;
-  /** Whether a swarm draws this kind only if its exceptions name it. */
+  /** Whether swarms skip this kind unless it's listed in their `exceptions`. */
   readonly isOptional?: boolean;
-  /** Whether swarms draw at most one such fault for a run. */
+  /** Whether swarms draw at most one such fault per run. */
   readonly isDrawnOnce?: boolean;
 }
 
 interface SingleFault<F> extends Occurrence {
-  /** Returns the fields of one fault. Its times default to those of the drawing. */
+  /** Returns one fault's fields. `at` and `until` default to the values in `drawing`. */
   readonly drawFields: (drawing: FaultDrawing) => Omit<F, 'kind' | 'at' | 'until'>;
 }
 
 interface FaultList extends Occurrence {
-  /** Returns the fault with the crashes that it needs to have an effect, or nothing if it has no target. */
+  /** Returns the fault plus any crashes that it needs to take effect, or an empty list if there's no target. */
   readonly draw: (drawing: FaultDrawing) => readonly Fault[];
 }
 
@@ -27,13 +27,13 @@ export type FaultGenerator<F = object> = SingleFault<F> | FaultList;
 
 export type Generators = { readonly [Kind in FaultKind]?: FaultGenerator<Fault & { kind: Kind }> };
 
-/** A kind of fault with its generator. */
+/** A fault kind's definition together with its generator. */
 export type DrawableKind = FaultDefinition & FaultGenerator;
 
 /** The definition of a fault kind that an extension adds. Its generator is in `programs.ts`. */
 export type AddedFaultKind<Kind extends FaultKind> = ProgramFaultKind<Extract<Fault, { kind: Kind }>>;
 
-/** Runs the generator of a kind. */
+/** Runs a fault kind's generator. */
 export function drawKind(definition: DrawableKind, drawing: FaultDrawing): readonly Fault[] {
   if ('draw' in definition) return definition.draw(drawing);
   const fault: Record<string, unknown> = { kind: definition.kind, ...definition.drawFields(drawing) };

@@ -1,4 +1,4 @@
-/** The generators of partitions, link faults and connection faults. */
+/** Generators for partitions, link faults and connection faults. */
 import {
   ACTIONS_BY_MEDIUM,
   BRIDGE_ROLE,
@@ -50,7 +50,7 @@ export const PARTITIONS: Generators = {
       return { pairs, ...drawPartitionWindow(drawing) };
     },
   },
-  // Sometimes the bridge then crashes.
+  // The bridge node sometimes crashes partway through.
   'bridge-partition': {
     draw(drawing) {
       const { random, at, until, cluster } = drawing;
@@ -78,7 +78,7 @@ export const PARTITIONS: Generators = {
   },
 };
 
-/** Draws the options that all partitions have. Healing in steps takes the second half of the window. */
+/** Draws the options common to all partitions. Gradual healing takes up the second half of the window. */
 function drawPartitionWindow({ random, at, until }: FaultDrawing) {
   const hold = random.chance(150_000) ? { hold: true } : {};
   if (!random.chance(200_000)) return { at, until, ...hold };
@@ -100,7 +100,7 @@ export const LINKS: Generators = {
       leavePpm: random.pick([50_000, 300_000]),
     })),
   },
-  // Checksums detect all drawn corruption: the protocols do not promise to survive the rest.
+  // Only draw corruption that checksums detect, because protocols don't promise to survive any other.
   corruption: { drawFields: onLinks((random) => ({ ppm: random.pick([20_000, 200_000]) })) },
   duplication: {
     frequency: 'often',
@@ -109,7 +109,7 @@ export const LINKS: Generators = {
       spreadMicros: random.pick([1, 30, 300, 1_500]) * MILLISECOND,
     })),
   },
-  // Replays may come from an earlier term or lease, but arrive before the quiet time ends.
+  // Replays may come from an earlier term or lease, but arrive before the quiet period ends.
   replay: {
     drawFields: onLinks((random) => {
       const afterMicros = random.pick([20, 200, 800]) * MILLISECOND;
@@ -151,7 +151,7 @@ export const LINKS: Generators = {
       const { random, cluster, at } = drawing;
       const nodes = random.chance(500_000) ? drawEveryNode(drawing) : drawNodes(drawing);
       const ppm = random.pick([10_000, 50_000, 200_000]);
-      // The fault must last long enough for other faults to change the receivers.
+      // The fault must last long enough for other faults to change the receivers' state.
       const until = random.int(drawing.until, cluster.endMicros);
       return { nodes, ppm, changes: random.pick([1, 1, 2, 3]), at, until };
     },

@@ -1,4 +1,4 @@
-/** The generators of faults that stop a node or slow it down. */
+/** Generators for faults that stop a node or slow it down. */
 import { CRASH_POINTS, MILLISECOND, USUAL_GRACE, type NodeId, type Target } from '@barksim/sim-core';
 import { drawNode, drawNodes, drawServerId, type FaultDrawing } from './drawing.ts';
 import type { Generators } from './generator.ts';
@@ -55,7 +55,7 @@ export const PROCESSES: Generators = {
       const { endMicros, deployed = [{ nodes: cluster.servers, versions: [] }] } = cluster;
       if (deployed.length === 0) return [];
       const { nodes, versions } = random.pick(deployed);
-      // A correct program may need its grace period, so it is as long as the run allows.
+      // A correct program may need its full grace period, so grant as much of it as the run allows.
       const graceMicros = Math.min(USUAL_GRACE, Math.floor(endMicros / 2));
       const latest = Math.floor(((endMicros - graceMicros) * 3) / 4);
       return [
@@ -86,7 +86,7 @@ export const PROCESSES: Generators = {
     frequency: 'often',
     drawFields: (drawing) => ({ nodes: drawLoadedServers(drawing), workers: drawing.random.int(1, 4) }),
   },
-  // Messages that are started during the fault finish at its pace. The limit lets them finish within the quiet time.
+  // Work that starts during the fault stays slow, so the slowdown is capped to let it finish in the quiet period.
   'slow-service': {
     frequency: 'often',
     drawFields(drawing) {
@@ -100,7 +100,7 @@ function drawLoss({ random }: FaultDrawing): 'process' | 'power' {
   return random.pick(['process', 'power']);
 }
 
-/** Usually one node, sometimes several or all servers. */
+/** Picks one node, or occasionally several nodes or all servers. */
 function drawNodesOrAllServers(drawing: FaultDrawing): Target[] {
   return drawing.random.chance(100_000) ? [...drawing.cluster.servers] : drawNodes(drawing);
 }

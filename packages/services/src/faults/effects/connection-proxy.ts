@@ -1,6 +1,6 @@
 /**
- * Stands between a process and a connection that it has opened. Reports each call to the engine, and carries out what a
- * `call-fault` does to it. The faults are those of a proxy between the two nodes, so they spare calls within a machine.
+ * Sits between a process and one of its outgoing connections, reports each call to the engine, and applies any
+ * `call-fault`. It models a proxy between two nodes, so calls within one machine aren't affected.
  */
 import type { ConnectionError, ConnectionEvents, Guest, Interceptor, TcpConnection } from '@barksim/processes';
 import { MILLISECOND, type Call, type Interference, type Micros } from '@barksim/sim-core';
@@ -8,12 +8,12 @@ import { CLOSED, GIVEN_UP } from '@barksim/wire';
 import type { TracedCall } from '../../watch/activity/traced-call.ts';
 import type { ClientConnection } from '../../watch/client-connection.ts';
 
-/** The time until the proxy refuses a request. */
+/** How long the proxy takes to refuse a request. */
 const REFUSAL_MICROS: Micros = MILLISECOND;
-/** A reply is cut somewhere in the bytes that arrive within this time. */
+/** To cut a reply, the proxy buffers it for this long and then picks a point in the buffered bytes. */
 const GATHERING_MICROS: Micros = 5 * MILLISECOND;
 
-/** The statuses of HTTP with which the proxy can answer, with the status line and the body of each. */
+/** The HTTP status codes that the proxy can respond with, and the status line and body for each. */
 export const PROXY_ANSWERS: ReadonlyMap<number, readonly [status: string, body: string]> = new Map([
   [503, ['503 Service Unavailable', 'no healthy upstream']],
   [429, ['429 Too Many Requests', 'rate limit exceeded']],
@@ -25,16 +25,16 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
   readonly #connection: TcpConnection;
   readonly #process: ConnectionEvents;
   readonly #onTransfer: () => void;
-  /** The fault that waits for a reply. */
+  /** The fault to apply when the reply arrives. */
   #awaitsReply: Interference | undefined = undefined;
-  /** The record of the last call that a fault has targeted. */
+  /** The trace record for the most recently targeted call. */
   #affected: TracedCall | undefined = undefined;
-  /** The input that a fault keeps from the process. */
+  /** Input that a fault is withholding from the process. */
   #withheld: { bytes: string; hasEnded: boolean } | undefined = undefined;
-  /** The next step of a fault. */
+  /** What the active fault does when the timer fires. */
   #step: (() => void) | undefined = undefined;
 
-  /** Takes the place of the connection's `events`. `onTransfer` runs at each write and read. */
+  /** Replaces the connection's `events`. `onTransfer` is called on every read and write. */
   constructor(guest: Guest, client: ClientConnection, onTransfer: () => void) {
     this.#guest = guest;
     this.#client = client;
@@ -79,7 +79,7 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
         return;
       }
       case 'abort':
-        // A reset seldom overtakes the bytes before it. This cuts half of the uploads, and lets the others arrive whole.
+        // A reset rarely overtakes earlier bytes, so truncate half the uploads here and let the rest arrive intact.
         if (uploadBytes !== undefined) connection.holdSending(true, this.#guest.randomUint32() % (2 * uploadBytes));
         this.#withheld ??= { bytes: '', hasEnded: false };
         return this.#after(durationMicros, () => this.#break('', 'reset'));
@@ -91,7 +91,7 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
     }
   }
 
-  /** Sets the next step. If an earlier fault on this connection has one, that runs at the same time. */
+  /** Schedules the next step. If an earlier fault on this connection has a step pending, both run together. */
   #after(delay: Micros, step: () => void): void {
     if (this.#guest.isDead || this.#connection.isClosed) return;
     const earlier = this.#step;
@@ -150,7 +150,7 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
   onEnd(): void {
     if (this.#withheld === undefined) return this.#passOnEnd();
     this.#withheld.hasEnded = true;
-    // A connection that both ends have closed has no timers.
+    // Timers don't fire once both ends have closed the connection.
     if (!this.#connection.canWrite) this.#passOnWithheld();
   }
 
@@ -195,7 +195,7 @@ export class ConnectionProxy implements ConnectionEvents, Interceptor {
     this.#break(bytes.slice(0, length), isNoticeable && this.#guest.randomUint32() % 2 === 0 ? 'close' : 'reset');
   }
 
-  /** Resets the connection at the server. The process gets these last bytes, and then a close or a reset. */
+  /** Resets the server's end of the connection. The process receives `lastBytes`, followed by a close or a reset. */
   #break(lastBytes: string, end: 'close' | 'reset'): void {
     this.#withheld = undefined;
     this.#connection.reset();

@@ -1,19 +1,19 @@
-/** Reports the system calls that change files to the engine, and carries out what a `call-fault` does to them. */
+/** Reports file-modifying system calls to the engine, and applies any `call-fault` to them. */
 import type { FileCall, FileCallFault, Guest } from '@barksim/processes';
 import { stopsCaller, type Interference } from '@barksim/sim-core';
 import { fileKind } from '@barksim/wire';
 import type { FileTracer } from '../../watch/activity/file-tracer.ts';
 
-/** `open` counts only if it opens the file for writing. */
+/** The system calls that modify files. `open` also counts if it opens the file for writing. */
 const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'fsync', 'rename', 'link', 'unlink']);
 
 export class FileCalls {
   readonly #guest: Guest;
-  /** Set only while the run traces its calls. */
+  /** Only set when calls are being traced. */
   readonly #tracer: FileTracer | undefined;
-  /** The fault that stops the process after its last system call. */
+  /** A fault that will stop the process once the current system call has finished. */
   #stopping: Interference | undefined = undefined;
-  /** The file whose last write was cut. The write of the rest fails. */
+  /** The file whose last write was cut short. An attempt to write the rest fails. */
   #cutPath: string | undefined = undefined;
 
   constructor(guest: Guest, tracer: FileTracer | undefined) {
@@ -21,7 +21,7 @@ export class FileCalls {
     this.#guest = guest;
   }
 
-  /** Call this before each system call. Returns its fault, or undefined if it works. */
+  /** Call this before each system call. Returns the fault to apply, or undefined if the call should proceed. */
   begin(call: FileCall, written?: Uint8Array): FileCallFault | undefined {
     const { syscall, path, isWriting = false } = call;
     const tracer = this.#tracer;
@@ -41,7 +41,7 @@ export class FileCalls {
     return interference.action === 'cut-write' ? this.#cut(call) : { code: 'EIO' };
   }
 
-  /** As on Linux, the call reports the bytes that fit, and only the next one fails. */
+  /** As on Linux, a short write returns the number of bytes that fit, and only the next write fails. */
   #cut({ path, bytes = 0 }: FileCall): FileCallFault {
     if (bytes < 2) return { code: 'ENOSPC' };
     this.#cutPath = path;

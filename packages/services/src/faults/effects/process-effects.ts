@@ -1,4 +1,4 @@
-/** Carries out the faults of `kinds/processes.ts` in one process. */
+/** Applies the faults defined in `kinds/processes.ts` to one process. */
 import {
   currentStack,
   identifyCaller,
@@ -10,17 +10,17 @@ import {
 import { formatDuration, MILLISECOND, SECOND, type Fault, type FaultKind, type Micros } from '@barksim/sim-core';
 import { at } from '../../watch/places.ts';
 
-/** A targeted stall ends this long after a full second. It then also passes a deadline that a timer has missed narrowly. */
+/** A targeted stall overshoots the next whole second by this much, to cross deadlines that a timer narrowly missed. */
 const OVERRUN_MICROS: Micros = 10 * MILLISECOND;
 
-/** A node has one probe for all its processes, also after a restart. */
+/** Keyed by probe, because all of a node's processes share one, even across restarts. */
 const transfersByNode = new WeakMap<Guest['probe'], Map<Fault, number>>();
 
 export class ProcessEffects {
   readonly #guest: Guest;
   /** The number of reads and writes that each `dead-connection` has seen on this node. */
   readonly #transfers: Map<Fault, number>;
-  /** How often each chain of calls has read the date again, in a handler that could still stall. */
+  /** How many times each call stack has reread the date in a handler that hadn't stalled yet. */
   readonly #dateReadings = new Map<string, number>();
 
   constructor(guest: Guest) {
@@ -29,7 +29,7 @@ export class ProcessEffects {
     transfersByNode.set(guest.probe, this.#transfers);
   }
 
-  /** Returns the time that passes before this reading of a clock. `dateMicros` is set if the date is read again. */
+  /** Returns how long to stall before this clock read. `dateMicros` is set if the handler is rereading the date. */
   stallMicros(dateMicros: number | undefined): Micros {
     const guest = this.#guest;
     const fault = this.#find('stalls', ({ ppm }) =>
@@ -43,8 +43,8 @@ export class ProcessEffects {
   }
 
   /**
-   * A place stalls at its readings number 1, 3, 7, 15 and so on. A rare place thus gets a stall at once, and a frequent one
-   * leaves most handlers to the places after it.
+   * A call site stalls on its 1st, 3rd, 7th, 15th read and so on. That way, a rarely used site stalls right away, and a
+   * busy one doesn't use up every handler's single stall.
    */
   #isTurnOfPlace(): boolean {
     const place = identifyCaller(currentStack());
@@ -70,7 +70,7 @@ export class ProcessEffects {
     if (fault !== undefined) closeAfterResponse!(fault.isSilent === true);
   }
 
-  /** Call this before each write and after each read of a connection that the process has opened. */
+  /** Call this before each write and after each read on an outgoing connection. */
   onTransfer({ middlebox, endpoints }: TcpConnection): void {
     if (middlebox?.action !== 'pass') return;
     const fault = this.#find('dead-connection', (each) => {
@@ -82,7 +82,7 @@ export class ProcessEffects {
     if (fault !== undefined) middlebox.forget('reset-server');
   }
 
-  /** Returns the first active fault of a kind that applies, and counts its effect. */
+  /** Returns the first active fault of this kind that satisfies `applies`, and records that it took effect. */
   #find<Kind extends FaultKind, Found extends Extract<Fault, { kind: Kind }>>(
     kind: Kind,
     applies?: (fault: Found) => boolean,
@@ -97,7 +97,7 @@ export class ProcessEffects {
   }
 }
 
-/** In whole milliseconds, and with the overrun. */
+/** Returns the time until the next whole second, rounded up to a millisecond, plus the overrun. */
 function timeToNextSecond(dateMicros: number): Micros {
   return SECOND - Math.floor((dateMicros % SECOND) / MILLISECOND) * MILLISECOND + OVERRUN_MICROS;
 }

@@ -1,4 +1,4 @@
-/** The kinds of faults that services add to those of the engine. */
+/** The fault kinds that services add to the engine. Their generators are in `authoring/src/random-faults/kinds`. */
 import type { ProgramFaultKind } from '@barksim/sim-core';
 import { DATABASE_FAULTS } from './databases.ts';
 import { lostMember } from './lost-member.ts';

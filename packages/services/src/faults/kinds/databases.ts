@@ -1,4 +1,4 @@
-/** The faults of database servers. Their clients notice them, although the network and the machine are healthy. */
+/** Database faults, which affect clients even though the network and the machine are healthy. */
 import type { AddedFaultKind } from '@barksim/authoring/internal';
 import {
   formatDuration,
@@ -12,29 +12,29 @@ import {
 const slowCommits: AddedFaultKind<'slow-commits'> = {
   kind: 'slow-commits',
   family: 'load',
-  summary: 'the commits of a database take longer, and hold their locks meanwhile',
+  summary: 'database commits take longer, and hold their locks while they wait',
   source: 'cloud disks that have used up their credits; synchronous replicas that fall behind',
-  fields: [NODES_FIELD, { name: 'extraMicros', type: 'micros', description: 'extra time of each sync of the log' }],
+  fields: [NODES_FIELD, { name: 'extraMicros', type: 'micros', description: 'extra time per log sync' }],
   needs: 'database',
   inWords: ({ nodes, extraMicros }, namesOf) =>
-    `each commit of ${namesOf(nodes)} takes ${formatDuration(extraMicros)} longer`,
+    `each commit on ${namesOf(nodes)} takes ${formatDuration(extraMicros)} longer`,
 };
 
 const terminatedSessions: AddedFaultKind<'terminated-sessions'> = {
   kind: 'terminated-sessions',
   family: 'load',
-  summary: 'a database ends the sessions of all clients, and rolls back their transactions',
+  summary: 'a database terminates all client sessions and rolls back their transactions',
   source: 'maintenance and failovers of managed databases; `pg_terminate_backend`, `CLIENT KILL`',
   fields: [NODES_FIELD],
   needs: 'database',
   isMomentary: true,
-  inWords: ({ nodes }, namesOf) => `${namesOf(nodes)} ends the sessions of all clients`,
+  inWords: ({ nodes }, namesOf) => `${namesOf(nodes)} terminates all client sessions`,
 };
 
 const tooManyConnections: AddedFaultKind<'too-many-connections'> = {
   kind: 'too-many-connections',
   family: 'load',
-  summary: 'a database has no free slot, and refuses new sessions with an error',
+  summary: 'a database reaches its connection limit and refuses new sessions with an error',
   source: 'other services that scale up and exhaust `max_connections` or `maxclients`',
   fields: [NODES_FIELD],
   needs: 'database',
@@ -43,13 +43,13 @@ const tooManyConnections: AddedFaultKind<'too-many-connections'> = {
 
 export const DATABASE_FAULTS: readonly ProgramFaultKind[] = [slowCommits, terminatedSessions, tooManyConnections];
 
-/** The effect of the faults `slow-commits` and `too-many-connections`. */
+/** The combined effect of the `slow-commits` and `too-many-connections` faults. */
 export interface DatabaseLoad {
   readonly extraCommitMicros: Micros;
   readonly isFull: boolean;
 }
 
-/** Returns what faults do to the database of a node now. */
+/** Returns how the active faults affect a node's database. */
 export function databaseLoadOf(probe: Pick<RuntimeProbe, 'programFaults'>): DatabaseLoad {
   const faults = probe.programFaults() as readonly Fault[];
   return {

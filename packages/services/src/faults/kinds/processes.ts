@@ -1,40 +1,41 @@
-/**
- * The faults that a process meets in production, and seldom on a laptop. `effects/process-effects.ts` carries them out.
- */
+/** Process faults that are common in production but rare on a laptop. `effects/process-effects.ts` applies them. */
 import type { AddedFaultKind } from '@barksim/authoring/internal';
 import { formatDuration, NODES_FIELD, type ProgramFaultKind } from '@barksim/sim-core';
 
 const stalls: AddedFaultKind<'stalls'> = {
   kind: 'stalls',
   family: 'processes',
-  summary: 'time passes inside a handler, between two readings of a clock',
-  source: 'garbage collections; containers that have used up their CPU quota',
+  summary: 'time passes inside a handler, between two clock reads',
+  source: 'garbage collection pauses; containers that have used up their CPU quota',
   fields: [
     NODES_FIELD,
     {
       name: 'ppm',
       type: 'ppm',
       default: null,
-      description: 'probability for each reading but the first of a handler',
-      details: 'absent: each place that reads the date again stalls in turn, at most until the next second',
+      description: 'probability per clock read, except the first in a handler',
+      details: 'if omitted, call sites that reread the date take turns stalling, at most until the next second',
     },
-    { name: 'stallMicros', type: 'micros', description: 'length of a stall', details: 'a handler has at most one' },
+    { name: 'stallMicros', type: 'micros', description: 'length of a stall', details: 'at most one per handler' },
   ],
   needs: 'dates',
   impairs: ({ nodes }) => nodes,
-  inWords: ({ nodes, ppm, stallMicros }, namesOf) =>
-    `some handlers of ${namesOf(nodes)} stall ${ppm === undefined ? 'between two readings of the date' : `for ${formatDuration(stallMicros)}`}, as in a garbage collection`,
+  inWords({ nodes, ppm, stallMicros }, namesOf) {
+    const extent = ppm === undefined ? 'between two clock reads' : `for ${formatDuration(stallMicros)}`;
+    return `some handlers on ${namesOf(nodes)} stall ${extent}, as in a garbage collection`;
+  },
 };
 
 const slowThreadPool: AddedFaultKind<'slow-thread-pool'> = {
   kind: 'slow-thread-pool',
   family: 'processes',
-  summary: 'asynchronous file operations, hashes and compression take longer, while the network goes on',
-  source: 'network file systems; the four threads of libuv behind password hashes (`UV_THREADPOOL_SIZE`)',
-  fields: [NODES_FIELD, { name: 'delayMicros', type: 'micros', description: 'extra time of each operation' }],
+  summary: 'asynchronous file operations, hashes and compression take longer, while network I/O is unaffected',
+  source: 'network file systems; password hashing that ties up all four libuv threads (`UV_THREADPOOL_SIZE`)',
+  fields: [NODES_FIELD, { name: 'delayMicros', type: 'micros', description: 'extra time per operation' }],
   needs: 'signals',
   inWords: ({ nodes, delayMicros }, namesOf) =>
-    `each asynchronous file operation, hash or compression of ${namesOf(nodes)} takes ${formatDuration(delayMicros)} longer`,
+    `each asynchronous file operation, hash or compression on ${namesOf(nodes)} ` +
+    `takes ${formatDuration(delayMicros)} longer`,
 };
 
 const deadConnection: AddedFaultKind<'dead-connection'> = {
@@ -43,35 +44,37 @@ const deadConnection: AddedFaultKind<'dead-connection'> = {
   summary: 'one busy connection dies silently, while new ones work',
   source: 'NAT gateways and load balancers that lose their state; failovers that move an address',
   fields: [
-    { name: 'nodes', type: 'targets', description: 'nodes that each lose a connection that they have opened' },
-    { name: 'peers', type: 'targets', description: 'nodes that have accepted it' },
+    { name: 'nodes', type: 'targets', description: 'nodes that each lose one outgoing connection' },
+    { name: 'peers', type: 'targets', description: 'nodes at the other end' },
     { name: 'occurrence', type: 'count', min: 1, default: 1, description: 'it dies at the Nth read or write' },
   ],
   needs: 'connections',
   inWords: ({ nodes, peers }, namesOf) =>
-    `one busy connection from ${namesOf(nodes)} to ${namesOf(peers)} dies without an error, which only a heartbeat or a timeout that closes it can repair; it dies at some time from now`,
+    `one busy connection from ${namesOf(nodes)} to ${namesOf(peers)} dies without an error ` +
+    '(only a heartbeat or a timeout that closes it can recover from this), at some point from now',
 };
 
 const noKeepAlive: AddedFaultKind<'no-keep-alive'> = {
   kind: 'no-keep-alive',
   family: 'links',
   summary: 'HTTP/1 servers close the connection after each response',
-  source: 'RFC 9112, sections 9.5 and 9.6; proxies that drain, or limit the requests of a connection',
+  source: 'RFC 9112, sections 9.5 and 9.6; proxies that are draining, or that limit requests per connection',
   fields: [
     NODES_FIELD,
-    { name: 'isSilent', type: 'flag', default: false, description: 'the response lacks `Connection: close`' },
+    { name: 'isSilent', type: 'flag', default: false, description: 'the response omits `Connection: close`' },
   ],
   needs: 'connections',
   inWords: ({ nodes, isSilent = false }, namesOf) =>
-    `each HTTP response of ${namesOf(nodes)} closes its connection, ${isSilent ? 'without' : 'with'} "Connection: close"`,
+    `each HTTP response from ${namesOf(nodes)} closes its connection, ` +
+    `${isSilent ? 'without' : 'with'} "Connection: close"`,
 };
 
 const slowReader: AddedFaultKind<'slow-reader'> = {
   kind: 'slow-reader',
   family: 'links',
-  summary: 'the nodes read their connections late: data arrives joined, and large writes of their peers wait',
-  source: 'clients on slow networks; the guide of Node.js to backpressure in streams',
-  fields: [NODES_FIELD, { name: 'delayMicros', type: 'micros', description: 'time from the arrival to the read' }],
+  summary: 'nodes are slow to read from their connections, so chunks are merged and large writes from peers block',
+  source: 'clients on slow networks; the Node.js guide to backpressure in streams',
+  fields: [NODES_FIELD, { name: 'delayMicros', type: 'micros', description: 'delay before data is read' }],
   needs: 'connections',
   inWords: ({ nodes, delayMicros }, namesOf) =>
     `${namesOf(nodes)} reads its connections ${formatDuration(delayMicros)} late`,
@@ -80,12 +83,13 @@ const slowReader: AddedFaultKind<'slow-reader'> = {
 const dualStack: AddedFaultKind<'dual-stack'> = {
   kind: 'dual-stack',
   family: 'links',
-  summary: 'host names also have IPv6 addresses, to which the nodes have no route',
+  summary: 'host names also resolve to unreachable IPv6 addresses',
   source: 'AAAA records in an IPv4 network; Happy Eyeballs (RFC 8305), the default since Node.js 20',
   fields: [NODES_FIELD],
   needs: 'dns',
   inWords: ({ nodes }, namesOf) =>
-    `lookups of ${namesOf(nodes)} also return an unreachable IPv6 address, so a failed connect is an AggregateError`,
+    `DNS lookups on ${namesOf(nodes)} also return an unreachable IPv6 address, ` +
+    'so a failed connection throws an AggregateError',
 };
 
 export const PROCESS_FAULTS: readonly ProgramFaultKind[] = [

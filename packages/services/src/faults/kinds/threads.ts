@@ -1,6 +1,6 @@
 /**
- * The faults that let the threads of a Linux program race. Without them, it finishes its work on one input before it
- * gets the next one, unless it sleeps or syncs.
+ * Faults that make a Linux program's threads race. Without them, the program finishes handling one input before it
+ * receives the next, unless it sleeps or syncs.
  */
 import type { AddedFaultKind } from '@barksim/authoring/internal';
 import { formatDuration, NODES_FIELD, type ProgramFaultKind } from '@barksim/sim-core';
@@ -8,17 +8,17 @@ import { formatDuration, NODES_FIELD, type ProgramFaultKind } from '@barksim/sim
 const stalledThreads: AddedFaultKind<'stalled-threads'> = {
   kind: 'stalled-threads',
   family: 'processes',
-  summary: 'single threads of a Linux program stall before a system call, while the others go on',
-  source: 'page faults and busy processors; the chaos mode of rr',
+  summary: 'individual threads in a Linux program stall before a system call while the others keep running',
+  source: 'page faults and busy CPUs; chaos mode in rr',
   fields: [
     NODES_FIELD,
-    { name: 'ppm', type: 'ppm', description: 'probability for each call' },
+    { name: 'ppm', type: 'ppm', description: 'probability per system call' },
     { name: 'maxMicros', type: 'micros', description: 'longest stall', details: 'it may outlast the fault' },
   ],
   needs: 'threads',
   impairs: ({ nodes }) => nodes,
   inWords: ({ nodes, maxMicros }, namesOf) =>
-    `some threads of ${namesOf(nodes)} stall for up to ${formatDuration(maxMicros)}`,
+    `some threads on ${namesOf(nodes)} stall for up to ${formatDuration(maxMicros)}`,
 };
 
 const batchedInputs: AddedFaultKind<'batched-inputs'> = {
@@ -26,10 +26,10 @@ const batchedInputs: AddedFaultKind<'batched-inputs'> = {
   family: 'processes',
   summary: 'a Linux program wakes up late, and finds several messages and timers at once',
   source: 'containers that have used up their CPU quota; interrupt coalescing',
-  fields: [NODES_FIELD, { name: 'maxMicros', type: 'micros', description: 'longest wait of an input' }],
+  fields: [NODES_FIELD, { name: 'maxMicros', type: 'micros', description: 'longest input delay' }],
   needs: 'threads',
   inWords: ({ nodes, maxMicros }, namesOf) =>
-    `the inputs of ${namesOf(nodes)} wait for up to ${formatDuration(maxMicros)}, and arrive together`,
+    `inputs to ${namesOf(nodes)} wait for up to ${formatDuration(maxMicros)}, and arrive together`,
 };
 
 export const THREAD_FAULTS: readonly ProgramFaultKind[] = [stalledThreads, batchedInputs];

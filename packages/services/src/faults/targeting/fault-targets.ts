@@ -1,4 +1,4 @@
-/** Decides which services the drawn faults affect, from the options of a scenario and from its profile. */
+/** Works out which services random faults can target, based on the scenario's options and profile. */
 import type { Cluster, Dependency, FaultPlan, FaultTargets, MemberGroup } from '@barksim/authoring/internal';
 import type { FaultKind, NodeId } from '@barksim/sim-core';
 import { findBlackBoxClusters } from '../../profile/election-timeout.ts';
@@ -22,13 +22,13 @@ const OBSERVED_KINDS: readonly FaultKind[] = [
   'dead-connection',
 ];
 
-/** Whether the targets of the faults depend on what the nodes do. */
+/** Whether the fault targets depend on what the nodes did in the profiling run. */
 export function needsProfile(faults: FaultPlan, cluster: Cluster): boolean {
   const hasProcesses = groupsWith('signals', cluster).length > 0;
   return faults.isDefault || (hasProcesses && OBSERVED_KINDS.some((kind) => faults.allows(kind)));
 }
 
-/** Returns the sets of replicated servers of which faults may take a member away. */
+/** Returns the sets of replicated servers in which faults may take down a member. */
 export function findFailoverTargets(
   { on }: FaultPlan,
   { traffic, contacts }: ServiceProfile,
@@ -61,7 +61,7 @@ export function findMemberGroups(
   });
 }
 
-/** Returns the user's Node.js processes that call each other: within a group, or two groups in both directions. */
+/** Returns the user's Node.js processes that call each other, either within a group or both ways between two groups. */
 export function findPeers({ on }: FaultPlan, contacts: readonly GroupPath[], cluster: Cluster): NodeId[] {
   const paths = withoutReadyMade(contacts, cluster);
   const mutual = paths.filter(([from, to]) => paths.some((back) => back[0] === to && back[1] === from));
@@ -71,11 +71,11 @@ export function findPeers({ on }: FaultPlan, contacts: readonly GroupPath[], clu
   return peers.length > 1 ? peers : [];
 }
 
-/** Remembers groups and not nodes, because the settings of a run may change their sizes. */
+/** Finds fault targets in the profiled traffic. It tracks groups, not nodes, because group sizes can vary by run. */
 export class TargetFinder {
   readonly #faults: FaultPlan;
   readonly #traffic: Traffic;
-  /** The time zones whose calendar the start of a run may follow. */
+  /** The time zones whose calendar changes `start-date` can target. */
   readonly #zones: readonly string[];
   #dateChanges: FaultTargets['dateChanges'];
 
@@ -89,7 +89,7 @@ export class TargetFinder {
   find(cluster: Cluster): Partial<FaultTargets> {
     const { on } = this.#faults;
     const readyMade = cluster.readyMadeGroups;
-    // The user does not deploy a server such as Redis, and relies on its clock.
+    // Users don't redeploy a ready-made server such as Redis, and they trust its clock.
     const own = on ?? cluster.serverGroups?.filter((name) => !readyMade.includes(name)) ?? [];
     const readers = own.filter((group) => this.#traffic.timeZones[group]?.[0] !== undefined);
     return {
@@ -102,7 +102,7 @@ export class TargetFinder {
     };
   }
 
-  /** Only the user's programs count as callers. An outage that only the test or a load balancer meets tests nothing. */
+  /** Only the user's programs count as callers: an outage that only hits the test or a load balancer proves nothing. */
   #findDependencies(cluster: Cluster): Dependency[] {
     const { roster, readyMadeGroups } = cluster;
     const paths = this.#traffic.paths.filter(([from]) => from !== TEST_NODE && !readyMadeGroups.includes(from));
@@ -116,7 +116,8 @@ export class TargetFinder {
     const { groups } = cluster.roster;
     const { paths, idlePaths } = this.#traffic;
     return withoutReadyMade(paths, cluster).flatMap(([from, to]) => {
-      const [nodes = [], peers = []] = [groups[from], groups[to]];
+      const nodes = groups[from] ?? [];
+      const peers = groups[to] ?? [];
       const staysIdle = idlePaths.some((path) => path[0] === from && path[1] === to);
       return peers.length === 0 ? [] : nodes.map((node) => ({ node, peers, staysIdle }));
     });

@@ -1,4 +1,4 @@
-/** Declares what random faults need to know about services, and what they need from a workload. */
+/** Describes services to `authoring/src/random-faults`, and works out what workload each run's faults need. */
 import {
   FOCUSES,
   planFirstOutage,
@@ -21,14 +21,14 @@ import { PROXY_ANSWERS } from '../effects/connection-proxy.ts';
 import { PROCESS_FAULTS } from '../kinds/processes.ts';
 import { findFailoverTargets, findMemberGroups, findPeers, needsProfile, TargetFinder } from './fault-targets.ts';
 
-/** The default faults have these kinds only in runs with a focus. */
+/** By default, these kinds only appear in focused runs and failover runs, never in swarms. */
 const FOCUSED_KINDS: readonly FaultKind[] = [
   'refused-connections',
   'dead-connection',
   'slow-thread-pool',
   'lost-member',
 ];
-/** Among black boxes, these kinds would only test the test's own client. */
+/** In a cluster of black boxes, these kinds would only exercise the test's own client. */
 const CLIENT_KINDS: readonly string[] = [
   'call-fault',
   'start-date',
@@ -36,19 +36,19 @@ const CLIENT_KINDS: readonly string[] = [
   ...PROCESS_FAULTS.map(({ kind }) => kind),
 ];
 
-/** The faults of a cluster of black boxes last at least this many election timeouts, which is about one chain. */
+/** For black boxes, the fault period spans at least this many election timeouts, enough for about one outage chain. */
 const MIN_TIMEOUTS = 10;
 
-/** `relay/server-moments.ts` in the package `servers` has their watchers. */
+/** These moments are detected in `servers/src/relay/server-moments.ts`. */
 const BLACK_BOX_MOMENTS: BlackBoxes['moments'] = [
   { when: 'server/answers', does: 'promises', isFrequent: true, weight: 2 },
   { when: 'server/sends-during-sync', does: 'promises', isFrequent: true, weight: 2 },
   { when: 'server/syncs', isFrequent: true },
   { when: 'server/sends', isFrequent: true, weight: 2 },
-  // This finds the lines that only a recovery has.
+  // Matches any log line, to catch those that are only printed during recovery.
   { when: 'prints:', isFrequent: true, weight: 3 },
 ];
-/** For a program whose profiling run shows no election, such as a single server. */
+/** Used when the profiling run doesn't show an election, as with a single server. */
 const GUESSED_TIMEOUTS = [300 * MILLISECOND, SECOND, 2 * SECOND];
 
 export class ServiceFaults implements FaultSteering {
@@ -88,18 +88,18 @@ export class ServiceFaults implements FaultSteering {
       rareMoments: rareLines.map((kind) => ({ when: `prints:${kind}`, weight: 2 })),
       progress: ['server/answers'],
       timeouts: electionMicros === undefined ? GUESSED_TIMEOUTS : timeouts,
-      // Booting a JVM takes seconds of processor time.
+      // Booting a JVM takes seconds of CPU time.
       minUptimeMicros: 2 * SECOND,
     };
   }
 
   isInSwarms(kind: FaultKind, targets: FaultTargets): boolean {
-    // A swarm's delays are far below an election timeout. Triggers scale theirs.
+    // A swarm's delays are much shorter than an election timeout, so leave this kind to triggers, which scale them.
     if (kind === 'slow-link') return profileOf(this.#scenario).electionMicros === undefined;
     return !FOCUSED_KINDS.includes(kind) && !(targets.areBlackBoxes === true && CLIENT_KINDS.includes(kind));
   }
 
-  /** Returns what the faults of a run need from its workload. */
+  /** Returns what a run's faults need from its workload. */
   needsOf(plan: Plan, seed: string): FaultNeeds {
     if (!this.#faults.isDrawn) return { timeouts: [], load: 'usual' };
     const targets = this.findTargets(this.#scenario.clusterFor(plan));
@@ -107,7 +107,7 @@ export class ServiceFaults implements FaultSteering {
     return {
       timeouts: this.#faults.timeoutsOf(this.#scenario.profile()),
       load: 'usual',
-      // Replicated servers exchange heartbeats, so a pause between two steps is not free.
+      // Replicated servers exchange heartbeats, so even idle time between steps costs CPU time.
       ...(targets.replicated!.length > 0 && { affordableMicros }),
       ...this.#needsOfMix(targets, seed),
     };
