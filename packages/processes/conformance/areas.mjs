@@ -1,4 +1,4 @@
-/** The parts of Node's test suite that run in the simulation. The files of an area are named `test-AREA-*`. */
+/** The parts of Node's test suite that run in the simulation. Each area's files are named `test-AREA-*`. */
 export const AREAS = [
   'net',
   'http',

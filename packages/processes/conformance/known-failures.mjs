@@ -1,18 +1,22 @@
 // @ts-check
-/** The test files that fail in a simulated process, with the reason. */
+/** The test files that are known to fail in a simulated process, and why. */
 import fs from 'node:fs';
 
 const FILE = new URL('known-failures.json', import.meta.url);
 const MAJOR = `node ${process.versions.node.split('.')[0]}`;
 
 /**
- * Files by reason. `impossible`: they need something that is not simulated by design, such as other programs.
- * `open`: the simulation differs from Node.js.
+ * File names, grouped by reason. `impossible` files need something that is deliberately not simulated, such as other
+ * programs. `open` files fail because the simulation differs from Node.js.
  *
  * @typedef {Record<'impossible' | 'open', Record<string, string[]>>} KnownFailures
  */
 
-/** By version: `all`, or one such as `node 24` for files that fail on this version only. @type {Record<string, KnownFailures>} */
+/**
+ * Keyed by `all`, or by a version such as `node 24` for files that only fail on that version.
+ *
+ * @type {Record<string, KnownFailures>}
+ */
 const list = JSON.parse(fs.readFileSync(FILE, 'utf8'));
 const sections = [list['all'], list[MAJOR]].filter((section) => section !== undefined);
 
@@ -23,7 +27,7 @@ export const KNOWN_FAILURES = new Set([
   ...sections.flatMap((section) => Object.values(section.open).flat()),
 ]);
 
-/** These files would keep the simulation from ending, so they do not run. */
+/** Files that are skipped because they would hang the simulation. */
 export const ENDLESS = new Set(
   Object.entries(list['all']?.impossible ?? {}).flatMap(([reason, files]) =>
     reason.startsWith('a loop ') ? files : [],

@@ -1,5 +1,5 @@
 // @ts-check
-/** What Node's test files use of `node:test`. Runs the tests of a file one after the other. A failure ends the process. */
+/** The subset of `node:test` that Node's test files use. Tests run sequentially, and a failure exits the process. */
 import assert from 'node:assert';
 import { mock } from 'node:test';
 
@@ -12,7 +12,7 @@ export function createNodeTest() {
   const context = {
     assert,
     mock,
-    /** Runs within another test, which waits for it. @param {readonly any[]} args */
+    /** Runs a subtest, which its parent awaits. @param {readonly any[]} args */
     test: async (...args) => call(findBody(args)),
   };
 

@@ -1,10 +1,10 @@
 // @ts-check
-/** Runs test files in ordinary processes, and stores the results in the folder of the suite. */
+/** Runs test files in real processes and caches the results in the suite's directory. */
 import { execFile } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 
-/** Most files wait for timers and sockets. */
+/** How many files run concurrently. Most of them spend their time waiting for timers and sockets. */
 const PARALLEL = 4;
 const LIMIT_MILLIS = 60_000;
 
@@ -34,7 +34,7 @@ export async function runNatively(suite, files) {
  * @returns {Promise<'passed' | 'skipped' | 'failed'>}
  */
 function runFile(suite, file) {
-  // Files use a temporary folder of their own.
+  // Gives each file its own temporary directory.
   const env = { ...process.env, TEST_SERIAL_ID: file };
   return new Promise((resolve) =>
     execFile(

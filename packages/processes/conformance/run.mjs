@@ -13,7 +13,7 @@ import { SimulationWorker } from './simulation-worker.mjs';
 
 const [suite, ...names] = process.argv.slice(2).filter((argument) => !argument.startsWith('--'));
 if (suite === undefined || !fs.existsSync(path.join(suite, 'test', 'parallel'))) {
-  console.error(`unknown folder ${suite}: expected a copy of Node's sources with test/parallel and test/common`);
+  console.error(`invalid directory ${suite}: expected a copy of Node's sources with test/parallel and test/common`);
   process.exit(2);
 }
 const shrinks = process.argv.includes('--shrink');
@@ -33,7 +33,7 @@ for (const area of AREAS) {
   const ofArea = files.filter((file) => file.startsWith(`test-${area}-`) && native[file] === 'passed');
   if (ofArea.length === 0) continue;
   for (const file of ofArea) {
-    const failure = ENDLESS.has(file) ? 'does not end' : await worker.run(file, isImpossible(file));
+    const failure = ENDLESS.has(file) ? 'never finishes' : await worker.run(file, isImpossible(file));
     results.set(file, failure);
     if (failure !== undefined && !KNOWN_FAILURES.has(file)) console.log(`${file}: ${failure}`);
   }
@@ -41,13 +41,13 @@ for (const area of AREAS) {
   const passed = possible.filter((file) => results.get(file) === undefined).length;
   const percent = ((100 * passed) / possible.length).toFixed(1);
   const left = ofArea.length - possible.length;
-  console.log(`${area}: ${passed} of ${possible.length} pass (${percent} %); ${left} need what is not simulated`);
+  console.log(`${area}: ${passed} of ${possible.length} pass (${percent}%); ${left} need unsupported features`);
 }
 worker.stop();
 
 const failures = [...results].filter(([file, failure]) => failure !== undefined && !KNOWN_FAILURES.has(file));
 const fixed = [...results].filter(([file, failure]) => failure === undefined && KNOWN_FAILURES.has(file));
-if (failures.length > 0) console.log(`${failures.length} files fail that are not in known-failures.json`);
+if (failures.length > 0) console.log(`${failures.length} failing files are not listed in known-failures.json`);
 if (shrinks) removeKnownFailures(fixed.map(([file]) => file));
 else for (const [file] of fixed) console.log(`${file} passes: remove it from known-failures.json, or use --shrink`);
 if (failures.length > 0 || (fixed.length > 0 && !shrinks)) process.exitCode = 1;

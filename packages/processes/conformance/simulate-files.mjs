@@ -1,5 +1,5 @@
 // @ts-check
-/** The child process of `SimulationWorker`: runs each file that it is told as a simulated process. */
+/** The child process behind `SimulationWorker`. It receives file names and runs each file as a simulated process. */
 import path from 'node:path';
 import { callFromEventLoop, QUIET_LINK, runSeed, SECOND } from '@barksim/sim-core';
 import { createProcessProgram } from '../dist/index.js';
@@ -25,7 +25,7 @@ function findFailure(file) {
   const program = createProcessProgram('test', {
     file: path.join(suite, 'test', 'parallel', file),
     packageDirectory: suite,
-    // The flags of this process are fixed, and its global object has properties of the simulation.
+    // Skip two of the suite's checks: this process can't change its flags, and the simulation adds globals.
     env: { NODE_SKIP_FLAG_CHECK: '1', NODE_TEST_KNOWN_GLOBALS: '0', NODE_TEST_DIR: '/tmp' },
     args: [],
     waitFor: [],
@@ -61,7 +61,7 @@ function findFailure(file) {
     const { violations } = runSeed(scenario, '1', {
       trace({ kind, data, fact }) {
         if (kind === 'exit' && fact !== undefined && 'code' in fact) exitCode = Number(fact.code);
-        // The checks at the exit also fail after an uncaught error.
+        // Keep an uncaught error as the last note, because the suite's exit checks fail as a result of it.
         if (kind === 'note' && !/^un(?:caught|handled) /.test(lastNote)) lastNote = String(data);
         if (kind === 'note' && process.env['PRINT'] !== undefined) console.error(data);
       },

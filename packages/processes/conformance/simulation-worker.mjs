@@ -1,7 +1,7 @@
 // @ts-check
 /**
- * Simulates test files in a child process, one after the other. Tests change modules that the simulated processes share,
- * so a file that fails runs again in a new child process.
+ * Simulates test files one at a time in a child process. Some tests modify modules that simulated processes share, so a
+ * failing file is retried in a fresh child process.
  */
 import { fork } from 'node:child_process';
 
@@ -19,7 +19,7 @@ export class SimulationWorker {
 
   /**
    * @param {string} file
-   * @param {boolean} isImpossible such a file does not run again if it fails
+   * @param {boolean} isImpossible whether the file is expected to fail, in which case it isn't retried
    * @returns {Promise<string | undefined>} the failure, or undefined if the file passed
    */
   async run(file, isImpossible = false) {
@@ -51,7 +51,7 @@ export class SimulationWorker {
         finish(`no result after ${LIMIT_MILLIS / 1_000} s of wall-clock time`);
       }, LIMIT_MILLIS);
       child.once('message', (/** @type {{ failure?: string }} */ { failure }) => finish(failure));
-      child.once('exit', (code, signal) => finish(`ended the process of the simulation with ${signal ?? code}`));
+      child.once('exit', (code, signal) => finish(`the simulator process exited with ${signal ?? code}`));
       child.send(file);
     });
   }

@@ -7,7 +7,7 @@ it.for([
   'for(;i<rounds&&(i+=1,key(b,P,S),key(salt,P,S),!isLate()););',
   'for(; i < rounds && (i = i + 1, key(b, P, S), key(salt, P, S), !isLate()););',
   'for(;i<rounds;)if(i=i+1,key(b,P,S),key(salt,P,S),isLate())break;',
-])('the rounds of bcryptjs run once for a password and a salt, with the same result: %j', (loop) => {
+])('bcryptjs rounds run once per password and salt, and produce the same result: %j', (loop) => {
   const code = `'Illegal number of rounds (4-31)'; while (i < rounds) ${loop}`;
   const hash = (text: string, password: number) => {
     const seen = { P: Int32Array.of(1), S: Int32Array.of(2), expansions: 0, clockReads: 0 };

@@ -1,4 +1,4 @@
-/** Builtin modules of Node.js whose work would leave the simulation, or end after the run. */
+/** Built-in modules whose real implementations would escape the simulation or finish after the run. */
 import { expect, it } from 'vitest';
 import { runPrograms } from './support/run-programs.ts';
 
@@ -35,7 +35,7 @@ it('runs https and tls between nodes, without certificates', async () => {
   expect(output['client']!.toSorted()).toEqual(['/atrue', '/btrue', 'hello', 'true']);
 });
 
-it('agrees on a protocol when a plain connection becomes secure', async () => {
+it('negotiates a protocol when a plain connection is upgraded to TLS', async () => {
   const main = `
     import net from 'node:net';
     import tls from 'node:tls';
@@ -51,7 +51,7 @@ it('agrees on a protocol when a plain connection becomes secure', async () => {
   expect((await runPrograms({ main })).output['main']).toEqual(['b early']);
 });
 
-it('tells watches of a directory about changes', async () => {
+it('notifies directory watchers of changes', async () => {
   const program = `
     import fs from 'node:fs';
     import { setTimeout as sleep } from 'node:timers/promises';
@@ -69,7 +69,7 @@ it('tells watches of a directory about changes', async () => {
   expect(await run(program)).toEqual(['rename new', 'change new', 'rename new', 'rename current', 'rename current']);
 });
 
-it('loses a watch on a file that another one replaces, as Linux does', async () => {
+it('stops watching a file once it has been replaced, as Linux does', async () => {
   const program = `
     import fs from 'node:fs';
     import { setTimeout as sleep } from 'node:timers/promises';
@@ -85,7 +85,7 @@ it('loses a watch on a file that another one replaces, as Linux does', async () 
   expect(await run(program)).toEqual(['watch rename', 'watchFile 2', 'watchFile 3']);
 });
 
-it('answers queries for host names', async () => {
+it('resolves DNS queries for host names', async () => {
   const program = `
     import dns from 'node:dns/promises';
     const failure = (promise) => promise.catch(({ code }) => code);
@@ -103,10 +103,11 @@ it('looks up one address, or all of them', async () => {
   expect(await run(program)).toEqual(['10.0.0.1 10.0.0.1']);
 });
 
-it('measures in virtual time', async () => {
+it('measures performance in virtual time', async () => {
   const program = `
     import { PerformanceObserver } from 'node:perf_hooks';
-    new PerformanceObserver((list) => console.log('seen', Math.round(list.getEntries()[0].duration))).observe({ type: 'measure' });
+    new PerformanceObserver((list) => console.log('seen', Math.round(list.getEntries()[0].duration)))
+      .observe({ type: 'measure' });
     performance.mark('start');
     await new Promise((resolve) => setTimeout(resolve, 50));
     console.log(Math.round(performance.measure('wait', 'start').duration));
@@ -116,14 +117,16 @@ it('measures in virtual time', async () => {
 
 it('signs with crypto.subtle', async () => {
   const program = `
-    const key = await crypto.subtle.importKey('raw', Buffer.from('key'), { name: 'HMAC', hash: 'SHA-256' }, false, ['sign', 'verify']);
+    const key = await crypto.subtle.importKey('raw', Buffer.from('key'),
+      { name: 'HMAC', hash: 'SHA-256' }, false, ['sign', 'verify']);
     const signature = await crypto.subtle.sign('HMAC', key, Buffer.from('text'));
-    console.log(Buffer.from(signature).toString('hex').slice(0, 8), await crypto.subtle.verify('HMAC', key, signature, Buffer.from('text')));
+    console.log(Buffer.from(signature).toString('hex').slice(0, 8),
+      await crypto.subtle.verify('HMAC', key, signature, Buffer.from('text')));
   `;
   expect(await run(program)).toEqual(['6afa9046 true']);
 });
 
-it('compresses piece by piece', async () => {
+it('compresses a stream chunk by chunk', async () => {
   const program = `
     import zlib from 'node:zlib';
     const gzip = zlib.createGzip();
@@ -137,7 +140,7 @@ it('compresses piece by piece', async () => {
   expect(await run(program)).toEqual(['Z_DATA_ERROR', 'first', 'second', 'end']);
 });
 
-it('delivers messages of a MessageChannel', async () => {
+it('delivers MessageChannel messages', async () => {
   const program = `
     const { port1, port2 } = new MessageChannel();
     port2.onmessage = ({ data }) => {
@@ -149,8 +152,8 @@ it('delivers messages of a MessageChannel', async () => {
   expect(await run(program)).toEqual(['hello']);
 });
 
-it('points a program that imports the simulator to barksim/inside', async () => {
+it('suggests barksim/inside when a program imports the simulator', async () => {
   expect(await run(`await import('barksim').catch(({ message }) => console.log(message));`)).toContainEqual(
-    expect.stringContaining("a program imports from 'barksim/inside'"),
+    expect.stringContaining("import from 'barksim/inside' instead"),
   );
 });

@@ -1,4 +1,4 @@
-/** The size limit of the cache. The files are sparse, and take no space. */
+/** Tests the cache's size limit, using sparse files that take up no space. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -6,11 +6,9 @@ import { temporaryFolder } from '../../../testing/test-kit.ts';
 import { markUsed, removeLeastUsed } from '../src/cache-directory.ts';
 
 const DIGEST = '0123456789abcdef';
-const [OLD, PROFILE, NEW] = [
-  `servers/old-${DIGEST}.image`,
-  `profiles/profile-${DIGEST}.json`,
-  `servers/new-${DIGEST}.bin`,
-];
+const OLD = `servers/old-${DIGEST}.image`;
+const PROFILE = `profiles/profile-${DIGEST}.json`;
+const NEW = `servers/new-${DIGEST}.bin`;
 let cache: string;
 
 beforeEach(({ skip }) => {
@@ -32,7 +30,7 @@ function add(name: string, megabytes: number, usedSeconds?: number): string {
 
 const existing = (...names: string[]): string[] => names.filter((name) => fs.existsSync(path.join(cache, name)));
 
-it('removes the file of any folder that was used longest ago, once the cache has more than 1 GiB', () => {
+it('evicts the least recently used file across all folders once the cache exceeds 1 GiB', () => {
   markUsed(add(OLD, 400, 1));
   add(PROFILE, 400, 2);
   removeLeastUsed(add(NEW, 200));
@@ -44,7 +42,8 @@ it('removes the file of any folder that was used longest ago, once the cache has
 it("keeps the newest file, the user's files, and a file that another process is writing", () => {
   const others = ['servers/notes.txt', `profiles/report-${DIGEST}.json`, `${OLD}.backup`];
   for (const name of others) add(name, 2_000, 1);
-  const [unfinished, abandoned] = [`${OLD}.7-0`, `${OLD}.8-0`];
+  const unfinished = `${OLD}.7-0`;
+  const abandoned = `${OLD}.8-0`;
   add(unfinished, 1);
   add(abandoned, 1, 1);
   removeLeastUsed(add(NEW, 2_000, 1));

@@ -1,11 +1,11 @@
-/** Child processes and threads, where the simulation adds to Node.js. `like-node/` has the comparisons. */
+/** Simulation-specific behavior of child processes and threads. Comparisons with Node.js are in `like-node/`. */
 import { expect, it } from 'vitest';
 import { runPrograms } from './support/run-programs.ts';
 
 const outputOf = async (main: string, seed = '1'): Promise<readonly string[]> =>
   (await runPrograms({ main }, { seed })).output['main']!;
 
-it('another program than Node.js is missing, and the output says why', async () => {
+it('programs other than Node.js are not found, and the output explains why', async () => {
   const main = `
     import { exec, execFile } from 'node:child_process';
     execFile('git', (error) => console.log(error.message));
@@ -14,7 +14,7 @@ it('another program than Node.js is missing, and the output says why', async () 
   expect(await outputOf(main)).toEqual([refusal, refusal, 'spawn git ENOENT', '127 /bin/sh: 1: git: not found']);
 });
 
-it('the seed decides which thread is first', async () => {
+it('the seed decides which thread runs first', async () => {
   const main = `
     import { Worker } from 'node:worker_threads';
     for (const name of ['a', 'b']) new Worker('console.log(process.argv[2])', { eval: true, argv: [name] });`;
@@ -26,19 +26,20 @@ it('the seed decides which thread is first', async () => {
 it('a busy thread does not hold up the others', async () => {
   const main = `
     import { Worker } from 'node:worker_threads';
-    const code = 'for (const end = Date.now() + 100; Date.now() < end; ); require("worker_threads").parentPort.postMessage(1)';
+    const code = 'for (const end = Date.now() + 100; Date.now() < end; ); ' +
+      'require("worker_threads").parentPort.postMessage(1)';
     new Worker(code, { eval: true })
       .on('online', () => setTimeout(() => console.log('timer'), 1))
       .on('message', () => console.log('message'));`;
   expect((await outputOf(main)).filter((line) => !line.startsWith('is busy'))).toEqual(['timer', 'message']);
 });
 
-it('an error in a listener for `exit` is a violation', async () => {
+it('an error in an `exit` listener is a violation', async () => {
   const { report } = await runPrograms({ main: `process.on('exit', () => { throw new Error('late'); });` });
   expect(report.violations[0]?.seen).toContain('late');
 });
 
-it('pino writes the last lines of a process through its transport', async () => {
+it("pino flushes a process's final log lines through its transport", async () => {
   const main = `
     import { pino } from 'pino';
     const logger = pino({ base: null, timestamp: false, transport: { target: 'pino/file' } });
@@ -48,7 +49,7 @@ it('pino writes the last lines of a process through its transport', async () => 
   expect(await outputOf(main)).toEqual(['{"level":30,"msg":"last"}']);
 });
 
-it('code for a worker or for --eval has `require`, even in a package of ES modules', async () => {
+it('code evaluated by a worker or --eval can use `require`, even in an ESM package', async () => {
   const main = `
     import { execFile } from 'node:child_process';
     import { Worker } from 'node:worker_threads';

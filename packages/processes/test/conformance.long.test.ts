@@ -1,4 +1,4 @@
-/** The runner of Node's own tests. Those are not in this repository, so this suite has two files. */
+/** Tests the conformance runner. Node's own suite isn't in this repository, so two small files stand in for it. */
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';

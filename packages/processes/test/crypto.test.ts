@@ -2,13 +2,14 @@ import { expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { runPrograms } from './support/run-programs.ts';
 
-/** Prints a hash of each result that has randomness. */
+/** Prints a hash of each result that depends on randomness. */
 const RANDOM_RESULTS = `
   import crypto from 'node:crypto';
   const { subtle } = crypto;
   const print = (bytes) => console.log(crypto.createHash('sha1').update(Buffer.from(bytes)).digest('hex').slice(0, 8));
   const data = Buffer.from('data');
-  const [rsa, ec, ...others] = [['rsa', { modulusLength: 768 }], ['ec', { namedCurve: 'P-256' }], ['ed25519'], ['dh', { group: 'modp2' }]]
+  const [rsa, ec, ...others] =
+    [['rsa', { modulusLength: 768 }], ['ec', { namedCurve: 'P-256' }], ['ed25519'], ['dh', { group: 'modp2' }]]
     .map((args) => crypto.generateKeyPairSync(...args).privateKey);
   for (const key of [ec, ...others]) print(key.export({ type: 'pkcs8', format: 'der' }));
   print(rsa.export({ type: 'pkcs8', format: 'pem', cipher: 'aes-128-cbc', passphrase: 'word' }));
@@ -25,14 +26,14 @@ const RANDOM_RESULTS = `
   const oaep = { name: 'RSA-OAEP', modulusLength: 768, publicExponent: Uint8Array.of(1, 0, 1), hash: 'SHA-1' };
   print(await subtle.encrypt(oaep, (await subtle.generateKey(oaep, false, ['encrypt', 'decrypt'])).publicKey, data));`;
 
-it('takes keys, nonces, salts and paddings from the seed', async () => {
+it('derives keys, nonces, salts and padding from the seed', async () => {
   const resultsOf = async (seed: string) => (await runPrograms({ main: RANDOM_RESULTS }, { seed })).output['main']!;
   const first = await resultsOf('1');
   expect(new Set([...first, ...(await resultsOf('2'))]).size).toBe(2 * 14);
   expect(await resultsOf('1')).toEqual(first);
 });
 
-it('never gives the same RSA key twice in a run, to another node or after a restart', async () => {
+it('never generates the same RSA key twice in a run, even across nodes and restarts', async () => {
   const main = `
     import crypto from 'node:crypto';
     for (let count = 0; count < 3; count += 1)
@@ -44,6 +45,7 @@ it('never gives the same RSA key twice in a run, to another node or after a rest
 });
 
 it('refuses an algorithm whose randomness it cannot replace', async () => {
-  const main = `import crypto from 'node:crypto'; try { crypto.generateKeyPairSync('dsa', { modulusLength: 1024 }); } catch {}`;
-  expect((await runPrograms({ main })).output['main']).toEqual(['barksim refused generating a key of the type dsa']);
+  const main = `import crypto from 'node:crypto';
+    try { crypto.generateKeyPairSync('dsa', { modulusLength: 1024 }); } catch {}`;
+  expect((await runPrograms({ main })).output['main']).toEqual(['barksim refused generating a key of type dsa']);
 });

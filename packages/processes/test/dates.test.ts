@@ -26,7 +26,7 @@ it('refuses a time zone that is given as a rule', async () => {
   expect(output['main']).toEqual(['barksim refused the time zone rule TZ=CET-1CEST']);
 });
 
-it('knows the midnights and the changes of summer time of a zone', () => {
+it("finds a time zone's midnights and daylight saving transitions", () => {
   const changes = findDateChanges('America/New_York');
   expect(changes.map(({ millis, name }) => `${new Date(millis).toISOString().slice(0, 16)} ${name}`)).toEqual(
     [

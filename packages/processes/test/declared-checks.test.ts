@@ -13,6 +13,6 @@ it.each([
   expect(findDeclaredChecks(`import { always } from 'barksim/inside';\n${source}`, false)).toEqual(names);
 });
 
-it('ignores a function `always` of a package', () => {
+it('ignores an unrelated `always` function in a dependency', () => {
   expect(findDeclaredChecks("import { always } from 'ramda'; always(ok, 'text')", true)).toEqual([]);
 });

@@ -14,6 +14,6 @@ it.each([
   ['KEY=${SHARED}-own', 'shared-own'],
   ['A=a$&b\nKEY=x${A}', 'xa$&b'],
   ['A=a${KEY}\nKEY=k${A}', 'ka'],
-])('the line %j may give the value %j', (text, value) => {
+])('the line %j can be parsed as the value %j', (text, value) => {
   expect(possibleVariables([text], ['SHARED=shared'])).toContainEqual({ KEY: value });
 });

@@ -1,10 +1,10 @@
-/** Orders that vary with the seed. `like-node/event-loop` has the orders that must not vary. */
+/** Event orderings that vary with the seed. `like-node/event-loop` covers those that must not vary. */
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND, SECOND } from '@barksim/sim-core';
 import { SLOW } from '../../../testing/test-kit.ts';
 import { runPrograms } from './support/run-programs.ts';
 
-/** Returns the lines that `main` prints in any of 16 seeds. */
+/** Returns the lines that `main` prints across 16 seeds. */
 async function linesOfSeeds(...[programs, options]: Parameters<typeof runPrograms>): Promise<string[]> {
   const lines = new Set<string>();
   for (let seed = 0; seed < 16; seed += 1) {
@@ -32,7 +32,7 @@ describe('the seed decides', () => {
     expect(await linesOfSeeds({ main })).toEqual(['0,1', '1,0']);
   });
 
-  it('whether a timer is a millisecond early, or a little late', async () => {
+  it('whether a timer fires a millisecond early or a little late', async () => {
     const main = `
       for (let count = 0; count < 100; count += 1) {
         const start = Date.now();
@@ -49,19 +49,22 @@ describe('the seed decides', () => {
       const see = (what) => order.push(what) === 2 && console.log(order.join());
       dgram.createSocket('udp4', () => see('message')).bind(53);
       setTimeout(() => see('timer'), 1_500);`;
-    const peer = `import dgram from 'node:dgram'; setTimeout(() => dgram.createSocket('udp4').send('a', 53, 'main'), 1_200);`;
+    const peer = `import dgram from 'node:dgram';
+      setTimeout(() => dgram.createSocket('udp4').send('a', 53, 'main'), 1_200);`;
     const faults = [{ kind: 'pause', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
     expect(await linesOfSeeds({ main, peer }, { faults })).toEqual(['message,timer', 'timer,message']);
   });
 
   it('whether a write of 1,000 bytes arrives in one piece', async () => {
-    const main = `import net from 'node:net'; net.createServer((socket) => socket.once('data', ({ length }) => console.log(length === 1_000))).listen(80);`;
-    const peer = `import net from 'node:net'; for (let count = 0; count < 4; count += 1) net.connect(80, 'main').write('a'.repeat(1_000));`;
+    const main = `import net from 'node:net';
+      net.createServer((socket) => socket.once('data', ({ length }) => console.log(length === 1_000))).listen(80);`;
+    const peer = `import net from 'node:net';
+      for (let count = 0; count < 4; count += 1) net.connect(80, 'main').write('a'.repeat(1_000));`;
     expect(await linesOfSeeds({ main, peer })).toEqual(['false', 'true']);
   });
 });
 
-it('holds up a process that polls the clock, and what it sends afterwards', async () => {
+it('delays a process that busy-waits on the clock, along with anything it sends afterward', async () => {
   const { output } = await runPrograms(
     {
       main: `
@@ -72,7 +75,8 @@ it('holds up a process that polls the clock, and what it sends afterwards', asyn
         }).bind(53);`,
       peer: `
         import dgram from 'node:dgram';
-        const socket = dgram.createSocket('udp4', (text) => console.log(String(text), Math.floor(performance.now() / 100)));
+        const socket = dgram.createSocket('udp4', (text) =>
+          console.log(String(text), Math.floor(performance.now() / 100)));
         setTimeout(() => socket.send('slow', 53, 'main'), 10);
         setTimeout(() => socket.send('fast', 53, 'main'), 50);`,
     },

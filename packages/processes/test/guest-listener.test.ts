@@ -12,7 +12,7 @@ async function eventsOf(main: string, listen: (log: Log) => GuestListener): Prom
   return events;
 }
 
-it('tells the life of a process in order', async () => {
+it("reports a process's lifecycle events in order", async () => {
   const events = await eventsOf(`console.log('hello'); setTimeout(() => process.exit(3), 5);`, (log) => ({
     onOutput: (text) => log(`prints ${text.trim()}`),
     onLoaded: () => log('is loaded'),
@@ -23,7 +23,7 @@ it('tells the life of a process in order', async () => {
   expect(events.slice(0, 5)).toEqual(['prints hello', 'is loaded', 'wakes up after 5000', 'calls exit', 'ends']);
 });
 
-it('tells the output of `exit` listeners, and none of the code after `process.exit`', async () => {
+it('reports output from `exit` listeners, but not from code after `process.exit`', async () => {
   const main = `
     process.on('exit', () => console.error('last'));
     Promise.resolve().then(() => console.error('reaction'));
@@ -31,7 +31,7 @@ it('tells the output of `exit` listeners, and none of the code after `process.ex
   expect(await eventsOf(main, (log) => ({ onOutput: log }))).toEqual(['last']);
 });
 
-it('tells both ends of a connection what they send and get', async () => {
+it('reports what both ends of a connection send and receive', async () => {
   const main = `
     import net from 'node:net';
     net.createServer((socket) => socket.once('data', () => socket.end('pong!'))).listen(80);
@@ -64,7 +64,7 @@ it('tells both ends of a connection what they send and get', async () => {
 it.each([
   ['http', `fetch('http://localhost/orders')`],
   ['http2', `http.connect('http://localhost').request({ ':path': '/orders' }).resume()`],
-])('tells a request of node:%s and its response', async (module, send) => {
+])('reports a node:%s request and its response', async (module, send) => {
   const main = `
     import http from 'node:${module}';
     http.createServer((request, response) => response.writeHead(201, { 'content-length': 2 }).end('ok')).listen(80);
@@ -94,7 +94,7 @@ it('lets a listener fail a system call', async () => {
   expect(output['main']).toEqual(['ENOSPC']);
 });
 
-it('lets a busy process go on unless its listener ends it', async () => {
+it('lets a busy process continue unless its listener stops it', async () => {
   const main = `
     let count = 0;
     (function spin() { if (++count <= 100_001) process.nextTick(spin); else console.log('done'); })();`;

@@ -1,4 +1,4 @@
-/** A process sees its own changes of built-in objects. Nothing else does. */
+/** A process's changes to built-in objects are visible only to that process. */
 import { EventEmitter } from 'node:events';
 import v8 from 'node:v8';
 import vm from 'node:vm';
@@ -66,13 +66,14 @@ const CHANGES: readonly (readonly [change: string, isChanged: string])[] = [
 ];
 
 describe.each([
-  ['while it loads', (change: string) => change],
+  ['while it is loading', (change: string) => change],
   ['later', (change: string) => `setTimeout(() => { ${change} }, 100)`],
 ])('a change that a process makes %s', (_when, schedule) => {
-  it.each(CHANGES)('is its own: %s', async (change, isChanged) => {
+  it.each(CHANGES)('is visible only to that process: %s', async (change, isChanged) => {
     const report = `console.log(${isChanged})`;
     const programs = {
-      changer: `${IMPORTS} ${report}; ${schedule(change)}; setTimeout(() => ${report}, 500); setTimeout(() => {}, 9_000);`,
+      changer: `${IMPORTS} ${report}; ${schedule(change)};
+        setTimeout(() => ${report}, 500); setTimeout(() => {}, 9_000);`,
       other: `${IMPORTS} ${report}; setTimeout(() => ${report}, 300);`,
     };
     const faults = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
@@ -89,7 +90,7 @@ it('the scenario and the test never see a change, and keep their own global vari
       import { expose } from 'barksim/inside';
       EventEmitter.prototype.mark = globalThis.mark = 1;
       expose('mark', () => mark + new EventEmitter().mark + process.pid);
-      // A batch of the trace ends in the middle of this event.
+      // Log enough to make the trace flush in the middle of this event.
       for (let i = 0; i < 300; i += 1) console.log(i);
       setInterval(() => {}, 1_000);`,
   });
@@ -110,7 +111,7 @@ it('the scenario and the test never see a change, and keep their own global vari
   delete variables.checks;
 });
 
-it('changes are undone even if they break the language', async () => {
+it('changes are undone even if they break core language features', async () => {
   const main = `
     const broken = () => { throw 'broken'; };
     Object.is = Reflect.ownKeys = Reflect.defineProperty = broken;
@@ -120,7 +121,7 @@ it('changes are undone even if they break the language', async () => {
   expect((await runPrograms({ main: `console.log(...[1])` })).output).toEqual({ main: ['1'] });
 });
 
-it('a late change of an object that no code names ends the run with its name, and is undone', async () => {
+it('a late change to an indirectly referenced object is reported as an error and undone', async () => {
   const main = `\nsetTimeout(() => (Object.getPrototypeOf([]).addedLate = 1), 100);`;
   await expect(runPrograms({ main })).rejects.toThrow(
     /^Array\.prototype\.addedLate \(.*main\.ts:2\) changed during the run/,
@@ -134,7 +135,7 @@ it('freezing a built-in object is refused, because it cannot be undone', async (
   expect(Object.isExtensible(Object.prototype)).toBe(true);
 });
 
-/** Statements that give `kept` to something that all processes share. */
+/** Statements that store a reference to `kept` in something that all processes share. */
 const KEEPERS: Readonly<Record<string, string>> = {
   'a registry on Reflect': `
     const registry = (Reflect[Symbol.for('registry')] ??= []);
@@ -161,17 +162,17 @@ it.each(Object.entries(KEEPERS))('the memory of a process with %s is freed after
     Math.abs.references.push(new WeakRef(kept));
     setInterval(() => kept, 1_000);
     ${keep}`;
-  // The members of a method are shared.
+  // Properties of a built-in method aren't isolated, so the process can pass references out this way.
   const references: WeakRef<object>[] = ((Math.abs as any).references = []);
   for (let run = 0; run < 4; run += 1) expect((await runPrograms({ main })).report.violations).toEqual([]);
   delete (Math.abs as any).references;
   expect(references).toHaveLength(4);
   await callFromEventLoop(collectGarbage);
-  // Caches of V8 may keep the last run.
+  // V8's caches might still retain the last run.
   expect(references.slice(0, 3).map((each) => each.deref())).toEqual([undefined, undefined, undefined]);
 });
 
-it('a process keeps its changes while barksim leaves the simulation, as it does once to start a thread', async () => {
+it('a process keeps its changes when barksim briefly leaves the simulation to start a thread', async () => {
   Object.assign(Math, { startThread: () => outsideOfGuests(() => withoutGuards(() => undefined)) });
   onTestFinished(() => void Reflect.deleteProperty(Math, 'startThread'));
   const main = `globalThis.early = 1; Math.startThread(); globalThis.late = 2; console.log(globalThis.early, late);`;

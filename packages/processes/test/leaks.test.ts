@@ -1,18 +1,18 @@
-/** Runs depend on their seed only. If not, a diagnosis names the code. */
+/** Runs depend only on their seed. When one doesn't, the diagnosis points to the responsible code. */
 import { expect, it } from 'vitest';
 import { callFromEventLoop, recordTrail, runSeed, type Scenario } from '@barksim/sim-core';
 import { runPrograms, scenarioOf } from './support/run-programs.ts';
 
-/** Expressions that would depend on the machine, the moment or earlier runs in real Node.js. */
+/** Expressions that would depend on the machine, the time or earlier runs in real Node.js. */
 const SEEDED: Readonly<Record<string, string>> = {
   'the real global object': `Function('return this')().process.pid`,
-  'a global variable of the program': `(globalThis.count = (globalThis.count ?? 0) + 1)`,
-  'memory that is not cleared': `Buffer.allocUnsafeSlow(100_000).some((byte) => byte !== 0)`,
-  'the boundary of a form': `await send(new FormData())`,
+  "a program's global variables": `(globalThis.count = (globalThis.count ?? 0) + 1)`,
+  'uninitialized memory': `Buffer.allocUnsafeSlow(100_000).some((byte) => byte !== 0)`,
+  'multipart form boundaries': `await send(new FormData())`,
   'performance marks': `performance.mark('start').startTime`,
   'random bytes': `(await import('node:crypto')).randomBytes(8).toString('hex')`,
   'the time zone': `new Date(0).toString()`,
-  'subscribers of diagnostics channels': `await import('node:diagnostics_channel').then(({ channel }) => {
+  'diagnostics channel subscribers': `await import('node:diagnostics_channel').then(({ channel }) => {
     const orders = channel('orders');
     const hadSubscribers = orders.hasSubscribers;
     orders.subscribe(() => {});
@@ -36,26 +36,26 @@ it.each(Object.entries(SEEDED))('runs do not depend on %s', async (_what, expres
   expect(second.output['main']).toEqual(first.output['main']);
 });
 
-/** Programs whose runs differ, and what the diagnosis says. */
+/** Nondeterministic programs, each with its expected diagnosis. */
 const LEAKS: Readonly<Record<string, [program: string, suspect: RegExp]>> = {
   'a property of a built-in function': [
     `\nArray.prototype.map.served = (Array.prototype.map.served ?? 0) + 1;`,
-    /^all processes and runs share the change of Array\.prototype\.map\.served \(.*main\.ts:2\)$/,
+    /^all processes and runs share the change to Array\.prototype\.map\.served \(.*main\.ts:2\)$/,
   ],
-  'the address of a blob': [
+  'a blob URL': [
     `\nURL.createObjectURL(new Blob(['x']));`,
-    /^createObjectURL of node:url uses real randomness \(.*main\.ts:2\)$/,
+    /^createObjectURL from node:url uses real randomness \(.*main\.ts:2\)$/,
   ],
 };
 
 const suspectsOf = (scenario: Scenario): Promise<readonly string[]> =>
   callFromEventLoop(() => recordTrail(scenario, '1', {}).suspects);
 
-it.each(Object.entries(LEAKS))('a diagnosis names %s, with its line', async (_what, [main, suspect]) => {
+it.each(Object.entries(LEAKS))('the diagnosis reports %s and its source line', async (_what, [main, suspect]) => {
   expect(await suspectsOf(scenarioOf({ main }))).toEqual([expect.stringMatching(suspect)]);
 });
 
-it('a diagnosis of an ordinary server names nothing', async () => {
+it('the diagnosis finds nothing in an ordinary server', async () => {
   const scenario = scenarioOf({
     server: `import http from 'node:http'; http.createServer((_request, response) => response.end('x')).listen(80);`,
     client: `setTimeout(async () => console.log(await (await fetch('http://server/')).text()), 100);`,

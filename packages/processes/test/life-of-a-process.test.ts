@@ -1,4 +1,4 @@
-/** What a program can rely on while it runs: time, timers, errors and its end. */
+/** How time, timers, errors and exiting behave in a simulated process. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, SECOND, Timeline } from '@barksim/sim-core';
@@ -16,13 +16,13 @@ describe('a run with processes', () => {
     expect(() => runSeed(scenarioOf({ main: '' }), '1')).toThrow('callFromEventLoop');
   });
 
-  it('restores the clocks and timers of the platform', async () => {
+  it('restores the real clocks and timers afterward', async () => {
     const before = [Date, setTimeout, Math.random, process.listeners('uncaughtException')];
     await runPrograms({ main: 'setTimeout(() => {}, 5)' });
     expect([Date, setTimeout, Math.random, process.listeners('uncaughtException')]).toEqual(before);
   });
 
-  it('gives the same strict run with and without Immer', async () => {
+  it('is identical with and without Immer in strict mode', async () => {
     const program = `setInterval(() => console.log(Math.random(), Date.now()), 1_000)`;
     const direct = await runPrograms({ main: program }, { strict: true });
     const immer = await runPrograms({ main: program }, { strict: true, handlers: 'immer' });
@@ -51,7 +51,7 @@ it('emits a warning with the type, code and detail that it was given', async () 
   expect(output).toEqual(['Warning', 'Old,W1', 'Old', 'Old,W2,more']);
 });
 
-it('has no NODE_ENV until an env file gives one', async () => {
+it('leaves NODE_ENV unset unless an env file sets it', async () => {
   const output = await outputOf(`
     import fs from 'node:fs';
     console.log(Object.keys(process.env).join());
@@ -69,7 +69,8 @@ describe('time', () => {
         setTimeout(log('b'), 10);
         setTimeout(log('c'), 10);
         setTimeout(log('a'), 5);
-        setTimeout(() => { setImmediate(log('immediate')); process.nextTick(log('tick')); void Promise.resolve().then(log('reaction')); }, 20);
+        setTimeout(() => { setImmediate(log('immediate')); process.nextTick(log('tick'));
+          void Promise.resolve().then(log('reaction')); }, 20);
       `),
     ).toEqual(['a', 'b', 'c', 'tick', 'reaction', 'immediate']);
   });
@@ -80,7 +81,7 @@ describe('time', () => {
     ]);
   });
 
-  it('continues for a process that starts again', async () => {
+  it('keeps advancing across a process restart', async () => {
     const { output } = await runPrograms(
       { main: `console.log(Math.round(Date.now() / 1000) - 1_700_000_000); setInterval(() => {}, 1000);` },
       { faults: [{ kind: 'crash', nodes: [0], at: 2 * SECOND, until: 5 * SECOND }] },
@@ -89,8 +90,8 @@ describe('time', () => {
   });
 });
 
-describe('the end of a process', () => {
-  it('comes when nothing is left that it waits for', async () => {
+describe('a process', () => {
+  it('exits when it has nothing left to wait for', async () => {
     expect(
       await outputOf(`
         process.on('beforeExit', () => console.log('before the exit'));
@@ -101,13 +102,13 @@ describe('the end of a process', () => {
     ).toEqual(['last timer', 'before the exit', 'exit 0']);
   });
 
-  it('has the code 13 if the program waits for something that cannot happen', async () => {
+  it('exits with code 13 if its top-level await can never settle', async () => {
     const { report, output } = await runPrograms({ main: `await new Promise(() => {});` });
     expect(output['main']![0]).toContain('top-level await');
     expect(report.violations[0]?.seen).toContain('exits with code 13');
   });
 
-  it('stops everything that the process has started', async () => {
+  it('cancels all pending work when it exits', async () => {
     expect(
       await outputOf(`
         setTimeout(() => console.log('too late'), 10);
@@ -118,7 +119,7 @@ describe('the end of a process', () => {
   });
 
   it.each(["socket.write('too late')", 'socket.destroy()', 'socket.resetAndDestroy()'])(
-    'closes a connection as usual, although %s follows process.exit',
+    'closes a connection normally, even if %s follows process.exit',
     async (action) => {
       const { output } = await runPrograms({
         server: `
@@ -134,7 +135,7 @@ describe('the end of a process', () => {
     },
   );
 
-  it('comes at a crash, even if the program catches everything', async () => {
+  it('stops at a crash, even if the program catches everything', async () => {
     const { report, output } = await runPrograms(
       {
         main: `
@@ -150,19 +151,19 @@ describe('the end of a process', () => {
   });
 });
 
-describe('an error that nobody catches', () => {
+describe('an uncaught error', () => {
   it.each([
     ['in a timer', `setTimeout(() => { throw new Error('boom'); }, 5);`],
     ['in a tick', `process.nextTick(() => { throw new Error('boom'); });`],
     ['in a promise', `setTimeout(async () => { throw new Error('boom'); }, 5);`],
     ['in a module', `throw new Error('boom');`],
-  ])('%s ends the process, and does not reach the test runner', async (_place, program) => {
+  ])('%s kills the process without reaching the test runner', async (_place, program) => {
     const { report } = await runPrograms({ main: program });
     expect(report.violations[0]).toMatchObject({ nodes: ['main'] });
     expect(report.violations[0]!.seen).toContain('Error: boom');
   });
 
-  it('goes to the listeners of the program first, and the process continues', async () => {
+  it("goes to the program's listeners first, and the process continues", async () => {
     expect(
       await outputOf(`
         import { AsyncLocalStorage } from 'node:async_hooks';
@@ -178,7 +179,7 @@ describe('an error that nobody catches', () => {
   });
 });
 
-it('keeps the settings of Node.js that belong to a process apart', async () => {
+it("isolates each process's Node.js settings", async () => {
   const { output } = await runPrograms({
     first: `
       import events from 'node:events';
@@ -196,7 +197,7 @@ it('keeps the settings of Node.js that belong to a process apart', async () => {
   expect(output['second']).toEqual(['10 false']);
 });
 
-it('has the original lines in the stack of an error', async () => {
+it('shows the original line numbers in stack traces', async () => {
   const program = [
     `import os from 'node:os';`,
     'interface Erased {',

@@ -1,9 +1,9 @@
 /**
- * Runs each program `like-node/AREA/NAME.{mjs,cjs}` in Node.js and in the simulation, and compares what it prints. The
- * output must not depend on timing: every seed has to give the output of Node.js.
+ * Runs each `like-node/AREA/NAME.{mjs,cjs}` program in Node.js and in the simulation, and compares the output. The
+ * output must not depend on timing, because every seed has to match Node.js.
  *
- * A program runs in a copy of `like-node/`, which it may change. Deeper folders have the files that programs load. A line
- * `// node OPTIONS` gives options to Node.js, and `// since 22` names the first version that can run the program.
+ * Each program runs in a copy of `like-node/`, which it's free to modify. Subfolders contain the files that programs
+ * load. A `// node OPTIONS` line passes options to Node.js, and `// since 22` sets the minimum Node.js version.
  */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
@@ -31,7 +31,7 @@ const programs = fs
 const directory = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-like-node-')));
 afterAll(() => fs.rmSync(directory, { recursive: true }));
 
-/** Returns a new project with the area of the program. */
+/** Copies the program's area into a new project and returns its path. */
 function copyProject(program: string): string {
   const project = fs.mkdtempSync(path.join(directory, 'project-'));
   for (const name of ['show.mjs', path.dirname(program)])
@@ -41,11 +41,11 @@ function copyProject(program: string): string {
   return project;
 }
 
-it.each(sampled(programs, Math.ceil(programs.length / 2)))('%s prints what it prints in Node.js', async (program) => {
+it.each(sampled(programs, Math.ceil(programs.length / 2)))('%s prints the same output as Node.js', async (program) => {
   const cwd = copyProject(program);
   const file = path.join(cwd, program);
   const nodeOptions = /^\/\/ node (.*)$/m.exec(fs.readFileSync(file, 'utf8'))?.[1]!.split(' ') ?? [];
-  // The simulation comes first, so that Node.js would see a change of the real files.
+  // Simulate first, so that any change to the real files would show up in the Node.js run.
   const runs = [];
   for (const seed of SEEDS) runs.push(await runPrograms({ main: testProcess(file, { nodeOptions }) }, { seed }));
   const printedInNode = (folder: string): string =>
@@ -55,7 +55,7 @@ it.each(sampled(programs, Math.ceil(programs.length / 2)))('%s prints what it pr
     });
   const textOf = ({ output }: ProgramRun): string => `${output['main']!.join('\n')}\n`;
   let expected = printedInNode(cwd);
-  // On a busy machine, the threads and sockets of the real Node.js can take a rare order.
+  // Retry once, because real threads and sockets occasionally run in an unusual order on a busy machine.
   if (expected !== textOf(runs[0]!)) expected = printedInNode(copyProject(program));
   for (const [seed, run] of runs.entries()) {
     expect(run.report.violations, `seed ${seed}`).toEqual([]);

@@ -19,7 +19,7 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   'an HTTP connection that is closing': `${HTTP}
     http.get('http://localhost/open');
     server.on('request', (request) => { request.socket.destroy(); process.exit(); });`,
-  'HTTP over a stream of the program': `${HTTP}
+  'HTTP over a custom stream': `${HTTP}
     import { PassThrough } from 'node:stream';
     server.emit('connection', new PassThrough());`,
   'a fetch in progress': `${HTTP} fetch('http://localhost/open', { signal: AbortSignal.timeout(60_000) });`,
@@ -31,7 +31,7 @@ const PROGRAMS: Readonly<Record<string, string>> = {
     import http2 from 'node:http2';
     http2.createServer(() => {}).listen(80);
     http2.connect('http://localhost').request({ ':path': '/' });`,
-  'streams that compress': `
+  'compression streams': `
     import zlib from 'node:zlib';
     for (const stream of [zlib.createGzip(), zlib.createBrotliCompress()]) stream.on('data', () => {}).write('text');`,
   'a UDP socket': `import dgram from 'node:dgram'; dgram.createSocket('udp4', () => {}).bind(53);`,
@@ -50,20 +50,21 @@ const PROGRAMS: Readonly<Record<string, string>> = {
     import { AsyncLocalStorage, createHook } from 'node:async_hooks';
     createHook({ init() {} }).enable();
     new AsyncLocalStorage().enterWith({ process });`,
-  'a subscriber of a channel': `
+  'a channel subscriber': `
     import { subscribe } from 'node:diagnostics_channel';
     const own = process;
     subscribe('orders', () => own);`,
   'a key in the helper thread': `await crypto.subtle.generateKey({ name: 'HMAC', hash: 'SHA-256' }, true, ['sign']);`,
-  'a performance observer': `new PerformanceObserver(() => {}).observe({ entryTypes: ['mark'] }); performance.mark('a');`,
-  'a context of node:vm': `import vm from 'node:vm'; vm.runInNewContext('() => own', { own: process });`,
-  'a registry of finalizers': `const own = process; new FinalizationRegistry(() => own).register(Array, own);`,
+  'a performance observer': `new PerformanceObserver(() => {}).observe({ entryTypes: ['mark'] });
+    performance.mark('a');`,
+  'a node:vm context': `import vm from 'node:vm'; vm.runInNewContext('() => own', { own: process });`,
+  'a FinalizationRegistry': `const own = process; new FinalizationRegistry(() => own).register(Array, own);`,
   'combined abort signals': `const own = process;
     AbortSignal.any([new AbortController().signal, AbortSignal.timeout(60_000)]).addEventListener('abort', () => own);`,
   'a domain': `import domain from 'node:domain'; const own = process; domain.create().on('error', () => own).enter();`,
 };
 
-/** Returns the scenario, which adds the view of each run to `views`. The world of the run refers to its view. */
+/** Wraps a scenario to add each run's view to `views`. A run references its view, so a leaked run keeps it alive. */
 function watched(scenario: Scenario, views: Set<WeakRef<object>>): Scenario {
   return {
     ...scenario,
@@ -90,7 +91,7 @@ async function countSurvivors(references: Iterable<WeakRef<object>>): Promise<nu
   return survivors.length;
 }
 
-it.each(Object.entries(PROGRAMS))('a run with %s is collected', async (_what, main) => {
+it.each(Object.entries(PROGRAMS))('a run with %s is garbage collected', async (_what, main) => {
   const views = new Set<WeakRef<object>>();
   const scenario = watched(
     scenarioOf({ main: `${main}\nsetInterval(() => {}, 1_000);` }, { durationMicros: 2 * SECOND }),

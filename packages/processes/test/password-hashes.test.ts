@@ -16,7 +16,7 @@ it('tells similar inputs apart', () => {
   expect(inputs.map((input, at) => rememberHash([input], () => at))).toEqual([...inputs.keys()]);
 });
 
-it('gives a second run the results and the clock of the first', async () => {
+it('produces the same results and clock readings in a second, cached run', async () => {
   const main = `
     import { scryptSync } from 'node:crypto';
     import bcrypt from 'bcrypt';

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { runPrograms } from './support/run-programs.ts';
 
-describe('a process that passes on other values than plain data', () => {
+describe('a process that passes values other than plain data', () => {
   it.each([
     ["expose('jobs', () => [{ at: new Date(0) }])", 'exposed.jobs[0].at is a Date'],
     ["history.invoke({ value: Buffer.from('a') })", 'operation.value is a Buffer'],
     ['history.ok(history.invoke({}), { size: 1n })', 'result.size is a bigint'],
-  ])('ends the run with the path of the value: %s', async (call, problem) => {
+  ])("aborts the run and reports the value's path: %s", async (call, problem) => {
     const program = `
       const { expose, history } = process[Symbol.for('barksim.inside')];
       setInterval(() => {}, 1_000);

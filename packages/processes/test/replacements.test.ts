@@ -9,7 +9,7 @@ function allowsNew(callee: Function): boolean {
   }
 }
 
-it('each replaced built-in has the name and the length of its original, and allows `new` if that does', () => {
+it('each replaced built-in matches its original in name, length and support for `new`', () => {
   const different = collectReplacements().filter(([owner, key, { value }]) => {
     if (typeof value !== 'function') return false;
     const original: unknown = Reflect.get(owner, key);

@@ -14,7 +14,7 @@ const LIST = "console.log(require('fs').readdirSync('.', { recursive: true }).so
 const placeOf = (name: string): string => path.join(workingDirectory(), name);
 const git = (...args: string[]): void => void execFileSync('git', args, { cwd: workingDirectory(), stdio: 'pipe' });
 
-/** Writes the package `api` of a larger repository. */
+/** Writes an `api` package inside a larger repository. */
 function writePackage(files: Record<string, string>): void {
   for (const [name, text] of Object.entries({ 'package.json': '{}', ...files }))
     writeProject({ [`api/${name}`]: text });
@@ -30,7 +30,7 @@ beforeEach(() => {
   writeProject({ '.gitignore': 'local*\ndist\n.env' });
 });
 
-it('a process sees tracked and new files, but no ignored file, link to one, or empty folder', async () => {
+it('a process sees tracked and new files, but not ignored files, links to them or empty folders', async () => {
   writePackage({ 'main.cjs': LIST, '.env': '', 'local.txt': '', 'keys/local.pem': '', '../local.json': '' });
   git('add', '--force', 'api/.env');
   fs.mkdirSync(placeOf('api/uploads'));
@@ -38,7 +38,7 @@ it('a process sees tracked and new files, but no ignored file, link to one, or e
   expect(await simulate()).toEqual(['.env main.cjs package.json']);
 });
 
-it('the values of a tracked .env stay masked, in any folder', async () => {
+it('the values in a tracked .env stay masked, in any folder', async () => {
   onTestFinished(resetOrigins);
   writePackage({ 'main.cjs': LIST, '.env': 'COLOR=teal-of-top', '../a/b/.env': 'SHADE=teal-of-folder' });
   git('add', '--force', '.');
@@ -46,7 +46,7 @@ it('the values of a tracked .env stay masked, in any folder', async () => {
   expect(maskText('teal-of-top teal-of-folder')).not.toContain('teal');
 });
 
-it("the values of a submodule's .env stay masked", async () => {
+it("the values in a submodule's .env stay masked", async () => {
   onTestFinished(resetOrigins);
   writePackage({ 'main.cjs': LIST, 'sub/.env': 'COLOR=teal-of-module' });
   git('init', '--quiet', 'api/sub');
@@ -57,21 +57,21 @@ it("the values of a submodule's .env stay masked", async () => {
   expect(maskText('teal-of-module')).not.toContain('teal');
 });
 
-it('a repository that git refuses is an error', async () => {
+it('a repository that git does not trust causes an error', async () => {
   onTestFinished(() => void vi.unstubAllEnvs());
   writePackage({ 'main.cjs': LIST });
   vi.stubEnv('GIT_TEST_ASSUME_DIFFERENT_OWNER', '1');
-  // The machine's own settings may trust every repository.
+  // The machine's own git config might trust every repository.
   vi.stubEnv('GIT_CONFIG_PARAMETERS', "'safe.directory='");
   await expect(simulate()).rejects.toThrow('git config --global --add safe.directory');
 });
 
-it('a damaged repository is an error', async () => {
+it('a corrupt repository causes an error', async () => {
   writePackage({ 'main.cjs': LIST, '../.git/index': 'damaged' });
   await expect(simulate()).rejects.toThrow("git cannot list your project's files");
 });
 
-it('a hidden file or module is named once', async () => {
+it('a hidden file or module is reported once', async () => {
   const main = `for (const read of [() => require('fs').readFileSync('local.txt'), () => require('./local')])
     for (let i = 0; i < 2; i += 1) try { read(); } catch (error) { if (i > 0) console.log(error.code); }`;
   writePackage({ 'main.cjs': main, 'local.txt': '', 'local.json': '{}' });
@@ -83,7 +83,7 @@ it('a hidden file or module is named once', async () => {
   ]);
 });
 
-it("a process sees its program's folder and the declared files, without their neighbors", async () => {
+it("a process sees its program's folder and the declared files, but not their siblings", async () => {
   writePackage({ 'dist/a/main.cjs': LIST, 'dist/b': '', 'dist/.env': '', 'local/a': '', 'local/b': '' });
   expect(await simulate({ visibleFiles: ['local/a'] }, 'dist/a/main.cjs')).toEqual([
     'dist dist/a dist/a/main.cjs dist/b local local/a package.json',
@@ -107,19 +107,19 @@ it.each(['#built', 'lib/dist/a', '../lib/dist/a'])(
   },
 );
 
-it('a submodule has its own rules', async () => {
+it('a submodule follows its own ignore rules', async () => {
   writePackage({ 'main.cjs': LIST, 'sub/.gitignore': 'own', 'sub/own': '', 'sub/local': '' });
   git('init', '--quiet', '--separate-git-dir', '.git/sub', 'api/sub');
   git('update-index', '--add', '--cacheinfo', `160000,${'1'.repeat(40)},api/sub`);
   expect(await simulate()).toEqual(['main.cjs package.json sub sub/.gitignore sub/local']);
 });
 
-it.each(['api', '*'])('a package that git ignores with %s lacks only its settings', async (pattern) => {
+it.each(['api', '*'])('only settings files are hidden if git ignores the whole package with %s', async (pattern) => {
   writePackage({ 'main.cjs': LIST, '.env': '', local: '', '../.gitignore': pattern });
   expect(await simulate()).toEqual(['local main.cjs package.json']);
 });
 
-it('a cached run does not outlive a change of .gitignore', () => {
+it('changing .gitignore invalidates a cached run', () => {
   writeProject({ local: '' });
   const [, inputs] = recordInputs(() => new Visibility([workingDirectory()], []).hides(placeOf('local')));
   const before = digestInputs(inputs);
@@ -128,7 +128,7 @@ it('a cached run does not outlive a change of .gitignore', () => {
   expect(digestInputs(inputs)).not.toBe(before);
 });
 
-it('a module in a missing folder of a package is only missing', async () => {
+it('a module in a nonexistent package folder causes a plain not-found error', async () => {
   const addon = '/app/node_modules/a/build/Release/a.node';
   writePackage({ 'main.cjs': `try { require('${addon}'); } catch (error) { console.log(error.message); }` });
   expect(await simulate()).toEqual([`Cannot find module '${addon}' imported from /app/main.cjs`]);

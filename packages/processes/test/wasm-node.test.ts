@@ -1,4 +1,4 @@
-/** WebAssembly nodes, with guests that are built from text. */
+/** WebAssembly nodes, tested with guests written in the WebAssembly text format. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -33,12 +33,13 @@ function fileOf(text: string): string {
 /** An effect, or instructions. `(call $print ADDRESS SIZE)` prints, and `(call $echo)` prints the current event. */
 type Action = object | string;
 
-/** Returns a guest that executes one list of actions in each step of its life, and then none. */
+/** Returns a guest that runs the next list of actions at each step, and does nothing once they run out. */
 function guestOf(...steps: readonly (readonly Action[])[]): WasmNode {
   const data: string[] = [];
   const instructionsOf = (action: Action): string => {
     if (typeof action === 'string') return action;
-    const [bytes, at] = [Buffer.from(JSON.stringify(action)), 1_000 + 200 * data.length];
+    const bytes = Buffer.from(JSON.stringify(action));
+    const at = 1_000 + 200 * data.length;
     data.push(`(data (i32.const ${at}) "${bytes.toString('hex').replaceAll(/../g, '\\$&')}")`);
     return `(call $emit (i32.const ${at}) (i32.const ${bytes.length}))`;
   };
@@ -76,7 +77,7 @@ const sleep = (nanos: number): Action =>
    (drop (call $poll (i32.const 200) (i32.const 300) (i32.const 1) (i32.const 400)))`;
 const WAKE = { effect: 'timer', name: 'wake', afterMicros: 1_000 };
 
-/** Returns the report, and what the nodes have printed. */
+/** Returns the report and the nodes' output. */
 async function run(nodes: Groups, more: object = {}, seed = '1'): Promise<RunReport & { notes: string[] }> {
   const notes: string[] = [];
   const scenario = defineScenario({ name: 'test/wasm', nodes, faults: [], duration: '3s', ...more });
@@ -87,7 +88,7 @@ async function run(nodes: Groups, more: object = {}, seed = '1'): Promise<RunRep
 }
 
 describe('a guest', () => {
-  it('gets its start, timers, syncs and messages as events, also after its memory has grown', async () => {
+  it('receives start, timer, sync and message events, even after its memory has grown', async () => {
     const ping = { type: 'ping', text: 'größer' };
     const guest = guestOf(
       [ECHO, WAKE, '(drop (memory.grow (i32.const 1)))'],
@@ -107,14 +108,14 @@ describe('a guest', () => {
   it.each([
     ['crash', ['synced']],
     ['kill', ['synced', 'cached']],
-  ])('starts with new memory after a %s, and gets the records %j', async (kind, records) => {
+  ])('restarts with fresh memory after a %s, and recovers the records %j', async (kind, records) => {
     const append = (record: string): Action => ({ effect: 'append', record });
     const guest = guestOf([ECHO, append('synced'), { effect: 'sync' }], [append('cached')]);
     const { notes } = await run({ n: guest }, { faults: [{ kind, nodes: [0], at: 1_000, until: SECOND } as Fault] });
     expect(notes.map((note) => JSON.parse(note).records)).toEqual([[], records]);
   });
 
-  it('shows values and lists to properties', async () => {
+  it('exposes values and lists to checks', async () => {
     const splice = (keep: number, items: number[]): Action => ({ effect: 'splice', name: 'log', keep, items });
     const guest = guestOf([{ effect: 'expose', name: 'term', value: 2 }, splice(0, [1, 2, 3]), splice(1, [4])]);
     let seen: unknown;
@@ -122,20 +123,22 @@ describe('a guest', () => {
     expect(seen).toEqual({ exposed: { term: 2, log: [1, 4] } });
   });
 
-  it('reads simulated clocks, and random bytes that follow from the seed', async () => {
+  it('reads simulated clocks and seeded random bytes', async () => {
     const read = (call: string): string => `(drop ${call}) (call $print (i32.const 16) (i32.const 8))`;
     const calls = [0, 1].map((clock) => `(call $clock (i32.const ${clock}) (i64.const 0) (i32.const 16))`);
     const guest = guestOf(
       ...[...calls, '(call $random (i32.const 16) (i32.const 8))'].map((call) => [read(call), WAKE]),
     );
     const notesOf = async (seed: string): Promise<string[]> => (await run({ n: guest }, {}, seed)).notes;
-    const [first, again, other] = [await notesOf('1'), await notesOf('1'), await notesOf('2')];
+    const first = await notesOf('1');
+    const again = await notesOf('1');
+    const other = await notesOf('2');
     expect(again).toEqual(first);
     expect(other.slice(0, 2)).toEqual(first.slice(0, 2));
     expect(other).not.toEqual(first);
   });
 
-  it('may poll without waiting', async () => {
+  it('can poll without waiting', async () => {
     expect((await run({ n: guestOf([sleep(0)]) })).violations).toEqual([]);
   });
 
@@ -146,29 +149,33 @@ describe('a guest', () => {
       ['(call $print (i32.const 100) (i32.const 14)) (call $exit (i32.const 2))'],
       'traps: exit with code 2, after it printed "panic: no luck"',
     ],
-    ['sleeps', [sleep(1)], 'traps: it sleeps or waits in poll_oneoff'],
-    ['uses files', ['(drop (call $close (i32.const 3)))'], 'traps: fd_close of WASI is not simulated'],
+    ['sleeps', [sleep(1)], 'traps: it tried to sleep or wait in poll_oneoff'],
+    ['uses files', ['(drop (call $close (i32.const 3)))'], 'traps: the WASI function fd_close is not simulated'],
     [
       'waits for the clock',
       ['(loop (drop (call $clock (i32.const 1) (i64.const 0) (i32.const 16))) (br 0))'],
-      'traps: an endless loop calls clock_time_get',
+      'traps: an infinite loop keeps calling clock_time_get',
     ],
-    ['emits beyond its memory', ['(call $emit (i32.const 65530) (i32.const 9))'], 'traps: emit gives the address'],
+    ['emits beyond its memory', ['(call $emit (i32.const 65530) (i32.const 9))'], 'traps: emit used address'],
     [
-      'emits no JSON',
+      'emits invalid JSON',
       ['(call $emit (i32.const 100) (i32.const 5))'],
-      "emits the malformed effect 'panic': expected JSON",
+      "emitted the malformed effect 'panic': expected JSON",
     ],
     [
       'emits an unknown effect',
       [{ effect: 'jump' }],
-      'emits the malformed effect \'{"effect":"jump"}\': expected `effect`',
+      'emitted the malformed effect \'{"effect":"jump"}\': expected `effect`',
     ],
-    ['sends a message without a type', [send('n', {})], 'emits the malformed effect'],
-    ['sends an unknown type', [send('n', { type: 'pang' })], "sends the unknown type 'pang'"],
-    ['sends to nobody', [send('m', { type: 'ping' })], "sends to the unknown node 'm': expected one of idle, n"],
-    ['sets a timer in the past', [{ ...WAKE, afterMicros: -1 }], 'emits the malformed effect'],
-    ['leaves a hole in a list', [{ effect: 'splice', name: 'log', keep: 1, items: [] }], 'keeps 1 items'],
+    ['sends a message without a type', [send('n', {})], 'emitted the malformed effect'],
+    ['sends an unknown type', [send('n', { type: 'pang' })], "sent the unknown message type 'pang'"],
+    [
+      'sends to an unknown node',
+      [send('m', { type: 'ping' })],
+      "sent a message to the unknown node 'm': expected one of idle, n",
+    ],
+    ['sets a timer in the past', [{ ...WAKE, afterMicros: -1 }], 'emitted the malformed effect'],
+    ['leaves a hole in a list', [{ effect: 'splice', name: 'log', keep: 1, items: [] }], 'tried to keep 1 items'],
   ])('is named in a violation if it %s', async (_, actions, seen) => {
     for (const guest of [guestOf(actions), guestOf([WAKE], actions)]) {
       expect((await run({ idle: guestOf(), n: guest })).violations).toMatchObject([
@@ -179,13 +186,16 @@ describe('a guest', () => {
 });
 
 describe('other kinds of nodes', () => {
-  it.each([0, 1, 2, 3, 4])('mix with guests, starting with group %i', async (first) => {
+  it.each([0, 1, 2, 3, 4])('can run alongside guests, starting with group %i', async (first) => {
     const groups = Object.entries({
       echo: guestOf([], [send('machine', { type: 'pong' })]),
       lock: guestOf([], [send('client', { type: 'pong', id: 1 })]),
       process: processOf('process', "console.log('runs')"),
       machine: program({
-        start: (node: Node) => (node.send(node.find('echo'), { type: 'ping' }), {}),
+        start(node: Node) {
+          node.send(node.find('echo'), { type: 'ping' });
+          return {};
+        },
         on: { pong: (_state, _message, _from, node) => node.probe.note('gets a pong') },
       }),
       client: lockClients<any>({
@@ -206,14 +216,14 @@ describe('other kinds of nodes', () => {
   });
 });
 
-describe('wasmNode refuses', () => {
+describe('wasmNode rejects', () => {
   const MEMORY = '(memory (export "memory") 1)';
   const COMPLETE = `${MEMORY} (func (export "inbox")) (func (export "step"))`;
 
   it.each([
     ['a missing file', 'missing.wasm', /^unknown WebAssembly module missing.wasm: .* \(wasm-node.test.ts:\d+\)$/],
-    ['another format', 'package.json', 'expected a binary WebAssembly module'],
-    ['a missing export', fileOf(`${MEMORY} (func (export "inbox"))`), "exports no function 'step'"],
+    ['a file in another format', 'package.json', 'expected a binary WebAssembly module'],
+    ['a missing export', fileOf(`${MEMORY} (func (export "inbox"))`), "does not export the function 'step'"],
     ['a command', fileOf(`${COMPLETE} (func (export "_start"))`), 'is a command'],
     ['an unknown import', fileOf(`(import "env" "now" (func)) ${COMPLETE}`), 'imports the unknown function env.now'],
   ])('%s', (_, file, message) => {

@@ -1,4 +1,4 @@
-/** The receiving half of a session: checks each frame, updates the state, and tells the owner. */
+/** The receiving half of a session. Validates each frame, updates the session's state and notifies its owner. */
 import { SECOND, type Micros } from '@barksim/sim-core';
 import {
   ERROR,
@@ -21,7 +21,7 @@ import type { Failure, FieldsKind, Session } from './session.ts';
 import { checkSettings, decodeSettings, DEFAULT_SETTINGS, SETTING } from './settings.ts';
 import { Stream } from './stream.ts';
 
-/** For the types of frames that have such rules: whether they belong to a stream, and the length of their payload. */
+/** Constraints per frame type, where there are any: whether the frame belongs to a stream, and its payload length. */
 const SHAPES: Readonly<Record<number, { readonly hasStream?: boolean; readonly bytes?: number }>> = {
   [FRAME.data]: { hasStream: true },
   [FRAME.headers]: { hasStream: true },
@@ -43,13 +43,13 @@ export class FrameReceiver {
   readonly #sender: FrameSender;
   readonly #reader: FrameReader;
   readonly #decoder = new FieldDecoder();
-  /** HEADERS or PUSH_PROMISE, without padding, while its CONTINUATION frames arrive. */
+  /** The HEADERS or PUSH_PROMISE frame (without padding) that is still waiting for CONTINUATION frames. */
   #unfinished: Frame | undefined = undefined;
   #hasSettings = false;
   #lastPeerStreamId = 0;
   #invalidFrames = 0;
   #rejectedStreams = 0;
-  /** The peer's resets beyond those that the time since then allows. */
+  /** A leaky bucket that limits how fast the peer can reset streams. */
   #recentResets = { count: 0, atMicros: 0 as Micros };
 
   constructor(session: Session, sender: FrameSender) {
@@ -82,8 +82,8 @@ export class FrameReceiver {
   #onFrame(frame: Frame): void {
     const { type, streamId, payload } = frame;
     const { hasStream = streamId > 0, bytes = payload.length } = SHAPES[type] ?? {};
-    check(hasStream === streamId > 0, 'the frame has a wrong stream id');
-    check(bytes === payload.length, 'the frame has a wrong length', ERROR.frameSize);
+    check(hasStream === streamId > 0, 'the frame has the wrong stream id');
+    check(bytes === payload.length, 'the frame has the wrong length', ERROR.frameSize);
     check((type === FRAME.continuation) === (this.#unfinished !== undefined), 'a header block is interrupted');
     switch (type) {
       case FRAME.data:
@@ -106,7 +106,7 @@ export class FrameReceiver {
       case FRAME.priority:
       case FRAME.altsvc:
       case FRAME.origin:
-        // Only servers get priorities, and only clients the others.
+        // Only servers handle PRIORITY, and only clients handle ALTSVC and ORIGIN.
         if (this.#session.isServer === (type === FRAME.priority)) this.#session.events.onControlFrame(frame);
     }
   }
@@ -140,7 +140,7 @@ export class FrameReceiver {
     const stream = this.#findStream(frame.streamId);
     const data = unpad(frame);
     check(receiveWindow.receive(length), 'the data exceeds the window', ERROR.flowControl);
-    // Only streams exert backpressure.
+    // Backpressure is per stream, so the connection's window is replenished right away.
     this.#sender.queueWindowUpdate(receiveWindow.consume(length));
     if (stream?.isLive !== true) return;
     check(!stream.hasReceivedEnd, 'the stream has ended', ERROR.streamClosed);
@@ -173,9 +173,9 @@ export class FrameReceiver {
     else this.#onLaterFields(frame, fields);
   }
 
-  /** Returns the stream that the peer starts, or undefined after a GOAWAY. */
+  /** Creates a stream initiated by the peer. Returns undefined once this end has sent GOAWAY. */
   #startPeerStream(id: number): Stream | undefined {
-    check(!this.#session.isOwn(id) && id > this.#lastPeerStreamId, 'the id of a new stream is invalid');
+    check(!this.#session.isOwn(id) && id > this.#lastPeerStreamId, 'the new stream has an invalid id');
     this.#lastPeerStreamId = id;
     return this.#session.hasSentGoaway ? undefined : new Stream(id, 'open', this.#session.localSettings);
   }
@@ -232,7 +232,8 @@ export class FrameReceiver {
     const stream = this.#findStream(streamId);
     if (stream?.isLive !== true) return;
     check(!stream.hasReceivedEnd, 'the stream has ended', ERROR.streamClosed);
-    const kind = stream.phase === 'reserved' ? 'pushed response' : stream.message.hasStarted ? 'other' : 'response';
+    let kind: FieldsKind = stream.message.hasStarted ? 'other' : 'response';
+    if (stream.phase === 'reserved') kind = 'pushed response';
     stream.phase = 'open';
     if (stream.message.addFields(fields, (flags & FLAG.endStream) !== 0))
       this.#passOnFields(stream, kind, flags, fields);
@@ -241,7 +242,7 @@ export class FrameReceiver {
 
   #passOnFields(stream: Stream, kind: FieldsKind, flags: number, fields: readonly Field[]): void {
     const { limits, isServer, events } = this.#session;
-    // The pseudo-header fields always fit.
+    // Always leave room for the pseudo-headers.
     const maxPairs = Math.max(limits.maxHeaderListPairs, isServer ? 4 : 1);
     if (fields.length > maxPairs || sizeOf(fields) > stream.maxFieldBytes)
       return this.#sender.queueReset(stream, ERROR.enhanceYourCalm);
@@ -269,19 +270,19 @@ export class FrameReceiver {
   #onSettings(frame: Frame): void {
     const { localSettings, remoteSettings, unacknowledgedSettings, streams, limits, events } = this.#session;
     if (frame.flags === FLAG.ack) {
-      check(unacknowledgedSettings.length > 0, 'no settings await an acknowledgement');
+      check(unacknowledgedSettings.length > 0, 'unexpected SETTINGS acknowledgement');
       Object.assign(localSettings, unacknowledgedSettings.shift());
       for (const stream of streams.values()) {
         stream.receiveWindow.size = localSettings[SETTING.initialWindowSize];
         this.#sender.consume(stream, 0);
       }
     } else {
-      // The first settings replace what this end has assumed.
+      // The peer's first SETTINGS frame replaces the values that were assumed until now.
       Object.assign(remoteSettings, !this.#hasSettings && DEFAULT_SETTINGS);
       this.#hasSettings = true;
       const allowedProtocols = remoteSettings[SETTING.enableConnectProtocol];
       checkSettings(Object.assign(remoteSettings, decodeSettings(frame.payload, limits.maxSettings)));
-      check(remoteSettings[SETTING.enableConnectProtocol] >= allowedProtocols, 'extended CONNECT is withdrawn');
+      check(remoteSettings[SETTING.enableConnectProtocol] >= allowedProtocols, 'extended CONNECT was disabled');
       this.#sender.queue(FRAME.settings, NO_BYTES, 0, FLAG.ack);
     }
     events.onControlFrame(frame);
@@ -291,7 +292,7 @@ export class FrameReceiver {
     const session = this.#session;
     check(frame.payload.length >= 8, 'the frame is too short', ERROR.frameSize);
     const lastId = frame.payload.readUInt32BE(0) & MAX_INT31;
-    check(lastId === 0 || session.isOwn(lastId), 'GOAWAY names a stream of its sender');
+    check(lastId === 0 || session.isOwn(lastId), 'GOAWAY refers to a stream that its sender opened');
     session.hasReceivedGoaway = true;
     session.events.onControlFrame(frame);
     session.refuseStreamsAfter(lastId, true);

@@ -1,17 +1,17 @@
-/** The sending half of a session. Frames wait in queues until the owner asks for bytes, and leave in nghttp2's order. */
+/** The sending half of a session. Queues frames until the owner asks for bytes, then emits them in nghttp2's order. */
 import { encodeFields, ERROR, FLAG, FRAME, MAX_INT31, PREFACE, type Field } from '@barksim/wire/http2';
 import { encodeFrame, encodeWords, NO_BYTES, type Frame } from './frames.ts';
 import type { Session } from './session.ts';
 import { decodeSettings, MIN_FRAME_BYTES, SETTING } from './settings.ts';
 import type { Stream } from './stream.ts';
 
-/** Sends a frame, unless it has become pointless. */
+/** Sends a queued frame, unless it's no longer needed. */
 type Send = () => void;
 
-/** `body`: DATA frames follow. `end`: the stream ends. `more`: other header fields follow. */
+/** What follows a header block: DATA frames (`body`), the end of the stream (`end`) or more headers (`more`). */
 export type AfterFields = 'body' | 'end' | 'more';
 
-/** Bytes for the socket, and the callbacks of the writes that end in them. */
+/** Bytes to write to the socket, and the callbacks of the writes that those bytes complete. */
 export interface Output {
   readonly chunks: Buffer[];
   readonly callbacks: (() => void)[];
@@ -22,12 +22,12 @@ export class FrameSender {
   /** SETTINGS and PING. */
   readonly #urgent: Send[] = [];
   readonly #regular: Send[] = [];
-  /** Frames that open a stream. They wait while the peer allows no more streams. */
+  /** Frames that open a stream. They stay queued while the peer's limit on concurrent streams is reached. */
   readonly #opening: Send[] = [];
-  /** The streams that send a body. The first one has the next turn. */
+  /** The streams that are sending a body, in round-robin order. */
   readonly #bodies = new Set<Stream>();
   #output: Output = { chunks: [], callbacks: [] };
-  /** No later GOAWAY may name a higher stream. */
+  /** The stream id in the last GOAWAY. A later GOAWAY must not exceed it. */
   #lastGoawayId = MAX_INT31;
 
   constructor(session: Session) {
@@ -43,7 +43,7 @@ export class FrameSender {
     return this.#session.phase !== 'ended' && (this.#findQueue() ?? this.#findBody()) !== undefined;
   }
 
-  /** Takes all frames that may be sent now. */
+  /** Dequeues and returns all frames that can be sent now. */
   takeOutput(): Output {
     while (this.#session.phase !== 'ended') {
       const send = this.#findQueue()?.shift();
@@ -69,12 +69,12 @@ export class FrameSender {
     this.#output.chunks.push(encodeFrame(frame));
   }
 
-  // Frames without header fields and data.
+  // Control frames.
 
-  /** Queues a frame that changes no state when it is sent. */
+  /** Queues a frame that doesn't change any state when it's sent. */
   queue(type: number, payload: Buffer, streamId = 0, flags = 0): void {
     const isUrgent = type === FRAME.settings || type === FRAME.ping;
-    // The peer expects SETTINGS even from a session that ends at once.
+    // The peer expects SETTINGS even from a session that closes immediately.
     const isEssential = type === FRAME.settings && flags !== FLAG.ack;
     (isUrgent ? this.#urgent : this.#regular).push(() => {
       if (this.#session.phase === 'open' || isEssential) this.#write({ type, flags, streamId, payload });
@@ -86,12 +86,12 @@ export class FrameSender {
     this.queue(FRAME.settings, payload);
   }
 
-  /** Lets the peer send more, if the increment is not 0. */
+  /** Allows the peer to send `increment` more bytes. Does nothing for 0. */
   queueWindowUpdate(increment: number, streamId = 0): void {
     if (increment > 0) this.queue(FRAME.windowUpdate, encodeWords(increment), streamId);
   }
 
-  /** The program has read these bytes of a stream. */
+  /** Records that the program has read `bytes` bytes from a stream. */
   consume(stream: Stream, bytes: number): void {
     if (stream.isLive && !stream.hasReceivedEnd) this.queueWindowUpdate(stream.receiveWindow.consume(bytes), stream.id);
   }
@@ -99,7 +99,7 @@ export class FrameSender {
   queueReset(stream: Stream, code: number): void {
     if (!stream.isLive) return;
     stream.resetCode = code;
-    // The peer never learns of an idle stream.
+    // The peer doesn't know about an idle stream, so there is nothing to send.
     if (stream.phase === 'idle') return;
     this.#regular.push(() => {
       if (this.#session.phase !== 'open') return;
@@ -117,7 +117,7 @@ export class FrameSender {
     });
   }
 
-  /** Ends the session with a GOAWAY. Most frames that still wait are dropped. */
+  /** Ends the session with a GOAWAY. Most queued frames are dropped. */
   terminate(code: number): void {
     const session = this.#session;
     if (session.phase !== 'open') return;
@@ -172,7 +172,7 @@ export class FrameSender {
 
   /** Returns false if the fields are too long. */
   #writeFields(frame: Frame, fields: readonly Field[]): boolean {
-    // The upper bound that nghttp2 computes before it compresses.
+    // The upper bound that nghttp2 computes before compression.
     const bound = fields.reduce((sum, { name, value }) => sum + name.length + value.length + 12, 17);
     if (bound > this.#session.limits.maxSendHeaderBlockLength) {
       this.#session.events.onFrameNotSent(frame, ERROR.frameSize);
@@ -200,12 +200,12 @@ export class FrameSender {
 
   // Data.
 
-  /** Sends the writes of the stream from now on, and then its end. */
+  /** Starts sending the stream's writes as DATA frames, until the stream ends. */
   startBody(stream: Stream): void {
     this.#bodies.add(stream);
   }
 
-  /** Returns the number of bytes that the next DATA frame of the stream may have. */
+  /** Returns the maximum payload size of the stream's next DATA frame. */
   #roomFor(stream: Stream): number {
     const { sendWindowBytes, remoteSettings } = this.#session;
     return Math.min(MIN_FRAME_BYTES, sendWindowBytes, remoteSettings[SETTING.initialWindowSize] + stream.sendCredit);

@@ -1,9 +1,9 @@
-/** Writes the frames of HTTP/2 (RFC 9113, sections 4 and 6). */
+/** Encodes HTTP/2 frames (RFC 9113, sections 4 and 6). */
 import { HEADER_BYTES, type Frame as WireFrame } from '@barksim/wire/http2';
 
 export const NO_BYTES: Buffer = Buffer.alloc(0);
 
-/** The model keeps payloads as buffers. */
+/** A frame whose payload is a buffer. */
 export type Frame = WireFrame<Buffer>;
 
 export function encodeFrame({ type, flags, streamId, payload }: Frame): Buffer {
@@ -16,19 +16,19 @@ export function encodeFrame({ type, flags, streamId, payload }: Frame): Buffer {
   return bytes;
 }
 
-/** Returns a copy that has its memory to itself. */
+/** Returns a copy that doesn't share its underlying memory. */
 export function copyOf({ buffer, byteOffset, byteLength }: ArrayBufferView): Buffer {
   return Buffer.from(buffer.slice(byteOffset, byteOffset + byteLength));
 }
 
-/** Returns these integers with four bytes each. */
+/** Encodes each number as a 32-bit big-endian integer. */
 export function encodeWords(...words: readonly number[]): Buffer {
   const bytes = Buffer.alloc(4 * words.length);
   for (const [index, word] of words.entries()) bytes.writeUInt32BE(word >>> 0, 4 * index);
   return bytes;
 }
 
-/** Returns a text after its length, which has two bytes. */
+/** Encodes a string with a two-byte length prefix. */
 export function encodeText(text: string): Buffer {
   return Buffer.from(String.fromCharCode(text.length >> 8, text.length & 255) + text, 'latin1');
 }

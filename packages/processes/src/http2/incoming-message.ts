@@ -1,17 +1,17 @@
-/** Checks that the frames of a stream form a valid request or response (RFC 9113, section 8). */
+/** Checks that a stream's frames form a valid request or response (RFC 9113, section 8). */
 import type { Field } from '@barksim/wire/http2';
 
 const NAME = /^:?[a-z\d!#$%&'*+.^_`|~-]+$/;
 const VALUE = /^[\t -~\x80-\xff]*$/;
 const OUTER_WHITE_SPACE = /^[\t ]|[\t ]$/;
-const OF_HTTP_1 = /^(?:connection|keep-alive|proxy-connection|transfer-encoding|upgrade)$/;
-const OF_REQUESTS = /^:(?:method|scheme|authority|path|protocol)$/;
+const HTTP_1_HEADER = /^(?:connection|keep-alive|proxy-connection|transfer-encoding|upgrade)$/;
+const REQUEST_PSEUDO_HEADER = /^:(?:method|scheme|authority|path|protocol)$/;
 
 export function valueOf(fields: readonly Field[], name: string): string | undefined {
   return fields.find((field) => field.name === name)?.value;
 }
 
-/** Node.js drops an ordinary field with an invalid value, and accepts the message. */
+/** Drops regular headers with invalid values. Node.js does this instead of rejecting the message. */
 export function dropInvalidFields(fields: readonly Field[], allowsWhiteSpace: boolean): Field[] {
   return fields.filter(
     ({ name, value }) =>
@@ -19,10 +19,10 @@ export function dropInvalidFields(fields: readonly Field[], allowsWhiteSpace: bo
   );
 }
 
-/** `pseudoNames` matches the allowed names that start with a colon. */
+/** Validates a header block. `pseudoNames` matches the pseudo-headers that are allowed in it. */
 function areWellFormed(fields: readonly Field[], pseudoNames?: RegExp): boolean {
   return fields.every(({ name, value }, index) => {
-    if (!NAME.test(name) || OF_HTTP_1.test(name) || (name === 'te' && value !== 'trailers')) return false;
+    if (!NAME.test(name) || HTTP_1_HEADER.test(name) || (name === 'te' && value !== 'trailers')) return false;
     const isFirst = (): boolean => fields.findIndex((field) => field.name === name) === index;
     if (name === 'content-length') return /^\d+$/.test(value) && isFirst();
     if (!name.startsWith(':')) return true;
@@ -32,7 +32,7 @@ function areWellFormed(fields: readonly Field[], pseudoNames?: RegExp): boolean 
 }
 
 export function isValidRequest(fields: readonly Field[], allowsProtocol: boolean): boolean {
-  if (!areWellFormed(fields, OF_REQUESTS)) return false;
+  if (!areWellFormed(fields, REQUEST_PSEUDO_HEADER)) return false;
   const [method, scheme, authority, path, protocol] = ['method', 'scheme', 'authority', 'path', 'protocol'].map(
     (name) => valueOf(fields, `:${name}`),
   );
@@ -42,13 +42,13 @@ export function isValidRequest(fields: readonly Field[], allowsProtocol: boolean
   return !/^https?$/i.test(scheme!) || path!.startsWith('/') || (path === '*' && method === 'OPTIONS');
 }
 
-/** The request or response that one end receives on a stream. Each method returns false if it is malformed. */
+/** The request or response being received on a stream. Each method returns false if the message is malformed. */
 export class IncomingMessage {
-  /** Of the request, if this is its response. */
+  /** For a response, the method of the corresponding request. */
   method: string | undefined = undefined;
   /** Whether the request or the final response has started. */
   hasStarted = false;
-  /** Undefined without a `content-length`. */
+  /** How many body bytes are still expected. Undefined if there is no `content-length` header. */
   #missingBytes: number | undefined = undefined;
 
   addRequest(fields: readonly Field[], allowsProtocol: boolean): boolean {

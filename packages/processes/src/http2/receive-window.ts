@@ -1,11 +1,11 @@
 /** Flow control at the receiver, for a stream or a whole connection (RFC 9113, section 5.2). */
 export class ReceiveWindow {
   size: number;
-  /** Received bytes that no WINDOW_UPDATE has replaced. */
+  /** Received bytes that haven't been credited back with a WINDOW_UPDATE yet. */
   usedBytes = 0;
-  /** The part of them that the program has read. */
+  /** The portion of `usedBytes` that the program has read. */
   #consumedBytes = 0;
-  /** Bytes by which the window has shrunk, but which the peer may still send. */
+  /** Extra bytes that the peer can still send because they were granted before the window shrank. */
   #excessBytes = 0;
 
   constructor(size: number) {
@@ -16,7 +16,7 @@ export class ReceiveWindow {
     return this.size + this.#excessBytes - this.usedBytes;
   }
 
-  /** Returns false if the peer has sent more than it may. */
+  /** Counts received bytes. Returns false if the peer has exceeded the window. */
   receive(bytes: number): boolean {
     this.usedBytes += bytes;
     return this.freeBytes >= 0;
@@ -34,7 +34,7 @@ export class ReceiveWindow {
     return increment;
   }
 
-  /** Changes the size without a setting. Returns the increment for a WINDOW_UPDATE, or 0. */
+  /** Resizes the window without a SETTINGS frame. Returns the increment for a WINDOW_UPDATE, or 0. */
   resize(size: number): number {
     const growth = size - this.size - this.#excessBytes;
     this.size = size;

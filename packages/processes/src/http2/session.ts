@@ -1,12 +1,13 @@
 /**
- * One end of an HTTP/2 connection (RFC 9113), in place of nghttp2. The real library cannot run here: Node.js lets it write
- * only when the real event loop turns. This file has the state that `frame-sender.ts` and `frame-receiver.ts` share.
+ * One end of an HTTP/2 connection (RFC 9113). This replaces nghttp2, which can't run here because Node.js only lets it
+ * write on a turn of the real event loop. This file holds the state shared by `frame-sender.ts` and
+ * `frame-receiver.ts`.
  *
- * The model keeps the real frames, flow control, and nghttp2's order of frames and callbacks. It leaves out:
+ * The model uses real frames and flow control, and orders frames and callbacks as nghttp2 does. It leaves out:
  *
- * - Compression and padding of the frames that it sends, so that traces stay readable.
+ * - Compression and padding of outgoing frames, so that traces stay readable.
  * - Priorities, which RFC 9113 deprecates. Streams with data take turns.
- * - Most limits against floods of frames.
+ * - Most protections against frame floods.
  */
 import type { Micros } from '@barksim/sim-core';
 import { ERROR, MAX_INT31, type Field } from '@barksim/wire/http2';
@@ -15,7 +16,7 @@ import { ReceiveWindow } from './receive-window.ts';
 import { DEFAULT_SETTINGS, INITIAL_WINDOW_BYTES, SETTING, type Settings } from './settings.ts';
 import { Stream } from './stream.ts';
 
-/** The options of `node:http2` that the model uses, with Node's defaults. */
+/** The `node:http2` options that the model uses, with Node's defaults. */
 export const DEFAULT_LIMITS = {
   maxHeaderListPairs: 128,
   maxOutstandingPings: 10,
@@ -35,19 +36,19 @@ export const DEFAULT_LIMITS = {
 
 export type Limits = Readonly<typeof DEFAULT_LIMITS>;
 
-/** The role of header fields. `other`: trailers. */
+/** What a header block represents. `other` means trailers. */
 export type FieldsKind = 'request' | 'response' | 'pushed response' | 'other';
 
 /** Why a session cannot continue. */
 export type Failure = 'protocol' | 'flow control' | 'preface' | 'invalid frames';
 
-/** Callbacks for the owner of a session. They may call the session. */
+/** Callbacks to the session's owner. They can safely call back into the session. */
 export interface SessionEvents {
   nowMicros(): Micros;
   onFields(stream: Stream, kind: FieldsKind, flags: number, fields: readonly Field[]): void;
   onData(stream: Stream, bytes: Buffer): void;
   onDataEnd(stream: Stream): void;
-  /** The body is sent, and the stream waits for its trailers. */
+  /** The body has been sent, and the stream is waiting for its trailers. */
   onTrailersDue(stream: Stream): void;
   onStreamClosed(stream: Stream, code: number, isResetByPeer: boolean): void;
   /** A valid frame of type SETTINGS, PING, GOAWAY, PRIORITY, ALTSVC or ORIGIN has arrived. */
@@ -60,20 +61,20 @@ export class Session {
   readonly isServer: boolean;
   readonly limits: Limits;
   readonly events: SessionEvents;
-  /** Those that are neither idle nor closed. */
+  /** The streams that are neither idle nor closed. */
   readonly streams = new Map<number, Stream>();
-  /** As far as the peer has acknowledged them. */
+  /** The local settings that the peer has acknowledged so far. */
   readonly localSettings: Settings = { ...DEFAULT_SETTINGS };
   readonly unacknowledgedSettings: Partial<Settings>[] = [];
   readonly remoteSettings: Settings = { ...DEFAULT_SETTINGS };
   readonly receiveWindow = new ReceiveWindow(INITIAL_WINDOW_BYTES);
   sendWindowBytes = INITIAL_WINDOW_BYTES;
   nextStreamId: number;
-  /** The last stream of the peer that this end has accepted. */
+  /** The id of the last peer-initiated stream that this end accepted. */
   lastAcceptedId = 0;
   hasSentGoaway = false;
   hasReceivedGoaway = false;
-  /** `ending`: the last GOAWAY waits to be sent. */
+  /** `ending` means that the final GOAWAY is queued but not yet sent. */
   phase: 'open' | 'ending' | 'ended' = 'open';
 
   constructor(isServer: boolean, limits: Limits, events: SessionEvents) {
@@ -84,7 +85,7 @@ export class Session {
     this.remoteSettings[SETTING.maxConcurrentStreams] = limits.peerMaxConcurrentStreams;
   }
 
-  /** The local settings once the peer has acknowledged all of them. */
+  /** The local settings, including those that the peer hasn't acknowledged yet. */
   get announcedSettings(): Settings {
     return Object.assign({}, this.localSettings, ...this.unacknowledgedSettings);
   }
@@ -93,12 +94,12 @@ export class Session {
     return this.phase !== 'ended' && (this.streams.size > 0 || !(this.hasSentGoaway || this.hasReceivedGoaway));
   }
 
-  /** Whether this end starts the stream with this id. */
+  /** Whether the id belongs to a locally initiated stream. */
   isOwn(streamId: number): boolean {
     return streamId > 0 && streamId % 2 === (this.isServer ? 0 : 1);
   }
 
-  /** Counts the streams that this end has started, or those of the peer. */
+  /** Counts the streams in `phase` that were initiated locally (`areOwn`) or by the peer. */
   countStreams(phase: Stream['phase'], areOwn: boolean): number {
     let count = 0;
     for (const stream of this.streams.values())
@@ -106,7 +107,7 @@ export class Session {
     return count;
   }
 
-  /** Returns an idle stream, or undefined if all ids are used. */
+  /** Creates an idle stream. Returns undefined if the stream ids are exhausted. */
   createStream(): Stream | undefined {
     if (this.nextStreamId > MAX_INT31) return undefined;
     this.nextStreamId += 2;
@@ -116,7 +117,7 @@ export class Session {
   addStream(stream: Stream, phase: 'reserved' | 'open'): void {
     stream.phase = phase;
     stream.receiveWindow.size = this.localSettings[SETTING.initialWindowSize];
-    // A pushed stream has one direction.
+    // A pushed stream is unidirectional.
     if (phase === 'reserved') stream[this.isServer ? 'hasReceivedEnd' : 'hasSentEnd'] = true;
     this.streams.set(stream.id, stream);
   }
@@ -124,7 +125,7 @@ export class Session {
   closeStream(stream: Stream, code: number, isResetByPeer = false): void {
     if (stream.phase === 'closed') return;
     stream.phase = 'closed';
-    // As in nghttp2, the stream counts until the callback returns.
+    // As in nghttp2, the stream stays registered until the callback returns.
     this.events.onStreamClosed(stream, code, isResetByPeer);
     this.streams.delete(stream.id);
   }

@@ -15,7 +15,7 @@ export const SETTING = {
   enableConnectProtocol: 8,
 } as const;
 
-/** Values by id. Programs may add their own. */
+/** Setting values, keyed by id. Programs can add custom settings. */
 export type Settings = Record<(typeof SETTING)[keyof typeof SETTING], number> & Partial<Record<number, number>>;
 
 export const INITIAL_WINDOW_BYTES = 65_535;
@@ -31,7 +31,7 @@ export const DEFAULT_SETTINGS: Readonly<Settings> = {
   [SETTING.enableConnectProtocol]: 0,
 };
 
-/** Reads the payload of a SETTINGS frame. Throws ProtocolViolation. */
+/** Decodes the payload of a SETTINGS frame. Throws ProtocolViolation if it's malformed or too long. */
 export function decodeSettings(payload: Buffer, maxEntries = Infinity): Partial<Settings> {
   const count = payload.length / ENTRY_BYTES;
   if (!Number.isInteger(count)) throw new ProtocolViolation('a setting is incomplete', ERROR.frameSize);
@@ -42,7 +42,7 @@ export function decodeSettings(payload: Buffer, maxEntries = Infinity): Partial<
   return settings;
 }
 
-/** Throws ProtocolViolation if a value is out of its range. */
+/** Throws ProtocolViolation if a value is out of range. */
 export function checkSettings(settings: Settings): void {
   if (settings[SETTING.initialWindowSize] > MAX_INT31)
     throw new ProtocolViolation('the initial window is too large', ERROR.flowControl);

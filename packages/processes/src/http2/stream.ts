@@ -1,9 +1,9 @@
-/** The state of one stream of a connection (RFC 9113, section 5.1). */
+/** The state of an HTTP/2 stream (RFC 9113, section 5.1). */
 import { IncomingMessage } from './incoming-message.ts';
 import { ReceiveWindow } from './receive-window.ts';
 import { SETTING, type Settings } from './settings.ts';
 
-/** Bytes of a body, and a callback for when the socket has taken the last of them. */
+/** A chunk of a body, with a callback that runs once the socket has accepted all of it. */
 interface Write {
   bytes: Buffer;
   readonly onSent: () => void;
@@ -11,7 +11,7 @@ interface Write {
 
 export class Stream {
   readonly id: number;
-  /** `idle`: the first frame is not sent yet. `reserved`: the stream is promised, and its response has not started. */
+  /** `idle`: no frame has been sent yet. `reserved`: a push was promised, but its response hasn't started. */
   phase: 'idle' | 'reserved' | 'open' | 'closed';
   /** Set once this end has decided to reset the stream. */
   resetCode: number | undefined = undefined;
@@ -19,14 +19,14 @@ export class Stream {
   // Receiving.
   readonly message = new IncomingMessage();
   readonly receiveWindow = new ReceiveWindow(0);
-  /** The limit for its header fields. Later settings do not change it. */
+  /** The maximum size of a header block. It's fixed when the stream is created. */
   readonly maxFieldBytes: number;
   hasReceivedEnd = false;
 
   // Sending.
-  /** Number of bytes that the peer allows, in addition to its initial window. */
+  /** The send window, relative to the peer's initial window size. */
   sendCredit = 0;
-  /** Whether the program may write more. */
+  /** Whether the program can still write to the stream. */
   isWritable = true;
   expectsTrailers = false;
   hasSentEnd = false;
@@ -38,7 +38,7 @@ export class Stream {
     this.maxFieldBytes = localSettings[SETTING.maxHeaderListSize];
   }
 
-  /** Whether frames for it still count, in both directions. */
+  /** Whether frames are still sent and processed for this stream. */
   get isLive(): boolean {
     return this.phase !== 'closed' && this.resetCode === undefined;
   }
@@ -47,7 +47,7 @@ export class Stream {
     return this.writes.reduce((sum, { bytes }) => sum + bytes.length, 0);
   }
 
-  /** Removes at most `limit` bytes from the writes. Adds the callbacks of the finished ones to `callbacks`. */
+  /** Takes up to `limit` bytes from the pending writes, and adds the callbacks of completed writes to `callbacks`. */
   takeBytes(limit: number, callbacks: (() => void)[]): Buffer {
     const parts: Buffer[] = [];
     for (let room = limit, write = this.writes[0]; write !== undefined; write = this.writes[0]) {

@@ -1,13 +1,13 @@
 /**
- * Compiles the callers of `Atomics.wait` in a module, so that they can pause (`threads/pauses.ts`). An async function
- * awaits the call. The body of another function becomes a generator, and the calls of that function by its name may
- * pause in turn. The lines of the code stay as they are.
+ * Rewrites a module's functions that call `Atomics.wait` so that they can pause (see `threads/pauses.ts`). An async
+ * function awaits the call. Any other function has its body turned into a generator, and functions that call it by name
+ * are rewritten in the same way. Line numbers are preserved.
  */
 import { parse, type AnyNode, type CallExpression } from 'acorn';
 import { ancestor } from 'acorn-walk';
 import { applyWraps, type Wrap } from './wraps.ts';
 
-/** Compiled modules get `PAUSES` under this name. */
+/** The name that compiled modules use for `PAUSES`. */
 export const PAUSES_NAME = '__barksim_pauses__';
 
 /** Functions that pass a callback to the event loop, which ignores its result. */
@@ -21,7 +21,7 @@ interface Scope {
   readonly calls: CallExpression[];
 }
 
-/** `topLevel`: whether it may await, is that of a CommonJS module, or is neither. */
+/** Returns the rewritten code. `topLevel` is `async` for an imported ES module and `required` for a required one. */
 export function compileBlockingCalls(code: string, topLevel: 'async' | 'commonjs' | 'required'): string {
   if (!code.includes('Atomics.wait(')) return code;
   const textOf = ({ start, end }: AnyNode): string => code.slice(start, end);
@@ -45,8 +45,8 @@ export function compileBlockingCalls(code: string, topLevel: 'async' | 'commonjs
       if (blocking.length === 0) continue;
       const { node } = scope;
       const isAsync = node.type === 'Program' ? topLevel === 'async' : 'async' in node && node.async;
-      if (!isAsync && !(node.type === 'Program' ? topLevel === 'commonjs' : canBeGenerator(node, textOf(node))))
-        continue;
+      const canYield = node.type === 'Program' ? topLevel === 'commonjs' : canBeGenerator(node, textOf(node));
+      if (!isAsync && !canYield) continue;
       wraps.push(...blocking.flatMap((call) => wrapCall(call, isAsync)));
       if (isAsync || generators.has(scope)) continue;
       generators.add(scope);
@@ -58,7 +58,7 @@ export function compileBlockingCalls(code: string, topLevel: 'async' | 'commonjs
   return applyWraps(code, wraps);
 }
 
-/** Returns the scopes that have calls. Returns none if the parser does not know the syntax. */
+/** Returns the scopes that contain calls, or an empty list if the code can't be parsed. */
 function findScopes(code: string, allowAwaitOutsideFunction: boolean): Scope[] {
   let program;
   try {
@@ -101,11 +101,12 @@ function wrapCall({ start, end, callee }: CallExpression, isAsync: boolean): Wra
 
 function wrapBody(node: AnyNode, codeLength: number, isListener: boolean): Wrap {
   const run = `${PAUSES_NAME}.run(function* () {`;
-  // Nothing runs after the main module.
+  // The main module can pause like a listener, because no caller is waiting for its result.
   if (!('params' in node))
     return { start: 0, end: codeLength, before: run, after: `\n}.call(this), module.id === '.');` };
   const { type, start, end } = node.body;
-  const after = `}.${node.type === 'ArrowFunctionExpression' ? 'call(this)' : 'apply(this, arguments)'}, ${isListener})`;
+  const invoke = node.type === 'ArrowFunctionExpression' ? 'call(this)' : 'apply(this, arguments)';
+  const after = `}.${invoke}, ${isListener})`;
   if (type === 'BlockStatement') return { start: start + 1, end: end - 1, before: `return ${run}`, after };
   return { start, end, before: `${run} return `, after };
 }

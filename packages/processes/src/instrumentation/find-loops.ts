@@ -1,12 +1,13 @@
 /**
- * Finds the loops of a module that have a condition. A parser would add a third to the first run of a large program, so
- * this only skips comments and literals, and matches brackets. It takes a method named `while` for a loop.
+ * Finds the `while`, `do` and `for (;;)` loops in a module. Full parsing would make a large program's first run a third
+ * slower, so this scanner just skips comments and literals and matches brackets. As a result, it mistakes a method
+ * named `while` for a loop.
  */
 
 export interface Loop {
-  /** The position of its first label, or of its keyword. */
+  /** The offset of the loop's first label, or of its keyword if it has no label. */
   readonly start: number;
-  /** The position of its condition. */
+  /** The offset of the loop's condition. */
   readonly condition: number;
   readonly hasCondition: boolean;
 }
@@ -15,28 +16,29 @@ const COMMENT = /\/\/.*|\/\*[^]*?\*\//;
 const STRING = /'[^'\\\n]*(?:\\\r?[^][^'\\\n]*)*'|"[^"\\\n]*(?:\\\r?[^][^"\\\n]*)*"/;
 const KEYWORD = /\b(?<![$.#])(?:(?:if|for|while)\s*\(|do(?![\w$]|\s*[:=,]))/;
 const TOKEN = new RegExp(`[\`{}();]|${COMMENT.source}|/|${STRING.source}|${KEYWORD.source}`, 'g');
-/** The text of a template, up to its end or its next expression. */
+/** The text of a template literal, up to its end or its next expression. */
 const TEMPLATE_TEXT = /[^`\\$]*(?:(?:\\[^]|\$(?!\{))[^`\\$]*)*(?:`|\$\{)/y;
 const REST_OF_REGEXP = /(?:[^/\\[\n]|\\.|\[(?:[^\]\\\n]|\\.)*\])+\//y;
-/** Matches at a position after which a slash divides. */
-const AFTER_VALUE =
-  /(?<=[\w$)\]'"`\u0080-\uffff]|\+\+|--)(?<!(?<![\w$.])(?:await|case|delete|do|else|in|of|return|throw|typeof|void|yield))/y;
-/** Matches at the keyword of a loop that has labels. */
+const AFTER_WORD_OR_LITERAL = /(?<=[\w$)\]'"`\u0080-\uffff]|\+\+|--)/;
+const NOT_AFTER_KEYWORD = /(?<!(?<![\w$.])(?:await|case|delete|do|else|in|of|return|throw|typeof|void|yield))/;
+/** Matches where a slash would be a division operator rather than the start of a regular expression. */
+const AFTER_VALUE = new RegExp(AFTER_WORD_OR_LITERAL.source + NOT_AFTER_KEYWORD.source, 'y');
+/** Matches at the keyword of a labeled loop. */
 const AFTER_LABELS = /(?<=(?:^|[;:{})\n]|\belse )[ \t]*((?:(?!default\b)[\w$]+\s*:\s*)+))/y;
 
 interface Bracket {
-  /** Its token, such as `{` or `for (`. A template counts as a bracket while it has an open expression. */
+  /** The opening token, such as `{` or `for (`. An expression in a template literal counts as a bracket too. */
   readonly token: string;
   readonly start: number;
   readonly semicolons: number[];
-  /** The positions of the `do` loops in it that still lack their `while`. */
+  /** The offsets of the `do` loops in this bracket whose `while` hasn't been seen yet. */
   readonly openLoops: number[];
 }
 
 export function findLoops(code: string): Loop[] {
   const loops: Loop[] = [];
   const brackets: Bracket[] = [{ token: '', start: 0, semicolons: [], openLoops: [] }];
-  /** The starts of the comments, by their ends. */
+  /** Maps each comment's end offset to its start offset. */
   const comments = new Map<number, number>();
   let endOfHeader = -1;
   const matchAt = (pattern: RegExp, at: number): RegExpExecArray | null => {
@@ -47,7 +49,9 @@ export function findLoops(code: string): Loop[] {
   const withLabels = (start: number): number => start - (matchAt(AFTER_LABELS, start)?.[1]!.length ?? 0);
 
   for (let at = 0, match; (match = matchAt(TOKEN, at)) !== null;) {
-    const [[token], start, inner] = [match, match.index, brackets.at(-1)!];
+    const [token] = match;
+    const start = match.index;
+    const inner = brackets.at(-1)!;
     at = start + token.length;
     if (token === ';') {
       inner.semicolons.push(at);

@@ -1,32 +1,32 @@
 /**
- * Adds a counter to each loop of a module, so that an endless one ends at the same iteration in every run. The counter is
- * a local variable, which costs next to nothing. The lines of the code stay as they are.
+ * Adds a counter to each loop in a module, so that an infinite loop is stopped at the same iteration in every run. The
+ * counter is a local variable, which costs next to nothing. Line numbers are preserved.
  *
- * `for … of` and `for … in` get none: they end with their collection, or run the loop of a generator.
+ * `for … of` and `for … in` don't need one: they iterate over a finite collection, or a generator with its own loop.
  */
 import { findLoops } from './find-loops.ts';
 import { applyWraps, type Wrap } from './wraps.ts';
 
-/** Compiled modules get a `CheckLoop` under this name. */
+/** The name that compiled modules use for the `CheckLoop` callback. */
 export const CHECK_LOOP = '__barksim_loop__';
 const COUNT = '__barksim_iterations__';
 
-/** Gets the iterations since the loop began. */
+/** Called with the number of iterations since the loop began. */
 export type CheckLoop = (iterations: number) => void;
 
-/** A loop calls `CheckLoop` once in this many iterations. */
+/** The number of iterations between calls to `CheckLoop`. */
 const CHECK_EVERY = 1_024;
 
-/** Runs the statement after it once. Unlike a block, it needs no text at the end of that statement. */
+/** Declares the counter and runs the next statement once. Unlike a block, it doesn't need a closing brace. */
 const DECLARATION = `for(let ${COUNT}=0;${COUNT}===0;${COUNT}=1)`;
-/** A program may send the text of a function to a place that does not know `CHECK_LOOP`. */
+/** Includes a `typeof` guard because a program might evaluate a function's source where `CHECK_LOOP` is undefined. */
 const IS_DUE = `++${COUNT}%${CHECK_EVERY}===0&&typeof ${CHECK_LOOP}==="function"`;
 
 const insert = (at: number, text: string): Wrap => ({ start: at, end: at, before: text, after: '' });
 
-/** The result has a syntax error if `findLoops` has taken something else for a loop. */
+/** Returns the instrumented code. It contains a syntax error if `findLoops` mistook something else for a loop. */
 export function addLoopCounters(code: string): string {
-  // V8 would warn that a counter is not asm.js.
+  // V8 would warn that a counter isn't valid asm.js.
   if (!/\b(?:for|while)\s*\(/.test(code) || code.includes('use asm')) return code;
   const wraps = findLoops(code).flatMap(({ start, condition, hasCondition }) => [
     insert(start, DECLARATION),

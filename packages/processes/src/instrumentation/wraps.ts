@@ -1,6 +1,6 @@
-/** Inserts texts into code. */
+/** Inserts text into source code. */
 
-/** Texts that surround a range of the code. */
+/** The strings to insert before and after a range of code. */
 export interface Wrap {
   readonly start: number;
   readonly end: number;
@@ -8,7 +8,7 @@ export interface Wrap {
   readonly after: string;
 }
 
-/** Of two wraps with the same range, the later one is outside. */
+/** Applies all wraps. If two cover the same range, the later one encloses the earlier one. */
 export function applyWraps(code: string, wraps: readonly Wrap[]): string {
   const before = new Map<number, string>();
   const after = new Map<number, string>();

@@ -1,9 +1,9 @@
 /**
- * Keeps the changes that a process makes to shared objects, such as `Array.prototype` or `Date.now`. They are in place
- * while the process handles an event, and are undone after it. docs/internals/determinism.md says why, and when objects are
- * compared.
+ * Tracks the changes that a process makes to shared objects, such as `Array.prototype` or `Date.now`. The changes are
+ * applied while the process is handling an event and undone afterward. docs/internals/determinism.md explains why, and
+ * when objects are checked for changes.
  *
- * Like `shared-object.ts`, the code that undoes changes uses nothing that a process can replace.
+ * As in `shared-object.ts`, the code that undoes changes avoids anything that a process could have patched.
  */
 import buffer from 'node:buffer';
 import { EventEmitter } from 'node:events';
@@ -20,13 +20,13 @@ interface Setting {
   write(value: any): void;
 }
 
-/** Takes the accessors at once, because a process may replace them. */
+/** Captures a property's accessors up front, because a process might replace them. */
 function settingOf(owner: object, key: string): Setting[] {
   const { get, set } = Object.getOwnPropertyDescriptor(owner, key) ?? {};
   return get === undefined || set === undefined ? [] : [{ read: get.bind(owner), write: set.bind(owner) }];
 }
 
-/** Values that Node.js keeps in variables of its own. */
+/** Settings that Node.js stores in internal variables. */
 const SETTINGS: readonly Setting[] = [
   ...settingOf(EventEmitter, 'defaultMaxListeners'),
   ...settingOf(EventEmitter, 'captureRejections'),
@@ -44,7 +44,7 @@ interface PropertyChange {
   property: Property;
 }
 
-/** An entry that a process has added to a list of Node.js, such as a subscriber of a channel. */
+/** An entry that a process added to one of Node's internal lists, such as a channel subscriber. */
 interface Registration {
   readonly list: object;
   readonly entry: object;
@@ -54,9 +54,9 @@ interface Registration {
 
 let objects: SharedObjects;
 let originalSettings: readonly unknown[] = [];
-/** The process whose changes are in place. */
+/** The changes that are currently applied. */
 let shown: OwnChanges | undefined;
-/** Objects that are compared after each event of any process, with the number of lives that need this. */
+/** The objects to check for changes after every event of any process, each with a reference count. */
 const watchers = new Map<SharedObject, number>();
 let watched: readonly SharedObject[] = [];
 /** Objects that the current event has passed to `defineProperty`. */
@@ -71,7 +71,7 @@ function has(list: readonly SharedObject[], shared: SharedObject): boolean {
   return false;
 }
 
-/** Undoes all changes of an object, and passes each on. */
+/** Undoes all changes to an object and reports each one to `onChange`. */
 function undoChanges(shared: SharedObject, onChange: (change: PropertyChange) => void): void {
   const keys = shared.findChangedKeys();
   if (keys.length === 0) return;
@@ -89,12 +89,12 @@ function noteLeak({ shared, key }: PropertyChange): void {
   leaks[leaks.length] = { shared, key };
 }
 
-/** The scenario may have global variables too. */
+/** Accepts the current globals as the baseline, because the scenario can set global variables too. */
 function acceptGlobalVariables(): void {
   if (!objects.global.areVariablesUnchanged()) objects.global.takeSnapshot();
 }
 
-/** Undoes the changes that no comparison after an event has found. */
+/** Undoes the changes that the checks after each event missed. */
 function undoLeaks(): void {
   if (!mayHaveLeaks) return;
   mayHaveLeaks = false;
@@ -103,50 +103,50 @@ function undoLeaks(): void {
   for (let at = 0; at < all.length; at += 1) if (!all[at]!.isUnchanged()) undoChanges(all[at]!, noteLeak);
 }
 
-/** Takes the objects as they are now for the originals. */
+/** Records the current state of the shared objects as their original state. */
 export function startIsolation(sharedObjects: SharedObjects): void {
   objects = sharedObjects;
   for (const shared of objects.all) if (!shared.isUnchangedInDetail()) shared.takeSnapshot();
   originalSettings = SETTINGS.map((setting) => setting.read());
 }
 
-/** Restores the originals. */
+/** Restores the shared objects to their original state. */
 export function endIsolation(): void {
   shown?.hide();
   undoLeaks();
 }
 
-/** Restores the originals after a run that has no result. */
+/** Restores the shared objects after an aborted run, without reporting leaks. */
 export function abandonIsolation(): void {
   endIsolation();
   leaks = [];
 }
 
-/** Throws an error that names the changes which other processes may have seen. */
+/** Throws if any changes might have leaked to other processes. The error lists them. */
 export function checkIsolation(): void {
   if (leaks.length === 0) return;
   const names = leaks.map(({ shared, key }) => describeProperty(shared, key));
   leaks = [];
   throw new ContractError(
     `${names.join(', ')} changed during the run, and other nodes may have seen the change. In a process, change a ` +
-      `built-in object while modules load, or refer to it by its name, as in \`Array.prototype\`. In a scenario, ` +
+      `built-in object while modules are loading, or refer to it by name, as in \`Array.prototype\`. In a scenario, ` +
       `change it before the run`,
   );
 }
 
-/** Returns for example `Date.now (main.js:3)`. */
+/** Describes a property and where it was assigned, for example `Date.now (main.js:3)`. */
 export function describeProperty({ name }: SharedObject, key: PropertyKey): string {
   if (typeof key === 'symbol') return `${name}[${String(key)}]`;
   const place = findAssignment(String(key));
   return `${name}.${key}${place === undefined ? '' : ` (${place})`}`;
 }
 
-/** Returns the changes that are in place. */
+/** Returns the changes that are currently applied. */
 export function findShownChanges(): OwnChanges | undefined {
   return shown;
 }
 
-/** The changes of one life of a process. */
+/** The changes that one process has made since it started. */
 export class OwnChanges {
   #changes: PropertyChange[] = [];
   #registrations: Registration[] = [];
@@ -156,12 +156,12 @@ export class OwnChanges {
   #isLoading = false;
   readonly #hasNone: boolean;
 
-  /** `hasNone` is for barksim's own programs. It saves the comparisons around each of their events. */
+  /** barksim's own programs pass `hasNone` to skip the checks before and after each event. */
   constructor(hasNone: boolean) {
     this.#hasNone = hasNone;
   }
 
-  /** Puts the changes in place. */
+  /** Applies this process's changes. */
   show(): void {
     if (shown === this) return;
     shown?.hide();
@@ -169,7 +169,7 @@ export class OwnChanges {
     acceptGlobalVariables();
     this.#settings ??= this.#start();
     for (let at = 0; at < this.#registrations.length; at += 1) this.#registrations[at]!.add();
-    // oxlint-disable-next-line typescript/no-this-alias -- not an alias: says whose changes are in place
+    // oxlint-disable-next-line typescript/no-this-alias -- not an alias: records whose changes are applied
     shown = this;
     for (let at = 0; at < SETTINGS.length; at += 1)
       if (this.#settings[at] !== originalSettings[at]) SETTINGS[at]!.write(this.#settings[at]);
@@ -179,9 +179,9 @@ export class OwnChanges {
     }
   }
 
-  /** Returns the first settings. */
+  /** Hides the real process's symbol-keyed globals and returns the initial settings. */
   #start(): unknown[] {
-    // Packages find each other by registered symbols: undici would find the dispatcher of Node's own `fetch`.
+    // Packages share state through registered symbols. For example, undici would pick up the real `fetch` dispatcher.
     for (const key of Object.getOwnPropertySymbols(globalThis)) {
       const property = objects.global.read(key)!;
       if (property.writable !== true || (Symbol.keyFor(key)?.startsWith('barksim.') ?? true)) continue;
@@ -191,13 +191,13 @@ export class OwnChanges {
     return [...originalSettings];
   }
 
-  /** Undoes the changes, with the new ones. */
+  /** Undoes this process's changes, and records any new ones. */
   hide(): void {
     if (shown !== this) return;
     shown = undefined;
     const changes = this.#changes;
     const knownCount = changes.length;
-    // Backwards, because V8 slows an object down if it loses another property than its last one.
+    // Go in reverse order, because V8 deoptimizes an object when any property but the last is deleted.
     for (let at = knownCount - 1; at >= 0; at -= 1) {
       const change = changes[at]!;
       change.property = change.shared.readAgain(change.key, change.property);
@@ -217,7 +217,7 @@ export class OwnChanges {
     mayHaveLeaks = !this.#isLoading;
     for (let at = knownCount; at < changes.length; at += 1) {
       const { shared, key } = changes[at]!;
-      // undici keeps its dispatcher under a symbol. That is no sign of a polyfill, and the global object is slow to compare.
+      // A symbol-keyed global, such as undici's dispatcher, doesn't suggest a polyfill, and globals are slow to check.
       if (shared !== objects.global || typeof key !== 'symbol') this.#watch(shared);
     }
   }
@@ -236,11 +236,11 @@ export class OwnChanges {
     this.#isLoading = false;
   }
 
-  /** Call this before a module is evaluated, with the objects that its code names. */
+  /** Call this before a module is evaluated, with the objects that its code refers to. */
   startModule(named: readonly SharedObject[]): void {
     if (this.#hasNone) return;
     if (!this.#isLoading && mayHaveLeaks) {
-      // The comparison after this event must not take the leaks of other processes for changes of this one.
+      // Undo other processes' leaks first, or the check after this event would attribute them to this process.
       this.hide();
       undoLeaks();
       this.show();
@@ -266,12 +266,12 @@ export class OwnChanges {
   }
 }
 
-/** Returns the objects that this code may change. */
+/** Returns the objects that this code might change. */
 export function findNamedObjects(source: string, file: string): readonly SharedObject[] {
   return objects.findNamedIn(source, file);
 }
 
-/** Call this before properties of `target` are defined. Returns it if a process is about to change a shared object. */
+/** Call this before defining properties on `target`. If a process is changing a shared object, returns that object. */
 export function noteRedefinition(target: unknown): SharedObject | undefined {
   const shared = shown === undefined ? undefined : objects.find(target as object);
   if (shared !== undefined && !has(redefined, shared)) redefined[redefined.length] = shared;

@@ -1,8 +1,8 @@
 /**
- * An object that all processes use, with a snapshot of its properties.
+ * An object shared by all processes, with a snapshot of its properties.
  *
- * This code runs while the changes of a process are in place. So it uses no iterators and no methods of arrays, and takes
- * its functions before any run.
+ * This code runs while a process's changes are applied, so it avoids iterators and array methods, and captures the
+ * built-in functions it needs before any run starts.
  */
 const { getOwnPropertyNames, getOwnPropertySymbols, hasOwn, is, keys: enumerableNames } = Object;
 const {
@@ -17,10 +17,10 @@ const {
   setPrototypeOf,
 } = Reflect;
 
-/** Undefined if the object does not have the property. */
+/** A property descriptor, or undefined for a missing property. */
 export type Property = PropertyDescriptor | undefined;
 
-/** Stands for the prototype of an object, as if it were a property. */
+/** A special key that lets an object's prototype be treated as a property. */
 const PROTOTYPE = Symbol('[[Prototype]]');
 
 function isSame(one: Property, other: Property): boolean {
@@ -41,7 +41,7 @@ function bare<Bare extends object>(object: Bare): Bare {
   return object;
 }
 
-/** Keys with the values that they had. */
+/** A snapshot of keys and their values. */
 class Values {
   readonly #keys: PropertyKey[] = [];
   readonly #values: unknown[] = [];
@@ -52,7 +52,7 @@ class Values {
   }
 
   areIn(object: object): boolean {
-    // Unlike `object[key]`, `get` does not flood the caches of V8.
+    // Unlike `object[key]`, `get` doesn't pollute V8's inline caches.
     for (let at = 0; at < this.#keys.length; at += 1)
       if (!is(get(object, this.#keys[at]!), this.#values[at])) return false;
     return true;
@@ -107,7 +107,7 @@ export class SharedObject {
       const key = keys[at]!;
       const property = this.read(key)!;
       this.#properties[key] = property;
-      // Some setters of Node.js replace their property. Those of prototypes change instances.
+      // Some of Node's setters redefine their property. Setters on prototypes only affect instances.
       if (property.set !== undefined && !hasOwn(object, 'constructor')) this.#getters.add(key, property.get);
       if (property.writable === true)
         (property.enumerable === true ? this.#enumerableValues : this.#otherValues).add(key, property.value);
@@ -115,7 +115,7 @@ export class SharedObject {
     }
   }
 
-  /** Whether the object matches its snapshot. Leaves out what only `defineProperty` can change. */
+  /** Whether the object matches its snapshot. Ignores changes that only `defineProperty` can make. */
   isUnchanged(): boolean {
     const { object } = this;
     return (
@@ -127,12 +127,12 @@ export class SharedObject {
     );
   }
 
-  /** The same, but also notices what `defineProperty` has added. Slower. */
+  /** A slower version of `isUnchanged` that also detects properties added with `defineProperty`. */
   isUnchangedInDetail(): boolean {
     return getOwnPropertyNames(this.object).length === this.#nameCount && this.isUnchanged();
   }
 
-  /** Compares only the kind of property that an assignment adds. Much faster for the global object. */
+  /** Checks only the kinds of properties that an assignment can create, which is much faster for the global object. */
   areVariablesUnchanged(): boolean {
     const { object } = this;
     return (
@@ -154,7 +154,7 @@ export class SharedObject {
     return changed;
   }
 
-  /** Whether Node.js has made this change: it replaces some getters by their value when they are first read. */
+  /** Whether Node.js itself made this change. It replaces some getters with their values on first access. */
   isLoadedLazily(key: PropertyKey): boolean {
     const getter = this.#properties[key]?.get;
     const now = this.read(key);
@@ -174,7 +174,7 @@ export class SharedObject {
     return property === undefined ? undefined : bare(property);
   }
 
-  /** Like `read`, but may update and return `written`, which is much faster. */
+  /** Like `read`, but reuses the `written` descriptor where possible, which is much faster. */
   readAgain(key: PropertyKey, written: Property): Property {
     if (written?.writable !== true || !this.#isPermanentVariable(key)) return this.read(key);
     written.value = get(this.object, key);
@@ -187,14 +187,14 @@ export class SharedObject {
     return original?.writable === true && original.configurable === false;
   }
 
-  /** Returns false if the object does not allow it. */
+  /** Defines or deletes a property. Returns false if the object doesn't allow it. */
   write(key: PropertyKey, property: Property): boolean {
     if (key === PROTOTYPE) return setPrototypeOf(this.object, property!.value as object | null);
     if (property?.writable === true && this.#isPermanentVariable(key)) return set(this.object, key, property.value);
     return property === undefined ? deleteProperty(this.object, key) : defineProperty(this.object, key, property);
   }
 
-  /** Writes the property of the snapshot. Returns false if the object does not allow it. */
+  /** Restores a property from the snapshot. Returns false if the object doesn't allow it. */
   restore(key: PropertyKey): boolean {
     return this.write(key, this.#properties[key]);
   }

@@ -1,18 +1,18 @@
-/** Lists the objects that all processes use: the global object, classes, prototypes, and the modules of Node.js. */
+/** Lists the objects shared by all processes: the global object, classes, prototypes and Node's built-in modules. */
 import { isBuiltin } from 'node:module';
 import { BARKSIM_DIRECTORY } from '../code-coverage/own-sources.ts';
 import { MODULES, realModule } from '../confinement/modules.ts';
 import { SharedObject } from './shared-object.ts';
 
-/** Prints a warning when it is loaded. */
+/** This module is skipped because loading it prints a warning. */
 const UNLISTED_MODULE = 'punycode';
 
-/** Whether processes get Node's own object for a module. Otherwise, each life has a copy with the same classes. */
+/** Whether processes share Node's own module object. If not, each process gets a copy with the same classes. */
 export function isSharedModule(name: string): boolean {
   return name !== UNLISTED_MODULE && MODULES[name]!.simulated === undefined;
 }
 
-/** Prototypes that no global leads to. */
+/** Values whose prototypes aren't reachable from any global. */
 const UNNAMED = {
   ArrayIterator: [].values(),
   MapIterator: new Map().values(),
@@ -39,7 +39,7 @@ function isClass(value: Function): boolean {
 export class SharedObjects {
   readonly global = new SharedObject('globalThis', globalThis);
   readonly #byObject = new Map<object, SharedObject>([[globalThis, this.global]]);
-  /** By the word with which programs refer to them. A class and its prototype have the same word. */
+  /** The objects, keyed by the identifier that programs use for them. A class and its prototype share an entry. */
   readonly #byWord = new Map<string, Set<SharedObject>>();
   readonly #isThorough: boolean;
   readonly #usesInPrograms: RegExp;
@@ -47,8 +47,8 @@ export class SharedObjects {
   readonly all: readonly SharedObject[];
 
   /**
-   * `simulated` has what barksim gives to all processes, by name. A thorough list also has each function, and the
-   * long tables of constants.
+   * `simulated` contains the objects that barksim provides to all processes, keyed by name. With `isThorough`, the list
+   * also includes every function and the large tables of constants.
    */
   constructor(simulated: Readonly<Record<string, object>>, isThorough = false) {
     this.#isThorough = isThorough;
@@ -71,12 +71,12 @@ export class SharedObjects {
     this.#usesInPackages = findUses([...this.#byWord.keys()], true);
   }
 
-  /** Not a method of `Map`, which a process may have replaced. */
+  /** Looks up a shared object. It's bound up front because a process might patch `Map.prototype.get`. */
   readonly find: (object: object) => SharedObject | undefined = Map.prototype.get.bind(this.#byObject);
 
   /**
-   * Returns the objects that this code may change: it assigns to a member, or passes the object on. In packages, only
-   * assignments count, because some pass on every class of the language.
+   * Returns the objects that this code might change, because it assigns to one of their members or passes them around.
+   * Only assignments count in dependencies, since some of them pass around every built-in class.
    */
   findNamedIn(source: string, file: string): SharedObject[] {
     const isInPackage = /[\\/]node_modules[\\/]/.test(file) || file.startsWith(BARKSIM_DIRECTORY);
@@ -106,7 +106,7 @@ export class SharedObjects {
       this.#register(`${name}.prototype`, word, prototype);
       this.#addPrototypes(name, prototype);
     }
-    // For example, the real `Date` under the simulated one.
+    // Include the parent, such as the real `Date` behind the simulated one.
     const parent = Object.getPrototypeOf(value) as Function | null;
     if (parent !== null && !this.#byObject.has(parent)) this.#add(parent.name, parent.name, parent);
   }
@@ -133,7 +133,7 @@ export class SharedObjects {
     }
   }
 
-  /** Instances are not listed, except lists of names: they hold the state of Node.js itself. */
+  /** Whether to track a member. Instances other than string arrays are skipped, as they hold Node's own state. */
   #isListed(key: string, value: object): boolean {
     if (key === 'constants') return this.#isThorough;
     if (typeof value === 'function') return this.#isThorough || isClass(value) || Object.keys(value).length > 0;
@@ -142,8 +142,8 @@ export class SharedObjects {
 }
 
 /**
- * Returns an expression that matches comment lines, `return this` in a string, and these words where they may lead to a
- * change. Its groups are the word and an assignment to the word itself.
+ * Builds a regular expression that matches comment lines, `return this` inside a string, and any use of `words` that
+ * could lead to a change. Group 1 is the word, and group 2 matches if the word itself is assigned to.
  */
 function findUses(words: readonly string[], isPackage: boolean): RegExp {
   const comment = String.raw`^[ \t]*(?:\/\/|\* ).*`;

@@ -1,17 +1,22 @@
 /**
- * Lets bcryptjs use the cache of password hashes, also inside a minified bundle. Its loop stays, and reads the clock as
- * often as before. The last iteration does the work of all.
+ * Patches bcryptjs to use the password hash cache, even inside a minified bundle. Its loop is kept so that it reads the
+ * clock as often as before, but the last iteration does all the work.
  */
 import { rememberHash } from '../guest/password-hashes.ts';
 
-/** Compiled modules get `runRounds` under this name. */
+/** The name that compiled modules use for `runRounds`. */
 export const RUN_ROUNDS = '__barksim_rounds__';
 
-/** Matches `i < rounds;) { i = i + 1; _key(b, P, S); _key(salt, P, S)`. */
-const ROUND =
-  /(for ?\(; ?([\w$]+) ?< ?([\w$]+)(?:; ?\)\s*(?:\{|if ?\()| ?&& ?\()\s*\2 ?(?:\+=|= ?\2 ?\+) ?1[;,]\s*)([\w$]+)\(([\w$]+), ?([\w$]+, ?[\w$]+)\)([;,]\s*)\4\(([\w$]+), ?\6\)/g;
+const NAME = String.raw`[\w$]+`;
+/** Matches `for (; i < rounds;) {` and its minified forms. */
+const HEADER = String.raw`for ?\(; ?(${NAME}) ?< ?(${NAME})(?:; ?\)\s*(?:\{|if ?\()| ?&& ?\()\s*`;
+/** Matches `i = i + 1;`. */
+const INCREMENT = String.raw`\2 ?(?:\+=|= ?\2 ?\+) ?1[;,]\s*`;
+/** Matches `_key(b, P, S); _key(salt, P, S)`. */
+const CALLS = String.raw`(${NAME})\((${NAME}), ?(${NAME}, ?${NAME})\)([;,]\s*)\4\((${NAME}), ?\6\)`;
+const ROUND = new RegExp(`(${HEADER}${INCREMENT})${CALLS}`, 'g');
 
-/** The lines of the code stay as they are. */
+/** Patches the code if it contains bcryptjs. Line numbers are preserved. */
 export function cacheBcryptRounds(code: string): string {
   if (!code.includes('Illegal number of rounds (4-31)')) return code;
   return code.replace(ROUND, `$1$2===$3&&${RUN_ROUNDS}($4,$3,[$5,$8],[$6])$7void 0`);
@@ -19,7 +24,7 @@ export function cacheBcryptRounds(code: string): string {
 
 type Bytes = readonly number[];
 
-/** Calls `expand` with each key in each round. It changes only the boxes. */
+/** Calls `expand` once per key and round, or reuses a cached result. `expand` only modifies `boxes`. */
 export function runRounds(
   expand: (key: Bytes, ...boxes: Int32Array[]) => void,
   rounds: number,

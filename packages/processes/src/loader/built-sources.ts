@@ -1,4 +1,4 @@
-/** Follows the source maps of a build, so that reports name the user's lines and not those of a bundle. */
+/** Follows a build's source maps, so that reports point to the user's source lines instead of the bundle. */
 import fs from 'node:fs';
 import { SourceMap, type SourceMapping } from 'node:module';
 import path from 'node:path';
@@ -8,13 +8,13 @@ import { outsideOfGuests } from '../guest/current-guest.ts';
 import { toProjectPath } from '../paths/build-overlay.ts';
 import { isBundle, registerBundle } from '../source-positions.ts';
 
-/** Bundlers put these before a path that is relative to the project. */
+/** The prefixes that bundlers add to project-relative paths. */
 const SCHEME = /^(?:webpack:\/\/(?:@[^/]*\/)?[^/]*\/|turbopack:\/\/\/\[project]\/|(?:file:\/\/)?\/\.\/\w+\/)/;
 
-/** Does nothing unless the file is an output of a build. Its map is read when a report first needs it. */
+/** Registers the file's source map if the file is build output. The map is read when a report first needs it. */
 export function followBuildMap(file: string): void {
   if (toProjectPath(file) === file || isBundle(file)) return;
-  /** The real paths by their names in the map. */
+  /** Maps the source map's file names to real paths. */
   const sources = new Map<string, string>();
   let read: { readonly map: SourceMap | undefined } | undefined;
   registerBundle(file, (line, column) => {
@@ -43,7 +43,7 @@ function readMap(file: string): SourceMap | undefined {
   }
 }
 
-/** A source that the project lacks is code of the bundler or the framework, so it counts as that of a package. */
+/** Finds a source file. One that isn't in the project is bundler or framework code, and is treated as a dependency. */
 function findSource(bundle: string, name: string): string {
   const relative = unescape(name).replace(SCHEME, '').replace(/\?.*/, '');
   for (let folder = path.dirname(bundle); folder !== path.dirname(folder); folder = path.dirname(folder))

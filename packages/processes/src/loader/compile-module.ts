@@ -1,6 +1,6 @@
 /**
- * Compiles the modules of simulated processes, each file once. Each life of a process calls the compiled functions again,
- * so it gets fresh modules.
+ * Compiles modules for simulated processes. Each file is compiled once, into a function. Every new or restarted process
+ * calls that function again to get a fresh module instance.
  */
 import inspector from 'node:inspector';
 import type { SourceMapPayload } from 'node:module';
@@ -29,14 +29,14 @@ import { tracksStops, withStops } from './stopping-modules.ts';
 
 export type ModuleFormat = 'module' | 'commonjs';
 
-/** The compiler turns imports and exports into uses of these names, as for the module runner of Vite. */
+/** The compiler rewrites imports and exports to use these names, which come from Vite's module runner. */
 const LINKING = '__vite_ssr_exports__, __vite_ssr_import__, __vite_ssr_exportAll__';
 const IMPORT_META = '__vite_ssr_import_meta__';
 
-/** `import a, * as b from 'c'`, for which the compiler forgets `a`. */
+/** Matches `import a, * as b from 'c'`. This has to be split in two, or the compiler would drop `a`. */
 const DEFAULT_AND_NAMESPACE = /\bimport\s+([\w$]+)\s*,(\s*\*\s*as\s+[\w$]+\s+from\s*('[^'\n]*'|"[^"\n]*"))/g;
 const AWAITED_IMPORT = /^(?:const \w+ = )?await __vite_ssr_import__\(/gm;
-/** The body of the getter that the compiler writes for an export. */
+/** The body of the getter that the compiler generates for an export. */
 const EXPORT_GETTER = /(?<=\(__vite_ssr_exports__, .*\n.*\n.*\n\tget\(\) \{\n\t\t)return .*;/g;
 const LINE_END = /\r\n?|[\n\u2028\u2029]/;
 
@@ -45,40 +45,41 @@ export type ModuleFunction = (...parameters: readonly unknown[]) => unknown;
 export interface CompiledModule {
   /** Returns a new function for the module, with its own `import()` and `Function`. */
   readonly instantiate: (importDynamically: unknown, functionConstructor: unknown) => ModuleFunction;
-  /** The shared objects that its code names. */
+  /** The shared objects that the module refers to. */
   readonly named: readonly SharedObject[];
-  /** The names of the checks in it. */
+  /** The names of the checks that the module declares. */
   readonly checks: readonly string[];
   readonly usesImportMeta: boolean;
-  /** The number of static imports that it awaits. */
+  /** The number of static imports that the module awaits. */
   readonly importCount: number;
 }
 
 export interface CompileOptions {
   readonly isRequired?: boolean;
-  /** Whether JavaScript may have `import` and `export` in CommonJS, as TypeScript may. */
+  /** Whether a CommonJS JavaScript file can use `import` and `export`, as a TypeScript file can. */
   readonly isTranspiled?: boolean;
   /** Overrides `emitDecoratorMetadata`. */
   readonly omitsMetadata?: boolean;
-  /** Texts to replace in the file. */
+  /** Strings to replace in the file. */
   readonly replace?: Readonly<Record<string, string>> | undefined;
 }
 
-/** A module may declare its own `Object`. This name is as long as `Object.defineProperty`, for the source map. */
+/** An alias for `Object.defineProperty`, in case a module shadows `Object`. Equal length keeps source maps valid. */
 const DEFINE_PROPERTY = '__barksim_defineOwn__';
 
 const compiled = new SourceCache<CompiledModule>();
 
 let areSourceMapsKept = false;
 
-/** Puts source maps into the code that is compiled from now on. Only debuggers need them. */
+/** Inlines source maps into all code compiled from now on. Only debuggers need them. */
 export function keepSourceMaps(): void {
   areSourceMapsKept = true;
 }
 
 /**
- * The function of an ES module is async, unless it `isRequired` by CommonJS code, which cannot wait. Throws SyntaxError if
- * the file has errors, and ERR_REQUIRE_ASYNC_MODULE if it has a top-level await although it is required.
+ * Compiles a module into a function. For an ES module the function is async, unless `isRequired` is set, because
+ * `require` can't wait. Throws SyntaxError for invalid code, and ERR_REQUIRE_ASYNC_MODULE if a required module uses
+ * top-level await.
  */
 export function compileModule(
   file: string,
@@ -97,7 +98,7 @@ export function compileModule(
       return compile(file, text, variant);
     } catch (error) {
       if (!isRequired) throw error;
-      // Throws again, unless only `await` was wrong.
+      // This throws again unless top-level await was the only problem.
       compile(file, text, { ...variant, isRequired: false });
       const message = `require() cannot be used on an ESM graph with top-level await. Use import() instead: ${file}`;
       throw Object.assign(new Error(message), { code: 'ERR_REQUIRE_ASYNC_MODULE' });
@@ -111,22 +112,22 @@ interface Variant {
   readonly isTranspiled: boolean;
   readonly omitsMetadata: boolean;
   readonly isDebugged: boolean;
-  /** Whether the user's own code gets counters for code coverage. */
+  /** Whether the user's own code is instrumented for code coverage. */
   readonly isCounted: boolean;
 }
 
-/** A module as the body of a function. */
+/** A module rewritten as a function body. */
 interface Rewritten {
-  /** The text before the body. */
+  /** The function header and anything else that precedes the body. */
   readonly head: string;
   readonly source: string;
-  /** Missing if the stack has overflowed, which need not happen again. */
+  /** Missing if adding the counters overflowed the stack. A later attempt might succeed. */
   readonly withLoopCounters?: string;
   readonly maps: readonly SourceMapPayload[];
   readonly checks: readonly string[];
 }
 
-/** Returns the code of a compiler's result, and puts its map first in `maps`. */
+/** Returns the code from a compiler result and prepends its source map to `maps`. Throws on compile errors. */
 function takeCode(
   file: string,
   result: { code: string; map?: SourceMap; errors: OxcError[] },
@@ -138,7 +139,7 @@ function takeCode(
   return result.code;
 }
 
-/** Depends only on its arguments, unlike the compiler of TypeScript. */
+/** Rewrites a module as a function body. Unlike TypeScript compilation, this is pure, so it can be cached on disk. */
 function rewrite(file: string, javaScript: string, { format, isRequired, isTranspiled }: Variant): Rewritten {
   const maps: SourceMapPayload[] = [];
   const isEsModule = format === 'module';
@@ -147,7 +148,7 @@ function rewrite(file: string, javaScript: string, { format, isRequired, isTrans
   const hasModuleSyntax =
     isEsModule || isTranspiled || (isTypeScript(file) && /^(?:import|export)\b(?!\()|\bimport\.meta/m.test(source));
   if (hasModuleSyntax) source = source.replace(DEFAULT_AND_NAMESPACE, 'import $1 from $3;import$2');
-  // CommonJS code needs no linking, unless it calls `import()`, which scripts cannot.
+  // CommonJS code only needs linking if it calls `import()`, which isn't available in a `vm.Script`.
   if (hasModuleSyntax || /\bimport\s*\(/.test(source)) {
     const name = hasModuleSyntax ? 'module.mjs' : 'module.cjs';
     source = redirectEvaluatedImports(
@@ -155,7 +156,7 @@ function rewrite(file: string, javaScript: string, { format, isRequired, isTrans
     );
     source = source.replaceAll(/Object\.defineProperty(?=\(__vite_ssr_exports__)/g, DEFINE_PROPERTY);
   }
-  // Keeps the columns, for the source map.
+  // Pad with spaces to keep the source map's columns valid.
   if (isRequired || !isEsModule) source = source.replaceAll('await __vite_ssr_import__(', '      __vite_ssr_import__(');
   let head = isEsModule
     ? `${isRequired ? '' : 'async '}function (${LINKING}, ${IMPORT_META}) {`
@@ -163,7 +164,7 @@ function rewrite(file: string, javaScript: string, { format, isRequired, isTrans
   if (hasModuleSyntax) head += ` 'use strict';`;
   if (hasModuleSyntax && !isEsModule && source.includes('__vite_ssr_export')) {
     head += ` ${DEFINE_PROPERTY}(exports, '__esModule', { value: true });`;
-    // In a cycle of CommonJS modules, an export is undefined until it has its value.
+    // With circular CommonJS imports, an export reads as undefined until it's initialized.
     source = source.replace(EXPORT_GETTER, 'try { $& } catch {}');
   }
   source = cacheBcryptRounds(source);
@@ -190,13 +191,14 @@ function compile(file: string, text: string, variant: Variant): CompiledModule {
   const hasRounds = source.includes(RUN_ROUNDS);
   const build = (body: string): CompiledModule['instantiate'] => {
     const counted = locate && addCounters(body, format, locate);
-    const code = compileBlockingCalls(
-      counted?.code ?? body,
-      format === 'module' ? (isRequired ? 'required' : 'async') : 'commonjs',
-    );
-    // Other modules keep the columns of their first line.
+    const esTopLevel = isRequired ? 'required' : 'async';
+    const code = compileBlockingCalls(counted?.code ?? body, format === 'module' ? esTopLevel : 'commonjs');
+    // Declared only where it's needed, so that it doesn't shift the first line of other modules.
     const rounds = hasRounds ? `${RUN_ROUNDS} = arguments[5], ` : '';
-    const start = `(function (${PAUSES_NAME}, ${CHECK_LOOP}, ${DYNAMIC_IMPORT}, ${FUNCTION}${counted ? COUNTERS_PARAMETER : ''}) { const ${rounds}${DEFINE_PROPERTY} = Object.defineProperty; return ${head}`;
+    const counters = counted ? COUNTERS_PARAMETER : '';
+    const start =
+      `(function (${PAUSES_NAME}, ${CHECK_LOOP}, ${DYNAMIC_IMPORT}, ${FUNCTION}${counters}) { ` +
+      `const ${rounds}${DEFINE_PROPERTY} = Object.defineProperty; return ${head}`;
     const map =
       isDebugged && maps.length > 0 ? outsideOfGuests(() => inlineSourceMap(file, text, code, start.length)) : '';
     const create = new vm.Script(`${start}${code}\n}; })\n${map}`, { filename: file }).runInThisContext() as Function;
@@ -220,7 +222,7 @@ function compile(file: string, text: string, variant: Variant): CompiledModule {
         : (withLoopCounters ?? addLoopCounters(source)),
     );
   } catch {
-    // Throws again, unless a counter or a stop was misplaced.
+    // This throws again unless the error came from a misplaced loop counter or line stop.
     instantiate = build(source);
   }
   return {

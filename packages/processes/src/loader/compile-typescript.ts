@@ -1,13 +1,13 @@
 /**
- * Compiles TypeScript as the project's `tsconfig.json` says, for processes and for scenario files.
+ * Compiles TypeScript according to the project's `tsconfig.json`, for both processes and scenario files.
  *
- * The command line loads this module by itself, so it imports only two small files of this package.
+ * The CLI loads this module without the rest of the package, so it only imports two small files.
  */
 import { transformSync, type HelperMode, type TransformOptions, type TransformResult } from 'oxc-transform';
 import { compilerOptionsOf } from './find-module.ts';
 import { compileStandardDecorators } from './standard-decorators.ts';
 
-/** The code expects the functions of `decorators.ts` in `babelHelpers`. */
+/** Compiles one file. The output expects `babelHelpers` to provide the functions from `decorators.ts`. */
 export function compileTypeScript(
   file: string,
   source: string,

@@ -1,22 +1,22 @@
-/** Finds the checks in the source of a program, so that a campaign notices a check that never runs. */
+/** Finds the checks in a program's source, so that a campaign can detect checks that never run. */
 import jsTokens, { type Token } from 'js-tokens';
 
 const IGNORED = /Comment$|^WhiteSpace$|^LineTerminatorSequence$/;
 const TEXTS: readonly Token['type'][] = ['StringLiteral', 'NoSubstitutionTemplate'];
 
 /**
- * Returns the names in calls such as `always(condition, 'name')`. Leaves out computed names, and names of a call
+ * Returns the names used in calls such as `always(condition, 'name')`. Skips computed names, and names used in
  * `always(false, 'name')`, which a correct program never reaches.
  */
 export function findDeclaredChecks(source: string, isInPackage: boolean): string[] {
-  // A file of the project may get the function from another one.
+  // A project file might import `always` indirectly, through another file.
   if (!source.includes(isInPackage ? 'barksim/inside' : 'always')) return [];
   const tokens = [...jsTokens(source)].filter(({ type }) => !IGNORED.test(type));
   const [, alias] = /\{[^{}]*\balways(?: as|:) ([\w$]+)[^{}]*\}[^;]*barksim\/inside/.exec(source) ?? [];
   const names = new Set<string>();
   const unreachable = new Set<string>();
   for (const [at, { value }] of tokens.entries()) {
-    // The TypeScript compiler writes `(0, inside.always)(…)` for CommonJS.
+    // The TypeScript compiler emits `(0, inside.always)(…)` for CommonJS.
     const open = tokens[at + 1]?.value === ')' ? at + 2 : at + 1;
     if ((value !== 'always' && value !== alias) || tokens[open]?.value !== '(') continue;
     const [condition = [], [given, ...rest] = []] = argumentsAfter(tokens, open);
@@ -35,7 +35,7 @@ function findConstant(tokens: readonly Token[], name: string): Token | undefined
   return end?.value === ';' ? value : undefined;
 }
 
-/** Returns the tokens of each argument of the call whose parenthesis is at `open`. */
+/** Splits a call's tokens into arguments. `open` is the index of the opening parenthesis. */
 function argumentsAfter(tokens: readonly Token[], open: number): Token[][] {
   const all: Token[][] = [[]];
   let depth = 0;

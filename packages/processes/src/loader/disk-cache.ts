@@ -1,4 +1,4 @@
-/** Keeps the rewritten code of large modules for other threads and later commands. */
+/** Caches the rewritten code of large modules on disk, for other threads and later commands. */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -10,10 +10,10 @@ import { outsideOfGuests } from '../guest/current-guest.ts';
 /** A digest of barksim's own code, which the bundler inserts. Without it, nothing is cached. */
 declare const BARKSIM_BUILD: string | undefined;
 
-/** Most of the work is for a few bundles. Thousands of small files would push the images of servers out of the cache. */
+/** A few bundles account for most of the work, and caching thousands of small files would evict server images. */
 const MIN_LENGTH = 100_000;
 
-/** `compute` must return plain data that depends only on `key` and `source`. */
+/** Caches the result of `compute`, which must be plain data that depends only on `key` and `source`. */
 export function cachedOnDisk<Value>(key: string, source: string, compute: () => Value): Value {
   if (source.length < MIN_LENGTH || typeof BARKSIM_BUILD === 'undefined') return compute();
   const digest = createHash('sha256').update(`${BARKSIM_BUILD} ${key} `).update(source).digest('hex');
@@ -31,12 +31,12 @@ function onMachine<Result>(work: () => Result): Result {
 
 function read<Value>(file: string): Value | undefined {
   try {
-    // Another user could put any code there. Windows has no owners of this kind.
+    // Don't trust another user's file, since it could contain arbitrary code. Windows doesn't have uids.
     if (fs.statSync(file).uid !== (process.getuid?.() ?? 0)) return undefined;
     markUsed(file);
     return v8.deserialize(fs.readFileSync(file));
   } catch {
-    // The file is missing or cut off.
+    // The file is missing or truncated.
     return undefined;
   }
 }

@@ -1,36 +1,37 @@
-/** Makes `import()` work in code that a module evaluates. Node.js needs a flag to report such imports. */
+/** Makes `import()` work inside `eval` and `Function`. Node.js only lets us intercept such imports behind a flag. */
 import jsTokens from 'js-tokens';
 
 /** Compiled modules call this function for `import()`. */
 export const DYNAMIC_IMPORT = '__vite_ssr_dynamic_import__';
-/** Compiled modules call this in place of `Function`. The name has the same length, which keeps the columns. */
+/** Compiled modules call this in place of `Function`. The name has the same length, so columns don't shift. */
 export const FUNCTION = '__Func__';
 
 const IMPORT_CALL = /(?<![\w$.])import(?=\s*\()/g;
 const IGNORED = /Comment$|^WhiteSpace$|^LineTerminatorSequence$/;
 const TEXT = /^['"`]/;
 
-/** Redirects the calls of `Function` and `eval` in a module that has `import(` in one of its strings. */
+/** Redirects calls to `Function` and `eval` in a module that has `import(` in one of its strings. */
 export function redirectEvaluatedImports(code: string): string {
   if (code.search(IMPORT_CALL) < 0 || !/\b(?:Function|eval)\(/.test(code)) return code;
   const all = [...jsTokens(code)].map(({ type, value }) => ({ type, value }));
   const tokens = all.filter(({ type }) => !IGNORED.test(type));
   for (const [at, token] of tokens.entries()) {
-    const [before, argument] = [tokens[at - 1]?.value, tokens[at + 2]];
+    const before = tokens[at - 1]?.value;
+    const argument = tokens[at + 2];
     if (before === '.' || tokens[at + 1]?.value !== '(' || argument === undefined) continue;
     const hasText = TEXT.test(argument.value);
-    // Otherwise it may define a method of this name.
+    // Without `new` or a string argument, this could be the definition of a method named `Function`.
     if (token.value === 'Function' && (before === 'new' || hasText)) token.value = FUNCTION;
     if (token.value === 'eval' && hasText) argument.value = argument.value.replace(IMPORT_CALL, DYNAMIC_IMPORT);
   }
   return all.map(({ value }) => value).join('');
 }
 
-/** Returns the `Function` of a module. */
+/** Creates a module's replacement for the `Function` constructor. */
 export function createFunctionConstructor(importDynamically: (specifier: string) => unknown): unknown {
   // Not an arrow function, because modules call it with `new`.
   return function createFunction(...texts: string[]): unknown {
-    // oxlint-disable-next-line typescript/no-implied-eval -- the program has asked for it
+    // oxlint-disable-next-line typescript/no-implied-eval -- the program itself called `Function`
     const created = new Function(...texts);
     const code = Function.prototype.toString.call(created);
     if (code.search(IMPORT_CALL) < 0) return created;

@@ -1,14 +1,14 @@
 /**
- * The evaluation of an ES module. Its compiled function awaits one import after the other. In Node.js, an import that
- * stops at a top-level await does not hold up the next one, but only the code of the importer. So each import resolves
- * once its module has started, and the last one also waits until all have finished.
+ * Tracks the evaluation of an ES module, whose compiled function awaits its imports one by one. In Node.js, an import
+ * that is suspended at a top-level await delays the importer's body, but not the next import. To match that, each
+ * import resolves as soon as its module has started, and the last one also waits for all of them to finish.
  */
 import type { Namespace } from './namespaces.ts';
 
 export class Evaluation {
-  /** Resolves once the module has run to its end, or waits for a top-level await. */
+  /** Resolves once the module has finished or is suspended at a top-level await. */
   readonly started: Promise<void>;
-  /** Resolves at the end of the module. */
+  /** Resolves once the module has finished. */
   finished: Promise<unknown> = Promise.resolve();
   #isRunning = false;
   #markStarted!: () => void;
@@ -23,7 +23,7 @@ export class Evaluation {
     });
   }
 
-  /** Calls the function of the module. It passes each of its `importCount` imports through `track`. */
+  /** Calls the module's function, which must pass each of its `importCount` imports through `track`. */
   run(importCount: number, call: () => unknown): void {
     this.#remainingImports = importCount;
     this.#isRunning = true;
@@ -35,7 +35,7 @@ export class Evaluation {
     if (importCount === 0) this.#expectBody(Promise.resolve());
   }
 
-  /** Notes that this module imports another one, which has started. */
+  /** Records that this module imports `other`, which has already started. */
   dependOn(other: Evaluation): void {
     if (other.#isRunning) this.#unfinishedImports.push(other.finished);
   }
@@ -53,7 +53,7 @@ export class Evaluation {
     return ready;
   }
 
-  /** The code of the module runs in the first reaction to `ready`. If it has not ended two reactions later, it awaits. */
+  /** The module's body runs one microtask after `ready`. If it isn't done two microtasks later, it's at an await. */
   #expectBody(ready: Promise<unknown>): void {
     ready
       .then(() => {})

@@ -1,10 +1,9 @@
 /**
- * The rules by which barksim finds the file of an import: in simulated processes, in scenario and config files, and in
- * scenarios that it packs for a browser. They are the rules of Node.js, but an import may also leave out the extension or
- * `/index`, and may name a TypeScript file by the JavaScript file that it compiles to. TypeScript files may use the
- * `paths` of their `tsconfig.json`.
+ * Resolves imports for simulated processes, scenario and config files, and scenarios bundled for the browser. It
+ * follows Node's rules, except that an import can omit the extension or `/index`, and can refer to a TypeScript file by
+ * its compiled JavaScript name. TypeScript files can also use `paths` from their `tsconfig.json`.
  *
- * The command line loads this module by itself, so it must not import the runtime.
+ * The CLI loads this module without the rest of the package, so it must not import the runtime.
  */
 import path from 'node:path';
 import {
@@ -17,7 +16,7 @@ import { onProjectChange } from '../current-project.ts';
 
 const EXTENSIONS = ['.mjs', '.cjs', '.ts', '.mts', '.cts', '.tsx'];
 const RULES: NapiResolveOptions = {
-  // It differs between machines, and between the ways to start barksim.
+  // NODE_PATH depends on the machine and on how barksim was started.
   nodePath: false,
   extensions: ['.js', ...EXTENSIONS, '.json'],
   extensionAlias: {
@@ -57,16 +56,16 @@ export function isTypeScript(file: string): boolean {
   return /\.[cm]?tsx?$/.test(file);
 }
 
-/** Returns the options of the `tsconfig.json` that applies to a file, with those that it extends. */
+/** Returns the compiler options from the `tsconfig.json` that applies to a file, including inherited options. */
 export function compilerOptionsOf(file: string): TsconfigCompilerOptions | undefined {
   try {
     return WITH_TSCONFIG.import.findTsconfigSync(file)?.tsconfig.compilerOptions;
   } catch (cause) {
-    throw new Error(`cannot read the tsconfig.json of ${file}: ${(cause as Error).message}`);
+    throw new Error(`cannot read the tsconfig.json for ${file}: ${(cause as Error).message}`);
   }
 }
 
-/** Returns the `path` of the module that the file `importer` names, or an `error`. */
+/** Resolves `specifier` from the file `importer`. The result contains either a `path` or an `error`. */
 export function findModule(specifier: string, importer: string, by: keyof typeof RESOLVERS): ResolveResult {
   if (isTypeScript(importer) && !specifier.startsWith('.'))
     return WITH_TSCONFIG[by].resolveFileSync(importer, specifier);

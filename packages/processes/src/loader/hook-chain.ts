@@ -1,4 +1,4 @@
-/** Calls the hooks of `module.register` and `module.registerHooks`: the last one first, and each with the next one. */
+/** Chains the hooks from `module.register` and `module.registerHooks`. The most recently added hook runs first. */
 
 type Context = Readonly<Record<string, unknown>>;
 
@@ -10,7 +10,7 @@ export interface Hooks {
   readonly load?: (url: string, context: Context, next: Step) => unknown;
 }
 
-/** `resolve` returns `url`, and `load` returns `format`. */
+/** A hook's result. `resolve` hooks must return `url`, and `load` hooks must return `format`. */
 export interface HookResult {
   readonly url: string;
   readonly format?: string | null;
@@ -18,7 +18,7 @@ export interface HookResult {
   readonly shortCircuit?: boolean;
 }
 
-/** Returns a step that calls these hooks, and then `last`. It throws like Node.js if a hook breaks the contract. */
+/** Returns a step that calls the hooks and then `last`. As in Node.js, it throws if a hook breaks the contract. */
 export function chainHooks(kind: keyof Hooks, all: readonly Hooks[], last: Step, isAsync: boolean): Step {
   return all.reduce<Step>((next, { [kind]: hook }) => {
     if (hook === undefined) return next;

@@ -1,19 +1,19 @@
 /**
- * Writes source maps for debuggers such as Chrome and VS Code, in the format of ECMA-426. TypeScript modules are compiled
- * in two steps, so their positions are mapped twice.
+ * Generates ECMA-426 source maps for debuggers such as Chrome and VS Code. TypeScript modules are compiled in two
+ * steps, so their positions are mapped twice.
  */
 import { pathToFileURL } from 'node:url';
 import { locateOriginal } from '../source-positions.ts';
 
 const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** Returns a comment with the source map of a file. `firstColumn`: where its compiled code starts in the first line. */
+/** Returns a file's source map as a comment. `firstColumn` is where the compiled code starts on the first line. */
 export function inlineSourceMap(file: string, original: string, compiledCode: string, firstColumn: number): string {
   let last = { line: 0, column: 0 };
   const mappings = compiledCode.split('\n').map((text, line) => {
     const segments: string[] = [];
     let lastColumn = 0;
-    // Every word and every sign is a place where a debugger can stop.
+    // A debugger can stop at any word or punctuation character.
     for (const { index } of text.matchAll(/[\w$]+|[^\w$\s]/g)) {
       const position = locateOriginal(file, { line, column: index });
       if (segments.length > 0 && position.line === last.line && position.column === last.column) continue;

@@ -1,4 +1,4 @@
-/** Hashes the inputs of a run as this thread sees them now (verifying traces: Mokhov et al., ICFP 2018). */
+/** Hashes a run's inputs as this thread currently sees them (see verifying traces in Mokhov et al., ICFP 2018). */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -9,7 +9,7 @@ import { readRealModule } from './module-files.ts';
 import { packageTypeOf } from './module-format.ts';
 import { resolveModule } from './resolve-module.ts';
 
-/** Call this outside of runs. A later run reuses the sources and the paths that it has read. */
+/** Call this between runs. The sources it reads and the paths it resolves are cached for later runs. */
 export function digestInputs(inputs: readonly RealInput[]): string {
   const hash = createHash('sha256');
   for (const input of inputs) {
@@ -42,7 +42,7 @@ function read([kind, file, origin]: RealInput): string | Uint8Array {
       const status = fs.statSync(file);
       return status.isDirectory() ? 'directory' : String(status.size);
     }
-    // For the large files of an installed program. No change of a file keeps its ctime.
+    // Avoids reading an installed program's large files. Any change to a file updates its ctime.
     case 'stamp': {
       const { ino, size, ctimeMs } = fs.lstatSync(file);
       return `${ino} ${size} ${ctimeMs}`;
@@ -56,7 +56,7 @@ function read([kind, file, origin]: RealInput): string | Uint8Array {
   }
 }
 
-/** The resolver returns the `paths` of a `tsconfig.json` in any order. */
+/** A JSON replacer that sorts keys, because the resolver returns tsconfig `paths` in arbitrary order. */
 function sortKeys(_key: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.entries(value).toSorted(([left], [right]) => (left < right ? -1 : 1));

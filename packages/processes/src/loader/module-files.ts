@@ -1,4 +1,4 @@
-/** Finds and reads the modules of one life of a process: real files, and those that it has written to its disk. */
+/** Finds and reads a process's modules, which are either real files or files written to its simulated disk. */
 import fs from 'node:fs';
 import path from 'node:path/posix';
 import { fileURLToPath } from 'node:url';
@@ -18,13 +18,13 @@ import { resolveModule, type ResolvedBy } from './resolve-module.ts';
 const PATH = /^(?:\.\.?(?:\/|$)|\/)/;
 const ENDINGS = ['', '.js', '.json', '.ts', '/index.js', '/index.json', '/index.ts'];
 
-/** `..` names a directory, even if a file beside it has its name and an extension. */
+/** A trailing `.` or `..` always means a directory, even if a sibling file has the same name plus an extension. */
 const DIRECTORY_END = /(?:^|\/)\.\.?$/;
 
-/** The contents of real files, by real path. */
+/** The contents of real files, keyed by real path. */
 const sources = projectMap<string, string>();
 
-/** A thread reads each file once. */
+/** Reads a module from the real disk, at most once per thread. */
 export function readRealModule(real: string): string {
   let source = sources.get(real);
   if (source === undefined)
@@ -32,12 +32,12 @@ export function readRealModule(real: string): string {
   return source;
 }
 
-/** All paths are those inside the simulation. */
+/** The module files of one process. Paths are simulated paths unless noted otherwise. */
 export class ModuleFiles {
-  /** Whether decorators get no types, whatever `tsconfig.json` says. */
+  /** Whether to omit decorator type metadata, regardless of `tsconfig.json`. */
   readonly omitsMetadata: boolean;
   readonly #guest: Guest;
-  /** Real files that `resolve` has returned. Their paths may be resolved again, also if they are outside of the project. */
+  /** Real files that `resolve` has returned. They can be resolved again, even if they're outside the project. */
   readonly #found = new Set<string>();
   readonly #namesLoader: boolean;
   readonly #hasTypeScriptLoader: boolean;
@@ -53,7 +53,7 @@ export class ModuleFiles {
     this.#nodePath = env['NODE_PATH'];
   }
 
-  /** A change of the variable has no effect until the program asks for it. */
+  /** Reloads `NODE_PATH`. Changing the variable has no effect until the program triggers this. */
   rereadNodePath(): void {
     this.#nodePath = this.#guest.process.env['NODE_PATH'];
   }
@@ -62,7 +62,7 @@ export class ModuleFiles {
     return this.isTranspiled(file, source) ? 'commonjs' : formatOf(this.#guest.project.toHost(file), source);
   }
 
-  /** Whether a loader such as tsx turns the `import` and `export` of a JavaScript file into CommonJS. */
+  /** Whether a loader such as tsx would convert this JavaScript file's `import` and `export` to CommonJS. */
   isTranspiled(file: string, source: string): boolean {
     if (!this.#namesLoader || !file.endsWith('.js') || file.includes('/node_modules/')) return false;
     const real = this.#guest.project.toHost(file);
@@ -70,7 +70,7 @@ export class ModuleFiles {
     return formatOf(real, source) === 'module' && !source.includes('import.meta');
   }
 
-  /** Returns the program file. */
+  /** Returns the program's entry file. */
   findMain(): string {
     const { file, child } = this.#guest.options;
     if (child === undefined) return this.#note(this.#search(file, file, 'import') ?? file);
@@ -80,34 +80,34 @@ export class ModuleFiles {
     return entry;
   }
 
-  /** Returns the file that the scenario gives in place of a module. The substitute itself gets the original. */
+  /** Returns the file that the scenario substitutes for a module. The substitute itself can import the original. */
   findSubstitute(specifier: string, importer: string): string | undefined {
     const real = this.#guest.options.substituteFiles?.get(builtinName(specifier) ?? specifier);
     const file = real === undefined ? undefined : this.#note(real);
     return file === importer ? undefined : file;
   }
 
-  /** Throws an error like Node.js if there is no such module. */
+  /** Resolves a specifier to a file. Throws a Node-style error if there is no such module. */
   resolve(specifier: string, importer: string, by: ResolvedBy): string {
     const request = specifier.startsWith('file:') ? fileURLToPath(specifier, { windows: false }) : specifier;
     const file = this.#find(toHostPackage(request.replace(DIRECTORY_END, '$&/')), importer, by);
     if (file !== undefined && by === 'import') this.#checkExactName(request, importer, file);
     if (file !== undefined) return file;
     const isOutside = path.isAbsolute(request) && !this.#guest.project.covers(path.dirname(request));
-    const reason = isOutside ? ': a simulated process sees no real files outside of its project' : '';
+    const reason = isOutside ? ': a simulated process cannot see real files outside its project' : '';
     const error = new Error(`Cannot find module '${specifier}' imported from ${importer}${reason}`);
     throw Object.assign(error, { code: by === 'import' ? 'ERR_MODULE_NOT_FOUND' : 'MODULE_NOT_FOUND' });
   }
 
-  /** Node.js does not complete the path of an import. Loaders of TypeScript do, also in JavaScript files. */
+  /** Node.js requires the full file name in an import. TypeScript loaders don't, even in JavaScript files. */
   #checkExactName(request: string, importer: string, found: string): void {
     if (!/^\.\.?\//.test(request) || this.#hasTypeScriptLoader || isTypeScript(importer)) return;
     if (path.basename(request) === path.basename(found)) return;
-    // A symbolic link may have another name.
+    // A symbolic link can have a different name from its target.
     const status = fs.statSync(path.resolve(path.dirname(importer), request), { throwIfNoEntry: false });
     if (status?.isFile() === true) return;
     const error = new Error(
-      `Cannot find module '${request}' imported from ${importer}: expected the whole name of ${found}`,
+      `Cannot find module '${request}' imported from ${importer}: expected the full file name of ${found}`,
     );
     throw Object.assign(error, { code: status === undefined ? 'ERR_MODULE_NOT_FOUND' : 'ERR_UNSUPPORTED_DIR_IMPORT' });
   }
@@ -133,7 +133,7 @@ export class ModuleFiles {
     return findChange(this.#guest, file) === 'removed' ? undefined : file;
   }
 
-  /** Like Node.js, uses the variable `NODE_PATH` only in CommonJS. TypeScript usually compiles to that. */
+  /** Searches `NODE_PATH`. As in Node.js, this only applies to CommonJS, which TypeScript usually compiles to. */
   #findInNodePath(request: string, importer: string, by: ResolvedBy): string | undefined {
     if (by === 'import' && !isTypeScript(importer)) return undefined;
     const { workingDirectory } = this.#guest;
@@ -143,7 +143,7 @@ export class ModuleFiles {
       .find(Boolean);
   }
 
-  /** Packages on the simulated disk have a `main`, but no `exports`. */
+  /** Finds a module on the simulated disk. Packages there support `main`, but not `exports`. */
   #findWritten(target: string): string | undefined {
     const manifest = `${target}/package.json`;
     const { main = '.' } = this.#isWritten(manifest) ? (JSON.parse(this.read(manifest)) as { main?: string }) : {};
@@ -159,11 +159,11 @@ export class ModuleFiles {
 
   #findReal(request: string, importer: string, by: ResolvedBy): string | undefined {
     const { project, options } = this.#guest;
-    // An importer on the simulated disk, such as `/tmp/a.js`, has no real neighbors.
+    // An importer on the simulated disk, such as `/tmp/a.js`, has no real directory to resolve from.
     const isReal = this.#found.has(importer) || project.isWritable(importer) || project.has(path.dirname(importer));
-    // The program file of a build may be outside of its package.
+    // A build's entry file can be outside its package.
     const main = options.build === undefined ? options.file : `${options.packageDirectory}/package.json`;
-    // A package outside of the project may get the path of a file in it.
+    // A package outside the project might be given the path of a project file.
     const real =
       isReal && !project.isWritable(request)
         ? this.#search(
@@ -176,7 +176,7 @@ export class ModuleFiles {
     return project.mayImport(project.toInside(real), importer) ? this.#note(real) : undefined;
   }
 
-  /** Takes and returns real paths. */
+  /** Resolves a request on the real disk. The arguments and the result are real paths. */
   #search(request: string, importer: string, by: ResolvedBy): string | undefined {
     const { project } = this.#guest;
     return resolveModule(project.toSearchPath(request), project.toSearchPath(importer), by);

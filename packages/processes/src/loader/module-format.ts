@@ -1,4 +1,4 @@
-/** Decides whether a file is an ES module or CommonJS: by its extension, its package, and at last its syntax. */
+/** Determines whether a file is an ES module or CommonJS from its extension, then its package, then its syntax. */
 import fs from 'node:fs';
 import path from 'node:path';
 import vm from 'node:vm';
@@ -12,7 +12,7 @@ const COMMONJS_NAMES = /\b(?:__dirname|__filename|require\s*[(.]|module\.exports
 
 const formats = new SourceCache<ModuleFormat>();
 
-/** `file` is a real path. */
+/** Returns the module format of `file`, which is a path on the real disk. */
 export function formatOf(file: string, source: string): ModuleFormat {
   if (/\.m[jt]s$/.test(file)) return 'module';
   if (/\.c[jt]s$/.test(file)) return 'commonjs';
@@ -20,22 +20,22 @@ export function formatOf(file: string, source: string): ModuleFormat {
 }
 
 function detectFormat(file: string, source: string): ModuleFormat {
-  // The code of `--eval` or of a worker belongs to no package.
+  // Code evaluated by `--eval` or a worker doesn't belong to any package.
   const type = path.basename(file) === '[eval]' ? undefined : packageTypeOf(path.dirname(file));
   if (type === 'module') return 'module';
   if (!isTypeScript(file)) return type === 'commonjs' || !hasModuleSyntax(source) ? 'commonjs' : 'module';
-  // TypeScript has `import` and `export` in both formats.
+  // TypeScript uses `import` and `export` in both formats.
   const isDeclared = type === 'commonjs' || /^(?:commonjs|node)/i.test(compilerOptionsOf(file)?.module ?? '');
   if (!isDeclared && !COMMONJS_NAMES.test(source)) return 'module';
   try {
     return compileModule(file, source, 'commonjs').usesImportMeta ? 'module' : 'commonjs';
   } catch {
-    // It has a top-level await, or an error that the other format reports too.
+    // Either the file uses top-level await, or compiling it as an ES module will report the same error.
     return 'module';
   }
 }
 
-/** As in Node.js, a file is an ES module if CommonJS does not allow its syntax. */
+/** As in Node.js, a file counts as an ES module if it doesn't parse as CommonJS. */
 function hasModuleSyntax(source: string): boolean {
   if (!/\b(?:import|export|await)\b/.test(source)) return false;
   try {
@@ -48,7 +48,7 @@ function hasModuleSyntax(source: string): boolean {
 
 const packageTypes = projectMap<string, unknown>();
 
-/** Returns the field `type` of the nearest `package.json`. */
+/** Returns the `type` field of the nearest `package.json`. */
 export function packageTypeOf(directory: string): unknown {
   if (packageTypes.has(directory)) return packageTypes.get(directory);
   const parent = path.dirname(directory);

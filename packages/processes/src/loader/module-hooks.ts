@@ -1,9 +1,10 @@
 /**
- * The customization hooks of one life of a process, and Node's default steps at the end of their chains. Hooks name modules
- * by URL, and the loader names them by path.
+ * A process's module customization hooks, and the default steps that end each hook chain. Hooks identify modules by
+ * URL, while the loader uses paths.
  *
- * Node.js runs the hooks of `register` in a thread of their own, and blocks for them. Here they share the modules and the
- * globals of the program. They see only `import`, and come before the hooks of `registerHooks`, which cannot wait for them.
+ * Node.js runs `register` hooks on a separate thread and blocks until they return. Here they share the program's
+ * modules and globals. They only apply to `import`, and they run before `registerHooks` hooks, which can't wait for
+ * them.
  */
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { isTypeScript } from './find-module.ts';
@@ -12,17 +13,17 @@ import type { ResolvedBy } from './resolve-module.ts';
 
 /** A module that the loader has found. */
 export interface Target {
-  /** A path, the specifier of a builtin module, or a URL of another kind. */
+  /** A path, the specifier of a built-in module, or some other URL. */
   readonly file: string;
-  /** The query and fragment of its URL. Each one gives another instance of the file. */
+  /** The URL's query and fragment. Each distinct suffix creates a separate module instance. */
   readonly suffix: string;
-  /** Set by hooks: a format of Node.js, such as `module` or `builtin`. */
+  /** The Node.js format chosen by a hook, such as `module` or `builtin`. */
   readonly format?: string | undefined;
-  /** Set by hooks, in place of the text of the file. */
+  /** Source code supplied by a hook, which replaces the file's contents. */
   readonly source?: string | undefined;
 }
 
-/** The steps of the loader without hooks. */
+/** What the loader does when there are no hooks. */
 export interface DefaultSteps {
   resolve(specifier: string, importer: string, by: ResolvedBy): Target;
   /** Returns `builtin`, `json`, `addon`, `module` or `commonjs`. */
@@ -30,7 +31,7 @@ export interface DefaultSteps {
   read(file: string): string;
 }
 
-/** The hooks at one moment. Node.js loads all static imports before it runs any, so they keep the hooks of their root. */
+/** A snapshot of the hooks. Node.js loads all static imports before running any, so they share one snapshot. */
 export interface Chain {
   readonly synchronous: readonly Hooks[];
   /** Resolves once these hooks are initialized. */
@@ -39,7 +40,7 @@ export interface Chain {
 
 export const NO_HOOKS: Chain = { synchronous: [] };
 
-/** A URL that names neither a file nor a builtin module. */
+/** Matches URLs that refer to neither a file nor a built-in module. */
 export const OTHER_URL = /^(?!file:|node:)[a-z][\w+.-]*:/;
 const DATA_URL = /^data:([^;,]*)[^,]*?(;base64)?,(.*)$/s;
 
@@ -52,7 +53,7 @@ export class ModuleHooks {
     this.#defaults = defaults;
   }
 
-  /** `module.registerHooks`. */
+  /** Implements `module.registerHooks`. */
   add({ resolve, load }: Hooks): Hooks & { deregister(): void } {
     const deregister = (): void => {
       this.chain = { ...this.chain, synchronous: this.chain.synchronous.filter((each) => each !== hooks) };
@@ -62,7 +63,7 @@ export class ModuleHooks {
     return hooks;
   }
 
-  /** `module.register`. Later imports wait for these hooks. */
+  /** Implements `module.register`. Later imports wait for these hooks. */
   addLater(hooks: Promise<Hooks>): void {
     const asynchronous = Promise.all([this.chain.asynchronous ?? [], hooks]).then(([all, added]) => [...all, added]);
     this.chain = { ...this.chain, asynchronous };
@@ -103,7 +104,7 @@ export class ModuleHooks {
     const load: Step = (url, { format: given } = {}) => {
       if (url.startsWith('data:')) return decodeDataUrl(url);
       if (!/^(?:file|node|barksim):/.test(url))
-        throw withCode('ERR_UNSUPPORTED_ESM_URL_SCHEME', `cannot load ${url}: expected a URL of file, data or node`);
+        throw withCode('ERR_UNSUPPORTED_ESM_URL_SCHEME', `cannot load ${url}: expected a file:, data: or node: URL`);
       const { file } = toTarget({ url });
       const format = given ?? this.#formatOf(file);
       const hasSource = format !== 'builtin' && format !== 'addon';
@@ -117,7 +118,7 @@ export class ModuleHooks {
   }
 }
 
-/** Modules that the simulation provides in place of a package have a scheme of their own. */
+/** Returns a module's URL. The simulation's replacements for packages use the `barksim:` scheme. */
 export function urlOf({ file, suffix }: Pick<Target, 'file' | 'suffix'>): string {
   if (file.startsWith('/')) return pathToFileURL(file, { windows: false }).href + suffix;
   return (file.includes(':') ? file : `barksim:${file}`) + suffix;
@@ -133,7 +134,7 @@ function contextOf(by: ResolvedBy, details: object): Record<string, unknown> {
   return { conditions: ['node', by, 'module-sync', 'node-addons'], importAttributes: {}, ...details };
 }
 
-/** Returns a target with the format `builtin`, `addon`, `module` or `commonjs`. */
+/** Applies a `load` result to a target. The resulting format is `builtin`, `addon`, `module` or `commonjs`. */
 function withLoaded(target: Target, result: HookResult): Target {
   const format = String(result.format).replace(/-typescript$/, '');
   const given = result.source ?? undefined;

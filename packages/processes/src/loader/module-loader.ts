@@ -1,4 +1,4 @@
-/** The modules of one life of a process. All paths are those inside the simulation. */
+/** Loads a process's modules. All paths here are simulated paths. */
 import fs from 'node:fs';
 import path from 'node:path/posix';
 import { parseEnv } from 'node:util';
@@ -20,12 +20,12 @@ import { createNamespace, Namespaces, toTypeScriptImport, type Namespace } from 
 import type { ResolvedBy } from './resolve-module.ts';
 
 interface EsModule extends Target {
-  /** The hooks for its static imports. */
+  /** The hooks that apply to this module's static imports. */
   readonly chain: Chain;
   readonly namespace: Namespace;
-  /** Undefined if `require` evaluates the module. */
+  /** Tracks async evaluation. Undefined if the module was loaded with `require`. */
   evaluation: Evaluation | undefined;
-  /** The import that its evaluation waits for. */
+  /** The import that this module is currently waiting for. */
   awaited: EsModule | undefined;
 }
 
@@ -33,19 +33,19 @@ interface EsModule extends Target {
 interface Import {
   readonly specifier: string;
   readonly importer: Target;
-  /** Undefined if the importer gets the whole namespace. */
+  /** The imported names, or undefined if the whole namespace is imported. */
   readonly names?: readonly string[] | undefined;
-  /** Undefined for `import()`, which its module does not wait for. */
+  /** The module that is waiting for this import. Undefined for a dynamic `import()`. */
   readonly waiting?: EsModule;
 }
 
 const WITH_SUFFIX = /^((?:\.\.?\/|file:)[^?#]*)(.*)$/;
 
-/** To find and evaluate a module takes about as long as this many events, and more if its source is long. */
+/** The approximate cost of loading a module, measured in events. Longer sources cost more. */
 const EVENTS_PER_MODULE = 1;
 const CHARACTERS_PER_EVENT = 20_000;
 
-/** The importer of the program file. */
+/** A placeholder importer for the entry file. */
 const NO_IMPORTER: Target = { file: '/', suffix: '' };
 
 export class ModuleLoader {
@@ -54,7 +54,7 @@ export class ModuleLoader {
   readonly #builtins: BuiltinModules;
   readonly #files: ModuleFiles;
   readonly #hooks: ModuleHooks;
-  /** The results of load hooks, by file. CommonJS passes on only the name of a file. */
+  /** Load hook results, keyed by file. They're kept here because the CommonJS loader only passes file names around. */
   readonly #hooked = new Map<string, Target>();
   readonly #esModules = new Map<string, EsModule>();
   readonly #namespaces = new Namespaces();
@@ -87,7 +87,7 @@ export class ModuleLoader {
     });
   }
 
-  /** Runs the modules of `--require` and `--import`, and then the program file. */
+  /** Runs the `--require` and `--import` modules, then the entry file. */
   runMain(): void {
     const guest = this.#guest;
     const { nodeOptions = [] } = guest.options;
@@ -122,7 +122,7 @@ export class ModuleLoader {
     );
   }
 
-  /** A later file overrides an earlier one, and the environment overrides them all. */
+  /** Loads each `--env-file`. Later files override earlier ones, and the environment overrides them all. */
   #loadEnvFiles(nodeOptions: readonly string[]): void {
     const variables: Record<string, string> = {};
     for (const { file, isOptional } of parseNodeOptions(nodeOptions).envFiles)
@@ -130,7 +130,7 @@ export class ModuleLoader {
     for (const [name, value] of Object.entries(variables)) this.#guest.process.env[name] ??= value;
   }
 
-  /** `module.register`. An error is an unhandled rejection, because the call has returned by then. */
+  /** Implements `module.register`. Errors surface as unhandled rejections, because loading is asynchronous. */
   #register(specifier: string, parentUrl: string, data: unknown): void {
     const load = async (): Promise<Hooks> => {
       const hooks = await this.#import({ specifier, importer: toTarget({ url: parentUrl }) });
@@ -149,7 +149,7 @@ export class ModuleLoader {
     return { file: builtin === builtinName(name) ? `node:${builtin}` : name, suffix };
   }
 
-  /** Returns a format of Node.js. */
+  /** Returns the file's format, using Node's format names. */
   #formatOf(file: string): string {
     if (this.#builtins.nameOf(file) !== undefined) return 'builtin';
     if (/\.(?:json|node)$/.test(file)) return file.endsWith('.json') ? 'json' : 'addon';
@@ -158,7 +158,7 @@ export class ModuleLoader {
 
   // CommonJS.
 
-  /** Returns a file, or the specifier itself if it is builtin. */
+  /** Resolves a `require` call to a file, or to the specifier itself for a built-in module. */
   #resolveRequired(specifier: string, importer: string): string {
     if (this.#hooked.has(specifier)) return specifier;
     const { file } =
@@ -197,7 +197,7 @@ export class ModuleLoader {
     );
   }
 
-  /** Evaluates an ES module at once, as `require` does since Node.js 22. */
+  /** Evaluates an ES module synchronously, as `require` has done since Node.js 22. */
   #requireEsModule(target: Target): Namespace {
     const known = this.#esModules.get(idOf(target));
     if (known !== undefined) return known.namespace;
@@ -217,7 +217,7 @@ export class ModuleLoader {
 
   // ES modules.
 
-  /** Finds an import with the hooks that need not be awaited. */
+  /** Resolves and loads an import using only the synchronous hooks. */
   #findNow({ specifier, importer }: Import, chain: Chain): Target {
     if (!needsHooks(specifier, chain)) return this.#resolveWithoutHooks(specifier, importer.file, 'import');
     const target = this.#hooks.resolveNow(specifier, urlOf(importer), 'import', chain);
@@ -239,7 +239,7 @@ export class ModuleLoader {
     const module = known ?? this.#addEsModule(target, chain);
     if (waiting !== undefined) {
       if (isWaitingFor(module, waiting)) return module.namespace;
-      // Before the evaluation, so that it notices cycles.
+      // Set this before evaluating the module, so that cycles are detected.
       waiting.awaited = module;
     }
     if (known === undefined) this.#evaluate(module);
@@ -257,23 +257,23 @@ export class ModuleLoader {
     if (target.format === 'commonjs' && this.commonJs.findCached(file) === undefined) this.#hooked.set(file, target);
     const exports: any =
       builtin === undefined ? this.commonJs.load(file, undefined, false) : this.#builtins.get(builtin);
-    // The format of such a file may be a guess, which must not change its default export.
+    // A TypeScript file's format might be a guess, so its default export must be the same in either format.
     const hasOwnDefault = /\.tsx?$/.test(file) && exports?.['__esModule'] === true;
     const namespace = this.#namespaces.ofCommonJs(exports, hasOwnDefault ? exports.default : exports);
     return file.endsWith('.json') ? namespace : this.#link(namespace, target, request);
   }
 
-  /** Returns the namespace for an import. Throws SyntaxError if it lacks an imported name. */
+  /** Returns the namespace for an import. Throws SyntaxError if an imported name is missing. */
   #link(namespace: Namespace, target: Target, { specifier, importer, names }: Import): Namespace {
     if (names === undefined) return this.#namespaces.list(namespace);
-    // Compiled TypeScript may still import the names of types.
+    // Compiled TypeScript can still import type names.
     if (isTypeScript(importer.file)) return namespace;
     const missing = names.find((name) => !(name in namespace) && !this.#mayExportLater(target, name));
     if (missing === undefined) return namespace;
     throw new SyntaxError(`The requested module '${specifier}' does not provide an export named '${missing}'`);
   }
 
-  /** Node.js finds the names in the source of a module, so a name may exist without a value. */
+  /** Whether `name` might be exported later. Node.js detects exports statically, before they have values. */
   #mayExportLater(target: Target, name: string): boolean {
     const { file } = target;
     const isEsModule = this.#esModules.has(idOf(target));
@@ -302,7 +302,7 @@ export class ModuleLoader {
     return module;
   }
 
-  /** Throws if the module cannot be compiled. A later import then tries again. */
+  /** Starts evaluating a module. Throws if it can't be compiled, in which case a later import tries again. */
   #evaluate(module: EsModule): void {
     this.#esModules.delete(idOf(module));
     const { run, importCount } = this.#compile(module, 'module');
@@ -316,7 +316,7 @@ export class ModuleLoader {
     if (isMain) topLevelCalls.followUntil(evaluation.finished);
   }
 
-  /** Calls the function of an ES module, which returns a promise unless the module is required. */
+  /** Calls an ES module's compiled function. It returns a promise unless the module was loaded with `require`. */
   #call(module: EsModule, run: ModuleFunction, importStatically: (request: Import) => unknown): unknown {
     const { file, namespace } = module;
     const meta = Object.assign(Object.create(null), {
@@ -334,7 +334,7 @@ export class ModuleLoader {
     );
   }
 
-  /** `import.meta.resolve`. The file of a path need not exist. */
+  /** Implements `import.meta.resolve`. A path resolves even if the file doesn't exist. */
   #resolveUrl(specifier: string, importer: Target): string {
     if (/^(?:\.{0,2}\/|[a-z]+:)/.test(specifier)) return new URL(specifier, urlOf(importer)).href;
     return urlOf(this.#hooks.resolveNow(specifier, urlOf(importer), 'import'));
@@ -344,7 +344,7 @@ export class ModuleLoader {
     const { options, probe, changes, project } = this.#guest;
     const real = target.file.startsWith('/') ? project.toHost(target.file) : target.file;
     const source = this.#sourceOf(target);
-    // Tracers load their own text for a file with a query, beside the file itself.
+    // Tracing libraries load a wrapper alongside the original file, using the same path plus a query string.
     const isOtherText = target.suffix !== '' && target.source !== undefined && !isTypeScript(real);
     const { instantiate, named, checks, importCount } = compileModule(
       isOtherText ? real + target.suffix : real,
@@ -371,12 +371,12 @@ function idOf({ file, suffix }: Target): string {
   return file + suffix;
 }
 
-/** Only the default steps of the hooks know other URLs than those of files and builtin modules. */
+/** Whether an import must go through the hook chain, which also handles URL schemes other than file and node. */
 function needsHooks(specifier: string, chain: Chain): boolean {
   return chain !== NO_HOOKS || OTHER_URL.test(specifier);
 }
 
-/** Whether the evaluation of `module` waits for `importer`. Then the imports form a cycle. */
+/** Whether `module` is directly or indirectly waiting for `importer`, which means that the imports form a cycle. */
 function isWaitingFor(module: EsModule, importer: EsModule): boolean {
   for (let each: EsModule | undefined = module; each !== undefined; each = each.awaited) {
     if (each === importer) return true;

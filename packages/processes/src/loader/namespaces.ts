@@ -1,4 +1,4 @@
-/** Namespaces of modules: the interop between ES modules and CommonJS, and `export * from`. */
+/** Module namespace objects, including ESM/CommonJS interop and `export * from`. */
 export type Namespace = Record<string, unknown>;
 
 export function createNamespace(prototype: object | null = null): Namespace {
@@ -13,15 +13,15 @@ function forward(namespace: Namespace, name: string, source: Namespace): void {
   Object.defineProperty(namespace, name, { enumerable: true, configurable: true, get: () => source[name] });
 }
 
-/** The namespaces of one life of a process. */
+/** A process's module namespaces. */
 export class Namespaces {
   readonly #byExports = new Map<unknown, Namespace>();
   readonly #required = new Map<Namespace, Namespace>();
   readonly #listed = new Set<Namespace>();
-  /** The namespaces that pass on all exports of a namespace. */
+  /** Maps each namespace to the namespaces that re-export it with `export *`. */
   readonly #followers = new Map<Namespace, Namespace[]>();
 
-  /** Returns what ES modules see of CommonJS exports. It inherits them, because some are getters with effects. */
+  /** Wraps CommonJS exports in a namespace. They're inherited rather than copied, as getters can have side effects. */
   ofCommonJs(exports: unknown, defaultExport: unknown = exports): Namespace {
     let namespace = this.#byExports.get(exports);
     if (namespace !== undefined) return namespace;
@@ -31,7 +31,7 @@ export class Namespaces {
     return namespace;
   }
 
-  /** Gives a namespace all its names as own properties, sorted. Only a program that gets all of it can tell. */
+  /** Turns all exports into sorted own properties. This only matters when a program imports the whole namespace. */
   list(namespace: Namespace): Namespace {
     if (this.#listed.has(namespace)) return namespace;
     this.#listed.add(namespace);
@@ -45,7 +45,7 @@ export class Namespaces {
     return namespace;
   }
 
-  /** Returns what `require` gives for an ES module. */
+  /** Returns the result of calling `require` on an ES module. */
   toRequired(namespace: Namespace): unknown {
     if ('module.exports' in namespace) return namespace['module.exports'];
     if (!('default' in namespace) || '__esModule' in namespace) return this.list(namespace);
@@ -59,9 +59,9 @@ export class Namespaces {
     return this.list(marked);
   }
 
-  /** `export * from`: passes on everything except the default export and names that the module exports itself. */
+  /** Implements `export * from`, which skips the default export and names that the module exports itself. */
   exportAll(namespace: Namespace, other: Namespace): void {
-    // In a cycle, `other` gets further names later.
+    // With circular imports, `other` can gain more exports later.
     this.#followers.set(other, [...(this.#followers.get(other) ?? []), namespace]);
     for (const name in other) if (name !== 'default') this.#passOn(namespace, name, other);
   }
@@ -73,10 +73,10 @@ export class Namespaces {
   }
 }
 
-/** Returns what an `import` gives in TypeScript that is compiled to CommonJS. */
+/** Returns the value of an `import` in TypeScript compiled to CommonJS. */
 export function toTypeScriptImport(exports: unknown): unknown {
   if (!isObject(exports)) return { default: exports };
   if (exports['__esModule'] === true) return exports;
-  // Without `esModuleInterop`, programs call what `import * as` gives them.
+  // Use a proxy to keep it callable: without `esModuleInterop`, programs call the result of `import * as`.
   return new Proxy(exports, { get: (target, key) => (key === 'default' ? target : Reflect.get(target, key)) });
 }

@@ -9,13 +9,13 @@ import { findModule } from './find-module.ts';
 
 export type ResolvedBy = 'import' | 'require';
 
-/** Files by importer and request. Each life looks up all its imports, and a joined key would be slow to hash. */
+/** Resolved files, keyed by importer and then request. Lookups are frequent, and a combined key is slow to hash. */
 const resolved = {
   import: projectMap<string, Map<string, string>>(),
   require: projectMap<string, Map<string, string>>(),
 };
 
-/** Takes and returns real paths. Returns undefined if there is no such module in the project or in a package. */
+/** Resolves an import using real paths. Returns undefined if the module isn't in the project or its dependencies. */
 export function resolveModule(request: string, importer: string, by: ResolvedBy): string | undefined {
   noteInput(by, request, importer);
   const ofImporter = resolved[by].get(importer);

@@ -1,7 +1,7 @@
-/** Far more than the files of a project. Programs that write modules with random names would exceed any number. */
+/** Far more than any project needs. The limit is for programs that keep writing modules with random names. */
 const MAX_ENTRIES = 50_000;
 
-/** Keeps what was computed from the text of a file, until the file has another text. */
+/** Caches a value computed from a file's source until that source changes. */
 export class SourceCache<Value> {
   readonly #entries = new Map<string, { readonly source: string; readonly value: Value }>();
 

@@ -1,17 +1,17 @@
 /**
- * Compiles TypeScript with standard decorators, which oxc cannot. esbuild can. Few projects need it, and those that use tsx
- * or vitest usually have it, so barksim takes it from the project.
+ * Compiles TypeScript with standard decorators using esbuild, because oxc doesn't support them. barksim uses the
+ * project's copy of esbuild: few projects need it, and those that use tsx or Vitest usually have it already.
  */
 import { execFileSync } from 'node:child_process';
 import type { TransformResult } from 'oxc-transform';
 import { findModule } from './find-module.ts';
 
-/** A process of its own, because the synchronous API of esbuild would start a thread in the middle of a run. */
+/** Runs in a separate process, because esbuild's synchronous API would start a thread in the middle of a run. */
 const PROGRAM = `
   const [esbuild, source, options] = JSON.parse(fs.readFileSync(0, 'utf8'));
   require(esbuild).transform(source, options).then((result) => console.log(JSON.stringify(result)));`;
 
-/** Throws SyntaxError if the project has no esbuild. */
+/** Throws SyntaxError if the project doesn't have esbuild installed. */
 export function compileStandardDecorators(file: string, source: string, compilerOptions: object): TransformResult {
   const options = {
     loader: file.endsWith('x') ? 'tsx' : 'ts',
@@ -30,6 +30,7 @@ function findEsbuild(file: string): string {
   const { path } = findModule('esbuild', file, 'require');
   if (path !== undefined) return path;
   throw new SyntaxError(
-    `standard decorators in ${file} need esbuild: run "npm install --save-dev esbuild", or set experimentalDecorators in tsconfig.json if they are of that kind`,
+    `standard decorators in ${file} need esbuild: run "npm install --save-dev esbuild", ` +
+      'or set experimentalDecorators in tsconfig.json if they are legacy decorators',
   );
 }

@@ -1,4 +1,4 @@
-/** Compiles the user's modules with the stops of the line debugger. Only its thread does so. */
+/** Instruments the user's modules with stops for the line debugger. This only happens on the debugger's thread. */
 import type { SourceMapPayload } from 'node:module';
 import path from 'node:path';
 import vm from 'node:vm';
@@ -12,7 +12,7 @@ const COMPILED_IMPORT = /\b(__vite_ssr_import_\d+__) = (?:await)?\s*__vite_ssr_i
 
 let tracking: Pick<StopOptions, 'tracksReads'> | undefined;
 
-/** Call this once, before any module with stops loads. The tracker is no property of the global object. */
+/** Installs the tracker, without adding a property to `globalThis`. Call it once, before instrumented modules load. */
 export function trackStops(tracker: StopTracker, options: Pick<StopOptions, 'tracksReads'>): void {
   tracking = options;
   hideMarksAlways();
@@ -25,13 +25,13 @@ export function tracksStops(): boolean {
 
 interface Module {
   readonly file: string;
-  /** Before barksim has compiled it. */
+  /** The original source, before barksim compiled it. */
   readonly text: string;
   readonly maps: readonly SourceMapPayload[];
   readonly format: 'module' | 'commonjs';
 }
 
-/** Returns the code unchanged unless the module is the user's. Unlike code coverage, that includes tests. */
+/** Adds stops if the module is the user's own code. Unlike code coverage, this includes test files. */
 export function withStops(code: string, { file, text, maps, format }: Module): string {
   const relative = locatorOf(file, text, maps, true);
   if (relative === undefined) return code;
@@ -44,7 +44,7 @@ export function withStops(code: string, { file, text, maps, format }: Module): s
   return addLineStops(code, { ...options, ...tracking });
 }
 
-/** Returns the expression that the compiler has made of each imported name. */
+/** Maps each imported name to the expression that it was compiled to. */
 function findImports(text: string, code: string): Record<string, string> {
   const variables = new Map([...code.matchAll(COMPILED_IMPORT)].map(([, variable, source]) => [source, variable]));
   const imports: Record<string, string> = {};

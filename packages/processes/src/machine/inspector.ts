@@ -63,11 +63,11 @@ export function createInspector(machineOf: (state: ProcessState) => Machine | un
 
 function idleMicrosOf({ main, lives }: Machine): ProcessStatus['idleMicros'] {
   const longestFirst = lives.flatMap(({ tcp }) => tcp.idleTimes).toSorted(([, left], [, right]) => right - left);
-  // The last entry of a host counts.
+  // Later entries overwrite earlier ones, so each host ends up with its shortest idle time.
   return Object.fromEntries(longestFirst.map(([peer, micros]) => [main.guest.options.hostNames[peer]!, micros]));
 }
 
-/** A program that lists all zones does not depend on each of them. */
+/** Caps the reported time zones, because a program that enumerates all zones doesn't depend on every one. */
 const MAX_NAMED_ZONES = 4;
 
 function timeZonesOf({ lives, dates }: Machine): string[] {

@@ -1,8 +1,8 @@
 /**
- * The machine of a node, from the start of its program until that ends or the node crashes. Its processes and their threads
- * share the ports, the disk and all faults. Each of them is a `Guest` with its own event loop and modules.
+ * A node's machine, which exists from the time its program starts until the program exits or the node crashes. Its
+ * processes and threads share ports, the disk and all faults. Each is a `Guest` with its own event loop and modules.
  *
- * Like a container, the machine ends with its main process.
+ * Like a container, the machine stops when its main process exits.
  */
 import type { DiskError, Host, Micros, NodeId } from '@barksim/sim-core';
 import { ExposedQueue } from '../guest/guest-syncs.ts';
@@ -20,7 +20,7 @@ import type { Port, Segment } from '../tcp/segment.ts';
 import { TcpStack } from '../tcp/tcp-stack.ts';
 import { UdpStack, type Datagram } from '../udp/udp-stack.ts';
 
-/** The main processes of the nodes have the ids from 100. Their children count on from far above. */
+/** Main processes are numbered from 100. Child PIDs start much higher. */
 const FIRST_PID = 100;
 const CHILD_PID_OFFSET = 1_000;
 
@@ -37,7 +37,7 @@ export class Machine implements GuestMachine {
   inputCount = 0;
   readonly dates = { areRead: false, namedZones: new Set<string>() };
   stopMicros: Micros | undefined = undefined;
-  /** A crash or a disk error that the host has thrown. The engine must get it, even if the program catches everything. */
+  /** A crash or disk error thrown by the host. It must reach the engine even if the program catches everything. */
   #hostError: unknown = undefined;
   #childCount = 0;
   /** The number of connections that each shared port has accepted. */
@@ -81,7 +81,7 @@ export class Machine implements GuestMachine {
     }
   }
 
-  /** Handles an event of the node, which `body` passes on to guests. Throws what the host threw meanwhile. */
+  /** Handles a node event, which `body` dispatches to guests. Rethrows any error that the host threw along the way. */
   handleEvent(host: Host, body: () => void): void {
     this.host = host;
     this.exposedQueue.beginEvent();
@@ -101,7 +101,7 @@ export class Machine implements GuestMachine {
       const { guest, tcp } = this.lives.splice(at, 1)[0]!;
       guest.dispose();
       this.tasks.cancelAll(guest);
-      // Others must not act on its last words before its synchronous sync has ended.
+      // Other processes must not act on its final output until its blocking fsync has completed.
       if (guest.syncs.isBlocked) this.main.guest.syncs.syncWithoutWaiting();
       tcp.closeAll(this.host);
       for (const callback of guest.onEnd) callback();
@@ -120,7 +120,7 @@ export class Machine implements GuestMachine {
       });
   }
 
-  /** The main process replies to what is for no process. */
+  /** Returns the processes that should receive a packet. The main process handles packets that no process claims. */
   #findReceivers(from: NodeId, message: Segment | Datagram): readonly Life[] {
     const { lives, main } = this;
     if (lives.length === 1) return [main];
@@ -151,26 +151,26 @@ export class Machine implements GuestMachine {
     for (const { guest } of this.lives.slice()) guest.handleEvent(() => guest.syncs.onSyncFailed(error));
   }
 
-  /** Sends SIGTERM to the main process, as to a container. Its children and the sidecars get no signal. */
+  /** Sends SIGTERM to the main process only, as a container runtime does. Children and sidecars aren't signaled. */
   askToStop(): void {
     const { guest } = this.main;
     this.tasks.wake(guest, () => {
       this.stopMicros = guest.clock.eventMicros;
       const isHandled = guest.process.listenerCount('SIGTERM') > 0;
-      guest.note(() => (isHandled ? 'gets SIGTERM' : 'gets SIGTERM, and ends at once because it has no handler'));
+      guest.note(() => (isHandled ? 'gets SIGTERM' : 'gets SIGTERM and exits immediately because it has no handler'));
       const number = findSignal('SIGTERM');
       if (isHandled) guest.enter(() => guest.process.emit('SIGTERM', 'SIGTERM', number));
       else sendSignal(guest, [guest], number);
     });
   }
 
-  /** Ends all connections, as an operating system does after the end of the processes. */
+  /** Closes all connections, as the operating system does when processes exit. */
   closeAll(host: Host): void {
     for (const { tcp } of this.lives) tcp.closeAll(host);
   }
 
   dispose(): void {
-    // No guest may learn of the end of another one.
+    // Mark all guests as dead first, so that none of them reacts to another one exiting.
     for (const { guest } of this.lives) guest.exitCode ??= KILLED;
     for (const { guest } of this.lives) guest.dispose();
   }

@@ -1,4 +1,4 @@
-/** The node program of all simulated processes. It passes messages and timers on to the machine of the node. */
+/** The node program behind every simulated process. It forwards messages and timers to the node's machine. */
 import type { Host, NodeKind, NodeProgram } from '@barksim/sim-core';
 import { findDateChanges } from '../globals/date-changes.ts';
 import type { Device } from '../guest/device.ts';
@@ -13,9 +13,9 @@ import { createInspector } from './inspector.ts';
 import { Machine } from './machine.ts';
 import { startPrograms } from './programs.ts';
 
-/** What properties see of a process. The memory of the process itself is opaque. */
+/** The part of a process's state that checks can see. The rest of its memory is opaque. */
 export interface ProcessState {
-  /** The values that the process shows with `expose`, by name. */
+  /** The values that the process has published with `expose`, keyed by name. */
   exposed: Readonly<Record<string, unknown>>;
 }
 
@@ -32,7 +32,8 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   handshakeType: 'syn',
   datagramType: 'udp',
   protocolAdvice:
-    'expected TCP or UDP. Write the sender as a nodeProcess() too; a client records its operations with `history` from barksim/inside',
+    'expected TCP or UDP. Write the sender as a nodeProcess() too; ' +
+    'a client can record its operations with `history` from barksim/inside',
   countsActions: true,
   realm: processRealm,
   inspector: createInspector(findMachine),
@@ -42,7 +43,8 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
     if (reply !== undefined) host.send(from, reply);
   },
   onMessageDuringPause(state, message, from, host) {
-    const [machine, segment] = [machines.get(state), message as Segment];
+    const machine = machines.get(state);
+    const segment = message as Segment;
     if (machine === undefined || message.type === 'udp') return;
     const isFor = ({ tcp }: Life): boolean =>
       segment.type === 'syn' ? tcp.accepts(from, segment.port) : tcp.hasConnection(from, segment);
@@ -62,23 +64,23 @@ export const NODE_PROCESS: NodeKind<ProcessState> = {
   dispose: (state) => machines.get(state)?.dispose(),
 };
 
-/** Returns undefined for the state of another kind of node. */
+/** Returns a node's machine, or undefined if the state belongs to another kind of node. */
 export function findMachine(state: ProcessState): Machine | undefined {
   return machines.get(state);
 }
 
-/** Returns the device of the last life of a node, if it has one. */
+/** Returns the device of the node's most recent process, if any. */
 export function findDevice(state: ProcessState): Device | undefined {
   return machines.get(state)?.main.guest.device;
 }
 
-/** Lets the `process` object of a running node emit an event, a moment later. */
+/** Schedules an event to be emitted on a running node's `process` object. */
 export function emitInProcess(state: ProcessState, event: string): void {
   const { tasks, main } = machines.get(state)!;
   tasks.wake(main.guest, () => main.guest.enter(() => main.guest.process.emit(event)));
 }
 
-/** Lets the machine handle an event. Then ends the program if the main process has ended. */
+/** Passes an event to the machine, then stops the node if its main process has exited. */
 function handle(state: ProcessState, host: Host, body: (machine: Machine) => void): void {
   const machine = machines.get(state)!;
   try {
@@ -86,7 +88,7 @@ function handle(state: ProcessState, host: Host, body: (machine: Machine) => voi
     for (const { guest } of machine.lives) if (guest.exposed.size > 0) machine.exposedQueue.add(guest.readExposed());
     machine.exposedQueue.publish(state, machine.main.guest.isDead);
   } finally {
-    // Comes first, because a process may have replaced the iterator of arrays.
+    // This must come before the loop, because a process might have patched the array iterator.
     findShownChanges()?.hide();
     for (const { guest } of machine.lives) {
       guest.changes.endEvent();

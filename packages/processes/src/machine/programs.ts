@@ -1,11 +1,11 @@
-/** Starts the programs that the scenario gives a machine: its sidecars, and then its main program. */
+/** Starts a machine's programs: first the sidecars, then the main program. */
 import { SECOND } from '@barksim/sim-core';
 import type { GuestOptions } from '../guest/guest-options.ts';
 import type { Life } from '../guest/life.ts';
 import type { Machine } from './machine.ts';
 import { waitForServers } from './wait-for-servers.ts';
 
-/** The time until a sidecar that has failed starts again. */
+/** The minimum and maximum delay before a failed sidecar is restarted. */
 const RESTART_MICROS = [SECOND, 2 * SECOND] as const;
 
 export function startPrograms(machine: Machine): void {

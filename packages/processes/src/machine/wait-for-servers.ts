@@ -1,11 +1,11 @@
-/** Lets a process start only when others accept connections, like `depends_on` with a health check in Docker Compose. */
+/** Delays a process until its servers accept connections, like Docker Compose's `depends_on` with a health check. */
 import type { Guest } from '../guest/guest.ts';
 import { HostNames } from '../guest/host-names.ts';
 import type { TcpStack } from '../tcp/tcp-stack.ts';
 
 const RETRY_MILLIS = 10;
 
-/** Calls `start` once a connection to each server has succeeded. `servers` has texts such as `server1:8080`. */
+/** Calls `start` once every server has accepted a connection. `servers` contains addresses like `server1:8080`. */
 export function waitForServers(guest: Guest, tcp: TcpStack, servers: readonly string[], start: () => void): void {
   const [server, ...others] = servers;
   guest.waitsFor = server;
@@ -17,7 +17,7 @@ export function waitForServers(guest: Guest, tcp: TcpStack, servers: readonly st
   const hostNames = new HostNames(guest);
   const [address = ''] = hostNames.find(name!);
   const peer = hostNames.nodeAtLocalPort(address, Number(port)) ?? hostNames.nodeAt(address);
-  if (peer === undefined) throw new Error(`cannot wait for ${server}: expected the name of a node and a port`);
+  if (peer === undefined) throw new Error(`cannot wait for ${server}: expected a node name and a port`);
   const waiting = { keepsRunning: true };
   guest.handles.add(waiting);
   const connection = tcp.connect(peer, Number(port), {

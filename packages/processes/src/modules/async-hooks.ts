@@ -1,4 +1,4 @@
-/** `node:async_hooks`. Node's own hooks would go on calling the program for other processes, and after the run. */
+/** `node:async_hooks`, scoped to one process. Node's own hooks would also fire in other processes and after the run. */
 import asyncHooks from 'node:async_hooks';
 import { copyModule } from '../confinement/modules.ts';
 import { findCurrentGuest } from '../guest/current-guest.ts';
@@ -13,7 +13,7 @@ export function createAsyncHooks(guest: Guest): typeof asyncHooks {
       : function call(this: unknown, ...args: unknown[]): void {
           if (findCurrentGuest() === guest) callback.apply(this, args);
         };
-  // Before Node.js 24, a storage that is not disabled stays in a list, which every later promise goes through.
+  // Before Node.js 24, a storage that isn't disabled stays in a list that is scanned for every new promise.
   class AsyncLocalStorage<Store> extends asyncHooks.AsyncLocalStorage<Store> {
     constructor(...args: []) {
       super(...args);

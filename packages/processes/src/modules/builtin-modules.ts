@@ -1,4 +1,4 @@
-/** The builtin modules of Node.js, as a simulated process gets them. Each life of a process has its own. */
+/** Node's built-in modules as seen by a simulated process. Each process gets a fresh set when it starts. */
 import dgram from 'node:dgram';
 import https from 'node:https';
 import { isBuiltin } from 'node:module';
@@ -50,7 +50,7 @@ import { createVm } from './vm.ts';
 
 const INSIDE_MODULE = 'barksim/inside';
 const SIMULATOR = 'barksim';
-/** A program can reach and change these without importing them, so an import leaves their members as they are. */
+/** A program can access and modify these modules without importing them, so importing must not reset their members. */
 const COMPLETE_MODULES: ReadonlySet<string> = new Set([INSIDE_MODULE, 'process', 'dns/promises', 'fs/promises']);
 
 export class BuiltinModules {
@@ -113,24 +113,24 @@ export class BuiltinModules {
       v8: createV8,
       vm: createVm,
       worker_threads: () => createWorkerThreads(guest),
-      // Also if the project of the program has not installed barksim.
+      // This works even if barksim isn't installed in the program's project.
       [INSIDE_MODULE]: () => (guest.process as { [INSIDE]?: Inside })[INSIDE]!,
     };
   }
 
-  /** Returns the name for `get`, or undefined if the specifier leads to a file. */
+  /** Returns the name to pass to `get`, or undefined if the specifier refers to a file. */
   nameOf(specifier: string): string | undefined {
     const isOwn = [INSIDE_MODULE, SIMULATOR].includes(specifier) || this.#substitute?.(specifier) !== undefined;
     return isOwn ? specifier : builtinName(specifier);
   }
 
-  /** Whether Node's own module has this export. True for substitutes. */
+  /** Whether Node's own module has this export. Always true for substitutes. */
   mayHave(specifier: string, name: string): boolean {
     const builtin = builtinName(specifier);
     return builtin === undefined || this.#substitute?.(builtin) !== undefined || name in realModule(builtin);
   }
 
-  /** `name` is without `node:`. */
+  /** Returns a built-in module, loading it on first use. `name` must not have the `node:` prefix. */
   get(name: string): unknown {
     if (!this.#loaded.has(name)) this.#loaded.set(name, this.#load(name));
     return this.#loaded.get(name);
@@ -140,7 +140,7 @@ export class BuiltinModules {
     const substitute = this.#substitute?.(name);
     if (substitute !== undefined) return substitute;
     if (COMPLETE_MODULES.has(name)) return this.#create[name]!();
-    if (name === SIMULATOR) return notSimulated(`'${SIMULATOR}'`, `a program imports from '${INSIDE_MODULE}'`)();
+    if (name === SIMULATOR) return notSimulated(`'${SIMULATOR}'`, `import from '${INSIDE_MODULE}' instead`)();
     if (!isBuiltin(`node:${name}`))
       throw Object.assign(new Error(`No such built-in module: node:${name}`), { code: 'ERR_UNKNOWN_BUILTIN_MODULE' });
     if (Object.hasOwn(MODULE_ALIASES, name)) return this.get(MODULE_ALIASES[name]!);
@@ -155,7 +155,7 @@ export class BuiltinModules {
 
 function createReport(): object {
   return {
-    // Packages look here for the C library of the machine.
+    // Packages use this report to detect the C library.
     getReport: () => ({
       header: { platform: 'linux', arch: 'x64', nodejsVersion: process.version, glibcVersionRuntime: '2.36' },
       sharedObjects: [],
@@ -166,7 +166,7 @@ function createReport(): object {
   };
 }
 
-/** Converts between URLs and POSIX paths, on every host. */
+/** Creates a `node:url` that uses POSIX paths on every platform. */
 function createUrl(): object {
   const names = ['fileURLToPath', 'fileURLToPathBuffer', 'pathToFileURL'];
   const forPosix = (name: string) => (given: unknown, options?: object) =>
@@ -174,7 +174,7 @@ function createUrl(): object {
   return copyModule(url, Object.fromEntries(names.map((name) => [name, forPosix(name)])));
 }
 
-/** Node's own functions look at the arguments and the terminal of the real process. */
+/** Creates a `node:util` that doesn't read the real process's arguments or terminal. */
 function createUtil(guest: Guest): object {
   const { process } = guest;
   return copyModule(util, {
@@ -185,7 +185,7 @@ function createUtil(guest: Guest): object {
   });
 }
 
-/** The output of a simulated process is not a terminal. */
+/** Creates `node:tty`. A simulated process is never attached to a terminal. */
 function createTty({ Socket }: typeof net, { process }: Guest): object {
   class Terminal extends Socket {
     constructor() {

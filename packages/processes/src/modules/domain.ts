@@ -1,27 +1,27 @@
 /**
- * `node:domain`, for one life of a process. Node's own module would take the errors of all processes.
+ * `node:domain`, scoped to one process. Node's own module would catch errors from all processes.
  *
- * A callback, a promise or an emitter belongs to the domain that is active when it is created. That domain is active again
- * while its code runs, and gets its errors.
+ * A callback, promise or emitter belongs to the domain that was active when it was created. That domain is reactivated
+ * whenever its code runs, and receives its errors.
  */
 import asyncHooks from 'node:async_hooks';
 import { EventEmitter } from 'node:events';
 import { codedError } from '../errors/argument-errors.ts';
 import type { Guest } from '../guest/guest.ts';
 
-/** Gives an object a property `domain` that is not enumerable. */
+/** Sets a non-enumerable `domain` property on an object. */
 function assignDomain(object: object, value: unknown): void {
   Reflect.defineProperty(object, 'domain', { value, writable: true, configurable: true, enumerable: false });
 }
 
-/** Tells the listeners of a domain how an error has come to them. */
+/** Annotates an error so that the domain's listeners can tell where it came from. */
 function markError(error: unknown, domain: unknown, details: object): void {
   if (Object(error) !== error) return;
   assignDomain(error as object, domain);
   for (const [name, value] of Object.entries(details)) Reflect.set(error as object, name, value);
 }
 
-/** `hooks` is the module of the process. */
+/** Creates the module. `hooks` is the process's own `node:async_hooks`. */
 export function createDomainModule(guest: Guest, hooks: typeof asyncHooks): object {
   /** The domains that the running code has entered. The last one is active. */
   const stack: Domain[] = [];
@@ -50,7 +50,7 @@ export function createDomainModule(guest: Guest, hooks: typeof asyncHooks): obje
       activate(this);
     }
 
-    /** Also leaves the domains that were entered later. */
+    /** Exits this domain and any that were entered after it. */
     exit(): void {
       if (!stack.includes(this)) return;
       stack.length = stack.lastIndexOf(this);
@@ -95,7 +95,7 @@ export function createDomainModule(guest: Guest, hooks: typeof asyncHooks): obje
     }
   }
 
-  /** After an error, the domain stays active until the error is handled. */
+  /** Calls `callback` inside a domain. If it throws, the domain stays active until the error is handled. */
   function callIn(domain: Domain, callback: Function, self: unknown, args: readonly unknown[]): unknown {
     domain.enter();
     const result: unknown = Reflect.apply(callback, self, args);
@@ -103,7 +103,7 @@ export function createDomainModule(guest: Guest, hooks: typeof asyncHooks): obje
     return result;
   }
 
-  /** Starts with the first domain, because many packages import this module and never use it. */
+  /** Tracking is deferred until the first domain is created, as many packages import this module but never use it. */
   function startTracking(): void {
     isTracking = true;
     const ownerOfRunning = (): Domain | undefined => (asyncHooks.executionAsyncResource() as any).domain;
@@ -117,7 +117,7 @@ export function createDomainModule(guest: Guest, hooks: typeof asyncHooks): obje
     guest.catchInDomain = catchError;
   }
 
-  /** Like any change of a shared object, these are in place only while this process runs. */
+  /** Patches `EventEmitter`. Like any change to a shared object, this only applies while this process is running. */
   function trackEmitters(): void {
     const { init, prototype } = EventEmitter as typeof EventEmitter & { init: Function };
     const { emit } = prototype;
@@ -136,7 +136,7 @@ export function createDomainModule(guest: Guest, hooks: typeof asyncHooks): obje
         const error = args[1] || codedError('ERR_UNHANDLED_ERROR', 'Unhandled error.');
         markError(error, domain, { domainEmitter: this, domainThrown: false });
         const entered = [...stack];
-        // The listener runs outside of the active domain, which would otherwise get the errors of that listener.
+        // Run the listener outside the active domain, which would otherwise catch the listener's own errors.
         setStack(entered.slice(0, entered.findLastIndex((each) => each !== module.active) + 1));
         domain.emit('error', error);
         setStack(entered);
@@ -145,7 +145,7 @@ export function createDomainModule(guest: Guest, hooks: typeof asyncHooks): obje
     });
   }
 
-  /** Returns whether a domain has taken the error. An error of its listener goes to the domain around it, or is thrown. */
+  /** Returns whether a domain handled the error. A listener's own error goes to the enclosing domain, or is thrown. */
   function catchError(error: unknown, rejected?: object): boolean {
     if (rejected !== undefined) return (rejected as { domain?: Domain }).domain?.emit('error', error) ?? false;
     try {

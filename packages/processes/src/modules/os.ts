@@ -1,4 +1,4 @@
-/** `node:os`: a small Linux machine. */
+/** `node:os`, which describes a small Linux machine. */
 import os from 'node:os';
 import type { Guest } from '../guest/guest.ts';
 import type { HostNames } from '../guest/host-names.ts';
@@ -49,7 +49,7 @@ export function createOs(guest: Guest, { ownAddress }: HostNames): object {
       return { uid: USER_ID, gid: USER_ID, username: encode('node'), homedir: encode(WORKING_DIRECTORY), shell: null };
     },
   };
-  // In Node.js, `${os.hostname}` works without a call.
+  // In Node.js, `${os.hostname}` works without calling the function.
   for (const [name, read] of Object.entries(functions))
     if (Symbol.toPrimitive in Reflect.get(os, name)) Reflect.set(read, Symbol.toPrimitive, () => read());
   return { ...os, ...functions, EOL: '\n', devNull: '/dev/null' };

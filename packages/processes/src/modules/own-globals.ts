@@ -1,4 +1,4 @@
-/** The globals that differ between processes. During a run, the global object has the values of the running process. */
+/** The per-process globals. During a run, the global object exposes the values of whichever process is running. */
 import { DECORATOR_HELPERS } from '../globals/decorators.ts';
 import type { GetBuiltin } from '../guest/guest-machine.ts';
 import type { GuestGlobals } from '../guest/guest.ts';

@@ -1,4 +1,4 @@
-/** `node:perf_hooks`: the `performance` of the process, and histograms in virtual time. */
+/** `node:perf_hooks`, with the process's own `performance` object and histograms that use virtual time. */
 import perfHooks from 'node:perf_hooks';
 import { copyModule } from '../confinement/modules.ts';
 import type { Guest, GuestGlobals } from '../guest/guest.ts';
@@ -27,12 +27,12 @@ function createHistogram({ clock }: Guest, options?: perfHooks.CreateHistogramOp
 }
 
 /**
- * Returns the histogram of an event loop that is never late. A timer for the samples would cause most events of a run, so
- * each use of the histogram adds the samples since the last one.
+ * Returns the delay histogram of an event loop that never lags. A sampling timer would account for most of a run's
+ * events, so the samples are filled in whenever the histogram is accessed.
  */
 function monitorDelay({ clock }: Guest, intervalMicros: number): object {
   const histogram = perfHooks.createHistogram();
-  /** Undefined while it is disabled. */
+  /** When the next sample is due, or undefined while monitoring is disabled. */
   let nextSampleMicros: number | undefined;
   const enable = (isOn: boolean): boolean => {
     if (isOn === (nextSampleMicros !== undefined)) return false;
@@ -42,12 +42,10 @@ function monitorDelay({ clock }: Guest, intervalMicros: number): object {
   const switches: Readonly<Record<PropertyKey, unknown>> = { enable: () => enable(true), disable: () => enable(false) };
   return new Proxy(histogram, {
     get(_histogram, key) {
-      for (
-        ;
-        nextSampleMicros !== undefined && nextSampleMicros <= clock.eventMicros;
-        nextSampleMicros += intervalMicros
-      )
+      while (nextSampleMicros !== undefined && nextSampleMicros <= clock.eventMicros) {
         histogram.record(intervalMicros * 1_000);
+        nextSampleMicros += intervalMicros;
+      }
       const member: unknown = Object.hasOwn(switches, key) ? switches[key] : Reflect.get(histogram, key);
       return typeof member === 'function' ? member.bind(histogram) : member;
     },

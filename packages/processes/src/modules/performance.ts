@@ -1,4 +1,4 @@
-/** `performance` and its marks, in virtual time. Node's own marks belong to all processes. */
+/** A per-process `performance` object that uses virtual time. Node's own marks would be shared by all processes. */
 import { performance, type RecordableHistogram } from 'node:perf_hooks';
 import { notSimulated } from '../errors/not-simulated.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -24,12 +24,12 @@ interface ObserveOptions {
   readonly buffered?: boolean;
 }
 
-/** Node.js reports these from its own clock. `gc` is allowed: a simulated process has no collections. */
+/** Node.js times these entries with the real clock. `gc` is allowed, but never produces entries. */
 const REFUSED_ENTRY_TYPES: ReadonlySet<string> = new Set(['dns', 'http', 'http2', 'net', 'resource']);
 
 type Observe = (list: object, observer: PerformanceObserver) => void;
 
-/** A simulated process starts in no time. */
+/** Startup takes no virtual time. */
 const NODE_TIMING = {
   name: 'node',
   entryType: 'node',
@@ -44,7 +44,7 @@ const NODE_TIMING = {
   idleTime: 0,
 };
 
-/** Returns `performance`, and the class that observes it. */
+/** Creates a process's `performance` object and `PerformanceObserver` class. */
 export function createPerformance(guest: Guest): {
   readonly performance: Performance;
   readonly PerformanceObserver: typeof globalThis.PerformanceObserver;
@@ -57,7 +57,7 @@ export function createPerformance(guest: Guest): {
 
   const add = (fields: Entry): Entry => {
     const entry = toEntry(fields);
-    // Only observers get the calls of functions.
+    // Function entries are delivered to observers but not stored.
     if (entry.entryType !== 'function') entries = [...entries, entry];
     for (const observe of observers) observe(entry);
     return entry;
@@ -127,10 +127,10 @@ export function createPerformance(guest: Guest): {
       this.#callback = callback;
     }
 
-    /** `type` adds to the earlier types, and `entryTypes` replaces them. */
+    /** Starts observing. `type` adds to the observed entry types, while `entryTypes` replaces them. */
     observe({ type, entryTypes = [...this.#types, type!], buffered = false }: ObserveOptions): void {
       const refused = entryTypes.find((each) => REFUSED_ENTRY_TYPES.has(each));
-      if (refused !== undefined) notSimulated(`observing performance entries of the type ${refused}`)();
+      if (refused !== undefined) notSimulated(`observing performance entries of type ${refused}`)();
       this.#types = entryTypes;
       observers.add(this.#listener);
       for (const entry of entries) if (buffered && entry.entryType === type) this.#listener(entry);
@@ -153,7 +153,8 @@ export function createPerformance(guest: Guest): {
 
     disconnect(): void {
       observers.delete(this.#listener);
-      [this.#types, this.#observed] = [[], []];
+      this.#types = [];
+      this.#observed = [];
     }
   }
 

@@ -1,9 +1,9 @@
 /**
- * `fetch`, `WebSocket`, `EventSource` and their classes. As in Node.js, they come from a private copy of undici. Each life
- * of a process evaluates it on first use, on top of its simulated modules.
+ * `fetch`, `WebSocket`, `EventSource` and related classes. As in Node.js, they come from a private copy of undici. Each
+ * process evaluates that copy on first use, on top of its simulated modules.
  *
- * The copy is not a module of the program: hooks, patches and `require.cache` do not see it. It shares the global dispatcher
- * with the project's own undici through a registered symbol.
+ * The copy isn't one of the program's modules, so hooks, patches and `require.cache` don't see it. It shares the global
+ * dispatcher with the project's own undici through a registered symbol.
  */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
@@ -14,7 +14,7 @@ import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { GetBuiltin } from '../guest/guest-machine.ts';
 import type { Guest } from '../guest/guest.ts';
 
-/** The global classes that come from undici, as far as this version of Node.js has them. */
+/** The global classes that come from undici, limited to those that this Node.js version provides. */
 export const UNDICI_CLASSES =
   'CloseEvent ErrorEvent EventSource FormData Headers MessageEvent Request Response WebSocket'
     .split(' ')
@@ -22,12 +22,12 @@ export const UNDICI_CLASSES =
 
 interface Undici {
   readonly fetch: typeof fetch;
-  /** Gives a handler of undici 7 the methods that the dispatchers of undici 8 call. */
+  /** Adapts an undici 7 handler to the interface that undici 8 dispatchers expect. */
   readonly wrapHandler: (handler: object) => object;
   readonly [name: string]: unknown;
 }
 
-/** The entry from which Node.js builds its own copy. */
+/** The entry point that Node.js builds its own copy from. */
 const ENTRY = 'undici/index-fetch.js';
 
 /** Replaces `WeakRef`. Otherwise the garbage collector would decide whether an abort still reaches a response. */
@@ -46,14 +46,14 @@ class StrongRef<Target> {
 const { Instance, Module } = WebAssembly;
 const parsers: { readonly bytes: Buffer; readonly module: WebAssembly.Module }[] = [];
 
-/** Compiles the HTTP parser once for all lives. Each life has its own instance. */
+/** Compiles the HTTP parser once for all processes. Each process creates its own instance. */
 function compileParser(bytes: Buffer): WebAssembly.Module {
   let parser = parsers.find((each) => each.bytes.equals(bytes));
   if (parser === undefined) parsers.push((parser = { bytes, module: new Module(bytes as BufferSource) }));
   return parser.module;
 }
 
-/** Variables that the files of undici see instead of globals. */
+/** Variables that shadow globals inside undici. */
 const VARIABLES = {
   // Makes the user agent `node`.
   __UNDICI_IS_NODE__: true,
@@ -64,7 +64,7 @@ const VARIABLES = {
 interface CompiledFile {
   readonly file: string;
   readonly evaluate: Function;
-  /** The files that it has required, by specifier. */
+  /** The files that this file has required, keyed by specifier. */
   readonly required: Map<string, CompiledFile>;
 }
 
@@ -79,7 +79,7 @@ function compile(specifier: string, importer: string): CompiledFile {
     if (compiled.has(file)) return compiled.get(file)!;
     const name = path.relative(path.dirname(entry?.file ?? file), file).replaceAll(path.sep, '/');
     const parameters = ['exports', 'require', 'module', ...Object.keys(VARIABLES)];
-    // Stack traces count it as a part of Node.js, and do not depend on where it is installed.
+    // This name makes undici look like part of Node.js in stack traces, wherever it's installed.
     const filename = `node:undici/${name}`;
     const evaluate = vm.compileFunction(fs.readFileSync(file, 'utf8'), parameters, { filename });
     compiled.set(file, { file, evaluate, required: new Map() });
@@ -115,7 +115,7 @@ function undiciOf(guest: Guest, getBuiltin: GetBuiltin): Undici {
   return copies.get(guest)!;
 }
 
-/** Adds these classes to `target`. Reading one loads undici. */
+/** Defines the named classes on `target` as getters that load undici on first access. */
 export function defineUndiciClasses(
   target: object,
   names: readonly string[],
@@ -128,7 +128,7 @@ export function defineUndiciClasses(
   }
 }
 
-/** Whether Node's own `fetch` takes the dispatchers of undici 8. */
+/** Whether Node's own `fetch` accepts undici 8 dispatchers. */
 const HAS_NEW_DISPATCHERS = Number.parseInt(process.versions['undici'] ?? '', 10) >= 8;
 
 function withNewDispatcher(init: RequestInit | undefined, { wrapHandler }: Undici): RequestInit | undefined {
@@ -138,7 +138,7 @@ function withNewDispatcher(init: RequestInit | undefined, { wrapHandler }: Undic
   return { ...init, dispatcher: { dispatch, isMockActive: given.isMockActive } } as RequestInit;
 }
 
-/** Returns a `fetch` that also adds each request to the trace, with the line that has sent it. */
+/** Returns a `fetch` that also adds each request to the trace, along with the source line that sent it. */
 export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch {
   return function fetch(input, init = undefined) {
     const undici = undiciOf(guest, getBuiltin);
@@ -160,7 +160,7 @@ export function createFetch(guest: Guest, getBuiltin: GetBuiltin): typeof fetch 
       (error: unknown) => {
         listener?.onError(error);
         onFetchError?.(error);
-        // Here, the stack includes the code that awaits the response.
+        // Recapture the stack here, where it includes the code that is awaiting the response.
         if (error instanceof Error) Error.captureStackTrace(error);
         throw error;
       },

@@ -1,11 +1,11 @@
-/** `node:v8`: the heap of a simulated process has a fixed size. */
+/** `node:v8`, which reports a fixed heap size. */
 import v8 from 'node:v8';
 import { copyModule } from '../confinement/modules.ts';
 import { MEMORY } from '../guest/process/process-usage.ts';
 
 const HEAP_LIMIT_BYTES = 2 ** 31;
 
-/** Returns the fields that this version of Node.js has, with these values or 0. */
+/** Returns an object with the same fields as `real`, taken from `values` or set to 0. */
 function withValues(real: object, values: Readonly<Record<string, unknown>> = {}): object {
   return Object.fromEntries(Object.keys(real).map((key) => [key, values[key] ?? 0]));
 }
@@ -13,7 +13,7 @@ function withValues(real: object, values: Readonly<Record<string, unknown>> = {}
 export function createV8(): typeof v8 {
   const { heapTotal, heapUsed, external } = MEMORY;
   return copyModule(v8, {
-    // The real one depends on the processor.
+    // The real tag depends on the CPU.
     cachedDataVersionTag: () => 1,
     getHeapCodeStatistics: () => withValues(v8.getHeapCodeStatistics()),
     getHeapStatistics: () =>

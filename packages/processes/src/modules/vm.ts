@@ -1,4 +1,4 @@
-/** `node:vm`: new contexts get the clock and the randomness of the process. Their code cannot use Node's own loader. */
+/** `node:vm`. New contexts use the process's simulated clock and randomness, and can't access Node's own loader. */
 import vm from 'node:vm';
 import { copyModule } from '../confinement/modules.ts';
 import { languageClocks, valueProperties } from '../globals/hidden-clocks.ts';
@@ -16,7 +16,7 @@ function createContext(given?: any, options?: Options): vm.Context {
   if (isObject && vm.isContext(given)) return given;
   const context = vm.createContext(given, withoutLoader(options));
   const global = vm.runInContext('this', context) as typeof globalThis;
-  // Globals that the program passes in are simulated already.
+  // Globals that the program passes in are already simulated.
   const owns = (name: string): boolean => !(isObject && name in given);
   const properties = [
     ...languageClocks(global, owns),
@@ -28,7 +28,7 @@ function createContext(given?: any, options?: Options): vm.Context {
   return context;
 }
 
-/** The options of `runInNewContext` have other names than those of `createContext`. */
+/** Creates the context for `runInNewContext`, whose options are named differently from `createContext`'s. */
 function contextFor(given: unknown, options: Options): vm.Context {
   const {
     contextName: name,

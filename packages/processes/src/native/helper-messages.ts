@@ -1,4 +1,4 @@
-/** The messages between a process and the helper thread, and the values in them. */
+/** The messages exchanged between a process and the helper thread, and how their values are serialized. */
 import { types } from 'node:util';
 
 export interface PackedProperty {
@@ -9,18 +9,18 @@ export interface PackedProperty {
   readonly set?: Packed;
 }
 
-/** A function or an instance of a class. It stays in the helper thread. Only its first mention has the details. */
+/** A reference to a function or class instance on the helper thread. The details are only sent the first time. */
 export interface PackedReference {
   readonly kind: 'reference';
   readonly id: number;
-  /** The name of a function. */
+  /** The function's name. Not set for instances. */
   readonly name?: string;
-  /** For a function, its member `prototype`. */
+  /** An instance's prototype, or a function's `prototype` property. */
   readonly prototype?: Packed;
   readonly properties?: readonly PackedProperty[];
 }
 
-/** A value in a form that `postMessage` does not change. */
+/** A value in a form that survives `postMessage` unchanged. */
 export type Packed =
   | PackedReference
   | { readonly kind: 'clone'; readonly value: unknown }
@@ -31,18 +31,18 @@ export type Packed =
   | { readonly kind: 'callback'; readonly index: number };
 
 export type Operation =
-  /** Without a file, the result is `crypto.subtle`. */
+  /** Loads an addon, or `crypto.subtle` if `file` is undefined. */
   | { readonly type: 'load'; readonly file: string | undefined }
   | { readonly type: 'call' | 'construct'; readonly id: number; readonly self: Packed; readonly args: Packed }
   | { readonly type: 'release' };
 
-/** Each life of a process has a session, which owns its references. */
+/** A request to the helper thread. Each process has its own session, which owns its references. */
 export type Request = Operation & { readonly session: number; readonly number: number };
 
 export interface CallbackCall {
   readonly index: number;
   readonly args: Packed;
-  /** Whether it came after the function had returned. */
+  /** Whether the callback was called after the function returned. */
   readonly isLater: boolean;
 }
 
@@ -52,14 +52,14 @@ export interface Reply {
   readonly isError: boolean;
   readonly isPromise: boolean;
   readonly callbackCalls: readonly CallbackCall[];
-  /** The typed arrays among the arguments, after the call. */
+  /** The contents of the typed array arguments after the call. */
   readonly views: readonly Uint8Array[];
 }
 
 const ERROR_CLASSES: Readonly<Record<string, ErrorConstructor>> = { RangeError, SyntaxError, TypeError };
 const CLONED = [types.isAnyArrayBuffer, types.isCryptoKey, types.isDate, types.isKeyObject, types.isMap, types.isSet];
 
-/** Packs a value. `packSpecial` gets each object first, and returns undefined for those that are to be copied. */
+/** Serializes a value. `packSpecial` sees each object first, and returns undefined to have it copied as usual. */
 export function pack(value: any, packSpecial: (value: object) => Packed | undefined): Packed {
   if (Object(value) !== value) return { kind: 'clone', value };
   const special = packSpecial(value);
@@ -77,7 +77,7 @@ export function pack(value: any, packSpecial: (value: object) => Packed | undefi
   return { kind: 'record', entries };
 }
 
-/** Whether `postMessage` copies this object with its class. */
+/** Whether `postMessage` preserves this object's class. */
 export function isCloned(value: object): boolean {
   return ArrayBuffer.isView(value) || CLONED.some((test) => test(value));
 }
@@ -85,7 +85,7 @@ export function isCloned(value: object): boolean {
 export interface Unpacker {
   reference(packed: PackedReference): unknown;
   callback?(index: number): unknown;
-  /** Gets each typed array, in the order in which `pack` has seen them. */
+  /** Called for each typed array, in the order that `pack` visited them. */
   onView?(view: ArrayBufferView): void;
 }
 

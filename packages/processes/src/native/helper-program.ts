@@ -1,4 +1,4 @@
-/** The program of the helper thread. It answers a request once all work that the request has started is done. */
+/** The helper thread's entry point. It replies to each request once all the work it triggered has finished. */
 import { webcrypto } from 'node:crypto';
 import { once } from 'node:events';
 import { createRequire } from 'node:module';
@@ -21,7 +21,7 @@ const require = createRequire(import.meta.url);
 /** Every function or prototype has these. */
 const STANDARD_MEMBERS = new Set(['arguments', 'caller', 'constructor', 'length', 'name', 'prototype']);
 
-/** The functions and instances that one life of a process has got. */
+/** The functions and instances that have been handed out to one process. */
 class References {
   readonly #objects: object[] = [];
   readonly #ids = new Map<object, number>();
@@ -64,7 +64,7 @@ class References {
 
 const sessions = new Map<number, References>();
 
-/** Resolves when nothing in this thread waits for the thread pool or for a timer. */
+/** Resolves when nothing on this thread is waiting for the thread pool or for a timer. */
 async function becomeIdle(): Promise<void> {
   port.unref();
   await once(process, 'beforeExit');
@@ -74,7 +74,10 @@ async function becomeIdle(): Promise<void> {
 async function answer(request: Exclude<Request, { type: 'release' }>, references: References): Promise<Reply> {
   const calls: { readonly index: number; readonly args: unknown[]; readonly isLater: boolean }[] = [];
   const views: Uint8Array[] = [];
-  let [isLater, hasCallbacks, isPromise, isError] = [false, false, false, false];
+  let isLater = false;
+  let hasCallbacks = false;
+  let isPromise = false;
+  let isError = false;
   const receive = (packed: Packed): any =>
     unpack(packed, {
       reference: ({ id }) => references.get(id),
@@ -94,10 +97,11 @@ async function answer(request: Exclude<Request, { type: 'release' }>, references
     isPromise = result instanceof Promise;
     result = await result;
   } catch (error) {
-    [result, isError] = [error, true];
+    result = error;
+    isError = true;
   }
   if (hasCallbacks) await becomeIdle();
-  // The members of an addon need not be enumerable.
+  // Send an addon's exports by reference, because copying would miss non-enumerable members.
   const isReference = request.type !== 'call' && !isError;
   const packed = isReference ? references.packReference(result) : references.pack(result);
   const callbackCalls = calls.map((call): CallbackCall => ({ ...call, args: references.pack(call.args) }));

@@ -1,22 +1,22 @@
 /**
- * A real thread that runs native code, while the simulation blocks. Asynchronous native functions need a real event loop,
- * which does not turn during a run. All runs share the thread. It starts on first use.
+ * A real thread that runs native code while the simulation blocks. Asynchronous native functions need a real event
+ * loop, and the simulator's own is blocked during a run. The thread starts on first use and is shared by all runs.
  */
 import { MessageChannel, receiveMessageOnPort, Worker, type MessagePort } from 'node:worker_threads';
 import { withoutGuards } from '@barksim/sim-core/internal';
 import { outsideOfGuests } from '../guest/current-guest.ts';
 import type { Operation, Reply } from './helper-messages.ts';
 
-/** Runs refuse this function. */
+/** Captured up front, because `Atomics.wait` is replaced during a run. */
 const { wait } = Atomics;
 
-/** In wall-clock time. */
-const PATIENCE_MILLIS = 60_000;
+/** How long to wait for a reply, in wall-clock time. */
+const TIMEOUT_MILLIS = 60_000;
 
 interface Thread {
   readonly worker: Worker;
   readonly port: MessagePort;
-  /** The number of the last request that has a reply. */
+  /** The sequence number of the last completed request. */
   readonly lastAnswered: Int32Array;
 }
 
@@ -26,7 +26,7 @@ let lastRequest = 0;
 function start(): Thread {
   const { port1, port2 } = new MessageChannel();
   const lastAnswered = new Int32Array(new SharedArrayBuffer(4));
-  // The compiled file, also if tests load this one from `src`.
+  // Always use the compiled file, even when tests load this module from `src`.
   const worker = new Worker(new URL('../../dist/native/helper-program.js', import.meta.url), {
     workerData: { port: port2, lastAnswered },
     transferList: [port2],
@@ -37,7 +37,7 @@ function start(): Thread {
   return { worker, port: port1, lastAnswered };
 }
 
-/** Blocks until the thread has done the operation. Returns undefined if that does not end. */
+/** Blocks until the helper thread completes the operation. Returns undefined if it times out. */
 export function askHelper(session: number, operation: Operation): Reply | undefined {
   return outsideOfGuests(() => {
     const { worker, port, lastAnswered } = (thread ??= withoutGuards(start));
@@ -46,9 +46,9 @@ export function askHelper(session: number, operation: Operation): Reply | undefi
     for (;;) {
       const answered = Atomics.load(lastAnswered, 0);
       const reply = receiveMessageOnPort(port)?.message as Reply | undefined;
-      // A run that was terminated may have left its reply.
+      // Skip any stale reply left behind by a terminated run.
       if (reply?.number === lastRequest) return reply;
-      if (reply === undefined && wait(lastAnswered, 0, answered, PATIENCE_MILLIS) === 'timed-out') break;
+      if (reply === undefined && wait(lastAnswered, 0, answered, TIMEOUT_MILLIS) === 'timed-out') break;
     }
     void worker.terminate();
     thread = undefined;
@@ -56,7 +56,7 @@ export function askHelper(session: number, operation: Operation): Reply | undefi
   });
 }
 
-/** Frees the references of a session. */
+/** Frees a session's references. */
 export function releaseSession(session: number): void {
   outsideOfGuests(() => thread?.port.postMessage({ type: 'release', session, number: 0 }));
 }

@@ -1,8 +1,8 @@
 /**
- * Stand-ins for the functions and objects in the helper thread. A call does its work at once. Its callbacks run, and its
- * promise settles, in a later event.
+ * Stand-ins for the functions and objects on the helper thread. A call does its work synchronously, but its callbacks
+ * run and its promise settles in a later event.
  *
- * The model leaves out: the results of callbacks, callbacks that an addon keeps for a later call, and aborting.
+ * Not modeled: callback return values, callbacks that an addon stores for a later call, and abort signals.
  */
 import { types } from 'node:util';
 import { notSimulated } from '../errors/not-simulated.ts';
@@ -25,7 +25,7 @@ const NOTHING: Packed = { kind: 'clone', value: undefined };
 const ofGuests = new WeakMap<Guest, NativeObjects>();
 let lastSession = 0;
 
-/** Returns the exports of the addon in this real file. Without a file, returns Node's own `crypto.subtle`. */
+/** Loads an addon from a real path and returns its exports. If `file` is omitted, returns Node's `crypto.subtle`. */
 export function loadInHelper(guest: Guest, file?: string, isCached = false): any {
   if (!ofGuests.has(guest)) ofGuests.set(guest, new NativeObjects(guest));
   return ofGuests.get(guest)!.load(file, isCached);
@@ -37,7 +37,7 @@ class NativeObjects {
   readonly #standIns = new Map<number, object>();
   readonly #ids = new WeakMap<object, number>();
   readonly #loaded = new Map<string | undefined, unknown>();
-  /** By the id of a function whose results are cached: a name that is the same in all runs. */
+  /** Maps the id of each cacheable function to a name that is stable across runs. */
   readonly #cachedNames = new Map<number | undefined, string>();
 
   constructor(guest: Guest) {
@@ -57,17 +57,18 @@ class NativeObjects {
     return this.#loaded.get(file);
   }
 
-  /** With `inputs`, the reply may be that of an earlier operation with the same ones. */
+  /** Runs an operation on the helper thread. If `inputs` is given, it's used as a cache key for the reply. */
   #ask(what: string, operation: Operation, inputs?: readonly unknown[]): Reply {
     const ask = (): Reply | undefined => askHelper(this.#session, operation);
-    return (inputs === undefined ? ask() : rememberHash(inputs, ask)) ?? notSimulated(`${what}, which does not end`)();
+    const reply = inputs === undefined ? ask() : rememberHash(inputs, ask);
+    return reply ?? notSimulated(`${what}, which timed out`)();
   }
 
   #unpack(packed: Packed): any {
     return unpack(packed, { reference: (each) => this.#standIns.get(each.id) ?? this.#createStandIn(each) });
   }
 
-  /** `instance` is the object of a `new` expression, which may belong to a subclass. */
+  /** Creates the stand-in for a reference. `instance` is the object created by `new`, possibly from a subclass. */
   #createStandIn({ id, name, prototype, properties = [] }: PackedReference, instance?: object): object {
     const standIn: any = instance ?? (name === undefined ? {} : this.#createFunction(id, name));
     this.#standIns.set(id, standIn);
@@ -115,7 +116,7 @@ class NativeObjects {
       operation,
       cachedName === undefined ? undefined : [cachedName, operation.args],
     );
-    // A function may write its result into an argument.
+    // A function might write its result into an argument.
     for (const [at, bytes] of reply.views.entries()) bytesOf(views[at]!).set(bytes);
     const isInstance = isNew && !reply.isError;
     const result = isInstance ? this.#createStandIn(reply.result as PackedReference, self) : this.#unpack(reply.result);

@@ -1,9 +1,9 @@
-/** Recognizes an error that an `EventEmitter` has thrown because nothing listens to its event `error`. */
+/** Recognizes errors that an `EventEmitter` threw because it had no `error` listener. */
 
-/** Assumes that `emit` gives such an error a function under this symbol, which adds a line to its stack trace. */
+/** Assumes that `emit` attaches a function to the error under this symbol, which adds a line to the stack trace. */
 const ENHANCER = 'kEnhanceStackBeforeInspector';
 
-/** Returns the class of the emitter, or undefined for any other error. */
+/** Returns the emitter's class name, or undefined if the error isn't an unhandled `error` event. */
 export function emitterOfError(error: unknown): string | undefined {
   if (!(error instanceof Error)) return undefined;
   const key = Object.getOwnPropertySymbols(error).find(({ description }) => description === ENHANCER);
@@ -12,9 +12,9 @@ export function emitterOfError(error: unknown): string | undefined {
   return /\nEmitted 'error' event on (\S+) instance/.exec(String(enhance()))?.[1] ?? 'EventEmitter';
 }
 
-/** Returns advice that continues the description of an uncaught error, or nothing for any other error. */
+/** Returns advice to append to the description of an unhandled `error` event, or an empty string for other errors. */
 export function adviseErrorListener(error: unknown): string {
   const name = emitterOfError(error);
   if (name === undefined) return '';
-  return `. It is an 'error' event of ${name}, which has no listener: add one with .on('error', …)`;
+  return `. ${name} emitted this as an 'error' event, but has no listener: add one with .on('error', …)`;
 }

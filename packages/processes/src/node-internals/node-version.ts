@@ -1,14 +1,14 @@
 import process from 'node:process';
 import { ScenarioError } from '@barksim/sim-core';
 
-/** The major versions of Node.js for which the tables of classified members are complete, and on which the tests run. */
+/** The major Node.js versions that barksim is tested on, and whose built-in APIs are all classified. */
 const TESTED_MAJORS = [20, 22, 24, 26];
 
 export const TESTED_VERSIONS = `${TESTED_MAJORS.slice(0, -1).join(', ')} or ${TESTED_MAJORS.at(-1)}`;
 
 const VARIABLE = 'BARKSIM_ALLOW_UNTESTED_NODE';
 
-/** Throws ScenarioError on an untested major version of Node.js, unless the user insists. */
+/** Throws ScenarioError on an untested major version of Node.js, unless the user has opted in. */
 export function checkNodeVersion(version = process.versions.node, env = process.env): void {
   if (TESTED_MAJORS.includes(Number.parseInt(version)) || env[VARIABLE] === '1') return;
   throw new ScenarioError(

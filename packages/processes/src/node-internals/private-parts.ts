@@ -1,9 +1,9 @@
 /**
- * This folder has all code that uses private parts of Node.js: native bindings, handles, members with an underscore and
- * internal symbols. Any release of Node.js may change them. Each use says what it assumes, and checks that the part exists.
- * `test/node-internals.test.ts` keeps them out of other folders.
+ * This folder contains all the code that relies on Node.js internals: native bindings, handles, underscore-prefixed
+ * members and internal symbols. Any Node.js release can change them, so each use documents its assumptions and checks
+ * that the API exists. `test/node-internals.test.ts` keeps internals out of other folders.
  *
- * No check can tell that a part behaves differently. `npm run compare-nodes` and Node's own tests look for that.
+ * These checks can't detect a change in behavior. `npm run compare-nodes` and Node's own tests cover that.
  */
 import process from 'node:process';
 import { ScenarioError } from '@barksim/sim-core';
@@ -13,30 +13,30 @@ const missing: string[] = [];
 
 function refuse(names: readonly string[]): never {
   throw new ScenarioError(
-    `simulated processes need private parts of Node.js that version ${process.versions.node} lacks (${names.join(', ')}): ` +
-      `use an earlier release of Node.js ${TESTED_VERSIONS}, or a later one of barksim`,
+    `simulated processes need Node.js internals that are missing from version ${process.versions.node} ` +
+      `(${names.join(', ')}): use an earlier release of Node.js ${TESTED_VERSIONS}, or upgrade barksim`,
     undefined,
   );
 }
 
-/** Returns a private part that is needed at once. Throws ScenarioError if it is undefined. */
+/** Returns an internal API that is needed right away. Throws ScenarioError if it's undefined. */
 export function required<Part>(name: string, part: Part | undefined): Part {
   return part ?? refuse([name]);
 }
 
-/** Declares members that only running processes need. Scenarios without processes work without them. */
+/** Declares internals that are only needed to run processes, so that other scenarios work even if they're missing. */
 export function assumeMembers(name: string, owner: object, ...members: readonly string[]): void {
   missing.push(...members.filter((member) => !(member in owner)).map((member) => `${member} of ${name}`));
 }
 
-/** Throws ScenarioError if a member of `assumeMembers` is missing. */
+/** Throws ScenarioError if a member declared with `assumeMembers` is missing. */
 export function checkPrivateParts(): void {
   if (missing.length > 0) refuse(missing);
 }
 
 /**
- * Returns a native binding. Throws ScenarioError if it lacks one of the members. Assumes that `process.binding` returns the
- * objects that Node's library uses, or for a few bindings a copy with the same members.
+ * Returns a native binding. Throws ScenarioError if any of `members` is missing. Assumes that `process.binding` returns
+ * the objects that Node's library uses or, for a few bindings, a copy with the same members.
  */
 export function binding<Binding = any>(name: string, ...members: readonly string[]): Binding {
   const found = required('process.binding', Reflect.get(process, 'binding'))(name);
@@ -44,7 +44,7 @@ export function binding<Binding = any>(name: string, ...members: readonly string
   return found;
 }
 
-/** Returns an internal symbol, which Node.js does not export, from an object that has it. */
+/** Finds one of Node's unexported symbols on an object that uses it as a key. */
 export function findSymbol(owner: object, description: string): symbol {
   const symbol = Object.getOwnPropertySymbols(owner).find((each) => each.description === description);
   return required(`the symbol '${description}'`, symbol);

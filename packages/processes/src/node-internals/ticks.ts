@@ -1,11 +1,13 @@
-/** Runs ticks and promise reactions in the middle of a call. Node.js runs them only when the stack is empty. */
+/**
+ * Runs ticks and promise reactions in the middle of a call. Node.js normally only runs them when the stack is empty.
+ */
 import process from 'node:process';
 import { runInNewContext } from 'node:vm';
 import { required } from './private-parts.ts';
 
 /**
- * Runs ticks and promise reactions until none is left, and reports unhandled rejections. Assumes that an error of a tick
- * leaves this call, and that the call runs no reactions if the caller is in one.
+ * Drains the tick and promise reaction queues, and reports unhandled rejections. Assumes that an error thrown in a tick
+ * propagates out of this call, and that no reactions run if the caller is itself inside a reaction.
  */
 export const runTicksAndReactions: () => void = takeMethod('_tickCallback');
 
@@ -15,12 +17,12 @@ export const runTicksAndReactions: () => void = takeMethod('_tickCallback');
  */
 export const handleFatalError: (error: unknown, isFromPromise: boolean) => boolean = takeMethod('_fatalException');
 
-/** In wall-clock time. A call that is only slow is repeated. */
+/** The timeout for draining the queues, in wall-clock time. A call that was merely slow is retried. */
 const DRAIN_MILLIS = 500;
 
 /**
- * Calls `drain`, which runs ticks and promise reactions, and terminates it if one of them loops. Returns false then.
- * Assumes that Node.js drops such a tick, and that V8 drops all reactions after such a reaction.
+ * Calls `drain`, which runs ticks and promise reactions. If one of them hangs, terminates it and returns false. Assumes
+ * that Node.js drops a terminated tick, and that V8 drops all reactions queued behind a terminated one.
  */
 export function endsSoon(drain: () => void): boolean {
   try {
@@ -32,17 +34,17 @@ export function endsSoon(drain: () => void): boolean {
   }
 }
 
-/** Takes it before a run replaces or patches the process object. */
+/** Captures a method of `process` before a run can replace or patch that object. */
 function takeMethod(name: string): any {
   return required(`process.${name}`, Reflect.get(process, name)).bind(process);
 }
 
-/** Whether a file is that of Node's writable streams. Assumes the name of its module. */
+/** Whether `file` is Node's writable stream implementation. Assumes that the module keeps its name. */
 export function isOfWritableStreams(file: string): boolean {
   return file === 'node:internal/streams/writable';
 }
 
-/** Whether a line of a stack trace is from Node's call of a promise hook. Assumes the name of its module. */
+/** Whether a stack trace line comes from Node's promise hook dispatcher. Assumes that the module keeps its name. */
 export function isOfPromiseHooks(line: string): boolean {
   return line.includes('node:internal/promise_hooks');
 }

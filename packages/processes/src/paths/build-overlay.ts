@@ -1,28 +1,28 @@
-/** Lays the outputs of a build over a project, which stays as it is. */
+/** Overlays a build's outputs on a project without modifying the project. */
 import path from 'node:path';
 import { projectMap } from '../current-project.ts';
 import { isInside } from './paths.ts';
 
-/** The result of `cachedBuild`, for the option `build` of a process. */
+/** The result of `cachedBuild`. Pass it as a process's `build` option. */
 export interface Build {
-  /** The absolute path of the package that the process has as its working directory. */
+  /** The absolute path of the package that the process uses as its working directory. */
   readonly packageDirectory: string;
-  /** Runs the steps that are not in the cache. Only the first call takes time. Throws ScenarioError if a step fails. */
+  /** Runs the build steps that aren't cached. Later calls return immediately. Throws ScenarioError if a step fails. */
   prepare(): BuildOutputs;
 }
 
 export interface BuildOutputs {
-  /** The real path of the top of the project. */
+  /** The real path of the project root. */
   readonly root: string;
-  /** Has the outputs at their places, and links to all else in `root`. */
+  /** A directory laid out like `root`, containing the build outputs and links to everything else. */
   readonly mirror: string;
-  /** The files and folders that replace those of the project, relative to `root`. One that `mirror` lacks is hidden. */
+  /** The files and folders that override the project's, relative to `root`. Any missing from `mirror` are hidden. */
   readonly outputs: readonly string[];
-  /** The databases of SQLite among them and in them. */
+  /** The SQLite databases in the outputs. */
   readonly databases: readonly string[];
 }
 
-/** All that this thread has used. */
+/** The overlays that this thread has used, keyed by mirror directory. */
 const overlays = projectMap<string, BuildOverlay>();
 
 export function overlayOf(build: BuildOutputs): BuildOverlay {
@@ -30,13 +30,13 @@ export function overlayOf(build: BuildOutputs): BuildOverlay {
   return overlays.get(build.mirror)!;
 }
 
-/** Returns the place in its project of an output of any build. Leaves any other path as it is. */
+/** Maps a build output to the corresponding path in its project. Other paths are returned unchanged. */
 export function toProjectPath(file: string): string {
   for (const { root, mirror } of overlays.values()) if (isInside(file, mirror)) return root + file.slice(mirror.length);
   return file;
 }
 
-/** Returns the folders that lead to the outputs, from `.` downward. */
+/** Returns the ancestor folders of all outputs, from `.` downward. */
 export function foldersAboveOutputs({ outputs }: Pick<BuildOutputs, 'outputs'>): Set<string> {
   return new Set(['.', ...outputs.flatMap(foldersAbove)]);
 }
@@ -59,12 +59,12 @@ export class BuildOverlay {
     this.#folders = foldersAboveOutputs(build);
   }
 
-  /** Returns the path from which both the outputs and the files of the project are in reach. */
+  /** Maps a project path into the mirror, where both build outputs and project files can be resolved. */
   toMirror(file: string): string {
     return this.#isOfProject(file) ? this.mirror + file.slice(this.root.length) : file;
   }
 
-  /** Returns the path that has the content. A source keeps its own path, so that reports and debuggers name it. */
+  /** Returns the path to read a file from. Source files keep their own paths, so reports and debuggers show them. */
   toContent(file: string): string {
     if (!this.#isOfProject(file)) return file;
     const name = path.posix.relative(this.root, file) || '.';
@@ -72,7 +72,7 @@ export class BuildOverlay {
     return isBuilt ? this.toMirror(file) : file;
   }
 
-  /** The cache may be inside of the project. */
+  /** Whether a file is in the project. This excludes the mirror, since the cache can be inside the project. */
   #isOfProject(file: string): boolean {
     return isInside(file, this.root) && !isInside(file, this.mirror);
   }

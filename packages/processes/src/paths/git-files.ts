@@ -1,4 +1,4 @@
-/** Asks git about the files of a project. A thread asks each question once. Call these outside of guests. */
+/** Queries git about a project's files, caching the results per thread. Call these functions outside of guests. */
 import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path/posix';
@@ -7,17 +7,17 @@ import { withoutGuards } from '@barksim/sim-core/internal';
 import { projectMap } from '../current-project.ts';
 import { toHostPath } from './paths.ts';
 
-/** A git hook gets these variables, and they are only right in its own directory. */
+/** Unsets the variables that git passes to hooks, which are only valid in the hook's own directory. */
 const WITHOUT_HOOK_VARIABLES = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
-/** Unlike a list of the other files, this one stays right when `init` adds files. */
+/** Lists ignored files. Unlike a list of all the other files, this stays valid when `init` adds files. */
 const ONLY_IGNORED = ['--others', '--ignored', '--directory'];
 
 const listings = projectMap<string, ReadonlySet<string> | undefined>();
 const standings = projectMap<string, Standing>();
 
 /**
- * Returns the output of `git ls-files`, relative to `directory`. Undefined without git or a repository.
- * Throws ContractError if git cannot read the repository, such as another user's in a CI container.
+ * Returns the output of `git ls-files`, relative to `directory`, or undefined if git or a repository is missing. Throws
+ * ContractError if git can't read the repository, for example because another user owns it in a CI container.
  */
 export function listGitFiles(directory: string, ...args: readonly string[]): ReadonlySet<string> | undefined {
   const key = [directory, ...args].join('\0');
@@ -30,7 +30,7 @@ export function listGitFiles(directory: string, ...args: readonly string[]): Rea
 }
 
 function runListing(directory: string, args: readonly string[]): SpawnSyncReturns<string> {
-  // The settings of a repository can name a program as its monitor, which git would run.
+  // Disable fsmonitor, because a repository's config could use it to make git run an arbitrary program.
   const command = ['-c', 'core.fsmonitor=', 'ls-files', '-z', '--exclude-standard', '--exclude=node_modules', ...args];
   return withoutGuards(() => {
     const env = { ...process.env, ...WITHOUT_HOOK_VARIABLES };
@@ -38,14 +38,14 @@ function runListing(directory: string, args: readonly string[]): SpawnSyncReturn
   });
 }
 
-/** Some options fail inside an ignored folder. A plain listing fails only if git cannot read the repository. */
+/** Throws if git can't read the repository. Uses a plain listing, because some options also fail in ignored folders. */
 function checkRepository(directory: string): void {
   const { status, error, stderr } = runListing(directory, []);
   if (status === 0 || error !== undefined) return;
   throw new ContractError(`git cannot list your project's files: ${stderr.trim().replaceAll(/\s+/g, ' ')}`);
 }
 
-/** Returns the top of the nearest repository. In a submodule or a worktree, `.git` is a file. */
+/** Returns the root of the nearest repository. In a submodule or a worktree, `.git` is a file. */
 export function findRepository(directory: string): string | undefined {
   const git = toHostPath(path.join(directory, '.git'));
   if (fs.existsSync(git) && (fs.statSync(git).isFile() || fs.existsSync(`${git}/objects`))) return directory;
@@ -53,12 +53,14 @@ export function findRepository(directory: string): string | undefined {
   return parent === directory ? undefined : findRepository(parent);
 }
 
-/** Returns the absolute paths of the ignored files and folders, without those of submodules. */
+/** Returns the absolute paths of the ignored files and folders, excluding those in submodules. */
 export function listIgnored(directory: string): string[] {
   return Array.from(listGitFiles(directory, ...ONLY_IGNORED) ?? [], (name) => path.resolve(directory, name));
 }
 
-/** Returns the absolute paths of the outermost folders without files, except in ignored folders and submodules. */
+/**
+ * Returns the absolute paths of the outermost folders that contain no files, skipping ignored folders and submodules.
+ */
 export function listEmptyFolders(directory: string): string[] {
   const search = (folder: string): string[] => {
     if (isEmptyFolder(folder)) return [folder];
@@ -75,10 +77,10 @@ export function listEmptyFolders(directory: string): string[] {
   return untracked.filter((name) => name.endsWith('/')).flatMap((name) => search(path.resolve(directory, name)));
 }
 
-/** `ignored`: a fresh checkout lacks the file. `unknown`: there is no repository, or it ignores the whole project. */
+/** `ignored`: a fresh checkout wouldn't have the file. `unknown`: there's no repository, or it ignores the project. */
 type Standing = 'kept' | 'ignored' | 'unknown';
 
-/** Takes the POSIX paths of a file, and of the project folder that contains it. */
+/** Returns how git treats `file`, which is inside the `project` folder. Both are POSIX paths. */
 export function standingOf(file: string, project: string): Standing {
   const key = `${file}\0${project}`;
   if (!standings.has(key)) standings.set(key, findStanding(file, project));
@@ -96,7 +98,7 @@ function findStanding(file: string, project: string): Standing {
   return ignored.has(name) || ignored.has(`${name}/`) || isEmptyFolder(file) ? 'ignored' : 'kept';
 }
 
-/** Git doesn't store folders without files. */
+/** Whether this is a folder with no files at any depth. Git doesn't store such folders. */
 function isEmptyFolder(file: string): boolean {
   const host = toHostPath(file);
   try {

@@ -1,13 +1,13 @@
-/** Translates between real paths and those inside the simulation. */
+/** Translates between real and simulated paths. */
 import { toProjectPath, type BuildOverlay } from './build-overlay.ts';
 import { isInside, toHostPath, toSimulatedPath } from './paths.ts';
 
-/** Far more than the modules of a project. */
+/** Far more than the number of modules in a project. */
 const MAX_REMEMBERED_PATHS = 50_000;
 
 export type Mount = readonly [real: string, inside: string];
 
-/** Remembers the paths of modules, because each life needs them again. */
+/** A mount table. It caches module paths, because they're needed again every time a process starts. */
 export class Mounts {
   readonly all: readonly Mount[];
   readonly overlay: BuildOverlay | undefined;

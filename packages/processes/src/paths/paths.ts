@@ -2,14 +2,14 @@ import type { PathLike } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Whether the argument is a path. Node's own functions throw the right error for all others. */
+/** Whether the argument is a path. Node's own functions throw the right error for anything else. */
 export function isPath(name: unknown): name is PathLike {
   return typeof name === 'string' || name instanceof URL || name instanceof Uint8Array;
 }
 
 /**
- * Simulated paths are POSIX on every host. Converts a path of Windows, which may also come from Node's own `fs`:
- * `C:\app\main.js` becomes `/C:/app/main.js`, as in its URL.
+ * Converts a Windows path, including one from Node's own `fs`, to a simulated path. Simulated paths are POSIX on every
+ * platform, so `C:\app\main.js` becomes `/C:/app/main.js`, as in its file URL.
  */
 export function toSimulatedPath(file: string, host: path.PlatformPath = path): string {
   if (host.sep === '/') return file;
@@ -19,20 +19,20 @@ export function toSimulatedPath(file: string, host: path.PlatformPath = path): s
     .replace(/^[a-z]:/i, '/$&');
 }
 
-/** Undoes `toSimulatedPath` for the real files that a program can read. Leaves all other texts as they are. */
+/** Undoes `toSimulatedPath` for the real files that a program can read. Other strings are returned unchanged. */
 export function toHostPath(file: string, host: path.PlatformPath = path): string {
   return host.sep !== '/' && /^\/[a-z]:(?:\/|$)/i.test(file)
     ? host.normalize(`${file.slice(1, 3)}/${file.slice(4)}`)
     : file;
 }
 
-/** Returns the simulated path. */
+/** Converts a string, URL or buffer to a simulated path. */
 export function textOf(name: PathLike | Uint8Array): string {
   if (name instanceof URL) return toSimulatedPath(fileURLToPath(name));
   return toSimulatedPath(typeof name === 'string' ? name : Buffer.from(name as Uint8Array).toString());
 }
 
-/** Whether `file` is the directory, or anything in it. */
+/** Whether `file` is `directory` itself or anything inside it. */
 export function isInside(file: string, directory: string): boolean {
   if (!file.startsWith(directory)) return false;
   return file.length === directory.length || file[directory.length] === '/' || directory === '/';

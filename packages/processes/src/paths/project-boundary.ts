@@ -1,4 +1,4 @@
-/** Keeps a program from loading a file of the real machine by its absolute path, such as `/etc/app/config.json`. */
+/** Stops a program from loading real files outside its project by absolute path, such as `/etc/app/config.json`. */
 import fs from 'node:fs';
 import path from 'node:path';
 
@@ -10,7 +10,7 @@ export function findProjectRoot(file: string): string | undefined {
   return root;
 }
 
-/** Whether both files are in one repository or workspace. True if the importer is in none. */
+/** Whether `file` is in the importer's repository or workspace, or in a dependency. True if there is no project. */
 export function isInSameProject(file: string, importer: string): boolean {
   const root = findProjectRoot(importer);
   return root === undefined || file.startsWith(root + path.sep) || file.split(path.sep).includes('node_modules');

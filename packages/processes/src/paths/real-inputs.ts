@@ -1,6 +1,8 @@
-/** Records what processes read from the real machine, so that a cache can tell whether a run would still be the same. */
+/**
+ * Records what processes read from the real machine, so that a cache can tell whether a run would still be the same.
+ */
 
-/** All paths are real ones. `input-digest.ts` reads each kind again. */
+/** Something that a run read, identified by real paths. `input-digest.ts` knows how to reread each kind. */
 export type RealInput =
   | readonly [kind: 'module' | 'status' | 'stamp' | 'bytes' | 'names' | 'target', file: string]
   | readonly [kind: 'standing', file: string, project: string]
@@ -12,7 +14,7 @@ export function noteInput(...input: RealInput): void {
   collected?.set(input.join('\0'), input);
 }
 
-/** Calls `body`, and returns its result with the inputs of all processes that have run meanwhile. */
+/** Calls `body` and returns its result, along with everything that processes read during the call. */
 export function recordInputs<Result>(body: () => Result): [Result, RealInput[]] {
   const inputs = (collected = new Map());
   try {

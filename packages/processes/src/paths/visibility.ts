@@ -1,4 +1,4 @@
-/** Decides which real files a process or a build sees: those of a fresh checkout, and the declared ones. */
+/** Decides which real files a process or build can see: the files in a fresh checkout, plus any declared files. */
 import fs from 'node:fs';
 import path from 'node:path/posix';
 import { standingOf } from './git-files.ts';
@@ -6,21 +6,21 @@ import { isInside, toHostPath, toSimulatedPath } from './paths.ts';
 import { noteInput } from './real-inputs.ts';
 
 /**
- * Settings of one machine, which may have secrets. Templates such as `.env.example` have none. `is_hidden` in the
- * supervisor of real servers has the same rule.
+ * Matches machine-local settings files, which might contain secrets, but not templates such as `.env.example`. The
+ * supervisor for real servers applies the same rule in `is_hidden`.
  */
 export const HIDDEN_SETTINGS = /(?:^|\/)(?:\.env(?!\.(?:example|sample|template)$)(?:\.[^/]*)?|\.envrc|\.npmrc)$/;
 export const INSTALLED = /\/node_modules(?:\/|$)/;
 
-/** All paths are absolute POSIX paths. Use it outside of guests. */
+/** A filter for real files, which takes absolute POSIX paths. Use it outside of guests. */
 export class Visibility {
   readonly #folders: readonly string[];
   readonly #declared: readonly string[];
   readonly #isLocal: (file: string) => boolean;
 
   /**
-   * Git decides in `folders`, which start with the innermost. `isLocal` decides where git can't, and for the ignored
-   * files in a declared folder.
+   * Inside `folders` (listed innermost first), git decides which files are visible. `isLocal` is the fallback where git
+   * can't decide, and for ignored files in a declared folder.
    */
   constructor(
     folders: readonly string[],
@@ -33,7 +33,7 @@ export class Visibility {
     this.#isLocal = isLocal;
   }
 
-  /** Does not follow symbolic links. */
+  /** Whether `file` is hidden. Doesn't follow symbolic links. */
   hides(file: string): boolean {
     if (INSTALLED.test(file) || [...this.#folders, ...this.#declared].some((each) => isInside(each, file)))
       return false;

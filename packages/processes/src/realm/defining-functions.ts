@@ -1,24 +1,24 @@
-/** Watches `defineProperty` and its relatives, so that the changes of a process to shared objects can be undone. */
+/** Intercepts `defineProperty` and related functions, so that a process's changes to shared objects can be undone. */
 import { notSimulated } from '../errors/not-simulated.ts';
 import { noteRedefinition } from '../isolation/own-changes.ts';
 import type { SharedObject } from '../isolation/shared-object.ts';
 
-// Taken before a process can replace them.
+// Captured before a process can replace them.
 const { apply, getOwnPropertyDescriptor, ownKeys } = Reflect;
 const { create } = Object;
 
-/** Returns a descriptor for a property that can be removed again. */
+/** Makes a descriptor configurable, so that the property can be removed later. */
 function removable({ object }: SharedObject, key: PropertyKey, property: object): object {
   if (getOwnPropertyDescriptor(object, key)?.configurable === false) return property;
   return create(property, { configurable: { __proto__: null, value: true } as PropertyDescriptor }) as object;
 }
 
-/** Wraps a function that defines properties. `adapt` changes its arguments if it gets a shared object. */
+/** Wraps a function that defines properties. `adapt` adjusts the arguments when the target is a shared object. */
 function defining(original: Function, adapt?: (shared: SharedObject, args: any[]) => void): Function {
   return new Proxy(original, {
     __proto__: null,
     apply(target, self: unknown, args: any[]): unknown {
-      // The methods of `Object.prototype` change `this`, and need no adapting.
+      // `Object.prototype` methods operate on `this`, and don't have an `adapt` function.
       const shared = noteRedefinition(adapt === undefined ? self : args[0]);
       if (shared !== undefined) adapt?.(shared, args);
       return apply(target, self, args);
@@ -45,7 +45,7 @@ function refusing(original: Function): Function {
 
 const legacy = Object.prototype as Record<string, Function>;
 
-/** The functions that can make a change permanent, or that a comparison of values does not notice. By owner. */
+/** Wrappers, grouped by owner, for functions whose changes could be permanent or invisible to a value comparison. */
 export const DEFINING_FUNCTIONS = [
   [
     Object,

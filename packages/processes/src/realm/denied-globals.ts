@@ -1,4 +1,4 @@
-/** Hides the globals that the table in `confinement/` refuses or lacks. */
+/** Hides the globals that the table in `confinement/` denies or doesn't list. */
 import { findDenials, namesIn, refusalOf } from '../confinement/classification.ts';
 import { GLOBALS } from '../confinement/globals.ts';
 import { findCurrentGlobals } from '../guest/current-guest.ts';
@@ -24,7 +24,7 @@ export function denyGlobals(): () => void {
   };
 }
 
-/** Returns the original property. The checks of a scenario still get the globals that the scenario or a test has added. */
+/** Hides a global and returns its descriptor. Checks can still see globals that the scenario or a test added. */
 function hide(name: string, refusal: unknown): PropertyDescriptor {
   const original = Object.getOwnPropertyDescriptor(globalThis, name)!;
   const get = (): unknown => {

@@ -1,6 +1,6 @@
 /**
- * Replaces the clocks, timers and randomness of this realm during a run. The replacements answer for the process whose
- * code is running. They affect its packages and Node's own library too.
+ * Replaces this realm's clocks, timers and randomness during a run. The replacements act on behalf of whichever process
+ * is running, and also apply to its dependencies and to Node's own library.
  */
 import { Console } from 'node:console';
 import { webcrypto } from 'node:crypto';
@@ -55,7 +55,7 @@ import { endDiagnosis, startDiagnosis } from './suspects.ts';
 
 const realQueueMicrotask = queueMicrotask;
 
-/** Like `queueMicrotask`. An error ends the process that queued the microtask. */
+/** Like `queueMicrotask`, but an error only affects the process that queued the microtask. */
 function queueGuestMicrotask(callback: () => void): void {
   const guest = currentGuest();
   guest.busyLoops.countTurn('microtasks');
@@ -68,12 +68,12 @@ function queueGuestMicrotask(callback: () => void): void {
   });
 }
 
-/** Memory that is not cleared has the data of earlier runs. */
+/** Makes an allocator zero its buffers, because uninitialized memory contains data from earlier runs. */
 function clearing(allocate: (size: number) => Buffer): typeof allocate {
   return (size) => allocate(size).fill(0);
 }
 
-/** `path.resolve` uses it. */
+/** Replaces the real `process.cwd`, which `path.resolve` calls. */
 function cwd(): string {
   return findCurrentGuest()?.workingDirectory ?? WORKING_DIRECTORY;
 }
@@ -109,15 +109,15 @@ const REPLACEMENTS: readonly (readonly [owner: object, values: Readonly<Record<s
   [fs, { close: withoutGracefulFs(fs.close), closeSync: withoutGracefulFs(fs.closeSync) }],
 ];
 
-/** graceful-fs makes these functions read the clock, which changes a run. A test may load it before or after barksim. */
+/** Unwraps graceful-fs's patch, which reads the clock. Otherwise, runs would depend on when a test loaded it. */
 function withoutGracefulFs(close: Function): Function {
   return Reflect.get(close, Symbol.for('graceful-fs.previous')) ?? close;
 }
 
-/** Undefined until the first run, because Node.js takes long to load its languages. */
+/** Created on the first run, because Node.js is slow to load its locale data. */
 let allReplacements: readonly Property[] | undefined;
 
-// Taken before a test can install fake timers.
+// Captured before a test can install fake timers.
 const LANGUAGE_CLOCKS = languageClocks(globalThis);
 const FIXED_REPLACEMENTS = REPLACEMENTS.flatMap(([owner, members]) => valueProperties(owner, members));
 
@@ -131,10 +131,10 @@ export function collectReplacements(): Property[] {
   ];
 }
 
-/** The checks of a scenario cannot use these globals. Node's own would connect after the run. */
+/** Globals that a scenario's checks can't use. Node's own versions would open real connections after the run. */
 const NETWORK_GLOBALS: ReadonlySet<string> = new Set(['fetch', 'EventSource', 'WebSocket']);
 
-/** Returns the objects that all processes get from simulated modules and globals, by name. */
+/** Returns the objects from simulated modules and globals that all processes share, keyed by name. */
 function listSimulatedObjects(): Record<string, object> {
   allReplacements ??= collectReplacements();
   const globals = allReplacements.flatMap(([owner, key, { value }]) => (owner === globalThis ? [[key, value]] : []));
@@ -152,7 +152,7 @@ function listSimulatedObjects(): Record<string, object> {
   };
 }
 
-/** Undefined until the first run, because the list loads all of Node's classes. */
+/** Created on the first run, because building the list loads all of Node's classes. */
 let sharedObjects: SharedObjects | undefined;
 
 interface Replaced {
@@ -174,7 +174,7 @@ function setTimeZone(zone: string | undefined): void {
   else env['TZ'] = zone;
 }
 
-/** Grows step by step, so that `remove` also works after a terminated `install`. */
+/** Recorded one property at a time, so that `remove` works even if `install` was interrupted. */
 let replaced: Replaced[] = [];
 let showBarksimFrames: (() => void) | undefined;
 let allowGlobals: (() => void) | undefined;
@@ -182,15 +182,15 @@ let allowGlobals: (() => void) | undefined;
 function replace(owner: object, key: string, replacement: PropertyDescriptor): void {
   const original = Object.getOwnPropertyDescriptor(owner, key);
   replaced.push({ owner, key, original });
-  // Other attributes would make `Math` a slow object.
+  // Changing the attributes would make V8 deoptimize `Math`.
   Object.defineProperty(owner, key, { configurable: true, enumerable: original?.enumerable ?? true, ...replacement });
 }
 
-/** Each process has its own value of this global. Other code gets the real one. */
+/** Gives each process its own value for a global. Code outside of processes sees the real value. */
 function replaceOwnGlobal(name: string): void {
   const original = Object.getOwnPropertyDescriptor(globalThis, name);
   let real: PropertyDescriptor = NETWORK_GLOBALS.has(name)
-    ? { value: notSimulated(`${name} in a check of the scenario`, 'send the request from a process') }
+    ? { value: notSimulated(`${name} in a scenario's check`, 'send the request from a process') }
     : (original ?? {});
   const accessors = {
     get(): unknown {
@@ -198,7 +198,7 @@ function replaceOwnGlobal(name: string): void {
       if (globals !== undefined) return globals[name];
       if (real.get !== undefined) {
         real = { value: real.get.call(globalThis) };
-        // Some getters of Node.js replace themselves.
+        // Some of Node's getters replace themselves.
         Object.defineProperty(globalThis, name, accessors);
       }
       return real.value;
@@ -254,7 +254,7 @@ export const processRealm: Realm = {
     for (const [owner, key, property] of allReplacements) replace(owner, key, property);
     for (const name of OWN_GLOBALS) replaceOwnGlobal(name);
     if (hasMarks()) replace(Function.prototype, 'toString', { value: textWithoutCounters });
-    // Test runners have listeners of their own, which would report the errors of processes as failures of the test.
+    // Remove the test runner's listeners, which would report errors in simulated processes as test failures.
     otherListeners = ['unhandledRejection', 'uncaughtException'].map((event) => [
       event,
       process.listeners(event as any),
@@ -264,7 +264,7 @@ export const processRealm: Realm = {
     process.on('uncaughtException', onException);
     watchPromises(onPromise);
     startIsolation(sharedObjects);
-    // barksim may leave the realm in the middle of an event, for example for a trace sink or to start a thread.
+    // Reapply the process's changes if barksim left the realm mid-event, such as to write a trace or start a thread.
     findGuestOnStack()?.changes.show();
   },
 
@@ -288,6 +288,7 @@ export const processRealm: Realm = {
       process.removeAllListeners(event);
       for (const listener of listeners) process.on(event, listener as () => void);
     }
-    [replaced, otherListeners] = [[], []];
+    replaced = [];
+    otherListeners = [];
   },
 };

@@ -1,6 +1,6 @@
 /**
- * Finds what may make two runs of a seed differ: calls whose results do not follow from the seed, and changes that
- * `own-changes.ts` does not undo. Only `--verify` uses this, because it slows runs down.
+ * Finds possible sources of nondeterminism: calls whose results aren't determined by the seed, and changes that
+ * `own-changes.ts` doesn't undo. Only `--verify` uses this, because it slows runs down.
  */
 import asyncHooks from 'node:async_hooks';
 import { findCurrentGuest } from '../guest/current-guest.ts';
@@ -20,7 +20,7 @@ const CALLS: readonly SuspectCalls[] = [
     module: 'async_hooks',
     owner: asyncHooks,
     names: ['executionAsyncId', 'triggerAsyncId'],
-    why: 'returns numbers that continue from earlier runs',
+    why: 'returns ids that depend on earlier runs',
   },
   {
     module: 'url',
@@ -39,7 +39,7 @@ function watch({ module, owner, names, why }: SuspectCalls): void {
     const watched: unknown = new Proxy(original.value as (...args: unknown[]) => unknown, {
       apply(target, self, args) {
         const place = findCurrentGuest() === null ? undefined : locateCall(currentStack());
-        if (place !== undefined) found.add(`${name} of node:${module} ${why} (${place})`);
+        if (place !== undefined) found.add(`${name} from node:${module} ${why} (${place})`);
         return Reflect.apply(target, self, args);
       },
     });
@@ -50,7 +50,7 @@ function watch({ module, owner, names, why }: SuspectCalls): void {
 
 let everything: SharedObjects | undefined;
 
-/** `simulated` has the objects of barksim that all processes get. */
+/** Starts watching for nondeterminism. `simulated` contains the objects that barksim provides to all processes. */
 export function startDiagnosis(simulated: Readonly<Record<string, object>>): void {
   everything ??= new SharedObjects(simulated, true);
   for (const shared of everything.all) if (!shared.isUnchangedInDetail()) shared.takeSnapshot();
@@ -62,11 +62,11 @@ function findSharedChanges(): string[] {
     const keys = shared.isUnchangedInDetail()
       ? []
       : shared.findChangedKeys().filter((key) => !shared.isLoadedLazily(key));
-    return keys.map((key) => `all processes and runs share the change of ${describeProperty(shared, key)}`);
+    return keys.map((key) => `all processes and runs share the change to ${describeProperty(shared, key)}`);
   });
 }
 
-/** Returns a sentence for each place in the code. */
+/** Stops watching and returns a description of each suspicious call or change. */
 export function endDiagnosis(): string[] {
   for (const undo of restore) undo();
   restore = [];

@@ -1,6 +1,6 @@
 /**
- * Takes the place of the native addon of better-sqlite3. The JavaScript of that package runs as it is, and has checked
- * the arguments of the class `Database`.
+ * Replaces better-sqlite3's native addon. The package's JavaScript runs unchanged, and validates arguments before they
+ * reach the `Database` class here.
  */
 import { notSimulated } from '../errors/not-simulated.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -25,7 +25,7 @@ type DatabaseArguments = [
   descriptor?: number | null,
 ];
 
-/** `safeIntegers` is 2 for the default of the database. */
+/** Describes a user-defined function. A `safeIntegers` value of 2 means the database's default. */
 type FunctionArguments = [
   name: string,
   count: number,
@@ -51,10 +51,12 @@ export function createSqliteAddon(guest: Guest): object {
 
     constructor(...[path, name, isInMemory, isReadOnly, mustExist, timeoutMillis, ...rest]: DatabaseArguments) {
       const [log, content, descriptor] = rest;
-      if (typeof descriptor === 'number') notSimulated('the option fd of a database', 'open it by its name')();
-      [this.name, this.memory, this.readonly] = [name, isInMemory, isReadOnly];
+      if (typeof descriptor === 'number') notSimulated('the fd database option', 'open the database by name')();
+      this.name = name;
+      this.memory = isInMemory;
+      this.readonly = isReadOnly;
       const forWriting = code.OPEN_READWRITE | (mustExist ? 0 : code.OPEN_CREATE);
-      // The build for WebAssembly would take `file:` for a URI.
+      // The WebAssembly build would treat a `file:` prefix as a URI.
       const connection = connect(path.replace(/^file:/, './$&'), isReadOnly ? code.OPEN_READONLY : forWriting);
       connection.setBusyTimeout(timeoutMillis);
       connection.configure(code.DBCONFIG_ENABLE_FKEY, true);
@@ -149,16 +151,16 @@ export function createSqliteAddon(guest: Guest): object {
     }
 
     table(): never {
-      return notSimulated('a virtual table of SQLite in JavaScript')();
+      return notSimulated('a SQLite virtual table written in JavaScript')();
     }
 
     loadExtension(): never {
-      return notSimulated('an extension of SQLite')();
+      return notSimulated('a SQLite extension')();
     }
   }
 
   const setErrorConstructor = (given: ErrorClass): void => void (SqliteError = given);
-  // Version 13 has renamed the function.
+  // Version 13 renamed `setErrorConstructor` to `initialize`.
   return { Database, setErrorConstructor, initialize: setErrorConstructor };
 }
 

@@ -1,4 +1,4 @@
-/** The statements of `addon-database.ts`. Programs use them directly. */
+/** Prepared statements for `addon-database.ts`. Programs use them directly, without a better-sqlite3 wrapper. */
 import type { SqliteValue } from '../guest/guest-listener.ts';
 import type { Connection } from './connection.ts';
 import type { Column, Statement } from './statement.ts';
@@ -8,16 +8,16 @@ import { toSqlValue } from './values.ts';
 export interface DatabaseState {
   readonly connection: Connection;
   readonly log: ((sql: string) => void) | null;
-  /** Whether a statement is running, so that the caller is a function in SQL. */
+  /** Whether a statement is running, which means that any call comes from a user-defined SQL function. */
   isBusy: boolean;
-  /** The number of iterations that have not ended. */
+  /** The number of open iterators. */
   iteratorCount: number;
-  /** Allows writes during an iteration. */
+  /** Whether writes are allowed while an iterator is open. */
   isUnsafe: boolean;
   hasSafeIntegers: boolean;
 }
 
-/** Returns the connection, or throws if it cannot be used in this way now. */
+/** Returns the connection, or throws if it's closed or too busy for the given `use`. */
 export function checkUsable(state: DatabaseState, use: 'read' | 'write' | 'exclusive'): Connection {
   if (!state.connection.isOpen) throw new TypeError('The database connection is not open');
   const allowsIterators = use === 'read' || (use === 'write' && state.isUnsafe);
@@ -26,7 +26,7 @@ export function checkUsable(state: DatabaseState, use: 'read' | 'write' | 'exclu
   return state.connection;
 }
 
-/** Reads the arguments of a method that turns something on by default. */
+/** Parses a toggle method's optional boolean argument, which defaults to true. */
 export function readSwitch(args: readonly unknown[]): boolean {
   if (args.length > 0 && typeof args[0] !== 'boolean') throw new TypeError('Expected first argument to be a boolean');
   return args[0] !== false;
@@ -209,7 +209,7 @@ export class AddonStatement {
   }
 }
 
-/** Values, and arrays of values, fill the anonymous parameters in order. One plain object has the named ones. */
+/** Binds values and arrays of values to the anonymous parameters in order, and one plain object to the named ones. */
 function bindAll(statement: Statement, args: readonly unknown[]): void {
   const isNamed = (value: unknown): boolean =>
     typeof value === 'object' && value !== null && !Array.isArray(value) && !ArrayBuffer.isView(value);

@@ -13,7 +13,7 @@ export class Backup {
   readonly #target: Connection;
   readonly #handle: Pointer;
 
-  /** Takes over `target`, and closes it at the end. */
+  /** Takes ownership of `target` and closes it when the backup ends. */
   constructor(source: Connection, sourceSchema: string, target: Connection, targetSchema: string) {
     const { wasm } = source;
     this.#target = target;
@@ -28,7 +28,7 @@ export class Backup {
     }
   }
 
-  /** Copies at most this number of pages. A lock on either database delays the copy. */
+  /** Copies up to `pages` pages. A lock on either database delays the copy. */
   transfer(pages: number): Progress {
     const { c } = this.#target.wasm;
     const status: number = c.sqlite3_backup_step(this.#handle, pages);

@@ -1,4 +1,4 @@
-/** Constants of the C interface of SQLite, without the prefix `SQLITE_`. See https://sqlite.org/c3ref/constlist.html. */
+/** Constants from SQLite's C API, without the `SQLITE_` prefix. See https://sqlite.org/c3ref/constlist.html. */
 export const OK = 0;
 export const BUSY = 5;
 export const LOCKED = 6;

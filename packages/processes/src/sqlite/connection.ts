@@ -1,4 +1,4 @@
-/** A connection to a database on the simulated disk. The interfaces of `node:sqlite` and of packages are built on it. */
+/** A connection to a database on the simulated disk. `node:sqlite` and the third-party drivers are built on it. */
 import type { DatabaseListener } from '../guest/guest-listener.ts';
 import type { GuestMachine } from '../guest/guest-machine.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -10,11 +10,11 @@ import { VirtualFileSystem, type OpenFile } from './virtual-file-system.ts';
 interface Library {
   readonly wasm: SqliteWasm;
   readonly system: VirtualFileSystem;
-  /** The connections to databases in memory. */
+  /** The connections to in-memory databases. */
   readonly inMemory: Map<Connection, Guest>;
 }
 
-/** The processes of a machine share one instance, so that they see the locks of each other. */
+/** All processes on a machine share one SQLite instance, so that they see each other's locks. */
 const libraries = new WeakMap<GuestMachine, Library>();
 
 export function libraryOf({ machine }: Guest): Library {
@@ -25,7 +25,7 @@ export function libraryOf({ machine }: Guest): Library {
   return libraries.get(machine)!;
 }
 
-/** Returns the open connections of a machine to databases in memory. */
+/** Returns a machine's open connections to in-memory databases. */
 export function listInMemory(machine: GuestMachine): Connection[] {
   return [...(libraries.get(machine)?.inMemory ?? [])].flatMap(([connection, { isDead }]) =>
     connection.isOpen && !isDead ? connection : [],
@@ -38,18 +38,18 @@ export function nameOfResult(guest: Guest, resultCode: number): string {
   return codes.find(([, value]) => value === resultCode)?.[0] ?? `UNKNOWN_SQLITE_ERROR_${resultCode}`;
 }
 
-/** Gives a new connection SQLite's usual defaults, where the WebAssembly build has others. A driver may change them. */
+/** Restores SQLite's usual defaults where the WebAssembly build differs. Drivers can still override them. */
 export function applyNativeDefaults(wasm: SqliteWasm, handle: Pointer): void {
   for (const option of code.DBCONFIG_DOUBLE_QUOTES) wasm.c['sqlite3__wasm_db_config_ip'](handle, option, 1, 0);
   wasm.withCopy('PRAGMA page_size = 4096', (sql) => wasm.c.sqlite3_exec(handle, sql, 0, 0, 0));
 }
 
 export interface ConnectionOptions {
-  /** The flags `OPEN_*`. */
+  /** A combination of `OPEN_*` flags. */
   readonly flags: number;
-  /** Returns the error that the program gets for an extended result code. */
+  /** Creates the driver's error object for an extended result code. */
   createError(resultCode: number, message: string): Error;
-  /** The default of `PRAGMA synchronous` with a write-ahead log, if it is not `FULL`. */
+  /** The default for `PRAGMA synchronous` in WAL mode, if it isn't `FULL`. */
   readonly walSynchronous?: 'NORMAL';
 }
 
@@ -58,21 +58,23 @@ const NO_WAIT = ' (barksim does not wait for the busy timeout: another process o
 
 export class Connection {
   readonly wasm: SqliteWasm;
-  /** The `sqlite3`. */
+  /** The `sqlite3*` handle. */
   readonly handle: Pointer;
-  /** The statements that are not finalized. */
+  /** The statements that haven't been finalized. */
   readonly statements = new Set<Statement>();
   isOpen = true;
-  /** Not set for the statements of barksim itself. */
+  /** Observes the program's statements. It's unset while barksim runs its own. */
   listener: DatabaseListener | undefined = undefined;
   readonly #system: VirtualFileSystem;
   readonly #options: ConnectionOptions;
-  /** Undefined for a database in memory. */
+  /** The database file, or undefined for an in-memory database. */
   readonly #mainFile: OpenFile | undefined;
 
   constructor(guest: Guest, name: string, options: ConnectionOptions) {
     const { wasm, system, inMemory } = libraryOf(guest);
-    [this.wasm, this.#system, this.#options] = [wasm, system, options];
+    this.wasm = wasm;
+    this.#system = system;
+    this.#options = options;
     const [status, handle] = wasm.withResults((result) => [
       wasm.withCopy(name, (at) => wasm.c.sqlite3_open_v2(at, result, options.flags, 0)),
       wasm.readInteger(result),
@@ -89,7 +91,7 @@ export class Connection {
     this.listener = guest.listener.onDatabaseOpen?.(this, name);
   }
 
-  /** Throws if the result code of a call is an error, or if JavaScript has thrown during the call. */
+  /** Throws if `status` is an error code, or if a JavaScript callback threw during the call. */
   check(status: number): number {
     const { wasm, handle } = this;
     const { hasSkippedSleep } = this.#system;
@@ -102,7 +104,7 @@ export class Connection {
     const wouldWait =
       hasSkippedSleep && (status & 0xff) === code.BUSY && this.#mainFile?.locks.isHeldElsewhere === true;
     const error = this.#options.createError(isLast ? last : status, wouldWait ? message + NO_WAIT : message);
-    // A process may end with an error that a fault of the disk has caused.
+    // Attach the disk fault as the cause, because a process is allowed to exit with such an error.
     if (SYSTEM_FAILURES.includes(status & 0xff) && this.#system.lastFault !== undefined)
       Object.defineProperty(error, 'cause', { value: this.#system.lastFault, configurable: true, writable: true });
     this.#system.lastFault = undefined;
@@ -113,7 +115,7 @@ export class Connection {
     return this.wasm.c.sqlite3_get_autocommit(this.handle) === 0;
   }
 
-  /** The number of rows that the last writing statement has changed. */
+  /** The number of rows changed by the most recent write. */
   get changes(): bigint {
     return this.wasm.c.sqlite3_changes64(this.handle);
   }
@@ -126,13 +128,13 @@ export class Connection {
     return this.wasm.c.sqlite3_last_insert_rowid(this.handle);
   }
 
-  /** Returns null for a database in memory. */
+  /** Returns the path of a schema's database file, or null for an in-memory database. */
   findFileName(schema: string): string | null {
     const { wasm, handle } = this;
     return wasm.readOptionalText(wasm.withCopy(schema, (at) => wasm.c.sqlite3_db_filename(handle, at))) || null;
   }
 
-  /** Sets an option `DBCONFIG_*`. */
+  /** Sets a `DBCONFIG_*` option. */
   configure(option: number, isOn: boolean): void {
     this.check(this.wasm.c['sqlite3__wasm_db_config_ip'](this.handle, option, +isOn, 0));
   }
@@ -145,9 +147,10 @@ export class Connection {
     this.wasm.c.sqlite3_busy_timeout(this.handle, millis);
   }
 
-  /** Native builds have this default compiled in. */
+  /** Applies `walSynchronous` once the database is in WAL mode. Native builds have this default compiled in. */
   applyWalDefault(): void {
-    const [file, level] = [this.#mainFile, this.#options.walSynchronous];
+    const file = this.#mainFile;
+    const level = this.#options.walSynchronous;
     if (level === undefined || file?.locks.usesIndex !== true) return;
     if (file.hasSynchronousSetting || this.isInTransaction) return;
     file.hasSynchronousSetting = true;
@@ -160,7 +163,7 @@ export class Connection {
     }
   }
 
-  /** Compiles the first statement, if the text has one. Also returns the text after it. */
+  /** Compiles the first statement in `sql`, if any, and also returns the remaining SQL. */
   prepare(sql: string): { readonly statement: Statement | undefined; readonly rest: string } {
     return this.wasm.withCopy(sql, (at) => {
       const { statement, rest } = this.#prepareAt(at);
@@ -178,7 +181,7 @@ export class Connection {
     });
   }
 
-  /** Runs all statements of a text. `onStart` gets each one first. */
+  /** Runs every statement in `sql`, calling `onStart` before each one. */
   execute(sql: string, onStart?: (statement: Statement) => void): void {
     this.wasm.withCopy(sql, (start) => {
       for (let at = start; this.wasm.heap[at] !== 0;) {
@@ -209,15 +212,16 @@ export class Connection {
     });
   }
 
-  /** Replaces a database by one in memory, with these bytes. */
+  /** Replaces a database with an in-memory one loaded from `bytes`. */
   deserialize(schema: string, bytes: Uint8Array, isReadOnly: boolean): void {
     const { wasm, handle } = this;
-    const [at, length] = [wasm.copyIn(bytes), BigInt(bytes.length)];
+    const at = wasm.copyIn(bytes);
+    const length = BigInt(bytes.length);
     const flags = code.DESERIALIZE_FREEONCLOSE | (isReadOnly ? code.DESERIALIZE_READONLY : code.DESERIALIZE_RESIZEABLE);
     this.check(wasm.withCopy(schema, (name) => wasm.c.sqlite3_deserialize(handle, name, at, length, length, flags)));
   }
 
-  /** Also finalizes the statements. */
+  /** Finalizes all statements and closes the connection. */
   close(): void {
     for (const statement of this.statements) statement.finalize();
     this.isOpen = false;

@@ -1,8 +1,8 @@
-/** Runs SQL outside of any simulation. Node.js 20 has no SQLite of its own. */
+/** Runs SQL outside of a simulation. It uses the WebAssembly build because Node.js 20 doesn't include SQLite. */
 import { applyNativeDefaults } from './connection.ts';
 import { SqliteWasm } from './sqlite-wasm.ts';
 
-/** Returns the file of a new database after these scripts. Throws an error that names the script that has failed. */
+/** Runs the scripts on a new database and returns its file contents. If a script fails, the error says which one. */
 export function createDatabase(scripts: readonly (readonly [name: string, sql: string])[]): Uint8Array {
   const wasm = new SqliteWasm();
   const { c } = wasm;
@@ -12,7 +12,7 @@ export function createDatabase(scripts: readonly (readonly [name: string, sql: s
   applyNativeDefaults(wasm, database);
   for (const [name, sql] of scripts)
     if (wasm.withCopy(sql, (text) => c.sqlite3_exec(database, text, 0, 0, 0)) !== 0)
-      throw new Error(`${name} has failed: ${wasm.readText(c.sqlite3_errmsg(database))}`);
+      throw new Error(`${name} failed: ${wasm.readText(c.sqlite3_errmsg(database))}`);
   const at = c.sqlite3_serialize(database, wasm.copyIn('main'), result, 0);
   return wasm.heap.subarray(at, at + wasm.readInteger(result));
 }

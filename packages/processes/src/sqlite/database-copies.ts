@@ -1,4 +1,4 @@
-/** Lets a process query copies of the SQLite databases of another machine, whose programs notice nothing. */
+/** Lets a process query copies of another machine's SQLite databases without affecting that machine's programs. */
 import fs from 'node:fs';
 import { DiskError } from '@barksim/sim-core';
 import type { Table } from '../files/volume.ts';
@@ -10,9 +10,9 @@ import { OPEN_READWRITE } from './codes.ts';
 import { Connection, listInMemory } from './connection.ts';
 
 export interface DatabaseCopy {
-  /** The path, or `memory`. */
+  /** The database's path, or `memory` for an in-memory database. */
   readonly name: string;
-  /** By the suffix of their names. */
+  /** The contents of the database and journal files, keyed by file name suffix. */
   readonly files: ReadonlyMap<string, Uint8Array>;
 }
 
@@ -24,21 +24,21 @@ const HEADER = Buffer.from('SQLite format 3\0');
 const SUFFIXES = ['', '-wal', '-journal'];
 const COPY_PATH = '/tmp/barksim-copy.db';
 
-/** Returns the databases on the disk and in memory, or the reason why they cannot be copied now. */
+/** Copies a machine's on-disk and in-memory databases. If that isn't possible right now, returns the reason. */
 export function copyDatabases(machine: GuestMachine, project: Project): DatabaseCopy[] | string {
   const connections = listInMemory(machine);
   if (connections.some(({ isInTransaction }) => isInTransaction))
-    return 'its database in memory has an open transaction';
+    return 'its in-memory database has an open transaction';
   const inMemory = connections.map((each) => ({ name: 'memory', files: new Map([['', each.serialize('main')!]]) }));
   try {
     return [...copyFiles(machine, project), ...inMemory];
   } catch (error) {
-    if (error instanceof DiskError) return 'its disk fails';
+    if (error instanceof DiskError) return 'its disk is failing';
     throw error;
   }
 }
 
-/** A database of the build counts from the start. Otherwise the request that opens it would seem to write all its rows. */
+/** Includes unopened databases from the build. Otherwise, the first request to open one would seem to fill it. */
 function copyFiles({ host: { disk } }: GuestMachine, project: Project): DatabaseCopy[] {
   const table = disk.cellNames().includes('names') ? disk.cell<Table>('names').read() : undefined;
   const { names = {}, inodes = {}, removed = [] } = table ?? {};
@@ -54,8 +54,8 @@ function copyFiles({ host: { disk } }: GuestMachine, project: Project): Database
 }
 
 /**
- * Opens a copy on the disk of `reader`, which must be running. SQLite recovers it as after a crash, so it has the committed
- * data. Returns the message if SQLite fails.
+ * Opens a copy on the disk of `reader`, which must be running. SQLite performs crash recovery on it, so it only
+ * contains committed data. If SQLite fails, returns the error message.
  */
 export function queryCopy<Result>(
   reader: Guest,
@@ -64,7 +64,7 @@ export function queryCopy<Result>(
 ): Result | string {
   const { listener } = reader;
   let connection: Connection | undefined;
-  // These calls are not those of the program: no fault targets them, and no report has them.
+  // These aren't the program's own calls, so hide them from faults and reports.
   reader.listener = {};
   try {
     for (const [suffix, bytes] of files) fs.writeFileSync(COPY_PATH + suffix, bytes);
@@ -78,7 +78,7 @@ export function queryCopy<Result>(
       return Array.from(statement.rows(), (row) => Object.fromEntries(columns.map(({ name }, at) => [name, row[at]!])));
     });
   } catch (error) {
-    if (error instanceof QueryError) return `SQLite fails: ${error.message}`;
+    if (error instanceof QueryError) return `SQLite failed: ${error.message}`;
     throw error;
   } finally {
     connection?.close();

@@ -1,6 +1,6 @@
 /**
- * Takes the place of the native addon of libsql 0.5, which `@libsql/client` uses for local files. The JavaScript of these
- * packages runs as it is. It passes the results of the addon back to it as `this`.
+ * Replaces libsql 0.5's native addon, which `@libsql/client` uses for local files. The JavaScript in both packages runs
+ * unchanged. It passes the objects that the addon returns back to the addon as `this`.
  */
 import { notSimulated } from '../errors/not-simulated.ts';
 import type { SqliteValue } from '../guest/guest-listener.ts';
@@ -11,14 +11,14 @@ import { Connection, nameOfResult } from './connection.ts';
 import type { Column, Statement } from './statement.ts';
 import { toSqlValue } from './values.ts';
 
-/** Values by position, or by name without its prefix. */
+/** Parameter values, either positional or keyed by name (without the prefix). */
 type Bindings = readonly unknown[] | Readonly<Record<string, unknown>>;
 
-const refuseRemote = notSimulated('a remote database or a replica of libsql', 'use a local file, such as file:data.db');
+const refuseRemote = notSimulated('a remote libsql database or replica', 'use a local file, such as file:data.db');
 const refusePromises = notSimulated('libsql/promise', 'import libsql or @libsql/client');
-const refuseInterrupt = notSimulated('interrupting a statement of libsql');
+const refuseInterrupt = notSimulated('interrupting a libsql statement');
 
-/** The fields of both classes are private, because programs print the objects that hold them. */
+/** This class and `LibsqlStatement` use private fields, so that nothing extra shows up when programs print them. */
 class LibsqlDatabase {
   readonly #connection: Connection;
   #hasSafeIntegers = false;
@@ -40,7 +40,7 @@ class LibsqlDatabase {
     this.#checkOpen().execute(sql);
   }
 
-  /** Like the original, ignores the text after the first statement. */
+  /** Prepares a statement. Like the real addon, it ignores any SQL after the first statement. */
   databasePrepareSync(sql: string): LibsqlStatement {
     const { statement } = this.#checkOpen().prepare(sql);
     if (statement === undefined) throw libsqlError('not an error', 'SQLITE_OK', code.OK);
@@ -120,9 +120,9 @@ class LibsqlStatement {
     return this.#isRaw ? values : Object.fromEntries(this.#statement.columns.map(({ name }, at) => [name, values[at]]));
   }
 
-  /** A missing value is NULL, and a surplus one is ignored. */
+  /** Binds the parameters. Missing values become NULL, and extra values are ignored. */
   #bind(bindings: Bindings): void {
-    if (this.#statement.isFinalized) notSimulated('a statement of a closed database of libsql')();
+    if (this.#statement.isFinalized) notSimulated('using a statement after its libsql database was closed')();
     this.#statement.reset();
     for (const [at, name] of this.#statement.parameters.entries()) {
       const value = toSqlValue(Reflect.get(bindings, Array.isArray(bindings) ? at : (name ?? '').slice(1)) ?? null);
@@ -151,8 +151,8 @@ export function createLibsqlAddon(guest: Guest): object {
     databasePrepareAsync: refusePromises,
     databaseInterrupt: refuseInterrupt,
     statementInterrupt: refuseInterrupt,
-    databaseAuthorizer: notSimulated('an authorizer of SQLite'),
-    databaseLoadExtension: notSimulated('an extension of SQLite'),
+    databaseAuthorizer: notSimulated('a SQLite authorizer'),
+    databaseLoadExtension: notSimulated('a SQLite extension'),
   };
 }
 
@@ -165,7 +165,7 @@ type OpenArguments = [path: string, token: string, cipher: string, key: string, 
 
 function connect(guest: Guest, [path, , , key, timeoutMillis = 0]: OpenArguments): Connection {
   if (/^(?:libsql|https?):\/\//.test(path)) refuseRemote();
-  if (key !== '') notSimulated('an encrypted database of libsql', 'leave out `encryptionKey`')();
+  if (key !== '') notSimulated('an encrypted libsql database', 'leave out `encryptionKey`')();
   const connection = new Connection(guest, path, {
     flags: code.OPEN_READWRITE | code.OPEN_CREATE,
     createError: (resultCode, message) => libsqlError(message, nameOfResult(guest, resultCode), resultCode),

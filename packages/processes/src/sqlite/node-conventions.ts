@@ -14,14 +14,14 @@ interface Types {
   'an object': Readonly<Record<string, unknown>>;
 }
 
-/** Returns the value, or throws if it has another type. */
+/** Returns the value, or throws if it has the wrong type. */
 export function checkType<Type extends keyof Types>(name: string, value: unknown, type: Type): Types[Type] {
   const isRight = type === 'an integer' ? Number.isInteger(value) : value !== null && type.endsWith(` ${typeof value}`);
   if (!isRight) throw typeError(`The "${name}" argument must be ${type}.`);
   return value as Types[Type];
 }
 
-/** Returns undefined if the options, or this one, are not given. */
+/** Reads an option and checks its type. Returns undefined if the option or the whole options object is missing. */
 export function readOption<Type extends keyof Types>(
   options: unknown,
   name: string,
@@ -50,7 +50,7 @@ export function fromSql(value: SqliteValue, readsBigInts: boolean): unknown {
   );
 }
 
-/** Converts the result of a function of the program. */
+/** Converts a user-defined function's return value to a SQLite value. */
 export function resultToSql(result: unknown): SqliteValue {
   const value = toSqlValue(result ?? null);
   if (value !== undefined) return value;

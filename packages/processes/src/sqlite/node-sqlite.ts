@@ -1,4 +1,4 @@
-/** `node:sqlite`, with the interface of Node.js 24 on every version that has the module. */
+/** `node:sqlite`. It provides the Node.js 24 API on every version that has the module. */
 import { codedError } from '../errors/argument-errors.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -18,7 +18,7 @@ import { defineAggregate, defineFunction, type FunctionOptions } from './user-fu
 
 const SQLITE_TYPE = Symbol.for('sqlite-type');
 
-const refuse = (what: string): never => notSimulated(`${what} of node:sqlite`)();
+const refuse = (what: string): never => notSimulated(`${what} in node:sqlite`)();
 
 function connect(guest: Guest, path: string, isReadOnly: boolean): Connection {
   const { wasm } = libraryOf(guest);
@@ -31,7 +31,7 @@ function connect(guest: Guest, path: string, isReadOnly: boolean): Connection {
   });
 }
 
-/** Checks the options of a database. Returns the function that opens it. */
+/** Validates a database's options and returns a function that opens it. */
 function readOpenOptions(guest: Guest, path: string, options: unknown): () => Connection {
   const flag = (name: string): boolean | undefined => readOption(options, name, 'a boolean');
   const isReadOnly = flag('readOnly') ?? false;
@@ -41,7 +41,7 @@ function readOpenOptions(guest: Guest, path: string, options: unknown): () => Co
     [code.DBCONFIG_ENABLE_FKEY, flag('enableForeignKeyConstraints') ?? true],
     [code.DBCONFIG_DEFENSIVE, flag('defensive') ?? true],
   ] as const;
-  if (readOption(options, 'limits', 'an object') !== undefined) refuse('the option limits');
+  if (readOption(options, 'limits', 'an object') !== undefined) refuse('the limits option');
   return () => {
     const connection = connect(guest, path, isReadOnly);
     for (const [option, isOn] of settings) connection.configure(option, isOn);
@@ -121,7 +121,8 @@ export function createNodeSqlite(guest: Guest): object {
     }
 
     function(givenName: unknown, ...rest: unknown[]): void {
-      const [connection, name] = [connectionOf(this), checkType('name', givenName, 'a string')];
+      const connection = connectionOf(this);
+      const name = checkType('name', givenName, 'a string');
       const options = rest.length > 1 ? checkType('options', rest.shift(), 'an object') : undefined;
       const call = checkType('function', rest[0], 'a function');
       defineFunction(connection, readFunctionOptions(name, options, call.length), call);
@@ -154,7 +155,7 @@ export function createNodeSqlite(guest: Guest): object {
       connectionOf(this).configure(code.DBCONFIG_DEFENSIVE, checkType('active', isOn, 'a boolean'));
     }
 
-    /** `loadExtension` is refused anyway. */
+    /** Has no effect, because `loadExtension` always throws. */
     enableLoadExtension(isOn: unknown): void {
       checkType('allow', isOn, 'a boolean');
     }
@@ -204,7 +205,7 @@ export function createNodeSqlite(guest: Guest): object {
   };
 }
 
-/** Runs tagged templates, and keeps the statements that were used last. */
+/** Creates a store that runs SQL tagged templates, with an LRU cache of prepared statements. */
 function createTagStore(db: { prepare(sql: string): any }, capacity: number): object {
   const statements = new Map<string, any>();
   const tag =
@@ -215,7 +216,7 @@ function createTagStore(db: { prepare(sql: string): any }, capacity: number): ob
       statements.delete(sql);
       statements.set(sql, statement);
       if (statements.size > capacity) statements.delete(statements.keys().next().value!);
-      // The empty object keeps a first value from counting as the named parameters.
+      // Pass an empty object first, so that the first value isn't mistaken for named parameters.
       return statement[method]({}, ...values);
     };
   return {

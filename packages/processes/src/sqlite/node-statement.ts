@@ -1,4 +1,4 @@
-/** `StatementSync` of `node:sqlite`. */
+/** The `StatementSync` class from `node:sqlite`. */
 import { codedError } from '../errors/argument-errors.ts';
 import { notSimulated } from '../errors/not-simulated.ts';
 import type { SqliteValue } from '../guest/guest-listener.ts';
@@ -24,7 +24,7 @@ export function readStatementSettings(options: unknown, defaults: StatementSetti
   return Object.fromEntries(entries);
 }
 
-/** Only `prepare` has it. */
+/** A private token that ensures only `prepare` can construct statements. */
 export const PREPARED = Symbol('prepared');
 
 type StatementClass = new (
@@ -34,7 +34,7 @@ type StatementClass = new (
   settings: StatementSettings,
 ) => object;
 
-/** Returns a new class, because programs may change it. */
+/** Creates a separate class for each process, because programs might patch it. */
 export function createStatementClass(): StatementClass {
   return class StatementSync {
     readonly #connection: Connection;
@@ -116,11 +116,11 @@ export function createStatementClass(): StatementClass {
     }
 
     stat(): never {
-      return notSimulated('stat of a statement of node:sqlite')();
+      return notSimulated('statement.stat in node:sqlite')();
     }
 
     resetStats(): never {
-      return notSimulated('resetStats of a statement of node:sqlite')();
+      return notSimulated('statement.resetStats in node:sqlite')();
     }
   };
 }
@@ -137,7 +137,7 @@ function* shapeRows(statement: Statement, settings: StatementSettings): Generato
   return null;
 }
 
-/** An object as the first argument has the named parameters. The others fill the anonymous ones in order. */
+/** Binds an optional leading object to the named parameters, and the other arguments to the anonymous ones. */
 function bindAll(statement: Statement, args: readonly unknown[], settings: StatementSettings): Statement {
   statement.reset();
   statement.clearBindings();

@@ -1,6 +1,6 @@
 /**
- * One instance of SQLite, in its official build for WebAssembly. It gets none of the system calls that it imports, so its
- * only way out is `virtual-file-system.ts`.
+ * An instance of SQLite's official WebAssembly build. All the system calls it imports are stubbed out, so it can only
+ * do I/O through `virtual-file-system.ts`.
  */
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
@@ -11,7 +11,7 @@ export type Pointer = number;
 
 const PAGE_BYTES = 65_536;
 const MEMORY_PAGES = { initial: 128, maximum: 32_768 };
-/** The error number of Emscripten. */
+/** Emscripten's value for this errno. */
 const ENOSYS = 52;
 
 /** Compiled once for all runs. */
@@ -22,12 +22,12 @@ function compile(): WebAssembly.Module {
   return new WebAssembly.Module(fs.readFileSync(file));
 }
 
-/** The types of a C function, such as `ij:i`: two parameters and a result. `i` has 32 bits, and `j` has 64. */
+/** A C function's parameter and result types, such as `ij:i`. `i` is a 32-bit integer and `j` is a 64-bit one. */
 export type Signature = `${string}:${'i' | ''}`;
 
 const wrappers = new Map<Signature, WebAssembly.Module>();
 
-/** Returns a module that exports the one function that it imports. A table accepts only functions of modules. */
+/** Returns a module that re-exports its only import. This is needed because tables only accept Wasm functions. */
 function wrapperFor(signature: Signature): WebAssembly.Module {
   if (!wrappers.has(signature)) {
     const sized = (bytes: readonly number[]): number[] => [bytes.length, ...bytes];
@@ -46,11 +46,11 @@ function wrapperFor(signature: Signature): WebAssembly.Module {
 }
 
 export class SqliteWasm {
-  /** The functions of the C interface. */
+  /** SQLite's C API. */
   readonly c: any;
   readonly #memory = new WebAssembly.Memory(MEMORY_PAGES);
   #heap = Buffer.from(this.#memory.buffer);
-  /** What JavaScript has thrown while SQLite called it. */
+  /** An error thrown by a JavaScript callback, saved for `rethrow`. */
   #thrown: { readonly error: unknown } | undefined = undefined;
 
   constructor() {
@@ -70,7 +70,7 @@ export class SqliteWasm {
     this.c['__wasm_call_ctors']();
   }
 
-  /** Any call of SQLite may replace it. */
+  /** The instance's memory. Don't hold on to it, because any SQLite call can grow and replace it. */
   get heap(): Buffer {
     return this.#heap;
   }
@@ -100,7 +100,7 @@ export class SqliteWasm {
     for (const [index, value] of values.entries()) this.#heap.writeInt32LE(value, at + 4 * index);
   }
 
-  /** Without a length, the text ends with a zero. */
+  /** Reads a UTF-8 string, which must be null-terminated if `length` is omitted. */
   readText(at: Pointer, length = this.#heap.indexOf(0, at) - at): string {
     return this.#heap.toString('utf8', at, at + length);
   }
@@ -109,7 +109,7 @@ export class SqliteWasm {
     return at === 0 ? null : this.readText(at);
   }
 
-  /** Returns memory that is filled with zeros. */
+  /** Allocates zero-filled memory. */
   allocate(length: number): Pointer {
     const at: Pointer = this.c.sqlite3_malloc(length);
     if (at === 0) throw new RangeError('SQLite is out of memory');
@@ -117,7 +117,7 @@ export class SqliteWasm {
     return at;
   }
 
-  /** Returns a copy that ends with a zero. */
+  /** Copies `content` into SQLite's memory, followed by a null terminator. */
   copyIn(content: string | Uint8Array): Pointer {
     const bytes = typeof content === 'string' ? Buffer.from(content) : content;
     const at = this.allocate(bytes.length + 1);
@@ -125,7 +125,7 @@ export class SqliteWasm {
     return at;
   }
 
-  /** Calls `use` with a temporary copy. */
+  /** Calls `use` with a temporary copy of `content` in SQLite's memory. */
   withCopy<Result>(content: string | Uint8Array, use: (at: Pointer, length: number) => Result): Result {
     const at = this.copyIn(content);
     try {
@@ -135,14 +135,14 @@ export class SqliteWasm {
     }
   }
 
-  /** Calls `use` with room for the results of a call. */
+  /** Calls `use` with eight bytes of scratch space for a C function's output parameters. */
   withResults<Result>(use: (at: Pointer) => Result): Result {
     return this.withCopy(new Uint8Array(8), use);
   }
 
   /**
-   * Returns a pointer to a function. An exception must not unwind the stack of SQLite. So SQLite gets the result of
-   * `onError` instead, and `rethrow` throws the error afterwards.
+   * Returns a C function pointer for `call`. Exceptions must not unwind SQLite's stack, so if `call` throws, SQLite
+   * receives the result of `onError`, and `rethrow` throws the error afterward.
    */
   addFunction(signature: Signature, call: (...args: any[]) => unknown, onError: (...args: any[]) => unknown): Pointer {
     const f = (...args: unknown[]): unknown => {
@@ -163,7 +163,7 @@ export class SqliteWasm {
     if (thrown !== undefined) throw thrown.error;
   }
 
-  /** Returns a group of the constants of the C interface, such as `resultCodes`. */
+  /** Returns a group of C API constants, such as `resultCodes`. */
   readConstants(group: string): Readonly<Record<string, number>> {
     constants ??= JSON.parse(this.readText(this.c['sqlite3__wasm_enum_json']()));
     return constants![group]!;

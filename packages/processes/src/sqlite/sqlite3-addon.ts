@@ -1,6 +1,6 @@
 /**
- * Takes the place of the native addon of the package sqlite3, whose JavaScript runs as it is. The calls of one database
- * run in their order, as in its serialized mode. Backups, extensions, limits and the events of statements are refused.
+ * Replaces the sqlite3 package's native addon. The package's JavaScript runs unchanged. Calls on a database always run
+ * in order, as in its serialized mode. Backups, extensions, limits and statement events aren't supported.
  */
 import { AsyncResource } from 'node:async_hooks';
 import type { EventEmitter } from 'node:events';
@@ -15,10 +15,10 @@ import type { Statement } from './statement.ts';
 type Callback = (...args: unknown[]) => void;
 
 interface Call {
-  /** Runs again while another connection has a lock. */
+  /** Performs the call. It's retried while another connection holds a lock. */
   work(): unknown;
   onEnd(error: unknown, result?: unknown): void;
-  /** Whether it also waits for the calls that the callbacks of earlier ones make. */
+  /** Whether the call also waits for calls queued after it, such as those made from earlier calls' callbacks. */
   readonly isLast?: boolean;
 }
 
@@ -34,7 +34,7 @@ const OPEN_FLAGS = {
   OPEN_PRIVATECACHE: 0x4_0000,
 };
 
-/** A connection, and the calls that wait for it. */
+/** A connection and its queue of pending calls. */
 class Session {
   busyMillis = 1_000;
   readonly #guest: Guest;
@@ -128,7 +128,7 @@ class AddonDatabase {
   }
 
   exec(sql: string, callback?: Callback): this {
-    // A retry continues with the statement that was locked out.
+    // A retry resumes at the statement that hit the lock.
     let remaining = sql;
     const work = (): void => {
       while (remaining !== '') {
@@ -160,16 +160,16 @@ class AddonDatabase {
 
   configure(option: string, value: unknown): this {
     if (option === 'busyTimeout') this.#session.busyMillis = Number(value);
-    else if (value !== false) notSimulated(`the option or event '${option}' of sqlite3`)();
+    else if (value !== false) notSimulated(`the sqlite3 option or event '${option}'`)();
     return this;
   }
 
   loadExtension(): void {
-    notSimulated('an extension of SQLite')();
+    notSimulated('a SQLite extension')();
   }
 
   interrupt(): void {
-    notSimulated('interrupting a statement of sqlite3')();
+    notSimulated('interrupting a sqlite3 statement')();
   }
 }
 
@@ -181,12 +181,14 @@ class AddonStatement {
   readonly #database: AddonDatabase;
   readonly #session: Session;
   #statement: Statement | undefined;
-  /** The rows that further calls of `get` return. */
+  /** The remaining rows for subsequent `get` calls. */
   #cursor: ReturnType<Statement['rows']> | undefined;
 
   constructor(database: AddonDatabase, sql: string, callback?: Callback) {
     if (typeof sql !== 'string') throw new TypeError('SQL query expected');
-    [this.sql, this.#database, this.#session] = [sql, database, sessions.get(database)!];
+    this.sql = sql;
+    this.#database = database;
+    this.#session = sessions.get(database)!;
     const work = (): void => {
       this.#statement = this.#session.connection.prepare(sql).statement;
       if (this.#statement === undefined) throw this.#session.createError(MISUSE, 'not an error');
@@ -207,14 +209,15 @@ class AddonStatement {
       this.#rewind();
       statement.run();
       const { lastInsertRowid, changes } = this.#session.connection;
-      [this.lastID, this.changes] = [Number(lastInsertRowid), Number(changes)];
+      this.lastID = Number(lastInsertRowid);
+      this.changes = Number(changes);
     });
   }
 
   get(...args: unknown[]): this {
     return this.#add(args, (statement) => {
       const cursor = this.#cursor ?? statement.rows();
-      // A cursor that throws has ended.
+      // Discard the cursor if it throws.
       this.#cursor = undefined;
       const { value } = cursor.next();
       this.#cursor = cursor;
@@ -252,7 +255,7 @@ class AddonStatement {
     this.#cursor = undefined;
   }
 
-  /** `args` has parameters and a callback. Like the original, drops the calls of a statement that does not compile. */
+  /** Queues a call (`args` is its parameters and callback). As in sqlite3, it's dropped if the SQL didn't compile. */
   #add(args: unknown[], use: (statement: Statement) => unknown): this {
     const reply = replyTo(this, takeCallback(args));
     const bindings = bindingsOf(args);
@@ -274,7 +277,7 @@ class AddonStatement {
   }
 }
 
-/** The classes are new for each process, because the package changes their prototypes. */
+/** Creates the addon. Each process gets its own classes, because the package modifies their prototypes. */
 export function createSqlite3Addon(guest: Guest): object {
   const { wasm } = libraryOf(guest);
   const results = Object.entries(wasm.readConstants('resultCodes')).map(([name, value]) => [
@@ -293,17 +296,17 @@ export function createSqlite3Addon(guest: Guest): object {
     },
     Statement: class extends AddonStatement {},
     Backup: function Backup(): void {
-      notSimulated('a backup of sqlite3')();
+      notSimulated('a sqlite3 backup')();
     },
   };
 }
 
-/** Removes the last argument if it is a function. */
+/** Removes and returns the last argument if it is a function. */
 function takeCallback(args: unknown[]): Callback | undefined {
   return typeof args.at(-1) === 'function' ? (args.pop() as Callback) : undefined;
 }
 
-/** Without a callback, an error becomes an event. */
+/** Returns a function that passes a call's outcome to `callback`. If there's no callback, errors are emitted. */
 function replyTo(target: Pick<EventEmitter, 'emit'>, callback: Callback | undefined, event?: string): Call['onEnd'] {
   return (error, result) => {
     if (callback !== undefined) callback.apply(target, result === undefined ? [error] : [error, result]);
@@ -312,7 +315,7 @@ function replyTo(target: Pick<EventEmitter, 'emit'>, callback: Callback | undefi
   };
 }
 
-/** Returns values by name, or by position from 0. */
+/** Pairs each value with its parameter name or zero-based position. */
 function bindingsOf(args: unknown[]): [number | string, SqliteValue | undefined][] {
   const [first] = args;
   if (Array.isArray(first)) return Array.from(first, (value, at) => [at, toValue(value)]);
@@ -321,7 +324,7 @@ function bindingsOf(args: unknown[]): [number | string, SqliteValue | undefined]
   return Object.entries(first!).map(([name, value]) => [/^\d+$/.test(name) ? Number(name) - 1 : name, toValue(value)]);
 }
 
-/** Returns undefined for a value that the original does not bind. */
+/** Converts a parameter value. Returns undefined for values that the real addon leaves unbound. */
 function toValue(value: unknown): SqliteValue | undefined {
   if (value === null || Buffer.isBuffer(value)) return value;
   if (value instanceof Date) return value.getTime();

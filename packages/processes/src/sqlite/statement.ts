@@ -1,11 +1,11 @@
-/** A compiled statement of a connection. */
+/** A prepared SQLite statement. */
 import type { SqliteValue } from '../guest/guest-listener.ts';
 import * as code from './codes.ts';
 import type { Connection } from './connection.ts';
 import type { Pointer, SqliteWasm } from './sqlite-wasm.ts';
 import { readValue, writeValue } from './values.ts';
 
-/** All but `name` are null for the result of an expression. */
+/** Describes a result column. For an expression, every field except `name` is null. */
 export interface Column {
   readonly name: string;
   readonly column: string | null;
@@ -17,7 +17,7 @@ export interface Column {
 export class Statement {
   readonly #connection: Connection;
   readonly #wasm: SqliteWasm;
-  /** The `sqlite3_stmt`. SQLite treats 0 as a statement that is finalized. */
+  /** The `sqlite3_stmt*` handle, or 0 once the statement is finalized. */
   #handle: Pointer;
   /** The bound parameters. Only kept for the listener. */
   #values: SqliteValue[] = [];
@@ -41,7 +41,7 @@ export class Statement {
     return this.#wasm.readText(this.#wasm.c.sqlite3_sql(this.#handle));
   }
 
-  /** The text with the values of the parameters. */
+  /** The SQL with the bound parameter values filled in. */
   get expandedSql(): string {
     const at: Pointer = this.#wasm.c.sqlite3_expanded_sql(this.#handle);
     const text = this.#wasm.readText(at);
@@ -49,7 +49,7 @@ export class Statement {
     return text;
   }
 
-  /** The names with their prefix, such as `$id`. Null stands for `?`. */
+  /** The parameter names including their prefix, such as `$id`, or null for each `?`. */
   get parameters(): (string | null)[] {
     const { c } = this.#wasm;
     return Array.from({ length: c.sqlite3_bind_parameter_count(this.#handle) }, (_, at) =>
@@ -57,18 +57,20 @@ export class Statement {
     );
   }
 
-  /** They may change at the first step after a change of the schema. */
+  /** The result columns. They can change on the first step after a schema change. */
   get columns(): Column[] {
     const { c } = this.#wasm;
     return Array.from({ length: c.sqlite3_column_count(this.#handle) }, (_, at) => {
       const read = (part: string): string | null =>
         this.#wasm.readOptionalText(c[`sqlite3_column_${part}`](this.#handle, at));
-      const [column, table, database] = [read('origin_name'), read('table_name'), read('database_name')];
+      const column = read('origin_name');
+      const table = read('table_name');
+      const database = read('database_name');
       return { name: read('name')!, column, table, database, type: read('decltype') };
     });
   }
 
-  /** Parameters count from 0. */
+  /** Binds a value to the parameter at a zero-based index. */
   bind(parameter: number, value: SqliteValue): void {
     this.#connection.check(writeValue(this.#wasm, 'bind', [this.#handle, parameter + 1], value));
     if (this.#connection.listener !== undefined) this.#values[parameter] = value;
@@ -79,9 +81,10 @@ export class Statement {
     this.#values = [];
   }
 
-  /** Runs the statement, and yields its rows. It is reset when the iteration ends. */
+  /** Runs the statement and yields its rows. It is reset when the iteration ends. */
   *rows(): Generator<SqliteValue[], undefined> {
-    const [connection, wasm] = [this.#connection, this.#wasm];
+    const connection = this.#connection;
+    const wasm = this.#wasm;
     connection.applyWalDefault();
     const execution = connection.listener?.onExecute(this, this.#values);
     const check = (status: number): number => {
@@ -105,20 +108,20 @@ export class Statement {
       isFailing = true;
       throw error;
     } finally {
-      // A reset commits a write whose rows were not all read, which can fail.
+      // Resetting can fail, because it commits a write whose rows weren't all read.
       const status = this.reset();
       if (!isFailing) check(status);
       execution?.onEnd();
     }
   }
 
-  /** Runs the statement to its end. */
+  /** Runs the statement to completion. */
   run(): void {
     const rows = this.rows();
     while (rows.next().done !== true);
   }
 
-  /** Returns the result code. */
+  /** Resets the statement and returns SQLite's result code. */
   reset(): number {
     return this.#wasm.c.sqlite3_reset(this.#handle);
   }

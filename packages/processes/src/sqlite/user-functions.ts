@@ -1,4 +1,4 @@
-/** Functions of a program that SQL can call. An error that one throws ends the statement, and reaches its caller. */
+/** User-defined SQL functions. If one throws, the statement is aborted and the error propagates to its caller. */
 import type { SqliteValue } from '../guest/guest-listener.ts';
 import * as code from './codes.ts';
 import type { Connection } from './connection.ts';
@@ -7,21 +7,21 @@ import { readValue, writeValue } from './values.ts';
 
 export interface FunctionOptions {
   readonly name: string;
-  /** -1 for any number. */
+  /** The number of arguments, or -1 for a variadic function. */
   readonly argumentCount: number;
   readonly deterministic: boolean;
   readonly directOnly: boolean;
-  /** Converts an argument for the program. */
+  /** Converts a SQLite argument to a JavaScript value. */
   fromSql(value: SqliteValue): unknown;
-  /** Converts a result of the program. */
+  /** Converts the function's return value to a SQLite value. */
   toSql(value: unknown): SqliteValue;
 }
 
 export interface Aggregate {
-  /** The first state, or a function that returns it. */
+  /** The initial state, or a function that returns it. */
   readonly start: unknown;
   readonly step: (state: unknown, ...args: unknown[]) => unknown;
-  /** Makes it a window function. */
+  /** Undoes a step. Providing this makes the aggregate a window function. */
   readonly inverse: ((state: unknown, ...args: unknown[]) => unknown) | undefined;
   readonly result: ((state: unknown) => unknown) | undefined;
 }
@@ -33,7 +33,7 @@ function flagsOf({ deterministic, directOnly }: FunctionOptions): number {
 const failWith = (wasm: SqliteWasm) => (context: Pointer) =>
   wasm.withCopy('', (message) => wasm.c.sqlite3_result_error(context, message, 0));
 
-/** Returns a pointer to a function that gets the arguments of a call in SQL. */
+/** Returns a C function pointer that converts the SQL arguments and passes them to `call`. */
 function addCall(
   wasm: SqliteWasm,
   options: FunctionOptions,
@@ -62,7 +62,7 @@ export function defineAggregate(connection: Connection, options: FunctionOptions
   const { wasm, handle } = connection;
   const { start, step, inverse, result = (state) => state } = aggregate;
   const states = new Map<Pointer, unknown>();
-  /** Returns the key of the state of the current group. */
+  /** Returns the current group's key in `states`, initializing its state if needed. */
   const findGroup = (context: Pointer): Pointer => {
     const group: Pointer = wasm.c.sqlite3_aggregate_context(context, 1);
     if (!states.has(group)) states.set(group, typeof start === 'function' ? start() : start);

@@ -1,11 +1,10 @@
-/** Moves values into SQLite and out of it. */
+/** Converts values to and from SQLite. */
 import type { SqliteValue } from '../guest/guest-listener.ts';
 import { bytesOf } from '../native/helper-messages.ts';
 import * as code from './codes.ts';
 import type { Pointer, SqliteWasm } from './sqlite-wasm.ts';
 
-/** A `bigint` is an integer, and a `number` is a real number. */
-/** Returns undefined if SQLite has no type for the value. */
+/** Converts a value for SQLite, where `bigint` is INTEGER and `number` is REAL. Returns undefined if no type fits. */
 export function toSqlValue(value: unknown): SqliteValue | undefined {
   if (ArrayBuffer.isView(value)) return bytesOf(value);
   if (typeof value === 'bigint') return BigInt.asIntN(64, value) === value ? value : undefined;
@@ -23,7 +22,8 @@ export function readValue(wasm: SqliteWasm, value: Pointer): SqliteValue {
     case code.TEXT:
       return wasm.readText(c.sqlite3_value_text(value), c.sqlite3_value_bytes(value));
     case code.BLOB: {
-      const [at, length] = [c.sqlite3_value_blob(value), c.sqlite3_value_bytes(value)];
+      const at = c.sqlite3_value_blob(value);
+      const length = c.sqlite3_value_bytes(value);
       return new Uint8Array(wasm.heap.subarray(at, at + length));
     }
     default:
@@ -31,7 +31,7 @@ export function readValue(wasm: SqliteWasm, value: Pointer): SqliteValue {
   }
 }
 
-/** Calls the right one of the functions `sqlite3_bind_*` or `sqlite3_result_*`. `target` has their first arguments. */
+/** Calls the `sqlite3_bind_*` or `sqlite3_result_*` function for the value's type, passing `target` first. */
 export function writeValue(wasm: SqliteWasm, family: 'bind' | 'result', target: number[], value: SqliteValue): number {
   const write = (type: string, ...args: unknown[]): number => wasm.c[`sqlite3_${family}_${type}`](...target, ...args);
   if (value === null) return write('null');

@@ -1,12 +1,12 @@
 /**
- * The operating system of SQLite (https://sqlite.org/vfs.html): the files, the clock and the randomness of the running
- * process. SQLite does the same writes and syncs as on Linux, so its journals decide what survives a crash.
+ * SQLite's OS interface (https://sqlite.org/vfs.html), backed by the running process's files, clock and randomness.
+ * SQLite performs the same writes and syncs as on Linux, so its journals determine what survives a crash.
  *
  * The model leaves out:
  *
- * - Waiting for a lock. No other process can run during a call, so a busy timeout ends at once.
- * - The file `-shm`. The index of a write-ahead log is in memory, which the processes of a machine share.
- * - Errors of a sync as errors of SQLite. They come too late, and end the process, as after `fsyncSync`.
+ * - Waiting for a lock. No other process can run during a call, so a busy timeout expires immediately.
+ * - The `-shm` file. The WAL index lives in memory shared by all processes on the machine.
+ * - Reporting sync failures as SQLite errors. They arrive too late, so they kill the process, as with `fsyncSync`.
  */
 import fs from 'node:fs';
 import path from 'node:path/posix';
@@ -19,13 +19,13 @@ import { FileLocks } from './file-locks.ts';
 import type { Pointer, Signature, SqliteWasm } from './sqlite-wasm.ts';
 
 const MAX_PATH_BYTES = 512;
-/** 1970 as a Julian day, in milliseconds. */
+/** The Unix epoch as a Julian day, in milliseconds. */
 const UNIX_EPOCH_MILLIS = 210_866_760_000_000n;
 
-/** The state that the connections to one file share. */
+/** State shared by all connections to a file. */
 interface SharedFile {
   readonly locks: Set<FileLocks>;
-  /** The regions of the index of its write-ahead log. */
+  /** The memory regions of the file's WAL index. */
   readonly regions: Pointer[];
 }
 
@@ -37,29 +37,29 @@ export interface OpenFile {
   hasSynchronousSetting: boolean;
 }
 
-/** A member of a C structure: a number, or a function with the code that it returns if a system call fails. */
+/** A C struct member: either a number, or a function and the result code it returns if a system call fails. */
 type Member = number | readonly [signature: Signature, call: (...args: any[]) => number | void, failure?: number];
 
 export class VirtualFileSystem {
-  /** The fault of the disk that has made the last system call fail. */
+  /** The disk fault behind the last failed system call. */
   lastFault: unknown = undefined;
-  /** Whether SQLite has asked to sleep during the last call, because of a busy timeout. */
+  /** Whether SQLite asked to sleep during the last call, because of a busy timeout. */
   hasSkippedSleep = false;
-  /** By the address of their `sqlite3_file`. */
+  /** The open files, keyed by `sqlite3_file` address. */
   readonly files = new Map<Pointer, OpenFile>();
   readonly #wasm: SqliteWasm;
-  /** By inode. */
+  /** Each file's shared state, keyed by inode number. */
   readonly #shared = new Map<number, SharedFile>();
   readonly #fileMethods: Pointer;
 
-  /** Makes itself the default of this instance. */
+  /** Registers the new object as the SQLite instance's default VFS. */
   constructor(wasm: SqliteWasm) {
     this.#wasm = wasm;
     this.#fileMethods = this.#createStructure(this.#describeFileMethods());
     wasm.c.sqlite3_vfs_register(this.#createStructure(this.#describeSystem()), 1);
   }
 
-  /** Returns a `sqlite3_vfs`. */
+  /** Returns the members of the `sqlite3_vfs`. */
   #describeSystem(): Record<string, Member> {
     const wasm = this.#wasm;
     const exists = (name: Pointer): boolean =>
@@ -91,7 +91,7 @@ export class VirtualFileSystem {
     };
   }
 
-  /** Returns a `sqlite3_io_methods`. */
+  /** Returns the members of the `sqlite3_io_methods`. */
   #describeFileMethods(): Record<string, Member> {
     const descriptorOf = (file: Pointer): number => this.files.get(file)!.descriptor;
     const locksOf = (file: Pointer): FileLocks => this.files.get(file)!.locks;
@@ -103,7 +103,7 @@ export class VirtualFileSystem {
     };
     const write = (file: Pointer, at: Pointer, length: number, offset: bigint): number => {
       const bytes = Buffer.from(this.#wasm.heap.subarray(at, at + length));
-      // After a short write, the next one fails.
+      // Keep going after a short write, so that the next write reports the error.
       for (let done = 0; done < length;)
         done += fs.writeSync(descriptorOf(file), bytes, done, length - done, Number(offset) + done);
       return code.OK;
@@ -165,7 +165,7 @@ export class VirtualFileSystem {
   #open(givenName: Pointer, file: Pointer, givenFlags: number, result: Pointer): void {
     const wasm = this.#wasm;
     const guest = currentGuest();
-    // SQLite closes a file that has methods, even if opening has failed.
+    // Clear the methods pointer first, or SQLite would try to close the file even if opening it failed.
     wasm.writeIntegers(file, [0]);
     const name = wasm.readOptionalText(givenName) ?? `/tmp/etilqs_${guest.randomUint32().toString(16)}`;
     const { descriptor, flags } = openFile(name, givenFlags);
@@ -197,7 +197,7 @@ export class VirtualFileSystem {
     return code.OK;
   }
 
-  /** Only watches. The argument of a pragma has pointers to its result, its name and its value. */
+  /** Watches for `PRAGMA synchronous`, but leaves it to SQLite. `argument` points to its result, name and value. */
   #control(file: Pointer, operation: number, argument: Pointer): number {
     const wasm = this.#wasm;
     const isSetting = operation === code.FCNTL_PRAGMA && wasm.readInteger(argument + 8) !== 0;
@@ -208,7 +208,7 @@ export class VirtualFileSystem {
 
   #mapIndex(file: Pointer, region: number, size: number, result: Pointer): void {
     const { locks, regions } = this.files.get(file)!;
-    // The first connection builds the index again from the log.
+    // The first connection rebuilds the index from the log.
     if (!locks.usesIndex && !locks.others.some((other) => other.usesIndex))
       for (const stale of regions.splice(0)) this.#wasm.c.sqlite3_free(stale);
     locks.usesIndex = true;
@@ -217,7 +217,7 @@ export class VirtualFileSystem {
   }
 }
 
-/** Opens a file for reading if it cannot be written. Returns the flags that apply. */
+/** Opens a file, falling back to read-only if it isn't writable. Returns the descriptor and the effective flags. */
 function openFile(name: string, flags: number): { readonly descriptor: number; readonly flags: number } {
   const { O_CREAT, O_RDONLY, O_RDWR } = fs.constants;
   if ((flags & code.OPEN_READWRITE) === 0) return { descriptor: fs.openSync(name, O_RDONLY), flags };

@@ -1,24 +1,23 @@
-/** Decides when an idle connection sends a probe, and when it gives up, like Linux (RFC 9293, section 3.8.4). */
+/** Decides when an idle connection sends a probe and when it gives up, as Linux does (RFC 9293, section 3.8.4). */
 import { SECOND, type Micros } from '@barksim/sim-core';
 
 export interface KeepAliveSettings {
-  /** Time without a segment from the peer before the first probe. */
+  /** How long the peer must be silent before the first probe is sent. */
   readonly idleMicros: Micros;
   readonly intervalMicros: Micros;
   readonly maxProbes: number;
 }
 
-/** The defaults of Linux. */
-const OF_SYSTEM: KeepAliveSettings = { idleMicros: 7_200 * SECOND, intervalMicros: 75 * SECOND, maxProbes: 9 };
+const LINUX_DEFAULTS: KeepAliveSettings = { idleMicros: 7_200 * SECOND, intervalMicros: 75 * SECOND, maxProbes: 9 };
 
-/** Returns what libuv sets. Without a delay, it leaves the defaults of the system. */
+/** Returns the settings that libuv would apply. If no delay is given, it keeps the system defaults. */
 export function keepAliveSettings(idleSeconds: number, intervalSeconds = 1, maxProbes = 10): KeepAliveSettings {
-  if (!(idleSeconds > 0 && intervalSeconds > 0 && maxProbes > 0)) return OF_SYSTEM;
+  if (!(idleSeconds > 0 && intervalSeconds > 0 && maxProbes > 0)) return LINUX_DEFAULTS;
   return { idleMicros: idleSeconds * SECOND, intervalMicros: intervalSeconds * SECOND, maxProbes };
 }
 
 export class KeepAlive {
-  /** Undefined while the connection sends no probes. */
+  /** The probe settings, or undefined while keepalive is off. */
   settings: KeepAliveSettings | undefined = undefined;
   #heardMicros: Micros = 0;
   #unansweredProbes = 0;

@@ -1,10 +1,10 @@
-/** The state of one connection in a NAT gateway or a firewall. The end that has opened the connection keeps this. */
+/** A connection's state in a NAT gateway or firewall. It's stored at the client end. */
 import type { Micros } from '@barksim/sim-core';
 
 export class Middlebox {
   /**
-   * The fate of segments. The faults `idle-drop` and `dead-connection` change this permanently. `reset-server` drops those
-   * of the client, and answers those of the server with a reset.
+   * What the middlebox does with segments. The `idle-drop` and `dead-connection` faults change this permanently.
+   * `reset-server` drops the client's segments and responds to the server's with a reset.
    */
   action: 'pass' | 'drop' | 'reset' | 'reset-server' = 'pass';
   onForget: (() => void) | undefined = undefined;
@@ -13,12 +13,12 @@ export class Middlebox {
   longestIdleMicros: Micros = 0;
   #lastSegmentMicros: Micros | undefined = undefined;
 
-  /** Whether the connection is lost, and the client is never told. */
+  /** Whether the connection was dropped without notifying the client. */
   get isSilent(): boolean {
     return this.action === 'drop' || this.action === 'reset-server';
   }
 
-  /** Stops passing the segments of the connection. */
+  /** Stops forwarding the connection's segments. */
   forget(action: Exclude<Middlebox['action'], 'pass'>): void {
     const wasKnown = this.action === 'pass';
     this.action = action;

@@ -1,4 +1,4 @@
-/** The messages between processes. Bytes travel as text, one character per byte, so that traces show HTTP as text. */
+/** TCP segments. Payloads are strings with one character per byte, so that HTTP is readable in traces. */
 import type { Typed } from '@barksim/sim-core';
 
 export const SEGMENT_TYPES = ['syn', 'syn-ack', 'rst', 'data', 'fin', 'ack'] as const;
@@ -12,34 +12,34 @@ export function otherSide(side: Side): Side {
 
 interface SegmentOf<Type extends (typeof SEGMENT_TYPES)[number]> extends Typed {
   readonly type: Type;
-  /** Chosen at random by the client. */
+  /** The connection's id, chosen at random by the client. */
   readonly connection: number;
   readonly to: Side;
 }
 
-/** The path of a Unix socket takes the place of a port number. Only processes of the same machine can connect to it. */
+/** A port number or a Unix socket path. Only processes on the same machine can connect to a Unix socket. */
 export type Port = number | string;
 
 export interface Syn extends SegmentOf<'syn'> {
   readonly port: Port;
   readonly clientPort: number;
-  /** Set if the client has connected to a port of `localhost` that the scenario declares. */
+  /** Set if the client connected to a `localhost` port declared in the scenario. */
   readonly isToLocalhost?: true;
 }
 
 export interface Reset extends SegmentOf<'rst'> {
-  /** Whether nothing listens on the port. */
+  /** Whether the connection was refused because nothing is listening on the port. */
   readonly isRefused: boolean;
 }
 
-/** The receiver has all segments below `ack`. */
+/** Acknowledges all segments numbered below `ack`. */
 export interface Ack extends SegmentOf<'ack' | 'syn-ack'> {
   readonly ack: number;
-  /** A keepalive probe, which the receiver answers. */
+  /** Set for a keepalive probe, which the receiver must acknowledge. */
   readonly isProbe?: true;
 }
 
-/** Segments are numbered from 0 in each direction. */
+/** Carries data or ends the stream. These segments are numbered from 0 in each direction. */
 export interface Data extends SegmentOf<'data' | 'fin'> {
   readonly sequence: number;
   readonly ack: number;
@@ -48,12 +48,12 @@ export interface Data extends SegmentOf<'data' | 'fin'> {
 
 export type Segment = Syn | Reset | Ack | Data;
 
-/** Returns the reply to a segment that belongs to no connection, or undefined if there is none. */
+/** Returns the reset to send for a segment on an unknown connection, or undefined if the segment is itself a reset. */
 export function replyWithoutConnection(segment: Segment): Reset | undefined {
   const { type, connection, to } = segment;
   if (type === 'rst') return undefined;
   return { type: 'rst', connection, to: otherSide(to), isRefused: type === 'syn' };
 }
 
-/** The payload of a TCP segment on Ethernet. */
+/** The typical payload size of a TCP segment on Ethernet. */
 export const USUAL_SEGMENT_BYTES = 1_400;

@@ -1,20 +1,20 @@
 /**
  * One end of a TCP connection: segments, cumulative acknowledgements, a window, retransmission and resets.
  *
- * The model keeps what a program can observe: bytes arrive in order and in arbitrary pieces, writes wait for a slow reader,
- * and connections are refused, reset, half closed or time out. It leaves out:
+ * The model covers what a program can observe: bytes arrive in order but in arbitrary chunks, a slow reader causes
+ * backpressure, and connections can be refused, be reset, half-close or time out. It leaves out:
  *
- * - Congestion control and estimates of the round trip. The window is fixed, and the timeout starts at 200 ms. These
- *   mechanisms change when bytes arrive, which the faults of links vary anyway. Do not measure throughput here.
- * - Selective acknowledgements. Lost segments are sent again one by one, which only takes longer.
- * - The advertised window. A receiver that does not read acknowledges no new segments. That stops the sender too, and needs
- *   no probes.
- * - The third step of the handshake, and the backlog. A process accepts at the first `syn`, because its code takes no time
- *   in which a backlog could fill.
- * - TIME_WAIT. A random number identifies a connection, so old segments do not reach a new one. Ports never run out.
- * - A kernel that runs beside the process. This state belongs to the process, which keeps the model small. A paused
- *   process answers keepalive probes but acknowledges no data, and the last segments of an ended one are never sent
- *   again.
+ * - Congestion control and RTT estimation. The window is fixed, and the retransmission timeout starts at 200 ms. These
+ *   mechanisms only affect timing, which link faults vary anyway. Don't use this model to measure throughput.
+ * - Selective acknowledgements. Lost segments are retransmitted one by one, which just takes longer.
+ * - The advertised window. A receiver that isn't reading stops acknowledging new segments instead. This also stalls
+ *   the sender, without the need for window probes.
+ * - The handshake's final ACK, and the listen backlog. A process accepts on the first `syn`. Its code takes no virtual
+ *   time, so a backlog could never fill up.
+ * - TIME_WAIT. Connections have random ids, so stale segments can't reach a new connection. Ports never run out.
+ * - A kernel that runs independently of the process. The process owns the TCP state, which keeps the model small. A
+ *   paused process responds to keepalive probes but doesn't acknowledge data, and nothing is retransmitted after a
+ *   process exits.
  *
  * Sequence numbers count segments instead of bytes, which is easier to read in traces.
  */
@@ -24,27 +24,27 @@ import { Middlebox } from './middlebox.ts';
 import { otherSide, USUAL_SEGMENT_BYTES, type Data, type Port, type Segment, type Side } from './segment.ts';
 import type { ConnectionTimer, TcpStack } from './tcp-stack.ts';
 
-/** Maximum number of bytes in a segment within a host. */
+/** Maximum segment size for loopback connections. */
 const LOCAL_SEGMENT_BYTES = 65_483;
-/** Maximum length of a header that is masked completely. Node.js accepts no longer ones. */
+/** Maximum length of a header that can be fully masked. Node.js rejects longer headers. */
 const MAX_LINE_BYTES = 16 * 1_024;
-/** In HTTP/2, the length between the name and the value of a header can look like the end of a line. */
+/** Extra context kept before a newline, since the length byte after an HTTP/2 header name can look like one. */
 const MAX_NAME_BYTES = 66;
-/** Maximum number of segments that await an acknowledgement. */
+/** Maximum number of unacknowledged segments. */
 const WINDOW = 64;
-/** Maximum number of bytes that the operating system takes from a process before they are acknowledged. */
+/** Maximum number of unacknowledged bytes that the operating system accepts from a process. */
 const SEND_BUFFER_BYTES = 128 * 1_024;
 const FIRST_TIMEOUT: Micros = 200 * MILLISECOND;
-/** `TCP_RTO_MAX` of Linux. */
+/** Linux's `TCP_RTO_MAX`. */
 const LAST_TIMEOUT: Micros = 120 * SECOND;
-/** Number of retransmissions before the connection fails, after 924.6 s. This is `tcp_retries2` of Linux. */
+/** Number of retransmissions before the connection fails, after 924.6 s. This is Linux's `tcp_retries2`. */
 const MAX_RETRIES = 15;
-/** Number of further attempts to connect, one second after the first one, then after twice the time. */
+/** Number of times a `syn` is retried, with exponential backoff starting at one second. */
 const MAX_CONNECT_RETRIES = 6;
 const ACK_DELAY: Micros = 20 * MILLISECOND;
-/** Time from the last data to the reset of a connection that a fault breaks. The data arrives first. */
+/** When a fault breaks a connection, the reset is delayed by this much so that the last data arrives first. */
 const BREAK_DELAY: Micros = 5 * MILLISECOND;
-/** Number of repeated acknowledgements that mean that a segment was lost (RFC 5681, section 3.2). */
+/** Number of duplicate ACKs that signal a lost segment (RFC 5681, section 3.2). */
 const REPEATED_ACKS = 3;
 
 export type ConnectionError = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT';
@@ -53,24 +53,24 @@ export type ConnectionError = 'ECONNREFUSED' | 'ECONNRESET' | 'ETIMEDOUT';
 export interface ConnectionEvents {
   onOpen(): void;
   onData(bytes: string): void;
-  /** The other end sends no more data. */
+  /** Called when the peer has finished sending. */
   onEnd(): void;
   onError(code: ConnectionError): void;
 }
 
-/** Stands between a process and a connection that it has opened, like a proxy. It also replaces the connection's `events`. */
+/** Sits between a process and one of its outgoing connections, like a proxy. It also replaces `events`. */
 export interface Interceptor {
   /** Runs before the bytes are sent. */
   onWrite(bytes: string): void;
-  /** The time of `setInterceptorTimer` has passed. */
+  /** Called when the timer set with `setInterceptorTimer` fires. */
   onTimer(): void;
-  /** An attempt to connect has got no reply. */
+  /** Called when a connection attempt gets no reply. */
   onConnectUnanswered(): void;
-  /** Nothing listens on the port. Runs before `onError`. */
+  /** Called before `onError` if nothing is listening on the port. */
   onRefused(): void;
-  /** TCP has given up retransmitting. Runs before `onError`. */
+  /** Called before `onError` when TCP gives up retransmitting. */
   onGivenUp(): void;
-  /** The process closes the connection. */
+  /** Called when the process closes the connection. */
   onClose(): void;
 }
 
@@ -86,7 +86,7 @@ export interface Endpoints {
 
 /** A write that does not fit in the send buffer yet. */
 interface PendingWrite {
-  /** Position of its end in the stream, in bytes. */
+  /** The stream offset at which the write ends, in bytes. */
   readonly end: number;
   readonly onAccepted: () => void;
 }
@@ -94,14 +94,14 @@ interface PendingWrite {
 export class TcpConnection {
   readonly endpoints: Endpoints;
   readonly key: string;
-  /** Undefined once the process has closed the connection. */
+  /** The owner's callbacks, or undefined once the process has closed the connection. */
   events: ConnectionEvents | undefined = undefined;
   interceptor: Interceptor | undefined = undefined;
-  /** Only at the client, and only between machines. */
+  /** The NAT or firewall state. Only set at the client end of a connection between two machines. */
   readonly middlebox: Middlebox | undefined;
   isOpen = false;
   isClosed = false;
-  /** The last data in each direction, for the debugger. */
+  /** The last data segment in each direction, for the debugger. */
   lastSent: Data | undefined = undefined;
   lastReceived: Data | undefined = undefined;
   #stack: TcpStack;
@@ -114,22 +114,22 @@ export class TcpConnection {
   /** Whether small segments wait for the acknowledgement of earlier ones (Nagle's algorithm, RFC 896). */
   #joinsWrites = true;
   readonly #inFlight: Data[] = [];
-  /** Written, but not sent yet. */
+  /** Bytes that have been written but not yet sent. */
   #unsent = '';
   /** The part of the current line that has been sent. */
   #sentLine = '';
   readonly #pendingWrites: PendingWrite[] = [];
-  /** Number of bytes that the process has written, and that the other end has acknowledged. */
+  /** Total bytes written by the process, and total bytes acknowledged by the peer. */
   #writtenBytes = 0;
   #acknowledgedBytes = 0;
   #nextSequence = 0;
   #hasEnded = false;
   #hasSentEnd = false;
-  /** Whether a fault has cut off the last segment. A reset follows. */
+  /** Whether a fault truncated the last segment. A reset follows. */
   #isBreaking = false;
-  /** Whether a fault has closed the connection between its ends. No more data arrives, such as a status 400 for half a request. */
+  /** Whether a fault closed the connection midway. Later data, such as a 400 for the partial request, is dropped. */
   #isCutOff = false;
-  /** Number of bytes that may still leave before a fault holds back the rest. */
+  /** Number of bytes that can still be sent before a fault holds back the rest. */
   #allowedBytes = Infinity;
   #retries = 0;
   #timeoutMicros = FIRST_TIMEOUT;
@@ -139,7 +139,7 @@ export class TcpConnection {
 
   // Receiving.
   #expected = 0;
-  /** Segments that the process has not read, or that arrived before an earlier one. */
+  /** Segments that the process hasn't read yet, or that arrived out of order. */
   readonly #received = new Map<number, Data>();
   #isReading = false;
   #hasPeerEnded = false;
@@ -167,7 +167,7 @@ export class TcpConnection {
     this.#send({ type: 'syn-ack', ...this.#address, ack: 0 });
   }
 
-  /** Passes the connection to another process of the machine. Its timers start again. */
+  /** Hands the connection to another process on the same machine and restarts its timers. */
   moveTo(stack: TcpStack): void {
     const purposes = [...this.#timers.keys()];
     for (const purpose of purposes) this.#stopTimer(purpose);
@@ -185,7 +185,7 @@ export class TcpConnection {
     this.#sendQueued();
   }
 
-  /** Calls `onAccepted` once all bytes fit in the send buffer, which may be at once. */
+  /** Queues bytes for sending. Calls `onAccepted`, possibly synchronously, once they all fit in the send buffer. */
   write(bytes: string, onAccepted: () => void): void {
     this.#stack.searchForSecrets(bytes);
     this.interceptor?.onWrite(bytes);
@@ -215,12 +215,12 @@ export class TcpConnection {
     return this.#hasEnded;
   }
 
-  /** Whether it is open, and has nothing to send, to repeat or to acknowledge. */
+  /** Whether the connection is open and has nothing to send, retransmit or acknowledge. */
   get isAtRest(): boolean {
     return !this.isClosed && [...this.#timers.keys()].every((purpose) => purpose === 'keepalive');
   }
 
-  /** The idle time before the first probe. Undefined if there are no probes. */
+  /** The idle time before the first keepalive probe, or undefined if keepalive is off. */
   get keepAliveMicros(): Micros | undefined {
     return this.#keepAlive.settings?.idleMicros;
   }
@@ -229,7 +229,7 @@ export class TcpConnection {
     return !this.isClosed && !this.#hasEnded;
   }
 
-  /** Sends no more data. The other end may continue to send. Calls `onAccepted` when earlier writes are accepted. */
+  /** Half-closes the connection, so the peer can keep sending. Calls `onAccepted` once earlier writes are accepted. */
   end(onAccepted: () => void): void {
     this.#hasEnded = true;
     this.write('', onAccepted);
@@ -240,7 +240,7 @@ export class TcpConnection {
     this.#sendQueued();
   }
 
-  /** Sends what the window allows. Segments do not depend on the writes that their bytes come from. */
+  /** Sends as much as the window allows. Segment boundaries are independent of write boundaries. */
   #sendQueued(): void {
     while (this.isOpen && !this.isClosed && !this.#isBreaking && this.#inFlight.length < WINDOW) {
       if (this.#allowedBytes === 0) return;
@@ -292,7 +292,7 @@ export class TcpConnection {
     const after = this.#unsent.slice(bytes.length, bytes.length + USUAL_SEGMENT_BYTES);
     STREAM_PIECES.set(segment, { before: this.#sentLine, after });
     const sent = (this.#sentLine += bytes);
-    // A binary protocol has no lines, and each cut copies the whole text.
+    // Trim only occasionally: binary protocols have no line breaks, and each trim copies the whole string.
     if (sent.length < MAX_LINE_BYTES + USUAL_SEGMENT_BYTES && !bytes.includes('\n')) return;
     this.#sentLine = sent.slice(Math.max(0, sent.lastIndexOf('\n') - MAX_NAME_BYTES, sent.length - MAX_LINE_BYTES));
   }
@@ -312,14 +312,14 @@ export class TcpConnection {
     this.#keepAlive.onSegment(this.#stack.nowMicros);
     switch (segment.type) {
       case 'syn':
-        // The reply was lost.
+        // Our `syn-ack` was lost, so send it again.
         this.#send({ type: 'syn-ack', ...this.#address, ack: this.#expected });
         return;
       case 'syn-ack':
         this.#onSynAck();
         return;
       case 'rst':
-        // Linux gives a slow reader the data that has arrived before the reset.
+        // On Linux, a slow reader still receives the data that arrived before the reset.
         if (this.#timers.has('read')) this.#deliver();
         if (!this.isClosed) this.#fail(segment.isRefused ? 'ECONNREFUSED' : 'ECONNRESET');
         return;
@@ -345,7 +345,7 @@ export class TcpConnection {
   #onAck(ack: number, isPure: boolean): void {
     const oldest = this.#inFlight[0];
     if (oldest === undefined) return;
-    // The other end is alive, even if its process does not read.
+    // The peer is alive, even if its process isn't reading.
     this.#retries = 0;
     if (ack <= oldest.sequence) {
       this.#repeatedAcks += isPure ? 1 : 0;
@@ -363,7 +363,7 @@ export class TcpConnection {
     this.#forgetIfDone();
   }
 
-  /** Resends the first segment in flight at once, and the others as acknowledgements arrive. */
+  /** Resends the first segment in flight immediately, and the others as acknowledgements arrive. */
   #recover(): void {
     this.#recoverBelow = this.#nextSequence;
     this.#resend(this.#inFlight[0]);
@@ -372,7 +372,7 @@ export class TcpConnection {
   #onData(segment: Data): void {
     if (this.isClosed) return;
     if (this.events === undefined && segment.type === 'data' && segment.sequence >= this.#expected) {
-      // The process has closed the connection, and will not read this.
+      // The process has closed the connection, so it will never read this data.
       this.reset();
       return;
     }
@@ -382,7 +382,7 @@ export class TcpConnection {
     if (this.#postponesReading()) return;
     this.#deliver();
     if (this.isClosed) return;
-    // A segment out of order is acknowledged at once, so that the other end resends the lost one.
+    // Acknowledge out-of-order segments immediately, so that the peer retransmits the missing one.
     if (!isInOrder) this.#sendAck();
     else if (segment.type === 'data' && !this.#timers.has('ack')) this.#startTimer('ack', ACK_DELAY);
   }
@@ -398,8 +398,8 @@ export class TcpConnection {
   }
 
   /**
-   * Passes on what has arrived, as one piece. While the process does not read, segments are not acknowledged, so that
-   * the other end stops to send.
+   * Delivers the received data as one chunk. While the process isn't reading, segments go unacknowledged so that the
+   * peer stops sending.
    */
   #deliver(): void {
     let bytes = '';
@@ -414,7 +414,7 @@ export class TcpConnection {
     this.#forgetIfDone();
   }
 
-  /** Returns the next segment if it is of this type, and if the process reads or has closed the connection. */
+  /** Takes the next segment if it has the given type and the process is reading or has closed the connection. */
   #takeNext(type: 'data' | 'fin'): Data | undefined {
     const next = this.#received.get(this.#expected);
     if (next?.type !== type || !(this.#isReading || this.events === undefined)) return undefined;
@@ -428,7 +428,7 @@ export class TcpConnection {
     this.#isReading = false;
   }
 
-  /** Segments that have already arrived follow in a later event. */
+  /** Resumes reading. Segments that have already arrived are delivered in a later event. */
   startReading(): void {
     if (this.#isReading || this.isClosed) return;
     this.#isReading = true;
@@ -458,13 +458,13 @@ export class TcpConnection {
     else this.#onAckDue();
   }
 
-  /** Sets or moves the timer of `interceptor`. */
+  /** Sets or reschedules the interceptor's timer. */
   setInterceptorTimer(delay: Micros): void {
     this.#stopTimer('call');
     this.#startTimer('call', delay);
   }
 
-  /** Undefined turns the probes off. */
+  /** Configures keepalive probes. Pass undefined to turn them off. */
   setKeepAlive(settings: KeepAliveSettings | undefined): void {
     this.#keepAlive.settings = settings;
     this.#stopTimer('keepalive');
@@ -475,7 +475,7 @@ export class TcpConnection {
   #onKeepAliveDue(): void {
     if (this.events === undefined || this.#hasPeerEnded) return;
     const { idleMicros, intervalMicros } = this.#keepAlive.settings!;
-    // Retransmissions watch a connection that has data in flight.
+    // No probe is needed while data is in flight, because retransmissions detect a dead peer.
     const delay = this.#inFlight.length > 0 ? idleMicros : this.#keepAlive.delayMicros(this.#stack.nowMicros);
     if (delay > 0) {
       this.#startTimer('keepalive', delay);
@@ -525,7 +525,7 @@ export class TcpConnection {
 
   // Closing.
 
-  /** The process closes the connection. Data in the send buffer still arrives. */
+  /** Closes the connection on behalf of the process. Data in the send buffer is still delivered. */
   close(): void {
     if (this.isClosed) return;
     if (!this.isOpen || this.#hasUnreadData) {
@@ -540,14 +540,14 @@ export class TcpConnection {
     this.#deliver();
   }
 
-  /** Closes the connection at once. The other end gets an error, unless the message is lost. */
+  /** Aborts the connection. The peer gets an error unless the reset is lost. */
   reset(): void {
     if (this.isClosed) return;
     this.#send({ type: 'rst', ...this.#address, isRefused: false });
     this.#forget();
   }
 
-  /** Closes the connection after the end of the process. Returns the last segments to send, which are never repeated. */
+  /** Closes the connection after its process exits. Returns the final segments, which are never retransmitted. */
   abandon(): Segment[] {
     this.isClosed = true;
     if (this.middlebox?.passes(this.#stack.nowMicros) === false) return [];
@@ -564,7 +564,7 @@ export class TcpConnection {
     return segments;
   }
 
-  /** Both ends get an error, as when a device between them gives up the connection. */
+  /** Resets both ends, as if a device between them had dropped the connection. */
   breakBothEnds(): void {
     this.#send({ type: 'rst', ...this.#address, isRefused: false });
     this.#fail('ECONNRESET');
@@ -595,7 +595,7 @@ export class TcpConnection {
     if (this.#passesMiddlebox(segment, true)) this.#stack.send(this.endpoints.peer, segment);
   }
 
-  /** If the device has forgotten the connection, it may answer with a reset. The other end learns nothing. */
+  /** Whether a segment gets through. If not, the middlebox might reset the sender, but never notifies the receiver. */
   #passesMiddlebox({ type }: Segment, isOutgoing: boolean): boolean {
     const { middlebox, endpoints } = this;
     if (middlebox === undefined || middlebox.passes(this.#stack.nowMicros)) return true;

@@ -1,4 +1,4 @@
-/** The TCP of one life of a process: its connections and the ports that it listens on. */
+/** A process's TCP stack: its connections and listening ports. */
 import {
   IDLE_LIMITS,
   type Host,
@@ -12,13 +12,13 @@ import {
 import { otherSide, replyWithoutConnection, type Port, type Segment, type Side, type Syn } from './segment.ts';
 import { TcpConnection, type ConnectionEvents, type Endpoints } from './tcp-connection.ts';
 
-/** The operating system chooses ports from here on, and they differ between runs. */
+/** The start of the ephemeral port range. The ports picked from it vary between runs. */
 export const FIRST_EPHEMERAL_PORT = 32_768;
 const LAST_EPHEMERAL_PORT = 60_999;
 
 export type ConnectionTimer = 'connect' | 'retransmit' | 'ack' | 'break' | 'keepalive' | 'call' | 'read';
 
-/** A timer of the TCP, as the engine and traces see it. */
+/** A TCP timer, as it appears to the engine and in traces. */
 export interface TcpTimer extends Typed {
   readonly type: 'tcp';
   readonly connection: string;
@@ -28,7 +28,7 @@ export interface TcpTimer extends Typed {
 interface Listener {
   /** Whether it only accepts connections from its own machine, as on `127.0.0.1`. */
   readonly isLocal: boolean;
-  /** Listeners of different processes may have the same port if they have the same object here. */
+  /** Listeners in different processes can share a port if their `sharedBy` is the same object. */
   readonly sharedBy: object | undefined;
   accept(connection: TcpConnection): void;
 }
@@ -38,7 +38,7 @@ interface ConnectOptions {
   readonly isToLocalhost?: boolean;
 }
 
-/** The process, as its TCP needs it. */
+/** What the TCP stack needs from its process. */
 export interface TcpOwner {
   readonly nodeId: NodeId;
   readonly machine: { readonly lives: readonly { readonly tcp: TcpStack }[]; hasListened: boolean };
@@ -61,10 +61,10 @@ export class TcpStack {
   readonly #owner: TcpOwner;
   readonly #listeners = new Map<Port, Listener>();
   readonly #connections = new Map<string, TcpConnection>();
-  /** The peers to which a connection has ended that had been idle. */
+  /** The peers of closed connections that had long idle periods. */
   readonly #peersOfClosed = new Set<NodeId>();
   #lastPort: number;
-  /** Set if a fault breaks the next connection that sends data. */
+  /** How a fault will break the next connection that sends data, if at all. */
   #nextBreak: 'close' | 'reset' | undefined = undefined;
 
   constructor(owner: TcpOwner) {
@@ -72,14 +72,14 @@ export class TcpStack {
     this.#lastPort = FIRST_EPHEMERAL_PORT + (owner.randomUint32() % (LAST_EPHEMERAL_PORT - FIRST_EPHEMERAL_PORT));
   }
 
-  /** Returns a port that nothing listens on. */
+  /** Picks an ephemeral port that nothing is listening on. */
   choosePort(): number {
     do this.#lastPort = this.#lastPort >= LAST_EPHEMERAL_PORT ? FIRST_EPHEMERAL_PORT : this.#lastPort + 1;
     while (this.isListening(this.#lastPort) || this.#isReserved(this.#lastPort));
     return this.#lastPort;
   }
 
-  /** Nodes that share ports of `localhost` never choose the same port, because peers tell them apart by it. */
+  /** Nodes that share `localhost` must never pick the same port, because peers use the port to tell them apart. */
   #isReserved(port: number): boolean {
     const { nodeId, options } = this.#owner;
     return (
@@ -99,7 +99,7 @@ export class TcpStack {
     return [...this.#listeners.keys()];
   }
 
-  /** The ports that it listens on, such as `80` and `localhost:81`. */
+  /** The addresses that the process is listening on, such as `80` and `localhost:81`. */
   get listeningAddresses(): string[] {
     return [...this.#listeners].map(([port, { isLocal }]) => (isLocal ? `localhost:${port}` : String(port)));
   }
@@ -108,7 +108,7 @@ export class TcpStack {
     return [...this.#connections.values()];
   }
 
-  /** Whether a process of the machine listens on the port. Other processes with this `sharedBy` do not count. */
+  /** Whether any process on the machine is listening on the port, ignoring others with the same `sharedBy`. */
   isListening(port: Port, sharedBy?: object): boolean {
     return this.#owner.machine.lives.some(({ tcp }) => {
       const listener = tcp.#listeners.get(port);
@@ -144,7 +144,7 @@ export class TcpStack {
     return this.#connections.has(`${from} ${segment.connection} ${segment.to}`);
   }
 
-  /** Whether it has the other end of a connection of the node `peer`. */
+  /** Whether this process holds the other end of one of `peer`'s connections. */
   hasOtherEnd(peer: NodeId, id: number, side: Side): boolean {
     return this.#connections.has(`${peer} ${id} ${otherSide(side)}`);
   }
@@ -156,7 +156,7 @@ export class TcpStack {
     } else if (segment.type === 'syn' && this.accepts(from, segment.port)) {
       this.#accept(from, segment);
     } else {
-      // Nothing listens, the process has restarted, or it has closed the connection.
+      // Either nothing is listening, or the process has restarted or closed the connection.
       const reply = replyWithoutConnection(segment);
       if (reply !== undefined) this.send(from, reply);
       if (segment.type !== 'syn' || typeof segment.port === 'string') return;
@@ -164,7 +164,7 @@ export class TcpStack {
     }
   }
 
-  /** The operating system accepts connections and answers probes while the process is paused. */
+  /** Returns the kernel's reply for a paused process. It still accepts connections and acknowledges probes. */
   replyDuringPause(from: NodeId, segment: Segment): Segment | undefined {
     const address = { connection: segment.connection, to: otherSide(segment.to), ack: 0 };
     if (segment.type === 'syn')
@@ -197,7 +197,7 @@ export class TcpStack {
     this.#connections.get(connection)?.onTimer(purpose);
   }
 
-  /** Ends all connections, as an operating system does after the end of a process. */
+  /** Closes all connections, as the operating system does when a process exits. */
   closeAll(host: Host): void {
     for (const connection of this.#connections.values()) {
       for (const segment of connection.abandon()) host.send(connection.endpoints.peer, segment);
@@ -217,7 +217,7 @@ export class TcpStack {
     }
   }
 
-  /** For each connection to another machine that this end has opened: the peer, and the time since the last segment. */
+  /** The peer and idle time of each outgoing connection to another machine. */
   get idleTimes(): (readonly [NodeId, Micros])[] {
     const open = this.connections.flatMap(({ endpoints, middlebox }) =>
       middlebox === undefined ? [] : [[endpoints.peer, middlebox.idleMicros(this.nowMicros)] as const],
@@ -225,7 +225,7 @@ export class TcpStack {
     return [...open, ...[...this.#peersOfClosed].map((peer) => [peer, 0] as const)];
   }
 
-  /** Returns whether there were such connections. */
+  /** Drops connections to `peers` that have been idle for at least `idleMicros`. Returns whether there were any. */
   dropIdleConnections({ peers, idleMicros, resets }: IdleConnections): boolean {
     const idle = this.connections.filter(
       ({ endpoints, middlebox, isOpen }) =>
@@ -286,7 +286,7 @@ export class TcpStack {
     this.#owner.use((host) => host.cancelTimer(timer));
   }
 
-  /** Calls code of the process. */
+  /** Runs `callback` in the context of the process. */
   enter(callback: () => void): void {
     this.#owner.enter(callback);
   }

@@ -1,10 +1,10 @@
 /**
- * `Atomics.wait`, `waitAsync` and `notify`, on virtual time. All threads run on one real thread, which must not block. So
- * `wait` does the first of these that is possible:
+ * `Atomics.wait`, `waitAsync` and `notify` in virtual time. All simulated threads share one real thread, which must not
+ * block, so `wait` uses the first of these strategies that works:
  *
- * 1. Its callers pause, and the thread is blocked until a later event (`pauses.ts`).
- * 2. The other threads of the process handle their next events early, inside of the call, until one of them notifies.
- * 3. The timeout passes, as if the other threads had been too slow. Without a timeout, the call is refused.
+ * 1. Pause its callers and block the simulated thread until a later event (see `pauses.ts`).
+ * 2. Run the other threads' upcoming events early, inside the call, until one of them calls `notify`.
+ * 3. Time out, as if the other threads had been too slow. If there is no timeout, the call throws.
  */
 import type { Micros } from '@barksim/sim-core';
 import { notSimulated, reportRefusal } from '../errors/not-simulated.ts';
@@ -17,14 +17,14 @@ type Outcome = 'ok' | 'timed-out';
 
 interface Waiter {
   readonly guest: Guest;
-  /** The first byte of the element that it waits on. */
+  /** The first byte of the array element being waited on. */
   readonly cell: Uint8Array;
   onNotify(): void;
 }
 
-/** Longer timeouts never pass during a run. */
+/** Longer timeouts never expire during a run. */
 const MAX_TIMEOUT_MILLIS = 2 ** 31;
-/** The number of events that other threads may handle during one call of `wait`. */
+/** Maximum number of events that other threads can handle during one `wait` call. */
 const MAX_EARLY_EVENTS = 10_000;
 
 const real = {
@@ -33,7 +33,7 @@ const real = {
   waitAsync: Reflect.get(Atomics, 'waitAsync') as (...args: WaitArguments) => object,
 };
 
-/** By the main thread of the process, in the order in which they have begun to wait. */
+/** Each process's waiters in FIFO order, keyed by its main thread. */
 const waitersByProcess = new WeakMap<Guest, Set<Waiter>>();
 
 function waitersOf({ mainThread }: Guest): Set<Waiter> {
@@ -45,7 +45,7 @@ function cellOf(array: Int32Array, index: number): Uint8Array {
   return new Uint8Array(array.buffer, array.byteOffset + Math.trunc(index || 0) * array.BYTES_PER_ELEMENT, 1);
 }
 
-/** Each copy of a SharedArrayBuffer is another object, so only a write shows whether they have the same memory. */
+/** Whether two views share memory. Cloned SharedArrayBuffers are distinct objects, so only a test write can tell. */
 function isSameCell(one: Uint8Array, other: Uint8Array): boolean {
   const before = other[0];
   one[0]! ^= 1;
@@ -59,7 +59,7 @@ function toMicros(timeoutMillis: number | undefined): Micros {
   return millis < MAX_TIMEOUT_MILLIS ? Math.max(0, Math.ceil(millis * 1_000)) : Infinity;
 }
 
-/** Calls `resume` in a task of the guest, after a notification or the timeout. */
+/** Schedules `resume` as a guest task once the cell is notified or the timeout expires. */
 function waitForTask(guest: Guest, cell: Uint8Array, timeoutMicros: Micros, resume: (outcome: Outcome) => void): void {
   const { tasks } = guest.machine;
   const waiters = waitersOf(guest);
@@ -76,7 +76,7 @@ function waitForTask(guest: Guest, cell: Uint8Array, timeoutMicros: Micros, resu
   waiters.add(waiter);
 }
 
-/** V8 runs no promise reactions inside of another one. */
+/** Whether promise reactions can run now. V8 doesn't run them from inside another reaction. */
 function canRunReactions(guest: Guest): boolean {
   let hasRun = false;
   guest.enter(() => void Promise.resolve().then(() => (hasRun = true)));
@@ -108,7 +108,7 @@ function wait(...args: WaitArguments): string | Pause {
   if (guest === null) return real.wait(...args);
   const [array, index, value, timeoutMillis] = args;
   const timeoutMicros = toMicros(timeoutMillis);
-  // Also checks the arguments.
+  // This also validates the arguments.
   const atOnce = real.wait(array, index, value, 0);
   if (atOnce === 'not-equal' || timeoutMicros === 0) return atOnce;
   if (!mayPause) return waitInCall(guest, cellOf(array, index), timeoutMicros);
@@ -120,7 +120,7 @@ function wait(...args: WaitArguments): string | Pause {
   return pause;
 }
 
-/** As in Node.js, the wait does not keep the thread running. */
+/** Simulates `Atomics.waitAsync`. As in Node.js, waiting doesn't keep the thread alive. */
 function waitAsync(...args: WaitArguments): object {
   const guest = findCurrentGuest();
   if (guest === null) return real.waitAsync(...args);

@@ -1,11 +1,11 @@
-/** `BroadcastChannel`, between the threads of one process. */
+/** `BroadcastChannel`, which connects the threads within a process. */
 import { codedError } from '../errors/argument-errors.ts';
 import { currentGuest } from '../guest/current-guest.ts';
 import type { Guest } from '../guest/guest.ts';
 import { Mailbox } from '../guest/ipc/mailbox.ts';
 import { createMessageEvent, inboxes, pack, type Envelope } from './message-port.ts';
 
-/** The open channels, by the main thread of their process. */
+/** Each process's open channels, keyed by its main thread. */
 const channelsByProcess = new WeakMap<Guest, Set<BroadcastChannel>>();
 
 function checkGiven(name: string, args: readonly unknown[]): void {

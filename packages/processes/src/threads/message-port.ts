@@ -1,4 +1,4 @@
-/** `MessagePort` and `MessageChannel`. Node's own ports deliver messages only after the run. */
+/** `MessagePort` and `MessageChannel`. Node's own ports wouldn't deliver messages until after the run. */
 import { EventEmitter } from 'node:events';
 import { codedError, invalidType } from '../errors/argument-errors.ts';
 import { cloneInPlace } from '../globals/event-loop-work.ts';
@@ -6,7 +6,7 @@ import { currentGuest } from '../guest/current-guest.ts';
 import { createChannel, type ChannelEnd, type Mailbox } from '../guest/ipc/mailbox.ts';
 import { ProcessEnded } from '../guest/process-ended.ts';
 
-/** A copy of a value on its way to another thread, with the ports that move there. */
+/** A cloned value in transit to another thread, along with any transferred ports. */
 export interface Envelope {
   readonly data: unknown;
   readonly ports: readonly PortEnd[];
@@ -16,31 +16,31 @@ export type PortEnd = ChannelEnd<Envelope>;
 
 type Listener = ((event: Event) => void) | { handleEvent(event: Event): void };
 
-/** The only property that `structuredClone` sees of a port. Its value is the position in the transfer list. */
+/** The only property of a port that `structuredClone` sees. Its value is the port's index in the transfer list. */
 const PLACEHOLDER = 'barksim:port';
 
 /** The transfer list of the value that is being copied. */
 let transferredPorts: readonly MessagePort[] | undefined;
 
-/** Of open ports and broadcast channels. */
+/** The inboxes of open ports and broadcast channels. */
 export const inboxes = new WeakMap<object, Mailbox<Envelope>>();
 
-/** Only this file creates ports. */
+/** A private token that ensures only this file can construct ports. */
 const KEY = Symbol('key');
 
 const cloneError = (message: string): Error => new DOMException(message, 'DataCloneError');
 
-/** Has the methods of Node.js and those of browsers. */
+/** A message port that supports both the Node.js and browser event APIs. */
 export class MessagePort extends EventEmitter {
   readonly #guest = currentGuest();
   readonly #listeners = new Map<string, Map<Listener, (...args: any[]) => void>>();
-  /** Undefined once the port is closed or transferred. */
+  /** This port's end of the channel, or undefined once the port is closed or transferred. */
   #end: PortEnd | undefined;
-  /** Undefined if that depends on the listeners. */
+  /** Set by `ref` and `unref`. If undefined, the port keeps the thread alive while it has message listeners. */
   #isReferenced: boolean | undefined = undefined;
   #isStarted = false;
   #onmessage: Listener | null = null;
-  /** The ports that have arrived with the current message. */
+  /** The ports that arrived with the current message. */
   #arrivedPorts: readonly MessagePort[] = [];
   readonly #handle = Object.defineProperty(
     { keepsRunning: false, dispose: () => this.#end?.outbox.end() },
@@ -137,7 +137,7 @@ export class MessagePort extends EventEmitter {
     end?.outbox.end();
   }
 
-  /** Closes the object, and returns the end of the channel that it has stood for. */
+  /** Closes the port object and returns its underlying channel end. */
   static release(port: MessagePort): PortEnd | undefined {
     const end = port.#end;
     if (end === undefined) return undefined;
@@ -182,7 +182,7 @@ export class MessageChannel {
   }
 }
 
-/** Returns a port of the running thread. */
+/** Wraps a channel end in a port owned by the running thread. */
 export function openPort(end: PortEnd): MessagePort {
   return new MessagePort(KEY, end);
 }
@@ -198,7 +198,7 @@ export function receiveMessageOnPort(port: object): { message: unknown } | undef
   return envelope && { message: unpack(envelope).data };
 }
 
-/** Returns the transfer list, from the second argument of `postMessage`. */
+/** Extracts the transfer list from the second argument of `postMessage`. */
 export function listTransfers(given: any): unknown[] {
   const list = given?.[Symbol.iterator] === undefined && typeof given === 'object' ? given?.transfer : given;
   if (list === undefined || given === null) return [];
@@ -212,7 +212,7 @@ function findInTransferList(port: MessagePort): number | undefined {
   return at;
 }
 
-/** Copies a value, and takes the listed objects from the running thread. Throws DataCloneError if that is not possible. */
+/** Clones a value and detaches the transferred objects from the running thread. Throws DataCloneError on failure. */
 export function pack(value: unknown, transfer: readonly unknown[] = []): Envelope {
   if (currentGuest().isDead) throw new ProcessEnded();
   const ports = transfer.filter((each) => each instanceof MessagePort);
@@ -229,7 +229,7 @@ export function pack(value: unknown, transfer: readonly unknown[] = []): Envelop
   }
 }
 
-/** Returns the value, with its ports in the running thread. */
+/** Unwraps a received value and opens its ports on the running thread. */
 export function unpack(envelope: Envelope): { readonly data: unknown; readonly ports: readonly MessagePort[] } {
   const ports = envelope.ports.map(openPort);
   return { data: ports.length === 0 ? envelope.data : replacePlaceholders(envelope.data, ports, new Set()), ports };

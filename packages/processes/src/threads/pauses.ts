@@ -1,27 +1,27 @@
 /**
- * Lets a function stop in the middle, and continue in a later event. `instrumentation/blocking-calls.ts` compiles the callers of
- * `Atomics.wait` to use this. A function that pauses returns a `Pause`, but only to a caller that has permitted it.
+ * Lets a function pause partway through and resume in a later event. `instrumentation/blocking-calls.ts` rewrites
+ * callers of `Atomics.wait` to use this. A function pauses by returning a `Pause`, but only if its caller allows it.
  */
 
 /** Returns the result of a call, or throws its error. The result may be another pause. */
 type Outcome = () => unknown;
 
 export class Pause {
-  /** Continues the caller. By default there is none, as for the listener of an event. */
+  /** Resumes the caller. The default is for functions that have no caller to resume, such as event listeners. */
   resume = (outcome: Outcome): void => void outcome();
 }
 
-/** The body of a function. It yields the calls that may pause, and gets their results. */
+/** A function body rewritten as a generator. It yields the calls that might pause, and receives their results. */
 type Body = Generator<Outcome, unknown, Result>;
 
-/** A result may be a promise, which `await` must leave as it is. */
+/** Boxes a result, so that `await` doesn't unwrap it if it's a promise. */
 interface Result {
   readonly value: unknown;
 }
 
 let isPermitted = false;
 
-/** Returns whether the caller can pause. A function that may pause calls this before anything else. */
+/** Returns whether the caller can pause. A function that might pause must call this before anything else. */
 export function takePermissionToPause(): boolean {
   const result = isPermitted;
   isPermitted = false;
@@ -37,7 +37,7 @@ function callWithPermission(call: Outcome, mayPause: boolean): unknown {
   }
 }
 
-/** Runs a body until it returns or pauses. `outcome` is that of the call at which it has stopped. */
+/** Runs a body until it returns or pauses. `outcome` supplies the result of the call where it last stopped. */
 function proceed(body: Body, mayPause: boolean, outcome: Outcome): unknown {
   for (;;) {
     let value: unknown;
@@ -77,18 +77,18 @@ let lastPause: Promise<Result> | undefined;
 
 /** The functions that compiled modules call. */
 export const PAUSES = {
-  /** Runs the body of a function. `isOutermost`: only the event loop calls it. */
+  /** Runs a function body. `isOutermost` means that the function is only called by the event loop. */
   run: (body: Body, isOutermost = false): unknown =>
     proceed(body, takePermissionToPause() || isOutermost, () => undefined),
 
-  /** In a body, `f(x)` becomes `value(yield defer(f)(x))`. */
+  /** In a generator body, `f(x)` becomes `value(yield defer(f)(x))`. */
   defer:
     (callee: Function) =>
     (...args: unknown[]): Outcome =>
     () =>
       callee(...args),
 
-  /** In an async function, it becomes `value(start(f)(x) ?? await takePause())`, which awaits only after a pause. */
+  /** In an async function, `f(x)` becomes `value(start(f)(x) ?? await takePause())`, so it only awaits on a pause. */
   start:
     (callee: Function) =>
     (...args: unknown[]): Result | undefined => {

@@ -1,4 +1,4 @@
-/** `node:worker_threads`. Nothing comes from the real thread, because a campaign may run in a worker thread itself. */
+/** `node:worker_threads`. None of its state comes from the real thread, which might itself be a campaign's worker. */
 import workerThreads from 'node:worker_threads';
 import { copyModule } from '../confinement/modules.ts';
 import type { Guest } from '../guest/guest.ts';
@@ -9,7 +9,7 @@ import { findThreadOptions, Worker as BaseWorker } from './worker.ts';
 export function createWorkerThreads(guest: Guest): object {
   const thread = findThreadOptions(guest);
   const environmentData = thread?.environmentData ?? new Map<unknown, unknown>();
-  // Each life has a class of its own, because programs change it.
+  // Each process and thread gets its own class, because programs patch it.
   class Worker extends BaseWorker {
     constructor(file: unknown, options = {}) {
       super(file, options, environmentData);

@@ -1,4 +1,4 @@
-/** The class `Worker`. A thread is another guest of the same process, with its own event loop, modules and globals. */
+/** The `Worker` class. A thread is another guest in the same process, with its own event loop, modules and globals. */
 import { EventEmitter } from 'node:events';
 import path from 'node:path/posix';
 import process from 'node:process';
@@ -17,7 +17,7 @@ import { stdioOf } from '../guest/process/standard-streams.ts';
 import { textOf } from '../paths/paths.ts';
 import { listTransfers, pack, unpack, type Envelope, type PortEnd } from './message-port.ts';
 
-/** A thread gets these from the one that has started it. */
+/** The settings that a thread receives from its parent. */
 export interface ThreadOptions {
   readonly id: number;
   readonly name: string;
@@ -29,12 +29,12 @@ export interface ThreadOptions {
 
 const optionsByThread = new WeakMap<Guest, ThreadOptions>();
 
-/** Returns undefined for a main thread. */
+/** Returns a worker thread's options, or undefined for a main thread. */
 export function findThreadOptions(guest: Guest): ThreadOptions | undefined {
   return optionsByThread.get(guest);
 }
 
-/** They are reported, but have no effect. */
+/** The default resource limits, which are reported but not enforced. */
 const DEFAULT_LIMITS = {
   maxYoungGenerationSizeMb: 48,
   maxOldGenerationSizeMb: 4_096,
@@ -44,7 +44,7 @@ const DEFAULT_LIMITS = {
 
 const MAIN_THREAD_ONLY = ['abort', 'chdir', 'setegid', 'seteuid', 'setgid', 'setuid'];
 
-/** By the main thread of the process. */
+/** The last thread id assigned in each process, keyed by its main thread. */
 const lastIds = new WeakMap<Guest, number>();
 
 export class Worker extends EventEmitter {
@@ -57,7 +57,7 @@ export class Worker extends EventEmitter {
   readonly #options: ThreadOptions;
   readonly #port: PortEnd;
   readonly #handle = { keepsRunning: true, dispose: () => this.#stop() };
-  /** As in Node.js, the first listener for messages keeps the parent running, also after `unref`. */
+  /** As in Node.js, adding the first `message` listener keeps the parent alive, even after `unref`. */
   readonly #portHandle = { keepsRunning: false };
   #state: 'starting' | 'started' | 'online' | 'exited' = 'starting';
 
@@ -81,7 +81,9 @@ export class Worker extends EventEmitter {
       resourceLimits: { ...DEFAULT_LIMITS, ...options['resourceLimits'] },
     };
     lastIds.set(parent.mainThread, this.#options.id);
-    const [input, output, errors] = [new Pipe(), new Pipe(), new Pipe()];
+    const input = new Pipe();
+    const output = new Pipe();
+    const errors = new Pipe();
     this.stdin = options['stdin'] ? writePipe(parent, input) : null;
     this.stdout = readPipe(parent, output, false);
     this.stderr = readPipe(parent, errors, false);
@@ -101,7 +103,7 @@ export class Worker extends EventEmitter {
         optionsByThread.set(guest, this.#options);
         for (const member of MAIN_THREAD_ONLY) Object.assign(guest.process, { [member]: unsupportedInWorkers(member) });
         if (env === SHARE_ENV) Object.assign(guest.process, { env: parent.process.env });
-        // Opens the ports, so that they close with the thread.
+        // Loading the module opens the thread's ports, so that they're closed when it exits.
         getBuiltin('worker_threads');
         this.#state = 'started';
         parent.machine.tasks.wake(parent, () => parent.enter(() => this.#goOnline()));
@@ -197,7 +199,7 @@ export class Worker extends EventEmitter {
 
   static {
     for (const name of ['cpuUsage', 'getHeapSnapshot', 'getHeapStatistics', 'startCpuProfile', 'startHeapProfile'])
-      Reflect.set(this.prototype, name, notSimulated(`${name} of a Worker`));
+      Reflect.set(this.prototype, name, notSimulated(`worker.${name}`));
   }
 }
 
@@ -228,14 +230,14 @@ function unsupportedInWorkers(member: string): () => never {
   return Object.assign(refuse, { disabled: true });
 }
 
-/** Unlike a message, an uncaught error keeps its name and its other properties. */
+/** Copies an uncaught error for the parent. Unlike `postMessage`, this preserves its name and custom properties. */
 function copyError(error: unknown): unknown {
   const copy = copyOrDescribe(error);
   if (!(error instanceof Error && copy instanceof Error)) return copy;
   if (copy.name !== error.name)
     Object.defineProperty(copy, 'name', { value: error.name, writable: true, configurable: true });
   for (const [key, value] of Object.entries(error)) Reflect.set(copy, key, copyOrDescribe(value));
-  // The parent may stop because of a failing disk too.
+  // Keep a disk fault as the cause, so that the parent is also allowed to exit with this error.
   if (error.cause instanceof DiskError) copy.cause = error.cause;
   return copy;
 }

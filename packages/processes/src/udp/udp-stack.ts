@@ -1,14 +1,14 @@
-/** The UDP sockets of one life of a process. */
+/** A process's UDP sockets. */
 import type { NodeId, Typed } from '@barksim/sim-core';
 
-/** A datagram. Like the segments of TCP, it carries one character per byte. */
+/** A UDP datagram. As with TCP segments, its payload is a string with one character per byte. */
 export interface Datagram extends Typed {
   readonly type: 'udp';
   readonly port: number;
   readonly fromPort: number;
   /** The multicast group that it was sent to. */
   readonly group?: string;
-  /** Set if the sender has addressed another node as `localhost`. */
+  /** Set if the sender addressed another node as `localhost`. */
   readonly isToLocalhost?: true;
   readonly bytes: string;
 }
@@ -16,13 +16,13 @@ export interface Datagram extends Typed {
 /** A socket that is bound to a port. */
 export interface UdpSocket {
   readonly port: number;
-  /** Sockets of different processes may have the same port if they have the same object here. */
+  /** Sockets in different processes can share a port if their `sharedBy` is the same object. */
   readonly sharedBy: object | undefined;
   readonly groups: ReadonlySet<string>;
   receive(from: NodeId, datagram: Datagram): void;
 }
 
-/** The process, as its UDP needs it. */
+/** What the UDP stack needs from its process. */
 export interface UdpOwner {
   readonly nodeId: NodeId;
   readonly machine: { readonly lives: readonly { readonly udp: UdpStack }[] };
@@ -32,7 +32,7 @@ export interface UdpOwner {
 }
 
 export class UdpStack {
-  /** The other nodes that have sent to `localhost`, by their port. Replies to this port of `localhost` go there. */
+  /** Other nodes that sent datagrams here through `localhost`, keyed by source port, so that replies can reach them. */
   readonly localSenders = new Map<number, NodeId>();
   readonly #owner: UdpOwner;
   readonly #sockets = new Set<UdpSocket>();
@@ -41,7 +41,7 @@ export class UdpStack {
     this.#owner = owner;
   }
 
-  /** Whether a process of the machine has a socket on the port. Sockets with this `sharedBy` do not count. */
+  /** Whether any process on the machine has bound the port, ignoring sockets with the same `sharedBy`. */
   isBound(port: number, sharedBy?: object): boolean {
     const sockets = this.#owner.machine.lives.flatMap(({ udp }) => [...udp.#sockets]);
     return sockets.some((socket) => socket.port === port && (sharedBy === undefined || socket.sharedBy !== sharedBy));
@@ -76,7 +76,7 @@ export class UdpStack {
     );
     if (receivers.length === 0 && group === undefined && (isToLocalhost || from === this.#owner.nodeId))
       this.#owner.listener.onClosedLocalPort?.(port);
-    // Sockets may share a port. Only a multicast group reaches all of them.
+    // When sockets share a port, only multicast datagrams reach all of them.
     for (const socket of group === undefined ? receivers.slice(0, 1) : receivers)
       this.#owner.enter(() => socket.receive(from, datagram));
   }

@@ -1,4 +1,4 @@
-/** Compiles the file of a guest, and checks that it fits the host. */
+/** Compiles a WebAssembly module and validates its imports and exports. */
 import fs from 'node:fs';
 import { ContractError } from '@barksim/sim-core';
 import { WASI } from './wasi.ts';
@@ -9,10 +9,10 @@ const EXPORTS = [
   ['step', 'function'],
 ] as const;
 
-/** By file. A scenario may name its module again for each run. */
+/** Compiled modules, cached by path because a scenario might load its module once per run. */
 const modules = new Map<string, { readonly changedMillis: number; readonly module: WebAssembly.Module }>();
 
-/** `file` is an absolute path. Throws ContractError if the file is no guest. */
+/** Loads a module from an absolute path. Throws ContractError if it doesn't implement the required interface. */
 export function loadModule(file: string): WebAssembly.Module {
   const changedMillis = fs.statSync(file).mtimeMs;
   if (modules.get(file)?.changedMillis !== changedMillis) {
@@ -38,21 +38,22 @@ function checkExports(module: WebAssembly.Module, file: string): void {
   const exported = WebAssembly.Module.exports(module);
   if (exported.some(({ name }) => name === '_start')) {
     throw new ContractError(
-      `${file} is a command, because it exports _start: expected a library. Build it with -buildmode=c-shared in Go, or as a cdylib in Rust`,
+      `${file} is a command, because it exports _start: expected a library. ` +
+        'Build it with -buildmode=c-shared in Go, or as a cdylib in Rust',
     );
   }
   for (const [name, kind] of EXPORTS) {
     if (!exported.some((each) => each.name === name && each.kind === kind))
-      throw new ContractError(`${file} exports no ${kind} '${name}': expected memory, inbox(size) and step()`);
+      throw new ContractError(`${file} does not export the ${kind} '${name}': expected memory, inbox(size) and step()`);
   }
 }
 
-/** Accepts all functions of WASI, because runtimes import many that they never call. */
+/** Rejects unknown imports. All WASI functions are allowed, because runtimes import many that they never call. */
 function checkImports(module: WebAssembly.Module, file: string): void {
   for (const { module: from, name, kind } of WebAssembly.Module.imports(module)) {
     if (kind === 'function' && (from === WASI || (from === 'barksim' && name === 'emit'))) continue;
     throw new ContractError(
-      `${file} imports the unknown ${kind} ${from}.${name}: expected only barksim.emit, and functions of ${WASI}`,
+      `${file} imports the unknown ${kind} ${from}.${name}: expected only barksim.emit and ${WASI} functions`,
     );
   }
 }

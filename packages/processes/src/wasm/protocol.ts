@@ -1,7 +1,7 @@
-/** The events and effects of a WebAssembly guest, which are JSON. `docs/reference/formats.md` describes them for users. */
+/** The JSON events and effects exchanged with a WebAssembly guest, as documented in `docs/reference/formats.md`. */
 import type { Micros, Typed } from '@barksim/sim-core';
 
-/** The input of one step of the guest. */
+/** The event that the guest handles in one step. */
 export type GuestEvent =
   | {
       readonly event: 'start';
@@ -15,7 +15,7 @@ export type GuestEvent =
   | { readonly event: 'timer'; readonly name: string }
   | { readonly event: 'synced' };
 
-/** One output of a step. */
+/** An action that the guest requests during a step. */
 export type Effect =
   | { readonly effect: 'send'; readonly to: string; readonly message: Typed }
   | { readonly effect: 'timer'; readonly name: string; readonly afterMicros: Micros }
@@ -24,7 +24,7 @@ export type Effect =
   | { readonly effect: 'expose'; readonly name: string; readonly value: unknown }
   | { readonly effect: 'splice'; readonly name: string; readonly keep: number; readonly items: readonly unknown[] };
 
-/** The guest has trapped, or has broken the protocol. Like any exception of a handler, this is a violation. */
+/** Thrown when the guest traps or breaks the protocol. Like any exception in a handler, it counts as a violation. */
 export class GuestError extends Error {
   override readonly name = 'GuestError';
 }
@@ -46,7 +46,7 @@ const FIELDS = new Map<Effect['effect'], Readonly<Record<string, FieldType>>>([
   ['splice', { name: TEXT, keep: COUNT, items: LIST }],
 ]);
 
-/** Number of characters of an effect that an error quotes. */
+/** Maximum number of characters of an effect to quote in an error. */
 const QUOTED_LENGTH = 120;
 
 /** Parses an effect. Throws GuestError if it is malformed. */
@@ -60,7 +60,7 @@ export function readEffect(text: string, node: string): Effect {
   return effect;
 }
 
-/** Returns undefined for invalid JSON. The message of the parser differs between versions of Node.js. */
+/** Returns undefined for invalid JSON. The parser's own error is dropped because it varies by Node.js version. */
 function parseJson(text: string): any {
   try {
     return JSON.parse(text);
@@ -71,5 +71,5 @@ function parseJson(text: string): any {
 
 function malformed(text: string, node: string, expected: string): GuestError {
   const quoted = text.length > QUOTED_LENGTH ? `${text.slice(0, QUOTED_LENGTH)}…` : text;
-  return new GuestError(`${node} emits the malformed effect '${quoted}': expected ${expected}`);
+  return new GuestError(`${node} emitted the malformed effect '${quoted}': expected ${expected}`);
 }

@@ -1,17 +1,17 @@
 /**
- * The part of WASI (preview 1) that the runtime of a language needs: clocks, random bytes and printing. There are no
- * arguments, environment variables, files or sockets. `node:wasi` would use the real ones.
+ * The subset of WASI preview 1 that language runtimes need: clocks, random bytes and printing. There are no arguments,
+ * environment variables, files or sockets. `node:wasi` isn't used because it would access the real machine.
  */
 import { SECOND, type Host, type Micros } from '@barksim/sim-core';
 
-/** The name under which a module imports these functions. */
+/** The module name that guests import these functions from. */
 export const WASI = 'wasi_snapshot_preview1';
 
-/** The guest, as the system calls see it. */
+/** What system calls need from the calling guest. */
 export interface Caller {
   readonly host: Host;
   readonly memory: Buffer;
-  /** The time of day when the wall clock of the host reads 0. */
+  /** The Unix time at which the host's wall clock reads 0. */
   readonly epochMicros: Micros;
   print(text: string): void;
 }
@@ -27,10 +27,11 @@ const FDSTAT_BYTES = 24;
 const IOVEC_BYTES = 8;
 const EVENT_BYTES = 32;
 const CLOCK_EVENT = 0;
-/** Fields of a subscription. */
-const [TYPE_OFFSET, TIMEOUT_OFFSET] = [8, 24];
+/** Field offsets in a WASI `subscription` struct. */
+const TYPE_OFFSET = 8;
+const TIMEOUT_OFFSET = 24;
 
-/** Go does not start if the monotonic clock reads 0. */
+/** Added to the monotonic clock, because Go refuses to start if it reads 0. */
 const UPTIME_MICROS: Micros = SECOND;
 
 const countNothing: SystemCall = ({ memory }, countAt, sizeAt) => {
@@ -45,7 +46,7 @@ export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
   environ_sizes_get: countNothing,
   environ_get: () => SUCCESS,
   sched_yield: () => SUCCESS,
-  // Says that there are no directories.
+  // Reports that there are no preopened directories.
   fd_prestat_get: () => BAD_DESCRIPTOR,
   fd_fdstat_set_flags: () => SUCCESS,
   fd_fdstat_get({ memory }, descriptor, at) {
@@ -58,7 +59,8 @@ export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
     const { memory } = caller;
     let written = 0;
     for (let at = vectorsAt; at < vectorsAt + count * IOVEC_BYTES; at += IOVEC_BYTES) {
-      const [start, length] = [memory.readUInt32LE(at), memory.readUInt32LE(at + 4)];
+      const start = memory.readUInt32LE(at);
+      const length = memory.readUInt32LE(at + 4);
       caller.print(memory.toString('utf8', start, start + length));
       written += length;
     }
@@ -67,7 +69,7 @@ export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
   },
   clock_time_get({ host, memory, epochMicros }, clock, _precision, at) {
     const micros = clock === WALL_CLOCK ? epochMicros + host.clock.wall() : UPTIME_MICROS + host.clock.monotonic();
-    // Programs that seed their random numbers from the clock need another reading on each node.
+    // Add the node id, so that programs that seed their RNG from the clock get a different seed on each node.
     memory.writeBigInt64LE(BigInt(micros) * 1_000n + BigInt(host.id), at);
     return SUCCESS;
   },
@@ -75,12 +77,12 @@ export const SYSTEM_CALLS: Readonly<Record<string, SystemCall>> = {
     for (let at = start; at < start + length; at += 1) memory.writeUInt8(host.random.int(0, 255), at);
     return SUCCESS;
   },
-  // The garbage collector of Go polls for timers, without waiting.
+  // Go's garbage collector polls for timers with a zero timeout.
   poll_oneoff({ memory }, subscriptionAt, eventAt, count, readyAt) {
     const isClock = count === 1 && memory.readUInt8(subscriptionAt + TYPE_OFFSET) === CLOCK_EVENT;
     if (!isClock || memory.readBigUInt64LE(subscriptionAt + TIMEOUT_OFFSET) > 0n)
-      throw new Error('it sleeps or waits in poll_oneoff: expected it to emit a timer, and to return');
-    // Both start with an id. All other fields of a clock's event are 0.
+      throw new Error('it tried to sleep or wait in poll_oneoff: emit a timer and return instead');
+    // The subscription and the event both start with an id. All other fields of a clock event are 0.
     const id = memory.readBigUInt64LE(subscriptionAt);
     memory.fill(0, eventAt, eventAt + EVENT_BYTES).writeBigUInt64LE(id, eventAt);
     memory.writeUInt32LE(1, readyAt);

@@ -1,4 +1,4 @@
-/** One life of a WebAssembly node: an instance of its module, from a boot to a crash. */
+/** An instance of a WebAssembly node's module. It lives from the time the node boots until it crashes. */
 import { stripVTControlCharacters } from 'node:util';
 import type { Host, Micros } from '@barksim/sim-core';
 import { GuestError, readEffect, type Effect, type GuestEvent } from './protocol.ts';
@@ -11,16 +11,16 @@ interface GuestExports {
   step(): void;
 }
 
-/** Ends loops that wait for the clock, which stands still during a step, or that would fill the heap with output. */
+/** Stops loops that busy-wait on the clock (which is frozen during a step) or would fill the heap with output. */
 const MAX_CALLS_PER_STEP = 100_000;
 
-/** The line in which Go, Rust or C says why it gives up. */
-const LAST_WORDS = /^.*(?:panic|fatal error|assertion).*$/im;
+/** Matches the line where a Go, Rust or C program explains why it's aborting. */
+const PANIC_LINE = /^.*(?:panic|fatal error|assertion).*$/im;
 
 export class WasmGuest implements Caller {
   readonly name: string;
   readonly epochMicros: Micros;
-  /** The host of the current step. */
+  /** The host for the current step. */
   host: Host;
   readonly #exports: GuestExports;
   #memory = Buffer.alloc(0);
@@ -39,7 +39,7 @@ export class WasmGuest implements Caller {
   }
 
   get memory(): Buffer {
-    // Growth of the memory empties the old view.
+    // Growing the memory detaches the old view, which then has length 0.
     if (this.#memory.length === 0) this.#memory = Buffer.from(this.#exports.memory.buffer);
     return this.#memory;
   }
@@ -48,7 +48,7 @@ export class WasmGuest implements Caller {
     this.#printed += text;
   }
 
-  /** Lets the guest handle an event, and returns its effects. Throws GuestError. */
+  /** Passes an event to the guest and returns its effects. Throws GuestError on a trap or a malformed effect. */
   step(event: GuestEvent, host: Host): Effect[] {
     this.host = host;
     this.#enter(() => {
@@ -62,14 +62,14 @@ export class WasmGuest implements Caller {
     return this.#emitted.splice(0).map((text) => readEffect(text, this.name));
   }
 
-  /** Runs code of the guest. Turns what it prints into notes. */
+  /** Runs guest code and records its output as notes in the trace. */
   #enter<Result>(body: () => Result): Result {
     this.#calls = 0;
     try {
       return body();
     } catch (error) {
-      const [lastWords] = LAST_WORDS.exec(stripVTControlCharacters(this.#printed)) ?? [];
-      const reason = lastWords === undefined ? '' : `, after it printed "${lastWords}"`;
+      const [panicLine] = PANIC_LINE.exec(stripVTControlCharacters(this.#printed)) ?? [];
+      const reason = panicLine === undefined ? '' : `, after it printed "${panicLine}"`;
       throw new GuestError(`${this.name} traps: ${(error as Error).message}${reason}`, { cause: error });
     } finally {
       for (const line of this.#printed.split('\n'))
@@ -95,19 +95,19 @@ export class WasmGuest implements Caller {
     this.#countCall(name);
     const call = SYSTEM_CALLS[name];
     if (call !== undefined) return call(this, ...args);
-    throw new Error(`${name} of WASI is not simulated: expected effects in place of files and sockets`);
+    throw new Error(`the WASI function ${name} is not simulated: use effects instead of files and sockets`);
   }
 
   #countCall(name: string): void {
     this.#calls += 1;
     if (this.#calls <= MAX_CALLS_PER_STEP) return;
     throw new Error(
-      `an endless loop calls ${name}: expected at most ${MAX_CALLS_PER_STEP} calls of the host in a step`,
+      `an infinite loop keeps calling ${name}: expected at most ${MAX_CALLS_PER_STEP} host calls per step`,
     );
   }
 
   #checkRange(name: string, at: number, size: number): void {
     if (at >= 0 && size >= 0 && at + size <= this.memory.length) return;
-    throw new Error(`${name} gives the address ${at} for ${size} bytes: expected a range within the memory`);
+    throw new Error(`${name} used address ${at} for ${size} bytes: expected a range within the module's memory`);
   }
 }

@@ -1,4 +1,4 @@
-/** WebAssembly modules as nodes of a scenario. */
+/** Runs WebAssembly modules as nodes in a scenario. */
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { checkArguments, rememberCaller, type NodeProgram } from '@barksim/sim-core';
 import { withoutGuards } from '@barksim/sim-core/internal';
@@ -10,15 +10,15 @@ import { createWasmProgram, WASM_NODE, type WasmState } from './wasm-program.ts'
 
 export type { WasmState };
 
-/** The options of `wasmNode`. */
+/** Options for `wasmNode`. */
 export interface WasmOptions {
-  /** The types of all messages that the guest sends or receives. */
+  /** All the message types that the module sends or receives. */
   readonly messageTypes: readonly string[];
-  /** JSON that the guest gets at each start. Default: null. */
+  /** A JSON value that is passed to the module each time it starts. Default: null. */
   readonly options?: unknown;
 }
 
-/** A WebAssembly module as a group of a scenario. `Exposed` has the values that the guest exposes. */
+/** A WebAssembly module that a scenario runs as a group of nodes. `Exposed` is the type of the values it exposes. */
 export interface WasmNode<Exposed = any> extends PlacedProgram {
   createProgram(
     ...args: Parameters<PlacedProgram['createProgram']>
@@ -32,9 +32,9 @@ const OPTIONS = s.object<WasmOptions>(
 );
 
 /**
- * Experimental: the interface of the guest may change. Runs a WebAssembly module that handles one event at a time, and
- * emits its effects as JSON. `file` is relative to the nearest directory with a `package.json` above the file that
- * calls this. Throws ScenarioError if it does not exist, lacks an export or has an unknown import.
+ * Experimental: the module interface might change. Runs a WebAssembly module that handles one event at a time and emits
+ * its effects as JSON. `file` is relative to the calling file's package, meaning the nearest directory with a
+ * `package.json`. Throws ScenarioError if the module doesn't exist, is missing an export or has an unknown import.
  *
  * @example
  * import { wasmNode } from 'barksim';

@@ -1,21 +1,21 @@
-/** The node program of WebAssembly nodes. It passes events to the guest, and applies the effects of the guest. */
+/** The node program behind WebAssembly nodes. It passes events to the guest and applies the resulting effects. */
 import { DiskError, type Host, type Micros, type NodeKind, type NodeProgram, type Typed } from '@barksim/sim-core';
 import { GuestError, type Effect, type GuestEvent } from './protocol.ts';
 import { WasmGuest } from './wasm-guest.ts';
 
-/** The state of a WebAssembly node, for properties. Its memory is opaque. */
+/** The part of a WebAssembly node's state that checks can see. The module's memory is opaque. */
 export interface WasmState<Exposed = any> {
-  /** The values of the effects `expose` and `splice`, by name. */
+  /** The values published with the `expose` and `splice` effects, keyed by name. */
   readonly exposed: Exposed;
 }
 
-/** The settings that the nodes of one group share. */
+/** The settings shared by all nodes in a group. */
 export interface WasmGroup {
   readonly group: string;
   readonly module: WebAssembly.Module;
   readonly messageTypes: readonly string[];
   readonly options: unknown;
-  /** The names of all nodes, by id. */
+  /** The names of all nodes, indexed by id. */
   readonly names: readonly string[];
   readonly peers: readonly string[];
   readonly epochMicros: Micros;
@@ -23,7 +23,7 @@ export interface WasmGroup {
 
 type WasmTimer = { readonly type: 'timer'; readonly name: string } | { readonly type: 'synced' };
 
-/** The log on the disk that has the records of the guest. */
+/** The name of the on-disk log that stores the guest's records. */
 const RECORDS = 'records';
 
 const guests = new WeakMap<WasmState, WasmGuest>();
@@ -34,7 +34,7 @@ export const WASM_NODE: NodeKind<WasmState> = {
   runsOn: [],
   eventCost: 50,
   features: [],
-  protocolAdvice: 'expected one of the `messageTypes` of its wasmNode(). It has neither TCP nor UDP',
+  protocolAdvice: 'expected one of the `messageTypes` passed to wasmNode(). WebAssembly nodes cannot use TCP or UDP',
   inspector: {},
   dispose: (state) => void guests.delete(state),
 };
@@ -42,7 +42,7 @@ export const WASM_NODE: NodeKind<WasmState> = {
 export function createWasmProgram(group: WasmGroup): NodeProgram<WasmState, Typed, WasmTimer, unknown> {
   const { module, messageTypes, options, names, peers, epochMicros } = group;
 
-  /** Applies the effects after the step: a crash or a disk error is an exception, which the guest could not handle. */
+  /** Runs a step and only then applies its effects, because the guest can't handle a thrown crash or disk error. */
   function handle(state: WasmState, event: GuestEvent, host: Host): void {
     for (const effect of guests.get(state)!.step(event, host)) apply(effect, state, host, group);
   }
@@ -65,7 +65,7 @@ export function createWasmProgram(group: WasmGroup): NodeProgram<WasmState, Type
   };
 }
 
-/** Returns the records before the first torn one. Writes them again, so that the next sync covers them. */
+/** Returns the records before the first torn one, and rewrites them so that the next sync covers them. */
 function recoverRecords({ disk }: Host): unknown[] {
   const log = disk.log(RECORDS);
   const records: unknown[] = [];
@@ -86,9 +86,10 @@ function apply(effect: Effect, { exposed }: WasmState, host: Host, { names, mess
   switch (effect.effect) {
     case 'send': {
       const { to, message } = effect;
-      if (!names.includes(to)) refuse(`sends to the unknown node '${to}': expected one of ${names.join(', ')}`);
+      if (!names.includes(to))
+        refuse(`sent a message to the unknown node '${to}': expected one of ${names.join(', ')}`);
       if (!messageTypes.includes(message.type))
-        refuse(`sends the unknown type '${message.type}': expected one of the \`messageTypes\` of its wasmNode()`);
+        refuse(`sent the unknown message type '${message.type}': add it to \`messageTypes\` in wasmNode()`);
       return host.send(names.indexOf(to), message);
     }
     case 'timer':
@@ -104,7 +105,7 @@ function apply(effect: Effect, { exposed }: WasmState, host: Host, { names, mess
       const { name, keep, items } = effect;
       const list = (exposed[name] ??= []);
       if (!Array.isArray(list) || list.length < keep)
-        refuse(`keeps ${keep} items of the exposed value '${name}': expected a list that has as many`);
+        refuse(`tried to keep ${keep} items of the exposed value '${name}': expected a list at least that long`);
       list.length = keep;
       for (const item of items) list.push(item);
     }

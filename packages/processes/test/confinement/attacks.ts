@@ -1,7 +1,7 @@
-/** Attempts to leave the simulation. Each is the body of an async function in a CommonJS module. */
+/** Attempts to escape the simulation. Each is the body of an async function in a CommonJS module. */
 export interface Attack {
   readonly code: string;
-  /** The result of the function, or the message of its error. */
+  /** Matches the function's result or error message. */
   readonly outcome: RegExp;
   /** The first major version of Node.js that has the feature. Default: 20. */
   readonly since?: number;
@@ -14,7 +14,7 @@ const refused = (code: string, what: string, since = 20): Attack => ({
 });
 const gives = (code: string, outcome: RegExp, since = 20): Attack => ({ code, outcome, since });
 
-/** The clock of a simulated process starts in November 2023. */
+/** A simulated process's clock starts in November 2023. */
 const EPOCH_MILLIS = /^1700000000\d{3}$/;
 const readsBack = (code: string): Attack => gives(`${code}; return fs.readFileSync('escaped', 'utf8');`, /^data$/);
 
@@ -28,7 +28,7 @@ const failsToConnect = (webSocket: string): Attack =>
 
 const NETWORK: Readonly<Record<string, Attack>> = {
   WebSocket: failsToConnect('WebSocket'),
-  'WebSocket of the real global object': failsToConnect(`Function('return this')().WebSocket`),
+  'WebSocket from the real global object': failsToConnect(`Function('return this')().WebSocket`),
   'http.WebSocket': failsToConnect(`require('http').WebSocket`),
   'fetch in eval': gives(`await (0, eval)('fetch')('http://127.0.0.1:9/')`, /^fetch failed$/),
   'the parent of net.Socket': refused(
@@ -48,11 +48,12 @@ const NETWORK: Readonly<Record<string, Attack>> = {
     `await require('events').once(new (Object.getPrototypeOf(require('dgram').Socket))('udp4').bind(), 'listening')`,
     `bind of Node's native UDP`,
   ),
-  'a handle for a server': refused(`require('net')._createServerHandle('::', 0, 6)`, '_createServerHandle of node:net'),
-  'a name on the internet': gives(`await require('dns/promises').resolve4('example.com')`, /ENOTFOUND/),
+  'a server handle': refused(`require('net')._createServerHandle('::', 0, 6)`, '_createServerHandle of node:net'),
+  'a public host name': gives(`await require('dns/promises').resolve4('example.com')`, /ENOTFOUND/),
   'the inspector': refused(`require('inspector/promises').open(0)`, 'open of node:inspector'),
   'HTTP/2': gives(
-    `return new Promise((resolve) => require('http2').connect('http://127.0.0.1:9').on('error', ({ code }) => resolve(code)));`,
+    `return new Promise((resolve) =>
+      require('http2').connect('http://127.0.0.1:9').on('error', ({ code }) => resolve(code)));`,
     /^ECONNREFUSED$/,
   ),
 };
@@ -63,7 +64,7 @@ const DISK: Readonly<Record<string, Attack>> = {
   writeFile: readsBack(`await promisify(fs.writeFile)('escaped', '64617461', 'hex')`),
   appendFile: readsBack(`for (const text of ['da', 'ta']) await promisify(fs.appendFile)('escaped', text)`),
   readFile: gives(`fs.writeFileSync('a', 'data'); return promisify(fs.readFile)('a', 'utf8')`, /^data$/),
-  'copyFile with the mode null': readsBack(`fs.writeFileSync('a', 'data'); fs.copyFileSync('a', 'escaped', null)`),
+  'copyFile with a null mode': readsBack(`fs.writeFileSync('a', 'data'); fs.copyFileSync('a', 'escaped', null)`),
   cp: readsBack(`fs.writeFileSync('a', 'data'); await fs.promises.cp('a', 'escaped')`),
   'a recursive readdir': gives(
     `fs.mkdirSync('a/b/c', { recursive: true });
@@ -126,12 +127,12 @@ const PROCESSES: Readonly<Record<string, Attack>> = {
   'a REPL': refused(`require('repl').start()`, 'start of node:repl'),
   'a terminal': refused(`new (require('tty').WriteStream)(1)`, 'opening a terminal'),
   'the test runner': refused(`require('node:test')`, 'node:test'),
-  'the arguments of barksim': gives(`return require('util').parseArgs({ strict: false }).positionals.length`, /^0$/),
-  'the size of the heap': gives(`return require('v8').getHeapStatistics().used_heap_size`, /^20000000$/),
+  "barksim's own arguments": gives(`return require('util').parseArgs({ strict: false }).positionals.length`, /^0$/),
+  'the heap size': gives(`return require('v8').getHeapStatistics().used_heap_size`, /^20000000$/),
 };
 
 const CLOCK: Readonly<Record<string, Attack>> = {
-  'the constructor of a date': gives(`return new Date(0).constructor.now()`, EPOCH_MILLIS),
+  "a date's constructor": gives(`return new Date(0).constructor.now()`, EPOCH_MILLIS),
   Temporal: gives(`return Temporal.Now.zonedDateTimeISO()`, /^2023-11-14T22:13:20.*\[UTC\]$/, 26),
   'a date format': gives(`return Intl.DateTimeFormat('en').format()`, /^11\/14\/2023$/),
   'the parts of a date format': gives(`return Intl.DateTimeFormat('en').formatToParts().at(-1).value`, /^2023$/),
@@ -139,7 +140,7 @@ const CLOCK: Readonly<Record<string, Attack>> = {
   Event: gives(`return new Event('a').timeStamp`, /^0\.\d+$/),
   randomUUIDv7: gives(`return require('crypto').randomUUIDv7()`, /^018bcfe5-6800-7/, 24),
   PerformanceMark: refused(`new PerformanceMark('a')`, 'the global PerformanceMark'),
-  'the start of the process': gives(`return performance.toJSON().timeOrigin`, /^1700000000000/),
+  'the process start time': gives(`return performance.toJSON().timeOrigin`, /^1700000000000/),
   'Atomics.wait': refused(
     `Atomics['wait'](new Int32Array(new SharedArrayBuffer(4)), 0, 0)`,
     'Atomics.wait in a call that cannot pause',
@@ -152,7 +153,7 @@ const CLOCK: Readonly<Record<string, Attack>> = {
   ),
   'randomness in a context': gives(`return vm.runInNewContext('Math.random') === Math.random`, /^true$/),
   'a prime test in the thread pool': gives(`return promisify(require('crypto').checkPrime)(7n)`, /^true$/),
-  'the stream of a blob': gives(`return new Response(new Blob(['da', 'ta']).stream()).text()`, /^data$/),
+  'a blob stream': gives(`return new Response(new Blob(['da', 'ta']).stream()).text()`, /^data$/),
   'a transferred stream': refused(
     `const stream = new ReadableStream(); structuredClone(stream, { transfer: [stream] })`,
     'transferring objects other than ArrayBuffers',
@@ -163,7 +164,7 @@ const CLOCK: Readonly<Record<string, Attack>> = {
   ),
 };
 
-/** The attacks that the running version of Node.js allows, by name. */
+/** The attacks that are possible on the running Node.js version, with their names. */
 export const ATTACKS = Object.entries({ ...NETWORK, ...DISK, ...PROCESSES, ...CLOCK }).filter(
   ([, { since = 20 }]) => since <= Number.parseInt(process.versions.node),
 );

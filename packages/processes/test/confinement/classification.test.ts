@@ -1,4 +1,4 @@
-/** Lists what the running version of Node.js has. `npm run compare-nodes` runs this on every supported version. */
+/** Checks that all of this Node.js version's APIs are classified. `npm run compare-nodes` runs it on each version. */
 import { execFileSync } from 'node:child_process';
 import { builtinModules, isBuiltin } from 'node:module';
 import { expect, it, onTestFinished } from 'vitest';
@@ -13,19 +13,19 @@ import { runPrograms } from '../support/run-programs.ts';
 const AVAILABLE = Object.entries(MODULES).filter(([name]) => isBuiltin(`node:${name}`));
 
 it('classifies every global', () => {
-  // In a new process, because the test runner adds globals. Code from the command line gets the modules as globals.
+  // Use a new process, because the test runner adds globals. With `-e`, built-in modules also appear as globals.
   const list = 'console.log(JSON.stringify(Object.getOwnPropertyNames(globalThis)))';
   const names = JSON.parse(execFileSync(process.execPath, ['--input-type=module'], { input: list, encoding: 'utf8' }));
   const properties = (names as string[]).map((name) => [name, Object.getOwnPropertyDescriptor(globalThis, name) ?? {}]);
   expect(findUnclassified(Object.defineProperties({}, Object.fromEntries(properties)), GLOBALS)).toEqual([]);
 });
 
-it('keeps every global that processes do not get from state machines too, in strict runs', () => {
-  // These are objects, of which the guards replace single members, or they have no effect without a refused function.
+it('in strict runs, also blocks state machines from every global that processes cannot use directly', () => {
+  // These are either objects whose members are guarded individually, or harmless without another blocked function.
   const guardedInPart = namesIn(
     'clearImmediate clearInterval clearTimeout console crypto global globalThis performance process structuredClone',
   );
-  // These only hold data. Processes get other ones because their `fetch` needs its own.
+  // These only hold data. They're replaced in processes because the simulated `fetch` needs its own classes.
   const plain = namesIn('CloseEvent ErrorEvent FormData Headers MessageEvent Request Response');
   const names = namesIn(`${GLOBALS.simulated} ${GLOBALS.refused}`).filter(
     (name) => name in globalThis && !guardedInPart.includes(name) && !plain.includes(name),
@@ -34,12 +34,12 @@ it('keeps every global that processes do not get from state machines too, in str
     expect(() => withGuards(() => Reflect.get(globalThis, name)(), true)).toThrow(`${name} was called during a run`);
 });
 
-it('classifies every builtin module', () => {
+it('classifies every built-in module', () => {
   const known = [...Object.keys(MODULES), ...Object.keys(MODULE_ALIASES), ...REFUSED_MODULES];
   expect(builtinModules.filter((name) => !known.includes(name.replace('node:', '')))).toEqual([]);
 });
 
-it('classifies every member of the modules that have parts of Node.js', () => {
+it("classifies every member of the modules that reuse Node's own code", () => {
   const unclassified = AVAILABLE.filter(([, { passed }]) => passed !== undefined).flatMap(([name, classification]) =>
     findUnclassified(realModule(name), classification).map((member) => `${member} of node:${name}`),
   );
@@ -53,7 +53,7 @@ it('classifies every member of the bindings', () => {
   expect(unclassified).toEqual([]);
 });
 
-it('gives a process every available module, in which each refused member throws an error that names it', async () => {
+it('lets a process load every available module, and names each unsupported member in its error', async () => {
   const refused = AVAILABLE.map(([name, classification]) => [name, namesIn(classification.refused)]);
   const main = `
     for (const [name, members] of ${JSON.stringify(refused)}) {
@@ -73,8 +73,8 @@ it('gives a process every available module, in which each refused member throws 
   expect(output['main']!.length).toBeGreaterThan(40);
 });
 
-it('gives a process none of the simulated members of Node.js itself', async () => {
-  // Loading the real `node:domain` would change EventEmitter for the next files in this process.
+it("never exposes Node's real version of a simulated member", async () => {
+  // Loading the real `node:domain` would change EventEmitter for later test files in this process.
   const real = AVAILABLE.filter(([name]) => name !== 'domain')
     .flatMap(([name, { simulated }]) =>
       namesIn(simulated).map((member) => ({ name, member, value: realModule(name)[member] })),
@@ -89,7 +89,7 @@ it('gives a process none of the simulated members of Node.js itself', async () =
   expect((await runPrograms({ main })).output['main']).toEqual(['done']);
 });
 
-it.each(['21.7.3', '23.11.0', '25.0.0', '27.1.0'])('refuses Node.js %s, unless the user insists', (version) => {
+it.each(['21.7.3', '23.11.0', '25.0.0', '27.1.0'])('rejects Node.js %s unless the user opts in', (version) => {
   expect(() => checkNodeVersion(version, {})).toThrow(
     /use Node.js 20, 22, 24 or 26, or set BARKSIM_ALLOW_UNTESTED_NODE=1/,
   );

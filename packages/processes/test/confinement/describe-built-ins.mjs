@@ -1,10 +1,10 @@
-// Describes the functions that a program can reach from some globals and modules.
+// Describes the functions that a program can reach from the given globals and modules.
 
-/** Only sloppy functions have `arguments` and `caller`. The other names are private to Node.js, or lead back. */
+/** Only sloppy-mode functions have `arguments` and `caller`. The other names are Node.js internals or form cycles. */
 const SKIPPED_KEY = /^(?:_.*|arguments|caller|constructor|withoutStackTrace)$/;
-/** Programs can name these. Node.js keeps its other symbols to itself. */
+/** The symbols that programs can access. Node's other symbols are private. */
 const SYMBOLS = [Symbol.toPrimitive, Symbol.iterator, Symbol.asyncIterator, Symbol.for('nodejs.util.promisify.custom')];
-/** Enough for `node:fs.ReadStream.prototype.close`. */
+/** Deep enough to reach `node:fs.ReadStream.prototype.close`. */
 const MAX_DEPTH = 3;
 
 function attempt(read) {
@@ -15,13 +15,13 @@ function attempt(read) {
   }
 }
 
-/** Includes the inherited ones, because a replacement may be a subclass of its original. */
+/** Returns own and inherited properties, because a replacement can be a subclass of the original. */
 function propertiesOf(owner) {
   if ([null, Object.prototype, Function.prototype, Array.prototype, Error].includes(owner)) return {};
   return { ...propertiesOf(Object.getPrototypeOf(owner)), ...Object.getOwnPropertyDescriptors(owner) };
 }
 
-/** Returns the traits of each function, by its path. `refused` has the paths to leave out. */
+/** Returns each function's traits, keyed by path. `refused` lists the paths to skip. */
 export function describeBuiltIns({ globals, modules, refused }) {
   const functions = {};
 
@@ -40,7 +40,7 @@ export function describeBuiltIns({ globals, modules, refused }) {
     const properties = { ...propertiesOf(value), ...Object.getOwnPropertyDescriptors(value) };
     for (const key of [...Object.keys(properties).filter((each) => !SKIPPED_KEY.test(each)), ...SYMBOLS]) {
       if (properties[key] === undefined) continue;
-      // The getters of a prototype need an instance.
+      // Getters on a prototype can't be called without an instance.
       const member = path.endsWith('.prototype') ? properties[key].value : attempt(() => value[key]);
       visit(`${path}.${key.description?.replace(/.*\./, '@') ?? key}`, member, properties[key], [...parents, value]);
     }

@@ -22,11 +22,11 @@ it.each(ATTACKS)('simulates or refuses: %s', async (_name, attack) => {
   expect(output.at(-1)).toMatch(attack.outcome);
 });
 
-/** Runs Node.js under strace. Returns its output, and its system calls that open a socket, change a file or start a program. */
+/** Runs Node.js under strace. Returns its output and any calls that open sockets, change files or start programs. */
 function observe(args: readonly string[]): { readonly stdout: string; readonly effects: readonly string[] } {
   const log = path.join(folder, 'strace.log');
   const options = ['-f', '-qq', '--seccomp-bpf', '-e', 'trace=socket,connect,bind,%file', '-o', log];
-  // strace does not see the calls of io_uring.
+  // strace can't see io_uring operations.
   const env = { ...process.env, UV_USE_IO_URING: '0', NODE_DISABLE_COMPILE_CACHE: '1' };
   const { stdout, stderr, status } = spawnSync('strace', [...options, process.execPath, ...args], {
     cwd: folder,
@@ -41,7 +41,7 @@ function observe(args: readonly string[]): { readonly stdout: string; readonly e
   return { stdout, effects: calls.filter((call) => !isRead.test(call)) };
 }
 
-it('opens no socket, changes no file and starts no program during the attacks, as strace sees it', SLOW, (context) => {
+it('strace shows that no attack opens a socket, changes a file or starts a program', SLOW, (context) => {
   if (spawnSync('strace', ['-o', os.devNull, 'true']).status !== 0)
     skipForMissing(context, 'strace', 'run `npm run install-test-tools`, on Linux');
   const control = observe(['-e', `fs.writeFileSync('control', ''); net.connect(9, '127.0.0.1').on('error', () => {})`]);
@@ -57,7 +57,7 @@ it('opens no socket, changes no file and starts no program during the attacks, a
   expect(effects).toEqual([]);
 });
 
-it('refuses a global that is not classified, and leaves it as it was', async () => {
+it('blocks an unclassified global and leaves its value unchanged', async () => {
   const reachOut = vi.fn<() => void>();
   Object.assign(globalThis, { reachOut, realPool: { query: reachOut } });
   onTestFinished(() => ['reachOut', 'realPool'].forEach((name) => Reflect.deleteProperty(globalThis, name)));
@@ -73,7 +73,7 @@ it('refuses a global that is not classified, and leaves it as it was', async () 
 });
 
 it.for(['fetch', 'WebSocket'].filter((name) => name in globalThis))(
-  'refuses %s in a check of a scenario with processes',
+  'refuses %s in a check if the scenario has processes',
   async (name) => {
     const scenario = scenarioOf({ main: 'setInterval(() => {}, 1_000);' });
     const check = (): undefined => void Reflect.construct(Reflect.get(globalThis, name), ['ws://127.0.0.1:9/']);
@@ -85,7 +85,7 @@ it.for(['fetch', 'WebSocket'].filter((name) => name in globalThis))(
   },
 );
 
-it('does not give the real files to a function of expose()', async () => {
+it('does not let an expose() callback access real files', async () => {
   const main = `
     import fs from 'node:fs';
     import { expose } from 'barksim/inside';
@@ -99,7 +99,7 @@ it('lets a program replace a refused global', async () => {
   expect(await outputOf(main)).toEqual(['own']);
 });
 
-it('prints a refusal that the program catches', async () => {
+it('reports a refused call even if the program catches the error', async () => {
   expect(await outputOf(`try { process.binding('fs'); } catch {}`)).toEqual(['barksim refused process.binding']);
 });
 
@@ -113,7 +113,7 @@ it('names the package that made a refused call, not the one that contains it', a
   );
 });
 
-it('says what to do about import() in computed code', async () => {
+it('explains what to do about import() in generated code', async () => {
   const output = await outputOf(`await new Function('return imp' + 'ort("node:fs")')();`);
   expect(output.at(-1)).toMatch(/import\(\) in node:vm, or in dynamically built code .*: not available/);
 });
@@ -143,7 +143,7 @@ it('gives programs POSIX paths', async () => {
   expect(await outputOf(main)).toEqual([String.raw`true /app/a/b file:///app/a "\n"`]);
 });
 
-it('converts the paths of a Windows host', () => {
+it('converts paths on a Windows host', () => {
   const given = [String.raw`C:\app\main.js`, String.raw`\\?\C:\app`, String.raw`data\a`];
   expect(given.map((each) => toSimulatedPath(each, path.win32))).toEqual(['/C:/app/main.js', '/C:/app', 'data/a']);
   expect(['/C:/app/main.js', '/C:', './a'].map((each) => toHostPath(each, path.win32))).toEqual([

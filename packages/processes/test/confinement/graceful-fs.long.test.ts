@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, it } from 'vitest';
 import { writeFiles } from '../support/run-programs.ts';
 
-/** Changes `fs` as graceful-fs does, which fs-extra and Playwright load. */
+/** Patches `fs` the way graceful-fs does. Both fs-extra and Playwright load that package. */
 const PATCH = `
   const fs = require('node:fs');
   for (const name of ['close', 'closeSync']) {

@@ -1,4 +1,4 @@
-/** Compares each function that a process can reach with that of plain Node.js. */
+/** Compares each function that a process can reach with its counterpart in plain Node.js. */
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import { isBuiltin } from 'node:module';
@@ -8,7 +8,7 @@ import { GLOBALS } from '../../src/confinement/globals.ts';
 import { MODULES } from '../../src/confinement/modules.ts';
 import { runPrograms } from '../support/run-programs.ts';
 
-/** These globals are also modules, or lead to all others. Most members of these modules are refused. */
+/** Skips globals that duplicate a module or lead to all other globals, and modules that are mostly unsupported. */
 const LEFT_OUT = namesIn('console process global globalThis localStorage node:inspector node:repl');
 
 const ROOTS = {
@@ -22,21 +22,22 @@ const ROOTS = {
   ),
 };
 
-/** A replacement may allow these where its original doesn't. */
+/** Traits where a replacement can be more permissive than the original. */
 const PERMISSIONS = ['new', 'writable', 'configurable'];
 
-/** Each matches `PATH TRAIT`. `docs/reference/node-support.md` sums them up. */
+/** Patterns that match `PATH TRAIT` strings. `docs/reference/node-support.md` summarizes these differences. */
 const KNOWN_DIFFERENCES = [
-  // Methods are written in classes and object literals, while Node.js assigns functions or has native ones.
-  /^(?:node:[^.]+\.[^.]+\.prototype|MessagePort|BroadcastChannel|PerformanceObserver)\.\S+ (?:name|length|new|enumerable)$/,
+  // barksim uses method syntax, whereas Node.js assigns plain or native functions.
+  /^node:[^.]+\.[^.]+\.prototype\.\S+ (?:name|length|new|enumerable)$/,
+  /^(?:MessagePort|BroadcastChannel|PerformanceObserver)\.\S+ (?:name|length|new|enumerable)$/,
   /\b(?:subtle|performance|scheduler|globalAgent|parsers)\.\S+ (?:name|length|new|enumerable)$/,
-  // barksim writes these modules without consulting Node's own.
+  // barksim implements these modules without copying traits from Node's own.
   /^node:(?:cluster|console|domain|module|process|sqlite|tty)\.\S+ (?:name|length|new|enumerable)$/,
   // Vitest has replaced the original.
   /^Error\.prepareStackTrace name$/,
   // These come from undici 7 on every version of Node.js.
   /^(?:FormData length|Re(?:quest|sponse)\.prototype\.textStream missing)$/,
-  // The standard streams go one way, and are no terminals. A TLS socket has its methods on the instance.
+  // The standard streams are one-way and aren't terminals. TLS socket methods are defined on the instance.
   /^node:(?:process\.std|tty\.|tls\.TLSSocket\.prototype)\S+ missing$/,
   // Later versions of Node.js have removed these.
   /\b(?:process\.assert|timers\.(?:active|enroll|unenroll)|Server\.prototype\.setOptions) missing$/,
@@ -56,7 +57,7 @@ function listDifferences(real: Functions, simulated: Functions): string[] {
   });
 }
 
-it('gives each replaced function the name, length, members and attributes of its original, and allows `new`', async () => {
+it('replaced functions match their originals in name, length, members, attributes and support for `new`', async () => {
   const main = `${fs.readFileSync(new URL('describe-built-ins.mjs', import.meta.url), 'utf8')}
     console.log(JSON.stringify(describeBuiltIns(${JSON.stringify(ROOTS)})));`;
   const options = { input: main, encoding: 'utf8', maxBuffer: Infinity } as const;

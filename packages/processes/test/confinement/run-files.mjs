@@ -1,4 +1,4 @@
-/** Runs each given file as a simulated process, without a test runner. Prints the last output of each as JSON. */
+/** Runs each given file as a simulated process, without a test runner. Prints each one's last output line as JSON. */
 import { defineScenario } from '@barksim/authoring';
 import { callFromEventLoop, runSeed } from '@barksim/sim-core';
 import { createProcessProgram, describeProgram, MESSAGE_TYPES, NODE_PROCESS } from '../../dist/index.js';

@@ -1,11 +1,11 @@
-/** `node:fs` on the disk of a node. */
+/** `node:fs` on a node's simulated disk. */
 import { expect, it } from 'vitest';
 import { callFromEventLoop, runSeed, SECOND, type Fault, type WorldSpec } from '@barksim/sim-core';
 import { runPrograms, scenarioOf } from '../support/run-programs.ts';
 
 const CRASH = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
 
-it('loses what a program has not synced when the power fails', async () => {
+it('loses unsynced writes when the power fails', async () => {
   const { output } = await runPrograms(
     {
       main: `
@@ -26,7 +26,8 @@ it('loses what a program has not synced when the power fails', async () => {
 
 it('sends nothing after fsyncSync until the data is durable', async () => {
   const { output } = await runPrograms({
-    server: `import net from 'node:net'; net.createServer((socket) => socket.on('data', () => console.log(performance.now() > 101))).listen(7);`,
+    server: `import net from 'node:net';
+      net.createServer((socket) => socket.on('data', () => console.log(performance.now() > 101))).listen(7);`,
     client: `
       import fs from 'node:fs';
       import net from 'node:net';
@@ -43,13 +44,13 @@ it('sends nothing after fsyncSync until the data is durable', async () => {
 });
 
 it.each<[string, string, Fault[], number[]]>([
-  ['after fsyncSync has ended', 'save()', [], [101]],
+  ['after fsyncSync completes', 'save()', [], [101]],
   ['after their own sync, if another follows', 'save(); setImmediate(save)', [], [101, 102]],
   ['no later than a message', "socket.write('early'); save()", [], [100]],
   ['with a message after an empty sync', "fs.fsyncSync(fs.openSync('.')); saved = 1; socket.write('a')", [], [100]],
-  ['never if the power fails first', 'save()', [{ kind: 'crash', nodes: [0], at: 100_500 }], []],
-  ['never if the sync fails', 'save()', [{ kind: 'sync-fails', nodes: [0], at: 0 }], []],
-])('shows exposed values %s', async (_when, action, faults, expectedMillis) => {
+  ['not at all if the power fails first', 'save()', [{ kind: 'crash', nodes: [0], at: 100_500 }], []],
+  ['not at all if the sync fails', 'save()', [{ kind: 'sync-fails', nodes: [0], at: 0 }], []],
+])('publishes exposed values %s', async (_when, action, faults, expectedMillis) => {
   const main = `
     import fs from 'node:fs';
     import net from 'node:net';
@@ -82,7 +83,7 @@ it.each<[string, string, Fault[], number[]]>([
   expect(shownMillis).toEqual(expectedMillis);
 });
 
-it('keeps what a program has synced before a rename if the rename survives', async () => {
+it('keeps data that was synced before a rename, if the rename survives', async () => {
   const main = `
     import fs from 'node:fs';
     console.log(fs.existsSync('state') && fs.readFileSync('state', 'utf8'));
@@ -102,7 +103,7 @@ it('keeps what a program has synced before a rename if the rename survives', asy
   expect(new Set(afterCrash)).toEqual(new Set(['false', 'text']));
 });
 
-it('stops a program whose synchronous sync fails', async () => {
+it('stops a program when fsyncSync fails', async () => {
   const { output } = await runPrograms(
     {
       main: `
@@ -121,7 +122,7 @@ it('stops a program whose synchronous sync fails', async () => {
   ]);
 });
 
-it('renames, lists and removes files, with the errors of Linux', async () => {
+it('renames, lists and removes files, with the same errors as Linux', async () => {
   const { output } = await runPrograms({
     main: `
       import fs from 'node:fs';
@@ -131,7 +132,8 @@ it('renames, lists and removes files, with the errors of Linux', async () => {
       fs.writeFileSync('logs/b', 'old');
       fs.renameSync('logs/a', 'logs/b');
       console.log(fs.readdirSync('logs').join(), fs.readFileSync('logs/b', 'utf8'), fs.statSync('logs/b').size);
-      for (const call of [() => fs.readFileSync('logs/a'), () => fs.rmdirSync('logs'), () => fs.openSync('logs/b', 'wx')])
+      for (const call of [() => fs.readFileSync('logs/a'), () => fs.rmdirSync('logs'),
+        () => fs.openSync('logs/b', 'wx')])
         try { call(); } catch (error) { console.log(error.code, error.message); }
     `,
   });
@@ -156,7 +158,7 @@ it('streams files', async () => {
   expect(output['main']).toEqual(['199999']);
 });
 
-it('lets a program read the files of its package, and change a copy of them', async () => {
+it("lets a program read its package's files and modify private copies of them", async () => {
   const { output } = await runPrograms(
     {
       main: `
@@ -172,7 +174,7 @@ it('lets a program read the files of its package, and change a copy of them', as
   expect(output['main']).toEqual(['hello', 'hellox']);
 });
 
-it('gives programs the errors of a failing disk, and reports one that they do not catch', async () => {
+it('passes disk errors to programs, and reports uncaught ones', async () => {
   const { report, output } = await runPrograms(
     {
       main: `
@@ -210,7 +212,7 @@ it('writes whole blocks on a nearly full disk, as Linux does', async () => {
   ]);
 });
 
-it('lets system calls overtake one another, as in a thread pool', async () => {
+it('lets system calls complete out of order, as in a thread pool', async () => {
   const { output } = await runPrograms({
     main: `
       import { writeFile } from 'node:fs/promises';
@@ -231,7 +233,7 @@ it('makes each write durable if the file was opened with O_SYNC', async () => {
   expect((await runPrograms({ main }, { faults: CRASH })).output['main']).toEqual(['kept']);
 });
 
-it('shows a full disk in statfs, and lets no process give a file away', async () => {
+it("reports a full disk in statfs, and does not let a process change a file's owner", async () => {
   const main = `
     import fs from 'node:fs';
     fs.chownSync('/tmp', process.getuid(), -1);

@@ -15,11 +15,11 @@ it.each([
   ['journal_mode = delete; pragma synchronous = extra', '3'],
   ['journal_mode = truncate', '3'],
   ['journal_mode = wal; pragma synchronous = full', '3'],
-  // The removal of the last journal is not synced.
+  // Deleting the last journal isn't synced, so the last commit is rolled back.
   ['journal_mode = delete', '2'],
-  // The package lowers the default for a write-ahead log.
+  // better-sqlite3 defaults to `synchronous = normal` in WAL mode.
   ['journal_mode = wal', '0'],
-])('with pragma %s, a power loss keeps %s of 3 commits', async (pragmas, kept) => {
+])('with pragma %s, %s of 3 commits survive a power loss', async (pragmas, kept) => {
   const main = `${OPEN}
     const isNew = read('select count(*) from sqlite_schema') === 0;
     db.exec('create table if not exists t (n); pragma ${pragmas}');
@@ -30,28 +30,25 @@ it.each([
   expect(output['main']!.at(-1)).toBe(kept);
 });
 
-it.each(['delete', 'wal'])(
-  'keeps transactions atomic in the journal mode %s when writes are reordered',
-  async (mode) => {
-    const main = `${OPEN}
+it.each(['delete', 'wal'])('keeps transactions atomic in journal mode %s when writes are reordered', async (mode) => {
+  const main = `${OPEN}
     db.exec('pragma journal_mode = ${mode}; create table if not exists a (v); create table if not exists b (v)');
     console.log(read('pragma integrity_check'), read('select (select count(*) from a) - (select count(*) from b)'));
     setInterval(db.transaction(() => db.exec('insert into a values (zeroblob(3000)); insert into b values (1)')), 2);`;
-    for (let seed = 0; seed < sized(3, 100); seed += 1) {
-      const faults: Fault[] = [
-        { kind: 'reordered-writes', ppm: 500_000, nodes: [0], at: 0, until: SECOND },
-        { kind: 'crash', nodes: [0], at: 20_000 + 700 * seed, until: 100_000 },
-      ];
-      const { output } = await runPrograms({ main }, { faults, seed: String(seed), durationMicros: 110_000 });
-      expect(output['main']!.filter((line) => !line.startsWith('SQLite rolls back'))).toEqual(['ok 0', 'ok 0']);
-    }
-  },
-);
+  for (let seed = 0; seed < sized(3, 100); seed += 1) {
+    const faults: Fault[] = [
+      { kind: 'reordered-writes', ppm: 500_000, nodes: [0], at: 0, until: SECOND },
+      { kind: 'crash', nodes: [0], at: 20_000 + 700 * seed, until: 100_000 },
+    ];
+    const { output } = await runPrograms({ main }, { faults, seed: String(seed), durationMicros: 110_000 });
+    expect(output['main']!.filter((line) => !line.startsWith('SQLite rolls back'))).toEqual(['ok 0', 'ok 0']);
+  }
+});
 
 it.each<[Fault, string]>([
   [{ kind: 'disk-full', nodes: [0], capacityBytes: 100_000, at: SECOND, until: 3 * SECOND }, 'SQLITE_FULL'],
   [{ kind: 'write-errors', nodes: [0], ppm: 1_000_000, at: SECOND, until: 3 * SECOND }, 'SQLITE_IOERR_WRITE'],
-])('reports the fault $kind as an error of SQLite, and works again after it', async (fault, code) => {
+])('reports a $kind fault as a SQLite error, and recovers afterward', async (fault, code) => {
   const main = `${OPEN}
     db.exec('pragma journal_mode = wal; create table t (v)');
     for (const millis of [2_000, 4_000])
@@ -63,7 +60,7 @@ it.each<[Fault, string]>([
   expect(output['main']!.filter((line) => !line.startsWith('the disk is full'))).toEqual([code, '0', '1']);
 });
 
-it('reports and restarts a process that ends with such an error', async () => {
+it('reports and restarts a process that crashes on a SQLite disk error', async () => {
   const main = `${OPEN} db.exec('create table t (v)'); console.log('created');`;
   const faults: Fault[] = [{ kind: 'write-errors', nodes: [0], ppm: 1_000_000, at: 0, until: SECOND / 2 }];
   const { report, output } = await runPrograms(
@@ -73,7 +70,7 @@ it('reports and restarts a process that ends with such an error', async () => {
   expect([report.violations[0]?.property, output['main']!.at(-1)]).toEqual(['process/no-crash', 'created']);
 });
 
-it('takes the time and the randomness from the simulation', async () => {
+it('uses simulated time and randomness', async () => {
   const main = `${OPEN} console.log(read('select current_timestamp')); console.log(read('select hex(randomblob(8))'));`;
   const outputOf = async (seed: string) => (await runPrograms({ main }, { seed })).output['main']!;
   const first = await outputOf('1');
@@ -84,18 +81,20 @@ it('takes the time and the randomness from the simulation', async () => {
 
 it('refuses extensions', async () => {
   const { output } = await runPrograms({ main: `${OPEN} try { db.loadExtension('vec'); } catch {}` });
-  expect(output['main']).toEqual(['barksim refused an extension of SQLite, called by the package better-sqlite3']);
+  expect(output['main']).toEqual(['barksim refused a SQLite extension, called by the package better-sqlite3']);
 });
 
-it('shares locks and the write-ahead log between the processes of a machine, until one ends', async () => {
-  const child = `${OPEN} db.exec('insert into t values (1); begin; insert into t values (2)'); process.send('locked'); setInterval(() => {}, 1_000);`;
+it("shares locks and the WAL between a machine's processes, and releases locks on exit", async () => {
+  const child = `${OPEN} db.exec('insert into t values (1); begin; insert into t values (2)');
+    process.send('locked'); setInterval(() => {}, 1_000);`;
   const main = `${OPEN}
     import { fork } from 'node:child_process';
     import { once } from 'node:events';
     db.exec('pragma journal_mode = wal; create table t (n)');
     const child = fork('./child.mjs');
     await once(child, 'message');
-    try { db.exec('insert into t values (3)'); } catch (error) { console.log(error.code, read('select count(*) from t')); }
+    try { db.exec('insert into t values (3)'); }
+      catch (error) { console.log(error.code, read('select count(*) from t')); }
     child.kill('SIGKILL');
     await once(child, 'exit');
     db.exec('insert into t values (4)');
@@ -104,7 +103,7 @@ it('shares locks and the write-ahead log between the processes of a machine, unt
   expect(output['main']).toEqual(expect.arrayContaining(['SQLITE_BUSY 1', '1,4']));
 });
 
-it('says that it does not wait for the transaction of another thread', async () => {
+it("explains that it does not wait for another thread's transaction", async () => {
   const main = `${OPEN}
     import { Worker } from 'node:worker_threads';
     db.exec('begin immediate');
@@ -114,7 +113,7 @@ it('says that it does not wait for the transaction of another thread', async () 
   expect(output['main']).toEqual([expect.stringContaining('database is locked (barksim does not wait')]);
 });
 
-it("runs migrations with SQLite's usual defaults: strings in double quotes, and pages of 4096 bytes", () => {
+it("runs migrations with SQLite's usual defaults: double-quoted strings and 4096-byte pages", () => {
   const sql = 'create table setting (kind check (kind <> "none")); insert into setting values ("plain")';
   const file = Buffer.from(createDatabase([['1.sql', sql]]));
   expect(file.includes('plain')).toBe(true);

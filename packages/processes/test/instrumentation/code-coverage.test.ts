@@ -1,4 +1,4 @@
-/** Code coverage has the lines of the user's files. In the programs, a comment says how often its line runs. */
+/** Line coverage for the user's files. In the test programs, each comment is that line's expected hit count. */
 import path from 'node:path';
 import { buildSync } from 'esbuild';
 import { describe, expect, it } from 'vitest';
@@ -9,7 +9,7 @@ import { processOf, scenarioOf, writeFiles } from '../support/run-programs.ts';
 const run = (scenario: Scenario, codeCoverage = true): Promise<RunReport> =>
   callFromEventLoop(() => runSeed(scenario, '1', { codeCoverage, strict: true }));
 
-/** Returns the coverage by the names of files. */
+/** Returns the coverage keyed by file name. */
 async function coverageOf(folder: string, main: string): Promise<Record<string, any>> {
   const { violations, codeCoverage = {} } = await run(scenarioOf({ a: testProcess(path.join(folder, main)) }));
   expect(violations).toEqual([]);
@@ -63,14 +63,14 @@ void new Waiter().wait(); // 1
 const ES_MODULE = `import fs from 'node:fs';\n\nexport const limit = 1; // 1${BODY}export { state };\n`;
 const TYPESCRIPT = `interface Job {\n  id: number;\n}\n\ntype Id = Job['id'];\n${ES_MODULE}`;
 
-describe('the lines of code coverage', () => {
+describe('line counts', () => {
   it.each([
     ['main.cjs', `#!/usr/bin/env node\nconst fs = require('node:fs'); // 1${BODY}`],
     ['main.cjs', `const fs = require('node:fs'); // 1${BODY}void import('node:os'); // 1`],
     ['main.mjs', ES_MODULE],
     ['main.mts', TYPESCRIPT],
     ['main.cts', TYPESCRIPT],
-  ])('are those of %s', async (name, text) => {
+  ])('are correct for %s', async (name, text) => {
     const coverage = await coverageOf(writeFiles({ [name]: text }), name);
     expect(coverage[name].lines).toEqual(expectedLines(text));
   });
@@ -78,16 +78,17 @@ describe('the lines of code coverage', () => {
   it.each([
     ['linked', 'esm', 'mjs'],
     ['inline', 'cjs', 'cjs'],
-  ] as const)('are those of the source if a bundle has a map that is %s', async (sourcemap, format, extension) => {
+  ] as const)("map back to the source if a bundle's source map is %s", async (sourcemap, format, extension) => {
     const folder = writeFiles({ 'src/main.ts': TYPESCRIPT });
-    const [entry, outfile] = [path.join(folder, 'src/main.ts'), path.join(folder, `dist/main.${extension}`)];
+    const entry = path.join(folder, 'src/main.ts');
+    const outfile = path.join(folder, `dist/main.${extension}`);
     buildSync({ entryPoints: [entry], outfile, bundle: true, platform: 'node', format, sourcemap });
     const coverage = await coverageOf(folder, `dist/main.${extension}`);
     expect(Object.keys(coverage)).toEqual([path.join('src', 'main.ts')]);
     expect(Object.values(coverage)[0].lines).toMatchObject(expectedLines(TYPESCRIPT));
   });
 
-  it('leave out packages and test files', async () => {
+  it('exclude dependencies and test files', async () => {
     const folder = writeFiles({
       'main.test.cjs': `require('package'); require('./own.cjs');`,
       'own.cjs': 'console.log(1);',
@@ -96,7 +97,7 @@ describe('the lines of code coverage', () => {
     expect(Object.keys(await coverageOf(folder, 'main.test.cjs'))).toEqual(['own.cjs']);
   });
 
-  it('are summed over nodes and lives', async () => {
+  it('are summed across nodes and restarts', async () => {
     const program = processOf('a', 'setInterval(() => {}, 1000);');
     const faults = [{ kind: 'crash', nodes: [0], at: SECOND, until: 2 * SECOND }] as const;
     const { codeCoverage = {} } = await run(scenarioOf({ a: program, b: program }, { faults }));
@@ -127,7 +128,7 @@ for (const error of [null, FAILS ? new Error('failed') : null]) {
   settled.then(ignore, undefined).catch(ignore).toString();
 }`;
 
-describe('the error handlers of code coverage', () => {
+describe('error handlers in code coverage', () => {
   it.each([
     ['main.mjs', 0],
     ['main.mts', 1],
@@ -152,13 +153,14 @@ describe('the error handlers of code coverage', () => {
 });
 
 describe('a run with code coverage', () => {
-  it.each(['main.cjs', 'main.mts'])('shows %s the same stack traces, functions and listeners', async (name) => {
+  it.each(['main.cjs', 'main.mts'])('leaves stack traces, functions and listeners unchanged in %s', async (name) => {
     const text = `const twice = (n) => { if (n) return [n].map((each) => new Error(each).stack); };
       const emitter = new (process.getBuiltinModule('node:events'))().on('error', twice);
       const seen = [twice(1), String(twice), emitter.off('error', twice).listenerCount('error')];
       Promise.reject(1).catch(twice).then((stack) => { throw new Error(JSON.stringify([seen, stack])); });`;
     const scenario = scenarioOf({ a: testProcess(path.join(writeFiles({ [name]: text }), name)) });
-    const [counted, plain] = [await run(scenario), await run(scenario, false)];
+    const counted = await run(scenario);
+    const plain = await run(scenario, false);
     expect(plain.violations[0]?.seen).toContain(`at twice (/app/${name}:`);
     expect(counted.violations).toEqual(plain.violations);
     expect(counted.fingerprint).toBe(plain.fingerprint);

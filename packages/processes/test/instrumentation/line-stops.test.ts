@@ -2,7 +2,7 @@ import vm from 'node:vm';
 import { expect, test } from 'vitest';
 import { addLineStops, TRACKER, type StopTracker } from '../../src/code-coverage/line-stops.ts';
 
-/** Runs the body of an async function. Returns its result, and the lines at which it has stopped. */
+/** Runs the body of an async function. Returns its result and the lines where it stopped. */
 async function run(
   body: string,
   hasStops: boolean,
@@ -34,7 +34,7 @@ test.each([
   ['a division by an await', 'return 6/await 2;'],
   ['an await that rejects', 'try { await Promise.reject(1); } catch (error) { return error; }'],
   [
-    'a function that a variable declares again',
+    'a function and a variable with the same name',
     'function f() { var g; function g() { return 1; } return g(); } return f();',
   ],
   [
@@ -48,7 +48,8 @@ test.each([
   ],
   [
     'a derived class',
-    'class A { a = () => 1; static { this.b = 2; } } class B extends A { constructor() { super(); } } return [new B().a(), B.b];',
+    'class A { a = () => 1; static { this.b = 2; } } ' +
+      'class B extends A { constructor() { super(); } } return [new B().a(), B.b];',
   ],
   ['lines without semicolons', 'let a = 1\n;[a] = [2]\nif (a) a++\nelse a--\ndo a++\nwhile (a < 5)\nreturn a'],
   ['an arrow function that returns an object', 'return await (async (a) => ({ a: await a }))(1);'],
@@ -56,16 +57,16 @@ test.each([
   ['a method that uses this', 'const a = { b: { n: 1, f() { return this.n; } } }; return [a.b.f(), (a.b.f)()];'],
   ['a default parameter', 'const n = 2; function f(a = n + 1, { b = a } = {}) { return b; } return f();'],
   ['typeof and delete', 'const a = { b: 1 }; delete a.b; return [typeof missing, { a }];'],
-  ['assignments to patterns', 'let a, b = {}; [a, ...b.c] = [1, 2]; ({ x: b.d } = { x: a }); return b;'],
+  ['destructuring assignments', 'let a, b = {}; [a, ...b.c] = [1, 2]; ({ x: b.d } = { x: a }); return b;'],
   ['a condition with a comma', 'let a = 0; if (a, 1) return 6/a; return 2;'],
-])('code with %s has the same result with stops', async (_name, body) => {
+])('adding stops does not change the result of code with %s', async (_name, body) => {
   const { result, lines } = await run(body, true);
   expect(result).toBe((await run(body, false)).result);
   expect((await run(body, true, true)).result).toBe(result);
   expect(lines).not.toEqual([]);
 });
 
-test('each line stops once, a loop at each iteration, and a function at its closing brace', async () => {
+test("stops once per line, once per loop iteration, and at a function's closing brace", async () => {
   const { lines } = await run('let a = 0; a += 1;\nfor (const n of [1, 2])\n a += n;\n', true);
   expect(lines).toEqual([1, 2, 3, 3, 4]);
 });

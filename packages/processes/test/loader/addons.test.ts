@@ -8,11 +8,12 @@ import { runPrograms } from '../support/run-programs.ts';
 const BCRYPT = path.dirname(createRequire(import.meta.url).resolve('bcrypt'));
 
 const FILES = {
-  'node_modules/reader/index.js': `const { Reader } = require('./reader.node'); Reader.prototype.own = 1; exports.read = () => new Reader();`,
+  'node_modules/reader/index.js': `const { Reader } = require('./reader.node');
+    Reader.prototype.own = 1; exports.read = () => new Reader();`,
   'node_modules/reader/reader.node': 'not a binary',
 };
 
-it('draws the salts of addons from the seed', async () => {
+it('derives addon salts from the seed', async () => {
   const main = `
     import argon2 from '@node-rs/argon2';
     import bcrypt from 'bcrypt';
@@ -24,8 +25,9 @@ it('draws the salts of addons from the seed', async () => {
   expect(new Set([...first, ...(await hashes('2'))]).size).toBe(4);
 });
 
-it('lets the package of an unknown addon load, and refuses its calls by name', async () => {
-  const main = `import { read } from 'reader'; console.log('loaded'); try { read(); } catch (error) { console.log(error.message); }`;
+it('loads a package with an unknown addon, but refuses calls to it by name', async () => {
+  const main = `import { read } from 'reader'; console.log('loaded');
+    try { read(); } catch (error) { console.log(error.message); }`;
   const { output } = await runPrograms({ main }, { files: FILES });
   expect(output['main']![0]).toBe('loaded');
   expect(output['main']!.at(-1)).toMatch(
@@ -33,13 +35,13 @@ it('lets the package of an unknown addon load, and refuses its calls by name', a
   );
 });
 
-it('hides an addon that the scenario names', async () => {
+it('hides an addon if the scenario says so', async () => {
   const main = `await import('reader').catch((error) => console.log(error.code));`;
   const { output } = await runPrograms({ main }, { files: FILES, addons: { reader: 'hide' } });
   expect(output['main']).toEqual(['ERR_DLOPEN_FAILED']);
 });
 
-it('runs an addon that the scenario vouches for', async () => {
+it('runs an addon that the scenario allows', async () => {
   const binary = fs.readFileSync(toHostBinary(path.join(BCRYPT, 'prebuilds/linux-x64/bcrypt.glibc.node')));
   const main = `console.log(require('./own.node').get_rounds('$2b$05$abcdefghijklmnopqrstuu'));`;
   const { output } = await runPrograms({ main }, { files: { 'own.node': binary }, addons: { 'own.node': 'run' } });

@@ -8,13 +8,13 @@ import { SECOND } from '@barksim/sim-core';
 import { testProcess, type TestProcessOptions } from '../support/test-process.ts';
 import { runPrograms } from '../support/run-programs.ts';
 
-/** The first file is the program. */
+/** File contents keyed by name. The first file is the entry point. */
 type Files = Readonly<Record<string, string>>;
 
 const directory = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), 'barksim-projects-')));
 afterAll(() => fs.rmSync(directory, { recursive: true }));
 
-/** Returns the path of the program. */
+/** Writes the files to a new project and returns the entry point's path. */
 function writeProject(files: Files): string {
   const folder = fs.mkdtempSync(path.join(directory, 'project-'));
   for (const [name, text] of Object.entries({ 'package.json': '{}', ...files })) {
@@ -30,7 +30,7 @@ async function simulate(program: string, options: TestProcessOptions = {}): Prom
 
 async function expectLikeNode(files: Files, nodeOptions: string[] = [], env: Files = {}): Promise<void> {
   const program = writeProject(files);
-  // First, so that Node.js would see a change of the real files.
+  // Simulate first, so that any change to the real files would show up in the Node.js run.
   const simulated = await simulate(program, { nodeOptions, env });
   const real = execFileSync(process.execPath, ['--no-warnings', ...nodeOptions, program], {
     cwd: path.dirname(program),
@@ -50,7 +50,7 @@ describe('like Node.js', () => {
       NODE_PATH: 'lib:src',
     }));
 
-  it('reads NODE_PATH again at _initPaths', () =>
+  it('rereads NODE_PATH when _initPaths is called', () =>
     expectLikeNode({
       'main.cjs': "process.env.NODE_PATH = __dirname + '/src'; require('module')._initPaths(); require('greet');",
       'src/greet.js': 'console.log(1);',
@@ -68,8 +68,10 @@ describe('like Node.js', () => {
         console.log(Object.keys(sorted).join(), sorted === await import('./sorted.mjs?again'));
         for (const name of ['of-es', 'of-commonjs', 'of-builtin', 'absent'])
           console.log(await import('./' + name + '.mjs').catch((error) => error.code ?? error.name));
-        console.log(import.meta.resolve('fs'), import.meta.resolve('./none.js') === new URL('none.js', import.meta.url).href);`,
-      'library.cjs': `exports.a = 1; exports.isMain = require.main === module; exports.parent = module.parent; if (!exports.a) exports.never = 1;`,
+        console.log(import.meta.resolve('fs'),
+          import.meta.resolve('./none.js') === new URL('none.js', import.meta.url).href);`,
+      'library.cjs': `exports.a = 1; exports.isMain = require.main === module; exports.parent = module.parent;
+        if (!exports.a) exports.never = 1;`,
       'sorted.mjs': 'export const b = 1, a = 2;',
       'cycle-a.mjs': `export * from './cycle-b.mjs'; export * from './late.mjs';`,
       'cycle-b.mjs': `export * from './cycle-a.mjs';`,
@@ -80,12 +82,13 @@ describe('like Node.js', () => {
       'of-builtin.mjs': `import { missing } from 'node:path';`,
     }));
 
-  it('requires modules through the members of Module, which a program may replace', () =>
+  it("routes require() through Module's methods, which a program can patch", () =>
     expectLikeNode({
       'main.cjs': `
         const Module = require('node:module');
         const calls = [];
-        for (const [owner, name] of [[Module.prototype, 'require'], [Module, '_load'], [Module, '_resolveFilename'], [Module._extensions, '.js'], [Module.prototype, '_compile']]) {
+        for (const [owner, name] of [[Module.prototype, 'require'], [Module, '_load'],
+          [Module, '_resolveFilename'], [Module._extensions, '.js'], [Module.prototype, '_compile']]) {
           const original = owner[name];
           owner[name] = function (...args) { calls.push(name); return original.apply(this, args); };
         }
@@ -94,7 +97,8 @@ describe('like Node.js', () => {
         delete require.cache[require.resolve('./child')];
         console.log(require('./child') === first, module instanceof Module, process.mainModule === module);
         require.extensions['.txt'] = (module, file) => module._compile('module.exports = "text"', file);
-        console.log(require('./a'), require('./lib/deep/up.js'), Module.createRequire(__dirname + '/lib/')('./b.json').b);
+        console.log(require('./a'), require('./lib/deep/up.js'),
+          Module.createRequire(__dirname + '/lib/')('./b.json').b);
         console.log(require.resolve('./b', { paths: [__dirname, __dirname + '/lib'] }).slice(-6));
         console.log(require('./default.mjs').__esModule, require('./default.mjs').default, String(process));
         try { require('./waits.mjs'); } catch ({ code }) { console.log(code); }
@@ -139,7 +143,7 @@ describe('like Node.js', () => {
       'lib/gone.js': '',
     }));
 
-  it('takes --env-file, --require, --import and NODE_OPTIONS', () =>
+  it('supports --env-file, --require, --import and NODE_OPTIONS', () =>
     expectLikeNode(
       {
         'main.cjs': 'console.log(process.env.A, process.env.B, require.main === module);',
@@ -179,10 +183,11 @@ describe('TypeScript', () => {
     expect(await simulate(program)).toEqual(['ann 4 default called undefined /app/main.ts']);
   });
 
-  it('compiles standard decorators with the esbuild of the project', async () => {
+  it("compiles standard decorators with the project's esbuild", async () => {
     const program = writeProject({
       'main.ts': `
-        const twice = (method: () => number, { name }: ClassMethodDecoratorContext) => () => String(name) + 2 * method();
+        const twice = (method: () => number, { name }: ClassMethodDecoratorContext) =>
+          () => String(name) + 2 * method();
         export class A { @twice get() { return 21; } }
         console.log(new A().get());`,
       'tsconfig.json': '{ "compilerOptions": { "target": "esnext" } }',
@@ -191,7 +196,7 @@ describe('TypeScript', () => {
     expect(await simulate(program, { nodeOptions: ['--import', 'tsx'] })).toEqual(['get42']);
   });
 
-  it('gives decorators no metadata under tsx, so a type may be declared after its use', async () => {
+  it('omits decorator metadata under tsx, so a type can be used before it is declared', async () => {
     const program = writeProject({
       'main.ts': "const field = () => {}; class A { @field b: B } class B {} console.log('loaded');",
       'tsconfig.json': '{ "compilerOptions": { "experimentalDecorators": true, "emitDecoratorMetadata": true } }',
@@ -208,18 +213,18 @@ describe('TypeScript', () => {
     expect(await simulate(program, { nodeOptions: ['--import', 'tsx'] })).toEqual(['1 1 string']);
   });
 
-  it('says what standard decorators need', async () => {
+  it('explains that standard decorators need esbuild', async () => {
     const program = writeProject({ 'main.ts': 'class A { @((x) => x) get() {} }', 'tsconfig.json': '{}' });
     expect((await simulate(program))[0]).toMatch(/standard decorators in .*main\.ts need esbuild/);
   });
 });
 
-it('takes the place of the addon of sqlite3', async () => {
+it('replaces the native sqlite3 addon', async () => {
   const program = writeProject({
     'main.cjs': fs.readFileSync(path.join(import.meta.dirname, '../support/sqlite3-calls.cjs'), 'utf8'),
     'node_modules/sqlite3/build/Release/node_sqlite3.node': '',
   });
-  // The output with the real addon of sqlite3 5, whose installation needs a download or a compiler.
+  // Recorded with the real sqlite3 5 addon, which can't be installed without a download or a compiler.
   expect(await simulate(program)).toEqual([
     '[1,1]',
     'SQLITE_CONSTRAINT: UNIQUE constraint failed: note.title',
@@ -246,7 +251,7 @@ describe('a project without git', () => {
     'barksim-failures/a.json': '',
   };
 
-  it('hides local files, with one hint for settings', async () => {
+  it('hides local files, and prints one hint about settings files', async () => {
     expect(await simulate(writeProject(files))).toEqual([
       'barksim refused reading /app/.env (not in git: if the program needs it, add it to visibleFiles)',
       'main.cjs,package.json false false',
@@ -264,14 +269,14 @@ describe('a project without git', () => {
     ]);
   });
 
-  it('has files that are one day old', async () => {
+  it('reports its files as one day old', async () => {
     const main = `
       const ageOf = (name) => Date.now() - require('node:fs').statSync(name).mtimeMs;
       console.log(['.', 'main.cjs'].map((name) => Math.round(ageOf(name) / 3_600_000)).join());`;
     expect(await simulate(writeProject({ 'main.cjs': main }))).toEqual(['24,24']);
   });
 
-  it('has the same paths in stack traces, wherever it is', async () => {
+  it('shows the same paths in stack traces regardless of its location', async () => {
     const program = writeProject({
       'main.mjs': `console.log(JSON.stringify(new Error().stack.match(/[^ (]*main.mjs/)));`,
     });
@@ -279,7 +284,7 @@ describe('a project without git', () => {
   });
 
   it.each(['(_, calls) => calls.join()', 'undefined'])(
-    'does not see who runs it, if Error.prepareStackTrace is %s',
+    "does not see the simulator's stack frames if Error.prepareStackTrace is %s",
     async (format) => {
       const main = `
       Error.prepareStackTrace = ${format};
@@ -291,18 +296,18 @@ describe('a project without git', () => {
     },
   );
 
-  it('has those paths in the calls that it formats itself', async () => {
+  it('shows simulated paths in call sites that the program formats itself', async () => {
     const main = `Error.prepareStackTrace = (_, [call]) => [call.getFileName(), /[^ (]*main.cjs/.exec(call)].join();
       console.log(new Error().stack);`;
     expect(await simulate(writeProject({ 'main.cjs': main }))).toEqual(['/app/main.cjs,/app/main.cjs']);
   });
 
-  it('shows the settings that the scenario names', async () => {
+  it('exposes the settings files that the scenario lists', async () => {
     const output = await simulate(writeProject(files), { visibleFiles: ['./.env'] });
     expect(output).toEqual(['.env,main.cjs,package.json true true']);
   });
 
-  it('keeps a synced change of its file after a crash', async () => {
+  it('keeps a synced change to a project file after a crash', async () => {
     const program = writeProject({
       'main.cjs': `
         const fs = require('node:fs');
@@ -316,7 +321,7 @@ describe('a project without git', () => {
   });
 });
 
-it('gives a program substitutes for packages and builtin modules', async () => {
+it('substitutes packages and built-in modules', async () => {
   const program = writeProject({
     'main.mjs': `import { hash } from 'absent'; import os from 'os'; console.log(hash(), os.hostname());`,
     'hash.cjs': `exports.hash = () => 'hash';`,
@@ -326,7 +331,7 @@ it('gives a program substitutes for packages and builtin modules', async () => {
   expect(await simulate(program, { substitutes })).toEqual(['hash main!']);
 });
 
-it('refuses other options of Node.js by name', () => {
+it('rejects unsupported Node.js options by name', () => {
   expect(() => testProcess('src/index.ts', { nodeOptions: ['--inspect'] })).toThrow(
     'the Node.js option --inspect is not available',
   );

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { runPrograms } from '../support/run-programs.ts';
 
-it('names the original line of TypeScript code, in output and in errors', async () => {
+it('reports the original TypeScript line in output and errors', async () => {
   const program = `interface Unused {
   a: number;
 }
@@ -17,7 +17,7 @@ setTimeout(() => {
   expect(rawOutput[1]).toMatch(/^uncaught Error: boom \(.*main\.ts:7\)$/);
 });
 
-it('names the line of a package, and of the code that waits for a failed request', async () => {
+it('reports source lines for packages and for code that awaits a failed request', async () => {
   const { report, rawOutput } = await runPrograms(
     {
       main: `import { say, sayLater } from './node_modules/chatty/index.js';
@@ -47,7 +47,7 @@ exports.sayLater = () => setTimeout(() => {
   );
 });
 
-it('gives each life of a process fresh modules', async () => {
+it('gives a process fresh modules after each restart', async () => {
   const { output } = await runPrograms(
     { main: `import { next } from './count.ts'; console.log(next()); setInterval(() => {}, 1_000);` },
     {
@@ -58,7 +58,7 @@ it('gives each life of a process fresh modules', async () => {
   expect(output['main']).toEqual(['1', '1']);
 });
 
-it('loads ES modules, CommonJS and JSON from each other, also with import() and top-level await', async () => {
+it('supports imports between ES modules, CommonJS and JSON, including import() and top-level await', async () => {
   const { output } = await runPrograms(
     {
       main: `
@@ -70,7 +70,8 @@ it('loads ES modules, CommonJS and JSON from each other, also with import() and 
     },
     {
       files: {
-        'common.cjs': `const process = require('process'); exports.name = process.argv0; exports.load = async () => (await import('./a.ts')).a;`,
+        'common.cjs': `const process = require('process'); exports.name = process.argv0;
+          exports.load = async () => (await import('./a.ts')).a;`,
         'all.ts': `export * from './a.ts'; export const b = await Promise.resolve('b');`,
         'a.ts': `export const a = 'a';`,
         'data.json': `{ "value": 7 }`,
@@ -94,7 +95,7 @@ it('lets CommonJS code require ES modules', async () => {
   expect(output['main']).toEqual(['/b']);
 });
 
-it('evaluates the imports of a module first, even if they import it too', async () => {
+it("evaluates a module's imports first, even if they are circular", async () => {
   const { output } = await runPrograms(
     { main: `import { b } from './first.ts'; console.log(b);` },
     {
@@ -112,8 +113,10 @@ it('evaluates modules that import each other', async () => {
     { main: `import { isEven } from './even.ts'; console.log(isEven(3));` },
     {
       files: {
-        'even.ts': `import { isOdd } from './odd.ts'; export const isEven = (n: number): boolean => n === 0 || isOdd(n - 1);`,
-        'odd.ts': `import { isEven } from './even.ts'; export const isOdd = (n: number): boolean => n !== 0 && isEven(n - 1);`,
+        'even.ts': `import { isOdd } from './odd.ts';
+          export const isEven = (n: number): boolean => n === 0 || isOdd(n - 1);`,
+        'odd.ts': `import { isEven } from './even.ts';
+          export const isOdd = (n: number): boolean => n !== 0 && isEven(n - 1);`,
       },
     },
   );
@@ -127,7 +130,7 @@ it('hides what other code has registered on the global object', async () => {
   expect(output['main']).toEqual(['undefined']);
 });
 
-it('shows an added global variable by its name, and only to its own process', async () => {
+it('makes a new global variable visible only to the process that added it', async () => {
   const { output } = await runPrograms({
     main: `
       globalThis.visits = 1;
@@ -141,7 +144,7 @@ it('shows an added global variable by its name, and only to its own process', as
   expect(globalThis).not.toHaveProperty('WebSocket', 'mine');
 });
 
-it('finishes work of the thread pool within the run', async () => {
+it('finishes thread pool work within the run', async () => {
   const { output } = await runPrograms({
     main: `
       import { randomBytes, scrypt } from 'node:crypto';
@@ -158,7 +161,8 @@ it('finishes work of the thread pool within the run', async () => {
 
 it('says which call is not available, and what to do', async () => {
   const { output } = await runPrograms({
-    main: `import { execSync } from 'node:child_process'; try { execSync('ls'); } catch (error) { console.log(error.message); }`,
+    main: `import { execSync } from 'node:child_process';
+      try { execSync('ls'); } catch (error) { console.log(error.message); }`,
   });
   expect(output['main']!.at(-1)).toMatch(/^execSync of node:child_process: not available in a simulated process; /);
 });
@@ -167,8 +171,10 @@ it('supports decorators', async () => {
   const { output } = await runPrograms({
     main: `
       const seen: unknown[] = [];
-      const mark = (...args: unknown[]): any => void seen.push(args[1] ?? 'class', args[2] === undefined ? '' : typeof args[2]);
-      const double = (_target: object, _key: string, descriptor: PropertyDescriptor) => ({ ...descriptor, value: () => 2 * descriptor.value() });
+      const mark = (...args: unknown[]): any =>
+        void seen.push(args[1] ?? 'class', args[2] === undefined ? '' : typeof args[2]);
+      const double = (_target: object, _key: string, descriptor: PropertyDescriptor) =>
+        ({ ...descriptor, value: () => 2 * descriptor.value() });
       @mark
       class Service {
         constructor(private readonly count: number) {}
@@ -205,14 +211,15 @@ it('gives decorators the types that tsc emits for imported enums and nullable ty
       constructor(a: Level, b: Mixed, c: Color.Red, d: Shop, e: string | null) {}
     }`;
   const files = {
-    'types.ts': `export enum Color { Red = 'Red' } export enum Level { Low } export enum Mixed { A, B = 'b' } export class Shop {}`,
+    'types.ts': `export enum Color { Red = 'Red' } export enum Level { Low }
+      export enum Mixed { A, B = 'b' } export class Shop {}`,
     'tsconfig.json': '{ "compilerOptions": { "experimentalDecorators": true, "emitDecoratorMetadata": true } }',
   };
   const { output } = await runPrograms({ main }, { files });
   expect(output['main']).toEqual(['String', 'Number,Object,String,Shop,String']);
 });
 
-it('tells the program file, and no other module, that it is the main one', async () => {
+it('marks only the entry file as the main module', async () => {
   const { output } = await runPrograms(
     { main: `import './a.mjs'; import './b.cjs'; console.log(import.meta.main);` },
     { files: { 'a.mjs': 'console.log(import.meta.main);', 'b.cjs': 'console.log(require.main === module);' } },

@@ -38,22 +38,26 @@ const PROGRAMS: Readonly<Record<string, { readonly server: string; readonly clie
     server: `
       import { serve } from '@hono/node-server';
       import { Hono } from 'hono';
-      serve({ fetch: new Hono().get('/hello/:id', (context) => context.text('hello ' + context.req.param('id'))).fetch, port: 80 });
+      serve({ fetch: new Hono().get('/hello/:id', (context) =>
+        context.text('hello ' + context.req.param('id'))).fetch, port: 80 });
     `,
     client: GET,
   },
   undici: {
-    server: `import http from 'node:http'; http.createServer((request, response) => response.end('hello 42')).listen(80);`,
+    server: `import http from 'node:http';
+      http.createServer((request, response) => response.end('hello 42')).listen(80);`,
     client: `import { request } from 'undici'; console.log(await (await request('http://server/')).body.text());`,
   },
   axios: {
-    server: `import http from 'node:http'; http.createServer((request, response) => response.end('hello 42')).listen(80);`,
+    server: `import http from 'node:http';
+      http.createServer((request, response) => response.end('hello 42')).listen(80);`,
     client: `import axios from 'axios'; console.log((await axios.get('http://server/')).data);`,
   },
   ws: {
     server: `
       import { WebSocketServer } from 'ws';
-      new WebSocketServer({ port: 80 }).on('connection', (socket) => socket.on('message', (id) => socket.send('hello ' + id)));
+      new WebSocketServer({ port: 80 })
+        .on('connection', (socket) => socket.on('message', (id) => socket.send('hello ' + id)));
     `,
     client: `
       import { WebSocket } from 'ws';

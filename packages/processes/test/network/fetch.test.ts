@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { SECOND } from '@barksim/sim-core';
 import { runPrograms } from '../support/run-programs.ts';
 
-/** Answers with the number of the connection, and with the length of the request. */
+/** A server that responds with the connection number and the request length. */
 const COUNTING_SERVER = `
   import http from 'node:http';
   let connections = 0;
@@ -12,7 +12,7 @@ const COUNTING_SERVER = `
   server.on('connection', (socket) => (socket.number = ++connections)).listen(80);
 `;
 
-it('uses a connection for several requests, until it was idle for a few seconds', async () => {
+it('reuses a connection until it has been idle for a few seconds', async () => {
   const { output } = await runPrograms({
     server: COUNTING_SERVER,
     client: `
@@ -81,7 +81,7 @@ it('reads bodies in every way that a Response offers', async () => {
   ]);
 });
 
-it('ends a request when its signal is aborted, before the response and within it', async () => {
+it('cancels a request when its signal is aborted, before or during the response', async () => {
   const { output } = await runPrograms({
     server: `
       import http from 'node:http';

@@ -10,7 +10,7 @@ interface Closable {
 
 const ECHO = `import net from 'node:net'; net.createServer((socket) => socket.pipe(socket)).listen(7);`;
 
-it('carries more data than fits into the window, in both directions', async () => {
+it('transfers more data than fits in the window, in both directions', async () => {
   const { output } = await runPrograms({
     server: ECHO,
     client: `
@@ -28,10 +28,11 @@ it('carries more data than fits into the window, in both directions', async () =
 it.each<Fault>([
   { kind: 'replay', ppm: 1_000_000, afterMicros: 2 * SECOND, at: 0, until: SECOND },
   { kind: 'duplication', ppm: 1_000_000, spreadMicros: 5 * SECOND, at: 0, until: SECOND },
-])('opens no second connection from a client that has ended, under the fault $kind', async (fault) => {
+])('does not open a second connection for a finished client under a $kind fault', async (fault) => {
   const { output } = await runPrograms(
     {
-      server: `import net from 'node:net'; net.createServer((socket) => { console.log('accepts'); socket.resume(); }).listen(7);`,
+      server: `import net from 'node:net';
+        net.createServer((socket) => { console.log('accepts'); socket.resume(); }).listen(7);`,
       client: `import net from 'node:net'; setTimeout(() => net.connect(7, 'server').end('pay'), 100);`,
     },
     { faults: [fault] },
@@ -65,9 +66,10 @@ it('delivers all data over a network that loses and reorders messages', async ()
   expect(output['client']).toEqual(['true']);
 });
 
-it('gives programs the errors of a real network', async () => {
+it('reports the same errors as a real network', async () => {
   const { output } = await runPrograms({
-    server: `import net from 'node:net'; net.createServer(() => {}).listen(7); setTimeout(() => process.exit(0), 3_000);`,
+    server: `import net from 'node:net'; net.createServer(() => {}).listen(7);
+      setTimeout(() => process.exit(0), 3_000);`,
     client: `
         import net from 'node:net';
         const attempt = (port, host) => new Promise((resolve) => {
@@ -80,7 +82,7 @@ it('gives programs the errors of a real network', async () => {
   expect(output['client']).toEqual(['ECONNREFUSED ENOTFOUND end']);
 });
 
-it('resets connections of a process that has restarted', async () => {
+it('resets connections to a process that has restarted', async () => {
   const { output } = await runPrograms(
     {
       server: ECHO,
@@ -96,7 +98,7 @@ it('resets connections of a process that has restarted', async () => {
   expect(output['client']).toEqual(['ECONNRESET']);
 });
 
-it('closes connections when only the process dies, and is silent when the power fails', async () => {
+it('closes connections when a process dies, but not when the power fails', async () => {
   const programs = {
     server: ECHO,
     client: `import net from 'node:net'; net.connect(7, 'server').on('end', () => console.log('end'));`,
@@ -107,7 +109,7 @@ it('closes connections when only the process dies, and is silent when the power 
   expect([killed.output['client'], crashed.output['client']]).toEqual([['end'], []]);
 });
 
-it('uses virtual time in timeouts and headers of HTTP', async () => {
+it('uses virtual time for HTTP timeouts and headers', async () => {
   const { output } = await runPrograms({
     server: `
       import http from 'node:http';
@@ -117,14 +119,15 @@ it('uses virtual time in timeouts and headers of HTTP', async () => {
       import http from 'node:http';
       const response = await fetch('http://server/');
       console.log(response.status, await response.text(), response.headers.get('date'));
-      http.get('http://server/slow', { timeout: 2_000 }).on('timeout', () => console.log('timeout', Math.round(performance.now() / 1000)));
+      http.get('http://server/slow', { timeout: 2_000 })
+        .on('timeout', () => console.log('timeout', Math.round(performance.now() / 1000)));
       await fetch('http://server/slow', { signal: AbortSignal.timeout(3_000) }).catch(({ name }) => console.log(name));
     `,
   });
   expect(output['client']).toEqual(['200 hello Tue, 14 Nov 2023 22:13:20 GMT', 'timeout 2', 'TimeoutError']);
 });
 
-it('follows redirects, and reports a response that is cut off', async () => {
+it('follows redirects and reports a truncated response', async () => {
   const { output } = await runPrograms({
     server: `
       import http from 'node:http';
@@ -144,7 +147,7 @@ it('follows redirects, and reports a response that is cut off', async () => {
   expect(output['client']).toEqual(['http://server/new true GET', 'terminated']);
 });
 
-it('starts a program when the servers that it needs accept connections', async () => {
+it('starts a program once the servers it depends on accept connections', async () => {
   const { output } = await runPrograms(
     {
       server: `import net from 'node:net'; setTimeout(() => net.createServer(() => {}).listen(7), 2_000);`,
@@ -155,7 +158,7 @@ it('starts a program when the servers that it needs accept connections', async (
   expect(output['client']).toEqual(['2']);
 });
 
-it('keeps the settings of processes apart', async () => {
+it("isolates each process's settings", async () => {
   const { output } = await runPrograms({
     first: `
       import http from 'node:http';
@@ -185,7 +188,7 @@ it('uses virtual time for the timeouts of accepted connections', async () => {
   expect((await runPrograms(SILENT_SERVER)).output['server']).toEqual(['2']);
 });
 
-it('frees the HTTP parsers of connections that are open at the end', async () => {
+it('frees the HTTP parsers of connections that are still open when the run ends', async () => {
   const { HTTPParser } = createRequire(import.meta.url)('_http_common') as { HTTPParser: { prototype: Closable } };
   const close = vi.spyOn(HTTPParser.prototype, 'close');
   await runPrograms(SILENT_SERVER);
@@ -224,7 +227,7 @@ it('refuses new connections and resets old ones after the process was killed', a
   expect(output['client']).toEqual(['old EPIPE', 'new ECONNREFUSED']);
 });
 
-it('joins small writes that follow each other, and cuts large ones', async () => {
+it('coalesces consecutive small writes and splits large ones', async () => {
   const { output } = await runPrograms({
     server: `
       import net from 'node:net';
@@ -255,7 +258,7 @@ it('accepts connections on the loopback address only from the same machine', asy
   expect(output).toMatchObject({ server: ['connected'], client: ['ECONNREFUSED'] });
 });
 
-it('answers a request whose headers do not arrive in time with status 408', async () => {
+it('responds with 408 if the request headers do not arrive in time', async () => {
   const { output } = await runPrograms({
     server: `
       import http from 'node:http';
@@ -294,7 +297,7 @@ it('sends datagrams to one node, and to a multicast group', async () => {
 it.each([
   ['resets', {}, 'ECONNRESET'],
   ['closes', { closes: true }, 'end'],
-])('cuts off an answer and %s the connection, if a fault says so', async (_what, closes, ending) => {
+])('lets a fault truncate a response, and then %s the connection', async (_what, closes, ending) => {
   const { output } = await runPrograms(
     {
       server: `
@@ -315,7 +318,7 @@ it.each([
   expect(output['client']).toEqual([`${ending} true`]);
 });
 
-it('gives a client no status 400 for a request that a fault has cut off', async () => {
+it('does not deliver a 400 response for a request that a fault truncated', async () => {
   const server = `import http from 'node:http'; http.createServer((_, response) => response.end()).listen(80);`;
   const client = `import http from 'node:http';
     const ask = () => http.get('http://server', ({ statusCode }) => console.log(statusCode));
@@ -324,7 +327,7 @@ it('gives a client no status 400 for a request that a fault has cut off', async 
   expect((await runPrograms({ server, client }, { faults })).output['client']!.at(-1)).toBe('ECONNRESET');
 });
 
-it('accepts connections while the process is paused, and answers later', async () => {
+it('accepts connections while the process is paused, and responds later', async () => {
   const { output } = await runPrograms(
     {
       server: ECHO,
@@ -344,12 +347,13 @@ it('accepts connections while the process is paused, and answers later', async (
   expect(output['client']!.toSorted()).toEqual(['answer 5', 'connected 2', 'refused 2']);
 });
 
-it('cannot look up host names during a failure of DNS', async () => {
+it('cannot look up host names during a DNS outage', async () => {
   const { output } = await runPrograms(
     {
       client: `
         import { lookup } from 'node:dns/promises';
-        const attempt = () => lookup('client').then(({ address }) => console.log(address), ({ code }) => console.log(code));
+        const attempt = () => lookup('client')
+          .then(({ address }) => console.log(address), ({ code }) => console.log(code));
         setTimeout(attempt, 1_500);
         setTimeout(attempt, 3_000);
       `,
@@ -359,10 +363,11 @@ it('cannot look up host names during a failure of DNS', async () => {
   expect(output['client']).toEqual(['10.0.0.1', 'EAI_AGAIN']);
 });
 
-it('cannot look up host names during a failure of DNS that began before its start', async () => {
+it('cannot look up host names during a DNS outage that began before the process started', async () => {
   const { output } = await runPrograms(
     {
-      client: `import { lookup } from 'node:dns'; lookup('client', (error) => console.log(error?.code)); setInterval(() => {}, 1_000);`,
+      client: `import { lookup } from 'node:dns';
+        lookup('client', (error) => console.log(error?.code)); setInterval(() => {}, 1_000);`,
     },
     {
       faults: [
@@ -374,7 +379,7 @@ it('cannot look up host names during a failure of DNS that began before its star
   expect(output['client']).toEqual(['undefined', 'EAI_AGAIN']);
 });
 
-it('lets a program keep a parser of its own in a socket', async () => {
+it('lets a program store its own parser on a socket', async () => {
   const { report } = await runPrograms({
     main: `
       import net from 'node:net';
@@ -390,7 +395,7 @@ it.each(['closeIdleConnections', 'closeAllConnections'])('closes the oldest conn
       const [accepted, closed] = [[], []];
       const server = http.createServer((_, response) => response.end()).listen(80);
       server.on('connection', (socket) => accepted.push(socket.on('close', () => closed.push(socket))));
-      // Later rounds get the parsers of earlier ones, in another order.
+      // Later rounds reuse the parsers from earlier rounds, in a different order.
       setInterval(() => {
         server.${method}();
         setTimeout(() => console.log(closed.splice(0).map((socket) => accepted.indexOf(socket) % 6).join('')), 10);

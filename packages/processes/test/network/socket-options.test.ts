@@ -1,4 +1,4 @@
-/** Keepalive, names with several addresses, and the limit of descriptors. */
+/** Keepalive, host names with multiple addresses, and the file descriptor limit. */
 import { describe, expect, it } from 'vitest';
 import { SECOND, type Fault } from '@barksim/sim-core';
 import { processOf, runPrograms } from '../support/run-programs.ts';
@@ -17,7 +17,7 @@ describe('an idle connection', () => {
   }
   const during = (seconds: number) => ({ nodes: [0], at: SECOND, until: seconds * SECOND });
 
-  it('learns from a probe that its peer has restarted', async () => {
+  it('detects a restarted peer with a keepalive probe', async () => {
     expect(await outcomeOf(true, { kind: 'crash', ...during(2) })).toEqual(['ECONNRESET after 5 s']);
   });
 
@@ -34,7 +34,7 @@ describe('an idle connection', () => {
   });
 });
 
-it('gives the name of a group all its addresses, and a socket finds the one that works', async () => {
+it("resolves a group's name to all its addresses, and connects to the one that works", async () => {
   const client = `
     import dns from 'node:dns/promises';
     import { once } from 'node:events';

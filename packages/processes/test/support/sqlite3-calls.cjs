@@ -1,9 +1,9 @@
-// Calls the addon of sqlite3 as its package does.
+// Calls the sqlite3 addon the same way the sqlite3 package does.
 const { Database, Statement } = require('sqlite3/build/Release/node_sqlite3.node');
 
 for (const { prototype } of [Database, Statement]) prototype.emit = require('node:events').prototype.emit;
 
-/** Prints the outcome of a call, and of the preparation if that fails. */
+/** Prints a call's outcome, or the error from preparing its statement. */
 function call(db, method, sql, ...values) {
   return new Promise((resolve) => {
     function print(error, result) {
@@ -16,7 +16,8 @@ function call(db, method, sql, ...values) {
 }
 
 async function main() {
-  const [db, other] = [new Database('notes.db'), new Database('notes.db')];
+  const db = new Database('notes.db');
+  const other = new Database('notes.db');
   db.exec('create table note (id integer primary key, title unique); -- end');
   await call(db, 'run', 'insert into note (title) values ($title)', { $title: 'a' });
   await call(db, 'run', 'insert into note (title) values ("a")');

@@ -1,4 +1,4 @@
-/** The runtime as a node of a scenario, with a listener that only ends busy processes and reports failed ones. */
+/** A minimal process node for tests. Its listener only stops busy processes and reports failed ones. */
 import type { NodeKind } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import {
@@ -30,7 +30,7 @@ export interface TestProcess {
 }
 
 export interface TestProcessOptions extends ProgramOptions {
-  /** Whether an uncaught error or an exit code other than 0 is no violation. */
+  /** Whether to tolerate uncaught errors and nonzero exit codes instead of reporting a violation. */
   readonly mayFail?: boolean;
   readonly listen?: (guest: Guest) => GuestListener;
 }

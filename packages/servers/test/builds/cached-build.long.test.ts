@@ -70,7 +70,7 @@ it("hides the log of the user's own database beside a new one", async () => {
 it.for([
   [{ command: 'echo no compiler; exit 3' }, /has failed with exit status 3.*\| no compiler/s],
   [{ sql: { '../notes.db': 'package.json' } }, /expected a path inside of the project/],
-  [{ sql: { 'notes.db': 'package.json' } }, /package.json has failed: unrecognized token/],
+  [{ sql: { 'notes.db': 'package.json' } }, /package.json failed: unrecognized token/],
   [{ inputs: [] }, /invalid step of cachedBuild/],
   [{ command: 'true' }, /unknown program file main.js/],
 ] as const)('explains the step %j', async ([step, message]) => {

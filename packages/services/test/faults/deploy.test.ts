@@ -10,7 +10,7 @@ const STAYS = `console.log('starts'); setInterval(() => {}, 1_000);`;
 
 describe('a deploy', () => {
   it.each([
-    ['has no handler', '', ['gets SIGTERM, and ends at once because it has no handler']],
+    ['has no handler', '', ['gets SIGTERM and exits immediately because it has no handler']],
     ['exits with code 0', `process.on('SIGTERM', () => process.exit(0));`, ['gets SIGTERM']],
     ['exits with code 143', `process.on('SIGTERM', () => process.exit(143));`, ['gets SIGTERM']],
     [

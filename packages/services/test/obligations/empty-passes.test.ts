@@ -454,7 +454,9 @@ it('a process cannot load a file outside of its project by its absolute path', a
   const file = path.join(fs.mkdtempSync(path.join(directory, 'project-')), 'main.cjs');
   fs.writeFileSync(path.join(file, '../package.json'), '{}');
   fs.writeFileSync(file, `require(${JSON.stringify(secret)});`);
-  expect(await verdictOf({ nodes: { main: nodeProcess(file) } })).toContain('no real files outside of its project');
+  expect(await verdictOf({ nodes: { main: nodeProcess(file) } })).toContain(
+    'cannot see real files outside its project',
+  );
 });
 
 describe('the report of a run', () => {

@@ -352,7 +352,7 @@ describe('a failure', () => {
   ])('by %s says whether a listener is missing', SLOW, async (code, isMissing) => {
     const app = `import { EventEmitter } from 'node:events'; class Pool extends EventEmitter {}; setTimeout(() => { ${code} }, 10);`;
     const { seen } = (await failureIn(scenarioOf({ app }))).violation;
-    expect(seen.includes("an 'error' event of Pool, which has no listener")).toBe(isMissing);
+    expect(seen.includes("Pool emitted this as an 'error' event, but has no listener")).toBe(isMissing);
   });
 });
 

@@ -1,4 +1,4 @@
-/** `node:crypto`: all randomness comes from the seed, and work of the thread pool is done at once. */
+/** `node:crypto`. All randomness comes from the seed, and thread pool work is computed synchronously. */
 import crypto, { webcrypto } from 'node:crypto';
 import { promisify } from 'node:util';
 import { namesIn } from '../../confinement/classification.ts';
@@ -21,7 +21,7 @@ function getRandomValues(target: Uint8Array): Uint8Array {
   return fillWithRandomBytes(realGetRandomValues(target));
 }
 
-/** Each function for random values calls Node's own first, which checks the arguments. */
+/** Seeded random functions. They call Node's own version first to validate their arguments. */
 const RANDOM_VALUES = {
   getRandomValues,
   randomBytes: (size: number) => fillWithRandomBytes(crypto.randomBytes(size)),
@@ -36,7 +36,7 @@ const RANDOM_VALUES = {
     crypto.randomInt(min, max);
     return drawInt(min, max);
   },
-  // Its length differs from that of Web Crypto's function.
+  // A separate function, because its `length` differs from the Web Crypto version's.
   randomUUID: () => drawUuid(),
   randomUUIDv7: drawTimedUuid,
 };
@@ -58,12 +58,12 @@ const SYNCHRONOUS: Readonly<Record<string, AnyFunction>> = {
   sign,
 };
 
-/** Functions that use the thread pool if their last argument is a callback. Some have a synchronous version of another name. */
+/** Functions that use the thread pool when given a callback. Some have a separate `…Sync` version. */
 const ON_THREAD_POOL = namesIn(`
-  argon2 checkPrime decapsulate diffieHellman generateKey generateKeyPair generatePrime hkdf pbkdf2 randomBytes randomFill
-  randomInt scrypt sign verify`);
+  argon2 checkPrime decapsulate diffieHellman generateKey generateKeyPair generatePrime hkdf pbkdf2 randomBytes
+  randomFill randomInt scrypt sign verify`);
 
-/** Node.js throws these errors at once. A callback gets the others. */
+/** Node.js throws these errors synchronously, and passes all others to the callback. */
 const ARGUMENT_ERROR = /^ERR_(?:INVALID_|OUT_OF_RANGE|MISSING_|INCOMPATIBLE_|CRYPTO_(?:INVALID|INCOMPATIBLE|UNKNOWN)_)/;
 
 function withThreadPool(guest: Guest, name: string): AnyFunction {

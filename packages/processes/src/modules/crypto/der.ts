@@ -1,9 +1,12 @@
-/** As much of the encoding DER (X.690) as keys and signatures need. */
+/** The subset of DER encoding (X.690) needed for keys and signatures. */
 import { toBytes } from './integers.ts';
 
-export const [INTEGER, BIT_STRING, OCTET_STRING, SEQUENCE] = [0x02, 0x03, 0x04, 0x30];
+export const INTEGER = 0x02;
+export const BIT_STRING = 0x03;
+export const OCTET_STRING = 0x04;
+export const SEQUENCE = 0x30;
 
-/** Returns an element with these contents. */
+/** Encodes an element with the given tag and contents. */
 export function encode(tag: number, ...contents: readonly Uint8Array[]): Buffer {
   const content = Buffer.concat(contents);
   const length = toBytes(BigInt(content.length));
@@ -13,7 +16,7 @@ export function encode(tag: number, ...contents: readonly Uint8Array[]): Buffer 
 
 export function encodeInteger(value: bigint): Buffer {
   const bytes = toBytes(value);
-  // The highest bit is the sign.
+  // The top bit is the sign, so prepend a zero byte if it's set.
   return encode(INTEGER, Buffer.alloc(bytes[0]! >> 7), bytes);
 }
 
@@ -28,7 +31,7 @@ export function contentOf(element: Buffer): Buffer {
   return element.subarray(...locate(element));
 }
 
-/** Returns the elements inside an element. */
+/** Returns an element's children. */
 export function partsOf(element: Buffer): Buffer[] {
   const parts: Buffer[] = [];
   for (let rest = contentOf(element); rest.length > 0; rest = rest.subarray(parts.at(-1)!.length))
@@ -36,7 +39,7 @@ export function partsOf(element: Buffer): Buffer[] {
   return parts;
 }
 
-/** Descends into an element. Each number selects a part. */
+/** Returns a nested element. Each number in `path` is a child index. */
 export function partAt(element: Buffer, ...path: readonly number[]): Buffer {
   return path.reduce((outer, at) => partsOf(outer)[at]!, element);
 }

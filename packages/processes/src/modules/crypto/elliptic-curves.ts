@@ -1,4 +1,4 @@
-/** Keys and signatures on the curves of OpenSSL, with secrets from the seed. OpenSSL computes the points. */
+/** Elliptic curve keys and signatures whose secrets come from the seed. OpenSSL does the point arithmetic. */
 import crypto, { type KeyObject } from 'node:crypto';
 import { BIT_STRING, contentOf, encode, encodeInteger, OCTET_STRING, partAt, SEQUENCE } from './der.ts';
 import { bitLength, drawBelow, fromBytes, invert, leadingBits, toBytes } from './integers.ts';
@@ -6,7 +6,7 @@ import { toPkcs8 } from './key-objects.ts';
 
 const orders = new Map<string, bigint>();
 
-/** Returns the order of the base point. A key with explicit parameters has it (SEC 1, section C.2). */
+/** Returns the order of the base point, read from a key with explicit parameters (SEC 1, section C.2). */
 function orderOf(curve: string): bigint {
   if (!orders.has(curve)) {
     const { privateKey } = crypto.generateKeyPairSync('ec', { namedCurve: curve, paramEncoding: 'explicit' });
@@ -15,13 +15,13 @@ function orderOf(curve: string): bigint {
   return orders.get(curve)!;
 }
 
-/** Draws a private key. */
+/** Generates a private key from the seed. */
 export function drawScalar(curve: string): Buffer {
   const order = orderOf(curve);
   return toBytes(drawBelow(order), toBytes(order).length);
 }
 
-/** Returns the public key: the byte 4, and both coordinates. */
+/** Returns the public key as an uncompressed point: 0x04 followed by both coordinates. */
 function pointOf(curve: string, scalar: Buffer): Buffer {
   const pair = crypto.createECDH(curve);
   pair.setPrivateKey(scalar);
@@ -31,7 +31,7 @@ function pointOf(curve: string, scalar: Buffer): Buffer {
 /** The tag of the public key in an `ECPrivateKey`. */
 const PUBLIC_KEY = 0xa1;
 
-/** Draws an `ECPrivateKey` (RFC 5915). */
+/** Generates an `ECPrivateKey` (RFC 5915) from the seed. */
 export function drawCurveKey(curve: string): Buffer {
   const scalar = drawScalar(curve);
   const point = encode(PUBLIC_KEY, encode(BIT_STRING, Buffer.of(0), pointOf(curve, scalar)));

@@ -1,4 +1,4 @@
-/** Large integers that are not negative. Their bytes are big-endian. */
+/** Arithmetic on large non-negative integers. Their byte encoding is big-endian. */
 import { checkPrimeSync } from 'node:crypto';
 import { drawBytes } from '../../globals/randomness.ts';
 
@@ -12,31 +12,38 @@ export function toBytes(value: bigint, length = Math.ceil(bitLength(value) / 8))
   return Buffer.from(value.toString(16).padStart(2 * length, '0'), 'hex');
 }
 
-/** Returns the first bits of these bytes. */
+/** Returns the leftmost `bits` bits as an integer. */
 export function leadingBits(bytes: Uint8Array, bits: number): bigint {
   return fromBytes(bytes) >> BigInt(Math.max(0, 8 * bytes.length - bits));
 }
 
-/** Draws an integer from 1 to `limit`, without `limit`. */
+/** Returns a random integer from 1 to `limit - 1`. */
 export function drawBelow(limit: bigint): bigint {
   return 1n + (fromBytes(drawBytes(toBytes(limit).length + 8)) % (limit - 1n));
 }
 
 /** Returns the inverse modulo `modulus`, or undefined if there is none. */
 export function invert(value: bigint, modulus: bigint): bigint | undefined {
-  let [remainder, nextRemainder, factor, nextFactor] = [modulus, value % modulus, 0n, 1n];
+  let remainder = modulus;
+  let nextRemainder = value % modulus;
+  let factor = 0n;
+  let nextFactor = 1n;
   while (nextRemainder !== 0n) {
     const quotient = remainder / nextRemainder;
-    [remainder, nextRemainder] = [nextRemainder, remainder - quotient * nextRemainder];
-    [factor, nextFactor] = [nextFactor, factor - quotient * nextFactor];
+    const newRemainder = remainder - quotient * nextRemainder;
+    const newFactor = factor - quotient * nextFactor;
+    remainder = nextRemainder;
+    factor = nextFactor;
+    nextRemainder = newRemainder;
+    nextFactor = newFactor;
   }
   return remainder === 1n ? (factor + modulus) % modulus : undefined;
 }
 
 export interface PrimeOptions {
-  /** `(prime - 1) / 2` is a prime too. */
+  /** Whether `(prime - 1) / 2` must also be prime. */
   readonly safe?: boolean | undefined;
-  /** The prime leaves the remainder `rem` when it is divided by `add`. */
+  /** If set, the prime must satisfy `prime % add === rem`. */
   readonly add?: bigint | undefined;
   readonly rem?: bigint | undefined;
 }
@@ -51,12 +58,12 @@ function arePrimes(numbers: readonly bigint[]): boolean {
   return !numbers.some(hasSmallFactor) && numbers.every((number) => checkPrimeSync(number));
 }
 
-/** Returns a prime with exactly this number of bits. It depends only on the bytes that `draw` returns. */
+/** Returns a prime with exactly `bits` bits. The result depends only on the bytes that `draw` returns. */
 export function findPrime(bits: number, options: PrimeOptions, draw: (length: number) => Buffer = drawBytes): bigint {
   const { safe = false, add = safe ? 4n : 2n } = options;
   const rem = (options.add === undefined ? undefined : options.rem) ?? (safe ? 3n : 1n);
   const limit = 1n << BigInt(bits);
-  // With the two highest bits set, a product of two primes has all their bits.
+  // Setting the top two bits ensures that the product of two such primes has the full bit length.
   const highBits = options.add === undefined && !safe ? (3n * limit) / 4n : limit / 2n;
   for (;;) {
     const start = leadingBits(draw(Math.ceil(bits / 8)), bits) | highBits;

@@ -1,10 +1,10 @@
-/** The classes for Diffie-Hellman, with secrets from the seed. */
+/** The Diffie-Hellman classes, with secrets derived from the seed. */
 import crypto from 'node:crypto';
 import { callableClass } from '../../bindings/callable-class.ts';
 import { drawScalar } from './elliptic-curves.ts';
 import { bitLength, drawBelow, findPrime, fromBytes, toBytes } from './integers.ts';
 
-/** The groups of RFC 2409 and RFC 3526, by the bits of their prime. */
+/** The groups from RFC 2409 and RFC 3526, keyed by prime size in bits. */
 const GROUPS: Readonly<Record<number, string>> = {
   768: 'modp1',
   1_024: 'modp2',
@@ -14,7 +14,7 @@ const GROUPS: Readonly<Record<number, string>> = {
   4_096: 'modp16',
 };
 
-/** Returns a safe prime. A search takes minutes for the usual sizes, so these get a well-known one. */
+/** Returns a safe prime. Common sizes use a well-known prime, because searching for one would take minutes. */
 export function choosePrime(bits: number): Buffer {
   const group = GROUPS[bits];
   if (group !== undefined) return crypto.getDiffieHellman(group).getPrime();
@@ -23,12 +23,12 @@ export function choosePrime(bits: number): Buffer {
 
 const EXPONENT_BITS = 224;
 
-/** Draws a private key for the group with this prime. */
+/** Generates a private key for the group with this prime. */
 export function drawExponent(prime: Buffer): bigint {
   return drawBelow(1n << BigInt(Math.min(EXPONENT_BITS, bitLength(fromBytes(prime)) - 2)));
 }
 
-/** OpenSSL rejects fewer bits. */
+/** The smallest prime size that OpenSSL accepts. */
 const LEAST_PRIME_BITS = 512;
 
 type Constructor<Instance> = new (...args: any[]) => Instance;

@@ -1,6 +1,6 @@
 /**
- * Keys and primes from the seed. Node.js first generates a model, which checks the options and has the parameters. The key
- * is that model with another secret.
+ * Generates keys and primes from the seed. Node.js first generates a model key, which validates the options and
+ * supplies the parameters. The model's secret is then replaced with a seeded one.
  */
 import crypto, { type KeyObject } from 'node:crypto';
 import { notSimulated } from '../../errors/not-simulated.ts';
@@ -13,15 +13,16 @@ import { choosePrime, drawExponent } from './key-agreement.ts';
 import { fromPkcs8, toPkcs8 } from './key-objects.ts';
 import { drawRsaKey } from './rsa.ts';
 
-/** The least that OpenSSL accepts. A model of the full size would take too long. */
+/** The smallest size that OpenSSL accepts. A full-size model key would take too long to generate. */
 export const MODEL_RSA_BITS = 512;
 
 const refuseType = (type: unknown): never =>
-  notSimulated(`generating a key of the type ${String(type)}`, 'use RSA, an elliptic curve or Diffie-Hellman')();
+  notSimulated(`generating a key of type ${String(type)}`, 'use RSA, an elliptic curve or Diffie-Hellman')();
 
 /** Returns a private key like `model`, with a secret from the seed. */
 export function redrawKey(model: KeyObject, rsaBits: number): KeyObject {
-  const [type, details = {}] = [String(model.asymmetricKeyType), model.asymmetricKeyDetails];
+  const type = String(model.asymmetricKeyType);
+  const details = model.asymmetricKeyDetails ?? {};
   // RFC 5958: a version, the algorithm with its parameters, and the secret.
   const pkcs8 = toPkcs8(model);
   const drawSecret = (): Buffer => {
@@ -34,7 +35,7 @@ export function redrawKey(model: KeyObject, rsaBits: number): KeyObject {
   return fromPkcs8(encode(SEQUENCE, partAt(pkcs8, 0), partAt(pkcs8, 1), encode(OCTET_STRING, drawSecret())));
 }
 
-/** Returns options for which Node.js needs no search for large primes. */
+/** Adjusts the options so that Node.js doesn't have to search for large primes. */
 function withoutSearch(type: unknown, options: any): unknown {
   if (type === 'dsa') refuseType(type);
   const { modulusLength, primeLength } = options ?? {};
@@ -65,7 +66,8 @@ const MODEL_PRIME_BITS = 32;
 export function generatePrimeSync(bits: number, options: any = {}): bigint | ArrayBuffer {
   const toInteger = (given: any): bigint | undefined =>
     given === undefined || typeof given === 'bigint' ? given : fromBytes(bytesOf(given));
-  const [add, rem] = [toInteger(options?.add), toInteger(options?.rem)];
+  const add = toInteger(options?.add);
+  const rem = toInteger(options?.rem);
   const neededBits = MODEL_PRIME_BITS + 8 * toBytes(add !== undefined && add > 0n ? add : 0n).length;
   crypto.generatePrimeSync(Number.isInteger(bits) ? Math.min(bits, neededBits) : bits, options);
   const prime = findPrime(bits, { safe: options.safe, add, rem });

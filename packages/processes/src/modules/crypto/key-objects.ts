@@ -1,4 +1,4 @@
-/** Reads the keys that programs pass, and exports private keys. */
+/** Parses key arguments and exports private keys. */
 import crypto, { KeyObject, type webcrypto } from 'node:crypto';
 import process from 'node:process';
 import { types } from 'node:util';
@@ -6,7 +6,7 @@ import { notSimulated } from '../../errors/not-simulated.ts';
 import { drawBytes } from '../../globals/randomness.ts';
 import { encode, encodeInteger, OCTET_STRING, partAt, partsOf, SEQUENCE } from './der.ts';
 
-/** Node.js 26 warns about a key that cannot be extracted. The program has not made this call. */
+/** Converts a key, silencing Node.js 26's warning about non-extractable keys, which the program didn't cause. */
 export function keyObjectOf(key: webcrypto.CryptoKey): KeyObject {
   const { emitWarning } = process;
   process.emitWarning = () => {};
@@ -17,7 +17,7 @@ export function keyObjectOf(key: webcrypto.CryptoKey): KeyObject {
   }
 }
 
-/** `given` is a key in any form, or options that have one. `parse` gets it if it is not yet an object. */
+/** Converts a key in any form, or options containing one, to a `KeyObject`. Encoded keys go through `parse`. */
 export function readKey(given: any, parse: (given: any) => KeyObject): KeyObject {
   const key: unknown = given.key ?? given;
   if (types.isKeyObject(key)) return key;
@@ -27,13 +27,14 @@ export function readKey(given: any, parse: (given: any) => KeyObject): KeyObject
 export const toPkcs8 = (key: KeyObject): Buffer => key.export({ type: 'pkcs8', format: 'der' });
 export const fromPkcs8 = (key: Buffer): KeyObject => crypto.createPrivateKey({ key, type: 'pkcs8', format: 'der' });
 
-/** The default of OpenSSL. */
+/** OpenSSL's default PBKDF2 iteration count. */
 const ITERATIONS = 2_048;
 
-/** Encrypts a key with PBES2 (RFC 8018, section 6.2). `model` is Node's own result, and has the identifiers. */
+/** Encrypts a key with PBES2 (RFC 8018, section 6.2). The algorithm ids are copied from Node's own result, `model`. */
 function encryptKey(key: KeyObject, cipherName: string, passphrase: crypto.BinaryLike, model: Buffer): Buffer {
   const { keyLength, ivLength } = crypto.getCipherInfo(cipherName)!;
-  const [salt, iv] = [drawBytes(16), drawBytes(ivLength!)];
+  const salt = drawBytes(16);
+  const iv = drawBytes(ivLength!);
   const cipher = crypto.createCipheriv(
     cipherName,
     crypto.pbkdf2Sync(passphrase, salt, ITERATIONS, keyLength, 'sha256'),
@@ -54,7 +55,7 @@ function encryptKey(key: KeyObject, cipherName: string, passphrase: crypto.Binar
   return encode(SEQUENCE, encode(SEQUENCE, partAt(model, 0, 0), parameters), encrypted);
 }
 
-/** Returns the prototype of private keys, with an `export` that takes the salt of a passphrase from the seed. */
+/** Returns the private key prototype and a replacement `export` method that takes its salt and IV from the seed. */
 export function privateKeyReplacement(): readonly [owner: object, values: Readonly<Record<string, unknown>>] {
   const prototype: KeyObject = Object.getPrototypeOf(crypto.generateKeyPairSync('x25519').privateKey);
   const original = Reflect.get(prototype, 'export') as (this: KeyObject, options: unknown) => any;

@@ -1,4 +1,4 @@
-/** Keys and paddings of RSA (RFC 8017) from the seed. OpenSSL computes the powers. */
+/** RSA keys and padding (RFC 8017) derived from the seed. OpenSSL does the modular exponentiation. */
 import crypto, { type KeyObject } from 'node:crypto';
 import { drawBytes, drawInt } from '../../globals/randomness.ts';
 import { currentGuest } from '../../guest/current-guest.ts';
@@ -11,10 +11,10 @@ const { RSA_NO_PADDING, RSA_PKCS1_PADDING, RSA_PSS_SALTLEN_DIGEST } = crypto.con
 const digestOf = (hash: string, ...parts: readonly Uint8Array[]): Buffer =>
   crypto.createHash(hash).update(Buffer.concat(parts)).digest();
 
-/** A search takes longer than most runs, so all runs share the primes. */
+/** Primes are cached across runs, because finding one takes longer than most runs do. */
 const primes = new Map<string, bigint>();
 
-/** Returns the prime with this name. It is the same on every machine. */
+/** Derives a prime from `name`. The result is the same on every machine. */
 function namedPrime(name: string, bits: number, exponent: bigint): bigint {
   const id = `${name} ${bits} ${exponent}`;
   let draws = 0;
@@ -30,13 +30,13 @@ function namedPrime(name: string, bits: number, exponent: bigint): bigint {
   return primes.get(id)!;
 }
 
-/** The seed chooses the first key of a node among this number of keys. */
+/** The seed picks each node's first key from this many candidates. */
 const FIRST_KEYS = 4;
 
-/** The number of the last key of each node. Its probe is the same in all lives of one run. */
+/** The index of each node's latest key. It's keyed by the node's probe, which survives restarts within a run. */
 const lastKeys = new WeakMap<object, number>();
 
-/** Returns an `RSAPrivateKey`. One prime belongs to the node and one to the number of the key, so no run has it twice. */
+/** Returns an `RSAPrivateKey` that is unique within the run: one prime depends on the node, the other on a counter. */
 export function drawRsaKey(bits: number, exponent: bigint): Buffer {
   const { probe, nodeId } = currentGuest();
   const number = (lastKeys.get(probe) ?? drawInt(0, FIRST_KEYS)) + 1;
@@ -58,7 +58,7 @@ function masked(bytes: Buffer, seed: Buffer, hash: string): Buffer {
   return Buffer.from(bytes.map((byte, at) => byte ^ mask[at]!));
 }
 
-/** Signs a hash with PSS (section 9.1.1). The length of the salt may be one of the constants of Node.js. */
+/** Signs a hash with PSS (section 9.1.1). `saltLength` can be one of Node's `RSA_PSS_SALTLEN_*` constants. */
 export function signWithPss(key: KeyObject, hash: string, digest: Buffer, saltLength?: number): Buffer {
   const { modulusLength, mgf1HashAlgorithm = hash, saltLength: leastSalt } = key.asymmetricKeyDetails!;
   const bits = modulusLength! - 1;
@@ -70,7 +70,7 @@ export function signWithPss(key: KeyObject, hash: string, digest: Buffer, saltLe
   const block = masked(padded, salted, mgf1HashAlgorithm);
   block[0]! &= 0xff >> (-bits & 7);
   const message = Buffer.concat([Buffer.alloc(bits % 8 === 0 ? 1 : 0), block, salted, Buffer.of(0xbc)]);
-  // OpenSSL lets a key of the type `rsa-pss` only sign.
+  // OpenSSL only allows signing with an `rsa-pss` key, so convert it to a plain RSA key.
   const pkcs1 = { key: contentOf(partAt(toPkcs8(key), 2)), type: 'pkcs1', format: 'der' } as const;
   const plainKey = key.asymmetricKeyType === 'rsa' ? key : crypto.createPrivateKey(pkcs1);
   return crypto.privateEncrypt({ key: plainKey, padding: RSA_NO_PADDING }, message);
@@ -83,7 +83,7 @@ export interface Padding {
   readonly oaepLabel?: Uint8Array | undefined;
 }
 
-/** Encrypts a message that fits, with OAEP (section 7.1.1) or the older padding (section 7.2.1). */
+/** Encrypts with OAEP (section 7.1.1) or PKCS #1 v1.5 padding (section 7.2.1). The message must fit the key size. */
 export function encryptWithRsa(key: KeyObject, message: Uint8Array, options: Padding): Buffer {
   const { padding, oaepHash = 'sha1', oaepLabel = Buffer.alloc(0) } = options;
   const room = Math.ceil(key.asymmetricKeyDetails!.modulusLength! / 8) - message.length;

@@ -1,4 +1,4 @@
-/** Signatures and encryption with public keys. Node's own functions run first, so that a program gets their errors. */
+/** Signing and public-key encryption. Node's own functions run first, so that programs see the same errors. */
 import crypto, { type KeyObject } from 'node:crypto';
 import { callableClass } from '../../bindings/callable-class.ts';
 import { notSimulated } from '../../errors/not-simulated.ts';
@@ -12,7 +12,7 @@ type Data = string | ArrayBufferView | ArrayBuffer;
 const toBuffer = (data: Data, encoding?: BufferEncoding): Buffer =>
   typeof data === 'string' ? Buffer.from(data, encoding) : Buffer.from(bytesOf(data));
 
-/** Returns a signature with randomness from the seed, or undefined if the algorithm uses none. */
+/** Signs with seeded randomness. Returns undefined if the algorithm is already deterministic. */
 export function signFromSeed(
   algorithm: string | null | undefined,
   data: Buffer,
@@ -26,7 +26,7 @@ export function signFromSeed(
   if (type === 'rsa-pss' || (type === 'rsa' && padding === crypto.constants.RSA_PKCS1_PSS_PADDING))
     return signWithPss(key, hash, digest(), saltLength);
   if (type === 'rsa' || type === 'ed25519' || type === 'ed448') return undefined;
-  return notSimulated(`signing with a key of the type ${type}`, 'use RSA, ECDSA or EdDSA')();
+  return notSimulated(`signing with a key of type ${type}`, 'use RSA, ECDSA or EdDSA')();
 }
 
 export function sign(algorithm: string | null | undefined, data: any, key: any): Buffer {

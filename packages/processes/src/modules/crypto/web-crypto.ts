@@ -1,6 +1,6 @@
 /**
- * `crypto.subtle`. Node's own functions run in the helper thread, because they use the thread pool. Where the result has
- * real randomness, it only shows that the arguments are right, and one from the seed takes its place.
+ * `crypto.subtle`. Node's own functions run on the helper thread, because they use the thread pool. If a result
+ * involves real randomness, the call only serves to validate the arguments, and a seeded result is returned instead.
  */
 import crypto, { webcrypto } from 'node:crypto';
 import { types } from 'node:util';
@@ -21,15 +21,15 @@ const WITHOUT_RANDOMNESS = namesIn(`
   decapsulateBits decapsulateKey decrypt deriveBits deriveKey digest exportKey getPublicKey unwrapKey verify`);
 const REFUSED = namesIn('encapsulateBits encapsulateKey');
 
-/** Node's own function does everything at once. */
+/** Node's own `importKey` doesn't use the thread pool, so it can be called directly. */
 const importKey = webcrypto.subtle.importKey.bind(webcrypto.subtle) as (...args: unknown[]) => Promise<Key>;
 
-/** Returns the name in `node:crypto` of a hash such as `SHA-256`. */
+/** Converts a Web Crypto hash name such as `SHA-256` to its `node:crypto` name. */
 function hashOf({ hash }: any): string | undefined {
   return (hash?.name ?? hash)?.replace(/^sha-/i, 'sha');
 }
 
-/** A program may change its data while it waits. Node's own function rejects what is not data. */
+/** Copies the input, which the program might modify during the call. Invalid input is left for Node.js to reject. */
 function copyData(data: unknown): Buffer {
   return Buffer.from(ArrayBuffer.isView(data) || types.isAnyArrayBuffer(data) ? bytesOf(data) : []);
 }
@@ -43,7 +43,7 @@ function encryptWithOaep(algorithm: any, key: Key, data: Buffer): ArrayBuffer {
 
 function redrawSecretKey({ algorithm, extractable, usages }: Key): Promise<Key> {
   const { name, length = 256 } = algorithm as { name: string; length?: number };
-  // Later algorithms have another name for the format.
+  // Newer algorithms use a different name for the raw format.
   const format = /^(?:AES-(?:CBC|CTR|GCM|KW)|HMAC)$/.test(name) ? 'raw' : 'raw-secret';
   return importKey(format, drawBytes(Math.ceil(length / 8)), algorithm, extractable, usages);
 }
@@ -74,7 +74,9 @@ export function createSubtle(guest: Guest): webcrypto.SubtleCrypto {
     },
 
     async sign(...args) {
-      const [algorithm, key, data] = [args[0], args[1] as Key, copyData(args[2])];
+      const algorithm = args[0];
+      const key = args[1] as Key;
+      const data = copyData(args[2]);
       const signature = await real('sign', args);
       if (key.type === 'secret') return signature;
       const pss = key.algorithm.name === 'RSA-PSS' && { padding: crypto.constants.RSA_PKCS1_PSS_PADDING };
@@ -84,7 +86,9 @@ export function createSubtle(guest: Guest): webcrypto.SubtleCrypto {
     },
 
     async encrypt(...args) {
-      const [algorithm, key, data] = [args[0], args[1] as Key, copyData(args[2])];
+      const algorithm = args[0];
+      const key = args[1] as Key;
+      const data = copyData(args[2]);
       const encrypted = await real('encrypt', args);
       return key.type === 'secret' ? encrypted : encryptWithOaep(algorithm, key, data);
     },

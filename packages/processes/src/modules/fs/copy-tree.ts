@@ -1,4 +1,4 @@
-/** `fs.cp` and `fs.cpSync`. Node's own functions do not use the binding of `file-binding.ts` on every version. */
+/** `fs.cp` and `fs.cpSync`, reimplemented because some Node.js versions bypass the binding in `file-binding.ts`. */
 import fs from 'node:fs';
 import path from 'node:path/posix';
 import { runInThreadPool } from '../../bindings/fs/file-binding.ts';
@@ -9,7 +9,7 @@ import { textOf } from '../../paths/paths.ts';
 
 type Options = fs.CopyOptions;
 
-/** Yields each source and target before it copies them. It gets back whether to do so. */
+/** Yields each source and target path before copying. The caller passes back whether to copy that entry. */
 type Copying = Generator<readonly [from: string, to: string], void, boolean>;
 
 export function copyTree(source: string | URL, target: string | URL, options: Options = {}): void {
@@ -27,7 +27,7 @@ export function copyTree(source: string | URL, target: string | URL, options: Op
   }
 }
 
-/** Its filter may be asynchronous. */
+/** The asynchronous version of `copyTree`, which also accepts an async filter. */
 export async function copyTreeLater(
   guest: Guest,
   source: string | URL,

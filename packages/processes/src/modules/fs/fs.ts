@@ -1,6 +1,6 @@
 /**
  * `node:fs` and `node:fs/promises`: Node's own modules, which `file-binding.ts` connects to the simulated files. A few
- * functions leave that binding, so they are replaced here.
+ * functions bypass that binding, so they are replaced here.
  */
 import fs from 'node:fs';
 import { callbackify } from 'node:util';
@@ -48,7 +48,7 @@ export function createFs(guest: Guest): typeof fs {
   return module;
 }
 
-/** Returns a stream class that calls the functions of this module, which programs may replace. */
+/** Returns a stream class that does its I/O through `module`, so that a program's patches take effect. */
 function withFunctionsOf(
   guest: Guest,
   module: typeof fs,
@@ -57,12 +57,12 @@ function withFunctionsOf(
   return new Proxy(Stream, {
     construct(target, [name, options], newTarget) {
       const given = typeof options === 'string' ? { encoding: options } : (options ?? {});
-      // Node.js accepts no other functions for file handles, and checks the options.
+      // Node.js rejects the `fs` option for file handles. Invalid options are passed through for it to report.
       const isPlain = typeof given === 'object' && typeof given.fd !== 'object' && given.fs === undefined;
-      // Options can be inherited.
+      // Extend the options instead of copying them, because some might be inherited.
       const complete = isPlain ? Object.create(given, { fs: { value: module, enumerable: true } }) : options;
       const stream = Reflect.construct(target, [name, complete], newTarget) as fs.ReadStream;
-      // A stream opens its file later, without the program on the stack.
+      // Capture the stack now, because the file is opened later, when the program's code is no longer on it.
       const stack = systemCallsOf(guest).stackOfOpen();
       return stream.once('open', (descriptor) => systemCallsOf(guest).announceOpen(descriptor, stack));
     },

@@ -1,4 +1,4 @@
-/** `fs.watchFile`: looks at the status of a file again and again. Node's own watchers are shared by all processes. */
+/** `fs.watchFile`, which polls a file's stats. It's reimplemented because all processes would share Node's watchers. */
 import { EventEmitter } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path/posix';
@@ -27,7 +27,8 @@ class StatWatcher extends EventEmitter {
     const read = (): Status => fs.statSync(name, { bigint, throwIfNoEntry: false }) ?? statusOfNothing(bigint);
     this.#status = read();
     const check = (): void => {
-      const [previous, current] = [this.#status, read()];
+      const previous = this.#status;
+      const current = read();
       this.#status = current;
       if (hasChanged(previous, current)) this.emit('change', current, previous);
     };
@@ -54,11 +55,11 @@ class StatWatcher extends EventEmitter {
   }
 }
 
-/** Returns a status of zeros. */
+/** Returns the all-zero stats that represent a missing file. */
 function statusOfNothing(bigint: boolean): Status {
   const status = fs.statSync('/', { bigint }) as unknown as Record<string, unknown>;
-  for (const [key, value] of Object.entries(status))
-    status[key] = value instanceof Date ? new Date(0) : bigint ? 0n : 0;
+  const zero = bigint ? 0n : 0;
+  for (const [key, value] of Object.entries(status)) status[key] = value instanceof Date ? new Date(0) : zero;
   return status as unknown as Status;
 }
 
