@@ -1,4 +1,4 @@
-/** All programs, for the tests of this package. Other packages import the entries. */
+/** Exports everything for this package's tests. Other packages import from `entries/`. */
 export * from './raft/index.ts';
 export * from './raft/kv/index.ts';
 export * from './barkfs/index.ts';

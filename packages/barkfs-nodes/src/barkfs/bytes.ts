@@ -1,6 +1,6 @@
 import { joinPayloads, type Payload } from '@barksim/authoring/protocols';
 
-/** Bytes as text, with one character per byte. Every host accepts it as a payload. */
+/** Binary data as a string, with one character per byte. Every host accepts it as a payload. */
 export type Bytes = string;
 
 const ZERO = '\0';
@@ -9,7 +9,7 @@ export function zeroBytes(count: number): Bytes {
   return count > 0 ? ZERO.repeat(count) : '';
 }
 
-/** Writes `bytes` over `base` at `offset`. Fills a gap after the end of `base` with zeros. */
+/** Writes `bytes` over `base` at `offset`. If `offset` is past the end of `base`, the gap is filled with zeros. */
 export function overlayBytes(base: Bytes, offset: number, bytes: Bytes): Bytes;
 export function overlayBytes(base: Payload, offset: number, bytes: Payload): Payload;
 export function overlayBytes(base: Payload, offset: number, bytes: Payload): Payload {

@@ -1,10 +1,10 @@
 /**
- * 32-bit checksums of fixed-size blocks (GFS §5.2). CRC-32 (IEEE 802.3) can be extended by appended bytes without
- * reading the old ones. An append therefore does not hide old corruption of the last block.
+ * 32-bit checksums of fixed-size blocks (GFS §5.2). A CRC-32 (IEEE 802.3) can be updated for appended bytes without
+ * reading the existing ones, so an append can't mask earlier corruption in the last block.
  */
 import { extendChecksum, type Payload } from '@barksim/authoring/protocols';
 
-/** Returns the checksums of data that starts at the beginning of a block. */
+/** Returns one checksum per block. `data` must start on a block boundary. */
 export function blockChecksums(data: Payload, blockBytes: number): number[] {
   return extendedChecksums(0, 0, data, blockBytes);
 }
@@ -23,7 +23,7 @@ export function extendedChecksums(last: number, length: number, data: Payload, b
   return checksums;
 }
 
-/** Verifies data that starts at the beginning of a block. `checksums` starts with the same block. */
+/** Verifies `data`, which must start on a block boundary, against one checksum per block. */
 export function blocksAreIntact(data: Payload, checksums: readonly number[], blockBytes: number): boolean {
   const found = blockChecksums(data, blockBytes);
   return found.length === checksums.length && found.every((checksum, block) => checksum === checksums[block]);

@@ -1,4 +1,4 @@
-/** BarkFS, a small file system after GFS. See docs/reference/barkfs.md. */
+/** BarkFS, a small file system modeled on GFS. See docs/reference/barkfs.md. */
 export * from './bytes.ts';
 export * from './checksum.ts';
 export * from './corrupt-blocks.ts';

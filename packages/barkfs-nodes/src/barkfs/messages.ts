@@ -1,6 +1,6 @@
 /**
- * All messages of BarkFS, grouped by sender and receiver. Messages between the master and a chunk server carry a
- * session (docs/internals/barkfs.md, Sessions).
+ * All BarkFS messages, grouped by sender and receiver. Messages between the master and a chunk server carry a session
+ * id (docs/internals/barkfs.md, Sessions).
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { OnceHeader, Payload } from '@barksim/authoring/protocols';
@@ -8,11 +8,11 @@ import type { WithCorruptBlocks } from './corrupt-blocks.ts';
 import type { ChunkOrigin } from './metadata/master-metadata.ts';
 import type { ChunkHandle, Errno, FileId, NamespaceRequest, NamespaceResult } from './metadata/operations.ts';
 
-/** Index of the last chunk of a file, for appends. */
+/** A special chunk index that appends use to refer to a file's last chunk. */
 export const LAST_CHUNK = -1;
-/** The chunk server is not registered. */
+/** The session of a chunk server that isn't registered. */
 export const NO_SESSION = -1;
-/** No chunk server. */
+/** A placeholder node id that means "no chunk server". */
 export const NO_SERVER = -1;
 
 export interface ReplicaReport extends WithCorruptBlocks {
@@ -33,9 +33,9 @@ export interface HeldLeaseReport extends ChunkVersion {
 
 export type ReportSubject = 'damaged-files' | 'deleted-files' | 'backup';
 
-/** Client to master. `request` is the number of the call, in all requests and replies. */
+/** Client to master. In all requests and replies, `request` is the call number. */
 export type MasterRequest =
-  /** Opens a session. Changes need one (docs/internals/barkfs.md, Retries). */
+  /** Opens a session, which a client needs before it can make changes (docs/internals/barkfs.md, Retries). */
   | { readonly type: 'open-session'; readonly request: number }
   | (OnceHeader & { readonly type: 'change-namespace'; readonly change: NamespaceRequest })
   | (OnceHeader & { readonly type: 'drain'; readonly server: NodeId; readonly isDraining: boolean })
@@ -61,23 +61,23 @@ export type MasterRequest =
       readonly request: number;
       readonly path: string;
       readonly index: number;
-      /** Number of following chunks that the client is going to read. */
+      /** How many chunks after this one the client plans to read. */
       readonly following: number;
-      /** The version at which strict reads failed, or 0. Requests a fence. */
+      /** The version at which strict reads failed, or 0. A nonzero value requests a fence. */
       readonly failedVersion: number;
     }
-  /** Asks for the primary (GFS §3.1, step 1). Creates the chunk if it is the next one, and copies it if it is shared. */
+  /** Asks for the primary (GFS §3.1, step 1). Creates the file's next chunk or copies a shared one if needed. */
   | {
       readonly type: 'find-primary';
       readonly request: number;
       readonly path: string;
       readonly index: number;
       /**
-       * For an append that found a chunk full: the handle of that chunk, which precedes `index`. If the path names
-       * another file by now, the append goes to the last chunk of that file. Otherwise 0.
+       * If an append found the chunk before `index` full, this is that chunk's handle, and otherwise 0. If the path now
+       * refers to a different file, the append goes to that file's last chunk.
        */
       readonly after: ChunkHandle;
-      /** The version at which mutations failed, or 0. Requests a lease with a higher version. */
+      /** The version at which mutations failed, or 0. A nonzero value requests a lease at a higher version. */
       readonly failedVersion: number;
     };
 
@@ -85,32 +85,32 @@ export type RequestOf<Type extends MasterRequest['type']> = Extract<MasterReques
 
 export interface ChunkLocation {
   readonly index: number;
-  /** The file that the path names now. */
+  /** The file that the path currently refers to. */
   readonly fileId: FileId;
   readonly handle: ChunkHandle;
-  /** Version of all listed replicas. 0 in a reply to `find-locations` if nothing was written to the chunk. */
+  /** The version of all the listed replicas. `find-locations` returns 0 for a chunk that was never written. */
   readonly version: number;
   /** `NO_SERVER` in a reply to `find-locations`, unless a strict read has to use the primary. */
   readonly primary: NodeId;
-  /** The replicas to use: the good ones, or else the corrupt ones. Empty if none is reachable. */
+  /** The good replicas, or the corrupt ones if there are no good ones. Empty if none is reachable. */
   readonly replicas: readonly NodeId[];
-  /** The blocks that no replica has intact. A read of one fails at once. */
+  /** The blocks that aren't intact on any replica. Reading one fails immediately. */
   readonly lostBlocks: readonly number[];
-  /** Number of chunks in the file, without trailing chunks that were never written. */
+  /** Number of chunks in the file, not counting trailing chunks that were never written. */
   readonly chunkCount: number;
 }
 
 /** Master to client. */
 export type MasterReply =
   | { readonly type: 'session-opened'; readonly request: number; readonly session: number }
-  /** The master does not know whether it has executed the request before. */
+  /** The session was closed, so the master can't tell whether it already executed the request. */
   | { readonly type: 'session-closed'; readonly request: number; readonly session: number }
   | { readonly type: 'namespace-result'; readonly request: number; readonly result: NamespaceResult }
   /** `replicasLeft`: current replicas on the server, or null if it is not registered. */
   | { readonly type: 'drain-result'; readonly request: number; readonly replicasLeft: number | null }
   /** Reply to `replace-master` and `purge-orphans`, and to a `drain` that is refused. */
   | { readonly type: 'operator-result'; readonly request: number; readonly isRefused: boolean }
-  /** The texts of all pieces are the report, as JSON. */
+  /** Part of a report. Concatenating the `text` of all pieces gives the report as JSON. */
   | {
       readonly type: 'report-piece';
       readonly request: number;
@@ -131,15 +131,15 @@ export type MasterReply =
   | Overloaded
   | OtherMaster;
 
-/** Master or chunk server to client: the request cannot be served at the moment. The client repeats it later. */
+/** Master or chunk server to client: the request can't be served right now, so the client should retry later. */
 export interface Overloaded {
   readonly type: 'overloaded';
   readonly request: number;
 }
 
 /**
- * Reply of a master that does not lead, to clients and chunk servers. `request` is 0 for chunk servers. `leader` is the
- * master that it follows, or `NOBODY`.
+ * A redirect that a master sends to clients and chunk servers when it isn't the leader. `request` is 0 for chunk
+ * servers. `leader` is `NOBODY` if the leader is unknown.
  */
 export interface OtherMaster {
   readonly type: 'other-master';
@@ -147,13 +147,13 @@ export interface OtherMaster {
   readonly leader: NodeId;
 }
 
-/** Names data that a client has pushed to the replicas (docs/internals/barkfs.md, Data flow). */
+/** Identifies data that a client has pushed to the replicas (docs/internals/barkfs.md, Data flow). */
 export interface PushId {
   readonly client: NodeId;
   readonly request: number;
 }
 
-/** The data of a mutation. `data` is empty if it was pushed. */
+/** A mutation's payload. `data` is empty if the payload was pushed in advance. */
 export interface MutationData {
   readonly data: Payload;
   readonly pushed?: PushId;
@@ -161,14 +161,14 @@ export interface MutationData {
 
 /** Client to chunk server. `version` is the version in the client's cached location. */
 export type ChunkRequest =
-  /** Starts to verify all replicas, or asks for the progress. */
+  /** Starts verifying all replicas, or checks on the progress. */
   | { readonly type: 'verify'; readonly request: number; readonly isStart: boolean }
-  /** A piece of pushed data. Each server forwards it to the first one in `chain`. The last one replies to the client. */
+  /** A piece of pushed data. Each server forwards it along `chain`, and the last one replies to the client. */
   | (PushId & {
       readonly type: 'push-data';
       readonly offset: number;
       readonly data: Payload;
-      /** Length of all pieces. */
+      /** The total length of all pieces. */
       readonly length: number;
       readonly chain: readonly NodeId[];
     })
@@ -179,7 +179,7 @@ export type ChunkRequest =
       readonly version: number;
       readonly offset: number;
       readonly length: number;
-      /** For a strict read: whether the version has a lease. Only the primary may then serve the read. */
+      /** Whether this is a strict read of a leased version, which only the primary may serve. */
       readonly isLeased: boolean;
     }
   | (OnceHeader &
@@ -196,10 +196,10 @@ export type ChunkRequest =
         readonly version: number;
       });
 
-/** `no-space`: the disk of the primary or of a secondary is full. `serial` is 0 if it is the primary's. */
+/** `no-space` means that a replica's disk is full. If it is the primary's disk, the reply's `serial` is 0. */
 export type MutationOutcome = 'ok' | 'chunk-full' | 'failed' | 'no-lease' | 'no-space';
 
-/** `unsettled`: the server does not know that all replicas have its data, which a strict read requires. */
+/** `unsettled` means that the server can't be sure that all replicas have the same data, as strict reads require. */
 export type ReadRefusal = 'missing' | 'stale' | 'corrupt' | 'unsettled';
 
 /** Chunk server to client. */
@@ -216,7 +216,7 @@ export type ChunkReply =
       readonly type: 'read-reply';
       readonly request: number;
       readonly handle: ChunkHandle;
-      /** Version of the replica, at least the requested one. */
+      /** The replica's version, which is at least the requested one. */
       readonly version: number;
       readonly offset: number;
       /** Length of the whole replica. */
@@ -258,7 +258,7 @@ export type PeerMessage =
       readonly serial: number;
       /** If false, the primary reports an error to the client. */
       readonly applied: boolean;
-      /** Whether the disk is full, and the mutation was therefore not applied. */
+      /** Whether the mutation was rejected because the disk is full. */
       readonly diskIsFull: boolean;
     }
   /** Asks for the next piece of a copy. The target asks for one piece at a time, so the source cannot overload it. */
@@ -275,38 +275,38 @@ export type PeerMessage =
     };
 
 /**
- * Chunk server to master. `sentAt` is the server's monotonic clock when the report was true. The master keeps the
- * newest report about each replica.
+ * Chunk server to master. `sentAt` is when the report was made, on the server's monotonic clock. The master keeps the
+ * newest report for each replica.
  */
 export type ServerReport =
   | {
       readonly type: 'register';
       readonly sentAt: Micros;
       readonly replicas: readonly ReplicaReport[];
-      /** The leases that the server holds. An earlier leader has granted them. */
+      /** The leases that the server still holds from an earlier leader. */
       readonly leases: readonly HeldLeaseReport[];
-      /** The options of the master lack the servers that were added after its boot. */
+      /** The server reports its own rack, because the master's options don't list servers added since it booted. */
       readonly rack: number;
       readonly freeBytes: number;
     }
   | {
       readonly type: 'heartbeat';
       readonly session: Micros;
-      /** From the reply to the registration. */
+      /** Echoed from the master's `registered` reply. */
       readonly acceptedAt: Micros;
       readonly sentAt: Micros;
-      /** Replicas that have changed since the last heartbeat with a reply. */
+      /** Replicas that have changed since the last acknowledged heartbeat. */
       readonly changed: readonly ReplicaReport[];
       /** Leases that the server wants to extend. */
       readonly extend: readonly ChunkVersion[];
       readonly freeBytes: number;
-      /** Whether a write has failed for lack of space. The server then gets no new replicas, and no writes. */
+      /** Whether a write failed for lack of space. If so, the master keeps new replicas and writes off the server. */
       readonly diskIsFull: boolean;
     }
   | (ReplicaReport & { readonly type: 'version-adopted'; readonly session: Micros; readonly sentAt: Micros })
   | { readonly type: 'lease-held'; readonly session: Micros; readonly handle: ChunkHandle; readonly version: number }
   | (ReplicaReport & { readonly type: 'chunk-cloned'; readonly session: Micros; readonly sentAt: Micros })
-  /** The server has no replica of the chunk any more. */
+  /** The server no longer has a replica of the chunk. */
   | {
       readonly type: 'replica-deleted';
       readonly session: Micros;
@@ -314,27 +314,27 @@ export type ServerReport =
       readonly handle: ChunkHandle;
     };
 
-/** Master to chunk server. Servers ignore orders of other sessions, and of leaders that have been replaced. */
+/** Master to chunk server. Servers ignore commands from other sessions and from deposed leaders. */
 export type ServerOrder = OrderBody & { readonly session: Micros; readonly term: number };
 
 export type OrderBody =
-  /** `session` is the `sentAt` of the registration. `acceptedAt` is the time of its arrival, on the master's clock. */
+  /** `session` is the registration's `sentAt`. `acceptedAt` is when it arrived, on the master's clock. */
   | { readonly type: 'registered'; readonly acceptedAt: Micros }
-  /** The master does not know the session. The server registers again. `acceptedAt` is that of its heartbeat. */
+  /** The master doesn't know the session, so the server must register again. `acceptedAt` echoes the heartbeat. */
   | { readonly type: 'unknown-session'; readonly acceptedAt: Micros }
   | {
       readonly type: 'heartbeat-reply';
-      /** `sentAt` of the heartbeat. Lease extensions count from here (docs/internals/barkfs.md, Clocks). */
+      /** The heartbeat's `sentAt`. Lease extensions start from this time (docs/internals/barkfs.md, Clocks). */
       readonly sentAt: Micros;
       readonly extended: readonly ChunkVersion[];
     }
-  /** Asks for an ack once the version is durable. `create`: create a replica if there is none. */
+  /** Tells the server to persist a version and acknowledge it. With `create`, it also creates a missing replica. */
   | {
       readonly type: 'adopt-version';
       readonly handle: ChunkHandle;
       readonly version: number;
       readonly create: boolean;
-      /** The first data of a new replica, which is otherwise empty. The source must have at least this version. */
+      /** Where a new replica's initial data comes from, if it has any. The source must be at least at this version. */
       readonly origin?: ChunkOrigin & { readonly version: number };
     }
   /**
@@ -351,17 +351,15 @@ export type OrderBody =
       readonly type: 'clone-chunk';
       readonly handle: ChunkHandle;
       readonly version: number;
-      /** One good replica, or corrupt ones that have every block between them. The target may be one of them. */
+      /** One good replica, or several corrupt ones that together have every block. The target may be one of them. */
       readonly sources: readonly NodeId[];
     }
-  /**
-   * Deletes a replica of this version or a lower one. The master repeats the order until the server confirms it.
-   */
+  /** Deletes a replica at this version or lower. The master resends the command until the server confirms it. */
   | {
       readonly type: 'delete-replica';
       readonly handle: ChunkHandle;
       readonly version: number;
-      /** For a corrupt replica: `sentAt` of the report. A copy that has replaced the replica since is not deleted. */
+      /** The `sentAt` of the report that the replica was corrupt. This protects a copy that has since replaced it. */
       readonly corruptAt?: Micros;
     };
 
@@ -374,7 +372,7 @@ export type BarkfsMessage =
   | ServerReport
   | ServerOrder;
 
-/** Fingerprints contain the positions in this list. Add new types at the end. */
+/** Fingerprints depend on the order of this list, so add new types at the end. */
 export const BARKFS_MESSAGE_TYPES: readonly BarkfsMessage['type'][] = [
   'change-namespace',
   'query-namespace',

@@ -1,74 +1,74 @@
-/** Options of a BarkFS cluster. All nodes get the same options. */
+/** Options for a BarkFS cluster. All nodes use the same options. */
 import { MILLISECOND, SECOND, type Micros, type NodeId } from '@barksim/authoring';
 import { isInside } from './metadata/path.ts';
 
 export interface BarkfsOptions {
   readonly masters: readonly NodeId[];
-  /** Notes number chunk servers by their position here, starting at 1. */
+  /** The node ids of the chunk servers. */
   readonly chunkServers: readonly NodeId[];
   /** The rack of each chunk server, in the same order. Servers without an entry are in rack 0. */
   readonly racks: readonly number[];
-  /** `paper`: reads can be stale, as in GFS. `strict`: reads are linearizable (docs/internals/barkfs.md, Strict reads). */
+  /** `paper` allows stale reads, as in GFS. `strict` is linearizable (docs/internals/barkfs.md, Strict reads). */
   readonly consistency: 'paper' | 'strict';
-  /** Exceptions for the files below a directory (GFS §4.4). The first matching policy applies. */
+  /** Per-directory overrides (GFS §4.4). The first matching policy applies. */
   readonly policies: readonly DirectoryPolicy[];
-  /** Chunks are small, so that files have many. GFS uses 64 MB. */
+  /** The chunk size. GFS uses 64 MB, but the default here is small so that files span many chunks. */
   readonly chunkBytes: number;
-  /** Maximum size of an appended record: a quarter of a chunk (GFS §3.3). */
+  /** Maximum size of an appended record. GFS allows a quarter of a chunk (§3.3). */
   readonly appendMaxBytes: number;
-  /** Size of the blocks that have a checksum (GFS §5.2). */
+  /** Number of bytes that each checksum covers (GFS §5.2). */
   readonly checksumBlockBytes: number;
-  /** Intended number of replicas per chunk. */
+  /** Target number of replicas per chunk. */
   readonly replicationGoal: number;
   /**
-   * Minimum number of replicas for a lease, if the replication goal is not lower. Every acknowledged mutation is on
-   * this many disks.
+   * Minimum number of replicas required for a lease, capped at the replication goal. Every acknowledged mutation is
+   * stored on at least this many disks.
    */
   readonly minReplicas: number;
-  /** Duration of a lease, before the clock margin is added or subtracted. */
+  /** The lease duration, before the safety margin for clock drift is applied. */
   readonly leaseMicros: Micros;
   /** Maximum clock drift. Leases are unsafe if a clock drifts more (docs/internals/barkfs.md, Clocks). */
   readonly maxDriftPpm: number;
   readonly heartbeatMicros: Micros;
   /** The master removes a chunk server that it has not heard from for this long. */
   readonly serverTimeoutMicros: Micros;
-  /** Without a reply for this long, a chunk server tries the next master. */
+  /** How long a chunk server waits for a reply before it tries the next master. */
   readonly masterTimeoutMicros: Micros;
-  /** A chunk server verifies `scrubBytes` of its replicas in the background per `scrubMicros` (GFS §5.2). */
+  /** How often a chunk server verifies part of its data in the background (GFS §5.2). */
   readonly scrubMicros: Micros;
-  /** A multiple of `checksumBlockBytes`, like `copyBytes`. */
+  /** Number of bytes to verify each time. Like `copyBytes`, it must be a multiple of `checksumBlockBytes`. */
   readonly scrubBytes: number;
-  /** Size of the pieces in which chunk servers copy replicas. */
+  /** Number of bytes per message when a chunk server copies a replica. */
   readonly copyBytes: number;
   /** Maximum bandwidth of one clone (GFS §4.3). */
   readonly cloneBytesPerSecond: number;
-  /** Clients push larger data along a chain of replicas, in pieces of this size. Smaller data is part of the request. */
+  /** Maximum payload to send inline. Larger ones are pushed along a chain of replicas, in pieces of this size. */
   readonly pushBytes: number;
-  /** Maximum size of the pushed data that a chunk server keeps. The oldest data is dropped first. */
+  /** Maximum amount of pushed data that a chunk server buffers. The oldest data is dropped first. */
   readonly pushBufferBytes: number;
-  /** A chunk server shortens its log once it has this many records. */
+  /** A chunk server compacts its log once the log exceeds this many records. */
   readonly checkpointRecords: number;
-  /** It also does so this long after the last time. Records contain data, even of files that are deleted by now. */
+  /** How often a chunk server compacts its log regardless of length, to free the data of deleted files. */
   readonly checkpointMicros: Micros;
   /** How long a primary waits for its secondaries before it reports an error. */
   readonly mutationTimeoutMicros: Micros;
   /** How long the master waits for replicas to adopt a version before it continues without them. */
   readonly roundTimeoutMicros: Micros;
-  /** How long the master waits for a clone, in addition to the time that its bandwidth requires. */
+  /** How long the master waits for a clone, on top of the transfer time at `cloneBytesPerSecond`. */
   readonly cloneTimeoutMicros: Micros;
   /** Maximum number of clones in progress. */
   readonly maxClones: number;
-  /** Maximum number of clones in progress that have the same server as source or target. */
+  /** Maximum number of concurrent clones per server, whether as source or target. */
   readonly maxClonesPerServer: number;
   /** How often the master looks for replicas to move (docs/internals/barkfs.md, Moves). */
   readonly rebalanceMicros: Micros;
-  /** A replica moves to a server that has at least this many fewer replicas. At least 2. */
+  /** How much two servers' replica counts must differ before they are rebalanced. Must be at least 2. */
   readonly rebalanceDifference: number;
   /** How long a deleted file can be restored. GFS keeps it for three days. */
   readonly deletedFileRetentionMicros: Micros;
-  /** Maximum number of mutations that a chunk server has in progress as primary. It refuses others for a moment. */
+  /** Maximum number of concurrent mutations on a primary. Beyond that, clients are told to retry later. */
   readonly maxMutationsInProgress: number;
-  /** Maximum number of client sessions. Another one closes the least recently used one. */
+  /** Maximum number of client sessions. At the limit, opening a session closes the least recently used one. */
   readonly maxSessions: number;
   /** How long clients use a cached location. */
   readonly cacheTimeoutMicros: Micros;
@@ -86,7 +86,7 @@ export interface TopologyChange {
 
 export interface DirectoryPolicy {
   readonly directory: string;
-  /** Applies to the chunks that are created there. */
+  /** The replication goal for chunks created under this directory. */
   readonly replicationGoal?: number;
   readonly deletedFileRetentionMicros?: Micros;
 }
@@ -129,7 +129,7 @@ const DEFAULTS: Omit<BarkfsOptions, 'masters' | 'chunkServers'> = {
 };
 
 /**
- * Returns the options that all nodes of a file system share: the defaults, with `changes`.
+ * Returns the options shared by all nodes in a cluster. Use `changes` to override the defaults.
  *
  * @example
  * import { makeBarkfsOptions } from 'barkfs/nodes';
@@ -144,14 +144,14 @@ export function makeBarkfsOptions(
 }
 
 /**
- * Margin that the master adds to a lease and that the primary subtracts from it. The lease then expires at the primary
- * first, if all clocks stay within the drift bound.
+ * Returns the safety margin that the master adds to a lease and the primary subtracts from it. As long as clocks stay
+ * within the drift bound, this guarantees that the lease expires on the primary first.
  */
 export function clockMarginMicros(options: BarkfsOptions): Micros {
   return Math.ceil((2 * options.leaseMicros * options.maxDriftPpm) / 1_000_000);
 }
 
-/** Returns the minimum time in which a clone copies this many bytes. */
+/** Returns how long it takes to clone this many bytes at the bandwidth limit. */
 export function cloneMicros(options: BarkfsOptions, bytes: number): Micros {
   return Math.ceil((bytes * SECOND) / options.cloneBytesPerSecond);
 }

@@ -1,3 +1,3 @@
-/** The node programs of BarkFS, a small file system after GFS. See docs/reference/barkfs.md. */
+/** The node programs for BarkFS, a small file system modeled on GFS. See docs/reference/barkfs.md. */
 export * from '../barkfs/index.ts';
 export * from '../gateway/gateway-program.ts';

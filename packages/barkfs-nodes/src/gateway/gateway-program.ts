@@ -1,4 +1,4 @@
-/** A client of BarkFS that gets its operations from outside the cluster. It reports their outcomes to the history. */
+/** A BarkFS client that runs operations submitted from outside the cluster and records them in the history. */
 import type { OperationId } from '@barksim/authoring';
 import type { Host, NodeProgram } from '@barksim/authoring/protocols';
 import {
@@ -21,7 +21,7 @@ export interface GatewayInput {
 
 export interface GatewayState {
   files: FileClientState;
-  /** Operations in progress, and their ids in the history. */
+  /** Maps each operation in progress to its id in the history. */
   recorded: Map<number, OperationId>;
 }
 

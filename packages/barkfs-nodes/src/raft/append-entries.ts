@@ -25,7 +25,7 @@ export function onAppendEntries(
   }
   followLeader(core, state, message.term, leader, host);
   restartElectionTimer(state, host);
-  // After a boot, the old end of the log may still have to be cut on disk.
+  // After a restart, don't append until the pending truncation of the on-disk log is done.
   if (state.cutsLogFrom > 0) return;
   if (!rules.previousEntryMatches(state, message.prevLogIndex, message.prevLogTerm)) {
     if (rules.hasLostEntries(state, message.prevLogIndex)) reportLostEntries(state, message, leader, host);
@@ -66,7 +66,7 @@ function appendNewEntries(core: RaftCore, state: RaftState, message: AppendEntri
   }
 }
 
-/** Refuses the entries, with a hint where the logs may match (§5.3, fast backtracking). */
+/** Rejects the entries, with a hint about where the logs might match (§5.3, fast backtracking). */
 function refuse(core: RaftCore, state: RaftState, message: AppendEntries, leader: NodeId, host: RaftHost): void {
   const term = core.rules.conflictTerm(state, message.prevLogIndex);
   host.sendWhenDurable(leader, {

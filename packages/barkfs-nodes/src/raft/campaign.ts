@@ -1,6 +1,4 @@
-/**
- * The two reasons to start an election: an election timeout (§5.2), and a request of the leader (dissertation 3.10).
- */
+/** Starts an election after an election timeout (§5.2) or at the leader's request (dissertation 3.10). */
 import type { RaftCore } from './core.ts';
 import { startElection } from './election.ts';
 import type { TimeoutNow } from './messages.ts';

@@ -9,9 +9,9 @@ import type { RaftState } from './state.ts';
 import type { RaftHost } from './storage.ts';
 
 /**
- * Appends an operation to the log, or returns its result if it was executed before.
+ * Appends an operation to the log, or replies with the cached result if it has already been executed.
  *
- * Gives no reply if too many entries are uncommitted or a leadership transfer is in progress. The client retries.
+ * Drops the request if too many entries are uncommitted or a leadership transfer is in progress. The client will retry.
  */
 export function onClientRequest(
   core: RaftCore,
@@ -27,12 +27,10 @@ export function onClientRequest(
   }
   const known = sessionOf(state, client);
   const isBounded = state.options.sessionLimit > 0;
-  if (
-    isBounded
-      ? refusesRequest(core, state, known, client, session, sequence, host)
-      : core.rules.isExpired(known, session)
-  )
-    return;
+  const isRefused = isBounded
+    ? refusesRequest(core, state, known, client, session, sequence, host)
+    : core.rules.isExpired(known, session);
+  if (isRefused) return;
   if (core.rules.isDuplicate(known, session, sequence)) {
     host.probe.sometimes('raft/retry-answered-from-session');
     replyToClient(known, client, session, sequence, host);

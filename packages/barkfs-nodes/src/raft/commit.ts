@@ -11,7 +11,7 @@ import { compactAppliedLog, takeSnapshotIfDue } from './snapshots/snapshot.ts';
 import type { RaftState } from './state.ts';
 import type { RaftHost } from './storage.ts';
 
-/** Moves the commit index, applies the new entries, and takes a snapshot if one is due. */
+/** Advances the commit index, applies the new entries, and takes a snapshot if one is due. */
 export function commitAndApply(core: RaftCore, state: RaftState, index: number, host: RaftHost): void {
   const appliedBefore = state.lastApplied;
   state.commitIndex = index;
@@ -25,20 +25,15 @@ export function commitAndApply(core: RaftCore, state: RaftState, index: number, 
     else if (entry.client === CONFIGURATION) applyConfiguration(core, state, entry, state.lastApplied, host);
     else if (entry.client === SERVICE) applyOfService(core, state, entry, host);
   }
-  if (
-    core.service !== null &&
-    state.role === 'leader' &&
-    state.leading === null &&
-    core.rules.hasCommittedInTerm(state)
-  )
-    core.service.lead(state, host);
+  const isServicePending = core.service !== null && state.role === 'leader' && state.leading === null;
+  if (isServicePending && core.rules.hasCommittedInTerm(state)) core.service.lead(state, host);
   if (state.awaitedReads.length > 0) serveAwaitedReads(core, state, host);
   if (state.repairIndex !== 0) endRepairIfDone(core, state, host);
   takeSnapshotIfDue(core, state, host);
   compactAppliedLog(core, state, appliedBefore, host);
 }
 
-/** Applies an operation unless it was executed before (dissertation 6.3). The leader replies in both cases. */
+/** Applies an operation unless it is a duplicate (dissertation 6.3). The leader replies either way. */
 function applyOnce(core: RaftCore, state: RaftState, entry: LogEntry, host: RaftHost): void {
   const known = sessionOf(state, entry.client);
   if (state.options.sessionLimit > 0) {

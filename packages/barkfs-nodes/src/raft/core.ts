@@ -6,6 +6,6 @@ import type { StateMachine } from './state-machine.ts';
 export interface RaftCore {
   readonly rules: RaftRules;
   readonly machine: StateMachine;
-  /** Null if the leader runs no program of its own. */
+  /** Runs the service's leader program. Null if there isn't one. */
   readonly service: ServiceRunner | null;
 }

@@ -12,7 +12,7 @@ import { NOT_A_MEMBER, type RaftState } from './state.ts';
 import type { RaftHost } from './storage.ts';
 import { writeHardState } from './storage.ts';
 
-/** Starts an election (§5.2). `transfer`: at the request of the leader. */
+/** Starts an election (§5.2). `transfer` is true if the leader requested it. */
 export function startElection(core: RaftCore, state: RaftState, transfer: boolean, host: RaftHost): void {
   becomeCandidate(core, state, host);
   state.standsForTransfer = transfer;
@@ -58,7 +58,7 @@ export function onRequestVote(
   host.sendWhenDurable(candidate, { type: 'vote', term: state.currentTerm, granted, requestTerm: request.term });
 }
 
-/** Whether the node ignores the request, including its term, because it hears from a leader (dissertation 4.2.3). */
+/** Whether to ignore the request and its term, because the node recently heard from a leader (dissertation 4.2.3). */
 function isIgnored(core: RaftCore, state: RaftState, request: RequestVote, host: RaftHost): boolean {
   if (!state.options.checkQuorum || request.transfer || core.rules.isStaleTerm(state, request.term)) return false;
   if (!core.rules.hearsLeader(state, host.clock.monotonic())) return false;

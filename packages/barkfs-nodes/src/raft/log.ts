@@ -1,8 +1,8 @@
-/** Access to the log in memory by index. */
+/** Looks up entries in the in-memory log by index. */
 import type { LogEntry } from './messages.ts';
 import type { RaftState } from './state.ts';
 
-/** Term of an entry that is compacted, or after the end of the log. */
+/** The term reported for an index that has been compacted or is past the end of the log. */
 export const NO_TERM = -1;
 
 type LogState = Pick<RaftState, 'log' | 'baseIndex' | 'baseTerm'>;

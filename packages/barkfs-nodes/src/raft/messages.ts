@@ -1,27 +1,27 @@
 /**
- * Messages of Raft nodes, clients and operators (Raft paper, figures 2 and 13; dissertation, chapter 6). The host adds
- * the sender. Replies identify their request, so that late and duplicated replies can be recognized.
+ * The messages exchanged by Raft nodes, clients and operators (Raft paper, figures 2 and 13; dissertation, chapter 6).
+ * The host supplies the sender. Each reply identifies its request, so that late and duplicate replies can be detected.
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { ChangeStep } from './membership/change.ts';
 import type { Configuration } from './membership/configuration.ts';
 
-/** An entry of the replicated log. Immutable: logs, messages and disks share it. */
+/** An entry in the replicated log. Entries are immutable, because logs, messages and disks share them. */
 export interface LogEntry {
-  /** Term of the leader that received it. */
+  /** The term in which the leader created the entry. */
   readonly term: number;
   /**
-   * The client, `NOBODY` for a no-op (§8), `CONFIGURATION` for a configuration (dissertation 4.1), or `SERVICE` for a
-   * command of the leader's own program.
+   * The client's node id, or else `NOBODY` for a no-op (§8), `CONFIGURATION` for a configuration (dissertation 4.1), or
+   * `SERVICE` for a command from the service's leader program.
    */
   readonly client: NodeId;
   /**
-   * The client session and the operation's number in it (dissertation 6.3). For a configuration: the operator, or
-   * `NOBODY`, and the number of its request.
+   * The client session and the operation's sequence number (dissertation 6.3). In a configuration entry, these fields
+   * hold the operator's node id (or `NOBODY`) and its request number.
    */
   readonly session: number;
   readonly sequence: number;
-  /** Input of the state machine. Null in a no-op, and in an entry that opens a session. */
+  /** The command for the state machine. Null in no-ops and in entries that open a session. */
   readonly command: unknown;
   /** The leader's wall-clock time when it received the request (dissertation 6.3). 0 if sessions never expire. */
   readonly stampMicros: Micros;
@@ -33,7 +33,7 @@ export const NOBODY: NodeId = -1;
 /** The `client` of a configuration entry. */
 export const CONFIGURATION: NodeId = -2;
 
-/** The `client` of the leader's own program (`service.ts`). */
+/** The `client` of entries proposed by a service's leader program (`service.ts`). */
 export const SERVICE: NodeId = -3;
 
 export interface RequestVote {
@@ -42,8 +42,8 @@ export interface RequestVote {
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
   /**
-   * Whether the leader requested this election (dissertation 3.10). Followers then vote although they hear from a
-   * leader (4.2.3).
+   * Whether the leader requested this election (dissertation 3.10). If so, followers vote even if they have recently
+   * heard from a leader (4.2.3).
    */
   readonly transfer: boolean;
 }
@@ -52,26 +52,26 @@ export interface Vote {
   readonly type: 'vote';
   readonly term: number;
   readonly granted: boolean;
-  /** Term of the request. */
+  /** The request's term. */
   readonly requestTerm: number;
 }
 
 /** Asks whether the node would win an election in the next term (dissertation 9.6). */
 export interface PreVoteRequest {
   readonly type: 'pre-vote-request';
-  /** Current term of the sender, not that of the planned election. */
+  /** The sender's current term, rather than the term in which it would run for election. */
   readonly term: number;
-  /** Number of the sender's attempt. */
+  /** The sender's attempt number. */
   readonly round: number;
   readonly lastLogIndex: number;
   readonly lastLogTerm: number;
 }
 
-/** Reply to a `PreVoteRequest`. Does not bind the voter. */
+/** The reply to a `PreVoteRequest`. It doesn't commit the voter to anything. */
 export interface PreVote {
   readonly type: 'pre-vote';
   readonly term: number;
-  /** Number of the attempt. */
+  /** The attempt number, echoed from the request. */
   readonly round: number;
   readonly granted: boolean;
 }
@@ -84,7 +84,7 @@ export interface AppendEntries {
   readonly prevLogTerm: number;
   readonly entries: readonly LogEntry[];
   readonly leaderCommit: number;
-  /** Membership epoch of the follower: see `RaftState.memberSession`. */
+  /** The follower's membership epoch. See `RaftState.memberSession`. */
   readonly memberSession: number;
 }
 
@@ -92,27 +92,27 @@ export interface AppendReply {
   readonly type: 'append-reply';
   readonly term: number;
   readonly success: boolean;
-  /** `prevLogIndex` of the request. */
+  /** Echoed from the request. */
   readonly prevLogIndex: number;
-  /** On success: last index up to which the follower's log is durable and matches the leader's. On refusal: 0. */
+  /** The index up to which the follower's log is durable and matches the leader's, or 0 on rejection. */
   readonly matchIndex: number;
-  /** On refusal: term of the follower's entry at `prevLogIndex`, or 0 if there is none (§5.3, fast backtracking). */
+  /** On rejection: the term of the follower's entry at `prevLogIndex`, or 0 if none (§5.3, fast backtracking). */
   readonly conflictTerm: number;
-  /** On refusal: first index of `conflictTerm`, or the end of the log plus one. A hint for the next probe. */
+  /** On rejection: where to probe next. Either the first index in `conflictTerm`, or the last log index plus one. */
   readonly conflictIndex: number;
-  /** Membership epoch of the request. */
+  /** The membership epoch, echoed from the request. */
   readonly memberSession: number;
 }
 
 /**
- * Reply of a follower in repair: it may have acknowledged entries that it has lost (PAR, FAST 2018). The leader
- * discards its `matchIndex` and probes again.
+ * Sent by a follower that is repairing its log and may have lost entries that it acknowledged (Protocol-Aware Recovery,
+ * FAST 2018). The leader resets the follower's `matchIndex` and probes again.
  */
 export interface EntriesLost {
   readonly type: 'entries-lost';
   readonly term: number;
   readonly lastLogIndex: number;
-  /** Membership epoch of the request. */
+  /** The membership epoch, echoed from the request. */
   readonly memberSession: number;
 }
 
@@ -120,29 +120,29 @@ export interface EntriesLost {
 export interface Snapshot {
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** The configuration in force at `lastIndex` (§7; dissertation 5.1). */
+  /** The configuration in effect at `lastIndex` (§7; dissertation 5.1). */
   readonly configuration: LoggedConfiguration;
   readonly sessions: readonly ClientSession[];
   /** Undefined if sessions never expire. */
   readonly expiry?: SessionExpiry | undefined;
-  /** Image of the state machine. */
+  /** A copy of the state machine's state. */
   readonly machine: unknown;
 }
 
-/** A configuration and the index of its entry. The first configuration has index 0. */
+/** A configuration and its log index. The initial configuration has index 0. */
 export interface LoggedConfiguration {
   readonly index: number;
   readonly configuration: Configuration;
 }
 
-/** The last operation of a client, with its result (dissertation 6.3). */
+/** A client's last operation and its result (dissertation 6.3). */
 export interface ClientSession {
   session: number;
   sequence: number;
   result: unknown;
 }
 
-/** An open session, and the log time of its last use. */
+/** An open session and when it was last used, according to the timestamps in the log. */
 export interface OpenSession {
   readonly client: NodeId;
   readonly session: number;
@@ -154,9 +154,9 @@ export interface OpenSession {
  * same entry.
  */
 export interface SessionExpiry {
-  /** Latest timestamp of an applied entry. */
+  /** The highest timestamp of any applied entry. */
   logTimeMicros: Micros;
-  /** At most one per client. The least recently used one is first. */
+  /** The open sessions, least recently used first. Each client has at most one. */
   open: OpenSession[];
 }
 
@@ -169,7 +169,7 @@ export interface InstallSnapshot {
 }
 
 /**
- * Sends a part of a snapshot, which is serialized as text (dissertation 5.1). Term, last index and last term identify
+ * Sends one chunk of a serialized snapshot (dissertation 5.1). Together, `term`, `lastIndex` and `lastTerm` identify
  * the snapshot.
  */
 export interface InstallSnapshotChunk {
@@ -177,14 +177,14 @@ export interface InstallSnapshotChunk {
   readonly term: number;
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** Position of `data` in the text. */
+  /** The offset of `data` in the serialized snapshot. */
   readonly offset: number;
   readonly data: string;
   readonly isLast: boolean;
   readonly memberSession: number;
 }
 
-/** Reply to every chunk except the last one. The reply to that one is a `SnapshotReply`. */
+/** Acknowledges a snapshot chunk. The final chunk gets a `SnapshotReply` instead. */
 export interface SnapshotChunkReply {
   readonly type: 'snapshot-chunk-reply';
   readonly term: number;
@@ -192,7 +192,7 @@ export interface SnapshotChunkReply {
   readonly lastTerm: number;
   /** Offset of the acknowledged chunk. */
   readonly offset: number;
-  /** Offset of the next chunk that the follower needs. 0 if it has no data of this snapshot. */
+  /** Offset of the next chunk that the follower needs, or 0 if it has nothing from this snapshot yet. */
   readonly nextOffset: number;
   readonly memberSession: number;
 }
@@ -200,15 +200,15 @@ export interface SnapshotChunkReply {
 export interface SnapshotReply {
   readonly type: 'snapshot-reply';
   readonly term: number;
-  /** The follower's log is durable up to this index. 0 if the leader's term is over. */
+  /** The index up to which the follower's log is durable, or 0 if the leader's term is stale. */
   readonly matchIndex: number;
-  /** Membership epoch of the request. */
+  /** The membership epoch, echoed from the request. */
   readonly memberSession: number;
 }
 
 /**
- * Asks the leader to execute an operation. A retry is the same message. With a session limit, sequence 0 opens the
- * session.
+ * Asks the leader to execute an operation. A retry resends the same message. If sessions are limited, sequence number 0
+ * opens the session.
  */
 export interface ClientRequest {
   readonly type: 'client-request';
@@ -225,7 +225,7 @@ export interface ClientReply {
   readonly result: unknown;
 }
 
-/** The session is closed. The operation may have been executed before. */
+/** The session is closed. The operation may already have been executed. */
 export interface SessionExpired {
   readonly type: 'session-expired';
   readonly session: number;
@@ -237,21 +237,21 @@ export interface NotLeader {
   readonly type: 'not-leader';
   readonly session: number;
   readonly sequence: number;
-  /** The leader that the node knows, or `NOBODY`. */
+  /** The node that the sender believes is the leader, or `NOBODY`. */
   readonly leader: NodeId;
 }
 
 /**
- * An operator's request to change the configuration at `basis` (dissertation 4.1, 4.3). Late copies have no effect,
- * because `basis` is outdated.
+ * An operator's request to change the configuration at `basis` (dissertation 4.1, 4.3). Delayed duplicates have no
+ * effect, because their `basis` is out of date.
  */
 export interface ChangeRequest {
   readonly type: 'change-request';
-  /** Number of the operator's request. */
+  /** The operator's request number. */
   readonly sequence: number;
   /** Index of the configuration entry to start from. */
   readonly basis: number;
-  /** Empty to leave a joint configuration. */
+  /** The changes to make. An empty list means "leave the joint configuration". */
   readonly steps: readonly ChangeStep[];
   /** Whether to use a joint configuration. Without one, at most one voter may change. */
   readonly joint: boolean;
@@ -263,11 +263,11 @@ export interface ChangeReply {
   readonly sequence: number;
   /** `done`: the change is committed. `refused`: this copy of the request had no effect. */
   readonly outcome: 'done' | 'refused' | 'not-leader';
-  /** Reason for the refusal, without a final period. Otherwise empty. */
+  /** Why the change was refused (with no trailing period), or empty if it wasn't. */
   readonly reason: string;
-  /** The leader that the node knows, or `NOBODY`. */
+  /** The node that the sender believes is the leader, or `NOBODY`. */
   readonly leader: NodeId;
-  /** The configuration in force. For `done`: the committed one. */
+  /** The active configuration or, if the outcome is `done`, the one that was just committed. */
   readonly current: LoggedConfiguration;
   /** Whether the node knows that `current` is committed. */
   readonly isCommitted: boolean;
@@ -287,7 +287,7 @@ export interface TimeoutNow {
   readonly lastLogIndex: number;
 }
 
-/** A read without a log entry (dissertation 6.4). The reply is a `ClientReply` or `NotLeader`. */
+/** A read that bypasses the log (dissertation 6.4). The reply is a `ClientReply` or `NotLeader`. */
 export interface ReadRequest {
   readonly type: 'read-request';
   readonly session: number;
@@ -296,7 +296,7 @@ export interface ReadRequest {
   readonly command: unknown;
 }
 
-/** Asks a follower to confirm the leader (dissertation 6.4). */
+/** Asks a follower to confirm that the sender is still the leader (dissertation 6.4). */
 export interface ReadRound {
   readonly type: 'read-round';
   readonly term: number;
@@ -304,15 +304,15 @@ export interface ReadRound {
   readonly round: number;
 }
 
-/** Confirms the round if the term is the leader's. A later term means that the leader was replaced. */
+/** Confirms a read round if `term` matches the leader's. A later term means that the leader has been deposed. */
 export interface ReadRoundReply {
   readonly type: 'read-round-reply';
   readonly term: number;
-  /** 0 if the round is of an earlier term. */
+  /** The confirmed round, or 0 if the request came from an earlier term. */
   readonly round: number;
 }
 
-/** Asks the leader for the read index of a client's read (dissertation 6.4). */
+/** Asks the leader for a read index, so that a follower can serve a client's read (dissertation 6.4). */
 export interface ReadIndexRequest {
   readonly type: 'read-index-request';
   readonly client: NodeId;
@@ -389,7 +389,7 @@ export interface HeartbeatDue {
   readonly type: 'heartbeat';
 }
 
-/** The log of the leader of `term` is durable up to `index`. */
+/** Notifies the leader of `term` that its log is durable up to `index`. */
 export interface LogDurable {
   readonly type: 'log-durable';
   readonly term: number;
@@ -400,7 +400,7 @@ export interface LogDurable {
 export interface SnapshotDurable {
   readonly type: 'snapshot-durable';
   readonly index: number;
-  /** Present if only this number of pieces is durable, and not the whole snapshot. */
+  /** The number of pieces that are durable so far. Absent once the whole snapshot is durable. */
   readonly pieces?: number;
 }
 

@@ -1,14 +1,14 @@
-/** Options of a Raft node. All nodes of a cluster normally have the same. */
+/** Options for a Raft node. Normally, all nodes in a cluster use the same options. */
 import { MILLISECOND, type Micros, type NodeId } from '@barksim/authoring';
 
 export interface RaftOptions {
-  /** The Raft nodes have the ids from `firstNode` to `clusterSize - 1`. All other nodes may be clients. */
+  /** Raft nodes have ids from `firstNode` to `clusterSize - 1`. Any other node can be a client. */
   readonly clusterSize: number;
-  /** Default: 0. */
+  /** The id of the first Raft node. Defaults to 0. */
   readonly firstNode?: NodeId;
   /**
-   * Number of spare nodes: the last ones of the cluster. They start outside the configuration, with an empty log, until
-   * a leader adds them (dissertation 4.2.1).
+   * Number of spare nodes, which have the highest ids in the cluster. They start with an empty log and stay outside the
+   * configuration until a leader adds them (dissertation 4.2.1).
    */
   readonly spareCount: number;
   /** Range of the random election timeout (§5.2). The minimum should be several heartbeats. */
@@ -18,13 +18,13 @@ export interface RaftOptions {
   readonly maxEntriesPerMessage: number;
   /** Maximum number of entries sent to a follower beyond its `matchIndex`. */
   readonly maxInflightEntries: number;
-  /** Maximum number of unacknowledged messages with entries per follower, as in etcd. 0: no limit. */
+  /** Maximum number of unacknowledged, non-empty append messages per follower, as in etcd. 0 means no limit. */
   readonly maxInflightMessages: number;
   /** A leader ignores client requests while this many entries are uncommitted. */
   readonly maxUncommittedEntries: number;
   /** Number of applied entries after which a node takes a snapshot (§7). */
   readonly snapshotAfterEntries: number;
-  /** Number of entries before the snapshot that stay in the log, for followers that lag slightly. */
+  /** Number of entries to keep in the log behind a snapshot, so that slightly lagging followers can catch up. */
   readonly trailingEntries: number;
   /**
    * Whether a node waits for a snapshot to be durable before it removes the entries that the snapshot covers. Required
@@ -32,41 +32,42 @@ export interface RaftOptions {
    */
   readonly awaitsDurableSnapshots: boolean;
   /**
-   * Whether a node without its identity on disk stays out of the cluster, because it has lost its disk. Otherwise it
-   * starts as a new node.
+   * Whether a node that finds no identity on its disk assumes that it lost its data and stays out of the cluster. If
+   * false, it starts as a new node.
    */
   readonly requiresIdentity: boolean;
-  /** Size of a snapshot chunk in characters. 0: the snapshot is sent in one message. */
+  /** Size of a snapshot chunk in characters, or 0 to send the whole snapshot in one message. */
   readonly snapshotChunkBytes: number;
-  /** Writes the `snapshotLists` of the state machine in pieces of this number of items. 0 or absent: in one. */
+  /** Number of items from the state machine's `snapshotLists` to write at a time. 0 or unset writes all at once. */
   readonly snapshotPieceItems?: number;
   /**
-   * Maximum number of entries that a leader keeps after a snapshot while it sends the snapshot in chunks. Without them,
-   * the follower would need the next snapshot immediately.
+   * Maximum number of entries that a leader holds back from compaction during a chunked snapshot transfer. Without
+   * these entries, the follower would immediately need another snapshot.
    */
   readonly maxEntriesHeldForTransfer: number;
   /** Whether a node asks for pre-votes before it starts an election (dissertation 9.6). */
   readonly preVote: boolean;
   /**
-   * Whether a leader without contact to a quorum steps down (dissertation 6.2), and followers ignore candidates while
-   * they hear from a leader (4.2.3). Lease reads require it.
+   * Whether a leader steps down when it loses contact with a quorum (dissertation 6.2), and followers ignore candidates
+   * as long as they are hearing from a leader (4.2.3). Required for lease reads.
    */
   readonly checkQuorum: boolean;
   /**
-   * How the leader serves reads without a log entry. `read-index`: it confirms its leadership with a read round
-   * (dissertation 6.4). `lease`: it relies on the rounds of its heartbeats for a limited time (6.4.1).
+   * How the leader serves reads that bypass the log. With `read-index`, it first asks a majority to confirm its
+   * leadership (dissertation 6.4). With `lease`, it asks on every heartbeat and trusts the answer for a limited time
+   * (6.4.1).
    */
   readonly readMode: 'read-index' | 'lease';
   /** Maximum clock drift between two nodes that lease reads tolerate, in parts per million. */
   readonly clockDriftBoundPpm: number;
-  /** Whether followers serve reads, at a read index from the leader (dissertation 6.4). */
+  /** Whether followers serve reads, using a read index from the leader (dissertation 6.4). */
   readonly followerReads: boolean;
   /**
-   * Maximum number of open client sessions. Clients must then open a session first (dissertation 6.3). 0: no limit, and
-   * sessions never expire.
+   * Maximum number of open client sessions. If set, clients must open a session before sending operations (dissertation
+   * 6.3). With 0, there is no limit and sessions never expire.
    */
   readonly sessionLimit: number;
-  /** Log time after which an unused session expires, if there is a session limit. 0: never. */
+  /** How long a session may be idle, measured by log timestamps. 0 means forever. Requires `sessionLimit`. */
   readonly sessionTimeoutMicros: Micros;
 }
 

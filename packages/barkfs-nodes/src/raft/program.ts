@@ -1,10 +1,10 @@
 /**
- * A Raft node as a node program (Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, USENIX ATC
- * 2014; "dissertation" is Ongaro's, 2014).
+ * The Raft node program. In this directory, "§" refers to Ongaro and Ousterhout, In Search of an Understandable
+ * Consensus Algorithm (USENIX ATC 2014), and "dissertation" refers to Ongaro's 2014 dissertation.
  *
- * Models elections with PreVote and CheckQuorum, pipelined replication, snapshots, membership changes, leadership
- * transfer, linearizable reads, client sessions, and recovery from damaged disks. `docs/reference/raft.md` has an
- * overview.
+ * It implements elections with PreVote and CheckQuorum, pipelined replication, snapshots, membership changes,
+ * leadership transfer, linearizable reads, client sessions, and recovery from damaged disks. See
+ * `docs/reference/raft.md` for an overview.
  */
 import type { NodeProgram } from '@barksim/authoring/protocols';
 import { keyValueService } from './kv/machine.ts';
@@ -40,7 +40,7 @@ import { cutLog, FIRST_BOOT, readHardState, readLog, readSnapshot } from './stor
 export type RaftProgram = NodeProgram<RaftState, RaftMessage, RaftTimer, RaftOptions>;
 
 /**
- * Returns the program of a Raft node that uses `rules` and replicates a service.
+ * Creates a Raft node program that follows `rules` and replicates a service, which is a key-value store by default.
  *
  * @example
  * import { DEFAULT_RAFT_OPTIONS, makeRaftProgram } from 'barksim/raft';
@@ -68,7 +68,7 @@ export function makeRaftProgram(
 function start(core: RaftCore, host: RaftHost, options: RaftOptions): RaftState {
   if (options.readMode === 'lease' && !options.checkQuorum) {
     throw new Error(
-      "raft: readMode 'lease' needs checkQuorum, without which a new leader may be elected within a lease",
+      "raft: readMode 'lease' needs checkQuorum, or a new leader could be elected while a lease is still valid",
     );
   }
   const isRetired = options.requiresIdentity && !core.rules.isOwnDisk(readIdentity(core, host), host.id);
@@ -160,7 +160,7 @@ function newState(
   };
 }
 
-/** Avoids a sparse array, which V8 handles slower. */
+/** Creates a filled array without holes, because V8 is slower with sparse arrays. */
 function filled<T>(length: number, value: T): T[] {
   const items: T[] = [];
   for (let i = 0; i < length; i += 1) items.push(value);

@@ -19,7 +19,7 @@ const NO_ENTRIES: readonly LogEntry[] = [];
 const ANSWERS_OF_THIS_SESSION = 'raft/S11-answers-of-this-session';
 const HEARTBEAT: HeartbeatDue = { type: 'heartbeat' };
 
-/** Appends the no-op entry with which a leader commits the entries of earlier terms (§8). */
+/** Appends the no-op entry that lets a new leader commit entries from earlier terms (§8). */
 export function appendNoOp(core: RaftCore, state: RaftState, host: RaftHost): void {
   const stampMicros = timestampForEntry(state, host);
   appendOwn(
@@ -30,7 +30,7 @@ export function appendNoOp(core: RaftCore, state: RaftState, host: RaftHost): vo
   );
 }
 
-/** Appends an entry to the leader's own log. The leader counts it once it is durable. */
+/** Appends an entry to the leader's own log. It counts toward a quorum once it is durable. */
 export function appendOwn(core: RaftCore, state: RaftState, entry: LogEntry, host: RaftHost): void {
   appendEntry(core, state, entry, host);
   awaitOwnDurability(state, host);
@@ -63,8 +63,8 @@ function fillPipeline(core: RaftCore, state: RaftState, peer: NodeId, host: Raft
 }
 
 /**
- * Sends the entries from `nextIndex` to `limit`, up to the size of one message. Returns false if they are compacted,
- * and sends a snapshot instead.
+ * Sends as many of the entries from `nextIndex` to `limit` as fit in one message. If they have been compacted, sends a
+ * snapshot instead and returns false.
  */
 function sendFrom(core: RaftCore, state: RaftState, peer: NodeId, limit: number, host: RaftHost): boolean {
   const prevLogIndex = state.nextIndex[peer]! - 1;
@@ -90,15 +90,15 @@ function sendFrom(core: RaftCore, state: RaftState, peer: NodeId, limit: number,
   return true;
 }
 
-/** Most messages have one entry or none, and `slice` is slow for those. */
+/** Like `slice`, but faster for the common cases of zero or one entry. */
 function entriesOf(log: readonly LogEntry[], from: number, count: number): readonly LogEntry[] {
   if (count === 0) return NO_ENTRIES;
   return count === 1 ? [log[from]!] : log.slice(from, from + count);
 }
 
 /**
- * Sends no entries, to find out whether the logs match before `nextIndex`. Messages in flight no longer occupy the
- * window, because they may be lost.
+ * Sends an empty append to find out whether the logs match before `nextIndex`. Also clears the window, because the
+ * messages in flight may have been lost.
  */
 function sendProbe(core: RaftCore, state: RaftState, peer: NodeId, host: RaftHost): void {
   state.mode[peer] = 'probe';
@@ -119,7 +119,7 @@ function sendKeepAlive(state: RaftState, peer: NodeId, host: RaftHost): void {
   });
 }
 
-/** Sends the latest snapshot. See `awaitsSnapshotReply` for when it is repeated. */
+/** Sends the latest snapshot. `awaitsSnapshotReply` decides when to resend it. */
 function sendSnapshot(core: RaftCore, state: RaftState, peer: NodeId, host: RaftHost): void {
   const outgoing = state.outgoing[peer]!;
   if (outgoing !== null) {
@@ -143,7 +143,7 @@ function sendSnapshot(core: RaftCore, state: RaftState, peer: NodeId, host: Raft
   });
 }
 
-/** Sends the first heartbeats of a new leader immediately (§5.2). */
+/** Sends a new leader's first heartbeats immediately (§5.2). */
 export function startHeartbeats(core: RaftCore, state: RaftState, host: RaftHost): void {
   for (const peer of state.peers) sendProbe(core, state, peer, host);
   state.heartbeatTimer = host.after(state.options.heartbeatMicros, HEARTBEAT);
@@ -161,8 +161,9 @@ export function onHeartbeatDue(core: RaftCore, state: RaftState, host: RaftHost)
 /**
  * Sends a heartbeat without entries.
  *
- * - A follower that keeps up gets it for the last entry sent, and refuses it if an earlier message was lost.
- * - A follower without a new ack since the last heartbeat is probed. Then the missing entries are sent again.
+ * If the follower is keeping up, the heartbeat refers to the last entry sent, so the follower rejects it if an earlier
+ * message was lost. If the follower is behind and has made no progress since the last heartbeat, the leader probes it
+ * and then resends the missing entries.
  */
 function sendHeartbeat(core: RaftCore, state: RaftState, peer: NodeId, host: RaftHost): void {
   const match = state.matchIndex[peer]!;
@@ -222,16 +223,16 @@ export function onEntriesLost(core: RaftCore, state: RaftState, loss: EntriesLos
 }
 
 /**
- * Whether a reply belongs to the peer's current membership epoch. Reports a violation if it does not, but the rules
- * accept it.
+ * Whether a reply belongs to the peer's current membership epoch. Reports a violation if the rules accept a reply from
+ * any other epoch.
  */
 function isCounted(core: RaftCore, state: RaftState, peer: NodeId, memberSession: number, host: RaftHost): boolean {
   if (!core.rules.isOfCurrentEpoch(state, peer, memberSession)) return false;
   const current = state.memberSession[peer]!;
   if (memberSession !== current) {
-    const expected = 'a leader ignores what a follower sent before it was removed from the cluster';
-    const since = current === NOT_A_MEMBER ? 'removed since' : 'removed and added again since';
-    const seen = `it counts a reply of a follower that was ${since}`;
+    const expected = 'a leader ignores replies that a follower sent before it was removed from the cluster';
+    const since = current === NOT_A_MEMBER ? 'removed' : 'removed and added again';
+    const seen = `it counted a reply from a follower that has since been ${since}`;
     host.probe.always(false, ANSWERS_OF_THIS_SESSION, expected, seen);
   }
   return true;
@@ -262,7 +263,7 @@ function onMatch(core: RaftCore, state: RaftState, peer: NodeId, acknowledged: n
   if (match === before && state.mode[peer] === 'snapshot') return;
   state.matchIndex[peer] = match;
   const inflight = state.inflight[peer]!;
-  // `splice` would allocate an array for what it removes.
+  // Avoid `splice`, which would allocate an array for the removed items.
   for (let count = core.rules.acknowledgedMessages(inflight, match); count > 0; count -= 1) inflight.shift();
   if (state.nextIndex[peer]! <= match) state.nextIndex[peer] = match + 1;
   if (state.mode[peer] !== 'replicate') {

@@ -1,4 +1,4 @@
-/** Changes of term and role (§5.1, §5.2, figure 4). */
+/** Term and role transitions (§5.1, §5.2, figure 4). */
 import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from './core.ts';
 import type { ElectionTimeout } from './messages.ts';
@@ -24,7 +24,7 @@ export function moveToTerm(core: RaftCore, state: RaftState, term: number, host:
   becomeFollower(state, host);
 }
 
-/** Follows the sender of entries, a snapshot or a read round, in its term (§5.2). */
+/** Accepts a node as the leader of `term` after it sends entries, a snapshot or a read round (§5.2). */
 export function followLeader(core: RaftCore, state: RaftState, term: number, leader: NodeId, host: RaftHost): void {
   if (term > state.currentTerm) moveToTerm(core, state, term, host);
   else becomeFollower(state, host);
@@ -32,7 +32,7 @@ export function followLeader(core: RaftCore, state: RaftState, term: number, lea
   if (state.options.checkQuorum || state.options.preVote) state.leaderHeardAtMicros = host.clock.monotonic();
 }
 
-/** Ends a candidacy or a leadership. Only a former leader needs its election timer restarted. */
+/** Reverts to follower. Only a former leader needs its election timer restarted. */
 export function becomeFollower(state: RaftState, host: RaftHost): void {
   const led = state.role === 'leader';
   state.role = 'follower';
@@ -45,7 +45,7 @@ export function becomeFollower(state: RaftState, host: RaftHost): void {
   restartElectionTimer(state, host);
 }
 
-/** Starts an attempt without a new term, a vote or a disk write (dissertation 9.6). */
+/** Starts a pre-vote round, without changing the term, casting a vote or writing to disk (dissertation 9.6). */
 export function becomePreCandidate(core: RaftCore, state: RaftState, host: RaftHost): void {
   state.role = 'pre-candidate';
   state.preVoteRound += 1;

@@ -1,11 +1,11 @@
 /**
- * Cells with a checksum.
+ * Checksummed disk cells.
  *
- * The disk detects bit rot, but not misdirected reads and writes of cells. Each value is therefore stored with a checksum of
- * the cell's name and the value. A mismatch stops the program with `ECORRUPT`, so that the node cannot vote or
- * acknowledge entries on false data.
+ * The disk detects bit rot but not misdirected reads and writes, so each value is stored with a checksum that also
+ * covers the cell's name. A mismatch stops the program with `ECORRUPT`, so the node can't vote or acknowledge entries
+ * based on bad data.
  *
- * Left out: an old value with a valid checksum, whose replacement was written elsewhere.
+ * This doesn't detect the stale value that a misdirected write leaves behind, because its checksum is still valid.
  */
 import { digest, DiskError, type Disk } from '@barksim/authoring/protocols';
 

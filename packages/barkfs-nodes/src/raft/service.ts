@@ -1,6 +1,7 @@
 /**
- * Services on Raft. A service is a state machine on every node. It may have a program that runs only on the leader. The
- * program has no disk: it changes the state machine through the log, and a new leader builds its state again.
+ * Services built on Raft. A service consists of a state machine that runs on every node and, optionally, a program that
+ * runs only on the leader. The leader program has no disk. It updates the state machine through the log, and each new
+ * leader rebuilds the program's state from scratch.
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Host, Typed } from '@barksim/authoring/protocols';
@@ -20,11 +21,11 @@ import type { RaftHost } from './storage.ts';
 
 export interface RaftService {
   readonly machine: StateMachine;
-  /** Receives all messages that are not of Raft. Without it, clients send their commands in Raft's own sessions. */
+  /** Receives all non-Raft messages. Without a leader program, clients submit commands through Raft's own sessions. */
   readonly leaderProgram?: LeaderProgram;
 }
 
-/** The program of a service on its leader. `Leader` is its state, which is lost when the node steps down. */
+/** The part of a service that runs only on the leader. Its state, of type `Leader`, is lost on stepping down. */
 export interface LeaderProgram<
   Machine = any,
   Command = any,
@@ -35,11 +36,11 @@ export interface LeaderProgram<
 > {
   readonly messageTypes: readonly Message['type'][];
   readonly timerTypes: readonly Timer['type'][];
-  /** Returns the first state. The state machine contains all entries of earlier leaders. */
+  /** Returns a new leader's initial state. All entries from earlier leaders have been applied to `machine`. */
   lead(machine: Machine, options: Options, host: LeaderHost<Command, Message, Timer>): Leader;
   /**
-   * Whether the leader handles a message only once a majority has confirmed that it still leads. Required wherever an
-   * outdated state machine would do harm.
+   * Whether a majority must confirm this node's leadership before it handles the message. Return true whenever it would
+   * be unsafe to act on stale state.
    */
   needsConfirmation(message: Message): boolean;
   onMessage(
@@ -49,18 +50,18 @@ export interface LeaderProgram<
     host: LeaderHost<Command, Message, Timer>,
   ): void;
   onTimer(node: LeadingNode<Machine, Leader, Options>, timer: Timer, host: LeaderHost<Command, Message, Timer>): void;
-  /** Called after a command is applied that this leader has proposed. */
+  /** Called after one of this leader's proposals has been applied. */
   onApplied(
     node: LeadingNode<Machine, Leader, Options>,
     command: Command,
     result: any,
     host: LeaderHost<Command, Message, Timer>,
   ): void;
-  /** Handles a message to a node that does not lead. `leader`: the known leader, or `NOBODY`. */
+  /** Handles a message received by a non-leader. `leader` is `NOBODY` if the leader is unknown. */
   redirect(message: Message, from: NodeId, leader: NodeId, host: Pick<Host<Message>, 'send'>): void;
 }
 
-/** The part of a Raft node that the leader's program sees. It must not change `machine`. */
+/** The leader program's view of its Raft node. The program must not modify `machine`. */
 export interface LeadingNode<Machine, Leader, Options> {
   readonly options: Options;
   readonly currentTerm: number;
@@ -68,7 +69,7 @@ export interface LeadingNode<Machine, Leader, Options> {
   readonly leading: Leader;
 }
 
-/** The host of a leader's program. It has no disk, and everything ends when the node steps down. */
+/** The host API for a leader program. It has no disk, and it is valid only until the node steps down. */
 export class LeaderHost<Command = unknown, Message extends Typed = Typed, Timer extends Typed = Typed> {
   readonly #core: RaftCore;
   readonly #state: RaftState;
@@ -92,7 +93,7 @@ export class LeaderHost<Command = unknown, Message extends Typed = Typed, Timer 
     return this.#host.probe;
   }
 
-  /** The configuration in force. It may not be committed yet. */
+  /** The active configuration, which may not be committed yet. */
   get configuration(): Configuration {
     return this.#state.configuration;
   }
@@ -101,17 +102,18 @@ export class LeaderHost<Command = unknown, Message extends Typed = Typed, Timer 
     this.#host.send(to, message);
   }
 
-  /** The timer does not fire if the node steps down first. */
+  /** Sets a timer, which won't fire if the node steps down first. */
   after(delay: Micros, timer: Timer): void {
     this.#host.after(delay, { term: this.#state.currentTerm, ...timer } as Timer);
   }
 
   /**
-   * Appends a command to the log. Returns false if the leader accepts none at the moment. `onApplied` is called once it
-   * is committed. If the node steps down before, the command may still take effect.
+   * Appends a command to the log, or returns false if the leader isn't accepting commands right now. `onApplied` is
+   * called once the command is committed. If the node steps down before then, the command may still take effect.
    */
   propose(command: Command): boolean {
-    const [core, state] = [this.#core, this.#state];
+    const core = this.#core;
+    const state = this.#state;
     if (!core.rules.acceptsProposals(state)) return false;
     if (lastLogIndex(state) - state.commitIndex >= state.options.maxUncommittedEntries) return false;
     const host = this.#host as unknown as RaftHost;
@@ -122,13 +124,13 @@ export class LeaderHost<Command = unknown, Message extends Typed = Typed, Timer 
     return true;
   }
 
-  /** Takes one step of a membership change. Call it until it returns true: the change is then committed. */
+  /** Advances a membership change by one step. Keep calling it until it returns true, meaning the change committed. */
   changeMembers(aims: readonly ChangeStep[]): boolean {
     return approachAims(this.#core, this.#state, aims, this.#host as unknown as RaftHost);
   }
 }
 
-/** Runs a leader's program on a Raft node. */
+/** Runs a leader program on a Raft node. */
 export class ServiceRunner {
   readonly #core: RaftCore;
   readonly #program: LeaderProgram;
@@ -158,13 +160,13 @@ export class ServiceRunner {
     this.#program.onMessage(state, message, from, this.#hostOf(state, host));
   }
 
-  /** Ignores timers of an earlier leadership. */
+  /** Fires a timer, unless the node has stepped down since setting it. */
   onTimer(state: RaftState, timer: Typed & { readonly term?: number }, host: RaftHost): void {
     if (state.leading === null || timer.term !== state.currentTerm) return;
     this.#program.onTimer(state, timer, this.#hostOf(state, host));
   }
 
-  /** Only the leader that has proposed the command is told. An earlier leader's state is gone. */
+  /** Reports an applied command to the leader program, which only ever sees its own proposals. */
   onApplied(state: RaftState, command: unknown, result: unknown, host: RaftHost): void {
     if (state.leading !== null) this.#program.onApplied(state, command, result, this.#hostOf(state, host));
   }

@@ -1,15 +1,15 @@
 /**
- * Client sessions (dissertation 6.3). Each node stores the last operation of each client with its result, so that a
- * retry is not executed twice.
+ * Client sessions (dissertation 6.3). Every node stores each client's last operation and its result, so that a retried
+ * operation isn't executed twice.
  *
- * With a session limit, clients must open a session first, by an entry with sequence 0. If there are too many, the
- * least recently used session is closed. With `sessionTimeoutMicros`, unused sessions expire. All nodes close a session
- * at the same entry, because they use the timestamps in the log instead of their own clocks.
+ * If there is a session limit, a client must first open a session by sending sequence number 0. Exceeding the limit
+ * closes the least recently used session, and idle sessions expire after `sessionTimeoutMicros`. All nodes close a
+ * session at the same entry, because they use the timestamps in the log instead of their own clocks.
  *
- * Operations of a closed session are refused, because the node no longer knows whether they were executed. The number
- * of a client's last session is kept, so that a late request cannot open it again.
+ * Operations in a closed session are rejected, because the node no longer knows whether they were executed. Each
+ * client's last session number is kept, so that a delayed request can't reopen the session.
  *
- * Left out: keeping a session open without operations.
+ * Keep-alives for idle sessions aren't supported.
  */
 import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from './core.ts';
@@ -17,14 +17,14 @@ import type { ClientSession, LogEntry, OpenSession, SessionExpiry } from './mess
 import type { RaftState } from './state.ts';
 import type { RaftHost } from './storage.ts';
 
-/** Returns the last operation of a client. Sessions count from 1, so a new client has session 0. */
+/** Returns a client's last operation. Session numbers start at 1, so a new client has session 0. */
 export function sessionOf(state: RaftState, client: NodeId): ClientSession {
   const row = rowOf(state, client);
   while (state.sessions.length <= row) state.sessions.push({ session: 0, sequence: 0, result: null });
   return state.sessions[row]!;
 }
 
-/** The Raft nodes have no rows. */
+/** Returns a client's index in `sessions`, which skips the ids of the Raft nodes. */
 function rowOf({ options: { firstNode = 0, clusterSize } }: RaftState, client: NodeId): number {
   return client < firstNode ? client : client - clusterSize + firstNode;
 }
@@ -62,7 +62,7 @@ export function timestampForEntry(state: RaftState, host: RaftHost): number {
   return state.options.sessionLimit === 0 ? 0 : host.clock.wall();
 }
 
-/** Advances the log time to that of an applied entry, and closes expired sessions. */
+/** Advances the replicated clock to an applied entry's timestamp, and closes expired sessions. */
 export function advanceLogTime(core: RaftCore, state: RaftState, entry: LogEntry, host: RaftHost): void {
   const { expiry } = state;
   expiry.logTimeMicros = core.rules.logTimeAfter(expiry.logTimeMicros, entry.stampMicros);
@@ -72,7 +72,7 @@ export function advanceLogTime(core: RaftCore, state: RaftState, entry: LogEntry
   }
 }
 
-/** Handles an applied entry of a client. Returns whether its operation may be executed. */
+/** Updates the sessions as a client's entry is applied. Returns whether its operation may be executed. */
 export function admitOperation(
   core: RaftCore,
   state: RaftState,
@@ -94,7 +94,7 @@ export function admitOperation(
   return false;
 }
 
-/** Refuses a request of a closed session without a log entry. */
+/** Rejects a request without logging it if its session is closed. Returns whether it was rejected. */
 export function refusesRequest(
   core: RaftCore,
   state: RaftState,
@@ -123,7 +123,7 @@ function openSession(state: RaftState, known: ClientSession, entry: LogEntry, ho
   closeSession(state, 0);
 }
 
-/** Keeps the session number, so that the session cannot be opened again. */
+/** Closes a session, but remembers its number so that it can't be reopened. */
 function closeSession(state: RaftState, at: number): void {
   const { client } = state.expiry.open[at]!;
   const row = state.sessions[rowOf(state, client)]!;

@@ -4,12 +4,12 @@ export interface StateMachine<Machine = any, Command = any> {
   create(): Machine;
   /** Executes a command. Returns its result, as immutable plain data. */
   apply(machine: Machine, command: Command): unknown;
-  /** Returns the result of a command that changes nothing. */
+  /** Executes a read-only command and returns its result. */
   read(machine: Machine, command: Command): unknown;
-  /** Returns a copy that later commands do not change. */
+  /** Returns a copy of the state that later commands won't affect. */
   snapshot(machine: Machine): unknown;
-  /** The fields of a snapshot that are long arrays. See the option `snapshotPieceItems`. */
+  /** The snapshot fields that hold long arrays, which can be written in pieces. See the `snapshotPieceItems` option. */
   readonly snapshotLists?: readonly string[];
-  /** Returns the state from a snapshot, as a copy. */
+  /** Rebuilds the state from a snapshot. The result must not share mutable data with the snapshot. */
   restore(snapshot: any): Machine;
 }

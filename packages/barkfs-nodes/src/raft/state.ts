@@ -1,6 +1,6 @@
 /**
- * The state of a Raft node, with the names of the Raft paper (figure 2). Fields marked "persistent" are also on disk
- * (`storage.ts`). Arrays about peers are indexed by node id.
+ * A Raft node's state, using the names from figure 2 of the Raft paper. Fields marked "persistent" are also stored on
+ * disk (`storage.ts`). Per-peer arrays are indexed by node id.
  */
 import type { Micros, NodeId, TimerId } from '@barksim/authoring';
 import type { Configuration } from './membership/configuration.ts';
@@ -10,15 +10,15 @@ import type { SplitSnapshot } from './snapshots/snapshot-pieces.ts';
 import type { AwaitedInstall } from './snapshots/snapshot.ts';
 import type { IncomingSnapshot, OutgoingSnapshot } from './snapshots/snapshot-transfer.ts';
 
-/** A pre-candidate asks for pre-votes in its old term (dissertation 9.6). */
+/** A node's role. A pre-candidate is collecting pre-votes and hasn't incremented its term yet (dissertation 9.6). */
 export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
 /**
- * How a leader sends to a follower.
+ * How the leader replicates to a follower.
  *
- * - `probe`: no entries, until it is known where the logs match.
- * - `replicate`: entries are pipelined.
- * - `snapshot`: the follower needs entries that are compacted.
+ * - `probe`: sends empty appends until it finds where the logs match.
+ * - `replicate`: pipelines entries.
+ * - `snapshot`: sends a snapshot, because the entries that the follower needs have been compacted.
  */
 export type ReplicationMode = 'probe' | 'replicate' | 'snapshot';
 
@@ -33,7 +33,7 @@ export interface PendingRead {
   readonly session: number;
   readonly sequence: number;
   readonly command: unknown;
-  /** Commit index at the arrival of the read, and the round that must be confirmed. */
+  /** The commit index when the read arrived, and the round that must be confirmed. */
   readonly index: number;
   readonly round: number;
 }
@@ -58,7 +58,7 @@ export interface RaftState<Machine = any, Leader = any> {
   votedFor: NodeId;
   /** The entries after `baseIndex`. Persistent. */
   log: LogEntry[];
-  /** Index and term of the entry before the log. 0 if nothing is compacted. */
+  /** Index and term of the entry just before `log`. Both are 0 if nothing has been compacted. */
   baseIndex: number;
   baseTerm: number;
   /** Last index that the latest snapshot covers, or 0. Persistent. */
@@ -66,15 +66,15 @@ export interface RaftState<Machine = any, Leader = any> {
 
   /** The latest configuration in the log, committed or not (dissertation 4.1). */
   configuration: Configuration;
-  /** Index of its entry. 0 for the first configuration. */
+  /** The log index of `configuration`, or 0 for the initial configuration. */
   configurationIndex: number;
   /** The other members, in ascending order. */
   peers: NodeId[];
-  /** Whether a commit may require more: the configuration is joint, or this node is not a voter. */
+  /** Whether a commit may trigger a follow-up step, because the configuration is joint or this node isn't a voter. */
   isChangeUnfinished: boolean;
   /**
-   * The configurations that may come into force again after a truncation, in ascending order. The first one is from the
-   * snapshot, or the first of the cluster.
+   * The active configuration and any that a truncation could restore, oldest first. The first is the snapshot's
+   * configuration or the cluster's initial one.
    */
   configurations: LoggedConfiguration[];
 
@@ -86,17 +86,17 @@ export interface RaftState<Machine = any, Leader = any> {
 
   electionTimer: TimerId;
   heartbeatTimer: TimerId;
-  /** Random timeout of this node. Drawn again for each term and election attempt (§5.2). */
+  /** This node's randomized election timeout, chosen again for each term and election attempt (§5.2). */
   electionTimeoutMicros: Micros;
 
   /** Monotonic time at which the node last heard from a leader, or booted. */
   leaderHeardAtMicros: Micros;
 
-  /** Candidate: who voted for it. Pre-candidate: who sent a pre-vote. */
+  /** Candidate or pre-candidate: which nodes have granted it a vote or pre-vote. */
   votes: boolean[];
   /**
-   * Number of the current attempt to get pre-votes. Starts at the boot time, so that pre-votes from before a restart do
-   * not count.
+   * The current pre-vote attempt number. It is initialized to the boot time, so that pre-votes from before a restart
+   * don't count.
    */
   preVoteRound: number;
   /** Candidate: whether the leader requested the election. */
@@ -110,14 +110,14 @@ export interface RaftState<Machine = any, Leader = any> {
   mode: ReplicationMode[];
   /** Leader: last index of each unacknowledged message, per node. Used only with `maxInflightMessages`. */
   inflight: number[][];
-  /** Leader: `matchIndex` at the last heartbeat, per node. If it has not changed, entries may be lost. */
+  /** Leader: each node's `matchIndex` at the last heartbeat. If it hasn't moved, messages may have been lost. */
   matchAtHeartbeat: number[];
   /** Leader: nodes heard from since the last CheckQuorum check, and the time of the next check. */
   contacts: boolean[];
   quorumCheckAtMicros: Micros;
   /**
-   * Leader: membership epoch per node. 0 for members since before this term, otherwise the index of the configuration
-   * that added the node, or `NOT_A_MEMBER`. A node that is removed and added again gets a new epoch.
+   * Leader: each node's membership epoch, which changes if the node is removed and added again. It is the index of the
+   * configuration that added the node, 0 if the node joined before this term, or `NOT_A_MEMBER`.
    */
   memberSession: number[];
   /** Leader: target of a leadership transfer, or `NOBODY`, and its deadline. */
@@ -126,23 +126,21 @@ export interface RaftState<Machine = any, Leader = any> {
   /** Leader: latest read round, and the latest one that each node has confirmed. */
   readRound: number;
   answeredRounds: number[];
-  /**
-   * Leader: the round that will renew the lease, or 0, and its start time. Then the end of the lease, and whether a
-   * transfer has revoked it.
-   */
+  /** Leader: the round that will renew the lease (0 if none), and when that round started. */
   leaseRound: number;
   leaseRoundAtMicros: Micros;
+  /** Leader: when the lease expires, and whether a leadership transfer has revoked it. */
   leaseUntilMicros: Micros;
   isLeaseRevoked: boolean;
-  /** Leader: reads that wait for a round. At most one per client. */
+  /** Leader: reads that are waiting for a round, at most one per client. */
   pendingReads: PendingRead[];
-  /** Follower: reads that wait for a read index, or for entries. At most one per client. */
+  /** Follower: reads that are waiting for a read index or for entries to be applied, at most one per client. */
   awaitedReads: AwaitedRead[];
-  /** Leader: the snapshot that is sent in chunks, or null, per node. */
+  /** Leader: the chunked snapshot being sent to each node, or null. */
   outgoing: (OutgoingSnapshot | null)[];
   /** Leader: time at which a whole snapshot was last sent, per node. */
   snapshotSentAtMicros: Micros[];
-  /** Follower: the snapshot that is received in chunks, or null. */
+  /** Follower: the chunked snapshot being received, or null. */
   incoming: IncomingSnapshot | null;
   /** Last index covered by a durable snapshot. Used only with `awaitsDurableSnapshots`. */
   durableSnapshotIndex: number;
@@ -150,27 +148,24 @@ export interface RaftState<Machine = any, Leader = any> {
   awaitedInstall: AwaitedInstall | null;
   /** The node's own snapshot, while its pieces are being written. */
   unfinishedSnapshot?: SplitSnapshot | undefined;
-  /** Whether the node has lost its disk. It then ignores all messages. */
+  /** Whether the node has lost its disk, in which case it ignores all messages. */
   isRetired: boolean;
   /**
-   * Index and term of the last entry that the node may have acknowledged and lost. 0 if it is not in repair.
+   * Index and term of the last entry that the node may have acknowledged and then lost. Both are 0 outside repair mode.
    * Persistent.
    */
   repairIndex: number;
   repairTerm: number;
-  /**
-   * First index to remove from the log on disk, once the writes of the boot are durable. 0 if there is nothing to
-   * remove.
-   */
+  /** Where to truncate the on-disk log once the writes made at boot are durable, or 0 if no truncation is pending. */
   cutsLogFrom: number;
   /** Leader: whether a `log-durable` notification is pending. */
   awaitsDurability: boolean;
 
-  /** Per client. Part of every snapshot. */
+  /** Each client's last operation. Included in every snapshot. */
   sessions: ClientSession[];
   /** Open sessions, if there is a session limit. Part of every snapshot. */
   expiry: SessionExpiry;
   machine: Machine;
-  /** Leader: state of its own program (`service.ts`). Null until it has committed an entry of its term. */
+  /** Leader: the leader program's state (`service.ts`). Null until an entry from the current term is committed. */
   leading: Leader | null;
 }

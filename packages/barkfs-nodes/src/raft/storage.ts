@@ -1,6 +1,4 @@
-/**
- * Persistent state of a Raft node: a cell with term and vote, a log of entries, and a cell with the latest snapshot.
- */
+/** A Raft node's persistent state: the log, a cell for the term and vote, and a cell for the latest snapshot. */
 import type { Host, Log } from '@barksim/authoring/protocols';
 import type { RaftCore } from './core.ts';
 import { lastLogIndex } from './log.ts';
@@ -16,7 +14,7 @@ export const HARD_STATE_CELL = 'raft/hard-state';
 export const SNAPSHOT_CELL = 'raft/snapshot';
 export const ENTRIES_LOG = 'raft/log';
 
-/** One value, so that a crash cannot separate term and vote. */
+/** The term and vote are stored together, so that they are updated atomically. */
 export interface HardState {
   readonly currentTerm: number;
   readonly votedFor: number;
@@ -29,7 +27,7 @@ export function readHardState(core: RaftCore, host: RaftHost): HardState {
 }
 
 export function writeHardState({ currentTerm, votedFor }: RaftState, host: RaftHost): void {
-  // Like `writeSealed`, whose copy of any object is slow.
+  // Equivalent to `writeSealed`, but avoids its slow generic copy.
   const seal = sealOf(HARD_STATE_CELL, { currentTerm, votedFor });
   host.disk.cell(HARD_STATE_CELL).write({ currentTerm, votedFor, seal });
 }
@@ -53,7 +51,7 @@ export function truncateLog(state: RaftState, index: number): void {
   state.log.length = index - state.baseIndex - 1;
 }
 
-/** Removes the entries up to `index`. The disk keeps the entry at `index`, from which a boot reads `baseTerm`. */
+/** Removes the entries up to `index`. The last one stays on disk, so that `baseTerm` can be recovered at boot. */
 export function compactLog(state: RaftState, index: number, host: RaftHost): void {
   const dropped = index - state.baseIndex;
   state.baseTerm = state.log[dropped - 1]!.term;
@@ -62,7 +60,7 @@ export function compactLog(state: RaftState, index: number, host: RaftHost): voi
   host.disk.log<LogEntry>(ENTRIES_LOG).compactTo(index);
 }
 
-/** Removes the whole log. It continues after the snapshot. */
+/** Discards the whole log. The next entry will follow the snapshot. */
 export function replaceLogBySnapshot(state: RaftState, snapshot: Snapshot, host: RaftHost): void {
   const log = host.disk.log<LogEntry>(ENTRIES_LOG);
   if (log.lastIndex >= log.firstIndex) log.truncateFrom(log.firstIndex);
@@ -95,8 +93,8 @@ export function readLog(state: RaftState, snapshot: Snapshot | undefined, lastRe
 }
 
 /**
- * Whether the snapshot replaces the whole log (figure 13, rule 7). This is so if the node crashed after it stored a
- * snapshot from the leader, and before it removed the old log.
+ * Whether the snapshot replaces the whole log (figure 13, rule 7). This happens if the node crashed after storing a
+ * snapshot from the leader but before removing the old log.
  */
 function isSuperseded(log: Log<LogEntry>, lastReadable: number, { lastIndex, lastTerm }: Snapshot): boolean {
   if (log.firstIndex > lastIndex) return false;
@@ -104,10 +102,10 @@ function isSuperseded(log: Log<LogEntry>, lastReadable: number, { lastIndex, las
 }
 
 /**
- * Removes records that a boot did not use.
+ * Removes the records that the node discarded at boot.
  *
- * On disks that reorder writes, a truncation may become durable before earlier writes. The boot's own writes (the
- * snapshot, the repair cell) must therefore be durable first. Until then, the node accepts no entries.
+ * On disks that reorder writes, a truncation can become durable before earlier writes do, so the snapshot and repair
+ * cell written at boot must be durable first. Until then, the node doesn't accept entries.
  */
 export function cutLog(state: RaftState, host: RaftHost): void {
   const log = host.disk.log<LogEntry>(ENTRIES_LOG);

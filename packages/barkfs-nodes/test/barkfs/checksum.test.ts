@@ -14,7 +14,7 @@ describe('checksums (§5.2)', () => {
     expect(extendChecksum(0, '123456789')).toBe(0xcbf43926);
   });
 
-  it('can be extended by appended bytes without reading the old ones', () => {
+  it('can be updated for appended bytes without reading the existing ones', () => {
     fc.assert(
       fc.property(bytes(40), bytes(40), (head, tail) => {
         const checksums = blockChecksums(head, BLOCK);
@@ -43,7 +43,7 @@ describe('checksums (§5.2)', () => {
     expect(blocksAreIntact('', blockChecksums('abc', BLOCK), BLOCK)).toBe(false);
   });
 
-  it('still detect old corruption of the last block after an append', () => {
+  it('still detect earlier corruption in the last block after an append', () => {
     const [checksum] = extendedChecksums(blockChecksums('abc', BLOCK)[0]!, 3, 'def', BLOCK);
     expect(blocksAreIntact('xbcdef', [checksum!], BLOCK)).toBe(false);
   });

@@ -14,7 +14,7 @@ import { addServer, makeMaster } from './leading-master.ts';
 
 const SERVERS = [1, 2, 3, 4, 5];
 const CHUNKS = [1, 2, 3];
-/** No file has this chunk. */
+/** A chunk that doesn't belong to any file. */
 const ORPHAN = 9;
 const BARKFS = makeBarkfsOptions({ masters: [0], chunkServers: SERVERS });
 const GOAL = BARKFS.replicationGoal;
@@ -56,7 +56,7 @@ const changes = fc.array(
 );
 
 describe('the chunk directory', () => {
-  it('has the same indexes as a scan of all replicas, after any changes', () => {
+  it('keeps its indexes consistent with a full scan after any sequence of changes', () => {
     fc.assert(
       fc.property(changes, (list) => {
         const master = makeMaster(BARKFS, CHUNKS);

@@ -8,7 +8,10 @@ import { clockMarginMicros, makeBarkfsOptions } from '../../src/barkfs/options.t
 import { OutboxHost, settle, type SentMessage } from './outbox-host.ts';
 
 const MASTER = 0;
-const [SELF, PEER, OTHER_PEER, CLIENT] = [1, 2, 3, 9];
+const SELF = 1;
+const PEER = 2;
+const OTHER_PEER = 3;
+const CLIENT = 9;
 const OPTIONS = makeBarkfsOptions(
   { masters: [MASTER], chunkServers: [SELF, PEER, OTHER_PEER] },
   { chunkBytes: 64, appendMaxBytes: 16, checksumBlockBytes: 8 },
@@ -28,7 +31,7 @@ describe('a chunk server', () => {
     deliver({ type: 'registered', acceptedAt: 0, term: 1, session }, MASTER);
   }
 
-  /** Returns what the server sends until all its reads and syncs have ended. */
+  /** Delivers a message, completes all disk I/O, and returns what the server sent. */
   function deliver(message: BarkfsMessage, from: number): SentMessage[] {
     program.onMessage(state, message, from, host);
     settle(program, state, host);
@@ -119,7 +122,7 @@ describe('a chunk server', () => {
       expect(deliver({ ...refusal, applied: true }, OTHER_PEER)).toEqual([]);
     });
 
-    it('reports a full disk of a secondary', () => {
+    it("reports when a secondary's disk is full", () => {
       becomePrimary(1, [PEER]);
       append(1, 'abc');
       const refusal: BarkfsMessage = {
@@ -172,7 +175,7 @@ describe('a chunk server', () => {
       expect(stored()?.data).toBe('abc');
     });
 
-    it('ignores a lease that has expired before it arrives', () => {
+    it('ignores a lease that expired in transit', () => {
       adopt(1, true);
       host.monotonicMicros += OPTIONS.leaseMicros;
       expect(
@@ -210,7 +213,7 @@ describe('a chunk server', () => {
   describe('as secondary (§3.1)', () => {
     beforeEach(() => void adopt(1, true));
 
-    it('applies a mutation at the offset of the primary, and fills gaps with zeros', () => {
+    it("applies a mutation at the primary's offset and fills gaps with zeros", () => {
       const [ack] = receiveMutation({ serial: 2, kind: 'append', offset: 5, data: 'abc' });
       expect(ack).toMatchObject({ to: PEER, whenDurable: true, message: { serial: 2, applied: true } });
       expect(stored()?.data).toBe(`${zeroBytes(5)}abc`);
@@ -218,14 +221,14 @@ describe('a chunk server', () => {
       expect(stored()?.data).toBe(`${zeroBytes(3)}xyzbc`);
     });
 
-    it('rejects mutations of another version', () => {
+    it('rejects mutations for a different version', () => {
       adopt(2);
       expect(receiveMutation({ version: 1, data: 'abc' })).toMatchObject([{ message: { applied: false } }]);
       expect(receiveMutation({ version: 3, data: 'abc' })).toMatchObject([{ message: { applied: false } }]);
       expect(stored()?.data).toBe('');
     });
 
-    it('rejects old serial numbers, also after a restart', () => {
+    it('rejects old serial numbers, even after a restart', () => {
       receiveMutation({ serial: 3, data: 'new' });
       expect(receiveMutation({ serial: 2, data: 'old' })).toMatchObject([{ message: { applied: false } }]);
       boot();
@@ -251,7 +254,7 @@ describe('a chunk server', () => {
       length,
     });
 
-    it('sends the other blocks, and tells the master which one is corrupt', () => {
+    it('serves the intact blocks and reports the corrupt one to the master', () => {
       expect(deliver(read(2, 22), CLIENT)).toMatchObject([{ message: { data: 'cdefgh', chunkLength: 24 } }]);
       expect(deliver(read(8, 16), CLIENT)).toMatchObject([{ message: { type: 'read-refused', reason: 'corrupt' } }]);
       expect(deliver(read(16, 8), CLIENT)).toMatchObject([{ message: { type: 'read-reply', data: 'qrstuvwx' } }]);
@@ -259,7 +262,7 @@ describe('a chunk server', () => {
       expect(host.takeSent()).toMatchObject([{ message: { changed: [{ handle: 7, corruptBlocks: [1] }] } }]);
     });
 
-    it('ignores an order to delete the replica that is older than the corruption', () => {
+    it('ignores a delete command that predates the corruption', () => {
       host.monotonicMicros += 10;
       deliver(read(8, 8), CLIENT);
       const order = { type: 'delete-replica', term: 1, session, handle: 7, version: 1 } as const;
@@ -281,7 +284,7 @@ describe('a chunk server', () => {
       expect(deliver(read(0, 24), CLIENT)).toMatchObject([{ message: { data: `abcd${'X'.repeat(16)}uvwx` } }]);
     });
 
-    it('sends another server only the blocks before it', () => {
+    it('sends another server only the blocks before the corrupt one', () => {
       const pull = (offset: number): SentMessage[] =>
         deliver({ type: 'pull-chunk', handle: 7, version: 1, offset }, PEER);
       expect([...pull(0), ...pull(8)]).toMatchObject([{ message: { data: 'abcdefgh' } }, { message: { data: '' } }]);
@@ -297,7 +300,7 @@ describe('a chunk server', () => {
       }
     });
 
-    it('registers again if a new leader accepts a registration that lacks a reported change', () => {
+    it('registers again if a new leader accepts an outdated registration', () => {
       adopt(1, true);
       host.monotonicMicros += 1_000;
       deliver({ type: 'heartbeat-reply', term: 1, session, sentAt: host.monotonicMicros, extended: [] }, MASTER);
@@ -308,12 +311,12 @@ describe('a chunk server', () => {
       expect(host.takeSent()).toMatchObject([{ message: { type: 'register', replicas: [{ handle: 7, version: 1 }] } }]);
     });
 
-    it('ignores orders of a leader that was replaced', () => {
+    it('ignores commands from a deposed leader', () => {
       deliver({ type: 'registered', acceptedAt: 0, term: 2, session }, MASTER);
       expect(adopt(1, true)).toEqual([]);
     });
 
-    it('ignores messages of an earlier session', () => {
+    it('ignores messages from an earlier session', () => {
       const earlier = session;
       host.monotonicMicros += 1_000;
       boot();
@@ -352,7 +355,7 @@ describe('a chunk server', () => {
       expect(stored()).toBeUndefined();
     });
 
-    it('ignores a late order to delete a replica that is good by now', () => {
+    it('ignores a delayed command to delete a replica that is now good', () => {
       adopt(2, true);
       deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 1 }, MASTER);
       deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 2, corruptAt: 0 }, MASTER);
@@ -361,14 +364,14 @@ describe('a chunk server', () => {
       expect(stored()).toBeUndefined();
     });
 
-    it('ignores a late order to create a replica that was deleted', () => {
+    it('ignores a delayed command to create a replica that has since been deleted', () => {
       adopt(1, true);
       deliver({ type: 'delete-replica', term: 1, session, handle: 7, version: 1 }, MASTER);
       expect(adopt(1, true)).toEqual([]);
       expect(stored()).toBeUndefined();
     });
 
-    it('accepts a copy only if the master has ordered it', () => {
+    it('accepts a copy only if the master requested it', () => {
       const copy: BarkfsMessage = { type: 'chunk-copy', handle: 7, version: 4, offset: 0, data: 'copied', length: 6 };
       adopt(3, true);
       expect(deliver(copy, PEER)).toEqual([]);
@@ -391,7 +394,7 @@ describe('a chunk server', () => {
     });
   });
 
-  it('assembles a copy from sources that lack different blocks, and differ in length', () => {
+  it('assembles a copy from sources with different lengths and different missing blocks', () => {
     const piece = (offset: number, data: string, length: number, from: number): SentMessage[] =>
       deliver({ type: 'chunk-copy', handle: 7, version: 4, offset, data, length }, from);
     deliver({ type: 'clone-chunk', term: 1, session, handle: 7, version: 4, sources: [PEER, OTHER_PEER] }, MASTER);
@@ -402,7 +405,7 @@ describe('a chunk server', () => {
     expect(stored()).toMatchObject({ version: 4, data: 'abcdefghijklmnopqrst' });
   });
 
-  it('does not take a copy for complete because an earlier one has become durable', () => {
+  it('does not treat a copy as complete when an earlier copy becomes durable', () => {
     const order = { type: 'clone-chunk', term: 1, session, handle: 7, version: 4 } as const;
     deliver({ ...order, sources: [PEER] }, MASTER);
     program.onMessage(
@@ -415,7 +418,7 @@ describe('a chunk server', () => {
     expect(stored()).toBeUndefined();
   });
 
-  it('forwards each pushed piece at once, and joins the pieces for the mutation', () => {
+  it('forwards each pushed piece immediately and reassembles the pieces for the mutation', () => {
     adopt(1, true);
     const pushed = { client: CLIENT, request: 5 };
     const push = (offset: number, data: string): SentMessage[] =>
@@ -429,7 +432,7 @@ describe('a chunk server', () => {
   it.each([
     [true, { type: 'read-reply', data: 'woof' }],
     [false, { type: 'read-refused', reason: 'unsettled' }],
-  ])('lets a strict read wait for the secondary, whose ack says %s', (applied, message) => {
+  ])('holds a strict read until the secondary replies (applied: %s)', (applied, message) => {
     becomePrimary(1, [PEER]);
     append(1, 'woof');
     const chunk = { handle: 7, version: 1 };

@@ -1,4 +1,4 @@
-/** The client library. `packages/scenarios/test/barkfs/file-client.test.ts` runs it against a cluster. */
+/** Unit tests for the client library. `packages/scenarios/test/barkfs/file-client.test.ts` runs it in a cluster. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { makeFileClient } from '../../src/barkfs/client/file-client.ts';
 import type { FileClientState } from '../../src/barkfs/client/file-client-state.ts';
@@ -19,7 +19,7 @@ describe('a file client', () => {
     state = files.createState(OPTIONS, host);
   });
 
-  /** Starts an operation, and returns its id and the number of its request. */
+  /** Starts an operation and returns its id and request number. */
   function start(operation: Parameters<typeof files.start>[1]): { id: number; request: number } {
     const id = files.start(state, operation, host);
     return { id, request: lastRequest() };
@@ -32,8 +32,9 @@ describe('a file client', () => {
 
   const receive = (message: BarkfsMessage) => files.onMessage(state, message, MASTER, host);
 
-  it('has several operations in progress, and reports each when its reply arrives', () => {
-    const [first, second] = [start({ f: 'list', path: '/a' }), start({ f: 'list', path: '/b' })];
+  it('runs operations concurrently and reports each one when its reply arrives', () => {
+    const first = start({ f: 'list', path: '/a' });
+    const second = start({ f: 'list', path: '/b' });
     const reply = (request: number, name: string) =>
       receive({ type: 'namespace-result', request, result: { names: [name] } });
     expect(reply(second.request, 'b')).toEqual([{ id: second.id, outcome: 'ok', result: { names: ['b'] } }]);
@@ -41,7 +42,7 @@ describe('a file client', () => {
     expect(reply(first.request, 'again')).toEqual([]);
   });
 
-  it('reports an operation that needs no reply only after `start` has returned', () => {
+  it('reports an outcome only after `start` returns, even if no request is needed', () => {
     const id = files.start(state, { f: 'append', path: '/a', record: 'r'.repeat(OPTIONS.appendMaxBytes + 1) }, host);
     const [pending] = host.timers.values();
     expect(files.onTimer(state, pending!.timer, host)).toEqual([{ id, outcome: 'failed', errno: 'EINVAL' }]);
@@ -53,7 +54,7 @@ describe('a file client', () => {
     expect(host.takeSent()).toMatchObject([{ message: { type: 'change-namespace', session: 5 } }]);
   });
 
-  it('does not know whether a cancelled change takes effect, once it has sent the change', () => {
+  it('reports an unknown outcome for a change that is canceled after being sent', () => {
     const unsent = start({ f: 'create', path: '/a' });
     expect(files.cancel(state, unsent.id, host)).toMatchObject({ outcome: 'failed' });
     const sent = start({ f: 'create', path: '/a' });
@@ -63,7 +64,7 @@ describe('a file client', () => {
     expect(host.timers.size).toBe(0);
   });
 
-  it('does not know whether a change took effect if the masters have closed its session', () => {
+  it('reports an unknown outcome for a change if the masters have closed its session', () => {
     const { id, request } = start({ f: 'create', path: '/a' });
     receive({ type: 'session-opened', request, session: 5 });
     const change = lastRequest();

@@ -1,9 +1,9 @@
-/** A leading master without Raft, for tests of its parts. */
+/** A master that acts as the leader without running Raft, for unit tests. */
 import { newLeadingState, type MasterNode } from '../../src/barkfs/master/master-state.ts';
 import { emptyMetadata, type ChunkMetadata } from '../../src/barkfs/metadata/master-metadata.ts';
 import type { BarkfsOptions } from '../../src/barkfs/options.ts';
 
-/** Returns a fenced chunk. Its file has the same number. */
+/** Returns a fenced chunk whose file id equals its handle. */
 export function chunkAt(handle: number, version: number): ChunkMetadata {
   return {
     handle,

@@ -18,7 +18,7 @@ describe('a master', () => {
   let host: OutboxHost;
   let state: MasterState;
 
-  /** Handles a message. Its writes are not durable before `settle`. */
+  /** Delivers a message. The resulting writes aren't durable until `settle` is called. */
   function deliver(message: BarkfsMessage, from: number): SentMessage[] {
     program.onMessage(state, message, from, host);
     return host.takeSent();
@@ -93,7 +93,7 @@ describe('a master', () => {
     );
   }
 
-  /** Creates chunk 1, up to the `adopt-version` messages. */
+  /** Starts creating chunk 1, and stops once the `adopt-version` messages are sent. */
   function createChunk(): SentMessage[] {
     createFile();
     settle();
@@ -116,7 +116,7 @@ describe('a master', () => {
     expect(settle()).toMatchObject([{ to: CLIENT, message: { request: 2, result: { done: true } } }]);
   });
 
-  it('refers clients and chunk servers to the leader if it does not lead', () => {
+  it('redirects clients and chunk servers if it is not the leader', () => {
     boot();
     const stat: BarkfsMessage = { type: 'query-namespace', request: 2, query: 'stat', path: '/a' };
     expect(deliver(stat, CLIENT)).toMatchObject([{ to: CLIENT, message: { type: 'other-master', request: 2 } }]);
@@ -149,7 +149,7 @@ describe('a master', () => {
     ]);
   });
 
-  it('continues without a server that does not reply, with a higher version', () => {
+  it('retries at a higher version without a server that does not reply', () => {
     createChunk();
     adopted(1, 1);
     adopted(2, 1);
@@ -220,7 +220,7 @@ describe('a master', () => {
     expect(receivers(createChunk())).toEqual([1, 3]);
   });
 
-  it('does not take a delayed registration for proof that a chunk is lost', () => {
+  it('does not treat a delayed registration as proof that a chunk is lost', () => {
     const session = sessionOf(1);
     createChunk();
     for (const server of SERVERS) adopted(server, 1);
@@ -236,7 +236,7 @@ describe('a master', () => {
     ]);
   });
 
-  it('grants no lease after a restart until all earlier ones have expired', () => {
+  it('does not grant leases after a restart until all earlier ones have expired', () => {
     createChunk();
     for (const server of SERVERS) adopted(server, 1);
     settle();
@@ -253,7 +253,7 @@ describe('a master', () => {
     expect(settle()).toMatchObject(SERVERS.map((to) => ({ to, message: { type: 'adopt-version', version: 2 } })));
   });
 
-  it('takes over the lease of an earlier leader when the primary registers', () => {
+  it("takes over an earlier leader's lease when the primary registers", () => {
     createChunk();
     for (const server of SERVERS) adopted(server, 1);
     settle();
@@ -283,7 +283,7 @@ describe('a master', () => {
     expect(found).toMatchObject([{ message: { replicas: [1, 2], version: 1 } }]);
   });
 
-  it('restarts an append if the path names another file by now', () => {
+  it('restarts an append if the path now refers to a different file', () => {
     createChunk();
     for (const server of SERVERS) adopted(server, 1);
     // The first server becomes primary.

@@ -125,7 +125,7 @@ describe('namespace (§4.1)', () => {
     expect(expireFile(metadata, 3, Infinity, removed)).toBe(false);
   });
 
-  it('replaces a file or an empty directory by a rename', () => {
+  it('lets a rename replace a file or an empty directory', () => {
     const file = resolveFile(metadata, '/g');
     expect(change({ f: 'rename', path: '/g', to: '/d/f' })).toEqual(DONE);
     expect(resolveFile(metadata, '/d/f')).toBe(file);

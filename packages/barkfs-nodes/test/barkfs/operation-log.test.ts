@@ -55,7 +55,7 @@ function replay(log: readonly MasterOperation[], metadata: MasterMetadata = empt
 }
 
 describe('operation log (§2.6.3)', () => {
-  it('gives the same metadata from the beginning and from any checkpoint', () => {
+  it('produces the same metadata whether replayed from the start or from a checkpoint', () => {
     fc.assert(
       fc.property(operations, fc.nat(60), (log, cut) => {
         const living = replay(log.slice(0, cut));
@@ -70,7 +70,7 @@ describe('operation log (§2.6.3)', () => {
     );
   });
 
-  it('does not change its operations', () => {
+  it('does not mutate the operations that it applies', () => {
     fc.assert(
       fc.property(operations, (log) => {
         const before = structuredClone(log);
@@ -113,7 +113,7 @@ describe('operations', () => {
     terms: { keepUntilWall: 0, chunkBytes: 8, replicationGoal: 3 },
   };
 
-  it('take effect once if the client retries', () => {
+  it('take effect only once, even if the client retries', () => {
     const metadata = replay([open]);
     const first = applyMasterOperation(metadata, create);
     const after = structuredClone(metadata);

@@ -1,4 +1,4 @@
-/** A host for tests of single handlers. It records at once what waits for the disk. */
+/** A host for testing individual handlers. It records messages immediately, even those that must wait for a sync. */
 import type { NodeId, NodeProgram } from '@barksim/sim-core';
 import { ScriptedHost } from '@barksim/sim-core/testing';
 import type { BarkfsMessage } from '../../src/barkfs/messages.ts';
@@ -22,13 +22,13 @@ export class OutboxHost extends ScriptedHost<BarkfsMessage, any> {
     this.#sent.push({ to, message, whenDurable: true });
   }
 
-  /** Returns the messages since the last call. */
+  /** Returns the messages sent since the last call. */
   takeSent(): SentMessage[] {
     return this.#sent.splice(0);
   }
 }
 
-/** Ends all syncs and reads of the disk, and calls `onTimer` for them, until there are none. */
+/** Completes pending disk syncs and reads and fires their timers, until none are left. */
 export function settle<State>(
   program: NodeProgram<State, BarkfsMessage, any, any>,
   state: State,

@@ -1,6 +1,6 @@
 /**
- * Crashes a chunk server before each write to its disk. A random half of the unsynced writes survives, and one of them is
- * torn. After each restart, the server must have everything that it had acknowledged, with correct checksums.
+ * Crashes a chunk server before each of its disk writes in turn. A random half of the unsynced writes survive, and one
+ * of them is torn. After each restart, the server must have everything that it acknowledged, with correct checksums.
  */
 import { payloadText } from '@barksim/sim-core';
 import { ScriptedHost } from '@barksim/sim-core/testing';
@@ -11,7 +11,10 @@ import type { BarkfsMessage, MutationKind } from '../../src/barkfs/messages.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
 import { settle } from './outbox-host.ts';
 
-const [MASTER, SELF, PEER, CLIENT] = [0, 1, 2, 9];
+const MASTER = 0;
+const SELF = 1;
+const PEER = 2;
+const CLIENT = 9;
 const OPTIONS = makeBarkfsOptions(
   { masters: [MASTER], chunkServers: [SELF, PEER] },
   { chunkBytes: 64, checksumBlockBytes: 8, copyBytes: 16, checkpointRecords: 3 },
@@ -51,7 +54,7 @@ class Server {
     this.deliver({ type: 'registered', acceptedAt: 0, term: 1, session: this.host.monotonicMicros }, MASTER);
   }
 
-  /** Does not wait for the disk. */
+  /** Delivers a message without waiting for the disk. */
   deliver(message: BarkfsMessage, from: number): void {
     program.onMessage(this.state, message, from, this.host);
   }
@@ -72,7 +75,7 @@ class Server {
     this.deliver({ type: 'mutation', mutation: { handle, version, serial, kind, offset, data } }, PEER);
   }
 
-  /** Returns the data of a replica, or why it cannot be read. */
+  /** Returns a replica's data, or the reason why it can't be read. */
   read(handle: number): string {
     this.host.sent = [];
     this.deliver(
@@ -115,7 +118,7 @@ const STEPS: readonly (readonly [(server: Server) => void, string])[] = [
   [(server) => server.mutate(7, 3, 2, 'append', COPY.length, '.'), `C${COPY.slice(1)}.`],
 ];
 
-/** Returns the step in which the server crashes, and the last one that was durable before. */
+/** Returns the step in which the server crashed, and the last step that was durable at that point. */
 function runSteps(server: Server, stepsPerSync: number): { readonly crashedIn: number; readonly durable: number } {
   let durable = -1;
   for (const [index, [step]] of STEPS.entries()) {
@@ -135,8 +138,8 @@ function runSteps(server: Server, stepsPerSync: number): { readonly crashedIn: n
   return { crashedIn: STEPS.length - 1, durable };
 }
 
-describe('a chunk server that crashes before any write', () => {
-  it.each([1, 2, 3])('recovers the data of all syncs, with a sync after every step number %i', (stepsPerSync) => {
+describe('a chunk server that crashes at an arbitrary write', () => {
+  it.each([1, 2, 3])('recovers all synced data (steps per sync: %i)', (stepsPerSync) => {
     const outcomes = new Set<string>();
     let crashes = 0;
     for (let writes = 0; ; writes += 1) {

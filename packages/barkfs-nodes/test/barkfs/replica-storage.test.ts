@@ -9,7 +9,10 @@ import type { BarkfsMessage } from '../../src/barkfs/messages.ts';
 import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
 import { OutboxHost, settle, type SentMessage } from './outbox-host.ts';
 
-const [MASTER, SELF, PEER, CLIENT] = [0, 1, 2, 9];
+const MASTER = 0;
+const SELF = 1;
+const PEER = 2;
+const CLIENT = 9;
 const OPTIONS = makeBarkfsOptions(
   { masters: [MASTER], chunkServers: [SELF, PEER] },
   {
@@ -42,7 +45,7 @@ function deliver(message: BarkfsMessage, from: number): SentMessage[] {
   return host.takeSent();
 }
 
-/** Lets time pass until the next tick. */
+/** Advances the clock and fires a tick. */
 function tick(micros = 0): SentMessage[] {
   host.monotonicMicros += micros;
   program.onTimer(state, { type: 'tick' }, host);
@@ -79,7 +82,7 @@ beforeEach(() => {
 });
 
 describe('replicas on disk', () => {
-  it('write only what is new', () => {
+  it('are updated without rewriting existing data', () => {
     deliver(create(), MASTER);
     deliver(mutation(0, 'a'.repeat(50)), PEER);
     const write = vi.spyOn(host.disk.file(state.replicas.get(7)!.file), 'write');
@@ -100,7 +103,7 @@ describe('replicas on disk', () => {
   it('are complete after a failed sync and a power loss', () => {
     deliver(create(), MASTER);
     deliver(mutation(0, 'abc'), PEER);
-    // The log has the mutation. The file is changed, but the sync of the change fails.
+    // The mutation is logged and applied to the file, but the file's sync fails.
     program.onMessage(state, mutation(3, 'def'), PEER, host);
     for (const timer of host.endSync()) program.onTimer(state, timer, host);
     host.failSync();
@@ -110,7 +113,7 @@ describe('replicas on disk', () => {
     expect(read()).toBe('abcdef');
   });
 
-  it('are lost if a record of the log is corrupt, and the master is told', () => {
+  it('are dropped and reported as missing if a log record is corrupt', () => {
     deliver(create(), MASTER);
     deliver(mutation(0, 'abc'), PEER);
     host.disk.damageRecord(REPLICA_LOG, 1, 'ECORRUPT');
@@ -118,7 +121,7 @@ describe('replicas on disk', () => {
     expect(host.disk.fileNames()).toEqual([]);
   });
 
-  it('leave the log of an idle server after some time', () => {
+  it("are eventually compacted out of an idle server's log", () => {
     deliver(create(), MASTER);
     deliver(mutation(0, 'x'), PEER);
     const log = host.disk.log(REPLICA_LOG);
@@ -140,7 +143,7 @@ describe('replicas on disk', () => {
     expect([host.disk.fileNames(), host.disk.cellNames()]).toEqual([[], ['format']]);
   });
 
-  it('stay if the cell that marks the disk as used is corrupt', () => {
+  it('survive corruption of the cell that marks the disk as used', () => {
     deliver(create(), MASTER);
     vi.spyOn(host.disk.cell('format'), 'read').mockImplementation(() => {
       throw new DiskError('ECORRUPT', 'read', 'a cell');
@@ -148,7 +151,7 @@ describe('replicas on disk', () => {
     expect(boot()).toMatchObject([{ message: { type: 'register', replicas: [{ handle: 7 }] } }]);
   });
 
-  it('need a log of limited length', () => {
+  it("keep the log's length bounded", () => {
     deliver(create(), MASTER);
     for (let i = 0; i < 100; i += 1) {
       deliver(mutation(i % 50, 'x'), PEER);
@@ -162,7 +165,7 @@ describe('replicas on disk', () => {
   });
 });
 
-describe('a full disk', () => {
+describe('a server with a full disk', () => {
   beforeEach(() => {
     deliver(create(), MASTER);
     deliver(mutation(0, 'abc'), PEER);
@@ -206,7 +209,7 @@ describe('a copy', () => {
     length: 20,
   });
 
-  it('asks for one piece at a time, and counts once it is complete and durable', () => {
+  it('requests one piece at a time and becomes a replica once it is complete and durable', () => {
     expect(deliver(order(), MASTER)).toMatchObject([{ to: PEER, message: { type: 'pull-chunk', offset: 0 } }]);
     expect(deliver(piece(0, 'a'.repeat(16)), PEER)).toMatchObject([{ message: { type: 'pull-chunk', offset: 16 } }]);
     expect(state.replicas.has(7)).toBe(false);
@@ -214,7 +217,7 @@ describe('a copy', () => {
     expect(read()).toBe(`${'a'.repeat(16)}bbbb`);
   });
 
-  it('asks again for a lost piece, and continues if the master repeats the order', () => {
+  it('requests a lost piece again, and continues if the master repeats the command', () => {
     deliver(order(), MASTER);
     deliver(piece(0, 'a'.repeat(16)), PEER);
     expect(tick(OPTIONS.mutationTimeoutMicros + 1)).toContainEqual(
@@ -224,7 +227,7 @@ describe('a copy', () => {
     expect(deliver(piece(16, 'bbbb'), PEER)).toMatchObject([{ message: { type: 'chunk-cloned' } }]);
   });
 
-  it('is given up if the source does not reply, or the disk is full', () => {
+  it('is abandoned if the source does not reply or the disk is full', () => {
     deliver(order(), MASTER);
     deliver(piece(0, 'a'.repeat(16)), PEER);
     tick(OPTIONS.cloneTimeoutMicros + 1);
@@ -268,7 +271,7 @@ describe('background verification', () => {
     expect(firstHandles).toEqual([7, 8]);
   });
 
-  it('gives up a block that is unreadable twice in a row', () => {
+  it('marks a block as corrupt if it is unreadable twice in a row', () => {
     host.disk.damageFile(state.replicas.get(7)!.file);
     tick(OPTIONS.scrubMicros);
     expect(state.replicas.get(7)!.corruptBlocks).toEqual([]);

@@ -7,8 +7,11 @@ import { makeBarkfsOptions } from '../../src/barkfs/options.ts';
 import { addServer, makeMaster } from './leading-master.ts';
 import { OutboxHost } from './outbox-host.ts';
 
-it('the master clones first what a client waits for, then what misses most, and deleted files last (§4.3)', () => {
-  const [deleted, missesOne, missesTwo, awaited] = [1, 2, 3, 4];
+it('the master clones chunks that block clients, then the least replicated, then deleted ones (§4.3)', () => {
+  const deleted = 1;
+  const missesOne = 2;
+  const missesTwo = 3;
+  const awaited = 4;
   const options = makeBarkfsOptions({ masters: [0], chunkServers: [1, 2, 3] }, { maxClones: 4, maxClonesPerServer: 4 });
   const master = makeMaster(options, [deleted, missesOne, missesTwo, awaited]);
   const report = (server: number, handles: readonly number[]): void => {

@@ -106,7 +106,7 @@ describe('clients (§2.4, §3.1)', () => {
     expect(readRecords(two, seen)).toEqual([]);
   });
 
-  it('find records with any bytes', () => {
+  it('find records that contain arbitrary bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array(), (data) => {
         expect(payloadText(readRecords(encodeRecord('a', data))[0]!.data)).toBe(payloadText(data));

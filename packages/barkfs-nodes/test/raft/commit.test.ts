@@ -15,7 +15,7 @@ describe('the commit rule (§5.3, §5.4.2)', () => {
     expect(quorumIndex(4, 4, 4, 4, 4)).toBe(4);
   });
 
-  it('does not commit an entry of an earlier term by counting replicas (§5.4.2)', () => {
+  it('does not commit an entry from an earlier term by counting replicas (§5.4.2)', () => {
     const node = new RaftNode([1, 2, 2], { maxEntriesPerMessage: 1 });
     node.lead();
     node.endSync();
@@ -45,7 +45,7 @@ describe('the commit rule (§5.3, §5.4.2)', () => {
     expect(node.state.commitIndex).toBe(1);
   });
 
-  it('commits without its own disk if a majority of other nodes has the entries', () => {
+  it('commits without waiting for its own disk if enough followers have the entries', () => {
     const node = new RaftNode();
     node.lead();
     for (const peer of [1, 2, 3]) node.receive(peer, accepted(1, 0, 1));

@@ -6,7 +6,7 @@ const requestVote = (term: number, lastLogIndex = 0, lastLogTerm = 0) =>
   ({ type: 'request-vote', term, lastLogIndex, lastLogTerm, transfer: false }) as const;
 
 describe('leader election (§5.2)', () => {
-  it('starts as a follower, and starts an election when it hears from no leader', () => {
+  it('starts as a follower and calls an election if it does not hear from a leader', () => {
     const node = new RaftNode();
     expect(node.state).toMatchObject({ role: 'follower', currentTerm: 0, votedFor: NOBODY });
     node.fire('election-timeout');
@@ -21,7 +21,7 @@ describe('leader election (§5.2)', () => {
     for (const peer of [1, 2, 3, 4]) expect(node.sentTo(peer, 'request-vote')).toEqual([requestVote(1)]);
   });
 
-  it('becomes leader with the votes of a majority, its own included', () => {
+  it('becomes leader with a majority of votes, including its own', () => {
     const node = new RaftNode();
     node.fire('election-timeout');
     node.endSync();
@@ -47,7 +47,7 @@ describe('leader election (§5.2)', () => {
     expect(node.state.role).toBe('leader');
   });
 
-  it('ignores votes of an earlier term', () => {
+  it('ignores votes from an earlier term', () => {
     const node = new RaftNode();
     node.fire('election-timeout');
     node.fire('election-timeout');
@@ -76,7 +76,7 @@ describe('leader election (§5.2)', () => {
     expect(node.state).toMatchObject({ currentTerm: 3, votedFor: 1 });
   });
 
-  it('follows another leader of its term', () => {
+  it('follows another node that wins the same term', () => {
     const node = new RaftNode();
     node.fire('election-timeout');
     node.receive(3, appendEntries(1, 0, 0));
@@ -140,11 +140,11 @@ describe('the election timer (dissertation 3.4)', () => {
     expect(restarts((node) => node.receive(1, requestVote(2, 1, 1)))).toBe(false);
   });
 
-  it('restarts on entries of the current leader, even if the logs do not match', () => {
+  it('restarts on entries from the current leader, even if the logs do not match', () => {
     expect(restarts((node) => node.receive(1, appendEntries(2, 9, 2)))).toBe(true);
   });
 
-  it('does not restart on entries of an earlier term', () => {
+  it('does not restart on entries from an earlier term', () => {
     expect(restarts((node) => node.receive(1, appendEntries(0, 0, 0)))).toBe(false);
   });
 

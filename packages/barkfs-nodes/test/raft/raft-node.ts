@@ -1,4 +1,4 @@
-/** A Raft node for tests, which send its messages and fire its timers. */
+/** A Raft node that tests drive by delivering messages and firing timers. */
 import type { NodeId } from '@barksim/sim-core';
 import { ScriptedHost, type Sent } from '@barksim/sim-core/testing';
 import type {
@@ -21,7 +21,7 @@ export class RaftNode {
   state: RaftState;
   readonly #program;
 
-  /** Creates node 0 of five. `terms`: terms of its log entries. Its current term is the last of them. */
+  /** Creates node 0 of five, with one log entry per item in `terms`. The last item is also its current term. */
   constructor(
     terms: readonly number[] = [],
     options: Partial<RaftOptions> = {},
@@ -69,7 +69,7 @@ export class RaftNode {
     this.host.sent = this.host.sent.filter(({ to }) => to !== this.host.id);
   }
 
-  /** Becomes leader with the votes of nodes 1 and 2. */
+  /** Wins an election with votes from nodes 1 and 2. */
   lead(): void {
     this.fire('election-timeout');
     this.endSync();
@@ -95,7 +95,7 @@ export class RaftNode {
   }
 }
 
-/** An operation of client 5 that puts its sequence number. */
+/** Returns a `put` entry from client 5, whose value is its sequence number. */
 export function entry(term: number, sequence = 0): LogEntry {
   if (sequence === 0) return { term, client: NOBODY, session: 0, sequence: 0, command: null, stampMicros: 0 };
   const command = { f: 'put', key: 0, value: sequence, session: 1, sequence };

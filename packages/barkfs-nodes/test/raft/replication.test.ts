@@ -3,7 +3,7 @@ import { correctRaftRules } from '../../src/index.ts';
 import { accepted, appendEntries, entry, RaftNode, refused } from './raft-node.ts';
 
 describe('a follower (§5.3)', () => {
-  it('refuses entries if it has no previous entry', () => {
+  it('rejects entries if it is missing the previous entry', () => {
     const node = new RaftNode([1, 1]);
     node.receive(1, appendEntries(2, 5, 1, [entry(2)]));
     node.endSync();
@@ -11,14 +11,14 @@ describe('a follower (§5.3)', () => {
     expect(node.terms).toEqual([1, 1]);
   });
 
-  it('refuses entries if the previous entry has another term, and replies where that term begins', () => {
+  it("rejects entries if the previous entry's term differs, and reports where that term begins", () => {
     const node = new RaftNode([1, 2, 2, 2]);
     node.receive(1, appendEntries(3, 4, 3, [entry(3)]));
     node.endSync();
     expect(node.sentTo(1, 'append-reply')).toEqual([refused(3, 4, 2, 2)]);
   });
 
-  it('refuses a leader of an earlier term, and replies with its own term', () => {
+  it('rejects a leader from an earlier term and replies with its own term', () => {
     const node = new RaftNode([3]);
     node.receive(1, appendEntries(2, 1, 3, [entry(2)]));
     expect(node.sentTo(1, 'append-reply')).toMatchObject([{ term: 3, success: false }]);
@@ -32,7 +32,7 @@ describe('a follower (§5.3)', () => {
     expect(node.host.disk.log('raft/log').lastIndex).toBe(3);
   });
 
-  it('keeps the entries after an old message that is shorter than its log', () => {
+  it('does not truncate its log when a delayed message carries fewer entries', () => {
     const node = new RaftNode([1, 1, 1, 1]);
     node.receive(1, appendEntries(1, 1, 1, [entry(1)]));
     node.receive(1, appendEntries(1, 1, 1));
@@ -54,7 +54,7 @@ describe('a follower (§5.3)', () => {
     expect(node.sentTo(1, 'append-reply')).toEqual([accepted(1, 0, 1)]);
   });
 
-  it('commits up to the commit index of the leader, but only entries that the message covers', () => {
+  it("commits up to the leader's commit index, but only entries that the message covers", () => {
     const node = new RaftNode([1, 1, 1, 1]);
     node.receive(1, appendEntries(1, 2, 1, [], 4));
     expect(node.state.commitIndex).toBe(2);
@@ -88,7 +88,7 @@ describe('a leader (§5.3)', () => {
     expect(node.sentTo(1, 'append-entries').map((message) => message.prevLogIndex)).toEqual([2, 3]);
   });
 
-  it('sends entries only up to the limit of the window', () => {
+  it('stops sending entries when the window is full', () => {
     const node = new RaftNode([], { maxInflightEntries: 2 });
     node.lead();
     node.receive(1, accepted(1, 0, 1));
@@ -129,7 +129,7 @@ describe('a leader (§5.3)', () => {
     expect(node.sentTo(1, 'append-entries')).toMatchObject([{ prevLogIndex: 1, prevLogTerm: 1 }]);
   });
 
-  it('continues after its own last entry of the conflicting term', () => {
+  it('resumes after its own last entry from the conflicting term', () => {
     const { state } = leading([1, 4, 4, 5, 5]);
     expect(correctRaftRules.nextIndexAfterRefusal(state, 1, refused(6, 5, 4, 2))).toBe(4);
   });
@@ -148,7 +148,7 @@ describe('a leader (§5.3)', () => {
     expect(correctRaftRules.nextIndexAfterRefusal(state, 1, refused(2, 4, 0, 1))).toBe(3);
   });
 
-  it('ignores a refusal of an entry that is known to match, or that is not the last one probed', () => {
+  it('ignores a rejection if the entry is known to match or is not the last one probed', () => {
     const { state } = leading([1, 1, 1, 1]);
     expect(correctRaftRules.isStaleRefusal(state, 1, refused(2, 4, 0, 1))).toBe(false);
     expect(correctRaftRules.isStaleRefusal(state, 1, refused(2, 3, 0, 1))).toBe(true);
@@ -192,7 +192,7 @@ function leadingWithWindow(maxInflightMessages: number): RaftNode {
 const sentBefore = (node: RaftNode): number[] =>
   node.sentTo(1, 'append-entries').map(({ prevLogIndex }) => prevLogIndex);
 
-describe('the limit of unacknowledged messages (`Inflights` in etcd)', () => {
+describe('the limit on unacknowledged messages (`Inflights` in etcd)', () => {
   it('is off by default', () => {
     const node = leadingWithWindow(0);
     node.receive(1, accepted(2, 0, 0));
@@ -210,7 +210,7 @@ describe('the limit of unacknowledged messages (`Inflights` in etcd)', () => {
     expect(sentBefore(node)).toEqual([]);
   });
 
-  it('starts again when the follower is probed', () => {
+  it('resets when the follower is probed', () => {
     const node = leadingWithWindow(2);
     node.receive(1, accepted(2, 0, 0));
     node.fire('heartbeat');

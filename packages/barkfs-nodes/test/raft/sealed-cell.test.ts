@@ -3,7 +3,7 @@ import { correctRaftRules } from '../../src/index.ts';
 import { readSealed, writeSealed } from '../../src/raft/sealed-cell.ts';
 import { RaftNode } from './raft-node.ts';
 
-/** Restarts a node after its cell was changed. */
+/** Tampers with a cell and restarts the node. */
 function restartWith(cell: string, damage: (stored: any, node: RaftNode) => unknown): RaftNode {
   const node = new RaftNode([1, 1], { snapshotAfterEntries: 1 });
   writeSealed(node.host.disk, 'raft/repair', { index: 0 });
@@ -25,12 +25,15 @@ describe('a sealed cell', () => {
 });
 
 describe('a node does not boot if a cell', () => {
-  it.each(['raft/hard-state', 'raft/identity', 'raft/repair'])('%s contains another value than was written', (cell) => {
-    expect(() => restartWith(cell, (stored) => ({ ...stored, currentTerm: 7 }))).toThrow(refusal);
-    expect(() => restartWith(cell, (stored) => ({ ...stored, seal: `${stored.seal}0` }))).toThrow(refusal);
-  });
+  it.each(['has been altered: %s', 'raft/identity', 'raft/repair'])(
+    '%s contains another value than was written',
+    (cell) => {
+      expect(() => restartWith(cell, (stored) => ({ ...stored, currentTerm: 7 }))).toThrow(refusal);
+      expect(() => restartWith(cell, (stored) => ({ ...stored, seal: `${stored.seal}0` }))).toThrow(refusal);
+    },
+  );
 
-  it('contains the value of another cell', () => {
+  it("contains another cell's value", () => {
     expect(() => restartWith('raft/hard-state', (_, node) => node.host.disk.cell('raft/identity').read())).toThrow(
       refusal,
     );

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ClientRequest, LogEntry, RaftOptions, RaftRules } from '../../src/index.ts';
 import { accepted, appendEntries, RaftNode } from './raft-node.ts';
 
-/** Returns an entry of a client. Sequence 0 opens the session. */
+/** Returns a client's log entry. Sequence number 0 opens the session. */
 function entry(client: number, session: number, sequence: number, stampMicros = 0): LogEntry {
   const command = sequence === 0 ? null : { f: 'put', key: client - 5, value: sequence, session, sequence };
   return { term: 1, client, session, sequence, command, stampMicros };
@@ -41,7 +41,7 @@ function leading(options: Partial<RaftOptions>): {
 }
 
 describe('client sessions with a limit (dissertation 6.3)', () => {
-  it('are off by default: no session must be opened, and entries have no timestamp', () => {
+  it('are off by default, so clients need not open sessions and entries have no timestamp', () => {
     const node = new RaftNode();
     node.lead();
     node.receive(5, request(1, 1));
@@ -58,7 +58,7 @@ describe('client sessions with a limit (dissertation 6.3)', () => {
     expect(node.state.sessions).toMatchObject([{ sequence: 1 }, { session: 1, sequence: 0 }, { session: 1 }]);
   });
 
-  it('expire by the timestamps in the log, which never go back', () => {
+  it('expire according to log timestamps, without time ever running backward', () => {
     const options = { sessionLimit: 4, sessionTimeoutMicros: 100 };
     const node = following(options, [entry(5, 1, 0, 50), entry(6, 1, 0, 120), entry(6, 1, 1, 90), entry(7, 1, 0, 151)]);
     expect(node.state.expiry).toMatchObject({ logTimeMicros: 151 });
@@ -68,13 +68,13 @@ describe('client sessions with a limit (dissertation 6.3)', () => {
     ]);
   });
 
-  it('refuse operations of a session that is closed or was never opened', () => {
+  it('reject operations in a session that is closed or was never opened', () => {
     const ended = [entry(5, 1, 0), entry(5, 1, 1), entry(6, 1, 0), entry(5, 1, 1), entry(5, 1, 2), entry(7, 3, 4)];
     const node = following({ sessionLimit: 1 }, ended);
     expect(node.state.machine).toEqual({ values: [1] });
   });
 
-  it('are not opened again by a late copy of the request', () => {
+  it('are not reopened by a delayed duplicate request', () => {
     const node = following({ sessionLimit: 1 }, [entry(5, 1, 0), entry(6, 1, 0), entry(5, 1, 0), entry(5, 1, 1)]);
     expect(openOf(node)).toEqual([[6, 1, 0]]);
     expect(node.state.machine).toEqual({ values: [] });
@@ -86,7 +86,7 @@ describe('client sessions with a limit (dissertation 6.3)', () => {
     expect(node.state.machine).toEqual({ values: [] });
   });
 
-  it('keep their order of use after a restart from a snapshot', () => {
+  it('keep their LRU order after a restart from a snapshot', () => {
     const entries = [entry(6, 1, 0, 7), entry(5, 1, 0, 8), entry(6, 1, 1, 9)];
     const node = following({ sessionLimit: 2, snapshotAfterEntries: 3, trailingEntries: 0 }, entries);
     node.endSync();
@@ -98,7 +98,7 @@ describe('client sessions with a limit (dissertation 6.3)', () => {
     ]);
   });
 
-  it('are replaced by those of an installed snapshot', () => {
+  it('are replaced by the sessions in an installed snapshot', () => {
     const node = following({ sessionLimit: 4 }, [entry(5, 1, 0), entry(6, 1, 0)]);
     const sessions = [
       { session: 1, sequence: 0, result: null },
@@ -128,7 +128,7 @@ describe('a leader with a session limit (dissertation 6.3)', () => {
     expect(node.sentTo(5, 'client-reply').map(({ sequence }) => sequence)).toEqual([0, 0]);
   });
 
-  it('refuses a request of a closed session, before or after it is in the log', () => {
+  it('rejects a request from a closed session, whether or not it is already in the log', () => {
     const { node, ask } = leading({ sessionLimit: 1 });
     ask(5, request(1, 0));
     ask(6, request(1, 0));

@@ -26,7 +26,7 @@ function leading(): RaftNode {
 }
 
 describe('a client (§8, dissertation 6.2)', () => {
-  it('gets the known leader from a node that is not the leader', () => {
+  it('is redirected to the leader by other nodes', () => {
     const node = new RaftNode();
     node.receive(5, requestOf(1));
     expect(node.sentTo(5, 'not-leader')).toMatchObject([{ leader: -1 }]);
@@ -83,7 +83,7 @@ describe('exactly once (dissertation 6.3)', () => {
     expect(node.host.sent).toEqual([]);
   });
 
-  it('refuses operations of an earlier session, in requests and in the log', () => {
+  it('rejects operations from an earlier session, both in requests and in the log', () => {
     const node = leading();
     node.receive(5, requestOf(7, 1));
     node.receive(5, requestOf(1, 2));
@@ -95,7 +95,7 @@ describe('exactly once (dissertation 6.3)', () => {
     expect(node.host.sent).toEqual([]);
   });
 
-  it('separates the sessions of different clients', () => {
+  it("keeps different clients' sessions separate", () => {
     const node = leading();
     node.receive(5, requestOf(1));
     node.receive(7, requestOf(1));

@@ -1,10 +1,10 @@
 /**
- * Shortens the log of a chunk server, and reads it at boot (docs/internals/barkfs.md, Replicas on disk). A checkpoint has
- * three steps. Each one waits until the previous one is durable:
+ * Compacts a chunk server's log, and replays it at boot (docs/internals/barkfs.md, Replicas on disk). A checkpoint
+ * takes three steps, each of which must be durable before the next begins:
  *
- * 1. The log is durable up to some index.
- * 2. The files have these changes, and the cells describe the replicas as of that index.
- * 3. The log drops its records up to that index.
+ * 1. Sync the log up to some index.
+ * 2. Apply those changes to the files, and write each replica's metadata as of that index to its cell.
+ * 3. Drop the log records up to that index.
  */
 import { DiskError } from '@barksim/authoring/protocols';
 import { failsWith } from '../disk-failures.ts';
@@ -57,7 +57,7 @@ function writeCell(state: ChunkServerState, replica: StoredReplica, upTo: number
   const { handle } = replica;
   const isDeleted = !state.replicas.has(handle);
   const isDeletionDurable = !state.fileChanges.some((next) => 'deletes' in next && next.deletes === handle);
-  // The cell would outlive the record of the deletion.
+  // Don't recreate the cell of a deleted replica, because it would outlive the deletion's log record.
   if (isDeleted && isDeletionDurable) return true;
   return !failsWith('ENOSPC', () =>
     host.disk.cell<ReplicaCheckpoint>(replicaCellName(handle)).write({ replica, upTo }),
@@ -72,10 +72,10 @@ export function finishCheckpoint(state: ChunkServerState, index: number, host: C
 }
 
 /**
- * Loads the replicas at boot, and writes the log again. After a failed sync, the page cache may show records, cells and
- * file changes that are not on the disk. All of them follow from the log. Does not read the data of the replicas.
+ * Loads the replicas' metadata at boot and rewrites the log. After a failed sync, the page cache can hold records,
+ * cells and file changes that never reached the disk. Rewriting the log is enough, because the rest is derived from it.
  *
- * Returns false if a record is corrupt. The replicas that it was about are unknown, so all of them are lost.
+ * Returns false if a record is corrupt. We can't tell which replica that record affected, so all replicas are dropped.
  */
 export function recoverReplicas(state: ChunkServerState, host: ChunkServerHost): boolean {
   const { disk } = host;
@@ -107,7 +107,7 @@ export function recoverReplicas(state: ChunkServerState, host: ChunkServerHost):
   return isReadable;
 }
 
-/** Removes a corrupt cell, and returns undefined. Its replica is lost, unless the log still has its whole history. */
+/** Reads a replica's cell. A corrupt cell is removed, and the replica is lost unless the log has its full history. */
 function readCheckpoint(name: string, { disk, probe }: ChunkServerHost): ReplicaCheckpoint | undefined {
   let checkpoint: ReplicaCheckpoint | undefined;
   const cell = disk.cell<ReplicaCheckpoint>(name);
@@ -128,7 +128,7 @@ function replayLog(
     const record = readRecord(index, host);
     if (record === 'ECORRUPT') return false;
     if (record === 'ETORN') {
-      // No sync has covered this record, nor any later one.
+      // Neither this record nor any later one was ever synced.
       log.truncateFrom(index);
       break;
     }

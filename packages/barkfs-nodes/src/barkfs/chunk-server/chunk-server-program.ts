@@ -1,6 +1,6 @@
 /**
- * A chunk server of BarkFS. It stores replicas, orders mutations as primary, applies them as secondary, and serves
- * reads. A restart after a crash is the same as any other restart.
+ * A BarkFS chunk server. It stores replicas, orders mutations as a primary, applies them as a secondary, and serves
+ * reads. It starts the same way after a crash as after a clean shutdown.
  */
 import type { NodeId } from '@barksim/authoring';
 import { followFirst, type NodeProgram } from '@barksim/authoring/protocols';
@@ -32,7 +32,7 @@ import { continueVerification, onVerify } from './verification.ts';
 const FORMAT_CELL = 'format';
 
 /**
- * Returns the program of a chunk server, which stores replicas.
+ * Creates the node program for a chunk server, which stores chunk replicas.
  *
  * @example
  * import { makeChunkServerProgram } from 'barkfs/nodes';
@@ -55,7 +55,7 @@ export function makeChunkServerProgram(
 function bootChunkServer(rules: ChunkServerRules, options: BarkfsOptions, host: ChunkServerHost): ChunkServerState {
   const format = host.disk.cell<{ readonly layout: number }>(FORMAT_CELL);
   let diskWasEmpty = false;
-  // A corrupt cell also shows that the disk was in use.
+  // Even a corrupt cell proves that the disk has been used before.
   failsWith('ECORRUPT', () => void (diskWasEmpty = format.read() === undefined));
   const now = host.clock.monotonic();
   const diskIsFull = failsWith('ENOSPC', () => format.write({ layout: 1 }));

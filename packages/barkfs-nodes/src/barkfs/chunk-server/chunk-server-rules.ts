@@ -1,6 +1,6 @@
 /**
- * The decisions of a chunk server. A known bug replaces one of these functions. Times are on the server's monotonic
- * clock.
+ * The chunk server's protocol decisions, as functions that a known bug can replace. All times are on the server's
+ * monotonic clock.
  */
 import type { Micros } from '@barksim/authoring';
 import type { Payload } from '@barksim/authoring/protocols';
@@ -14,24 +14,24 @@ import { clockMarginMicros } from '../options.ts';
 import type { ChunkServerState, HeldLease, MutationInFlight, Replica } from './chunk-server-state.ts';
 
 export interface ChunkServerRules {
-  /** Whether the server registers again. It does so until the master replies. */
+  /** Whether the server needs to register. It keeps trying until the master replies. */
   mustRegister(state: ChunkServerState): boolean;
-  /** Returns when a lease that counts from `since` expires (docs/internals/barkfs.md, Clocks). */
+  /** Returns the expiry time of a lease that started at `since` (docs/internals/barkfs.md, Clocks). */
   leaseExpiry(since: Micros, options: BarkfsOptions): Micros;
   /**
-   * Whether the server may order mutations at this version. Checked immediately before each mutation, so that no pause
-   * can come between.
+   * Whether the server may order mutations at this version. This is checked immediately before each mutation, so the
+   * server can't be paused between the check and the mutation.
    */
   holdsLease(replica: Replica, version: number, now: Micros): boolean;
   /** Whether to extend a lease in use (GFS §3.1). */
   wantsExtension(lease: HeldLease, now: Micros): boolean;
-  /** Whether to adopt a version. Versions never decrease. A corrupt replica adopts them too, to stay usable. */
+  /** Whether to adopt a version. Versions never decrease. Even corrupt replicas adopt them, so they remain usable. */
   mayAdopt(replica: Replica, version: number): boolean;
-  /** Whether to create an empty replica. If the replica was deleted before, the request is late. */
+  /** Whether to create an empty replica. If the replica has already been deleted, the request is stale. */
   mayCreate(state: ChunkServerState, handle: ChunkHandle): boolean;
   /**
-   * Whether a secondary applies a mutation: same version, and a higher serial number than the last
-   * (docs/internals/barkfs.md, Writes).
+   * Whether a secondary should apply a mutation. The version must match, and the serial number must be higher than the
+   * last one applied (docs/internals/barkfs.md, Writes).
    */
   acceptsMutation(replica: Replica, mutation: OrderedMutation): boolean;
   /** Returns the offset at which a secondary applies a mutation: the one that the primary chose (GFS §3.3). */
@@ -42,18 +42,16 @@ export interface ChunkServerRules {
   isComplete(mutation: MutationInFlight): boolean;
   /** Whether the replica is as new as the client expects. A strict read must not see the writes of a later lease. */
   mayServe(replica: Replica, version: number, options: BarkfsOptions): boolean;
-  /**
-   * Verifies data before a client or another server gets it (GFS §5.2). The data starts at the beginning of a block.
-   */
+  /** Verifies block-aligned data before it is sent to a client or another server (GFS §5.2). */
   blocksAreIntact(data: Payload, checksums: readonly number[], blockBytes: number): boolean;
-  /** Returns the blocks that the server stops using, now that it has found `block` corrupt. */
+  /** Returns all blocks that the server should treat as corrupt after finding corruption in `block`. */
   corruptBlocksWith(replica: Replica, block: number): readonly number[];
   /**
-   * Whether to verify the first and last block before a write changes parts of them. The new checksums would hide old
-   * corruption (GFS §5.2).
+   * Whether to verify the first and last blocks before partially overwriting them. Otherwise, the new checksums would
+   * mask existing corruption (GFS §5.2).
    */
   mustVerifyBeforeWrite(): boolean;
-  /** Whether to delete a replica. The order may be late, and a copy may have replaced the replica meanwhile. */
+  /** Whether to obey a delete command. It may have been delayed until after a new copy replaced the replica. */
   mayDelete(replica: Replica, version: number, corruptAt: Micros | undefined): boolean;
 }
 

@@ -1,7 +1,4 @@
-/**
- * State of a chunk server. The data of a replica stays on the disk. Its length, version and checksums are also in
- * memory.
- */
+/** A chunk server's state. Replica data lives on disk, while lengths, versions and checksums are also in memory. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { FollowedLeader, Host, Payload, RepliesOf } from '@barksim/authoring/protocols';
 import type {
@@ -20,18 +17,18 @@ import type { StoredReplica } from './replica-log.ts';
 /** All times are on the server's monotonic clock. */
 export interface ChunkServerState {
   options: BarkfsOptions;
-  /** `unreported` lacks changes before this time: the boot, or the latest report that a master has confirmed. */
+  /** `unreported` covers changes since this time: the latest report that a master confirmed, or else the boot. */
   reportedAt: Micros;
   /** Whether the disk had no replicas at boot: it is new, a replacement, or its log was corrupt. */
   diskWasEmpty: boolean;
-  /** The master that gets the reports, and when it last replied or was chosen. */
+  /** The master that this server reports to, and when that master last replied or was chosen. */
   master: FollowedLeader;
   masterHeardAt: Micros;
   /** The current session, or `NO_SESSION` (docs/internals/barkfs.md, Sessions). */
   session: Micros;
-  /** When the master accepted the session, on its own clock. */
+  /** When the master accepted the session, on the master's clock. */
   acceptedAt: Micros;
-  /** The highest term of a master that has sent an order. */
+  /** The highest term seen in any command from a master. */
   term: number;
   /** Number of registrations since the last reply. */
   registrationsSent: number;
@@ -41,50 +38,50 @@ export interface ChunkServerState {
   fileChanges: FileChange[];
   /** Index of the last log record that is durable, as far as the server knows. */
   durableIndex: number;
-  /** Index of the last log record that the cells of the replicas include. */
+  /** Index of the last log record that is reflected in the replicas' cells. */
   checkpointedIndex: number;
   isCheckpointing: boolean;
-  /** When a log of any length is shortened next. */
+  /** When the next checkpoint is due, no matter how short the log is. */
   nextCheckpointAt: Micros;
-  /** Chunks whose replica was deleted in this session. A late request must not create it again. */
+  /** Chunks whose replicas were deleted in this session. A delayed request must not recreate them. */
   dropped: Set<ChunkHandle>;
-  /** Mutations that wait for acks of secondaries. */
+  /** Mutations that are waiting for acks from secondaries. */
   inFlight: MutationInFlight[];
   clones: CloneInProgress[];
   cloneCount: number;
-  /** Data that waits for its mutation, least recently used first. */
+  /** Pushed data whose mutation hasn't arrived yet, least recently used first. */
   pushed: PushedData[];
-  /** Chunks with a mutation as primary since the last heartbeat. Their leases are extended. */
+  /** Chunks that this server has mutated as primary since the last heartbeat. It asks to extend their leases. */
   inUse: Set<ChunkHandle>;
-  /** Replicas that have changed since the last heartbeat with a reply, and when they changed. */
+  /** Replicas that have changed since the last acknowledged heartbeat, and when they changed. */
   unreported: Map<ChunkHandle, Micros>;
   scrub: ScrubPosition;
   nextScrubAt: Micros;
-  /** The latest verification that an operator has started since the boot. */
+  /** The most recent verification that an operator started, or null if there has been none since boot. */
   verification: Verification | null;
   /** The disk counts as full until this time. Set when a write fails for lack of space. */
   fullUntil: Micros;
-  /** The disk also counts as full until it has more free space than this: what it had at that failure. */
+  /** Free space when a write last failed. The disk is reported as full until it has more than this. */
   freeBytesWhenFull: number;
-  /** Increases with every change of a replica or lease, so that observers notice it. */
+  /** Incremented whenever a replica or lease changes, so that observers can detect changes. */
   changeCount: number;
-  /** Increases with every applied mutation. A handler applies at most one. */
+  /** Number of mutations applied. Each handler call applies at most one. */
   mutationCount: number;
   lastMutation: AppliedMutation | null;
 }
 
-/** A change that follows from a log record. It must not happen before the record is durable. */
+/** A pending change to a file. It must not be applied until its log record is durable. */
 export type FileChange = {
   /** Index of the record. */
   readonly index: number;
   readonly file: string;
 } & (
   | { readonly offset: number; readonly data: Payload }
-  /** Removes the file, and the cell of this chunk unless it is 0. */
+  /** Removes the file, and also this chunk's cell unless the handle is 0. */
   | { readonly deletes: ChunkHandle }
 );
 
-/** The fields of `StoredReplica`, and what is only in memory. */
+/** The fields of `StoredReplica`, plus in-memory state. */
 export interface Replica {
   readonly handle: ChunkHandle;
   version: number;
@@ -93,15 +90,15 @@ export interface Replica {
   serial: number;
   file: string;
   length: number;
-  /** Replaced by every change, because log records may contain the same array. */
+  /** Never modified in place, because log records may share the array. */
   checksums: readonly number[];
-  /** Index of the last log record about this replica. */
+  /** Index of the last log record for this replica. */
   changedIndex: number;
-  /** Ascending. A replica with a corrupt block takes no mutations and no lease. Its other blocks can be read. */
+  /** In ascending order. A corrupt replica rejects mutations and leases, but its intact blocks can still be read. */
   corruptBlocks: readonly number[];
   /** When the first corrupt block was found, or 0. */
   corruptSince: Micros;
-  /** When the replica adopted this version. Its lease counts from here (docs/internals/barkfs.md, Clocks). */
+  /** When the replica adopted this version, which is when its lease starts (docs/internals/barkfs.md, Clocks). */
   adoptedAt: Micros;
   lease: HeldLease | null;
 }
@@ -109,13 +106,13 @@ export interface Replica {
 export interface HeldLease {
   readonly version: number;
   readonly secondaries: readonly NodeId[];
-  /** Includes the margin. */
+  /** The expiry time, with the safety margin for clock drift already subtracted. */
   expiresAt: Micros;
-  /** By client session. A reply is null while the mutation is in progress. */
+  /** Recent replies, keyed by client session. A reply is null while its mutation is in progress. */
   requests: Map<number, RepliesOf<RecentReply | null>>;
-  /** Whether a mutation has failed, so that the replicas may differ. */
+  /** Whether a mutation has failed, in which case the replicas may differ. */
   hasFailed: boolean;
-  /** Replies to strict reads. Each waits until the mutations up to `serial` are complete. */
+  /** Replies to strict reads. Each is held back until the mutations up to `serial` are complete. */
   reads: { readonly client: NodeId; readonly serial: number; readonly reply: ReadReply }[];
 }
 
@@ -140,9 +137,9 @@ export interface MutationInFlight {
   readonly serial: number;
   readonly kind: MutationKind;
   readonly offset: number;
-  /** Index of its log record on the primary. */
+  /** Index of the mutation's record in the primary's log. */
   readonly index: number;
-  /** The replicas on which the mutation is not known to be durable, including the primary. */
+  /** The replicas that have yet to confirm that the mutation is durable. This can include the primary. */
   waitingFor: NodeId[];
   readonly startedAt: Micros;
 }
@@ -150,21 +147,21 @@ export interface MutationInFlight {
 export interface CloneInProgress {
   /** Distinguishes copies of the same chunk. */
   readonly number: number;
-  /** Whether all pieces are in the file. */
+  /** Whether all pieces have been written to the file. */
   isComplete: boolean;
   readonly handle: ChunkHandle;
   version: number;
-  /** The servers to copy from. Empty if the server copies its own replica of a shared chunk. */
+  /** The servers to copy from. Empty if the server is copying its own replica of a shared chunk. */
   readonly sources: readonly NodeId[];
-  /** Position of the source that is asked for the next piece. */
+  /** Selects the source to ask for the next piece. */
   sourceCursor: number;
-  /** Number of replies since the last piece whose source did not have the next block intact. */
+  /** Number of consecutive replies from sources that had no intact copy of the next block. */
   misses: number;
   readonly file: string;
-  /** Number of bytes that are in the file. */
+  /** Number of bytes written to the file so far. */
   length: number;
   checksums: readonly number[];
-  /** When the next piece was last requested, or is going to be. */
+  /** When the next piece was last requested, or when the request is scheduled. */
   askedAt: Micros;
   /** When the last piece arrived, or the master last asked for the copy. */
   progressAt: Micros;
@@ -180,7 +177,7 @@ export interface ScrubPosition {
 
 export interface Verification {
   position: ScrubPosition;
-  /** The chunks after `position`. Its handle is 0 once all are verified. */
+  /** The chunks left to verify after the current one. `position.handle` is 0 once all are done. */
   readonly waiting: ChunkHandle[];
   corruptReplicas: number;
 }
@@ -202,18 +199,18 @@ export type ChunkServerTimer =
   | { readonly type: 'version-durable'; readonly handle: ChunkHandle; readonly version: number }
   /** All log records up to `index` are durable. */
   | { readonly type: 'log-durable'; readonly index: number }
-  /** As `log-durable`, with the replicas that have changed since the last checkpoint. */
+  /** Like `log-durable`, but also carries the replicas that have changed since the last checkpoint. */
   | { readonly type: 'checkpoint'; readonly index: number; readonly replicas: readonly StoredReplica[] }
-  /** The cells and files of a checkpoint are durable, so the log is not needed any more up to `index`. */
+  /** A checkpoint's cells and files are durable, so the log records up to `index` are no longer needed. */
   | { readonly type: 'checkpoint-durable'; readonly index: number }
-  /** The data of a read, a copy or a scrub is in the page cache. */
+  /** The data for a read, a copy or a scrub has been loaded into the page cache. */
   | { readonly type: 'read-loaded'; readonly client: NodeId; readonly request: ChunkReadRequest }
   | { readonly type: 'piece-loaded'; readonly target: NodeId; readonly request: PullRequest }
   | { readonly type: 'scrub-loaded' }
   | { readonly type: 'verification-due' }
   /** All pieces of a copy are durable. */
   | { readonly type: 'copy-durable'; readonly clone: number }
-  /** The bandwidth of a clone allows its next piece. */
+  /** The bandwidth limit now allows a clone to request its next piece. */
   | { readonly type: 'piece-due'; readonly clone: number }
   | TopologyChange;
 

@@ -1,6 +1,6 @@
 /**
- * Copies replicas: from other servers for re-replication, or on this server before a shared chunk is written. The
- * pieces go to a new file. The copy becomes a replica once this file is durable.
+ * Copies replicas, either from other servers for re-replication, or locally for copy-on-write. The pieces are written
+ * to a new file, and the copy becomes a replica once that file is durable.
  */
 import type { NodeId } from '@barksim/authoring';
 import { payloadBytes, type Payload } from '@barksim/authoring/protocols';
@@ -30,7 +30,7 @@ import {
   reportOf,
 } from './replica-store.ts';
 
-/** Starts to copy a chunk from the servers that the master names. Continues if the order is repeated. */
+/** Starts copying a chunk from the servers that the master chose. A repeated command doesn't restart the copy. */
 export function onCloneChunk(
   state: ChunkServerState,
   { handle, version, sources }: Extract<ServerOrder, { type: 'clone-chunk' }>,
@@ -68,7 +68,7 @@ function startCopy(
   return clone;
 }
 
-/** Creates a replica from this server's replica of a shared chunk (GFS §3.4). Does nothing if that one is unusable. */
+/** Creates a replica by copying the local replica of a shared chunk (GFS §3.4), unless the source is unusable. */
 export function copyLocally(
   rules: ChunkServerRules,
   state: ChunkServerState,
@@ -79,7 +79,7 @@ export function copyLocally(
   const origin = order.origin!;
   const earlier = state.clones.find((other) => other.handle === handle);
   if (earlier !== undefined) {
-    // A copy can take longer than a round. It then serves the next one.
+    // A copy can outlast its version round, in which case the next round reuses it.
     if (earlier.sources.length === 0) earlier.version = Math.max(earlier.version, version);
     return;
   }
@@ -89,7 +89,8 @@ export function copyLocally(
   const length = Math.max(copiedBytes, origin.minLength);
   const clone = startCopy(state, { handle, version, sources: [] }, host);
   while (!clone.isComplete) {
-    const [from, to] = [clone.length, Math.min(clone.length + state.options.copyBytes, length)];
+    const from = clone.length;
+    const to = Math.min(clone.length + state.options.copyBytes, length);
     const data = from < copiedBytes ? readVerified(rules, state, source!, from, Math.min(to, copiedBytes), host) : '';
     if (data === undefined) return endClone(state, handle, host);
     if (!storePiece(state, clone, overlayBytes(data, to - from, ''), length, host)) return;
@@ -114,7 +115,7 @@ function askNextSource(clone: CloneInProgress, host: ChunkServerHost): void {
   askForPiece(clone, host);
 }
 
-/** Asks again for pieces that do not arrive. Gives up if no source sends one for long. */
+/** Retries requests for overdue pieces. Abandons a copy that has made no progress for `cloneTimeoutMicros`. */
 export function continueClones(state: ChunkServerState, host: ChunkServerHost): void {
   const now = host.clock.monotonic();
   const { cloneTimeoutMicros, mutationTimeoutMicros } = state.options;
@@ -138,7 +139,7 @@ export function onPullChunk(
   host.disk.file(replica.file).prefetch(request.offset, copyBytes, loaded);
 }
 
-/** The requested version is fenced, so no piece can change any more (docs/internals/barkfs.md, Re-replication). */
+/** Sends one piece. The version is fenced, so its data can't change (docs/internals/barkfs.md, Re-replication). */
 export function sendPiece(
   rules: ChunkServerRules,
   state: ChunkServerState,
@@ -153,8 +154,9 @@ export function sendPiece(
 }
 
 /**
- * Stores a piece, and asks for the next one when the bandwidth allows it. Sources may differ in failed writes, and so
- * in their length. Each has all acknowledged writes, so the copy may take any block from any source, and end with any.
+ * Stores a piece and requests the next one when the bandwidth limit allows. Failed writes can leave the sources with
+ * different contents and lengths. But they all have every acknowledged write, so any source will do for any block, and
+ * for the final length.
  */
 export function onChunkCopy(
   state: ChunkServerState,
@@ -168,7 +170,7 @@ export function onChunkCopy(
   clone.sourceCursor = clone.sources.indexOf(source);
   if (data.length === 0 && offset < length) {
     clone.misses += 1;
-    // Once all sources have missed the block, only `continueClones` asks again.
+    // If no source has the block, leave further retries to `continueClones`.
     if (clone.misses < clone.sources.length) askNextSource(clone, host);
     return;
   }
@@ -180,7 +182,7 @@ export function onChunkCopy(
   else askForPiece(clone, host);
 }
 
-/** Appends a piece to a copy of `length` bytes. Gives the copy up, and returns false, if the disk is full. */
+/** Appends a piece to a copy whose final size is `length`. Abandons the copy and returns false if the disk is full. */
 function storePiece(
   state: ChunkServerState,
   clone: CloneInProgress,
@@ -193,7 +195,7 @@ function storePiece(
     endClone(state, clone.handle, host);
     return false;
   }
-  // Pieces start at the beginning of a block.
+  // Pieces start on block boundaries.
   clone.checksums = [...clone.checksums, ...blockChecksums(data, state.options.checksumBlockBytes)];
   clone.length += data.length;
   clone.progressAt = host.clock.monotonic();
@@ -202,7 +204,7 @@ function storePiece(
   return true;
 }
 
-/** Replaces the old replica by the copy, and tells the master. */
+/** Replaces the old replica with the copy and notifies the master. */
 export function finishClone(state: ChunkServerState, number: number, host: ChunkServerHost): void {
   const clone = state.clones.find((other) => other.number === number);
   if (clone === undefined || !isReplaceable(state.replicas.get(clone.handle), clone.version)) return;

@@ -1,4 +1,4 @@
-/** Registration, heartbeats and orders of the master. */
+/** Registers with the master, sends it heartbeats, and carries out its commands. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import { followOther } from '@barksim/authoring/protocols';
 import { isCorrupt } from '../corrupt-blocks.ts';
@@ -43,12 +43,12 @@ function heldLeases({ replicas }: ChunkServerState, host: ChunkServerHost): Held
   return held;
 }
 
-/** Reports to the next master if the current one does not reply. */
+/** Switches to the next master if the current one has stopped replying. */
 export function findOtherMaster(state: ChunkServerState, host: ChunkServerHost): void {
   if (host.clock.monotonic() - state.masterHeardAt > state.options.masterTimeoutMicros) followMaster(state, host);
 }
 
-/** The master does not lead. It may know who does. */
+/** Handles a redirect from a master that isn't the leader. */
 export function onOtherMaster(
   rules: ChunkServerRules,
   state: ChunkServerState,
@@ -56,11 +56,11 @@ export function onOtherMaster(
   host: ChunkServerHost,
 ): void {
   followMaster(state, host, leader);
-  // Otherwise, there may be no leader at the moment. The server registers at its next tick.
+  // Without a hint there may be no leader right now, so registration waits until the next tick.
   if (state.master.isHint && rules.mustRegister(state)) register(state, host);
 }
 
-/** `named`: the leader, according to the current master. */
+/** Switches to another master. `named` is the leader according to the current one. */
 function followMaster(state: ChunkServerState, host: ChunkServerHost, named?: NodeId): void {
   state.masterHeardAt = host.clock.monotonic();
   const before = state.master.node;
@@ -72,17 +72,17 @@ function followMaster(state: ChunkServerState, host: ChunkServerHost, named?: No
 }
 
 function onRegistered(state: ChunkServerState, message: OrderOf<'registered'>): void {
-  // A delayed registration lacks changes that no heartbeat would repeat.
+  // Ignore an outdated registration, because it is missing changes that no later heartbeat would report.
   if (message.session < state.reportedAt || message.session <= state.session) return;
   state.session = message.session;
   state.acceptedAt = message.acceptedAt;
-  // Orders from the previous session are ignored from now on, so none of them can be late.
+  // Commands from the previous session are now ignored, so they can't recreate a deleted replica.
   state.dropped = new Set();
   state.registrationsSent = 0;
   onReported(state, message.session);
 }
 
-/** The master has a report of all changes before `sentAt`. */
+/** Records that the master knows about all changes made before `sentAt`. */
 function onReported(state: ChunkServerState, sentAt: Micros): void {
   const { unreported } = state;
   state.reportedAt = Math.max(state.reportedAt, sentAt);
@@ -91,7 +91,7 @@ function onReported(state: ChunkServerState, sentAt: Micros): void {
   }
 }
 
-/** Registers again, because the master leads since a short time, or has removed this server. */
+/** Registers again, because the master has just become leader or has removed this server. */
 function onUnknownSession(rules: ChunkServerRules, state: ChunkServerState, host: ChunkServerHost): void {
   host.probe.sometimes('barkfs/registered-again');
   state.session = NO_SESSION;
@@ -99,7 +99,7 @@ function onUnknownSession(rules: ChunkServerRules, state: ChunkServerState, host
   if (rules.mustRegister(state)) register(state, host);
 }
 
-/** Reports the replicas that have changed. Asks to extend the leases in use. */
+/** Reports the replicas that have changed, and requests extensions for the leases in use. */
 export function sendHeartbeat(rules: ChunkServerRules, state: ChunkServerState, host: ChunkServerHost): void {
   const changed: ReplicaReport[] = [];
   for (const handle of state.unreported.keys()) {
@@ -127,7 +127,7 @@ export function sendHeartbeat(rules: ChunkServerRules, state: ChunkServerState, 
   });
 }
 
-/** Handles messages of the master. Ignores orders of earlier sessions and terms. */
+/** Handles a command from the master. Ignores commands from earlier sessions and terms. */
 export function onOrder(
   rules: ChunkServerRules,
   state: ChunkServerState,
@@ -162,7 +162,7 @@ export function onOrder(
   }
 }
 
-/** An extension counts from when the heartbeat was sent (docs/internals/barkfs.md, Clocks). */
+/** Extends leases, counting from when the heartbeat was sent (docs/internals/barkfs.md, Clocks). */
 function extendLeases(rules: ChunkServerRules, state: ChunkServerState, message: OrderOf<'heartbeat-reply'>): void {
   for (const { handle, version } of message.extended) {
     const replica = state.replicas.get(handle);
@@ -175,8 +175,8 @@ function extendLeases(rules: ChunkServerRules, state: ChunkServerState, message:
 }
 
 /**
- * Persists the version and sends an ack. Repeats the ack if the order is repeated. If the disk is full, sends no ack;
- * the next heartbeat reports the full disk.
+ * Persists the version and acknowledges it, even if the command is a duplicate. If the disk is full, no ack is sent,
+ * and the next heartbeat reports the full disk.
  */
 function adoptVersion(
   rules: ChunkServerRules,
@@ -186,7 +186,7 @@ function adoptVersion(
 ): void {
   const { handle, version, create, origin } = message;
   const replica = state.replicas.get(handle);
-  // A replica of an abandoned first round has no writes, so it can be created again.
+  // A replica left over from an abandoned first round was never written to, so it is safe to recreate.
   if (replica === undefined || (create && isCorrupt(replica) && replica.version < version)) {
     if (!create || !rules.mayCreate(state, handle)) return;
     if (origin !== undefined) return copyLocally(rules, state, message, host);
@@ -234,7 +234,7 @@ function acceptLease(
   host.send(state.master.node, held);
 }
 
-/** Confirms the deletion, also if the replica was deleted before. */
+/** Deletes a replica and sends a confirmation, even if the replica was already gone. */
 function onDeleteReplica(
   rules: ChunkServerRules,
   state: ChunkServerState,
@@ -245,7 +245,7 @@ function onDeleteReplica(
   if (replica !== undefined) {
     if (!rules.mayDelete(replica, message.version, message.corruptAt)) return;
     deleteReplica(state, replica, host);
-    // The disk is full. The master asks again.
+    // The disk is full. The master will retry.
     if (state.replicas.has(message.handle)) return;
   }
   host.send(state.master.node, {

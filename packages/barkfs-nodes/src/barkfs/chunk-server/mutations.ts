@@ -1,8 +1,8 @@
 /**
  * Writes and record appends (docs/internals/barkfs.md, Writes).
  *
- * The primary orders the next mutation before the previous one is complete. If a secondary misses a mutation, it still
- * applies later ones. The client of the missed mutation gets an error, and its retry repairs the replica.
+ * The primary doesn't wait for one mutation to complete before ordering the next. If a secondary misses a mutation, it
+ * still applies later ones. The client that sent the missed mutation gets an error, and its retry repairs the replica.
  */
 import type { NodeId } from '@barksim/authoring';
 import { admitRequest, type Payload, type RepliesOf } from '@barksim/authoring/protocols';
@@ -176,7 +176,7 @@ export function onMutation(
   }
 }
 
-/** Counts the ack of a secondary. Replies to the client after the last one, or after an error. */
+/** Records a secondary's ack. Replies to the client after the last ack or the first error. */
 export function onMutationAck(
   rules: ChunkServerRules,
   state: ChunkServerState,
@@ -197,7 +197,7 @@ export function onMutationAck(
   noteApplied(rules, state, inFlight, secondary, host);
 }
 
-/** The mutations of this primary are durable in its own log, up to `index`. */
+/** Records that the primary's own log is durable up to `index`, which counts as its ack for those mutations. */
 export function onOwnMutationsDurable(
   rules: ChunkServerRules,
   state: ChunkServerState,
@@ -222,7 +222,7 @@ function noteApplied(
   succeed(state, inFlight, host);
 }
 
-/** Reports an error for mutations whose secondaries do not reply. */
+/** Fails the mutations that weren't acknowledged in time. */
 export function failTimedOutMutations(state: ChunkServerState, host: ChunkServerHost): void {
   const now = host.clock.monotonic();
   const late = state.inFlight.filter((other) => now - other.startedAt > state.options.mutationTimeoutMicros);
@@ -278,15 +278,13 @@ function finishRequest(
   replyToClient(client, request, reply, host);
 }
 
-/**
- * Repeats the reply to a duplicate request, in case it was lost. Sends nothing if the mutation is still in progress.
- */
+/** Resends the reply to a duplicate request, in case it was lost, unless the mutation is still in progress. */
 function repeatReply(reply: RecentReply | null, client: NodeId, message: MutationRequest, host: ChunkServerHost): void {
   host.probe.sometimes('barkfs/duplicate-request-recognised');
   if (reply !== null) replyToClient(client, message, reply, host);
 }
 
-/** Returns the replies to a client session under this lease. */
+/** Returns the replies that are cached for a client session under this lease. */
 function repliesOf(lease: HeldLease, session: number): RepliesOf<RecentReply | null> {
   let known = lease.requests.get(session);
   if (known === undefined) {

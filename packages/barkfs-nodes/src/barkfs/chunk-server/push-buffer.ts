@@ -1,9 +1,9 @@
-/** Data that clients push along a chain of replicas, ahead of its mutation (docs/internals/barkfs.md, Data flow). */
+/** Buffers the data that clients push to the replicas ahead of a mutation (docs/internals/barkfs.md, Data flow). */
 import { joinPayloads, type Payload } from '@barksim/authoring/protocols';
 import type { ChunkRequest, MutationData, PushId } from '../messages.ts';
 import type { ChunkServerHost, ChunkServerState, PushedData } from './chunk-server-state.ts';
 
-/** Stores a piece, and forwards it at once. When the last server has all pieces, they have passed every other one. */
+/** Stores a piece and forwards it immediately. Only the last server acks, since every piece has passed the others. */
 export function onPushData(
   state: ChunkServerState,
   message: Extract<ChunkRequest, { type: 'push-data' }>,
@@ -30,7 +30,7 @@ function makeRoom({ pushed, options }: ChunkServerState, neededBytes: number, ho
   }
 }
 
-/** Returns the data of a mutation, and removes it from the buffer. Returns undefined if pushed data is missing. */
+/** Returns a mutation's data and removes it from the buffer. Returns undefined if any pushed data is missing. */
 export function takeData(state: ChunkServerState, mutation: MutationData): Payload | undefined {
   if (mutation.pushed === undefined) return mutation.data;
   const pushed = removePushed(state, mutation.pushed);

@@ -1,4 +1,4 @@
-/** Reads by clients. All data is verified before it is sent (GFS §5.2). */
+/** Serves client reads. All data is verified before it is sent (GFS §5.2). */
 import type { NodeId } from '@barksim/authoring';
 import type { ReadRefusal } from '../messages.ts';
 import type { ChunkHandle } from '../metadata/operations.ts';
@@ -45,8 +45,8 @@ export function serveRead(
   }
   const data = readIntactPart(rules, state, replica, offset, offset + length, host);
   const isPartial = offset + data.length < Math.min(offset + length, replica.length);
-  // The client reads the rest from another replica. Under a lease, a write could come between the parts of a strict
-  // read.
+  // After a partial reply, the client reads the rest from another replica. That isn't safe for a strict read under a
+  // lease, because a write could land between the two parts.
   if (isPartial && (data.length === 0 || isLeased)) return refuse('corrupt');
   const { version: served, length: chunkLength } = replica;
   const reply: ReadReply = { type: 'read-reply', request, handle, version: served, offset, chunkLength, data };
@@ -57,7 +57,7 @@ export function serveRead(
   releaseReads(state, handle, replica.lease, host);
 }
 
-/** Replies to the strict reads whose data all replicas have (docs/internals/barkfs.md, Strict reads). */
+/** Replies to the strict reads whose data has reached all replicas (docs/internals/barkfs.md, Strict reads). */
 export function releaseReads(
   state: ChunkServerState,
   handle: ChunkHandle,

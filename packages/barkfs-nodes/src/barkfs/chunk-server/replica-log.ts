@@ -2,15 +2,15 @@
  * How a chunk server stores its replicas (docs/internals/barkfs.md, Replicas on disk):
  *
  * - a log of all changes, with their data
- * - a file with the data of each replica, changed only after the log is durable
- * - a cell that describes each replica, as of a checkpoint of the log
+ * - one data file per replica, which is updated only after the log record is durable
+ * - one metadata cell per replica, as of the last checkpoint
  */
 import type { Payload } from '@barksim/authoring/protocols';
 import type { ChunkHandle } from '../metadata/operations.ts';
 
 export const REPLICA_LOG = 'replicas';
 
-/** Bit-rot faults select the data of replicas by this prefix. */
+/** The prefix of replica data files. Bit-rot faults use it to target them. */
 export const REPLICA_FILE_PREFIX = 'chunk/';
 
 const REPLICA_CELL_PREFIX = 'replica/';
@@ -21,14 +21,14 @@ export interface StoredReplica {
   readonly version: number;
   /** Serial number of the last mutation at this version. */
   readonly serial: number;
-  /** Name of the file with the data. A copy gets a new one. */
+  /** Name of the data file. Each copy gets a new name. */
   readonly file: string;
   readonly length: number;
   readonly checksums: readonly number[];
 }
 
 export type ReplicaRecord =
-  /** A new replica, which replaces an old one. Its file is already durable. */
+  /** A new replica, which replaces any existing one. Its file is already durable. */
   | { readonly type: 'installed'; readonly replica: StoredReplica }
   | { readonly type: 'version-adopted'; readonly handle: ChunkHandle; readonly version: number }
   | {
@@ -40,7 +40,7 @@ export type ReplicaRecord =
       readonly data: Payload;
       /** Length of the replica after the mutation. */
       readonly length: number;
-      /** The new checksums, from this block on. */
+      /** The block at which the new `checksums` start. */
       readonly firstBlock: number;
       readonly checksums: readonly number[];
     }
@@ -50,10 +50,10 @@ export function handleOf(record: ReplicaRecord): ChunkHandle {
   return record.type === 'installed' ? record.replica.handle : record.handle;
 }
 
-/** The cell of a replica. */
+/** The contents of a replica's cell. */
 export interface ReplicaCheckpoint {
   readonly replica: StoredReplica;
-  /** Index of the last log record that it includes. */
+  /** Index of the last log record that this checkpoint includes. */
   readonly upTo: number;
 }
 
@@ -65,11 +65,11 @@ export function isReplicaCell(name: string): boolean {
   return name.startsWith(REPLICA_CELL_PREFIX);
 }
 
-/** Returns the replica after a change, or undefined if there is none. */
+/** Applies a log record to a replica. Returns the updated replica, or undefined if it no longer exists. */
 export function applyRecord(replica: StoredReplica | undefined, record: ReplicaRecord): StoredReplica | undefined {
   if (record.type === 'installed') return record.replica;
   if (record.type === 'deleted' || replica === undefined) return undefined;
-  // Names each field, because spreading a replica is several times slower.
+  // List the fields explicitly, because spreading a replica is several times slower.
   const { handle, version, file, length, checksums } = replica;
   if (record.type === 'version-adopted') return { handle, version: record.version, serial: 0, file, length, checksums };
   const changed = checksums.slice();

@@ -1,6 +1,6 @@
 /**
- * Changes replicas, and reads their data. Every change is a log record first. The file follows once the record is
- * durable, so that a crash cannot leave a part of a change in the file (docs/internals/barkfs.md, Replicas on disk).
+ * Reads and updates replicas. Every change is logged first and applied to the file only once its record is durable, so
+ * a crash can't leave a change half applied (docs/internals/barkfs.md, Replicas on disk).
  */
 import { digest, joinPayloads, payloadBytes, type Disk, type Payload } from '@barksim/authoring/protocols';
 import { overlayBytes, zeroBytes } from '../bytes.ts';
@@ -21,12 +21,12 @@ import {
   type StoredReplica,
 } from './replica-log.ts';
 
-/** Returns the name of a new file. Names are not used again, because the log may still have changes of the old file. */
+/** Returns a fresh file name. Names are never reused, because the log may still contain changes to the old file. */
 export function newFileName(handle: ChunkHandle, { disk }: ChunkServerHost): string {
   return `${REPLICA_FILE_PREFIX}${handle}/${disk.log(REPLICA_LOG).lastIndex + 1}`;
 }
 
-/** Returns false, and changes nothing, if the disk is full. */
+/** Logs a change and applies it in memory. If the disk is full, returns false and leaves the replica unchanged. */
 function change(state: ChunkServerState, record: ReplicaRecord, host: ChunkServerHost): boolean {
   const log = host.disk.log<ReplicaRecord>(REPLICA_LOG);
   const isFull =
@@ -46,7 +46,7 @@ function change(state: ChunkServerState, record: ReplicaRecord, host: ChunkServe
   if (record.type === 'mutated') {
     state.fileChanges.push({ index: log.lastIndex, file: record.file, offset: record.offset, data: record.data });
   } else if (before !== undefined && before.file !== replica?.file) {
-    // The old file is removed, so its changes are not needed any more.
+    // The old file is about to be removed, so its pending changes are no longer needed.
     state.fileChanges = state.fileChanges.filter(({ file }) => file !== before.file);
     state.fileChanges.push({ index: log.lastIndex, file: before.file, deletes: after === undefined ? handle : 0 });
   }
@@ -54,7 +54,7 @@ function change(state: ChunkServerState, record: ReplicaRecord, host: ChunkServe
   return true;
 }
 
-/** Adds what is only in memory. The replica has no lease: a new one needs a higher version. */
+/** Adds the in-memory fields to a stored replica. It starts without a lease. */
 export function newReplica({ handle, version, serial, file, length, checksums }: StoredReplica): Replica {
   return {
     handle,
@@ -74,17 +74,17 @@ export function newReplica({ handle, version, serial, file, length, checksums }:
 
 export function noteFullDisk(state: ChunkServerState, host: ChunkServerHost): void {
   state.fullUntil = host.clock.monotonic() + state.options.serverTimeoutMicros;
-  // A quota can fail a write although the disk has much free space.
+  // A quota can make a write fail even though the disk has plenty of free space.
   state.freeBytesWhenFull = Math.min(host.disk.freeBytes(), state.options.chunkBytes);
   host.probe.sometimes('barkfs/disk-full');
 }
 
-/** Whether a file lacks a change that is durable in the log, because the disk is full. */
+/** Whether a change is durable in the log but not yet applied to its file, as happens when the disk is full. */
 function hasOverdueFileChange({ fileChanges, durableIndex }: ChunkServerState): boolean {
   return fileChanges.length > 0 && fileChanges[0]!.index <= durableIndex;
 }
 
-/** Changes the files as far as the log is durable, or until the disk is full. Returns whether all of it is done. */
+/** Applies all durable log records to the files. Returns false if the disk fills up first. */
 export function updateFiles(state: ChunkServerState, host: ChunkServerHost): boolean {
   while (hasOverdueFileChange(state)) {
     const next = state.fileChanges[0]!;
@@ -105,7 +105,7 @@ function changeFile(next: FileChange, disk: Disk): boolean {
   return true;
 }
 
-/** Creates or replaces a replica. Its file is durable, or empty. Returns false if the disk is full. */
+/** Creates or replaces a replica, whose file must be durable or empty. Returns false if the disk is full. */
 export function installReplica(
   state: ChunkServerState,
   replica: Omit<StoredReplica, 'serial'>,
@@ -116,7 +116,7 @@ export function installReplica(
   return true;
 }
 
-/** Adopts a version. This ends the lease and restarts the serial numbers. Returns false if the disk is full. */
+/** Adopts a version, which ends the lease and resets the serial number. Returns false if the disk is full. */
 export function raiseVersion(
   state: ChunkServerState,
   replica: Replica,
@@ -139,7 +139,7 @@ function finishVersionChange(state: ChunkServerState, handle: ChunkHandle, host:
   host.whenDurable({ type: 'version-durable', handle, version: replica.version });
 }
 
-/** Tells the master that the replica has adopted its version, once this is durable. */
+/** Waits until the replica's version is durable, then confirms it to the master. */
 export function confirmVersion(state: ChunkServerState, handle: ChunkHandle, host: ChunkServerHost): void {
   host.sendWhenDurable(state.master.node, {
     type: 'version-adopted',
@@ -168,7 +168,7 @@ export function onVersionDurable(
 export function deleteReplica(state: ChunkServerState, replica: Replica, host: ChunkServerHost): void {
   const { handle, file } = replica;
   if (!change(state, { type: 'deleted', handle }, host)) {
-    // Makes space for the log record. After a crash before it is durable, the replica is corrupt.
+    // Free up space for the log record. If we crash before the record is durable, the replica will appear corrupt.
     host.disk.file(file).remove();
     if (!change(state, { type: 'deleted', handle }, host)) return;
   }
@@ -178,13 +178,13 @@ export function deleteReplica(state: ChunkServerState, replica: Replica, host: C
   endClone(state, handle, host);
 }
 
-/** Ignores a copy that is still in progress. */
+/** Cancels any copy of this chunk that is still in progress, and removes its file. */
 export function endClone(state: ChunkServerState, handle: ChunkHandle, host: ChunkServerHost): void {
   for (const clone of state.clones) if (clone.handle === handle) host.disk.file(clone.file).remove();
   state.clones = state.clones.filter((clone) => clone.handle !== handle);
 }
 
-/** Stops using a block, and stops writing to its replica. The next heartbeat reports it. */
+/** Marks a block as corrupt, which makes its replica read-only. The next heartbeat reports it. */
 export function markCorrupt(
   rules: ChunkServerRules,
   state: ChunkServerState,
@@ -201,7 +201,7 @@ export function markCorrupt(
   host.probe.sometimes('barkfs/checksum-failure-caught');
 }
 
-/** Returns the bytes `from..to` without verifying them. Includes changes that the file does not have yet. */
+/** Returns the bytes `from..to` without verifying them, including changes not yet applied to the file. */
 function readData(state: ChunkServerState, replica: Replica, from: number, to: number, disk: Disk): Payload {
   let data = disk.file(replica.file).readPayload(from, to - from);
   for (const next of state.fileChanges) {
@@ -215,8 +215,8 @@ function readData(state: ChunkServerState, replica: Replica, from: number, to: n
 }
 
 /**
- * Returns the bytes `from..to`, or less: the result ends with the replica, or before the first block that is corrupt or
- * unreadable. Marks a corrupt block. An unreadable one may be readable later.
+ * Returns the bytes `from..to`, stopping early at the end of the replica or at the first corrupt or unreadable block. A
+ * corrupt block is marked as such. An unreadable block isn't, because the error may be transient.
  */
 export function readIntactPart(
   rules: ChunkServerRules,
@@ -231,9 +231,10 @@ export function readIntactPart(
   const knownCorrupt = replica.corruptBlocks.find((block) => block >= first) ?? Infinity;
   const end = Math.min(Math.ceil(to / blockBytes), replica.checksums.length, knownCorrupt);
   const parts: Payload[] = [];
-  // Reads all blocks at once. Only after a failure does it read them one by one, to find the cause.
+  // Try all blocks in one read. If that fails, read them one by one to find the bad block.
   for (let block = first, count = end - first; block < end;) {
-    const [start, stop] = [block * blockBytes, Math.min((block + count) * blockBytes, replica.length)];
+    const start = block * blockBytes;
+    const stop = Math.min((block + count) * blockBytes, replica.length);
     let data: Payload = '';
     const isReadable = !failsWith('EIO', () => (data = readData(state, replica, start, stop, host.disk)));
     if (isReadable && rules.blocksAreIntact(data, replica.checksums.slice(block, block + count), blockBytes)) {
@@ -250,9 +251,7 @@ export function readIntactPart(
   return joinPayloads(parts).slice(from - first * blockBytes, to - first * blockBytes);
 }
 
-/**
- * Returns the bytes `from..to`, or less if the replica is shorter. Returns undefined if any is unreadable or corrupt.
- */
+/** Like `readIntactPart`, but returns undefined if any block in the range is unreadable or corrupt. */
 export function readVerified(
   rules: ChunkServerRules,
   state: ChunkServerState,
@@ -272,8 +271,8 @@ export interface NewChecksums {
 }
 
 /**
- * Returns the checksums after a write. Reads the old data of the first and last block if the write replaces only a part
- * of them. Returns undefined if this data is unreadable or corrupt.
+ * Computes the checksums that a write will produce. This reads the first and last blocks, since the write may cover
+ * only part of them. Returns undefined if either block is unreadable or corrupt.
  */
 export function checksumsAfterWrite(
   rules: ChunkServerRules,
@@ -294,7 +293,8 @@ export function checksumsAfterWrite(
   const firstBlock = Math.floor(offset / blockBytes);
   const lastBlock = Math.floor(Math.max(offset, end - 1) / blockBytes);
   const readBlock = (block: number): Payload | undefined => {
-    const [from, to] = [block * blockBytes, Math.min((block + 1) * blockBytes, length)];
+    const from = block * blockBytes;
+    const to = Math.min((block + 1) * blockBytes, length);
     if (from >= to) return '';
     return rules.mustVerifyBeforeWrite()
       ? readVerified(rules, state, replica, from, to, host)

@@ -9,7 +9,7 @@ import type {
 } from './chunk-server-state.ts';
 import { markCorrupt, readIntactPart } from './replica-store.ts';
 
-/** Loads the next blocks if it is time, and then calls `scrub`. */
+/** If a scrub is due, loads the next blocks and then calls `scrub`. */
 export function startScrub(state: ChunkServerState, host: ChunkServerHost): void {
   const now = host.clock.monotonic();
   if (now < state.nextScrubAt) return;
@@ -23,7 +23,7 @@ export function startScrub(state: ChunkServerState, host: ChunkServerHost): void
   host.disk.file(next.file).prefetch(state.scrub.offset, state.options.scrubBytes, loaded);
 }
 
-/** The first one after a boot is random, so that a server that restarts often still verifies all its replicas. */
+/** Moves to the next replica. Each boot starts at a random one, so frequent restarts don't leave any unverified. */
 function scrubNextReplica(state: ChunkServerState, { random }: ChunkServerHost): void {
   const handles = Array.from(state.replicas.keys());
   if (handles.length === 0) return;
@@ -37,7 +37,7 @@ export function scrub(rules: ChunkServerRules, state: ChunkServerState, host: Ch
   if (replica !== undefined) state.scrub = verifyBlocks(rules, state, replica, state.scrub, host);
 }
 
-/** Verifies `scrubBytes` of a replica, and returns where to continue. */
+/** Verifies the next `scrubBytes` bytes of a replica and returns the position to continue from. */
 export function verifyBlocks(
   rules: ChunkServerRules,
   state: ChunkServerState,
@@ -52,7 +52,7 @@ export function verifyBlocks(
     if (from >= Math.min(end, replica.length)) return { handle, offset: end, hasFailed: false };
     const block = Math.floor(from / checksumBlockBytes);
     if (replica.corruptBlocks.includes(block)) continue;
-    // A read error may be temporary, so the block is only given up after the second one.
+    // A read error may be transient, so it takes a second failure to mark the block as corrupt.
     if (!hasFailed || from > offset) return { handle, offset: from, hasFailed: true };
     markCorrupt(rules, state, replica, block, host);
   }

@@ -1,4 +1,4 @@
-/** Verifies all replicas of a server without pauses, when an operator asks for it. */
+/** Verifies all of a server's replicas at full speed, at an operator's request. */
 import type { NodeId } from '@barksim/authoring';
 import { isCorrupt } from '../corrupt-blocks.ts';
 import type { ChunkRequest } from '../messages.ts';
@@ -8,7 +8,7 @@ import { verifyBlocks } from './scrubber.ts';
 
 const DUE: ChunkServerTimer = { type: 'verification-due' };
 
-/** A restart ends a verification. The next question about its progress then starts another one. */
+/** Starts a verification or reports its progress. After a server restart, a progress request starts it over. */
 export function onVerify(
   state: ChunkServerState,
   { request, isStart }: Extract<ChunkRequest, { type: 'verify' }>,
@@ -17,7 +17,7 @@ export function onVerify(
 ): void {
   if (isStart || state.verification === null) start(state, host);
   const { position, waiting, corruptReplicas } = state.verification!;
-  // A corrupt replica is only done once the master knows about it.
+  // A corrupt replica doesn't count as done until the master knows about it.
   const unreported = Array.from(state.unreported.keys()).filter((handle) => isCorrupt(state.replicas.get(handle)!));
   const replicasLeft = waiting.length + (position.handle === 0 ? 0 : 1) + unreported.length;
   host.send(client, { type: 'verify-result', request, replicasLeft, corruptReplicas });
@@ -39,7 +39,7 @@ function scheduleNextBlocks({ verification, replicas, options }: ChunkServerStat
   if (handle === 0) return;
   const replica = replicas.get(handle);
   if (replica === undefined) host.after(0, DUE);
-  // A read error needs time to pass.
+  // Give a transient read error time to clear.
   else if (hasFailed) host.after(options.scrubMicros, DUE);
   else host.disk.file(replica.file).prefetch(offset, options.scrubBytes, DUE);
 }

@@ -1,4 +1,4 @@
-/** File operations and their results. The history contains them too. */
+/** File operations and their results. The same types are recorded in the history. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { Payload } from '@barksim/authoring/protocols';
 import type { Attributes } from '../metadata/attributes.ts';
@@ -18,14 +18,14 @@ export type FileOperation =
   | {
       readonly f: 'stat';
       readonly path: string;
-      /** Asks no chunk server. The result has the size 0. */
+      /** Skips asking a chunk server for the file's size, and reports a size of 0. */
       readonly withoutSize?: boolean;
-      /** Shortens `operationTimeoutMicros`. */
+      /** A timeout for this operation. It applies only if it is shorter than `operationTimeoutMicros`. */
       readonly timeoutMicros?: Micros;
     }
   | DataOperation;
 
-/** Starts or stops to move all replicas away from a chunk server. Repeat `drain` to see the progress. */
+/** Starts or stops moving all replicas off a chunk server. Repeat `drain` to check on its progress. */
 export interface DrainOperation {
   readonly f: 'drain' | 'undrain';
   readonly server: NodeId;
@@ -35,16 +35,16 @@ export type OperatorOperation =
   | DrainOperation
   /** Makes `joining` a voter in place of `leaving`. Fails with `EINVAL` if both or neither are voters. */
   | { readonly f: 'replace-master'; readonly leaving: NodeId; readonly joining: NodeId }
-  /** Starts to verify all replicas of a chunk server. Repeat it without `isStart` to see the progress. */
+  /** Starts verifying all replicas on a chunk server. Repeat it with `isStart: false` to check on its progress. */
   | { readonly f: 'verify'; readonly server: NodeId; readonly isStart: boolean }
   | { readonly f: 'report'; readonly subject: ReportSubject }
-  /** Lets the masters delete the replicas of unknown chunks, which they keep after a restore. */
+  /** Lets the masters delete replicas of unknown chunks, which they otherwise keep after a restore. */
   | { readonly f: 'purge-orphans' };
 
 export type ClientOperation = FileOperation | OperatorOperation;
 
 export interface VerifyResult {
-  /** At 0, all replicas are verified, and the master knows the corrupt ones. */
+  /** Reaches 0 once every replica has been verified and the master knows which ones are corrupt. */
   readonly replicasLeft: number;
   readonly corruptReplicas: number;
 }
@@ -54,28 +54,28 @@ export interface ReportResult<Subject extends ReportSubject = ReportSubject> {
 }
 
 export interface DrainResult {
-  /** At 0, the server can be switched off. Null while it is not registered. */
+  /** Once this reaches 0, the server can be shut down. Null while the server isn't registered. */
   readonly replicasLeft: number | null;
 }
 
-/** The part of a read in one chunk. */
+/** The part of a read that falls within one chunk. */
 export interface ReadPiece {
   readonly handle: ChunkHandle;
   readonly index: number;
   readonly offset: number;
-  /** Number of bytes received, without padding. */
+  /** Number of bytes received, excluding padding. */
   readonly length: number;
-  /** The last one, if several replicas have sent parts. */
+  /** The server that sent the data, or the last one if the data came from several replicas. */
   readonly server: NodeId;
   /** Version and age of the cached location. */
   readonly cachedVersion: number;
   readonly cacheAgeMicros: Micros;
-  /** Version of the replica that served the read, or the lowest of several. */
+  /** Version of the replica that served the read. If there were several, this is the lowest version. */
   readonly servedVersion: number;
 }
 
 export interface ReadResult {
-  /** The file that the path named. 0 if the read asked for no bytes. */
+  /** The file that the path referred to, or 0 for a zero-length read. */
   readonly fileId: FileId;
   readonly data: Payload;
   readonly pieces: readonly ReadPiece[];
@@ -100,7 +100,7 @@ export type StatResult =
       readonly kind: 'file';
       readonly fileId: FileId;
       readonly size: number;
-      /** Wall-clock time of the masters when the file was created or got its last chunk. */
+      /** When the file was created or last gained a chunk, according to the masters' wall clock. */
       readonly changedAtWall: Micros;
       readonly attributes?: Attributes;
       /** The read that returned the length of the last chunk. */
@@ -108,15 +108,15 @@ export type StatResult =
     }
   | { readonly kind: 'directory'; readonly attributes?: Attributes };
 
-/** Result of `list`: sorted names, without the hidden directory. */
+/** The result of `list`. The names are sorted and exclude the hidden directory. */
 export interface ListResult {
   readonly names: readonly string[];
 }
 
-/** Result of a change of the namespace. */
+/** The result of a namespace change. */
 export interface DoneResult {
   readonly done: true;
-  /** The files and directories that a snapshot `withCount` has created. */
+  /** For a snapshot that sets `withCount`, the number of files and directories created. */
   readonly count?: number;
 }
 
@@ -132,13 +132,13 @@ export type FileResult =
 
 export type FileOutcome =
   | { readonly outcome: 'ok'; readonly result: FileResult }
-  /** The operation has changed nothing. */
+  /** The operation had no effect. */
   | { readonly outcome: 'failed'; readonly errno: Errno }
-  /** The operation may have taken effect completely or partly, or may still do so. */
+  /** The operation may have taken effect in whole or in part, or may still do so. */
   | { readonly outcome: 'unknown'; readonly errno: Errno };
 
 export type EndedOperation = FileOutcome & {
-  /** The number that `start` has returned. */
+  /** The id that `start` returned. */
   readonly id: number;
 };
 

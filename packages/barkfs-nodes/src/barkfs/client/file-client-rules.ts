@@ -1,6 +1,6 @@
 /**
- * The decisions of a file client. A known bug replaces one of these functions. Times are on the client's monotonic
- * clock.
+ * The file client's protocol decisions, as functions that a known bug can replace. All times are on the client's
+ * monotonic clock.
  */
 import type { Micros } from '@barksim/authoring';
 import { LAST_CHUNK } from '../messages.ts';
@@ -9,19 +9,19 @@ import type { ClientOperation } from './client-operations.ts';
 import type { ActiveOperation, CachedChunk, PlannedPiece } from './file-client-state.ts';
 
 export interface FileClientRules {
-  /** Whether a cached location has not expired. */
+  /** Whether a cached location is recent enough to use. */
   cacheIsFresh(cached: CachedChunk, now: Micros, options: BarkfsOptions): boolean;
-  /** Whether an operation may use a location. In strict mode, it must not be from before the operation. */
+  /** Whether an operation may use a location. Strict mode rejects locations requested before the operation began. */
   mayUseLocation(cached: CachedChunk, operation: ActiveOperation, options: BarkfsOptions): boolean;
   /** Splits an operation into one piece per chunk (GFS §3.1). */
   planPieces(operation: ClientOperation, options: BarkfsOptions): PlannedPiece[];
   /** Whether an appended record exceeds the limit (GFS §3.3). */
   recordIsTooLong(operation: ClientOperation, options: BarkfsOptions): boolean;
-  /** Whether to ask for a lease with a higher version, because a replica of the current one may have failed. */
+  /** Whether to request a lease at a higher version, because one of the current lease's replicas may have failed. */
   needsNewLease(operation: ActiveOperation): boolean;
 }
 
-/** A single failure is often a lost message. */
+/** Failures before the client requests a new lease. A single failure is often just a lost message. */
 const FAILURES_PER_LEASE = 2;
 
 export const correctFileClientRules: FileClientRules = {

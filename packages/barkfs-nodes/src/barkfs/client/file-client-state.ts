@@ -1,4 +1,4 @@
-/** State of a file client. It caches locations, but no data. Nothing survives a restart. */
+/** A file client's state. The client caches chunk locations but not data. Nothing survives a restart. */
 import type { Micros, TimerId } from '@barksim/authoring';
 import type { Caller, CallTimer, Host, Payload } from '@barksim/authoring/protocols';
 import type { BarkfsMessage, ChunkLocation } from '../messages.ts';
@@ -14,9 +14,9 @@ export interface FileClientState {
   /** Locations by path and chunk index, oldest first. */
   cache: Map<string, CachedChunk>;
   nextOperation: number;
-  /** By id. */
+  /** The operations in progress, keyed by id. */
   operations: Map<number, ActiveOperation>;
-  /** Operations that have ended during the current event. */
+  /** Operations that finished during the current event. */
   ended: EndedOperation[];
 }
 
@@ -27,40 +27,40 @@ export interface CachedChunk extends ChunkLocation {
   readonly askedAt: Micros;
 }
 
-/** An operation in progress. It has one open call at a time, or waits for a retry. */
+/** An operation in progress. It either has one pending call or is waiting to retry. */
 export interface ActiveOperation {
   readonly id: number;
   readonly operation: ClientOperation;
-  /** Empty if the operation has none. */
+  /** Empty if the operation doesn't take a path. */
   readonly path: string;
-  /** Calls from this number on have started after the operation. */
+  /** Calls with this number or higher were made after the operation began. */
   readonly firstCall: number;
   /** When the client gives up, on its monotonic clock. */
   readonly deadline: Micros;
-  /** Number of the open call, or 0. */
+  /** The pending call's number, or 0. */
   call: number;
   retryTimer: TimerId;
   /** One piece per chunk. An append has one piece, whose chunk is not known at first. */
   pieces: PlannedPiece[];
   position: number;
-  /** Location of the chunk in the open or last call to a chunk server. */
+  /** The location used for the most recent call to a chunk server. */
   location: CachedChunk | null;
   /** Number of failed attempts at the current piece. */
   failures: number;
-  /** Error of the last one. */
+  /** The error from the last failed attempt. */
   lastError: Errno;
-  /** Position of the replica that the next read uses. */
+  /** Selects the replica for the next read. */
   replicaCursor: number;
   /** The highest version at which the primary has failed to serve this piece, or 0. */
   failedVersion: number;
-  /** Number of changes that may have been applied without a reply. */
+  /** Number of changes that may have been applied, even though the operation hasn't succeeded. */
   changesInDoubt: number;
   /** The file that the operation reads or writes, or 0 before the first piece. */
   fileId: FileId;
-  /** For `stat`: the file as the master knows it, or null, and its size. */
+  /** For `stat`: the file's status (null until the master replies) and its size. */
   file: FileStatus | null;
   size: number;
-  /** The start of the current piece, if a replica has sent only that. */
+  /** The data received so far, if a replica returned only part of the current piece. */
   partialRead: PartialRead | null;
   readData: Payload;
   readPieces: ReadPiece[];
@@ -70,10 +70,10 @@ export interface ActiveOperation {
 }
 
 export interface PartialRead {
-  /** The chunk and the version of the location. The rest must be read at the same ones. */
+  /** The rest of the piece must be read from this same chunk and version. */
   readonly handle: ChunkHandle;
   readonly version: number;
-  /** The lowest version of the replicas that have sent the data. */
+  /** The lowest version among the replicas that sent the data. */
   readonly servedVersion: number;
   readonly data: Payload;
 }

@@ -1,6 +1,7 @@
 /**
- * The client library of BarkFS. A node program embeds it: it keeps the `FileClientState` in its own state, and passes on
- * messages and timers. It starts operations, several at once if it likes, and is told their outcomes.
+ * The BarkFS client library. To embed it, a node program keeps a `FileClientState` in its own state and forwards
+ * messages and timers to the library. The program can run several operations concurrently, and gets their outcomes from
+ * `onMessage` and `onTimer`.
  *
  * ```ts
  * const id = files.start(state.files, { f: 'create', path: '/a' }, host);
@@ -21,25 +22,25 @@ import { onRetry, startOperation } from './operation-steps.ts';
 
 export interface FileClient {
   createState(options: BarkfsOptions, host: FileClientHost): FileClientState;
-  /** Returns the id of the operation. Its outcome is never reported before this function returns. */
+  /** Starts an operation and returns its id. The outcome is never reported before this function returns. */
   start(state: FileClientState, operation: ClientOperation, host: FileClientHost): number;
-  /** Ends an operation early. Returns undefined if it has ended. */
+  /** Cancels an operation and returns its outcome. Returns undefined if it has already finished. */
   cancel(state: FileClientState, id: number, host: FileClientHost): EndedOperation | undefined;
   /** Tells the library that nodes were added or removed. */
   setTopology(state: FileClientState, topology: TopologyChange['topology']): void;
-  /** Returns the operations that have ended. Ignores messages that are not of BarkFS. */
+  /** Handles a message and returns any operations that finished. Ignores non-BarkFS messages. */
   onMessage(
     state: FileClientState,
     message: BarkfsMessage,
     from: NodeId,
     host: FileClientHost,
   ): readonly EndedOperation[];
-  /** Returns the operations that have ended. Ignores other timers than `FILE_CLIENT_TIMER_TYPES`. */
+  /** Handles a timer and returns any operations that finished. Ignores timers not in `FILE_CLIENT_TIMER_TYPES`. */
   onTimer(state: FileClientState, timer: FileClientTimer, host: FileClientHost): readonly EndedOperation[];
 }
 
 /**
- * Returns the client library. A node program keeps its state, and passes messages and timers on to it.
+ * Creates a BarkFS client. Your node program stores the client's state and forwards messages and timers to it.
  *
  * @example
  * import { makeFileClient } from 'barkfs/nodes';
@@ -91,7 +92,7 @@ function createState(options: BarkfsOptions, host: FileClientHost): FileClientSt
 
 function setTopology(state: FileClientState, topology: TopologyChange['topology']): void {
   const { caller, options } = state;
-  // After a restore, all masters are new, and do not know the session.
+  // After a restore, all the masters are new, so none of them knows the session.
   if (!options.masters.some((master) => topology.masters.includes(master))) state.session = 0;
   state.options = { ...options, ...topology };
   state.caller = { ...caller, options: { ...caller.options, service: topology.masters } };

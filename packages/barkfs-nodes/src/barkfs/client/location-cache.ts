@@ -7,13 +7,13 @@ export function cacheKey(path: string, index: number): string {
   return `${path}#${index}`;
 }
 
-/** Removes the locations of a path and everything below it. */
+/** Evicts the cached locations for a path and everything below it. */
 export function invalidatePath(state: FileClientState, path: string): void {
   const keys = Array.from(state.cache.keys()).filter((key) => key.startsWith(`${path}#`) || key.startsWith(`${path}/`));
   for (const key of keys) state.cache.delete(key);
 }
 
-/** Also removes expired locations. */
+/** Caches the locations in the master's reply, and evicts expired entries. */
 export function cacheLocation(
   state: FileClientState,
   active: ActiveOperation,
@@ -23,7 +23,7 @@ export function cacheLocation(
 ): void {
   const planned = active.pieces[active.position];
   if (planned === undefined) return;
-  // If the path names another file than before, an append continues at the last chunk of that file.
+  // If the path now refers to a different file, an append continues at that file's last chunk.
   const index = planned.index === LAST_CHUNK ? LAST_CHUNK : message.index;
   if (index !== planned.index) active.pieces[active.position] = { ...planned, index };
   const { cache, options } = state;

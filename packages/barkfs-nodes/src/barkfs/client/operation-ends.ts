@@ -1,4 +1,4 @@
-/** Ends operations. */
+/** Finishes operations and records their outcomes. */
 import { endCall } from '@barksim/authoring/protocols';
 import { withAttributesOf } from '../metadata/attributes.ts';
 import type { Errno } from '../metadata/operations.ts';
@@ -20,13 +20,13 @@ export function endOk(state: FileClientState, active: ActiveOperation, result: F
   state.ended.push({ id: active.id, outcome: 'ok', result });
 }
 
-/** The outcome is unknown if a change may have been applied. */
+/** Ends an operation with an error. The outcome is `unknown` if a change may have been applied. */
 export function endFailed(state: FileClientState, active: ActiveOperation, errno: Errno): void {
   state.operations.delete(active.id);
   state.ended.push({ id: active.id, outcome: active.changesInDoubt > 0 ? 'unknown' : 'failed', errno });
 }
 
-/** Ends an operation whose deadline has passed, or that is cancelled. */
+/** Ends an operation that timed out or was canceled. */
 export function giveUp(state: FileClientState, active: ActiveOperation, host: FileClientHost): void {
   endCall(state.caller, active.call, host);
   host.cancelTimer(active.retryTimer);

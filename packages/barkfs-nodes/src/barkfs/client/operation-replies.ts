@@ -1,4 +1,4 @@
-/** Handles the replies of the masters and of chunk servers, and calls that got none. */
+/** Handles replies from masters and chunk servers, as well as calls that time out. */
 import type { NodeId } from '@barksim/authoring';
 import { endCall, joinPayloads, onOtherLeader, postponeCall, type Call } from '@barksim/authoring/protocols';
 import type { BarkfsMessage, ChunkReply, MasterReply } from '../messages.ts';
@@ -112,7 +112,7 @@ function onReply(
   }
 }
 
-/** The callee has not replied in time. */
+/** Handles a call that timed out. */
 export function onCallFailed(rules: FileClientRules, state: FileClientState, call: Call, host: FileClientHost): void {
   const active = state.operations.get(call.owner);
   if (active === undefined) return;
@@ -121,7 +121,7 @@ export function onCallFailed(rules: FileClientRules, state: FileClientState, cal
   onPieceFailed(rules, state, active, call, host);
 }
 
-/** Tries again, with another replica or with another location. */
+/** Retries the current piece on another replica, or with a fresh location. */
 function onPieceFailed(
   rules: FileClientRules,
   state: FileClientState,
@@ -143,7 +143,7 @@ function forgetLocation(state: FileClientState, { location, path, pieces, positi
   const piece = pieces[position];
   if (piece === undefined) return;
   const key = cacheKey(path, piece.index);
-  // Another operation may have got a newer one.
+  // Another operation may have cached a newer location in the meantime.
   if (state.cache.get(key)?.version === location?.version) state.cache.delete(key);
 }
 
@@ -250,8 +250,8 @@ function onMutationReply(
       advance(rules, state, active, host);
       break;
     case 'chunk-full':
-      // The chunk is padded, and the record goes to the next one. The path may name another file by now, so the master
-      // resolves it again.
+      // The chunk was padded, so the record goes in the next one. The path may refer to a different file by now, so
+      // have the master resolve it again.
       forgetLocation(state, active);
       state.cache.delete(cacheKey(active.path, index + 1));
       active.pieces[active.position] = { ...piece, index: index + 1, offset: 0, after: message.handle };
@@ -266,10 +266,10 @@ function onMutationReply(
       onPieceFailed(rules, state, active, call, host);
       break;
     case 'no-space':
-      // The disk of the primary is full, so nothing was applied.
+      // Serial number 0 means that the primary's own disk is full, so nothing was applied.
       if (message.serial === 0) active.changesInDoubt -= 1;
       active.lastError = 'ENOSPC';
-      // The master leaves the full server out, or replies that no server has space.
+      // The master will exclude the full server from the new lease, or reply that no server has space.
       retryWithNewLease(state, active, message.version, host);
       break;
   }

@@ -1,4 +1,4 @@
-/** Sends the requests of an operation, one after the other. */
+/** Sends an operation's requests, one at a time. */
 import { backoffMicros, LEADER, onceHeader, startCall, type Payload } from '@barksim/authoring/protocols';
 import { allBlocks } from '../corrupt-blocks.ts';
 import type { BarkfsMessage } from '../messages.ts';
@@ -20,12 +20,12 @@ import { endFailed, endOk, giveUp, resultOf } from './operation-ends.ts';
 import { hasValidNodes, sendOperatorRequest } from './operator-steps.ts';
 import { discardPieces, isOtherFile, addReadData } from './pieces.ts';
 
-/** A primary may be slow, or the reply may be lost. It recognizes the second attempt. */
+/** The primary may be slow or its reply may get lost. Retrying is safe because the primary detects duplicates. */
 const ATTEMPTS_PER_MUTATION = 2;
 
 const WITHOUT_SESSION: readonly ClientOperation['f'][] = ['list', 'stat', 'read', 'verify', 'report', 'replace-master'];
 
-/** Returns the id of the operation. */
+/** Starts an operation and returns its id. */
 export function startOperation(
   rules: FileClientRules,
   state: FileClientState,
@@ -104,7 +104,7 @@ export function advance(
   }
 }
 
-/** Whether the operation reads from chunks. `stat` reads the length of the last one. */
+/** Whether the operation reads from chunks. That includes `stat`, which needs the last chunk's length. */
 export function isReading({ operation }: ActiveOperation): boolean {
   return operation.f === 'read' || operation.f === 'stat';
 }
@@ -141,7 +141,7 @@ function advancePiece(
   } else if (isOtherFile(active, cached.fileId)) {
     restartOperation(rules, state, active, host);
   } else if (reads && cached.version === 0) {
-    // Only later chunks were written. This may change, so the location is not cached.
+    // This chunk is a hole in the file. It could be written at any time, so don't cache its location.
     state.cache.delete(cacheKey(active.path, piece.index));
     addReadData(active, '', false);
     advance(rules, state, active, host);
@@ -161,7 +161,7 @@ function advancePiece(
   }
 }
 
-/** `stat` reads no block. It only fails if nothing is left of the chunk. */
+/** Whether a read touches a lost block. `stat` doesn't read any blocks, so it fails only if the whole chunk is lost. */
 function needsLostBlock(
   { offset, length }: PlannedPiece,
   { lostBlocks, replicas }: CachedChunk,
@@ -174,7 +174,7 @@ function needsLostBlock(
   return lostBlocks.some(isRead) || (replicas.length === 0 && lostBlocks.length === allBlocks(options).length);
 }
 
-/** Restarts a read or write from its first chunk, because the path names another file now. */
+/** Restarts a read or write from its first chunk, because the path now refers to a different file. */
 export function restartOperation(
   rules: FileClientRules,
   state: FileClientState,
@@ -198,7 +198,7 @@ function locateChunk(state: FileClientState, active: ActiveOperation, piece: Pla
   callMaster(state, active, request, host);
 }
 
-/** Each attempt reads from the next replica. After the last one, the client asks for the location again. */
+/** Sends a read. Each attempt tries the next replica, and once all have failed, the client refreshes the location. */
 function sendRead(
   state: FileClientState,
   active: ActiveOperation,
@@ -211,7 +211,8 @@ function sendRead(
   active.location = location;
   if (active.partialRead?.handle !== handle || active.partialRead.version !== version) active.partialRead = null;
   const doneBytes = active.partialRead?.data.length ?? 0;
-  const [offset, length] = [piece.offset + doneBytes, piece.length - doneBytes];
+  const offset = piece.offset + doneBytes;
+  const length = piece.length - doneBytes;
   const call = {
     owner: active.id,
     callee: isLeased ? primary : replicas[active.replicaCursor % replicas.length]!,
@@ -226,7 +227,7 @@ export function readsFromPrimary({ options }: FileClientState, { primary }: Cach
   return options.consistency === 'strict' && primary !== NO_SERVER;
 }
 
-/** Sends data to all replicas, in pieces and along a chain that enters each rack once (GFS §3.2). */
+/** Streams data to all replicas, along a chain that visits each rack only once (GFS §3.2). */
 function pushData(state: FileClientState, active: ActiveOperation, data: Payload, host: FileClientHost): void {
   const { options, caller } = state;
   const [first, ...chain] = active.location!.replicas.toSorted(
@@ -279,7 +280,7 @@ export function sendMutation(
   active.call = startCall(state.caller, call, host);
 }
 
-/** Tries the current piece again after a moment, or gives up. */
+/** Retries the current piece after a backoff, or gives up if the deadline has passed. */
 export function retry(state: FileClientState, active: ActiveOperation, host: FileClientHost, failures = 1): void {
   active.failures += failures;
   active.replicaCursor += 1;

@@ -1,4 +1,4 @@
-/** The requests and replies of the operations of an operator. */
+/** Sends administrative requests and handles their replies. */
 import { LEADER, onceHeader, startCall } from '@barksim/authoring/protocols';
 import type { BarkfsMessage, MasterReply } from '../messages.ts';
 import type { BarkfsOptions } from '../options.ts';
@@ -6,7 +6,7 @@ import type { OperatorOperation } from './client-operations.ts';
 import type { ActiveOperation, FileClientHost, FileClientState } from './file-client-state.ts';
 import { endOk } from './operation-ends.ts';
 
-/** Whether the nodes of the operation have the right roles. */
+/** Whether the nodes that the operation refers to have the right roles. */
 export function hasValidNodes(operation: OperatorOperation, { masters, chunkServers }: BarkfsOptions): boolean {
   if (operation.f === 'replace-master') return masters.includes(operation.joining);
   return !('server' in operation) || chunkServers.includes(operation.server);
@@ -49,7 +49,7 @@ function requestOf(
   }
 }
 
-/** A piece at offset 0 starts another report. */
+/** Collects one piece of a report. A piece at offset 0 starts a new report. */
 export function onReportPiece(
   state: FileClientState,
   active: ActiveOperation,

@@ -1,6 +1,6 @@
 /**
- * Records for appended files. Each has an id and a checksum, so that readers can skip padding, fragments and duplicates
- * (GFS §2.7.2). A record is `#<checksum>/<length>/<id>#`, followed by its data.
+ * A record format for use with `append`. Each record has an id and a checksum, so readers can skip padding, fragments
+ * and duplicates (GFS §2.7.2). A record is `#<checksum>/<length>/<id>#` followed by its data.
  */
 import { extendChecksum, joinPayloads, payloadText, type Payload } from '@barksim/authoring/protocols';
 
@@ -9,7 +9,7 @@ const VALID_ID = new RegExp(`^${ID}$`);
 const HEADER = String.raw`#([\da-f]{8})/(\d{1,10})/(${ID})#`;
 
 /**
- * Returns the bytes to append. The id must be unique in the file.
+ * Encodes a record and returns the bytes to append. The id must be unique within the file.
  *
  * @example
  * import { encodeRecord } from 'barkfs/nodes';
@@ -18,7 +18,7 @@ const HEADER = String.raw`#([\da-f]{8})/(\d{1,10})/(${ID})#`;
  */
 export function encodeRecord(id: string, data: Payload): Payload {
   if (!VALID_ID.test(id))
-    throw new RangeError(`the record id is '${id}'; expected 1 to 64 letters, digits, '_', '.' or '-'`);
+    throw new RangeError(`invalid record id '${id}': expected 1 to 64 letters, digits, '_', '.' or '-'`);
   return joinPayloads([`#${checksumOf(id, data)}/${data.length}/${id}#`, data]);
 }
 
@@ -30,8 +30,8 @@ export interface FoundRecord {
 }
 
 /**
- * Returns the intact records in a part of a file, each once. Records do not span chunks. To read a large file, pass one
- * chunk after the other, with the same `seen`.
+ * Returns the intact records in `bytes`, skipping duplicates. Records never span chunks, so you can read a large file
+ * one chunk at a time, passing the same `seen` set to each call.
  *
  * @example
  * import { encodeRecord, readRecords } from 'barkfs/nodes';

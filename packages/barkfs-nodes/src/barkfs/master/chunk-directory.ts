@@ -1,11 +1,11 @@
 /**
- * Where replicas are, and which chunks have too few or too many. Only this file changes locations, so that the indexes
- * always match them:
+ * Tracks where replicas are and which chunks have too few or too many. All location changes go through this file, which
+ * keeps the following indexes in sync:
  *
- * - `LiveServer.chunks` has the chunks with a replica on that server.
- * - `LeadingState.underReplicated` has the chunks that need more replicas, by how many they miss.
- * - `LeadingState.surplus` has the chunks with replicas to delete.
- * - `LeadingState.inOneRack` has the chunks that the loss of one rack would make unavailable.
+ * - `LiveServer.chunks`: the chunks with a replica on that server.
+ * - `LeadingState.underReplicated`: the chunks that need more replicas, grouped by how many are missing.
+ * - `LeadingState.surplus`: the chunks with replicas to delete.
+ * - `LeadingState.inOneRack`: the chunks that would become unavailable if one rack failed.
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { ReplicaReport } from '../messages.ts';
@@ -17,8 +17,8 @@ import { isOneRack, type MasterRules } from './master-rules.ts';
 import { newCoordination, type ChunkCoordination, type KnownReplica, type MasterNode } from './master-state.ts';
 
 /**
- * Records a report that was true at `sentAt`, on the server's clock. Returns false if the master knows something newer.
- * The chunk may be unknown. Its replica is then garbage, because handles are never reused.
+ * Records a replica's state as of `sentAt` on the server's clock. Returns false if the master has a newer report. A
+ * replica of an unknown chunk is garbage, because handles are never reused.
  */
 export function recordReplica(
   rules: MasterRules,
@@ -43,7 +43,7 @@ export function recordReplica(
   return true;
 }
 
-/** Removes a replica that the server has deleted, and returns it. Does nothing if the master knows something newer. */
+/** Removes and returns a replica that its server has deleted. Does nothing if the master has a newer report. */
 export function removeReplica(
   rules: MasterRules,
   master: MasterNode,
@@ -72,7 +72,7 @@ export function removeServer(rules: MasterRules, master: MasterNode, server: Nod
   }
 }
 
-/** Ends everything that the master does for a removed chunk, except that it deletes the replicas. */
+/** Cancels all work on a removed chunk, except for deleting its replicas. */
 export function onChunkRemoved(rules: MasterRules, master: MasterNode, handle: ChunkHandle): void {
   const { coordination, moves } = master.leading;
   moves.delete(handle);
@@ -81,7 +81,7 @@ export function onChunkRemoved(rules: MasterRules, master: MasterNode, handle: C
   updateNeed(rules, master, handle);
 }
 
-/** Updates the indexes by need. Called when the replicas, the version or the existence of a chunk has changed. */
+/** Updates the indexes for a chunk. Called when it is added or removed, or when its replicas or version change. */
 export function updateNeed(rules: MasterRules, master: MasterNode, handle: ChunkHandle): void {
   const { leading } = master;
   const coordination = leading.coordination.get(handle);
@@ -104,13 +104,13 @@ export function updateNeed(rules: MasterRules, master: MasterNode, handle: Chunk
   if (coordination.replicas.length === 0 && chunk === undefined) leading.coordination.delete(handle);
 }
 
-/** Whether a chunk without good current replicas can be assembled, or has others that a fence makes current. */
+/** Whether a chunk with no good current replica can be assembled from blocks, or recovered by fencing older ones. */
 function hasOtherSource(coordination: ChunkCoordination, chunk: ChunkMetadata): boolean {
   const hasReserve = usableReplicas(coordination.replicas, chunk).some(({ version }) => version < chunk.version);
   return hasReserve || assemblySources(coordination, chunk).length > 0;
 }
 
-/** Whether there are more current replicas than intended, or others that are not needed any more. */
+/** Whether a chunk has more current replicas than its goal, or stale or corrupt ones that are no longer needed. */
 function hasSurplus(rules: MasterRules, chunk: ChunkMetadata | undefined, known: number, current: number): boolean {
   if (chunk === undefined) return known > 0;
   return current > chunk.replicationGoal || (current < known && rules.mayDeleteBadReplica(current, chunk));

@@ -1,4 +1,4 @@
-/** Tells clients where to read and write a chunk. A client waits while the chunk is created, leased or fenced for it. */
+/** Tells clients where to read and write a chunk. Clients wait while the chunk is being created, leased or fenced. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import { allBlocks } from '../corrupt-blocks.ts';
 import { LAST_CHUNK, NO_SERVER, type ChunkLocation, type ChunkVersion, type RequestOf } from '../messages.ts';
@@ -16,7 +16,7 @@ import type { ChunkCoordination, MasterHost, MasterNode, WaitingClient } from '.
 import { serverLoads } from './placement.ts';
 import { roundCandidates, startFence, startRound } from './version-rounds.ts';
 
-/** Keeps replies small. */
+/** The maximum number of extra locations in a reply, to keep it small. */
 const MAX_FOLLOWING_CHUNKS = 16;
 
 export function onFindLocations(
@@ -44,7 +44,7 @@ export function onFindLocations(
   host.send(client, { type: 'chunk-found', request, following, ...location });
 }
 
-/** GFS §3.1, steps 1 and 2. */
+/** Tells a client which server is the chunk's primary (GFS §3.1, steps 1 and 2). */
 export function onFindPrimary(
   rules: MasterRules,
   master: MasterNode,
@@ -70,7 +70,7 @@ function resolveChunkIndex(message: RequestOf<'find-primary'>, file: FileMetadat
   return message.index === LAST_CHUNK || isOtherFile ? Math.max(0, file.chunks.length - 1) : message.index;
 }
 
-/** Whether a snapshot waits until the chunks of this path have no leases. */
+/** Whether a snapshot is waiting for the leases on this path to be revoked. */
 function isRevoking({ leading }: MasterNode, path: string, now: Micros): boolean {
   for (const [source, until] of leading.revoking) {
     if (now > until) leading.revoking.delete(source);
@@ -117,7 +117,7 @@ function findLocation(
   }
   const lease = currentLease(coordination, chunk);
   if (lease === null || !lease.confirmed || version <= failedVersion) return undefined;
-  // The primary has the latest data of its version, even after its lease has expired.
+  // The primary has the latest data for its version, even after its lease has expired.
   return reads || host.clock.monotonic() <= lease.expiresAt ? at(lease.primary, lease.replicas.slice()) : undefined;
 }
 
@@ -129,18 +129,18 @@ function addWaitingClient(
   host: MasterHost,
 ): void {
   const coordination = coordinationOf(master, chunk.handle);
-  // The client may have failed at another chunk, which had a higher version.
+  // `failedVersion` may refer to a different chunk, whose version was higher.
   enqueue(coordination.waiting, { ...waiting, failedVersion: Math.min(waiting.failedVersion, chunk.version) });
   serveWaitingClients(rules, master, coordination, host);
 }
 
-/** Ignores repeated requests. */
+/** Queues a request unless it is already queued. */
 function enqueue(queue: WaitingClient[], waiting: WaitingClient): void {
   const isKnown = queue.some(({ client, request }) => client === waiting.client && request === waiting.request);
   if (!isKnown) queue.push(waiting);
 }
 
-/** Replies to the clients that need not wait any longer. Starts the round that the others need. */
+/** Replies to the clients that can now be served, and starts a version round for the rest. */
 export function serveWaitingClients(
   rules: MasterRules,
   master: MasterNode,
@@ -163,8 +163,8 @@ export function serveWaitingClients(
 }
 
 /**
- * A chunk with a lost block cannot be repaired, so it can neither be written nor copied. What is left of it can be
- * read.
+ * Fails waiting clients with `EIO` if the chunk has a lost block. Such a chunk can't be repaired, written or copied,
+ * but its surviving blocks can still be read.
  */
 function refuseIfLost(master: MasterNode, coordination: ChunkCoordination, host: MasterHost): void {
   if (coordination.waiting.length === 0) return;
@@ -172,7 +172,7 @@ function refuseIfLost(master: MasterNode, coordination: ChunkCoordination, host:
   const stored = master.machine.chunks.get(chunk.origin?.source ?? 0) ?? chunk;
   const lostCount = findLostBlocks(master, stored, host.clock.monotonic()).length;
   if (lostCount === 0) return;
-  // The remains may be on a server that is down. Those of a source are of no use to its copy.
+  // The surviving blocks may be on a server that is down. They don't count for a copy, which needs its whole source.
   const hasRemains =
     usableReplicas(coordination.replicas, chunk).length > 0 ||
     (stored === chunk && lostCount < allBlocks(master.options.barkfs).length);
@@ -201,7 +201,7 @@ export function replyToWaitingClients(
     const file = master.machine.files.get(fileId);
     const chunk = file && chunkFor(master, file, waiting);
     if (file === undefined || chunk?.handle !== coordination.handle || (chunk.isShared && !reads)) {
-      // The file is gone, or the client needs another chunk by now.
+      // The file is gone, or the client now needs a different chunk.
       host.send(client, { type: 'overloaded', request });
       return false;
     }
@@ -212,8 +212,8 @@ export function replyToWaitingClients(
 }
 
 /**
- * Starts a round for a new lease, if the old one is over. It leaves out servers whose disk is full. With too few
- * replicas, writers wait for re-replication, or get an error if there is no space for it.
+ * Starts a version round for a new lease once the old lease has ended, excluding servers whose disks are full. If too
+ * few replicas remain, writers wait for re-replication, or get an error if there is no space for it.
  */
 function requestLease(
   rules: MasterRules,
@@ -233,7 +233,7 @@ function requestLease(
   } else if (lacksSpace(rules, master, chunk, servers) || (hasFullHolder && servers.length === 0)) {
     refuseWaitingClients(coordination, 'ENOSPC', ({ reads }) => !reads, host);
   } else if (hasFullHolder) {
-    // After this fence, the chunk misses replicas, and is cloned to servers with space.
+    // This fence leaves the chunk under-replicated, so it will be cloned to servers that have space.
     startRound(rules, master, chunk, { purpose: 'fence', servers }, host);
   }
 }
@@ -259,8 +259,8 @@ export function onLeaseHeld(
 }
 
 /**
- * Logs the new chunk before any chunk server hears of it. Otherwise, its replicas could be reported as unknown, and
- * deleted.
+ * Logs a new chunk before any chunk server is told about it. Otherwise, the master could mistake its replicas for
+ * garbage and delete them.
  */
 function addChunk({ leading, options }: MasterNode, path: string, waiting: WaitingClient, host: MasterHost): void {
   const { fileId, index } = waiting;

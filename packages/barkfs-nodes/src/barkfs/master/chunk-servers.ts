@@ -64,7 +64,7 @@ export function onHeartbeat(
   live.diskIsFull = message.diskIsFull;
   live.recentCreations = 0;
   for (const report of message.changed) applyReport(rules, master, server, message.sentAt, report, host);
-  // Another server has to become the primary.
+  // Let a full server's leases expire, so that another server can become the primary.
   const extended = live.diskIsFull ? [] : extendLeases(rules, master, message.extend, server, host);
   sendOrder(master, server, { type: 'heartbeat-reply', sentAt: message.sentAt, extended }, host);
 }
@@ -80,20 +80,20 @@ function applyReport(
   const { handle } = report;
   const coordination = master.leading.coordination.get(handle);
   const known = coordination === undefined ? undefined : findReplica(coordination, server);
-  // An ack that was sent later has arrived first.
+  // A newer ack overtook this report.
   if (known !== undefined && sentAt <= known.knownAt) return;
   const wasCorrupt = known !== undefined && isCorrupt(known);
   recordReplica(rules, master, server, report, sentAt);
   if (!isCorrupt(report) || coordination === undefined) return;
   const sources = coordination.replicas.filter((replica) => coordination.clone?.sources.includes(replica.server));
-  // The sources cannot send the whole copy. The master chooses others.
+  // The sources can no longer supply every block, so cancel the clone and choose again.
   if (corruptOnAll(sources).length > 0) coordination.clone = null;
   if (!wasCorrupt) host.probe.sometimes('barkfs/corrupt-replica-reported');
 }
 
 /**
- * Tells servers to delete the replicas of removed chunks, and stale and corrupt replicas once the chunk has enough good
- * ones. Repeats this until the servers confirm it.
+ * Tells servers to delete the replicas of removed chunks, as well as the stale and corrupt replicas of chunks that have
+ * enough good ones. The commands are resent until the servers confirm them.
  */
 export function deleteBadReplicas(rules: MasterRules, master: MasterNode, host: MasterHost): void {
   const { coordination, surplus } = master.leading;
@@ -122,7 +122,7 @@ export function onReplicaDeleted(
   else host.probe.sometimes(isCorrupt(deleted) ? 'barkfs/corrupt-replica-dropped' : 'barkfs/stale-replica-dropped');
 }
 
-/** Removes chunk servers that have stopped sending heartbeats, and their replicas. */
+/** Removes chunk servers that have stopped sending heartbeats, along with their replicas. */
 export function removeDeadServers(rules: MasterRules, master: MasterNode, host: MasterHost): void {
   const now = host.clock.monotonic();
   const dead: NodeId[] = [];

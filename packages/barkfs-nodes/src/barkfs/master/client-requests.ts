@@ -1,4 +1,4 @@
-/** Handles client requests: sessions, changes and queries. `chunk-requests.ts` has those for chunks. */
+/** Handles client sessions, namespace changes and queries. Chunk lookups are in `chunk-requests.ts`. */
 import type { NodeId } from '@barksim/authoring';
 import type { RequestOf } from '../messages.ts';
 import { queryNamespace } from '../metadata/namespace.ts';
@@ -20,7 +20,7 @@ export function onOpenSession(
   propose({ kind: 'open-session', client, request, maxSessions }, client, request, host);
 }
 
-/** Only proposes the change. It is checked and applied once it is committed. */
+/** Proposes a namespace change. It isn't validated or applied until it is committed. */
 export function onChangeNamespace(
   master: MasterNode,
   { session, request, firstOpen, change }: RequestOf<'change-namespace'>,
@@ -29,14 +29,14 @@ export function onChangeNamespace(
 ): void {
   const wall = host.clock.wall();
   const { barkfs } = master.options;
-  // A rename deletes the file that has the new path.
+  // A rename deletes any file at the destination, so use the destination's policy.
   const { replicationGoal, deletedFileRetentionMicros } = policyOf(barkfs, 'to' in change ? change.to : change.path);
   const terms = { keepUntilWall: wall + deletedFileRetentionMicros, chunkBytes: barkfs.chunkBytes, replicationGoal };
   const once = { session, request, firstOpen };
   propose({ kind: 'namespace', client, once, change, wall, terms }, client, request, host);
 }
 
-/** Proposes an operation for a client. If too many others are not committed yet, the client has to try again later. */
+/** Proposes an operation for a client. If too many are still uncommitted, tells the client to retry later. */
 function propose(operation: MasterOperation, client: NodeId, request: number, host: MasterHost): void {
   if (host.propose(operation)) return;
   host.probe.sometimes('barkfs/request-postponed');
@@ -69,7 +69,7 @@ export function onPurgeOrphans(
   propose({ kind: 'purge-orphans', client, once: { session, request, firstOpen } }, client, request, host);
 }
 
-/** Replies to the client whose change is applied. */
+/** Replies to a client after its change has been applied. */
 export function onChangeApplied(
   rules: MasterRules,
   master: MasterNode,
@@ -101,7 +101,7 @@ export function onChangeApplied(
   }
 }
 
-/** Fences the chunks, and holds writers back until the client repeats its change (docs/internals/barkfs.md, Snapshots). */
+/** Fences the chunks and blocks writers until the client retries its change (docs/internals/barkfs.md, Snapshots). */
 function revokeLeases(
   rules: MasterRules,
   master: MasterNode,
@@ -110,7 +110,7 @@ function revokeLeases(
   host: MasterHost,
 ): void {
   const chunks = handles.map((handle) => master.machine.chunks.get(handle)!);
-  // The change cannot succeed at the moment, so writers need not wait for it.
+  // The change can't succeed while a chunk has no current replica, so don't block writers for it.
   if (chunks.some((chunk) => currentServers(rules, coordinationOf(master, chunk.handle), chunk).length === 0)) return;
   host.probe.sometimes('barkfs/leases-revoked');
   master.leading.revoking.set(path, host.clock.monotonic() + master.options.barkfs.requestTimeoutMicros);

@@ -6,7 +6,7 @@ import { sendOrder } from './master-context.ts';
 import type { MasterRules } from './master-rules.ts';
 import type { ChunkCoordination, GrantedLease, MasterHost, MasterNode, VersionRound } from './master-state.ts';
 
-/** Returns the lease of the current version, also if it has expired. Null if its primary is unknown or being replaced. */
+/** Returns the current version's lease, even if expired, or null if its primary is unknown or being replaced. */
 export function currentLease({ lease, round }: ChunkCoordination, chunk: ChunkMetadata): GrantedLease | null {
   return round === null && lease?.version === chunk.version && lease.primary !== NO_SERVER ? lease : null;
 }
@@ -33,7 +33,7 @@ export function grantLease(
   sendLease(master, coordination, host);
 }
 
-/** Repeats the grant until the primary confirms it. */
+/** Resends the grant until the primary confirms it. */
 export function checkLease(master: MasterNode, coordination: ChunkCoordination, host: MasterHost): void {
   const chunk = master.machine.chunks.get(coordination.handle);
   if (chunk !== undefined && currentLease(coordination, chunk)?.confirmed === false)
@@ -46,7 +46,7 @@ function sendLease(master: MasterNode, { handle, lease }: ChunkCoordination, hos
   sendOrder(master, primary, { type: 'grant-lease', handle, version, secondaries }, host);
 }
 
-/** Replaces the unknown primary of an earlier leader's lease. Otherwise, nobody could write until the lease expires. */
+/** Records who holds a lease that an earlier leader granted. Otherwise, writes would stall until the lease expired. */
 export function acceptHeldLease(
   { machine, leading }: MasterNode,
   server: NodeId,
@@ -63,8 +63,8 @@ export function acceptHeldLease(
 }
 
 /**
- * Extends the leases that are still valid. The master counts from now, the primary from when it asked
- * (docs/internals/barkfs.md, Clocks).
+ * Extends the leases that are still valid. The master counts the extension from now, while the primary counts from when
+ * it sent the request (docs/internals/barkfs.md, Clocks).
  */
 export function extendLeases(
   rules: MasterRules,

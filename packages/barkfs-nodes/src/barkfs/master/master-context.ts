@@ -1,4 +1,4 @@
-/** Queries and orders that all parts of the master use. */
+/** Functions used throughout the master to look up replicas and send commands. */
 import type { NodeId } from '@barksim/authoring';
 import { isCorrupt } from '../corrupt-blocks.ts';
 import type { OrderBody } from '../messages.ts';
@@ -33,8 +33,8 @@ export function currentServers(rules: MasterRules, coordination: ChunkCoordinati
 }
 
 /**
- * Returns the servers whose replicas have missed only fences with too few servers. They have all acknowledged writes, and
- * replace the current replicas if there are none.
+ * Returns the servers with reserve replicas, which are stale only because they missed an unsettled fence. They still
+ * have all acknowledged writes, so they take over if no current replica is left.
  */
 export function reserveServers({ replicas }: ChunkCoordination, { settledVersion, version }: ChunkMetadata): NodeId[] {
   return replicas
@@ -46,7 +46,7 @@ export function findReplica(coordination: ChunkCoordination, server: NodeId): Kn
   return coordination.replicas.find((replica) => replica.server === server);
 }
 
-/** Ends the checks of a chunk at each tick, if the master does not wait for anything. */
+/** Stops checking a chunk on every tick once it has no pending work. */
 export function endChecksIfIdle({ leading }: MasterNode, coordination: ChunkCoordination, host: MasterHost): void {
   if (!isBusy(coordination, host.clock.monotonic())) leading.busy.delete(coordination.handle);
 }
@@ -56,7 +56,7 @@ export function sessionOf(master: MasterNode, server: NodeId): number | undefine
   return master.leading.servers.get(server)?.session;
 }
 
-/** Sends an order in the server's session. Does nothing if the server is not registered. */
+/** Sends a command, tagged with the server's session. Does nothing if the server isn't registered. */
 export function sendOrder(master: MasterNode, server: NodeId, order: OrderBody, host: MasterHost): void {
   const session = sessionOf(master, server);
   if (session !== undefined) host.send(server, { session, term: master.currentTerm, ...order });

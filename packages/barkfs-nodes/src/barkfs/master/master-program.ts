@@ -1,6 +1,6 @@
 /**
- * The master of BarkFS: a service on Raft. `metadata/` is the state machine. The leader proposes operations, and acts on
- * them once they are committed. See docs/internals/barkfs.md for what GFS has and BarkFS does not.
+ * The BarkFS master, a service built on Raft whose state machine is in `metadata/`. The leader proposes operations and
+ * acts on them once they are committed. See docs/internals/barkfs.md for the differences from GFS.
  */
 import type { NodeId } from '@barksim/authoring';
 import type { NodeProgram } from '@barksim/authoring/protocols';
@@ -50,7 +50,7 @@ export type MetadataMachine = StateMachine<MasterMetadata, MasterOperation>;
 export type MasterProgram = NodeProgram<MasterState, any, any, MasterOptions>;
 
 /**
- * Returns the program of a master, which replicates the metadata with Raft.
+ * Creates the node program for a master, which uses Raft to replicate the metadata.
  *
  * @example
  * import { makeMasterProgram } from 'barkfs/nodes';
@@ -69,7 +69,7 @@ export function makeMasterProgram(
 export const metadataMachine: MetadataMachine = {
   create: emptyMetadata,
   apply: applyMasterOperation,
-  // Queries are messages of BarkFS, because they need the locations of replicas.
+  // Clients query through BarkFS messages instead, because the state machine doesn't know the replica locations.
   read: (metadata) => queryNamespace(metadata, 'list', '/'),
   snapshot: takeCheckpoint,
   snapshotLists: ['namespace', 'files', 'chunks'],
@@ -105,8 +105,8 @@ function makeLeaderProgram(
 }
 
 /**
- * Leases are not in the log. The new leader assumes that an unknown primary holds the lease of every written chunk, until
- * that lease must have expired, or until the primary registers.
+ * Creates a new leader's state. Leases aren't in the log, so the leader assumes that every written chunk is leased to
+ * an unknown primary, until either that primary registers or the lease is sure to have expired.
  */
 function beginToLead(
   rules: MasterRules,
@@ -184,7 +184,7 @@ function handleMessage(
   }
 }
 
-/** Acts on the result of an operation that this leader has proposed. */
+/** Acts on the result of an operation that this leader proposed. */
 function onApplied(
   rules: MasterRules,
   master: MasterNode,
@@ -218,7 +218,7 @@ function onApplied(
         const coordination = leading.coordination.get(handle);
         if (coordination !== undefined) replyToWaitingClients(rules, master, coordination, host);
       }
-      // Starts the clones now, before a client can request a lease on a version that was fenced for cloning.
+      // Start the clones now, before a client can request a lease on a chunk that was fenced for cloning.
       replicateChunks(rules, master, host);
       break;
   }

@@ -1,5 +1,6 @@
 /**
- * The decisions of the master. A known bug replaces one of these functions. Times are on the master's monotonic clock.
+ * The master's protocol decisions, as functions that a known bug can replace. All times are on the master's monotonic
+ * clock.
  */
 import type { Micros, NodeId, RandomStream } from '@barksim/authoring';
 import { isCorrupt } from '../corrupt-blocks.ts';
@@ -19,30 +20,28 @@ import type {
 
 export interface MasterRules {
   /**
-   * Whether a message is handled only once a majority has confirmed that the master still leads
-   * (docs/internals/barkfs.md, Leadership). Changes are not, because a majority has to accept them anyway.
+   * Whether a majority must confirm that this master is still the leader before it handles the message
+   * (docs/internals/barkfs.md, Leadership). Changes skip this step, because a majority has to accept them anyway.
    */
   needsConfirmation(message: BarkfsMessage): boolean;
   /**
-   * Returns when the leases of earlier leaders expire, for a leader that is elected now (docs/internals/barkfs.md,
-   * Leases).
+   * Returns the time by which a newly elected leader can be sure that its predecessors' leases have expired
+   * (docs/internals/barkfs.md, Leases).
    */
   earlierLeaseExpiry(now: Micros, options: BarkfsOptions): Micros;
-  /** Whether the master removes a server because it has stopped sending heartbeats. */
+  /** Whether a server has gone without a heartbeat for long enough to be declared dead. */
   serverIsSilent(server: LiveServer, now: Micros, options: BarkfsOptions): boolean;
   /** Whether a replica has all acknowledged writes (GFS §4.5). */
   replicaIsCurrent(replica: KnownReplica, chunk: ChunkMetadata): boolean;
-  /** Returns a version that was never proposed before (docs/internals/barkfs.md, Versions). */
+  /** Returns a version that has never been proposed before (docs/internals/barkfs.md, Versions). */
   nextVersion(chunk: ChunkMetadata): number;
-  /** Whether the proposed version can become current: all replicas of the round have persisted it. */
+  /** Whether every replica in the round has persisted the proposed version, so that it can become current. */
   roundIsComplete(round: VersionRound): boolean;
-  /**
-   * Whether a chunk with this many replicas may be written. `dfs.namenode.replication.min` is the same limit in HDFS.
-   */
+  /** Whether `count` replicas are enough to allow writes. HDFS calls this limit `dfs.namenode.replication.min`. */
   hasEnoughReplicas(count: number, chunk: ChunkMetadata, options: BarkfsOptions): boolean;
-  /** Whether a fence with this many replicas makes all others useless. One lost disk must not lose the chunk. */
+  /** Whether a fence on `count` replicas makes older ones unnecessary. The chunk must survive the loss of a disk. */
   fenceSettles(count: number, chunk: ChunkMetadata, options: BarkfsOptions): boolean;
-  /** Returns when a lease that is granted or extended now expires at the master (docs/internals/barkfs.md, Clocks). */
+  /** Returns the master's expiry time for a lease granted or extended now (docs/internals/barkfs.md, Clocks). */
   leaseExpiry(now: Micros, options: BarkfsOptions): Micros;
   /** Whether the old primary can no longer write: its lease has expired, or it has adopted a higher version. */
   leaseIsOver(lease: GrantedLease | null, adopted: readonly NodeId[], now: Micros): boolean;
@@ -54,22 +53,22 @@ export interface MasterRules {
     version: number,
     now: Micros,
   ): boolean;
-  /** Chooses a primary among current replicas. Prefers the previous one. */
+  /** Chooses a primary from the current replicas, preferring the previous primary. */
   choosePrimary(replicas: readonly NodeId[], previous: NodeId, random: RandomStream): NodeId;
-  /** Returns the candidates that are not draining and that add a second rack, as far as there are any (GFS §4.2). */
+  /** Narrows down the candidates, preferring those that aren't draining and that add a second rack (GFS §4.2). */
   suitableServers(candidates: readonly ServerLoad[], holders: readonly ServerLoad[]): readonly ServerLoad[];
-  /** Whether to move a replica for balance. The difference must shrink, or the replica would move back (GFS §4.3). */
+  /** Whether moving a replica would improve the balance, rather than just reverse the imbalance (GFS §4.3). */
   isWorthMoving(from: ServerLoad, to: ServerLoad, options: BarkfsOptions): boolean;
-  /** Whether the replicas of a round must have the same data (docs/internals/barkfs.md, Strict reads). */
+  /** Whether all replicas in a round must have identical data (docs/internals/barkfs.md, Strict reads). */
   needsEqualReplicas(options: BarkfsOptions): boolean;
   /**
-   * Whether a primary may be writing at the current version. It must then be fenced before cloning
+   * Whether the chunk must be fenced before it is cloned, because a primary might still be writing to it
    * (docs/internals/barkfs.md, Re-replication).
    */
   mustFenceBeforeClone(chunk: ChunkMetadata): boolean;
-  /** Chunks that miss more replicas are cloned first (GFS §4.3). */
+  /** Returns how many replicas the chunk is missing. Chunks that are missing the most are cloned first (GFS §4.3). */
   missingReplicas(current: number, chunk: ChunkMetadata): number;
-  /** Whether the master gives up a clone that may have failed. */
+  /** Whether a clone has taken so long that the master should abandon it. */
   cloneIsLost(clone: ActiveClone, now: Micros, options: BarkfsOptions): boolean;
   /** Whether a chunk has enough good replicas to delete its stale and corrupt ones. */
   mayDeleteBadReplica(current: number, chunk: ChunkMetadata): boolean;
@@ -127,14 +126,9 @@ export const correctMasterRules: MasterRules = {
 
   mayExtend(coordination, chunk, server, version, now) {
     const lease = coordination.lease;
-    return (
-      lease !== null &&
-      lease.primary === server &&
-      lease.version === version &&
-      chunk.version === version &&
-      now <= lease.expiresAt &&
-      coordination.round === null
-    );
+    if (lease === null || now > lease.expiresAt) return false;
+    const isHolder = lease.primary === server && lease.version === version;
+    return isHolder && chunk.version === version && coordination.round === null;
   },
 
   choosePrimary(replicas, previous, random) {
@@ -149,7 +143,7 @@ export const correctMasterRules: MasterRules = {
 
   isWorthMoving(from, to, options) {
     if (from.replicas - to.replicas < options.rebalanceDifference) return false;
-    // The log of the target needs space too.
+    // The target needs space for its log too.
     return spaceClass(to.freeBytes - 2 * options.chunkBytes) >= spaceClass(from.freeBytes);
   },
 
@@ -178,7 +172,7 @@ export function isOneRack(servers: readonly { readonly rack: number }[]): boolea
   return servers.every(({ rack }) => rack === servers[0]!.rack);
 }
 
-/** Returns the number of binary digits. Placement ignores smaller differences of free space, which change all the time. */
+/** Returns the bit length of `bytes`, so that placement can ignore the constant small fluctuations in free space. */
 export function spaceClass(bytes: number): number {
   const high = Math.floor(bytes / 0x1_0000_0000);
   return high > 0 ? 64 - Math.clz32(high) : 32 - Math.clz32(Math.max(0, bytes));

@@ -1,6 +1,6 @@
 /**
- * State of the leading master. It is not replicated: a new leader learns the locations of replicas from the chunk
- * servers, which register again.
+ * The state that a master keeps while it is the leader. It isn't replicated. Instead, a new leader finds out where the
+ * replicas are as the chunk servers register with it.
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { RaftOptions } from '../../raft/options.ts';
@@ -15,10 +15,10 @@ export interface MasterOptions extends RaftOptions {
   readonly barkfs: BarkfsOptions;
 }
 
-/** A master, leading or not. */
+/** The state of any master, whether or not it is the leader. */
 export type MasterState = RaftState<MasterMetadata, LeadingState>;
 
-/** The leading master. `machine` is the metadata, which only changes through the log. */
+/** The master that is currently the leader. `machine` holds the metadata, which changes only through the log. */
 export type MasterNode = LeadingNode<MasterMetadata, LeadingState, MasterOptions>;
 
 export type MasterTimer = { readonly type: 'tick' };
@@ -28,16 +28,16 @@ export type MasterHost = LeaderHost<MasterOperation, BarkfsMessage, MasterTimer>
 export interface LeadingState {
   /** Live chunk servers, in order of registration. */
   servers: Map<NodeId, LiveServer>;
-  /** The replicas that each dead server had, until it registers again. They may have blocks that all others lack. */
+  /** Each dead server's replicas, kept until it registers again. They may hold the only intact copy of a block. */
   absentReplicas: Map<NodeId, Map<ChunkHandle, KnownReplica>>;
   /**
-   * The servers, live or dead, of which this leader knows every replica. A registration may be a delayed one, so it
-   * only counts once a heartbeat has confirmed it.
+   * The servers, live or dead, for which this leader has a complete list of replicas. A registration may have been
+   * delayed, so it doesn't count until a heartbeat confirms it.
    */
   fullyReported: Set<NodeId>;
-  /** Created when a chunk is first needed or reported. Kept for removed chunks until their replicas are deleted. */
+  /** Per-chunk state, created on demand. A removed chunk keeps its entry until its replicas are deleted. */
   coordination: Map<ChunkHandle, ChunkCoordination>;
-  /** Chunks that miss replicas, by how many they miss. `chunk-directory.ts` updates this and the next two. */
+  /** Chunks, indexed by how many replicas they are missing. `chunk-directory.ts` maintains this and the next two. */
   underReplicated: Set<ChunkHandle>[];
   /** Chunks with replicas to delete. */
   surplus: Set<ChunkHandle>;
@@ -46,34 +46,34 @@ export interface LeadingState {
   /** Chunks with a replica to move, and when to look for more. */
   moves: Set<ChunkHandle>;
   nextMovesAt: Micros;
-  /** Paths whose leases are being revoked for a snapshot. Writers get no new ones until this time. */
+  /** Paths whose leases are being revoked for a snapshot, and the time until which new leases are withheld. */
   revoking: Map<string, Micros>;
-  /** Includes all chunks for which `isBusy` is true. Each tick checks only these. */
+  /** The chunks to check on each tick, which include all those for which `isBusy` is true. */
   busy: Set<ChunkHandle>;
   versions: VersionBatch;
   /** New chunks whose log entry is not committed yet. */
   additions: ChunkAddition[];
   /** Expired files whose removal is not committed yet. */
   expiring: FileId[];
-  /** Re-replication starts at this time, so that all chunk servers can register first. */
+  /** When re-replication may start. The delay gives all chunk servers time to register. */
   settledAt: Micros;
-  /** The report that each client has not fetched completely. */
+  /** The reports that clients are still fetching, keyed by client. */
   reports: Map<NodeId, OpenReport>;
   reportCount: number;
 }
 
 export interface OpenReport {
   readonly id: string;
-  /** The request that has started it. */
+  /** The request that started this report. */
   readonly request: number;
   readonly text: string;
 }
 
 export interface LiveServer {
   readonly rack: number;
-  /** Number of new chunks that were placed here since the last heartbeat. They are about to be written. */
+  /** Number of new chunks placed here since the last heartbeat. They predict upcoming write load. */
   recentCreations: number;
-  /** See docs/internals/barkfs.md, Sessions. */
+  /** Identifies the server's current registration (docs/internals/barkfs.md, Sessions). */
   session: Micros;
   /** When the master accepted the registration, on its monotonic clock. */
   readonly acceptedAt: Micros;
@@ -82,15 +82,15 @@ export interface LiveServer {
   /** The highest `sentAt` received, on the server's clock. */
   newestSentAt: Micros;
   freeBytes: number;
-  /** Whether the server reported a full disk. It then gets no new replicas, and is part of no new lease. */
+  /** Whether the server reported a full disk. If so, it gets no new replicas and is left out of new leases. */
   diskIsFull: boolean;
   /** Chunks with a replica on this server. */
   chunks: Set<ChunkHandle>;
 }
 
 /**
- * Changes of versions that are not in the log yet. While one batch is being committed, the next one collects changes,
- * so that many rounds need few log entries.
+ * Version changes that aren't in the log yet. They accumulate while the previous batch is being committed, so many
+ * rounds can share one log entry.
  */
 export interface VersionBatch {
   granting: ProposedVersion[];
@@ -100,13 +100,13 @@ export interface VersionBatch {
 
 export interface ChunkCoordination {
   readonly handle: ChunkHandle;
-  /** All replicas on live servers, including stale and corrupt ones. `chunk-directory.ts` updates this and `missing`. */
+  /** All replicas on live servers, even stale or corrupt ones. `chunk-directory.ts` maintains this and `missing`. */
   replicas: KnownReplica[];
   missing: number;
   lease: GrantedLease | null;
   round: VersionRound | null;
   clone: ActiveClone | null;
-  /** After a failed clone, clients can write to the chunk until this time. */
+  /** The earliest time to retry a failed clone. The delay gives clients a chance to write to the chunk. */
   nextCloneAt: Micros;
   waiting: WaitingClient[];
 }
@@ -127,25 +127,26 @@ export interface GrantedLease {
   /** Includes the primary. */
   readonly replicas: readonly NodeId[];
   readonly grantedAt: Micros;
-  /** On the master's monotonic clock, including the margin. */
+  /** On the master's monotonic clock, with the safety margin for clock drift already added. */
   expiresAt: Micros;
-  /** Whether the primary has confirmed the lease. Clients get its address only then. */
+  /** Whether the primary has confirmed the lease. Clients aren't sent to the primary until it has. */
   confirmed: boolean;
 }
 
 export interface VersionRound {
   readonly version: number;
-  /** See docs/internals/barkfs.md, Versions. */
+  /** Whether the round grants a lease or only blocks writes (docs/internals/barkfs.md, Versions). */
   readonly purpose: 'lease' | 'fence';
   readonly servers: readonly NodeId[];
-  /** Whether the fence settles without good replicas, because the chunk has a lost block and cannot get any. */
+  /** Whether the fence may settle on corrupt replicas, because a lost block rules out ever having good ones. */
   readonly settlesRemains: boolean;
   adopted: NodeId[];
-  /** The checksum of each of these replicas. */
+  /** The checksum of each replica in `adopted`. */
   digests: number[];
   /**
-   * `logging`: the proposed version is not committed yet. `adopting`: replicas persist it. `committing`: it is not
-   * current yet.
+   * - `logging`: the proposed version is being committed.
+   * - `adopting`: the replicas are persisting it.
+   * - `committing`: the entry that makes it current is being committed.
    */
   phase: 'logging' | 'adopting' | 'committing';
   startedAt: Micros;
@@ -158,12 +159,12 @@ export interface ActiveClone {
   readonly startedAt: Micros;
 }
 
-/** A client that waits for a primary, or for a fence if it reads. */
+/** A writer that is waiting for a primary, or a reader that is waiting for a fence. */
 export interface WaitingClient {
   readonly client: NodeId;
   readonly request: number;
   readonly reads: boolean;
-  /** The client does not want the primary of this version again. */
+  /** The version at which the client's last attempts failed, or 0. The client needs a higher one. */
   readonly failedVersion: number;
   readonly fileId: FileId;
   readonly index: number;
@@ -175,7 +176,7 @@ export interface ChunkAddition {
   waiting: WaitingClient[];
 }
 
-/** Returns the state of a leader that is elected now, and knows no chunk servers. */
+/** Returns the state of a newly elected leader, which doesn't know about any chunk servers yet. */
 export function newLeadingState(metadata: MasterMetadata, options: BarkfsOptions, now: Micros): LeadingState {
   return {
     servers: new Map(),
@@ -211,7 +212,7 @@ export function newCoordination(handle: ChunkHandle): ChunkCoordination {
   };
 }
 
-/** Whether the master waits for something, and may have to repeat a message or give up. */
+/** Whether the chunk has pending work, which the master may need to retry or time out. */
 export function isBusy({ round, clone, lease, waiting }: ChunkCoordination, now: Micros): boolean {
   const awaitsPrimary = lease !== null && lease.primary !== NO_SERVER && !lease.confirmed && now <= lease.expiresAt;
   return round !== null || clone !== null || waiting.length > 0 || awaitsPrimary;

@@ -1,6 +1,7 @@
 /**
- * Finds replicas to move: away from draining servers, into a second rack, and from full servers to empty ones
- * (docs/internals/barkfs.md, Moves). A move is a clone. The chunk then has one replica too many, and loses the worst.
+ * Finds replicas to move off draining servers, into a second rack, or from full servers to empty ones
+ * (docs/internals/barkfs.md, Moves). To move a replica, the master clones the chunk and then drops the worst-placed
+ * replica.
  */
 import type { NodeId } from '@barksim/authoring';
 import type { ChunkHandle } from '../metadata/operations.ts';
@@ -10,7 +11,7 @@ import { isOneRack, type MasterRules, type ServerLoad } from './master-rules.ts'
 import type { MasterHost, MasterNode } from './master-state.ts';
 import { loadOf, serverLoads } from './placement.ts';
 
-/** Only one replica moves for balance at a time, so that a new server fills gradually (GFS §4.3). */
+/** Picks chunks to move. Rebalancing moves one replica at a time, so a new server fills up gradually (GFS §4.3). */
 export function planMoves(rules: MasterRules, master: MasterNode, host: MasterHost): void {
   const { leading, machine, options } = master;
   const now = host.clock.monotonic();
@@ -28,7 +29,7 @@ export function planMoves(rules: MasterRules, master: MasterNode, host: MasterHo
   if (unbalanced !== undefined) leading.moves.add(unbalanced);
 }
 
-/** Returns a chunk of the fullest server that has one to give away. */
+/** Returns a chunk that is worth moving to an emptier server, searching the fullest servers first. */
 function findUnbalancedChunk(
   rules: MasterRules,
   master: MasterNode,

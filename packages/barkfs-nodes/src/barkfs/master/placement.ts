@@ -1,15 +1,15 @@
-/** Chooses the servers for replicas (docs/internals/barkfs.md, Placement). */
+/** Decides which servers should hold a chunk's replicas (docs/internals/barkfs.md, Placement). */
 import type { NodeId, RandomStream } from '@barksim/authoring';
 import { spaceClass, type MasterRules, type ServerLoad } from './master-rules.ts';
 import type { MasterNode } from './master-state.ts';
 
-/** Only valid for a registered server. */
+/** Returns a server's load. The server must be registered. */
 export function loadOf({ leading, machine }: MasterNode, server: NodeId): ServerLoad {
   const { rack, chunks, freeBytes } = leading.servers.get(server)!;
   return { server, rack, isDraining: machine.draining.has(server), replicas: chunks.size, freeBytes };
 }
 
-/** Returns the live servers that have space for more replicas. Clones in progress count, and new chunks count twice. */
+/** Returns the load of each live server that isn't full, including incoming clones and counting new chunks twice. */
 export function serverLoads({ leading, machine: { draining } }: MasterNode): ServerLoad[] {
   const { busy, coordination, servers } = leading;
   const clones = new Map<NodeId, number>();
@@ -26,7 +26,7 @@ export function serverLoads({ leading, machine: { draining } }: MasterNode): Ser
   return loads;
 }
 
-/** Returns the server with the most free space, and then with the fewest replicas. Draws one if several are equal. */
+/** Returns the server with the most free space. Ties are broken by fewest replicas, and then at random. */
 export function emptiestServer(candidates: readonly ServerLoad[], random: RandomStream): ServerLoad {
   let most = 0;
   for (const { freeBytes } of candidates) most = Math.max(most, spaceClass(freeBytes));
@@ -36,7 +36,7 @@ export function emptiestServer(candidates: readonly ServerLoad[], random: Random
   return random.pick(roomiest.filter(({ replicas }) => replicas === fewest));
 }
 
-/** Chooses the servers for a new chunk, or the replicas to keep of a chunk that has too many. */
+/** Chooses the servers for a new chunk, or which replicas to keep when a chunk has too many. */
 export function chooseServers(
   rules: MasterRules,
   candidates: readonly ServerLoad[],

@@ -1,11 +1,11 @@
-/** Replaces a master by a membership change of Raft (docs/internals/barkfs.md, Replacing a master). */
+/** Replaces a master using a Raft membership change (docs/internals/barkfs.md, Replacing a master). */
 import type { NodeId } from '@barksim/authoring';
 import type { ChangeStep } from '../../raft/membership/change.ts';
 import { isJoint } from '../../raft/membership/configuration.ts';
 import type { RequestOf } from '../messages.ts';
 import type { MasterHost } from './master-state.ts';
 
-/** Takes one step for each request. The client repeats the request until the change is committed. */
+/** Advances the replacement by one step per request. The client repeats the request until the change is committed. */
 export function onReplaceMaster(
   { request, leaving, joining }: RequestOf<'replace-master'>,
   client: NodeId,
@@ -14,10 +14,10 @@ export function onReplaceMaster(
   const { configuration } = host;
   const { voters, learners } = configuration;
   if (isJoint(configuration)) return host.send(client, { type: 'overloaded', request });
-  // The number of voters never changes. This also stops a late copy of the request after a further replacement.
+  // The number of voters must not change. This also rejects a delayed duplicate that arrives after a later replacement.
   if (voters.includes(leaving) === voters.includes(joining))
     return host.send(client, { type: 'operator-result', request, isRefused: true });
-  // The learners of abandoned replacements leave too.
+  // Also remove any learners left over from abandoned replacements.
   const removed = voters.includes(leaving) ? [leaving, ...learners.filter((node) => node !== joining)] : [];
   const aims: ChangeStep[] = [
     { kind: 'add-voter', node: joining },

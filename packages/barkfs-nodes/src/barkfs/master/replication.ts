@@ -1,4 +1,4 @@
-/** Clones chunks that miss a replica, or that have one to move (docs/internals/barkfs.md, Re-replication). */
+/** Clones chunks that are missing a replica or need one moved (docs/internals/barkfs.md, Re-replication). */
 import type { NodeId } from '@barksim/authoring';
 import type { ServerReport } from '../messages.ts';
 import { recordReplica } from './chunk-directory.ts';
@@ -11,7 +11,7 @@ import { moveTargets } from './moves.ts';
 import { emptiestServer, loadOf, serverLoads } from './placement.ts';
 import { startFence } from './version-rounds.ts';
 
-/** Between ticks, the master stops after this many chunks that have to wait. Otherwise, each clone would cost a scan. */
+/** Outside a tick, a scan stops after skipping this many chunks. Otherwise, every clone would cost a full scan. */
 const MAX_SKIPPED_CHUNKS = 200;
 
 /** Starts clones and fences for chunks with too few or too many replicas, up to `maxClones`. */
@@ -40,8 +40,8 @@ export function replicateChunks(
 }
 
 /**
- * Yields the chunks that clients wait for, then those that miss the most replicas, then those of deleted files (GFS
- * §4.3). Moves come last.
+ * Yields chunks in priority order (GFS §4.3): those that clients are waiting for, those missing the most replicas,
+ * those that belong to deleted files, and finally those to be moved.
  */
 function* chunksByUrgency({ leading, machine }: MasterNode): Generator<ChunkCoordination> {
   for (const handle of Array.from(leading.busy)) {
@@ -73,7 +73,7 @@ function countRepairs({ leading }: MasterNode): number {
   return repairs;
 }
 
-/** Returns the servers that take part in as many clones as they may. */
+/** Returns the servers that have reached `maxClonesPerServer`. */
 function saturatedServers({ leading, options }: MasterNode): Set<NodeId> {
   const counts = new Map<NodeId, number>();
   const saturated = new Set<NodeId>();
@@ -89,8 +89,8 @@ function saturatedServers({ leading, options }: MasterNode): Set<NodeId> {
 }
 
 /**
- * The fence makes the excess replicas stale, and stale replicas are deleted. A direct order to delete one could arrive
- * late, when it is the last good replica.
+ * Uses a fence to make excess replicas stale, which gets them deleted. Deleting one directly would be unsafe, because
+ * it could be the last good replica by the time the command arrives.
  */
 function fenceExcessReplicas(rules: MasterRules, master: MasterNode, host: MasterHost): void {
   for (const handle of master.leading.surplus) {
@@ -103,7 +103,7 @@ function fenceExcessReplicas(rules: MasterRules, master: MasterNode, host: Maste
   }
 }
 
-/** Starts to clone a chunk, or fences it first. Returns false if it has to wait. */
+/** Starts cloning a chunk, or fences it first if necessary. Returns false if the chunk has to wait. */
 function replicateChunk(
   rules: MasterRules,
   master: MasterNode,
@@ -119,7 +119,7 @@ function replicateChunk(
   const current = currentServers(rules, coordination, chunk);
   const parts = current.length === 0 ? assemblySources(coordination, chunk) : [];
   if (current.length + parts.length === 0 && coordination.missing > 0) {
-    // The fence makes the reserve current.
+    // The fence makes the reserve replicas current.
     startFence(rules, master, chunk, 'replication', host);
     return true;
   }
@@ -143,7 +143,7 @@ function replicateChunk(
   return true;
 }
 
-/** A server with a stale or corrupt replica can be the target. The clone replaces that replica. */
+/** Returns the servers that could receive a clone, including those with a stale or corrupt replica to replace. */
 function cloneTargets(
   rules: MasterRules,
   master: MasterNode,
@@ -158,7 +158,7 @@ function cloneTargets(
   );
 }
 
-/** Adds the new replica, and serves the clients that waited for the clone. */
+/** Records the new replica and serves the clients that were waiting for the clone. */
 export function onChunkCloned(
   rules: MasterRules,
   master: MasterNode,

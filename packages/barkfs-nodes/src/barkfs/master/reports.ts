@@ -1,4 +1,4 @@
-/** Reports of the leading master for operators. A report describes one instant, and travels in pieces. */
+/** The leader's reports for operators. Each is a point-in-time view that is sent in pieces. */
 import type { NodeId } from '@barksim/authoring';
 import type { ReportSubject, RequestOf } from '../messages.ts';
 import { takeCheckpoint, type MetadataCheckpoint } from '../metadata/checkpoint.ts';
@@ -11,17 +11,17 @@ import type { MasterHost, MasterNode } from './master-state.ts';
 
 export interface DamagedFile {
   readonly path: string;
-  /** `lost`: a block is intact on no registered server. `degraded`: a chunk has too few good replicas. */
+  /** `lost`: some block has no intact copy on a registered server. `degraded`: a chunk has too few good replicas. */
   readonly damage: 'lost' | 'degraded';
 }
 
 export interface DeletedFile {
   readonly fileId: FileId;
-  /** The path that the file had. */
+  /** The file's path before it was deleted. */
   readonly path: string;
 }
 
-/** The metadata without the sessions of clients. */
+/** The metadata, excluding client sessions. */
 export type MetadataBackup = Omit<MetadataCheckpoint, 'replies'>;
 
 export interface Reports {
@@ -31,7 +31,7 @@ export interface Reports {
   readonly backup: MetadataBackup;
 }
 
-/** Starts another report if the client asks for a piece of one that this leader does not have. */
+/** Sends the next piece of a report. Starts a new report if this leader doesn't have the requested one. */
 export function onAskReport(
   rules: MasterRules,
   master: MasterNode,
@@ -82,7 +82,7 @@ function damagedFiles(rules: MasterRules, master: MasterNode): DamagedFile[] {
 
 function damageOf(rules: MasterRules, master: MasterNode, handle: ChunkHandle): DamagedFile['damage'] | undefined {
   const { chunks } = master.machine;
-  // A copy without replicas needs those of its source.
+  // Until a copy has replicas of its own, it depends on its source's.
   const chunk = chunks.get(chunks.get(handle)!.origin?.source ?? handle);
   if (chunk === undefined || chunk.version === 0) return undefined;
   const coordination = coordinationOf(master, chunk.handle);

@@ -1,15 +1,15 @@
-/** Gives new masters the metadata of a backup (docs/internals/barkfs.md, Backups). */
+/** Initializes new masters from a metadata backup (docs/internals/barkfs.md, Backups). */
 import type { NodeId } from '@barksim/authoring';
 import type { Disk } from '@barksim/authoring/protocols';
 import { formatRestoredDisk } from '../../raft/recovery/restored-disk.ts';
 import type { MetadataCheckpoint } from '../metadata/checkpoint.ts';
 import type { MetadataBackup } from './reports.ts';
 
-/** No group of masters uses up this many terms, sessions, file ids, handles or versions of a chunk. */
+/** More terms, sessions, file ids, handles or chunk versions than any group of masters will ever use. */
 const NUMBERS_PER_NODE_ID = 0x1_0000_0000;
 
 /**
- * Formats the empty disk of one of `masters`. Their ids must be higher than those of all earlier masters.
+ * Writes a backup to the empty disk of one of the new `masters`. Their ids must be higher than any earlier master's.
  *
  * @example
  * import { formatRestoredMaster, type MetadataBackup } from 'barkfs/nodes';
@@ -20,11 +20,11 @@ const NUMBERS_PER_NODE_ID = 0x1_0000_0000;
  * }
  */
 export function formatRestoredMaster(disk: Disk, id: NodeId, masters: readonly NodeId[], backup: MetadataBackup): void {
-  // The old masters have continued to count after the backup, and chunk servers remember their numbers.
+  // Skip any numbers that the old masters allocated after the backup, because chunk servers remember them.
   const first = Math.min(...masters) * NUMBERS_PER_NODE_ID;
   const machine: MetadataCheckpoint = {
     ...backup,
-    // The old masters may have granted leases since, so the first use of a chunk fences it.
+    // The old masters may have granted leases after the backup, so each chunk is fenced on first use.
     chunks: backup.chunks.map((chunk) => ({
       ...chunk,
       proposedVersion: first,
@@ -33,7 +33,7 @@ export function formatRestoredMaster(disk: Disk, id: NodeId, masters: readonly N
     replies: { nextSession: first, sessions: [] },
     nextFileId: first,
     nextHandle: first,
-    // A server that was draining may have orphans too.
+    // Don't resume drains, because a draining server may hold orphans, which aren't copied.
     draining: [],
     keepsOrphans: true,
   };

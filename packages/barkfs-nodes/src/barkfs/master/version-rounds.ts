@@ -1,5 +1,6 @@
 /**
- * Raises the version of a chunk (docs/internals/barkfs.md, Versions). The first round of a chunk creates its replicas.
+ * Raises a chunk's version in a round of messages to its replicas (docs/internals/barkfs.md, Versions). A chunk's first
+ * round also creates the replicas.
  *
  * Invariant: a replica at the current version was part of the round that made the version current, or was cloned while
  * nobody could write at that version.
@@ -19,8 +20,8 @@ import type { ChunkCoordination, KnownReplica, MasterHost, MasterNode, VersionRo
 import { chooseServers, loadOf, serverLoads } from './placement.ts';
 
 /**
- * Returns the current replicas, or else the reserve, up to the replication goal. For a chunk without replicas, chooses
- * servers.
+ * Returns the servers for a round, up to the replication goal: those with current replicas or, failing that, reserve
+ * replicas. If the chunk has no replicas yet, chooses new servers.
  */
 export function roundCandidates(
   rules: MasterRules,
@@ -43,12 +44,12 @@ export function roundCandidates(
 }
 
 /**
- * Raises the version without granting a lease, so that nobody can write to the chunk. This needs no reply of the primary:
- * each write needs all secondaries. Does nothing if the chunk is busy, or has no replica. A fence for `clients` also needs
- * enough replicas to settle. They wait for re-replication otherwise.
+ * Raises the version without granting a lease, which blocks all writes to the chunk. This works even if the primary
+ * doesn't reply, because every write needs all the secondaries. Does nothing if the chunk is busy or has no replicas. A
+ * fence on behalf of clients also needs enough replicas to settle, or else the clients wait for re-replication.
  *
- * Corrupt replicas take part while the chunk has too few good ones. They would become stale otherwise, although the
- * others may turn out to lack one of their blocks.
+ * Corrupt replicas are included as long as the chunk has too few good ones. This keeps them from going stale, in case
+ * they turn out to hold the only intact copy of a block.
  */
 export function startFence(
   rules: MasterRules,
@@ -96,7 +97,7 @@ export function startRound(
   };
 }
 
-/** Adds the collected changes of versions to the log, unless earlier ones are not committed yet. */
+/** Proposes the accumulated version changes, unless the previous batch is still being committed. */
 export function proposeVersions(master: MasterNode, host: MasterHost): void {
   const { versions } = master.leading;
   const { granting, granted, isCommitting } = versions;
@@ -156,7 +157,7 @@ function sendAdoptVersion(
   }
 }
 
-/** Counts the ack of a replica, and completes the round with the last one. */
+/** Records a replica's ack, and completes the round if it was the last one. */
 export function onVersionAdopted(
   rules: MasterRules,
   master: MasterNode,
@@ -171,7 +172,7 @@ export function onVersionAdopted(
   const isExpected =
     round !== null && round.version === version && round.phase === 'adopting' && round.servers.includes(server);
   if (round === null || !isExpected) {
-    // The round is over. The next report of the server contains its version.
+    // The round is over. The server's next report will include its version.
     return;
   }
   recordReplica(rules, master, server, message, sentAt);
@@ -181,7 +182,7 @@ export function onVersionAdopted(
   if (rules.roundIsComplete(round)) completeRound(rules, master, coordination, round, host);
 }
 
-/** Logs that the version is granted, or continues with the replicas that are equal. */
+/** Grants the version. If the replicas must be identical but aren't, restarts the round with an identical subset. */
 function completeRound(
   rules: MasterRules,
   master: MasterNode,
@@ -195,11 +196,11 @@ function completeRound(
   const goodCount = countGood(coordination, round.servers);
   // A server may have registered with the lost block during the round.
   const settlesRemains = round.settlesRemains && findLostBlocks(master, chunk, now).length > 0;
-  // The sources of an assembled copy may differ, because no strict read uses them.
+  // Corrupt replicas that are only used to assemble a copy may differ, because strict reads never see them.
   const mustBeEqual = rules.needsEqualReplicas(master.options.barkfs) && (goodCount > 0 || settlesRemains);
   if (mustBeEqual && new Set(round.digests).size > 1) {
     host.probe.sometimes('barkfs/unequal-replicas');
-    // The primary may be left out. It has given up its lease, so writers need not wait until that expires.
+    // The new round may exclude the primary. If it already gave up its lease, don't make writers wait for the expiry.
     if (rules.leaseIsOver(coordination.lease, round.adopted, now)) coordination.lease = null;
     shrinkRound(rules, master, coordination, { servers: bestEqualGroup(coordination, round), settlesRemains }, host);
     return;
@@ -221,8 +222,8 @@ function countGood(coordination: ChunkCoordination, servers: readonly NodeId[]):
 }
 
 /**
- * Returns the group with the most good replicas, and then with the most intact blocks. Any group would be safe:
- * replicas only differ by writes that no client has seen succeed.
+ * Groups the replicas by digest and returns the group with the most good replicas, breaking ties by intact blocks. Any
+ * group would be safe, because replicas differ only in writes that were never acknowledged.
  */
 function bestEqualGroup(coordination: ChunkCoordination, { adopted, digests }: VersionRound): NodeId[] {
   const groups = digests.map((digest) => adopted.filter((_, position) => digests[position] === digest));
@@ -233,7 +234,7 @@ function bestEqualGroup(coordination: ChunkCoordination, { adopted, digests }: V
   });
 }
 
-/** Grants the lease, once the version is current. */
+/** Finishes a round once its version is current, and grants the lease if it was a lease round. */
 function onVersionGranted(
   rules: MasterRules,
   master: MasterNode,
@@ -259,7 +260,7 @@ function onVersionGranted(
   host.probe.sometimes(round.purpose === 'lease' ? 'barkfs/version-raised' : 'barkfs/fenced');
 }
 
-/** Resends requests that may be lost. Continues without replicas that cannot take part, or do not reply in time. */
+/** Resends unacknowledged requests. Restarts the round without any replicas that time out or can't take part. */
 export function checkRound(
   rules: MasterRules,
   master: MasterNode,
@@ -292,16 +293,16 @@ function shrinkRound(
   const { purpose } = coordination.round!;
   coordination.round = null;
   const isEnough = rules.hasEnoughReplicas(servers.length, chunk, master.options.barkfs);
-  // A copy replaces its source with its first version, so it has no reserve.
+  // A copy releases its source once it has its first version, so it would have no reserve to fall back on.
   if (servers.length === 0 || (!isEnough && chunk.version === 0)) return;
   host.probe.sometimes('barkfs/round-shrunk');
-  // With too few replicas for a lease, a fence allows to clone them.
+  // If there are too few replicas for a lease, fence them instead so that they can be cloned.
   startRound(rules, master, chunk, { ...plan, purpose: isEnough ? purpose : 'fence' }, host);
 }
 
 /**
- * Whether the server can still take part in the round. It needs space for a new replica. A corrupt replica only takes
- * part in the fence of an existing chunk.
+ * Whether the server can still take part in the round. Creating a replica requires free space, and a corrupt replica
+ * can only take part in fencing an existing chunk.
  */
 function mayStillAdopt({ leading, machine }: MasterNode, coordination: ChunkCoordination, server: NodeId): boolean {
   const replica = findReplica(coordination, server);

@@ -1,6 +1,6 @@
 /**
- * Applies operations of the log to the metadata. The result depends on nothing else, so that a replay gives the same
- * metadata. The metadata may have changed since the operation was proposed, so every operation is checked again here.
+ * Applies logged operations to the metadata. This is deterministic, so replaying the log produces the same metadata.
+ * Every operation is validated here, because the metadata may have changed since it was proposed.
  */
 import { admitRequest, openSession, useSession } from '@barksim/authoring/protocols';
 import { createChunk, exactOrigin, releaseChunk, releaseOrigin } from './chunks.ts';
@@ -17,7 +17,7 @@ import { changeNamespace, expireFile } from './namespace.ts';
 
 const REFUSED: OperationResult = { kind: 'refused' };
 
-/** Changes `metadata` in place. Shares no objects with `operation`, which belongs to the log. */
+/** Updates `metadata` in place. It doesn't keep references into `operation`, which belongs to the log. */
 export function applyMasterOperation(metadata: MasterMetadata, operation: MasterOperation): OperationResult {
   if ('wall' in operation) metadata.logTimeWall = Math.max(metadata.logTimeWall, operation.wall);
   switch (operation.kind) {
@@ -30,7 +30,7 @@ export function applyMasterOperation(metadata: MasterMetadata, operation: Master
     case 'drain':
       return applyDrain(metadata, operation);
     case 'purge-orphans':
-      // A session does not survive a restore, so a request from before it has no effect.
+      // Sessions don't survive a restore, so a request sent before the restore has no effect.
       if (useSession(metadata.replies, operation.once) === undefined) return { kind: 'session-closed' };
       metadata.keepsOrphans = false;
       return { kind: 'orphans-purged' };
@@ -73,7 +73,7 @@ function applyDrain(metadata: MasterMetadata, { once, server, isDraining }: Oper
   const session = useSession(metadata.replies, once);
   if (session === undefined) return { kind: 'session-closed' };
   if (admitRequest(session, once) === 'new') {
-    // Orphans are not copied. Even a server that has reported none may have some, so every server is needed.
+    // Draining would lose orphans, because they aren't copied. Any server may have some, even if it reported none.
     const isRefused = isDraining && metadata.keepsOrphans;
     session.replies.set(once.request, isRefused ? { errno: 'EBUSY' } : { done: true });
     if (!isDraining) metadata.draining.delete(server);
@@ -94,7 +94,7 @@ function addChunk(
     file.chunks.push(createChunk(metadata, fileId, replicationGoal, null));
   } else if (old?.isShared) {
     file.chunks[index] = createChunk(metadata, fileId, old.replicationGoal, exactOrigin(old.handle));
-    // The copy has a reference, so nothing is removed.
+    // The copy still references the old chunk, so nothing is removed.
     releaseChunk(metadata, old.handle, []);
   } else {
     return REFUSED;
@@ -110,7 +110,7 @@ function proposeVersion(metadata: MasterMetadata, { handle, version }: ProposedV
   return true;
 }
 
-/** Only the newest proposal can complete. Older ones were abandoned, and may have had other replicas. */
+/** Makes a version current if it is the newest proposal. Older ones were abandoned and may involve other replicas. */
 function grantVersion(
   metadata: MasterMetadata,
   { handle, version, isLeased, isSettled }: GrantedVersion,

@@ -1,12 +1,12 @@
-/** Attributes: named texts that clients store with a file or a directory. BarkFS does not interpret them. */
+/** Attributes are named strings that clients attach to a file or directory. BarkFS doesn't interpret them. */
 
-/** In a change, an empty text removes the attribute. */
+/** Attribute values by name. To remove an attribute, set it to the empty string. */
 export type Attributes = Readonly<Record<string, string>>;
 
-/** The limit for all names and texts of one entry, in UTF-16 code units. */
+/** The maximum combined length of an entry's attribute names and values, in UTF-16 code units. */
 export const MAX_ATTRIBUTES_LENGTH = 4_096;
 
-/** The field is missing in an entry that never had attributes. */
+/** `attributes` is absent if the entry has never had any. */
 export interface WithAttributes {
   readonly attributes?: Attributes;
 }
@@ -18,7 +18,7 @@ export function changeAttributes(old: Attributes | undefined, changes: Attribute
   return length > MAX_ATTRIBUTES_LENGTH ? undefined : Object.fromEntries(kept);
 }
 
-/** Returns `target` with a copy of the attributes of `source`. */
+/** Returns `target` with a copy of `source`'s attributes added. */
 export function withAttributesOf<Target extends object>(target: Target, source: object): Target {
   const { attributes } = source as WithAttributes;
   return attributes === undefined ? target : { ...target, attributes: { ...attributes } };

@@ -1,4 +1,4 @@
-/** Checkpoints of the metadata (GFS §2.6.3): deep copies as plain data. They are part of Raft's snapshots. */
+/** Metadata checkpoints (GFS §2.6.3) are deep copies as plain data, which are stored in Raft snapshots. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import { loadReplyTable, saveReplyTable } from '@barksim/authoring/protocols';
 import { withAttributesOf } from './attributes.ts';
@@ -56,8 +56,7 @@ function copyEntry(entry: NamespaceEntry): NamespaceEntry {
   return withAttributesOf({ ...entry }, entry);
 }
 
-// Both name each field, because spreading is several times slower.
-
+/** Lists the fields explicitly, because spreading is several times slower. */
 function copyFile({ fileId, chunks, changedAtWall, keepUntilWall, deletedFrom }: FileMetadata): FileMetadata {
   return { fileId, chunks: chunks.slice(), changedAtWall, keepUntilWall, deletedFrom };
 }

@@ -1,8 +1,8 @@
-/** Creates, shares and releases chunks. Only this file counts references (docs/internals/barkfs.md, Snapshots). */
+/** Creates, shares and releases chunks. All reference counting happens here (docs/internals/barkfs.md, Snapshots). */
 import type { ChunkMetadata, ChunkOrigin, FileMetadata, MasterMetadata } from './master-metadata.ts';
 import type { ChunkHandle, FileId } from './operations.ts';
 
-/** Returns a chunk without replicas. A copy continues the versions of its source. */
+/** Creates a chunk with no replicas yet. A copy's version numbers continue from its source's. */
 export function createChunk(
   metadata: MasterMetadata,
   fileId: FileId,
@@ -27,7 +27,7 @@ export function createChunk(
   return handle;
 }
 
-/** Returns a chunk with the same data for another file. A chunk without replicas has nothing to share. */
+/** Shares a chunk with another file. If it has no replicas to share yet, creates an equivalent chunk instead. */
 export function shareChunk(metadata: MasterMetadata, handle: ChunkHandle, fileId: FileId): ChunkHandle {
   const chunk = metadata.chunks.get(handle)!;
   if (chunk.version === 0)
@@ -41,19 +41,19 @@ function addReference(chunk: ChunkMetadata): void {
   chunk.isShared = true;
 }
 
-/** Returns the origin of a copy that has all data of its source. */
+/** Returns the origin for a complete copy of `source`. */
 export function exactOrigin(source: ChunkHandle): ChunkOrigin {
   return { source, copiedBytes: Number.MAX_SAFE_INTEGER, minLength: 0 };
 }
 
-/** Returns the origin of a copy that is cut or extended to `length`. */
+/** Returns the origin for a copy that is truncated or extended to `length`. */
 export function resizedOrigin(chunk: ChunkMetadata | undefined, length: number): ChunkOrigin {
   const { source, copiedBytes } =
     chunk?.origin ?? exactOrigin(chunk !== undefined && chunk.version > 0 ? chunk.handle : 0);
   return { source, copiedBytes: Math.min(copiedBytes, length), minLength: length };
 }
 
-/** Removes a reference. A chunk without references is removed, and added to `removedChunks`. */
+/** Drops a reference. If it was the last one, removes the chunk and adds it to `removedChunks`. */
 export function releaseChunk(metadata: MasterMetadata, handle: ChunkHandle, removedChunks: ChunkHandle[]): void {
   const chunk = metadata.chunks.get(handle)!;
   chunk.references -= 1;

@@ -1,4 +1,4 @@
-/** Adds and removes entries of the namespace, and keeps the index by directory up to date. */
+/** Adds and removes namespace entries, keeping the directory index up to date. */
 import { HIDDEN_DIRECTORY, ROOT, type MasterMetadata, type NamespaceEntry } from './master-metadata.ts';
 import { parentOf } from './path.ts';
 

@@ -1,6 +1,6 @@
 /**
- * The persistent metadata of the master: the namespace, the chunks of each file, and the version of each chunk. It does
- * not contain the locations of replicas, which chunk servers report (GFS §2.6.2).
+ * The master's persistent metadata: the namespace, each file's chunks, and each chunk's version. Replica locations
+ * aren't included, because the chunk servers report them (GFS §2.6.2).
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { ReplyTable } from '@barksim/authoring/protocols';
@@ -13,11 +13,11 @@ export type NamespaceEntry = WithAttributes &
 export interface FileMetadata {
   readonly fileId: FileId;
   chunks: ChunkHandle[];
-  /** Log time at which the file was created or got its last chunk. */
+  /** The value of `logTimeWall` when the file was created or last gained a chunk. */
   changedAtWall: Micros;
   /** Wall-clock time at which a deleted file expires, or null if the file is not deleted. */
   keepUntilWall: Micros | null;
-  /** The path that a deleted file had, or the empty string. */
+  /** The file's path before it was deleted. Empty if it hasn't been deleted. */
   deletedFrom: string;
 }
 
@@ -26,30 +26,28 @@ export interface ChunkMetadata {
   /** The file that the chunk was created for. Only this file can write to it. */
   readonly fileId: FileId;
   readonly replicationGoal: number;
-  /**
-   * The current version. Replicas with a lower one are stale. 0 until the first lease, while the chunk has no replicas.
-   */
+  /** The current version, or 0 until the chunk's replicas are created. Replicas at a lower version are stale. */
   version: number;
   /** The highest version that was proposed to replicas (docs/internals/barkfs.md, Versions). */
   proposedVersion: number;
   /**
-   * The last version that at least `minReplicas` servers have adopted. Every replica with this or a higher version has all
-   * acknowledged writes (docs/internals/barkfs.md, Versions).
+   * The last version that was adopted by at least `minReplicas` servers. Every replica at this version or higher has
+   * all acknowledged writes (docs/internals/barkfs.md, Versions).
    */
   settledVersion: number;
   /** Whether a primary may write at the current version. False after a fence. */
   isLeased: boolean;
-  /** Number of files that have the chunk, and of chunks that have it as their origin. */
+  /** Number of files that contain this chunk, plus the number of copies that use it as their origin. */
   references: number;
-  /** A chunk that was ever shared never changes again (docs/internals/barkfs.md, Snapshots). */
+  /** Whether the chunk has ever been shared, which makes it immutable (docs/internals/barkfs.md, Snapshots). */
   isShared: boolean;
-  /** The first data of a copy. Null once it has replicas. */
+  /** Where a copy's initial data comes from. Null once the chunk has its own replicas. */
   origin: ChunkOrigin | null;
 }
 
-/** A copy has at most `copiedBytes` of its source, followed by zeros up to `minLength`. */
+/** A copy's initial data: up to `copiedBytes` bytes from its source, padded with zeros to `minLength`. */
 export interface ChunkOrigin {
-  /** 0 if the copy only has zeros. */
+  /** The chunk to copy from, or 0 if the copy is all zeros. */
   readonly source: ChunkHandle;
   readonly copiedBytes: number;
   /** 0 unless the file was truncated in this chunk. */
@@ -57,19 +55,19 @@ export interface ChunkOrigin {
 }
 
 export interface MasterMetadata {
-  /** The latest wall-clock time of a leader in the log. It never goes back. */
+  /** The latest wall-clock time that any leader has recorded in the log. It never decreases. */
   logTimeWall: Micros;
-  /** Entries by full path (GFS §4.1). `entries.ts` changes this and `children`. */
+  /** Entries by full path (GFS §4.1). `entries.ts` maintains this and `children`. */
   namespace: Map<string, NamespaceEntry>;
-  /** The paths in each directory that has entries, oldest first. */
+  /** The paths in each non-empty directory, oldest first. */
   children: Map<string, Set<string>>;
   files: Map<FileId, FileMetadata>;
   /** Files in the hidden directory, in order of deletion. They expire at their `keepUntilWall`. */
   deletedFiles: Set<FileId>;
   chunks: Map<ChunkHandle, ChunkMetadata>;
-  /** Chunk servers whose replicas move to others. */
+  /** Chunk servers whose replicas are being moved elsewhere. */
   draining: Set<NodeId>;
-  /** Whether the replicas of unknown chunks stay. True after a restore (docs/internals/barkfs.md, Backups). */
+  /** Whether to keep replicas of unknown chunks. True after a restore (docs/internals/barkfs.md, Backups). */
   keepsOrphans: boolean;
   /** Results of recent namespace changes (docs/internals/barkfs.md, Retries). */
   replies: ReplyTable<NamespaceResult>;
@@ -78,7 +76,7 @@ export interface MasterMetadata {
 }
 
 export const ROOT = '/';
-/** Contains deleted files, named by their file id, until they expire. */
+/** The directory that holds deleted files until they expire. Each is named after its file id. */
 export const HIDDEN_DIRECTORY = '/.deleted';
 
 export function emptyMetadata(): MasterMetadata {

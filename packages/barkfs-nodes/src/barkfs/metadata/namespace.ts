@@ -1,6 +1,6 @@
 /**
- * Changes and queries of the namespace. The table at `Errno` defines the errors. There are no locks on paths (GFS
- * §4.1), because changes are applied one by one.
+ * Namespace changes and queries. See `Errno` for the errors. Unlike GFS (§4.1), BarkFS doesn't lock paths, because
+ * changes are applied one at a time.
  */
 import type { Micros } from '@barksim/authoring';
 import { changeAttributes, withAttributesOf, type Attributes, type WithAttributes } from './attributes.ts';
@@ -15,12 +15,12 @@ type ChangeOf<Name> = Extract<NamespaceRequest, { f: Name }>;
 
 const DONE: NamespaceResult = { done: true };
 
-/** The change would share these chunks, but primaries may still write to them. Nothing was changed. */
+/** The result of a change that wasn't applied, because it would share chunks that are still open for writing. */
 export interface LeasedChunks {
   readonly leased: readonly ChunkHandle[];
 }
 
-/** Adds the chunks of removed files to `removedChunks`. */
+/** Applies a namespace change. Any chunks that it removes are added to `removedChunks`. */
 export function changeNamespace(
   metadata: MasterMetadata,
   request: NamespaceRequest,
@@ -86,7 +86,7 @@ function refuseNewName(metadata: MasterMetadata, path: string): Errno | undefine
   return refusePlace(metadata, path) ?? (metadata.namespace.has(path) ? 'EEXIST' : undefined);
 }
 
-/** Returns why there can be no entry with this path. */
+/** Returns an error if an entry can't be placed at this path. */
 function refusePlace(metadata: MasterMetadata, path: string): Errno | undefined {
   if (!isVisiblePath(path)) return 'EINVAL';
   const parent = metadata.namespace.get(parentOf(path));
@@ -94,7 +94,7 @@ function refusePlace(metadata: MasterMetadata, path: string): Errno | undefined 
   return parent.kind === 'file' ? 'ENOTDIR' : undefined;
 }
 
-/** Renames a file to its hidden name. A file that already has its hidden name is removed (GFS §4.4). */
+/** Deletes an entry. A file is moved to the hidden directory, or removed if it is already there (GFS §4.4). */
 function deleteEntry(
   metadata: MasterMetadata,
   path: string,
@@ -117,7 +117,7 @@ function deleteEntry(
   return DONE;
 }
 
-/** Moves a file to its hidden name, where it stays until it expires. */
+/** Moves a file to the hidden directory, where it stays until it expires. */
 function hideFile(metadata: MasterMetadata, path: string, fileId: FileId, keepUntilWall: Micros): void {
   setEntry(metadata, hiddenPath(fileId), metadata.namespace.get(path)!);
   removeEntry(metadata, path);
@@ -129,7 +129,7 @@ function restoreFile(metadata: MasterMetadata, path: string): NamespaceResult {
   const errno = refuseNewName(metadata, path);
   if (errno !== undefined) return { errno };
   let latest: FileId | undefined;
-  // In order of deletion.
+  // `deletedFiles` is in order of deletion, so the last match is the most recent.
   for (const fileId of metadata.deletedFiles) {
     if (metadata.files.get(fileId)!.deletedFrom === path) latest = fileId;
   }
@@ -141,7 +141,7 @@ function restoreFile(metadata: MasterMetadata, path: string): NamespaceResult {
   return DONE;
 }
 
-/** Puts a new file in the place of the old one, so that clients notice the change. The two share their first chunks. */
+/** Truncates a file by replacing it with a new one, so that clients notice. The two share their leading chunks. */
 function truncateFile(
   metadata: MasterMetadata,
   path: string,
@@ -164,7 +164,7 @@ function truncateFile(
   return DONE;
 }
 
-/** Takes a snapshot of an entry and everything below it. The new files share their chunks with the old ones (GFS §3.4). */
+/** Snapshots an entry and everything below it. The new files share their chunks with the originals (GFS §3.4). */
 function copyTree(
   metadata: MasterMetadata,
   { path: from, to, withCount }: ChangeOf<'snapshot'>,
@@ -187,7 +187,7 @@ function copyTree(
   return withCount === true ? { done: true, count: tree.length } : DONE;
 }
 
-/** An unsettled version counts as leased: replicas with other failed writes may still replace it. */
+/** Returns the chunks that can still change: leased ones, and unsettled ones whose reserve replicas may differ. */
 function leasedChunks({ chunks }: MasterMetadata, handles: readonly ChunkHandle[]): ChunkHandle[] {
   return handles.filter((handle) => {
     const chunk = chunks.get(handle)!;
@@ -195,14 +195,14 @@ function leasedChunks({ chunks }: MasterMetadata, handles: readonly ChunkHandle[
   });
 }
 
-/** Lets a file expire at this time, or never if it is null. */
+/** Sets when a file expires. Null means never. */
 function keepUntil(metadata: MasterMetadata, fileId: number, wallMicros: Micros | null): void {
   metadata.files.get(fileId)!.keepUntilWall = wallMicros;
   if (wallMicros === null) metadata.deletedFiles.delete(fileId);
   else metadata.deletedFiles.add(fileId);
 }
 
-/** Removes a file, and the chunks that only it has. The master deletes the replicas when chunk servers report them. */
+/** Removes a file and any chunks that nothing else references. Their replicas are garbage-collected later. */
 function removeFile(metadata: MasterMetadata, path: string, fileId: number, removedChunks: ChunkHandle[]): void {
   const file = metadata.files.get(fileId)!;
   for (const handle of file.chunks) releaseChunk(metadata, handle, removedChunks);
@@ -211,7 +211,7 @@ function removeFile(metadata: MasterMetadata, path: string, fileId: number, remo
   removeEntry(metadata, path);
 }
 
-/** Removes a deleted file. Returns false if it was restored or removed before, or is kept beyond `byWall`. */
+/** Removes a deleted file. Returns false if it was already restored or removed, or expires after `byWall`. */
 export function expireFile(
   metadata: MasterMetadata,
   fileId: number,
@@ -224,7 +224,7 @@ export function expireFile(
   return true;
 }
 
-/** Renames an entry and everything below it. Replaces the entry that has the new path, unless `noReplace`. */
+/** Renames an entry and everything below it. Replaces any entry at the destination, unless `noReplace` is set. */
 function renameEntry(
   metadata: MasterMetadata,
   { path: from, to, noReplace, attributes }: ChangeOf<'rename'>,
@@ -244,7 +244,7 @@ function renameEntry(
   return DONE;
 }
 
-/** Returns why the entry at `from` cannot be renamed or copied. */
+/** Returns an error if the entry at `from` can't be renamed or copied to `to`. */
 function refuseSource(metadata: MasterMetadata, from: string, to: string): Errno | undefined {
   if (!isVisiblePath(from) || !isVisiblePath(to) || isInside(to, from)) return 'EINVAL';
   return metadata.namespace.has(from) ? undefined : 'ENOENT';
@@ -255,7 +255,7 @@ function isVisiblePath(path: string): boolean {
   return isWellFormedPath(path) && path !== ROOT && !isHiddenPath(path);
 }
 
-/** Returns why the entry at `from` cannot replace the one at `to`. */
+/** Returns an error if the entry at `from` can't replace the one at `to`. */
 function refuseReplacement(metadata: MasterMetadata, from: string, to: string): Errno | undefined {
   const entry = metadata.namespace.get(from)!;
   const replaced = metadata.namespace.get(to);
@@ -281,7 +281,7 @@ export function queryNamespace(metadata: MasterMetadata, query: 'list' | 'stat',
   return { names: names.sort() };
 }
 
-/** Returns the file at a path, or the error. */
+/** Returns the file at a path, or an error code. */
 export function resolveFile(metadata: MasterMetadata, path: string): FileMetadata | Errno {
   if (!isWellFormedPath(path)) return 'EINVAL';
   const entry = metadata.namespace.get(path);

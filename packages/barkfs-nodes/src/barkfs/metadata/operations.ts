@@ -1,28 +1,28 @@
 /**
- * The commands in the log of the masters. A command contains the result of every decision that needs a clock, a
- * random number or the locations of replicas (docs/internals/barkfs.md, Operation log).
+ * The commands in the masters' log. Anything that depends on a clock, a random number or replica locations is decided
+ * up front and recorded in the command (docs/internals/barkfs.md, Operation log).
  */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { OnceHeader } from '@barksim/authoring/protocols';
 import type { Attributes, WithAttributes } from './attributes.ts';
 
-/** Handles are never reused. */
+/** Identifies a chunk. Handles are never reused. */
 export type ChunkHandle = number;
-/** Stays the same when the file is renamed. */
+/** Identifies a file. The id stays the same when the file is renamed. */
 export type FileId = number;
 
 /**
- * Errors of file operations. If several apply, the result is the first one in this table.
+ * Error codes for file operations. If several apply, the first one in this table is returned.
  *
  * | errno | operation | reason |
  * |---|---|---|
- * | ECANCELED | changes with `onlyIf` | that path does not have that file |
+ * | ECANCELED | changes with `onlyIf` | `onlyIf.path` doesn't refer to the expected file |
  * | EINVAL | all | the path is malformed, or an offset or length is negative or not an integer |
  * | EINVAL | create, mkdir, set-attributes | the path is the root or hidden |
  * | EINVAL | delete | the path is the root or the hidden directory |
  * | EINVAL | rename, snapshot | either path is the root or hidden, or the new path is inside the old one |
  * | EINVAL | truncate, undelete | the path is hidden, or the root for undelete |
- * | EINVAL | write, truncate | the offset or length is beyond the chunk after the last one |
+ * | EINVAL | write, truncate | the offset or length would skip a whole chunk past the end of the file |
  * | ENOENT | all but create, mkdir | the path does not exist; for undelete, no file was deleted there recently |
  * | ENOENT | create, mkdir, rename, snapshot, undelete | the parent of the new path does not exist |
  * | ENOTDIR | create, mkdir, rename, snapshot, undelete | the parent of the new path is a file |
@@ -31,13 +31,13 @@ export type FileId = number;
  * | EEXIST | create, mkdir, snapshot, undelete, rename with `noReplace` | the new path exists |
  * | EISDIR | read, write, append, truncate | the path is a directory |
  * | EISDIR | rename | a file would replace a directory |
- * | ENOTEMPTY | delete, rename | the directory to remove has entries |
+ * | ENOTEMPTY | delete, rename | the directory to remove isn't empty |
  * | E2BIG | set-attributes, rename | the attributes would exceed `MAX_ATTRIBUTES_LENGTH` |
- * | ENOSPC | write, append | the disks of the chunk servers are full |
+ * | ENOSPC | write, append | the chunk servers' disks are full |
  * | EIO | read | every replica that replied is corrupt |
- * | EAGAIN | all | the servers that have to reply did not do so in time |
- * | EBUSY | drain | the masters keep orphans after a restore, and do not copy them |
- * | ESTALE | all changes | the masters have closed the client's session, and do not know whether the change was made |
+ * | EAGAIN | all | the required servers didn't reply in time |
+ * | EBUSY | drain | orphaned replicas from a restore haven't been purged, and draining would lose them |
+ * | ESTALE | all changes | the client's session was closed, so the change may or may not have been made |
  */
 export type Errno =
   | 'ECANCELED'
@@ -54,7 +54,7 @@ export type Errno =
   | 'EAGAIN'
   | 'ESTALE';
 
-/** Makes a change depend on the file at some path. The master checks this in the same step. */
+/** Makes a change conditional on a path referring to a particular file. The check and the change are atomic. */
 export interface ChangeCondition {
   readonly onlyIf?: { readonly path: string; readonly fileId: FileId };
 }
@@ -65,22 +65,22 @@ type NamespaceChange =
   | { readonly f: 'create'; readonly path: string }
   | { readonly f: 'mkdir'; readonly path: string }
   | { readonly f: 'delete'; readonly path: string }
-  /** Replaces a file, or an empty directory, that has the new path. With `noReplace`, fails instead. */
+  /** Replaces any file or empty directory at `to`. With `noReplace`, it fails instead. */
   | {
       readonly f: 'rename';
       readonly path: string;
       readonly to: string;
       readonly noReplace?: boolean;
-      /** Changes the attributes in the same step. */
+      /** Attributes to set atomically with the rename. */
       readonly attributes?: Attributes;
     }
-  /** Changes these attributes, and keeps the others. */
+  /** Sets the given attributes and leaves the others unchanged. */
   | { readonly f: 'set-attributes'; readonly path: string; readonly attributes: Attributes }
-  /** Copies a file or a directory as of one instant. Data is only copied when it is written. */
+  /** Makes a point-in-time copy of a file or directory, using copy-on-write. */
   | { readonly f: 'snapshot'; readonly path: string; readonly to: string; readonly withCount?: boolean }
-  /** Cuts a file, or extends it with zeros. Default length: 0. */
+  /** Shortens a file or extends it with zeros. `length` defaults to 0. */
   | { readonly f: 'truncate'; readonly path: string; readonly length?: number }
-  /** Restores the last file that was deleted, replaced or truncated at this path, until it expires. */
+  /** Restores the file most recently deleted, replaced or truncated at this path, unless it has expired. */
   | { readonly f: 'undelete'; readonly path: string };
 
 export const NAMESPACE_CHANGES: readonly string[] = [
@@ -94,14 +94,14 @@ export const NAMESPACE_CHANGES: readonly string[] = [
   'undelete',
 ] satisfies NamespaceRequest['f'][];
 
-/** Result of a request that the masters have answered. */
+/** The masters' response to a namespace change or query. */
 export type NamespaceResult =
   | { readonly errno: Errno }
-  /** `count`: the files and directories that a snapshot `withCount` has created. */
+  /** For a snapshot that sets `withCount`, `count` is the number of files and directories created. */
   | { readonly done: true; readonly count?: number }
-  /** Reply to `list`: sorted names, without the hidden directory. */
+  /** Reply to `list`. The names are sorted and exclude the hidden directory. */
   | { readonly names: readonly string[] }
-  /** Reply to `stat`. The master does not know the size of a file. `chunkCount`: chunks up to the last written one. */
+  /** Reply to `stat`. The master doesn't know file sizes. `chunkCount` excludes trailing unwritten chunks. */
   | (WithAttributes & {
       readonly kind: 'file';
       readonly fileId: FileId;
@@ -110,11 +110,11 @@ export type NamespaceResult =
     })
   | (WithAttributes & { readonly kind: 'directory' });
 
-/** The values of a namespace change that come from the leader's clock and options. */
+/** The inputs to a namespace change that come from the leader's clock and options. */
 export interface ChangeTerms {
   /** Wall-clock time at which a file deleted by this change expires. */
   readonly keepUntilWall: Micros;
-  /** For the last chunk of a truncated file. */
+  /** The chunk size and replication goal are needed to create a truncated file's last chunk. */
   readonly chunkBytes: number;
   readonly replicationGoal: number;
 }
@@ -136,7 +136,7 @@ export type MasterOperation =
       readonly wall: Micros;
       readonly terms: ChangeTerms;
     }
-  /** Starts or stops to move all replicas away from a chunk server. */
+  /** Starts or stops moving all replicas off a chunk server. */
   | {
       readonly kind: 'drain';
       readonly client: NodeId;
@@ -144,11 +144,11 @@ export type MasterOperation =
       readonly server: NodeId;
       readonly isDraining: boolean;
     }
-  /** Allows to delete the replicas of unknown chunks again, after a restore. */
+  /** Resumes deleting replicas of unknown chunks after a restore. */
   | { readonly kind: 'purge-orphans'; readonly client: NodeId; readonly once: OnceHeader }
-  /** Removes a deleted file that has expired by this time. It may have been restored and deleted again meanwhile. */
+  /** Removes a deleted file if it has expired by `byWall`. This spares a file that was restored and deleted again. */
   | { readonly kind: 'expire'; readonly fileId: FileId; readonly byWall: Micros }
-  /** Gives the file its own chunk at `index`: the next one, or the copy of a shared one. Refused if it has one. */
+  /** Adds a chunk to the end of a file, or replaces a shared chunk with a private copy. Refused in any other case. */
   | {
       readonly kind: 'add-chunk';
       readonly fileId: FileId;

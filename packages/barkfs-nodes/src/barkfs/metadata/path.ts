@@ -1,4 +1,4 @@
-/** Paths are absolute and separated by `/`, without a trailing slash and without empty, `.` or `..` parts. */
+/** Paths are absolute and `/`-separated. They can't have a trailing slash, or empty, `.` or `..` segments. */
 import { HIDDEN_DIRECTORY, ROOT } from './master-metadata.ts';
 
 const MALFORMED_PART = /\/\.{0,2}(\/|$)/;

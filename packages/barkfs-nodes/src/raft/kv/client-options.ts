@@ -1,10 +1,10 @@
-/** Options of a key-value client. */
+/** Options for a key-value client. */
 import type { Micros } from '@barksim/authoring';
 
 export interface KeyValueClientOptions {
   /** The servers are nodes 0 to `serverCount - 1`. */
   readonly serverCount: number;
-  /** Index among the clients, from 0 to 9. Part of each written value. */
+  /** This client's index, from 0 to 9. It is encoded in every value that the client writes. */
   readonly slot: number;
   /** Keys are 0 to `keyCount - 1`. */
   readonly keyCount: number;
@@ -17,24 +17,24 @@ export interface KeyValueClientOptions {
   /** Probabilities of `put` and `cas` in parts per million. The other operations are `get`. */
   readonly putPpm: number;
   readonly casPpm: number;
-  /** Probability that a `get` is sent as a read without a log entry (dissertation 6.4). */
+  /** Probability that a `get` is sent as a direct read, which bypasses the log (dissertation 6.4). */
   readonly directReadPpm: number;
-  /** Probability that such a read first goes to a random server. */
+  /** Probability that a direct read is first sent to a random server. */
   readonly anyServerPpm: number;
   /** Probability that the client requests a leadership transfer before an operation. */
   readonly transferPpm: number;
-  /** Number of attempts after which the client gives up an operation. 0: never. */
+  /** Number of attempts before the client gives up on an operation, or 0 to retry forever. */
   readonly giveUpAfterTries: number;
-  /** Whether the client must open sessions. Must match the `sessionLimit` of the servers (dissertation 6.3). */
+  /** Whether the client opens sessions explicitly. Set this if the servers have a `sessionLimit` (dissertation 6.3). */
   readonly opensSessions: boolean;
   /**
-   * Whether the client immediately tries the next server if a server knows no leader. This helps if most servers were
-   * removed (dissertation 6.2).
+   * Whether the client immediately tries the next server when one doesn't know who the leader is. This helps when most
+   * servers have been removed from the cluster (dissertation 6.2).
    */
   readonly asksOn: boolean;
 }
 
-/** Options of a client that uses no optional feature. */
+/** Client options with all optional features turned off. */
 export const PLAIN_CLIENT = {
   directReadPpm: 0,
   anyServerPpm: 0,

@@ -1,15 +1,15 @@
 /**
- * A client of the replicated key-value store as a node program. It has one operation in progress at a time. It sends
- * the operation to the known leader, follows hints, and retries with the same session and sequence until it gets a
- * reply. A retry does not start a new operation in the history.
+ * A client for the replicated key-value store, which runs one operation at a time. It sends the operation to the last
+ * known leader, follows redirects, and retries with the same session and sequence number until it gets a reply. The
+ * history records all attempts as one operation.
  *
- * Each boot starts a new session. Its number is durable before the first request, so that a restarted client does not
- * reuse one. The outcome of the operation that a crash interrupted stays unknown.
+ * Each boot starts a new session. The session number is persisted before the first request, so a restarted client never
+ * reuses one. If a crash interrupts an operation, its outcome remains unknown.
  *
- * If the servers limit sessions, the client opens a session before its first operation. When the session expires, the
- * client opens a new one. It does not retry the current operation in it: the operation may have been executed already.
+ * If the servers limit sessions, the client opens one before its first operation, and opens another when it expires.
+ * The pending operation isn't retried in the new session, because it may already have been executed.
  *
- * Left out: several operations in progress, and lost client disks (session numbers would be reused).
+ * The client doesn't support concurrent operations, or losing its disk (which would make it reuse session numbers).
  */
 import type { Micros, NodeId, OperationId, TimerId } from '@barksim/authoring';
 import type { Host, NodeProgram } from '@barksim/authoring/protocols';
@@ -20,7 +20,7 @@ import type { KeyValueCommand, KeyValueResult } from './operation.ts';
 
 const SESSION_CELL = 'kv/session';
 
-/** Maximum number of hints to follow before the next retry. Two nodes may name each other. */
+/** Maximum number of redirects to follow per attempt, since two nodes may redirect to each other. */
 const MAX_HINTS_PER_TRY = 3;
 
 const MILLION = 1_000_000;
@@ -36,33 +36,32 @@ const RETRY: KeyValueClientTimer = { type: 'retry' };
 
 export interface KeyValueClientState {
   readonly options: KeyValueClientOptions;
-  /** Current session, and number of the operations started in it. */
+  /** The current session, and the number of operations started in it. */
   session: number;
   sequence: number;
   /** Whether the client is opening its session. */
   isOpening: boolean;
-  /** The operation in progress, or null, and its id in the history. */
+  /** The operation in progress (null if idle) and its id in the history. */
   command: KeyValueCommand | null;
   operation: OperationId;
-  /**
-   * Number of attempts without hints, whether the operation is a read without a log entry, and whether any server may
-   * get it.
-   */
+  /** Number of attempts, not counting redirects. */
   tries: number;
+  /** Whether the operation is a direct read, which bypasses the log. */
   isDirect: boolean;
+  /** Whether the operation may be sent to any server. */
   isForAnyServer: boolean;
-  /** The known leader. */
+  /** The server that the client believes is the leader. */
   server: NodeId;
   /**
-   * The last server chosen in round-robin order. Hints do not change it: two servers with outdated hints could
-   * otherwise name each other forever.
+   * The last server chosen in round-robin order. Redirects don't change it, or else two servers with outdated hints
+   * could bounce the client between them forever.
    */
   turn: NodeId;
   hintsLeft: number;
   retryTimer: TimerId;
-  /** Last known value of each key, or null. A `cas` expects it. */
+  /** The last known value of each key, or null. A `cas` uses it as the expected value. */
   known: (number | null)[];
-  /** Monotonic time of the last reply, or of the boot. */
+  /** When the last reply arrived, on the monotonic clock. Initially the boot time. */
   answeredAtMicros: Micros;
 }
 
@@ -76,18 +75,18 @@ export type KeyValueClientProgram = NodeProgram<
 >;
 
 export const correctClientRules = {
-  /** Outcome of an operation without a reply. It may still be executed: a copy may be in a log, or in flight (§8). */
+  /** The outcome of an operation that got no reply. It may still be executed, if it is in flight or in a log (§8). */
   outcomeOfGivingUp: (): 'unknown' | 'failed' => 'unknown',
 
-  /** Outcome of an operation whose session has expired. It may have been executed before (dissertation 6.3). */
+  /** The outcome of an operation whose session expired. It may already have been executed (dissertation 6.3). */
   outcomeOfExpiry: (): 'unknown' | 'failed' => 'unknown',
 };
 
-/** Decisions of a client. A known bug replaces one of them. */
+/** The client's protocol decisions, as functions that a known bug can replace. */
 export type KeyValueClientRules = typeof correctClientRules;
 
 /**
- * Returns the program of a client that sends random operations to the key-value store, and records them.
+ * Creates a client program that sends random operations to the key-value store and records them in the history.
  *
  * @example
  * import { makeKeyValueClient } from 'barksim/raft';
@@ -188,7 +187,7 @@ function requestTransfer(state: KeyValueClientState, host: ClientHost): void {
   host.send(state.server, { type: 'transfer-leadership', target });
 }
 
-/** Chooses whether a `get` needs a log entry, and which server gets it. */
+/** Decides whether a `get` bypasses the log, and if so, whether it goes to a random server. */
 function chooseRoute(state: KeyValueClientState, command: KeyValueCommand, host: ClientHost): void {
   const { directReadPpm, anyServerPpm } = state.options;
   state.isDirect = command.f === 'get' && directReadPpm > 0 && host.random.chance(directReadPpm);
@@ -206,7 +205,7 @@ function chooseCommand(state: KeyValueClientState, host: ClientHost): KeyValueCo
   return { f: 'get', key, session, sequence };
 }
 
-/** Returns a unique value: session, sequence with six digits, client slot. */
+/** Returns a unique value whose decimal digits are the session, a six-digit sequence number, and the client slot. */
 function uniqueValue(state: KeyValueClientState): number {
   return (state.session * MILLION + state.sequence) * 10 + state.options.slot;
 }
@@ -292,7 +291,7 @@ function finishRequest(state: KeyValueClientState, host: ClientHost): void {
   state.answeredAtMicros = host.clock.monotonic();
 }
 
-/** Starts a new session. */
+/** Abandons the pending operation and starts a new session. */
 function onSessionExpired(
   rules: KeyValueClientRules,
   state: KeyValueClientState,
@@ -310,13 +309,13 @@ function onSessionExpired(
   state.sequence = 0;
 }
 
-/** Records the value of the key, so that later `cas` operations can succeed. */
+/** Remembers the key's value, so that later `cas` operations can succeed. */
 function recordValue(state: KeyValueClientState, command: KeyValueCommand, result: KeyValueResult): void {
   if (command.f === 'get') state.known[command.key] = result as number | null;
   else if (command.f === 'put' || result === true) state.known[command.key] = command.value;
 }
 
-/** Follows the hint of the last server, up to the limit. A read for any server goes to the known leader instead. */
+/** Follows a redirect, up to the limit. A read that went to a random server is resent to the known leader instead. */
 function onNotLeader(state: KeyValueClientState, message: NotLeader, from: NodeId, host: ClientHost): void {
   if (!isAwaited(state, message)) return;
   if (state.isForAnyServer) {

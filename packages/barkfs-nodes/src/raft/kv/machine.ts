@@ -1,4 +1,4 @@
-/** The key-value store as a service on Raft. It is only a state machine. */
+/** A key-value store replicated by Raft. It consists of just a state machine, with no leader program. */
 import type { RaftService } from '../service.ts';
 import type { StateMachine } from '../state-machine.ts';
 import type { KeyValueCommand, KeyValueResult } from './operation.ts';

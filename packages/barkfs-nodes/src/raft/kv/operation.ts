@@ -1,5 +1,5 @@
 /**
- * Operations of the key-value store, in messages, logs and histories.
+ * The key-value store's operations, as they appear in messages, logs and histories.
  *
  * | operation                            | effect                              | result                    |
  * |--------------------------------------|-------------------------------------|---------------------------|
@@ -7,8 +7,8 @@
  * | `{ f: 'get', key }`                  | none                                | the value, or null        |
  * | `{ f: 'cas', key, expected, value }` | sets the value if it was `expected` | whether the value was set |
  *
- * Each operation also has its `session` and `sequence` (dissertation 6.3). Keys are integers from 0. No two operations
- * write the same value.
+ * Each operation also carries a `session` and a `sequence` number (dissertation 6.3). Keys are non-negative integers.
+ * No two operations write the same value.
  */
 export interface KeyValuePut {
   readonly f: 'put';

@@ -1,6 +1,6 @@
 /**
- * PreVote (dissertation 9.6): before an election, a node asks whether it could win. Otherwise a node that returns from
- * a partition would disrupt the leader with its higher term.
+ * PreVote (dissertation 9.6): before starting an election, a node asks whether it could win. Otherwise, a node
+ * rejoining after a partition would disrupt the leader with its higher term.
  */
 import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from '../core.ts';
@@ -27,7 +27,7 @@ export function askForPreVotes(core: RaftCore, state: RaftState, host: RaftHost)
   for (const peer of state.peers) {
     if (isVoter(state.configuration, peer)) host.sendWhenDurable(peer, request);
   }
-  // The node's own pre-vote needs no message: it does not depend on the disk.
+  // Unlike a real vote, the node's own pre-vote doesn't have to be durable, so it counts immediately.
   tally(core, state, state.self, host);
 }
 

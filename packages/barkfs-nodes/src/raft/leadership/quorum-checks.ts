@@ -1,6 +1,6 @@
 /**
- * CheckQuorum: a leader without contact to a quorum steps down, so that its clients look for another one (dissertation
- * 6.2).
+ * CheckQuorum: a leader that loses contact with a quorum steps down, so that its clients look for a new leader
+ * (dissertation 6.2).
  */
 import type { RaftCore } from '../core.ts';
 import { becomeFollower } from '../roles.ts';
@@ -14,7 +14,7 @@ export function beginQuorumChecks(state: RaftState, host: RaftHost): void {
   state.quorumCheckAtMicros = host.clock.monotonic() + state.options.electionTimeoutMaxMicros;
 }
 
-/** Checks the contacts once per election timeout. Returns whether the node has stepped down. */
+/** Checks once per election timeout that a quorum is still responding. Returns true if the leader stepped down. */
 export function stepsDownWithoutQuorum(core: RaftCore, state: RaftState, host: RaftHost): boolean {
   if (host.clock.monotonic() < state.quorumCheckAtMicros) return false;
   if (core.rules.hasQuorumContact(state)) {

@@ -1,4 +1,4 @@
-/** Leadership transfer on the leader (dissertation 3.10). The target's side is in `campaign.ts`. */
+/** The leader's side of leadership transfer (dissertation 3.10). The target's side is in `campaign.ts`. */
 import type { RaftCore } from '../core.ts';
 import { lastLogIndex } from '../log.ts';
 import type { TransferLeadership } from '../messages.ts';
@@ -30,7 +30,7 @@ export function completeTransferIfCaughtUp(core: RaftCore, state: RaftState, hos
   });
 }
 
-/** Ends a transfer that took longer than an election timeout. The leader accepts requests again. */
+/** Aborts a transfer that has taken longer than an election timeout, so the leader can accept requests again. */
 export function abortTransferIfDue(state: RaftState, host: RaftHost): void {
   if (host.clock.monotonic() < state.transferUntilMicros) return;
   host.probe.sometimes('raft/transfer-aborted');

@@ -1,6 +1,6 @@
 /**
- * Membership changes on the leader (dissertation, chapter 4). A configuration is a log entry that takes effect as soon
- * as it is appended.
+ * The leader's side of membership changes (dissertation, chapter 4). A configuration is a log entry that takes effect
+ * as soon as it is appended.
  */
 import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from '../core.ts';
@@ -39,8 +39,8 @@ export function onChangeRequest(
 }
 
 /**
- * Takes the next step toward `aims` for the leader's own program, if the leader can at the moment. All voters change in
- * one joint configuration. Returns whether a committed configuration has reached the aims.
+ * Takes the next step toward the membership in `aims`, if possible, on behalf of the service's leader program. All
+ * voter changes go into one joint configuration. Returns true once the requested membership is committed.
  */
 export function approachAims(core: RaftCore, state: RaftState, aims: readonly ChangeStep[], host: RaftHost): boolean {
   const next = nextStep(state.configuration, aims, true);
@@ -53,7 +53,7 @@ export function approachAims(core: RaftCore, state: RaftState, aims: readonly Ch
   return false;
 }
 
-/** Returns an empty string if the change may start. */
+/** Returns the reason why the change can't start, or an empty string if it can. */
 function reasonToRefuse(core: RaftCore, state: RaftState, request: ChangeRequest): string {
   const rules = core.rules;
   if (!rules.isBasisCurrent(state, request)) return 'another configuration stands';
@@ -65,7 +65,7 @@ function reasonToRefuse(core: RaftCore, state: RaftState, request: ChangeRequest
   return '';
 }
 
-/** Replicates a new configuration. The entry is sent to the new members. */
+/** Appends a configuration entry and replicates it to the members of the new configuration. */
 function appendConfiguration(
   core: RaftCore,
   state: RaftState,
@@ -94,7 +94,7 @@ function appendConfiguration(
  */
 export function finishChange(core: RaftCore, state: RaftState, host: RaftHost): void {
   if (state.role !== 'leader') return;
-  // Like other changes, leaving requires a committed entry of this term.
+  // Like any other change, leaving a joint configuration requires a committed entry from the current term.
   const next = core.rules.hasCommittedInTerm(state) ? core.rules.configurationAfterJoint(state) : null;
   if (next !== null) {
     host.probe.sometimes('raft/joint-left');

@@ -7,18 +7,18 @@ import { NOBODY } from '../messages.ts';
 import type { Configuration } from './configuration.ts';
 import { isJoint } from './configuration.ts';
 
-/** `update` has no effect, and neither has a step for `NOBODY`. */
+/** A change to one node's role. `update` steps and steps for `NOBODY` have no effect. */
 export interface ChangeStep {
   readonly kind: 'add-voter' | 'add-learner' | 'remove' | 'update';
   readonly node: NodeId;
 }
 
-/** The new configuration, or the reason for the refusal, without a final period. */
+/** The new configuration, or the reason why the change was refused (with no trailing period). */
 export type ChangeResult =
   | { readonly configuration: Configuration; readonly refusal: null }
   | { readonly configuration: null; readonly refusal: string };
 
-/** Changes at most one voter, and any number of learners (dissertation 4.1). The old and the new majorities overlap. */
+/** Changes any number of learners but at most one voter, so the old and new majorities overlap (dissertation 4.1). */
 export function changeSimply(configuration: Configuration, steps: readonly ChangeStep[]): ChangeResult {
   if (isJoint(configuration)) return refuse("can't apply simple config change in joint config");
   const draft = draftOf(configuration);
@@ -108,14 +108,14 @@ function makeVoter(draft: Draft, node: NodeId): void {
   draft.voters.push(node);
 }
 
-/** A voter of C_old becomes a learner when the joint configuration is left. */
+/** Makes a node a learner. For a voter in C_old, this is deferred until the cluster leaves the joint configuration. */
 function makeLearner(draft: Draft, node: NodeId): void {
   if (draft.learners.includes(node)) return;
   remove(draft, node);
   (draft.outgoing.includes(node) ? draft.learnersNext : draft.learners).push(node);
 }
 
-/** Removes a node from C_new. It stays in `outgoing` if it is a voter of C_old. */
+/** Removes a node from C_new. It stays in `outgoing` if it is a voter in C_old. */
 function remove(draft: Draft, node: NodeId): void {
   draft.voters = without(draft.voters, node);
   draft.learners = without(draft.learners, node);

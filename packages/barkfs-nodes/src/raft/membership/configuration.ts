@@ -5,13 +5,13 @@
 import type { NodeId } from '@barksim/authoring';
 
 export interface Configuration {
-  /** The voters. In a joint configuration, those of C_new. */
+  /** The voters. In a joint configuration, these are the voters in C_new. */
   readonly voters: readonly NodeId[];
-  /** In a joint configuration, the voters of C_old. Otherwise empty. */
+  /** The voters in C_old. Empty unless the configuration is joint. */
   readonly outgoing: readonly NodeId[];
   /** Nodes that receive the log, but do not vote. */
   readonly learners: readonly NodeId[];
-  /** Voters of C_old that become learners when the joint configuration is left. */
+  /** Voters in C_old that will become learners when the cluster leaves the joint configuration. */
   readonly learnersNext: readonly NodeId[];
   /** Whether the leader leaves the joint configuration automatically. */
   readonly autoLeave: boolean;

@@ -1,4 +1,4 @@
-/** Tracks the configuration in force while the log changes (dissertation 4.1). */
+/** Keeps track of the active configuration as the log changes (dissertation 4.1). */
 import type { RaftCore } from '../core.ts';
 import { lastLogIndex } from '../log.ts';
 import type { LogEntry, LoggedConfiguration, Snapshot } from '../messages.ts';
@@ -9,7 +9,7 @@ import type { RaftHost } from '../storage.ts';
 import type { Configuration } from './configuration.ts';
 import { isJoint, isVoter, membersOf, votersOnly } from './configuration.ts';
 
-/** Returns the configuration with which all nodes start, spare ones included. */
+/** Returns the initial configuration. Spare nodes start with it too, although they aren't members. */
 export function firstConfiguration({
   firstNode = 0,
   clusterSize,
@@ -20,7 +20,7 @@ export function firstConfiguration({
   return { index: 0, configuration: votersOnly(voters) };
 }
 
-/** Reads the configurations in the log at boot, after the one in the snapshot. */
+/** Loads the configuration entries that follow the snapshot at boot. */
 export function readConfigurations(core: RaftCore, state: RaftState): void {
   const snapshotIndex = state.snapshotIndex;
   for (let position = 0; position < state.log.length; position += 1) {
@@ -67,7 +67,7 @@ export function applyConfiguration(
   });
 }
 
-/** Keeps the configurations after the snapshot whose entries are still in the log. */
+/** Adopts the snapshot's configuration, and keeps any later ones whose entries are still in the log. */
 export function onSnapshotInstalled(core: RaftCore, state: RaftState, snapshot: Snapshot): void {
   const last = lastLogIndex(state);
   const later = state.configurations.filter(({ index }) => index > snapshot.lastIndex && index <= last);
@@ -93,7 +93,7 @@ function updateConfiguration(core: RaftCore, state: RaftState): void {
   if (state.role === 'leader') updateMembers(core, state, before);
 }
 
-/** Resets the progress of nodes that were just added, and the epoch of nodes that were removed. */
+/** Resets the progress of newly added nodes and the membership epoch of removed ones. */
 function updateMembers(core: RaftCore, state: RaftState, before: readonly number[]): void {
   // End a leadership transfer to a node that is no longer a voter.
   if (before.includes(state.transferTarget) && !isVoter(state.configuration, state.transferTarget))
@@ -101,7 +101,7 @@ function updateMembers(core: RaftCore, state: RaftState, before: readonly number
   for (const node of before) {
     if (state.peers.includes(node)) continue;
     state.memberSession[node] = NOT_A_MEMBER;
-    // No entries need to be kept for this transfer.
+    // Cancel any snapshot transfer, so that it no longer holds back log compaction.
     state.outgoing[node] = null;
   }
   for (const node of state.peers) {

@@ -1,12 +1,12 @@
 /**
- * Majorities of one or two sets of voters (§5.3; dissertation 4.3), as `raft/quorum` in etcd defines them. An empty set
- * agrees with everything, so a simple configuration needs no special case. Called for every ack, so nothing is
- * allocated.
+ * Majorities over one or two sets of voters (§5.3; dissertation 4.3), as defined by etcd's `raft/quorum`. An empty set
+ * agrees with everything, so a simple configuration doesn't need a special case. This is a hot path that runs on every
+ * ack.
  */
 import type { NodeId } from '@barksim/authoring';
 import type { Configuration } from './configuration.ts';
 
-/** `pending`: the missing votes decide. */
+/** `pending` means that the result depends on votes that haven't arrived yet. */
 export type VoteResult = 'won' | 'lost' | 'pending';
 
 /** Returns the size of a majority. */
@@ -14,12 +14,12 @@ export function quorumSize(voterCount: number): number {
   return (voterCount >> 1) + 1;
 }
 
-/** Returns the highest index that a majority of `voters` has reached, or Infinity without voters. */
+/** Returns the highest index that a majority of `voters` has reached, or Infinity if there are no voters. */
 export function majorityIndex(voters: readonly NodeId[], matchIndex: readonly number[]): number {
   const count = voters.length;
   if (count === 0) return Infinity;
   const needed = quorumSize(count);
-  // Strict runs freeze `voters`. V8 then reads it slowly in all runs, so it is read only once.
+  // Read `voters` only once. Strict runs freeze the array, which makes V8 slow at reading it in every run.
   const reached = new Array<number>(count);
   for (let at = 0; at < count; at += 1) reached[at] = matchIndex[voters[at]!]!;
   let best = 0;

@@ -1,18 +1,18 @@
 /**
- * Decides which request brings the configuration closer to an operator's aims (dissertation 4.2.1). New voters start as
- * learners.
+ * Chooses the next request on the way to the membership that an operator wants (dissertation 4.2.1). New voters start
+ * as learners.
  */
 import type { ChangeStep } from '../membership/change.ts';
 import type { Configuration } from '../membership/configuration.ts';
 import { isJoint, isVoter } from '../membership/configuration.ts';
 
-/** Part of a change request. Without steps, it leaves a joint configuration. */
+/** The body of a change request. An empty `steps` list means "leave the joint configuration". */
 export interface NextStep {
   readonly steps: readonly ChangeStep[];
   readonly joint: boolean;
 }
 
-/** Returns the next step. `wait`: the leader will leave the joint configuration itself. */
+/** Returns the next step, or `wait` if the leader is about to leave the joint configuration automatically. */
 export function nextStep(
   configuration: Configuration,
   aims: readonly ChangeStep[],

@@ -1,22 +1,22 @@
-/** Options of an operator: a list of membership changes. */
+/** Options for the operator program, including the membership changes to make. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import type { ChangeStep } from '../membership/change.ts';
 
-/** Desired role of one node. `leader`: the leader when the task starts. */
+/** The desired role for one node. `'leader'` stands for whichever node is the leader when the task starts. */
 export interface TaskAim {
   readonly kind: Exclude<ChangeStep['kind'], 'update'>;
   readonly node: NodeId | 'leader';
 }
 
 export interface OperatorTask {
-  /** Start time by the operator's monotonic clock. If an earlier task takes longer, the task starts after it. */
+  /** The start time, on the operator's monotonic clock. The task waits if an earlier one is still running. */
   readonly atMicros: Micros;
   readonly aims: readonly TaskAim[];
   /** Whether to use one joint configuration (dissertation 4.3) instead of one change per voter (4.1). */
   readonly joint: boolean;
-  /** Whether the leader leaves the joint configuration itself. Otherwise the operator requests it. */
+  /** Whether the leader leaves the joint configuration automatically, rather than at the operator's request. */
   readonly autoLeave: boolean;
-  /** Time limit. The last request may still take effect after it. */
+  /** The task's timeout. Its last request may still take effect afterward. */
   readonly patienceMicros: Micros;
 }
 
@@ -25,6 +25,6 @@ export interface OperatorOptions {
   readonly serverCount: number;
   /** Sorted by start time. */
   readonly tasks: readonly OperatorTask[];
-  /** Delay before the next request if there is no reply, or a refusal. */
+  /** How long to wait before retrying a request that was refused or got no reply. */
   readonly retryMicros: Micros;
 }

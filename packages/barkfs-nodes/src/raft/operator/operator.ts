@@ -1,8 +1,8 @@
 /**
- * The operator of a Raft cluster as a node program. It carries out one membership change after the other, and retries
- * each until it is done or its time limit has passed. The number of the next task is persistent.
+ * A node program that acts as a Raft cluster's operator. It makes membership changes one at a time, retrying each until
+ * it succeeds or times out. Its position in the task list survives restarts.
  *
- * Left out: several requests in progress, and undoing abandoned changes.
+ * It doesn't send concurrent requests or undo abandoned changes.
  */
 import type { Micros, NodeId, TimerId } from '@barksim/authoring';
 import type { Host, NodeProgram } from '@barksim/authoring/protocols';
@@ -14,7 +14,7 @@ import type { OperatorOptions, OperatorTask } from './operator-options.ts';
 
 const NEXT_TASK_CELL = 'operator/next-task';
 
-/** No configuration has this index, so the leader refuses the request and returns the configuration in force. */
+/** An invalid index, used to query the leader, which refuses the request and returns the active configuration. */
 const UNKNOWN_BASIS = -1;
 
 export type OperatorTimer = { readonly type: 'begin-task' } | { readonly type: 'ask' };
@@ -22,7 +22,7 @@ export type OperatorTimer = { readonly type: 'begin-task' } | { readonly type: '
 const BEGIN_TASK: OperatorTimer = { type: 'begin-task' };
 const ASK: OperatorTimer = { type: 'ask' };
 
-/** Result of a task. A task that was given up may have taken effect, in part or later. */
+/** A task's result. An abandoned task may have partly taken effect, or may still do so. */
 export interface TaskOutcome {
   readonly task: number;
   readonly outcome: 'done' | 'given-up';
@@ -34,18 +34,18 @@ export interface OperatorState {
   /** Current or next task, and its deadline. The deadline is 0 between tasks. */
   task: number;
   untilMicros: Micros;
-  /** Aims of the task, with `leader` replaced by a node. */
+  /** The task's goals, with `'leader'` resolved to a node id. */
   aims: ChangeStep[];
-  /** Number of the last request. Starts at a random number, so that replies from before a restart are ignored. */
+  /** The last request number. It starts at a random value, so that replies from before a restart are ignored. */
   sequence: number;
-  /** The configuration in the last reply of a leader. */
+  /** The configuration that a leader most recently reported. */
   current: LoggedConfiguration | null;
   isCommitted: boolean;
-  /** The node that gets the next request. */
+  /** The node to send the next request to. */
   server: NodeId;
   /**
-   * The last node chosen in round-robin order. Hints do not change it: two nodes with outdated hints could otherwise
-   * name each other forever.
+   * The last node chosen in round-robin order. Redirects don't change it, or else two nodes with outdated hints could
+   * bounce the operator between them forever.
    */
   turn: NodeId;
   /** Whether a leader has replied to the last request. */
@@ -144,7 +144,7 @@ function onMessage(state: OperatorState, message: RaftMessage, from: NodeId, hos
   else onLeaderReply(state, task, message, from, host);
 }
 
-/** Follows the hint, unless the node names itself. */
+/** Follows a redirect, unless it points back to the sender. */
 function onNotLeader(
   state: OperatorState,
   task: OperatorTask,
@@ -157,7 +157,7 @@ function onNotLeader(
   continueTask(state, task, host);
 }
 
-/** Records the configuration in force, and continues if it is new. */
+/** Records the leader's configuration, and takes the next step if it has changed. */
 function onLeaderReply(
   state: OperatorState,
   task: OperatorTask,
@@ -175,7 +175,7 @@ function onLeaderReply(
   if (state.aims.length === 0) {
     for (const { kind, node } of task.aims) state.aims.push({ kind, node: node === 'leader' ? from : node });
   }
-  // Otherwise the timer triggers the retry.
+  // If nothing changed, wait for the retry timer.
   if (isNews) continueTask(state, task, host);
 }
 

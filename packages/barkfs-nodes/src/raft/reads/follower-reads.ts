@@ -40,9 +40,7 @@ export function onReadIndexReply(core: RaftCore, state: RaftState, reply: ReadIn
   }
 }
 
-/**
- * Replies to the reads that the applied entries allow. Called after entries are applied, or when a read index arrives.
- */
+/** Replies to the reads whose read index has been applied. Called after applying entries or receiving an index. */
 export function serveAwaitedReads(core: RaftCore, state: RaftState, host: RaftHost): void {
   const { awaitedReads } = state;
   let kept = 0;

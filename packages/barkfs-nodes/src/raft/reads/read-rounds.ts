@@ -1,8 +1,9 @@
 /**
- * Linearizable reads without a log entry: ReadIndex (dissertation 6.4) and leader leases (6.4.1).
+ * Linearizable reads that bypass the log: ReadIndex (dissertation 6.4) and leader leases (6.4.1).
  *
- * To serve reads, the leader starts a read round: it asks all peers to confirm that it still leads. When a majority has
- * confirmed, it serves the reads that arrived before the round. Reads that arrive during a round share the next one.
+ * To serve reads, the leader starts a read round, in which it asks all peers to confirm its leadership. Once a majority
+ * has confirmed, it serves the reads that arrived before the round began. Reads that arrive during a round share the
+ * next one.
  *
  * In lease mode, the leader also starts a round with every heartbeat. A confirmed round renews the lease. While the
  * lease is valid, reads are served without a round.
@@ -15,7 +16,7 @@ import { moveToTerm } from '../roles.ts';
 import type { PendingRead, RaftState } from '../state.ts';
 import type { RaftHost } from '../storage.ts';
 
-/** Resets acks and lease when a node becomes leader. `readRound` is not reset. */
+/** Resets the acks and the lease when a node becomes leader. `readRound` keeps counting. */
 export function beginReadRounds(state: RaftState): void {
   for (let node = 0; node < state.options.clusterSize; node += 1) state.answeredRounds[node] = 0;
   state.leaseRound = 0;
@@ -49,7 +50,7 @@ export function admitRead(
 
 /**
  * Adds a read to `pendingReads`, which holds at most one read per client. Returns false for a retry or a stale copy.
- * Messages to the leader's own program are all kept.
+ * Messages for the service's leader program are never deduplicated.
  *
  * A retry keeps its original round and index. Otherwise, a client that retries faster than rounds complete would never
  * get a reply. The reply goes to the node that sent the last retry.
@@ -72,7 +73,7 @@ function addRead(core: RaftCore, state: RaftState, read: PendingRead): boolean {
   return true;
 }
 
-/** Whether a pending read waits for a round that has already started. */
+/** Whether any pending read is waiting for a round that has already started. */
 function isRoundInProgress(state: RaftState): boolean {
   for (let i = 0; i < state.pendingReads.length; i += 1)
     if (state.pendingReads[i]!.round <= state.readRound) return true;
@@ -107,7 +108,7 @@ export function onReadRoundReply(
   confirmReads(core, state, host);
 }
 
-/** Serves the reads whose round is confirmed. Starts the next round if reads are left and none is in progress. */
+/** Serves the reads whose round is confirmed. If any reads remain, starts a round unless one is in progress. */
 function confirmReads(core: RaftCore, state: RaftState, host: RaftHost): void {
   const confirmed = core.rules.confirmedRound(state);
   if (state.leaseRound !== 0 && state.leaseRound <= confirmed) {

@@ -1,4 +1,4 @@
-/** Reads without a log entry (dissertation 6.4), and replies to the leader's read rounds. */
+/** Handles reads that bypass the log (dissertation 6.4), and responds to the leader's read rounds. */
 import type { NodeId } from '@barksim/authoring';
 import { requestReadIndex } from './follower-reads.ts';
 import type { RaftCore } from '../core.ts';
@@ -26,7 +26,7 @@ export function onReadRequest(
   }
 }
 
-/** A read round also restarts the election timer, as a heartbeat does (§5.2). */
+/** Responds to a read round. Like a heartbeat, the round resets the election timer (§5.2). */
 export function onReadRound(
   core: RaftCore,
   state: RaftState,

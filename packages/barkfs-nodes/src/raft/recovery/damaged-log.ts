@@ -2,12 +2,12 @@
  * Recovers from unreadable log records at boot (Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage,
  * FAST 2018).
  *
- * - Torn records at the end of the log are an interrupted write. They were never acknowledged. The node drops them.
- * - Any other unreadable record may have been acknowledged. The node truncates its log there and enters repair.
+ * - Torn records at the end of the log come from an interrupted, unacknowledged write, so the node drops them.
+ * - Any other unreadable record may have been acknowledged. The node truncates its log there and enters repair mode.
  *
- * A node in repair fetches the lost entries from the leader. It does not vote or start elections until it has committed
- * an entry that is at least as up to date as its old log (`isRepaired`). Its vote could otherwise elect a leader that
- * lacks an acknowledged entry. The repair state is persisted.
+ * In repair mode, the node fetches the lost entries from the leader. It doesn't vote or start elections until it has
+ * committed an entry that is at least as up to date as its old log (`isRepaired`). Otherwise, its vote could elect a
+ * leader that is missing an acknowledged entry. Repair mode survives restarts.
  *
  * If the last record itself is unreadable, its term is unknown. The node then assumes its current term, and may stay in
  * repair longer than necessary.
@@ -24,7 +24,7 @@ import type { RaftState } from '../state.ts';
 import type { RaftHost } from '../storage.ts';
 import { ENTRIES_LOG } from '../storage.ts';
 
-/** Cell with the index and term of the last entry that a node in repair may have acknowledged. */
+/** The cell that stores the index and term of the last entry that a node in repair mode may have acknowledged. */
 export const REPAIR_CELL = 'raft/repair';
 
 interface Repair {
@@ -55,7 +55,7 @@ export function lastReadable(core: RaftCore, state: RaftState, host: RaftHost): 
   return firstUnreadable - 1;
 }
 
-/** Enters repair, or extends it if the new damage is later in log order (§5.4.1). */
+/** Enters repair mode, or raises the repair target if the newly lost entry is more up to date (§5.4.1). */
 function beginRepair(state: RaftState, index: number, term: number, host: RaftHost): void {
   if (term < state.repairTerm || (term === state.repairTerm && index <= state.repairIndex)) return;
   state.repairIndex = index;
@@ -111,8 +111,8 @@ export function endRepairIfDone(core: RaftCore, state: RaftState, host: RaftHost
 /**
  * Rewrites all cells and log records in place at boot. Messages that wait for durability then also wait for this data.
  *
- * Data that reads back correctly may exist only in the page cache: the process died before a sync, or an earlier sync
- * failed (Rebello et al., Can Applications Recover from fsync Failures?, USENIX ATC 2020).
+ * Data that reads back correctly may exist only in the page cache, if the process died before syncing or an earlier
+ * sync failed (Rebello et al., Can Applications Recover from fsync Failures?, USENIX ATC 2020).
  */
 export function rewriteStorage(core: RaftCore, state: RaftState, host: RaftHost): void {
   for (const name of host.disk.cellNames())

@@ -1,11 +1,11 @@
 /**
  * Detects lost disks.
  *
- * An operator formats the disk of a new node with the node's id. A node that boots without its id has lost its votes
- * and its acknowledged entries. It retires: it ignores all messages, as if it had crashed permanently. The operator
- * replaces it by a node with a new name.
+ * Formatting a new node's disk writes the node's id to it. A node that boots without its id has therefore lost its
+ * votes and acknowledged entries. It retires, ignoring all messages as if it had crashed permanently, and the operator
+ * replaces it with a node that has a new id.
  *
- * Removing the node and adding it again under its old name is not safe: votes from before the loss may still be in
+ * It isn't safe to remove the node and add it back under its old id, because votes cast before the loss may still be in
  * flight (Vanlightly; etcd raft #197).
  */
 import type { NodeId } from '@barksim/authoring';
@@ -14,7 +14,7 @@ import type { RaftCore } from '../core.ts';
 import { readSealed, writeSealed } from '../sealed-cell.ts';
 import type { RaftHost } from '../storage.ts';
 
-/** Cell with the node's id. */
+/** The cell that stores the node's id. */
 export const IDENTITY_CELL = 'raft/identity';
 
 export interface Identity {

@@ -1,4 +1,4 @@
-/** Starts a new Raft group from the image of a state machine, after the old group has lost its majority. */
+/** Starts a new Raft group from a state machine snapshot, after the old group has lost its majority. */
 import type { NodeId } from '@barksim/authoring';
 import type { Disk } from '@barksim/authoring/protocols';
 import { formatRaftDisk } from './identity.ts';
@@ -7,11 +7,11 @@ import { NOBODY, type Snapshot } from '../messages.ts';
 import { writeSealed } from '../sealed-cell.ts';
 import { ENTRIES_LOG, HARD_STATE_CELL, SNAPSHOT_CELL, type HardState } from '../storage.ts';
 
-/** All voters must get the same values. None of them may have been a member of the old group. */
+/** Describes the new group. All voters must use the same values, and none may have belonged to the old group. */
 export interface RestoredGroup {
   readonly voters: readonly NodeId[];
   readonly term: number;
-  /** Image of the state machine. */
+  /** A snapshot of the state machine. */
   readonly machine: unknown;
 }
 
@@ -22,7 +22,7 @@ export function formatRestoredDisk(disk: Disk, id: NodeId, { voters, term, machi
   writeSealed(disk, SNAPSHOT_CELL, snapshot);
   writeSealed(disk, HARD_STATE_CELL, { currentTerm: term, votedFor: NOBODY } satisfies HardState);
   disk.log(ENTRIES_LOG).compactTo(2);
-  // Without its identity, a node does not use a disk that is formatted in part.
+  // Write the identity last, so that a node never uses a partially formatted disk.
   disk.barrier();
   formatRaftDisk(disk, id);
 }

@@ -1,14 +1,14 @@
-/** Decisions of CheckQuorum (dissertation 4.2.3 and 6.2). Pure functions. */
+/** The rules for CheckQuorum (dissertation 4.2.3 and 6.2), as pure functions. */
 import type { Micros } from '@barksim/authoring';
 import type { RaftState } from '../state.ts';
 import { isQuorum } from './election.ts';
 
 /**
- * Whether the node has heard from a leader within the minimum election timeout. It then ignores candidates
+ * Whether the node has heard from a leader within the minimum election timeout, in which case it ignores candidates
  * (dissertation 4.2.3).
  *
- * A restarted node may have heard from a leader just before the crash, so the period starts at boot. Leases rely on it
- * (dissertation 6.4.1).
+ * Booting counts as hearing from a leader, because the node may have heard from one just before it crashed. Leases rely
+ * on this (dissertation 6.4.1).
  */
 export function hearsLeader(state: RaftState, nowMicros: Micros): boolean {
   if (state.role === 'leader') return true;

@@ -1,5 +1,6 @@
 /**
- * Decisions in elections (§5.2, §5.4.1). Pure functions, except `adoptTerm`, `drawElectionTimeout` and `recordVote`.
+ * The rules for elections (§5.2, §5.4.1). All functions are pure except `adoptTerm`, `drawElectionTimeout` and
+ * `recordVote`.
  */
 import type { Micros, NodeId, RandomStream } from '@barksim/authoring';
 import { lastLogIndex, lastLogTerm } from '../log.ts';
@@ -13,7 +14,7 @@ export function isStaleTerm(state: RaftState, term: number): boolean {
   return term < state.currentTerm;
 }
 
-/** Moves to a later term with a free vote (§5.1). */
+/** Moves to a later term and clears the vote (§5.1). */
 export function adoptTerm(state: RaftState, term: number): void {
   state.currentTerm = term;
   state.votedFor = NOBODY;
@@ -24,7 +25,7 @@ export function drawElectionTimeout(options: RaftOptions, random: RandomStream):
   return random.int(options.electionTimeoutMinMicros, options.electionTimeoutMaxMicros);
 }
 
-/** Whether the node can vote for the candidate (§5.2). It may repeat its vote: the first reply may be lost. */
+/** Whether the node can vote for the candidate (§5.2). It may repeat a vote, in case its first reply was lost. */
 export function hasFreeVote(state: RaftState, candidate: NodeId): boolean {
   return state.votedFor === NOBODY || state.votedFor === candidate;
 }
@@ -45,7 +46,7 @@ export function countsVote(state: RaftState, vote: Vote): boolean {
   return state.role === 'candidate' && vote.granted && vote.term === state.currentTerm;
 }
 
-/** Votes are a set, because the network may duplicate messages. */
+/** Records a vote. This is idempotent, because the network may duplicate messages. */
 export function recordVote(state: RaftState, voter: NodeId): void {
   state.votes[voter] = true;
 }

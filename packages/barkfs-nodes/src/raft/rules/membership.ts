@@ -1,5 +1,5 @@
 /**
- * Decisions about membership changes (dissertation, chapter 4; section numbers refer to it). Pure functions, except
+ * The rules for membership changes. Section numbers refer to the dissertation. All functions are pure except
  * `recordConfiguration` and `rollBackConfigurations`.
  */
 import type { NodeId } from '@barksim/authoring';
@@ -22,14 +22,14 @@ export function recordConfiguration(state: RaftState, index: number, configurati
   state.configurations.push({ index, configuration });
 }
 
-/** Removes the configurations of truncated entries (4.1). */
+/** Removes the configurations whose entries were truncated (4.1). */
 export function rollBackConfigurations(state: RaftState, truncatedFrom: number): void {
   const { configurations } = state;
   while (configurations.length > 1 && configurations[configurations.length - 1]!.index >= truncatedFrom)
     configurations.pop();
 }
 
-/** Returns the configuration in force at `index`. A snapshot contains the one of its last entry (5.1). */
+/** Returns the configuration in effect at `index`, which a snapshot up to that index must include (5.1). */
 export function configurationAsOf(state: RaftState, index: number): LoggedConfiguration {
   const { configurations } = state;
   let at = configurations.length - 1;
@@ -55,14 +55,14 @@ export function mayStartElection(state: RaftState): boolean {
 }
 
 /**
- * Whether the leader has committed an entry of its own term. Otherwise, an uncommitted change of an earlier leader
- * could take effect next to its own (Ongaro, "bug in single-server membership changes", raft-dev, 2015).
+ * Whether the leader has committed an entry in its own term. Until it has, a membership change could conflict with an
+ * uncommitted change from an earlier leader (Ongaro, "bug in single-server membership changes", raft-dev, 2015).
  */
 export function hasCommittedInTerm(state: RaftState): boolean {
   return termAt(state, state.commitIndex) === state.currentTerm;
 }
 
-/** Whether the request applies to the configuration in force. Late copies of a request do not. */
+/** Whether the request is based on the active configuration. This filters out delayed duplicates. */
 export function isBasisCurrent(state: RaftState, request: ChangeRequest): boolean {
   return request.basis === state.configurationIndex;
 }
@@ -79,7 +79,7 @@ export function isChangeInProgress(state: RaftState): boolean {
   return state.configurationIndex > state.commitIndex;
 }
 
-/** Whether the node is a voter, or a learner that lacks less than one window of entries (4.2.1). */
+/** Whether the node is a voter, or a learner that is at most `maxInflightEntries` behind (4.2.1). */
 export function isCaughtUp(state: RaftState, node: NodeId): boolean {
   if (isVoter(state.configuration, node)) return true;
   if (!state.configuration.learners.includes(node)) return false;
@@ -99,8 +99,8 @@ export function votersAddedBy(steps: readonly ChangeStep[]): NodeId[] {
 }
 
 /**
- * Returns the configuration C_new that the leader must append next, or null. The leader appends it once C_old,new is
- * committed, unless the operator wants to do it (4.3).
+ * Returns C_new if the leader should append it now, and null otherwise. It is due once C_old,new is committed, unless
+ * the operator chose to request it manually (4.3).
  */
 export function configurationAfterJoint(state: RaftState): Configuration | null {
   const { configuration } = state;
@@ -108,7 +108,7 @@ export function configurationAfterJoint(state: RaftState): Configuration | null 
   return leaveJoint(configuration).configuration;
 }
 
-/** Whether the leader is no longer a voter and must step down. It leads until its removal is committed (4.2.2). */
+/** Whether the leader must step down because its own removal has been committed (4.2.2). */
 export function leaderStepsDown(state: RaftState): boolean {
   return !isVoter(state.configuration, state.self) && state.configurationIndex <= state.commitIndex;
 }

@@ -1,6 +1,6 @@
 /**
- * Decisions about damaged and lost data (Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage, FAST
- * 2018). All functions are pure except `storeEntry`.
+ * The rules for handling damaged and lost data (Alagappan et al., Protocol-Aware Recovery for Consensus-Based Storage,
+ * FAST 2018). All functions are pure except `storeEntry`.
  */
 import type { NodeId } from '@barksim/authoring';
 import { DiskError, type Log } from '@barksim/authoring/protocols';
@@ -13,12 +13,12 @@ export function isOwnDisk(identity: NodeId | undefined, self: NodeId): boolean {
   return identity === self;
 }
 
-/** Whether the value of a cell is the one that was written. See `sealed-cell.ts`. */
+/** Whether a cell's checksum matches its contents. See `sealed-cell.ts`. */
 export function isSealIntact(seal: number, expected: number): boolean {
   return seal === expected;
 }
 
-/** Whether the node may vote and start elections. A node in repair may have lost entries that it acknowledged. */
+/** Whether the node may vote and start elections. It can't in repair mode, as it may have lost acked entries. */
 export function hasIntactLog(state: RaftState): boolean {
   return state.repairIndex === 0;
 }
@@ -26,16 +26,17 @@ export function hasIntactLog(state: RaftState): boolean {
 /**
  * Returns the index of the last entry that may have been acknowledged and lost, or 0 if there is none.
  *
- * Torn records at the end of the log are an interrupted write, which was never acknowledged (etcd, `isTornEntry` in
- * `wal/decoder.go`). `lastComplete` is the last record that is not torn.
+ * Torn records at the end of the log come from an interrupted write, which was never acknowledged (etcd, `isTornEntry`
+ * in `wal/decoder.go`). `lastComplete` is the last record that isn't torn.
  */
 export function repairIndexFor(firstUnreadable: number, lastComplete: number): number {
   return lastComplete >= firstUnreadable ? lastComplete : 0;
 }
 
 /**
- * Whether a node in repair has all committed entries again. This is so once it has committed an entry that is at least
- * as up to date as the last lost one (§5.4.1): a leader of a later term has all entries committed before.
+ * Whether a node in repair mode has recovered all committed entries. That is the case once it commits an entry that is
+ * at least as up to date as the last one it lost (§5.4.1), because a later term's leader has every previously committed
+ * entry.
  */
 export function isRepaired(state: RaftState): boolean {
   const term = termAt(state, state.commitIndex);
@@ -43,8 +44,8 @@ export function isRepaired(state: RaftState): boolean {
 }
 
 /**
- * Writes an entry to the log on disk, and drops the records at its index and after it. Truncations reach the disk this
- * way. If the disk has lost earlier records, the write fails: the entry would get a wrong index.
+ * Writes an entry to the on-disk log, first dropping any records at or after its index. This is how truncations reach
+ * the disk. Throws if the disk has lost earlier records, because the entry would end up at the wrong index.
  */
 export function storeEntry(log: Log<LogEntry>, index: number, entry: LogEntry): void {
   const { lastIndex } = log;

@@ -1,6 +1,4 @@
-/**
- * Decisions about reads without a log entry (dissertation 6.4 and 6.4.1; section numbers refer to it). Pure functions.
- */
+/** The rules for reads that bypass the log, as pure functions. Section numbers refer to the dissertation. */
 import type { Micros } from '@barksim/authoring';
 import { termAt } from '../log.ts';
 import { jointIndex } from '../membership/quorum.ts';
@@ -10,26 +8,26 @@ import type { AwaitedRead, PendingRead, RaftState } from '../state.ts';
 
 const MILLION = 1_000_000;
 
-/** Identifies a read of one client. */
+/** Identifies one of a client's reads. */
 interface ReadName {
   readonly session: number;
   readonly sequence: number;
 }
 
-/** Rounds count from 1. */
+/** Round numbers start at 1. */
 const NO_ROUND = 0;
 
 /**
- * Whether the leader knows the latest committed entry. It does once it has committed an entry of its own term (6.4,
- * step 1).
+ * Whether the leader's commit index is up to date, which is guaranteed once it has committed an entry in its own term
+ * (6.4, step 1).
  */
 export function mayServeReads(state: RaftState): boolean {
   return termAt(state, state.commitIndex) === state.currentTerm;
 }
 
 /**
- * Returns the round that confirms a new read. It must start after the read arrives: replies to an earlier round may be
- * outdated (6.4, step 3; etcd #20418).
+ * Returns the round that a new read has to wait for. That round must start after the read arrives, because replies to
+ * an earlier round may be outdated (6.4, step 3; etcd #20418).
  */
 export function roundOfRead(state: RaftState): number {
   return state.readRound + 1;
@@ -52,10 +50,7 @@ export function isReadConfirmed(read: PendingRead, confirmed: number): boolean {
   return read.round <= confirmed;
 }
 
-/**
- * Returns what a reply means to the node: it is not the leader of the latest term, or the round is confirmed, or the
- * reply is outdated.
- */
+/** Classifies a reply to a read round: it reveals a later term, confirms the round, or is outdated. */
 export function meaningOfRoundReply(state: RaftState, reply: ReadRoundReply): 'later-term' | 'confirmed' | 'old' {
   if (reply.term > state.currentTerm) return 'later-term';
   return reply.term === state.currentTerm && state.role === 'leader' ? 'confirmed' : 'old';
@@ -70,8 +65,8 @@ export function leaseMicros(options: RaftOptions): Micros {
 }
 
 /**
- * Whether the lease is valid. A leadership transfer ends it, because voters then do not wait for an election timeout
- * (3.10; raft-rs #234).
+ * Whether the lease is valid. A leadership transfer revokes it, because the transfer lets voters elect a new leader
+ * without waiting for an election timeout (3.10; raft-rs #234).
  */
 export function holdsLease(state: RaftState, nowMicros: Micros): boolean {
   return nowMicros < state.leaseUntilMicros && !state.isLeaseRevoked;

@@ -1,4 +1,4 @@
-/** Decisions in log replication (§5.3). Pure functions, except `initializeProgress`. */
+/** The rules for log replication (§5.3). All functions are pure except `initializeProgress`. */
 import type { NodeId } from '@barksim/authoring';
 import { lastLogIndex, NO_TERM, termAt } from '../log.ts';
 import type { AppendReply, EntriesLost, LogDurable, LogEntry } from '../messages.ts';
@@ -15,8 +15,8 @@ export function previousEntryMatches(state: RaftState, prevLogIndex: number, pre
 }
 
 /**
- * Returns the index of the first entry that conflicts with the leader's, or 0. Matching entries must stay: the message
- * may be older than the last one, and shorter (§5.3).
+ * Returns the index of the first entry that conflicts with the leader's, or 0. The log must not be truncated without a
+ * conflict, because a delayed message may carry fewer entries than the follower already has (§5.3).
  */
 export function firstConflict(state: RaftState, prevLogIndex: number, entries: readonly LogEntry[]): number {
   const last = Math.min(prevLogIndex + entries.length, lastLogIndex(state));
@@ -26,7 +26,7 @@ export function firstConflict(state: RaftState, prevLogIndex: number, entries: r
   return 0;
 }
 
-/** Returns how many entries after `prevLogIndex` are in the log. They are not appended again. */
+/** Returns how many entries after `prevLogIndex` are already in the log, so they aren't appended twice. */
 export function entriesHeld(state: RaftState, prevLogIndex: number): number {
   return Math.max(0, lastLogIndex(state) - prevLogIndex);
 }
@@ -65,14 +65,14 @@ export function initializeProgress(state: RaftState, peer: NodeId, nextIndex: nu
   state.outgoing[peer] = null;
 }
 
-/** Whether the maximum number of unacknowledged messages is in flight (`Inflights` in etcd). */
+/** Whether the peer's window of unacknowledged messages is full (`Inflights` in etcd). */
 export function isWindowFull(state: RaftState, peer: NodeId): boolean {
   const { maxInflightMessages } = state.options;
   return maxInflightMessages > 0 && state.inflight[peer]!.length >= maxInflightMessages;
 }
 
 /**
- * Returns how many messages an ack covers. It covers earlier ones too, because acks may be lost or reordered
+ * Returns how many in-flight messages an ack covers. Acks are cumulative, because they may be lost or reordered
  * (`Inflights` in etcd).
  */
 export function acknowledgedMessages(inflight: readonly number[], match: number): number {
@@ -82,23 +82,24 @@ export function acknowledgedMessages(inflight: readonly number[], match: number)
 }
 
 /**
- * Whether a reply belongs to the leader's current term. After an earlier term, the follower may have truncated its log
- * (§5.1).
+ * Whether a reply belongs to the leader's current term. Older replies can't be trusted, because the follower may have
+ * truncated its log since (§5.1).
  */
 export function isReplyToThisTerm(state: RaftState, term: number): boolean {
   return state.role === 'leader' && term === state.currentTerm;
 }
 
 /**
- * Whether a durability notification belongs to the leader's current term. Entries written before may have been
- * truncated.
+ * Whether a durability notification belongs to the leader's current term. Entries written in earlier terms may have
+ * been truncated since.
  */
 export function countsOwnDurability(state: RaftState, durable: LogDurable): boolean {
   return state.role === 'leader' && durable.term === state.currentTerm;
 }
 
 /**
- * Whether a refusal is outdated: the entry is known to match, or it is not the one that the leader probed last (§5.3).
+ * Whether a rejection is outdated, either because the entry is now known to match or because it doesn't answer the
+ * latest probe (§5.3).
  */
 export function isStaleRefusal(state: RaftState, peer: NodeId, reply: AppendReply): boolean {
   if (reply.prevLogIndex <= state.matchIndex[peer]!) return true;
@@ -106,8 +107,8 @@ export function isStaleRefusal(state: RaftState, peer: NodeId, reply: AppendRepl
 }
 
 /**
- * Whether a follower in repair lacks entries before `prevLogIndex`, which it may have acknowledged. The leader would
- * ignore a refusal as outdated (PAR, FAST 2018).
+ * Whether a follower in repair mode is missing entries up to `prevLogIndex`. It may have acknowledged them earlier, so
+ * the leader would dismiss an ordinary rejection as outdated (Protocol-Aware Recovery, FAST 2018).
  */
 export function hasLostEntries(state: RaftState, prevLogIndex: number): boolean {
   return state.repairIndex !== 0 && prevLogIndex > lastLogIndex(state);
@@ -121,9 +122,9 @@ export function isLossKnown(state: RaftState, peer: NodeId, { lastLogIndex }: En
 }
 
 /**
- * Returns the next index to probe after a refusal (§5.3, fast backtracking). If the leader has entries of the
- * conflicting term, it is the one after the last of them. Otherwise it is the first index of that term on the follower.
- * It always stays above `matchIndex`.
+ * Returns the next index to probe after a rejection (§5.3, fast backtracking). If the leader has entries from the
+ * conflicting term, it resumes just after them. Otherwise, it backs up to the follower's first entry from that term.
+ * The result is always above `matchIndex`.
  */
 export function nextIndexAfterRefusal(state: RaftState, peer: NodeId, reply: AppendReply): number {
   let next = reply.conflictIndex;
@@ -135,7 +136,7 @@ export function nextIndexAfterRefusal(state: RaftState, peer: NodeId, reply: App
   return Math.max(state.matchIndex[peer]! + 1, Math.min(next, reply.prevLogIndex));
 }
 
-/** Returns the new match index. It does not decrease, because replies may be reordered. */
+/** Returns the new match index. It never decreases, even if replies are reordered. */
 export function matchIndexAfter(state: RaftState, peer: NodeId, acknowledged: number): number {
   return Math.max(state.matchIndex[peer]!, acknowledged);
 }

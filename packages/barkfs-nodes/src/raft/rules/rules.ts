@@ -1,6 +1,6 @@
 /**
- * The decisions of the protocol, as a table of functions. The program calls them through this table, so that a known
- * bug can replace one of them.
+ * Raft's protocol decisions, as a table of functions. The program calls them through this table, so that a known bug
+ * can replace any one of them.
  */
 import { lastApplicable, mayCommit, quorumMatchIndex } from './commit.ts';
 import * as checkQuorum from './check-quorum.ts';

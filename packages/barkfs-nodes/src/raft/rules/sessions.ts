@@ -1,11 +1,11 @@
-/** Decisions about client sessions (dissertation 6.3). Pure functions. */
+/** The rules for client sessions (dissertation 6.3), as pure functions. */
 import type { Micros } from '@barksim/authoring';
 import type { ClientSession, LogEntry, OpenSession, SessionExpiry } from '../messages.ts';
 import type { RaftOptions } from '../options.ts';
 import { copyExpiry } from '../sessions.ts';
 import type { RaftState } from '../state.ts';
 
-/** Whether the operation was executed before. A client has one operation in progress at a time. */
+/** Whether the operation has already been executed. Each client runs one operation at a time. */
 export function isDuplicate(known: ClientSession, session: number, sequence: number): boolean {
   return session === known.session && sequence <= known.sequence;
 }
@@ -16,37 +16,37 @@ export function isExpired(known: ClientSession, session: number): boolean {
 }
 
 /**
- * Whether the node replies to the client of an entry that it applies. The current leader does, even if an earlier
- * leader received the request (§8).
+ * Whether the node replies to the client when it applies an entry. The current leader does, even if an earlier leader
+ * received the request (§8).
  */
 export function repliesToClient(state: RaftState, _entry: LogEntry): boolean {
   return state.role === 'leader';
 }
 
-/** Returns the new log time. It never goes back, even if the clock of a new leader is behind. */
+/** Returns the highest timestamp so far, so that time never runs backward when a new leader's clock is behind. */
 export function logTimeAfter(logTimeMicros: Micros, stampMicros: Micros): Micros {
   return Math.max(logTimeMicros, stampMicros);
 }
 
-/** Whether the session was unused for longer than the timeout. */
+/** Whether the session has been idle for longer than the timeout. */
 export function isSessionOver(session: OpenSession, nowMicros: Micros, options: RaftOptions): boolean {
   return options.sessionTimeoutMicros > 0 && nowMicros - session.usedAtMicros > options.sessionTimeoutMicros;
 }
 
-/** Whether a request opens a new session. Late copies of the request do not. */
+/** Whether a request opens a new session, as opposed to being a delayed duplicate. */
 export function opensSession(known: ClientSession, session: number): boolean {
   return session > known.session;
 }
 
 /**
- * Whether a request belongs to a session that was open before. The leader refuses it without a log entry. A later
- * session may still be opened by an entry in the log.
+ * Whether a request's session has already been closed, so the leader can reject it without logging it. A newer session
+ * doesn't count as closed, because an entry that isn't applied yet may open it.
  */
 export function isSessionClosed(known: ClientSession, session: number, isOpen: boolean): boolean {
   return session <= known.session && !isOpen;
 }
 
-/** Whether to execute an operation. Without an open session, the node does not know whether it was executed before. */
+/** Whether to execute an operation. Without an open session, the node can't tell whether it is a duplicate. */
 export function mayExecute(isOpen: boolean): boolean {
   return isOpen;
 }

@@ -1,4 +1,4 @@
-/** Decisions about snapshots and log compaction (§7, figure 13; dissertation 5.1). Pure functions. */
+/** The rules for snapshots and log compaction (§7, figure 13; dissertation 5.1), as pure functions. */
 import type { Micros, NodeId } from '@barksim/authoring';
 import { termAt } from '../log.ts';
 import type { ClientSession, InstallSnapshotChunk, Snapshot, SnapshotChunkReply } from '../messages.ts';
@@ -6,7 +6,7 @@ import { copySessions } from '../sessions.ts';
 import type { IncomingSnapshot, OutgoingSnapshot } from '../snapshots/snapshot-transfer.ts';
 import type { RaftState } from '../state.ts';
 
-/** Whether enough entries were applied since the last snapshot. */
+/** Whether enough entries have been applied since the last snapshot. */
 export function isSnapshotDue(state: RaftState): boolean {
   return state.lastApplied - state.snapshotIndex >= state.options.snapshotAfterEntries;
 }
@@ -24,7 +24,7 @@ export function isObsoleteSnapshot(state: RaftState, snapshot: Snapshot): boolea
   return state.awaitedInstall !== null && snapshot.lastIndex < state.awaitedInstall.snapshot.lastIndex;
 }
 
-/** Whether the log continues the snapshot, so that its later entries stay (figure 13, rule 6). */
+/** Whether the log contains the snapshot's last entry, so the entries after it can be kept (figure 13, rule 6). */
 export function keepsEntriesAfter(state: RaftState, snapshot: Snapshot): boolean {
   return termAt(state, snapshot.lastIndex) === snapshot.lastTerm;
 }
@@ -34,8 +34,8 @@ export function sessionsForSnapshot(state: RaftState): ClientSession[] {
 }
 
 /**
- * Returns the last index that may be compacted. Some trailing entries stay, and so do those applied by the current
- * event, for observers.
+ * Returns the last index that may be compacted. This keeps `trailingEntries` entries, plus any applied during the
+ * current event, so that observers can see them.
  */
 export function compactionIndex(state: RaftState, appliedBefore: number): number {
   return Math.min(state.snapshotIndex - state.options.trailingEntries, appliedBefore);
@@ -50,8 +50,8 @@ export function coveringSnapshotIndex(state: RaftState): number {
 }
 
 /**
- * Whether the leader waits for a reply to a snapshot before it sends the snapshot again. Chunks are small, so each
- * heartbeat repeats the unacknowledged one.
+ * Whether the leader should keep waiting for a reply instead of resending a snapshot. Chunked transfers never wait,
+ * because a chunk is small enough to resend with every heartbeat.
  */
 export function awaitsSnapshotReply(state: RaftState, peer: NodeId, nowMicros: Micros): boolean {
   if (state.options.snapshotChunkBytes > 0) return false;
@@ -81,8 +81,8 @@ export function continuesTransfer(incoming: IncomingSnapshot, chunk: InstallSnap
 }
 
 /**
- * Whether a reply changes the offset of the next chunk. The offset may go back: a restarted follower has lost the
- * earlier chunks. Replies to other chunks are duplicates.
+ * Whether a reply changes which chunk to send next. The offset can move backward, because a follower loses its chunks
+ * when it restarts. Replies to any chunk but the current one are duplicates.
  */
 export function movesTransfer(outgoing: OutgoingSnapshot, reply: SnapshotChunkReply): boolean {
   if (reply.lastIndex !== outgoing.lastIndex || reply.lastTerm !== outgoing.lastTerm) return false;

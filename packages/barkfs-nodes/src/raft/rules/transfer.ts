@@ -1,4 +1,4 @@
-/** Decisions in leadership transfer (dissertation 3.10). Pure functions. */
+/** The rules for leadership transfer (dissertation 3.10), as pure functions. */
 import type { NodeId } from '@barksim/authoring';
 import { lastLogIndex } from '../log.ts';
 import { isVoter } from '../membership/configuration.ts';
@@ -24,8 +24,8 @@ export function isReadyToLead(state: RaftState, target: NodeId): boolean {
 }
 
 /**
- * Whether to start an election for a transfer. A late `TimeoutNow` must not start one: the follower may lack entries by
- * now (step 3; raft-rs #234).
+ * Whether to start an election for a transfer. A delayed `TimeoutNow` is ignored, because the follower may have fallen
+ * behind since it was sent (step 3; raft-rs #234).
  */
 export function acceptsTimeoutNow(state: RaftState, message: TimeoutNow): boolean {
   return message.term === state.currentTerm && state.role === 'follower' && lastLogIndex(state) >= message.lastLogIndex;

@@ -1,6 +1,7 @@
 /**
- * Stores a large snapshot in several cells, so that the node handles other events while it writes (dissertation 5.1.1).
- * The head is written last, when all pieces are durable. After a crash before that, the previous snapshot still counts.
+ * Splits a large snapshot across several cells, so that the node can handle other events while writing it (dissertation
+ * 5.1.1). The head is written last, once all pieces are durable. If the node crashes before then, it uses the previous
+ * snapshot.
  */
 import { DiskError, type Disk } from '@barksim/authoring/protocols';
 import type { Snapshot } from '../messages.ts';
@@ -8,12 +9,12 @@ import { readSealed, writeSealed } from '../sealed-cell.ts';
 
 const PIECE_PREFIX = 'raft/piece/';
 
-/** A snapshot without the items that are in its pieces. */
+/** A snapshot, minus the items that are stored in separate pieces. */
 export interface SnapshotHead extends Snapshot {
   readonly pieceCount?: number;
 }
 
-/** A part of one of the `snapshotLists` of the state machine. */
+/** A slice of one of the state machine's `snapshotLists`. */
 interface SnapshotPiece {
   readonly list: string;
   readonly items: readonly unknown[];
@@ -26,7 +27,7 @@ export interface SplitSnapshot {
 
 type Lists = Record<string, readonly unknown[]>;
 
-/** Returns undefined if `maxItems` is 0, or if no list is longer. */
+/** Splits a snapshot into pieces. Returns undefined if `maxItems` is 0 or no list exceeds it. */
 export function splitSnapshot(
   snapshot: Snapshot,
   lists: readonly string[],

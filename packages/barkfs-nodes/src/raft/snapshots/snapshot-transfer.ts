@@ -1,11 +1,10 @@
 /**
  * Sends snapshots in chunks (dissertation 5.1, figure 5.3).
  *
- * A snapshot is serialized as text. The leader sends the next chunk after the reply to the previous one, and repeats an
- * unacknowledged chunk with each heartbeat. Each reply contains the offset that the follower needs next. After a
- * restart, the follower asks for the first chunk again.
+ * The snapshot is serialized as JSON. The leader waits for each chunk's ack before sending the next, and resends an
+ * unacknowledged chunk with every heartbeat. Each reply contains the offset that the follower needs next.
  *
- * Left out: partial snapshots on disk, and several chunks in flight.
+ * Partial snapshots aren't saved to disk, so a follower that restarts asks for the first chunk again.
  */
 import type { NodeId } from '@barksim/authoring';
 import type { RaftCore } from '../core.ts';
@@ -15,7 +14,7 @@ import { acceptSnapshot } from './snapshot.ts';
 import type { RaftState } from '../state.ts';
 import type { RaftHost } from '../storage.ts';
 
-/** Leader: a snapshot that is being sent. `offset` is that of the unacknowledged chunk. */
+/** A snapshot that the leader is sending. `offset` is where the unacknowledged chunk starts. */
 export interface OutgoingSnapshot {
   readonly lastIndex: number;
   readonly lastTerm: number;
@@ -23,7 +22,7 @@ export interface OutgoingSnapshot {
   offset: number;
 }
 
-/** Follower: the part of a snapshot that has arrived. */
+/** The part of a snapshot that a follower has received so far. */
 export interface IncomingSnapshot {
   readonly leaderTerm: number;
   readonly lastIndex: number;

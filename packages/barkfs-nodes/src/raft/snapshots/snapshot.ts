@@ -13,7 +13,7 @@ import type { RaftState } from '../state.ts';
 import type { RaftHost } from '../storage.ts';
 import { compactLog, cutLog, replaceLogBySnapshot, writeSnapshot } from '../storage.ts';
 
-/** A received snapshot that is being written, and the leader that waits for an ack. */
+/** A received snapshot that is being written to disk, and the leader that is waiting for its ack. */
 export interface AwaitedInstall {
   readonly snapshot: Snapshot;
   readonly term: number;
@@ -93,7 +93,7 @@ function finishInstall(core: RaftCore, state: RaftState, awaited: AwaitedInstall
   });
 }
 
-/** Removes entries that are no longer needed. `appliedBefore`: value of `lastApplied` before the current event. */
+/** Removes entries that are no longer needed. `appliedBefore` is what `lastApplied` was before the current event. */
 export function compactAppliedLog(core: RaftCore, state: RaftState, appliedBefore: number, host: RaftHost): void {
   const covered = Math.min(core.rules.compactionIndex(state, appliedBefore), core.rules.coveringSnapshotIndex(state));
   if (covered <= state.baseIndex) return;
@@ -102,8 +102,8 @@ export function compactAppliedLog(core: RaftCore, state: RaftState, appliedBefor
 }
 
 /**
- * Returns the last index that may be compacted while snapshots are sent in chunks. The follower needs the entries after
- * its snapshot.
+ * Returns the last index that may be compacted during chunked snapshot transfers. Each follower will need the entries
+ * after the snapshot that it is receiving.
  */
 function heldForTransfers(state: RaftState): number {
   if (state.options.snapshotChunkBytes === 0 || state.role !== 'leader') return state.lastApplied;
@@ -146,10 +146,10 @@ export function acceptSnapshot(
   leader: NodeId,
   host: RaftHost,
 ): void {
-  // The node acknowledges the later snapshot once that is durable.
+  // A newer snapshot is already being written, and will be acknowledged once it is durable.
   if (core.rules.isObsoleteSnapshot(state, snapshot)) return;
   if (core.rules.isSnapshotNewer(state, snapshot)) {
-    // The head of the node's own, older snapshot must not replace this one.
+    // Abandon any older local snapshot that is still being written, so that it can't overwrite this one.
     state.unfinishedSnapshot &&= undefined;
     const isAwaited = state.awaitedInstall?.snapshot.lastIndex === snapshot.lastIndex;
     if (!isAwaited) writeSnapshot(snapshot, host);
@@ -170,8 +170,8 @@ export function acceptSnapshot(
 }
 
 /**
- * Replaces the state by the snapshot (figure 13, rules 5 to 8). The snapshot is already written, so a crash cannot lose
- * both snapshot and log.
+ * Replaces the node's state with the snapshot (figure 13, rules 5 to 8). The snapshot has already been written, so a
+ * crash can't lose both the snapshot and the log.
  */
 function install(core: RaftCore, state: RaftState, snapshot: Snapshot, host: RaftHost): void {
   if (core.rules.keepsEntriesAfter(state, snapshot)) {

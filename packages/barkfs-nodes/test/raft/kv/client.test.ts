@@ -35,8 +35,8 @@ function asking(options: Partial<KeyValueClientOptions> = {}): Client {
   return client;
 }
 
-describe('a client of the key-value store', () => {
-  it('sends nothing before its session number is durable', () => {
+describe('a key-value client', () => {
+  it('sends nothing until its session number is durable', () => {
     const client = new Client();
     expect(client.host.timers.size).toBe(0);
     client.endSync();
@@ -66,7 +66,7 @@ describe('a client of the key-value store', () => {
     expect(client.host.operations).toMatchObject([{ outcome: 'open' }]);
   });
 
-  it('tries the next servers immediately if no server knows a leader, up to a limit', () => {
+  it('immediately tries other servers, up to a limit, if a server does not know the leader', () => {
     const client = asking({ asksOn: true });
     const know = (leader: number) => ({ type: 'not-leader', session: 1, sequence: 1, leader }) as const;
     for (const server of [2, 3, 4, 0, 1]) client.receive(server, know(-1));
@@ -83,7 +83,7 @@ describe('a client of the key-value store', () => {
     expect(client.host.sent.map(({ to }) => to)).toEqual([2, 0, 3]);
   });
 
-  it('waits for the next retry if no server knows a leader, unless `asksOn` is on', () => {
+  it('waits for the next retry if a server does not know the leader, unless `asksOn` is set', () => {
     const client = asking();
     client.receive(2, { type: 'not-leader', session: 1, sequence: 1, leader: -1 });
     expect(client.host.sent.map(({ to }) => to)).toEqual([2]);
@@ -105,7 +105,7 @@ describe('a client of the key-value store', () => {
     expect(client.host.operations).toMatchObject([{ outcome: 'open' }]);
   });
 
-  it('follows the hint of the last server it asked', () => {
+  it('follows the hint from the last server it asked', () => {
     const client = asking();
     client.receive(3, { type: 'not-leader', session: 1, sequence: 1, leader: 0 });
     expect(client.host.sent).toHaveLength(1);
@@ -122,7 +122,7 @@ describe('a client of the key-value store', () => {
     expect(client.host.sent).toHaveLength(4);
   });
 
-  it('sends some gets as reads without a log entry, to the known leader or to any server', () => {
+  it('sends some gets as direct reads, to the known leader or to a random server', () => {
     const direct = { putPpm: 0, directReadPpm: 1_000_000 };
     const client = asking(direct);
     expect(client.host.sent[0]).toMatchObject({
@@ -135,7 +135,7 @@ describe('a client of the key-value store', () => {
     expect(anywhere.state.server).toBe(2);
   });
 
-  it('gives up after a number of attempts, with an unknown outcome', () => {
+  it('gives up with an unknown outcome after `giveUpAfterTries` attempts', () => {
     const client = asking({ giveUpAfterTries: 2 });
     client.fire('retry');
     expect(client.host.operations).toMatchObject([{ outcome: 'open' }]);
@@ -170,7 +170,7 @@ describe('a client with a session limit (dissertation 6.3)', () => {
     expect(client.host.sent.at(-1)!.message).toMatchObject({ session: 1, sequence: 1 });
   });
 
-  it('opens another session when its own has expired, with an unknown outcome for the current operation', () => {
+  it('reports an unknown outcome and opens a new session when its session expires', () => {
     const client = new Client({ opensSessions: true });
     client.endSync();
     client.receive(1, { type: 'client-reply', session: 1, sequence: 0, result: null });

@@ -21,7 +21,7 @@ describe('the key-value machine', () => {
     ).toEqual([null, null, 7, null]);
   });
 
-  it('replaces a value by cas only if it is the expected one', () => {
+  it('applies a cas only if the current value is the expected one', () => {
     expect(
       run(
         { f: 'cas', key: 0, expected: null, value: 1, ...id },

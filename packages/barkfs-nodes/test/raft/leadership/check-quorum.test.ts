@@ -32,7 +32,7 @@ describe('a follower of a working leader (dissertation 4.2.3)', () => {
     expect(follower.state).toMatchObject({ currentTerm: 5, votedFor: 2 });
   });
 
-  it('ignores candidates for the same time after a restart', () => {
+  it('also ignores candidates for the minimum election timeout after a restart', () => {
     const follower = node();
     follower.restart();
     follower.receive(2, requestVote(5));
@@ -46,7 +46,7 @@ describe('a follower of a working leader (dissertation 4.2.3)', () => {
     expect(follower.state.votedFor).toBe(2);
   });
 
-  it('replies with its own term to a leader of an earlier term', () => {
+  it('replies with its own term to a leader from an earlier term', () => {
     const stuck = node();
     stuck.fire('election-timeout');
     stuck.endSync();

@@ -14,7 +14,7 @@ function waiting(terms: readonly number[] = []): RaftNode {
 }
 
 describe('PreVote (dissertation 9.6)', () => {
-  it('changes neither term, vote nor disk after an election timeout', () => {
+  it('leaves the term, vote and disk unchanged after an election timeout', () => {
     const node = waiting([1, 2]);
     node.fire('election-timeout');
     expect(node.state).toMatchObject({ role: 'pre-candidate', currentTerm: 2, votedFor: NOBODY });
@@ -42,7 +42,7 @@ describe('PreVote (dissertation 9.6)', () => {
     expect(node.state.role).toBe('candidate');
   });
 
-  it('does not count a pre-vote of an earlier attempt', () => {
+  it('does not count a pre-vote from an earlier attempt', () => {
     const node = waiting();
     node.fire('election-timeout');
     node.fire('election-timeout');
@@ -50,7 +50,7 @@ describe('PreVote (dissertation 9.6)', () => {
     expect(node.state.role).toBe('pre-candidate');
   });
 
-  it('adopts the later term of a refusal (openraft #1796)', () => {
+  it('adopts the later term from a rejection (openraft #1796)', () => {
     const node = waiting();
     node.fire('election-timeout');
     node.receive(1, answer(7, 1, false));
@@ -64,7 +64,7 @@ describe('PreVote (dissertation 9.6)', () => {
     expect(node.state).toMatchObject({ role: 'pre-candidate', currentTerm: 0 });
   });
 
-  it('follows a leader of its term', () => {
+  it('follows a leader in its current term', () => {
     const node = waiting([1]);
     node.fire('election-timeout');
     node.receive(3, appendEntries(1, 0, 0));
@@ -92,13 +92,13 @@ describe('a node that receives a pre-vote request', () => {
     return node.sentTo(1, 'pre-vote').map(({ granted }) => granted);
   };
 
-  it('grants it for a later term to an up-to-date log, without changing its state', () => {
+  it('grants it for a later term if the candidate is up to date, without changing its state', () => {
     const node = waiting([1, 2]);
     expect(answers(node, ask(2, 1, 2, 2), ask(5, 2, 1, 3))).toEqual([true, true]);
     expect(node.state).toMatchObject({ currentTerm: 2, votedFor: NOBODY, role: 'follower' });
   });
 
-  it('grants it for its own term while its vote is free', () => {
+  it('grants it for its own term if it has not voted yet', () => {
     const node = waiting([1, 2]);
     expect(answers(node, ask(1, 1, 2, 2))).toEqual([true]);
     node.state.votedFor = 4;
@@ -112,7 +112,7 @@ describe('a node that receives a pre-vote request', () => {
     expect(node.sentTo(1, 'pre-vote')).toEqual([answer(3, 1, false), answer(3, 2, false)]);
   });
 
-  it('refuses it within the minimum election timeout after it heard from a leader', () => {
+  it('refuses it if it heard from a leader within the minimum election timeout', () => {
     const node = waiting([1]);
     node.receive(3, appendEntries(1, 1, 1));
     node.host.monotonicMicros += node.options.electionTimeoutMinMicros - 1;

@@ -10,7 +10,7 @@ const request = (sequence: number) =>
     command: { f: 'put', key: 0, value: sequence, session: 1, sequence },
   }) as const;
 
-/** Returns the leader of term 1. Node 1 has its whole log, a no-op. */
+/** Returns the leader of term 1. Its only entry, a no-op, has been replicated to node 1. */
 function leader(): RaftNode {
   const node = new RaftNode();
   node.lead();
@@ -92,9 +92,9 @@ describe('a follower that receives `timeout-now` (dissertation 3.10)', () => {
   });
 
   it.each([
-    ['of an earlier term', 1, 2],
-    ['of a later term', 3, 2],
-    ['whose leader held more than it does', 2, 3],
+    ['from an earlier term', 1, 2],
+    ['from a later term', 3, 2],
+    ['from a leader with a longer log', 2, 3],
   ])('ignores a request %s', (_what, term, lastLogIndex) => {
     const node = follower();
     node.receive(3, timeoutNow(term, lastLogIndex));

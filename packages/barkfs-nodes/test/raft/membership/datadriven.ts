@@ -1,13 +1,13 @@
-/** Reads and updates test files in the `datadriven` format of etcd and CockroachDB. */
+/** Reads and updates test files in the `datadriven` format used by etcd and CockroachDB. */
 import fs from 'node:fs';
 import { expect, it } from 'vitest';
 import { findOracle, skipForMissingOracle } from '../../../../../testing/test-kit.ts';
 
-/** Declares a test for each file in a folder of etcd. Each file gets a new `run`. */
+/** Declares a test for each file in one of etcd's testdata directories. Each file gets a fresh `run` function. */
 export function testFilesOfEtcd(name: string, createRun: () => (command: Command) => string): void {
   const folder = findOracle(`etcd-raft/${name}`);
   const files = folder === undefined ? [] : fs.readdirSync(folder);
-  it(`the files of etcd's ${name}/testdata exist`, (context) => {
+  it(`etcd's ${name}/testdata files exist`, (context) => {
     if (folder === undefined) skipForMissingOracle(context);
     expect(files).not.toEqual([]);
   });

@@ -1,4 +1,4 @@
-/** Runs the test cases of etcd for configuration changes (etcd-io/raft, `confchange/testdata`). */
+/** Runs etcd's test cases for configuration changes (etcd-io/raft, `confchange/testdata`). */
 import { expect } from 'vitest';
 import type { NodeId } from '@barksim/sim-core';
 import type { ChangeStep } from '../../../src/raft/membership/change.ts';
@@ -11,10 +11,10 @@ import { testFilesOfEtcd } from './datadriven.ts';
 
 const KINDS: Record<string, ChangeStep['kind']> = { v: 'add-voter', l: 'add-learner', r: 'remove', u: 'update' };
 
-/** Runs the commands of one file. Each command adds an entry to the log. */
+/** Runs the commands in one file. Each command adds an entry to the log. */
 class Harness {
   #configuration: Configuration = EMPTY_CONFIGURATION;
-  /** Next index of each member: the end of the log when it was added. */
+  /** Each member's next index, which is where the log ended when the member was added. */
   #next = new Map<NodeId, number>();
   #lastIndex = 0;
 

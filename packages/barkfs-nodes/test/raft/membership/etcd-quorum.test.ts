@@ -1,4 +1,4 @@
-/** Runs the test cases of etcd for majorities and joint majorities (etcd-io/raft, `quorum/testdata`). */
+/** Runs etcd's test cases for majorities and joint majorities (etcd-io/raft, `quorum/testdata`). */
 import { expect } from 'vitest';
 import { votersOnly } from '../../../src/raft/membership/configuration.ts';
 import type { Configuration } from '../../../src/raft/membership/configuration.ts';

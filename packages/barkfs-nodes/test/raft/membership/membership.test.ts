@@ -43,7 +43,7 @@ describe('configuration entries (4.1)', () => {
     expect(follower.state.configuration.voters).toEqual([0, 1, 2]);
   });
 
-  it('end when they are truncated, even if several are truncated at once', () => {
+  it('are rolled back when truncated, even several at once', () => {
     const node = new RaftNode();
     node.receive(
       1,
@@ -55,7 +55,7 @@ describe('configuration entries (4.1)', () => {
     expect(node.state.configurationIndex).toBe(0);
   });
 
-  it('are found after a restart, in the log or in the snapshot', () => {
+  it('are recovered from the log or the snapshot after a restart', () => {
     const node = new RaftNode([], { snapshotAfterEntries: 3, trailingEntries: 0 });
     const smaller = votersOnly([0, 1, 2]);
     node.receive(1, appendEntries(1, 0, 0, [configured(1, smaller), entry(1, 1)]));
@@ -93,7 +93,7 @@ describe('configuration entries (4.1)', () => {
     expect(node.state.configurationIndex).toBe(0);
   });
 
-  it('are not appended again for a late copy of the request', () => {
+  it('are not appended again for a delayed duplicate request', () => {
     const node = leader();
     node.receive(OPERATOR, request(0, [remove(4)]));
     node.receive(OPERATOR, request(0, [remove(4)]));
@@ -138,7 +138,7 @@ describe('quorums', () => {
     expect(node.state.role).toBe('follower');
   });
 
-  it('exclude votes of nodes that are not voters', () => {
+  it('exclude votes from non-voters', () => {
     const node = new RaftNode([], { clusterSize: 5, spareCount: 2 });
     node.fire('election-timeout');
     node.endSync();
@@ -158,7 +158,7 @@ describe('quorums', () => {
 });
 
 describe('new nodes and learners (4.2.1)', () => {
-  it('start outside the configuration without elections, and read the configuration from the log', () => {
+  it('do not start elections while outside the configuration, which they learn from the log', () => {
     const node = new RaftNode([], { clusterSize: 3, spareCount: 3 });
     expect(node.state.peers).toEqual([]);
     node.fire('election-timeout');
@@ -177,7 +177,7 @@ describe('new nodes and learners (4.2.1)', () => {
     expect(node.sentTo(1, 'vote')).toEqual([{ type: 'vote', term: 1, granted: true, requestTerm: 1 }]);
   });
 
-  it('do not count for commits, and become voters only after they have caught up', () => {
+  it('do not count toward commits, and become voters only after catching up', () => {
     const node = leader({ clusterSize: 4, spareCount: 1 });
     node.receive(OPERATOR, request(0, [learn(3)]));
     node.endSync();
@@ -193,7 +193,7 @@ describe('new nodes and learners (4.2.1)', () => {
     expect(node.state.configuration).toEqual(votersOnly([0, 1, 2, 3]));
   });
 
-  it('are not credited with old acks after they were removed and added again in one term', () => {
+  it('are not credited with old acks after being removed and re-added in the same term', () => {
     const node = leader({ clusterSize: 4, spareCount: 1 });
     node.receive(OPERATOR, request(0, [learn(3)]));
     node.endSync();

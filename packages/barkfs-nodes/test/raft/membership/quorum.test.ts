@@ -16,7 +16,7 @@ const step: fc.Arbitrary<ChangeStep> = fc.record({
 });
 
 describe('majorities (§5.3)', () => {
-  it('have reached the index at the middle rank', () => {
+  it('agree on the median match index', () => {
     fc.assert(
       fc.property(voters, indices, (nodes, matchIndex) => {
         const sorted = nodes.map((node) => matchIndex[node]!).sort((a, b) => b - a);
@@ -25,7 +25,7 @@ describe('majorities (§5.3)', () => {
     );
   });
 
-  it('of two sets have reached the lower of both indexes (dissertation 4.3)', () => {
+  it('agree on the lower of the two indexes in a joint configuration (dissertation 4.3)', () => {
     fc.assert(
       fc.property(voters, voters, indices, (incoming, outgoing, matchIndex) => {
         const joint: Configuration = { ...votersOnly(incoming), outgoing };
@@ -41,7 +41,9 @@ describe('majorities (§5.3)', () => {
         const granted = nodes.filter((node) => ballots[node] === true).length;
         const possible = nodes.filter((node) => ballots[node] !== false).length;
         const needed = quorumSize(nodes.length);
-        const expected = granted >= needed ? 'won' : possible >= needed ? 'pending' : 'lost';
+        let expected = 'lost';
+        if (granted >= needed) expected = 'won';
+        else if (possible >= needed) expected = 'pending';
         expect(majorityVote(nodes, ballots)).toBe(expected);
         expect(jointVote(votersOnly(nodes), ballots)).toBe(expected);
       }),

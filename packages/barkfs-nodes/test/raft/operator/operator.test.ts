@@ -24,7 +24,7 @@ class Operator extends ScriptedNode<OperatorState, RaftMessage, OperatorTimer, O
     super(raftOperator, { serverCount: 5, tasks, retryMicros: 50 }, 9);
   }
 
-  /** Replies from the last server that got a request. */
+  /** Delivers a reply from the server that received the last request. */
   answer(outcome: 'done' | 'refused' | 'not-leader', index: number, configuration: Configuration, leader = -1): void {
     const { sequence, server } = this.state;
     const current = { index, configuration };
@@ -60,7 +60,7 @@ describe('an operator', () => {
     expect(operator.asked.to).toBe((first + 1) % 5);
   });
 
-  it('gives up a task after its time limit, and continues with the next one, even after a crash', () => {
+  it('abandons a task that times out and moves on to the next, even after a crash', () => {
     const operator = new Operator([TASK, { ...TASK, atMicros: 5_000 }]);
     operator.fire('begin-task');
     operator.host.monotonicMicros = 2_000;

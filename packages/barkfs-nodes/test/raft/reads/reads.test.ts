@@ -36,14 +36,14 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(answers(node)).toEqual([[1, 7]]);
   });
 
-  it('ignores a late copy of an earlier read of the same client', () => {
+  it("ignores a delayed duplicate of a client's earlier read", () => {
     const node = leader();
     for (const sequence of [1, 2, 1]) node.receive(CLIENT, read(sequence));
     for (const round of [1, 2]) for (const peer of [1, 2]) node.receive(peer, confirm(2, round));
     expect(answers(node)).toEqual([[2, 7]]);
   });
 
-  it('serves no reads before an entry of its own term is committed', () => {
+  it('does not serve reads until it has committed an entry in its own term', () => {
     const node = leader({}, false);
     node.receive(CLIENT, read(1));
     expect(node.host.sent).toEqual([]);
@@ -76,7 +76,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(node.sentTo(1, 'read-round')).toEqual([]);
   });
 
-  it('keeps the round of a read when the client retries, and replies to the node that sent the retry', () => {
+  it('keeps a retried read in its original round, and replies to the node that sent the retry', () => {
     const node = leader({ followerReads: true });
     node.receive(CLIENT, read(1));
     node.fire('heartbeat');
@@ -87,7 +87,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(node.state.pendingReads).toEqual([]);
   });
 
-  it('needs a new round for the next read of a client, even if the last one is not confirmed', () => {
+  it("requires a new round for a client's next read, even if the previous one is unconfirmed", () => {
     const node = leader();
     node.receive(CLIENT, read(1));
     node.receive(CLIENT, read(2));
@@ -111,7 +111,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(node.sentTo(CLIENT, 'not-leader')).toMatchObject([{ sequence: 1, leader: 3 }]);
   });
 
-  it('confirms only rounds of its own term, and restarts its election timer only for a leader', () => {
+  it('confirms rounds and resets its election timer only for the current leader', () => {
     const node = new RaftNode([3]);
     const reset = vi.spyOn(node.host, 'resetTimer');
     node.receive(1, { type: 'read-round', term: 2, round: 9 });
@@ -123,7 +123,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(node.state.leader).toBe(2);
   });
 
-  it('needs no other node if it is the only one', () => {
+  it('serves reads by itself in a single-node cluster', () => {
     const node = new RaftNode([], { clusterSize: 1 });
     node.fire('election-timeout');
     node.endSync();
@@ -135,7 +135,8 @@ describe('ReadIndex (dissertation 6.4)', () => {
 
 describe('follower reads (dissertation 6.4)', () => {
   const asked = { type: 'read-index-request', client: CLIENT, session: 1, sequence: 1 } as const;
-  const told = (index: number, sequence = 1) => ({ ...asked, type: 'read-index-reply', sequence, index }) as const;
+  const indexReply = (index: number, sequence = 1) =>
+    ({ ...asked, type: 'read-index-reply', sequence, index }) as const;
   const follower = (): RaftNode => {
     const node = new RaftNode([], { followerReads: true });
     node.receive(3, appendEntries(1, 0, 0, [entry(1, 7), entry(1, 8)], 1));
@@ -146,7 +147,7 @@ describe('follower reads (dissertation 6.4)', () => {
   it('request a read index from the leader, and wait until the entries up to it are applied', () => {
     const node = follower();
     expect(node.sentTo(3, 'read-index-request')).toEqual([asked]);
-    node.receive(3, told(2));
+    node.receive(3, indexReply(2));
     expect(answers(node)).toEqual([]);
     node.receive(3, appendEntries(1, 2, 1, [], 2));
     expect(answers(node)).toEqual([[1, 8]]);
@@ -155,19 +156,19 @@ describe('follower reads (dissertation 6.4)', () => {
 
   it('keep the read index when the client retries', () => {
     const node = follower();
-    node.receive(3, told(2));
+    node.receive(3, indexReply(2));
     node.receive(CLIENT, read(1));
     expect(node.sentTo(3, 'read-index-request')).toEqual([asked]);
     node.receive(3, appendEntries(1, 2, 1, [], 2));
     expect(answers(node)).toEqual([[1, 8]]);
   });
 
-  it('ignore the read index of another read', () => {
+  it('ignore a read index meant for a different read', () => {
     const node = follower();
     node.receive(CLIENT, read(2));
-    node.receive(3, told(1, 1));
+    node.receive(3, indexReply(1, 1));
     expect(answers(node)).toEqual([]);
-    node.receive(3, told(1, 2));
+    node.receive(3, indexReply(1, 2));
     expect(answers(node)).toEqual([[2, 7]]);
   });
 
@@ -176,7 +177,7 @@ describe('follower reads (dissertation 6.4)', () => {
     node.receive(3, asked);
     expect(node.sentTo(3, 'read-index-reply')).toEqual([]);
     for (const peer of [1, 2]) node.receive(peer, confirm(2, 1));
-    expect(node.sentTo(3, 'read-index-reply')).toEqual([told(2)]);
+    expect(node.sentTo(3, 'read-index-reply')).toEqual([indexReply(2)]);
   });
 });
 
@@ -200,7 +201,7 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect((length + 1) * 1.5).toBeGreaterThanOrEqual(DEFAULT_RAFT_OPTIONS.electionTimeoutMinMicros - 1);
   });
 
-  it('are served without a round until the lease ends, counted from the start of its round', () => {
+  it('are served without a round during the lease, which counts from the start of its round', () => {
     const node = leaseHolder();
     node.host.monotonicMicros = 1_000 + length - 1;
     node.receive(CLIENT, read(1));
@@ -211,7 +212,7 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect(node.sentTo(1, 'read-round')).toHaveLength(1);
   });
 
-  it('end for the rest of the term when a leadership transfer starts, even if it fails', () => {
+  it('are disabled for the rest of the term once a leadership transfer starts, even if it fails', () => {
     const node = leaseHolder();
     node.receive(8, { type: 'transfer-leadership', target: 4 });
     node.receive(CLIENT, read(1));

@@ -39,7 +39,7 @@ describe('booting from a damaged log (PAR, FAST 2018)', () => {
     expect(node.state.role).toBe('follower');
   });
 
-  it('enters repair if the last record is corrupt', () => {
+  it('enters repair mode if the last record is corrupt', () => {
     const node = restartDamaged(new RaftNode([1, 1, 1, 1]), 4);
     expect(node.terms).toEqual([1, 1, 1]);
     expect(node.state.repairIndex).toBe(4);
@@ -51,12 +51,12 @@ describe('booting from a damaged log (PAR, FAST 2018)', () => {
     expect(restartDamaged(node, 2).state.repairIndex).toBe(3);
   });
 
-  it('enters repair if a torn record is followed by complete records', () => {
+  it('enters repair mode if a torn record is followed by complete records', () => {
     const node = restartUnreadable(new RaftNode([1, 1, 1, 1]), 'ETORN', [2]);
     expect([node.terms, node.state.repairIndex]).toEqual([[1], 4]);
   });
 
-  it('is still in repair after another restart', () => {
+  it('stays in repair mode after another restart', () => {
     const node = restartDamaged(new RaftNode([1, 1, 1, 1]), 2);
     node.endSync();
     node.restart();
@@ -76,7 +76,7 @@ describe('booting from a damaged log (PAR, FAST 2018)', () => {
     expect(node.state.repairIndex).toBe(0);
   });
 
-  it('votes again once an entry of a later term is committed, even if its own log was longer', () => {
+  it('votes again once an entry from a later term is committed, even if its own log was longer', () => {
     const node = restartDamaged(new RaftNode([1, 1, 1, 1]), 4);
     node.receive(1, appendEntries(2, 1, 1, [entry(2)], 1));
     expect(node.state.repairIndex).toBe(4);
@@ -98,7 +98,7 @@ describe('booting from a damaged log (PAR, FAST 2018)', () => {
     expect(node.state.repairIndex).toBe(0);
   });
 
-  it('assumes that an unreadable last entry was of its current term', () => {
+  it('assumes that an unreadable last entry was from its current term', () => {
     const node = new RaftNode([1, 1, 1]);
     node.receive(1, requestVote(3, 0, 0));
     expect(restartDamaged(node, 3).state).toMatchObject({ repairIndex: 3, repairTerm: 3 });
@@ -160,7 +160,7 @@ describe('booting from a damaged log (PAR, FAST 2018)', () => {
   });
 });
 
-describe('a leader that is told that a follower lost entries', () => {
+describe('a leader whose follower reports lost entries', () => {
   /** Leader of term 2 with four entries. Node 1 has acknowledged all of them. */
   const leader = (): RaftNode => {
     const node = new RaftNode([1, 1, 1]);
@@ -200,7 +200,7 @@ describe('a leader that is told that a follower lost entries', () => {
 });
 
 describe('booting from a disk that may reorder writes', () => {
-  /** Log of six entries, of which the second is corrupt. */
+  /** Restarts a node with six log entries, the second of which is corrupt. */
   const restarted = (): RaftNode =>
     restartDamaged(new RaftNode([1, 1, 1, 1, 1, 1], { awaitsDurableSnapshots: true }), 2);
 

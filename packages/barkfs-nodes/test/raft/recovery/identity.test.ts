@@ -39,7 +39,7 @@ describe('a node that has lost its disk (Vanlightly; etcd raft #197)', () => {
     expect(new RaftNode().state.isRetired).toBe(false);
   });
 
-  it('also retires if it has the disk of another node', () => {
+  it("also retires if it has another node's disk", () => {
     const node = new RaftNode([1, 1]);
     writeSealed(node.host.disk, IDENTITY_CELL, { node: 3 });
     node.restart();

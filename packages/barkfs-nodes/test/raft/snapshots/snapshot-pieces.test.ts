@@ -11,7 +11,7 @@ const listMachine: StateMachine<number[], { value: number }> = {
   restore: ({ values }) => [...values],
 };
 
-/** Returns a follower that has begun a snapshot of the values 1 to 5. It has a head and two pieces. */
+/** Returns a follower that has started writing a snapshot of the values 1 to 5, as a head and two pieces. */
 function writingNode(): RaftNode {
   const options = { snapshotAfterEntries: 5, snapshotPieceItems: 2, trailingEntries: 0, awaitsDurableSnapshots: true };
   const node = new RaftNode([], options, undefined, { machine: listMachine });
@@ -46,7 +46,7 @@ describe('a snapshot in pieces', () => {
     ]);
   });
 
-  it('does not contain the commands that are applied meanwhile', () => {
+  it('excludes commands that are applied while it is being written', () => {
     const node = writingNode();
     commit(node, 6, 7);
     expect(node.state.machine).toHaveLength(7);
@@ -55,7 +55,7 @@ describe('a snapshot in pieces', () => {
     expect(node.state.machine).toEqual([1, 2, 3, 4, 5]);
   });
 
-  it('is skipped after a crash before its end, and removed by the next one', () => {
+  it('is ignored if a crash interrupts it, and is cleaned up by the next snapshot', () => {
     const node = writingNode();
     endAllSyncs(node);
     commit(node, 6, 10);

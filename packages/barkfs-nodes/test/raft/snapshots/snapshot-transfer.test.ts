@@ -60,7 +60,7 @@ describe('a leader that sends a snapshot in chunks (dissertation 5.1)', () => {
     expect(node.sentTo(3, 'install-snapshot-chunk')).toMatchObject([{ offset: 50 }]);
   });
 
-  it('starts again for a follower that has no data of the snapshot', () => {
+  it('starts over for a follower that has none of the snapshot', () => {
     const node = leading(50);
     const [first] = node.sentTo(3, 'install-snapshot-chunk');
     node.receive(3, reply(first!));
@@ -126,7 +126,7 @@ describe('a follower that receives a snapshot in chunks', () => {
     expect(node.sentTo(1, 'snapshot-chunk-reply').map((answer) => answer.nextOffset)).toEqual([50, 50, 50, 100, 100]);
   });
 
-  it('never combines chunks of different snapshots', () => {
+  it('never combines chunks from different snapshots', () => {
     const node = new RaftNode();
     node.receive(1, chunks[0]!);
     node.receive(1, { ...chunks[1]!, lastIndex: 7 });
@@ -137,7 +137,7 @@ describe('a follower that receives a snapshot in chunks', () => {
     expect(node.state.incoming).toMatchObject({ leaderTerm: 3, lastIndex: 7, text: chunks[0]!.data });
   });
 
-  it('starts again after a restart', () => {
+  it('starts over after a restart', () => {
     const node = new RaftNode();
     node.receive(1, chunks[0]!);
     node.endSync();

@@ -4,7 +4,7 @@ import type { Snapshot } from '../../../src/index.ts';
 import { votersOnly } from '../../../src/index.ts';
 import { accepted, appendEntries, entry, RaftNode, refused } from '../raft-node.ts';
 
-/** Five entries of client 5. The last one puts 5. */
+/** Five entries from client 5. The last one writes the value 5. */
 const ENTRIES = [1, 2, 3, 4, 5].map((sequence) => entry(1, sequence));
 
 const SNAPSHOT: Snapshot = {
@@ -19,7 +19,7 @@ const install = (term: number, snapshot = SNAPSHOT) =>
   ({ type: 'install-snapshot', term, snapshot, memberSession: 0 }) as const;
 
 describe('log compaction (§7)', () => {
-  it('takes a snapshot with the sessions after a number of entries, and keeps the trailing entries', () => {
+  it('takes a periodic snapshot that includes the sessions, and keeps the trailing entries', () => {
     const node = new RaftNode([], { snapshotAfterEntries: 5, trailingEntries: 2 });
     node.receive(1, appendEntries(1, 0, 0, ENTRIES, 4));
     expect(node.host.disk.cell('raft/snapshot').read()).toBeUndefined();
@@ -55,7 +55,7 @@ describe('log compaction (§7)', () => {
 
   it.each([
     ['ends before it', [1, 1, 1]],
-    ['has an entry of another leader at its end', [1, 1, 1, 1, 2, 2]],
+    ['conflicts with its last entry', [1, 1, 1, 1, 2, 2]],
   ])('continues from a received snapshot after a crash that left a log which %s', (_which, terms) => {
     const node = new RaftNode(terms);
     writeSealed(node.host.disk, 'raft/snapshot', { ...SNAPSHOT, lastTerm: 3 });
@@ -135,7 +135,7 @@ describe('installing a snapshot (figure 13)', () => {
     expect(node.terms).toEqual([1, 1]);
   });
 
-  it('discards the log if its entry at the last index has another term', () => {
+  it("discards the log if it conflicts with the snapshot's last entry", () => {
     const node = new RaftNode([1, 1, 1, 1, 2, 2]);
     node.receive(1, install(3));
     expect(node.terms).toEqual([]);
@@ -218,7 +218,7 @@ describe('with `awaitsDurableSnapshots` (§7)', () => {
     expect(node.sentTo(1, 'snapshot-reply')).toMatchObject([{ term: 2, matchIndex: 5 }]);
   });
 
-  it('does not replace a snapshot that is being written by an older one', () => {
+  it('does not let an older snapshot replace one that is being written', () => {
     const node = new RaftNode([1, 1], options);
     const earlier: Snapshot = {
       ...SNAPSHOT,

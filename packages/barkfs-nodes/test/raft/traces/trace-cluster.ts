@@ -1,6 +1,6 @@
 /**
- * A Raft cluster that is driven by hand, and prints every step. Nothing happens unless a command asks for it: the
- * commands fire timers, send requests, and deliver or drop messages. Disks are synced after every handler.
+ * A manually driven Raft cluster that prints every step. Nothing happens until a command fires a timer, sends a
+ * request, or delivers or drops a message. Disks are synced after every handler.
  */
 import type { NodeId } from '@barksim/sim-core';
 import { ScriptedHost } from '@barksim/sim-core/testing';
@@ -41,7 +41,7 @@ export class TraceCluster {
   #lines: string[] = [];
   #requests = 0;
 
-  /** Executes one command of a trace file, and returns what happened. */
+  /** Executes one command from a trace file and returns its output. */
   run({ name, args, input }: Command): string {
     this.#lines = [];
     const node = this.#nodes[numberOf(args.get('node')?.[0])];
@@ -60,8 +60,8 @@ export class TraceCluster {
   }
 
   /**
-   * One line per node: the terms of its log entries, and its current term if that is later. `n1: 1 1 2, term 4`.
-   * `spare` marks a node that is not a member yet.
+   * Creates the cluster. Each input line lists the terms of one node's log entries, followed by its current term if
+   * that is later, as in `n1: 1 1 2, term 4`. `spare` marks a node that isn't a member yet.
    */
   #create(args: Command['args'], input: string): void {
     const lines = input.split('\n').map((line) => line.replace(/^.*?:/, '').trim());
@@ -177,7 +177,7 @@ export class TraceCluster {
     }
   }
 
-  /** Ends syncs until nothing waits for the disk. Returns the messages to other nodes. */
+  /** Completes syncs until none is pending. Returns the messages sent to other nodes. */
   #settle({ id, host, state }: Node): { readonly to: NodeId; readonly message: RaftMessage }[] {
     const sent = [];
     do {
@@ -233,7 +233,7 @@ function describeNode({ id, state, isUp }: Node): string {
   return `${nameOf(id)}  ${state.role}, term ${state.currentTerm}, log ${termsOf(state)}, commit ${state.commitIndex}`;
 }
 
-/** An entry is written as `index/term`. */
+/** Formats a message, showing entries as `index/term`. */
 function describe(message: RaftMessage): string {
   const { type } = message;
   switch (type) {
