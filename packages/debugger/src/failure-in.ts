@@ -1,4 +1,4 @@
-/** Turns the violation of a timeline into a failure, to tell its story or to save it. */
+/** Converts a timeline's violation to a `Failure`, which can be saved or turned into a story. */
 import { failureOf, LAST_EVENTS_KEPT, runSeed, type Failure, type Timeline } from '@barksim/sim-core';
 
 /** Returns undefined if the run has no violation. */

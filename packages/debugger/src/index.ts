@@ -1,4 +1,4 @@
-// The model of a run
+// Run model
 export { DebugCursor } from './cursor/debug-cursor.ts';
 export {
   describeDetails,

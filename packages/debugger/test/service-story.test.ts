@@ -345,7 +345,8 @@ it('tells an outage that has begun before the related call that it blocks', () =
 });
 
 it('names the first call that the run without faults has, and this one lacks', () => {
-  const [count, expire] = [call(1, 'INCR hits', '1'), call(4, 'EXPIRE hits', '1')];
+  const count = call(1, 'INCR hits', '1');
+  const expire = call(4, 'EXPIRE hits', '1');
   expect(storyOf('wrong', [count, fault(3, 'kill')], { healthyCalls: [count.call, expire.call] }).at(-1)).toMatch(
     /^#3 First difference: .*worker calls queue: EXPIRE hits$/,
   );

@@ -1,4 +1,4 @@
-/** Finds the next event at which a run stops, forward or back. */
+/** Finds the next or previous event that has a breakpoint. */
 import { findLastWrite, findNextWrite } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { EventCriterion } from '../cursor/event-criterion.ts';
@@ -6,19 +6,19 @@ import type { StatePlace } from './variables.ts';
 
 export interface Stop {
   readonly event: number;
-  /** As the protocol names it. */
+  /** The stop reason, as defined by the Debug Adapter Protocol. */
   readonly reason: 'exception' | 'data breakpoint' | 'function breakpoint' | 'breakpoint';
 }
 
 export class Breakpoints {
   /** Whether to stop at the violation. */
   stopsAtViolation = true;
-  /** The events that have a breakpoint in the document of the run. */
+  /** The events whose line in the `RunDocument` has a breakpoint. */
   events: readonly number[] = [];
   criteria: readonly EventCriterion[] = [];
   places: readonly StatePlace[] = [];
 
-  /** Returns the nearest stop in a direction, or undefined if the run does not stop any more. */
+  /** Returns the nearest stop in the given direction, or undefined if there is none. */
   find(cursor: DebugCursor, isForward: boolean): Stop | undefined {
     const { position, timeline } = cursor;
     if (!isForward && position === 0) return undefined;
@@ -28,7 +28,7 @@ export class Breakpoints {
         : findLastWrite(timeline, idOf(node, cursor), path, position - 1) || undefined,
     );
     const matches = this.criteria.map((each) => cursor.findEvent(isForward ? 'next' : 'previous', each));
-    // Of several stops at the same event, the first one counts.
+    // If an event has several reasons to stop, the first in this list wins.
     const stops = [
       ...stopsAt(this.stopsAtViolation ? [timeline.violation?.eventIndex] : [], 'exception'),
       ...stopsAt(writes, 'data breakpoint'),

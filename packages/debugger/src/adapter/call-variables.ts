@@ -1,4 +1,4 @@
-/** Shows the calls and the output of processes in an editor, as variables. */
+/** Presents process calls and console output as variables in the editor. */
 import type { CallContent } from '@barksim/wire';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { RunActivity, RunCall } from '../model/run-activity.ts';
@@ -6,12 +6,12 @@ import { describeDuration, linesOf } from '../calls/call-text.ts';
 import { formatBody } from '../calls/format-body.ts';
 import type { Variables } from './variables.ts';
 
-/** Lists show this many of the latest calls, or of the latest output. */
+/** Maximum number of calls or output lines to list. The most recent are kept. */
 const MAX_ITEMS = 100;
 
 const leaf = (name: string, value: string): DebugProtocol.Variable => ({ name, value, variablesReference: 0 });
 
-/** Returns the reference of the facts, the request and the reply of a call. */
+/** Adds a call's details, request and reply, and returns their variables reference. */
 export function addCall(variables: Variables, call: RunCall): number {
   const { title, node, target, end, fault, parent, request, partialReply } = call;
   const text = (name: string, lines: readonly string[]): DebugProtocol.Variable => ({
@@ -37,7 +37,7 @@ export function addCall(variables: Variables, call: RunCall): number {
   );
 }
 
-/** Returns the reference of the calls that have started up to an event, latest first. 0 if there are none. */
+/** Adds the calls started up to `event`, newest first. Returns their variables reference, or 0 if there are none. */
 export function addCalls(variables: Variables, { calls }: RunActivity, event: number): number {
   const started = calls.filter(({ start }) => start.eventIndex <= event).slice(-MAX_ITEMS);
   const describe = (call: RunCall): DebugProtocol.Variable => ({
@@ -48,7 +48,7 @@ export function addCalls(variables: Variables, { calls }: RunActivity, event: nu
   return started.length === 0 ? 0 : variables.add(() => started.toReversed().map(describe));
 }
 
-/** The same for what a node has printed. */
+/** Adds a node's output up to `event`, newest first. Returns its variables reference, or 0 if there is none. */
 export function addConsole(variables: Variables, { output }: RunActivity, event: number, node?: string): number {
   const printed = output.filter((line) => line.node === node && line.eventIndex <= event).slice(-MAX_ITEMS);
   if (printed.length === 0) return 0;

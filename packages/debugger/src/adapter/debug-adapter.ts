@@ -1,10 +1,10 @@
 /**
- * Lets editors step through a run, with the Debug Adapter Protocol.
+ * Implements the Debug Adapter Protocol, so that editors can step through a run.
  *
- * - One thread follows the position from node to node. With more threads, an editor would move its focus to a stopped
- *   one during a slow step. The nodes are a scope.
- * - The stack has the lines that have led to the current one, also on other nodes. Below them are the events.
- * - The source of the events is a text with a line for each.
+ * - A single thread follows the current position from node to node, and the nodes appear as a scope. With one thread
+ *   per node, the editor would switch to a stopped thread during a slow step.
+ * - The call stack lists the lines that led to the current line, even on other nodes, followed by the events that did.
+ * - Event frames point into a generated document with one line per event.
  */
 import type { Readable, Writable } from 'node:stream';
 import { callFromEventLoop, listenToHeartbeat } from '@barksim/sim-core';
@@ -17,7 +17,7 @@ import { messageOf, ProtocolStream } from './protocol-stream.ts';
 export interface DebugAdapterOptions {
   readonly input: Readable;
   readonly output: Writable;
-  /** Finds the run for the arguments of a launch request. Its errors are shown to the user. */
+  /** Resolves a launch request's arguments to a run. Any error it throws is shown to the user. */
   readonly findTarget: (launchArguments: Readonly<Record<string, unknown>>) => Promise<DebugTarget>;
 }
 
@@ -35,12 +35,12 @@ const CAPABILITIES: DebugProtocol.Capabilities = {
   supportsExceptionInfoRequest: true,
   supportsCompletionsRequest: true,
   supportsDelayedStackTraceLoading: true,
-  // The request is refused with an explanation.
+  // Advertised only so that we can explain why variables are read-only.
   supportsSetVariable: true,
-  exceptionBreakpointFilters: [{ filter: 'violation', label: 'Violation of a property', default: true }],
+  exceptionBreakpointFilters: [{ filter: 'violation', label: 'Property violation', default: true }],
 };
 
-/** Resolves when the editor disconnects. */
+/** Starts the debug adapter. The promise resolves when the editor disconnects. */
 export async function startDebugAdapter({ input, output, findTarget }: DebugAdapterOptions): Promise<void> {
   const stream = new ProtocolStream(output);
   let run: DebuggedRun | undefined;

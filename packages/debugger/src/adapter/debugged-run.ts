@@ -1,6 +1,6 @@
 /**
- * Answers the requests of an editor about a run. Reading an event may execute the run, which is not possible in a
- * microtask. After an `await`, such code therefore goes through `callFromEventLoop`.
+ * Handles an editor's requests for one run. Reading an event can re-execute the run, which can't be done from a
+ * microtask, so code that reads events after an `await` must use `callFromEventLoop`.
  */
 import { callFromEventLoop, type ReportedViolation } from '@barksim/sim-core';
 import type { DebugProtocol } from '@vscode/debugprotocol';
@@ -23,27 +23,27 @@ import { messageOf, type ProtocolStream } from './protocol-stream.ts';
 import { RunDocument } from './run-document.ts';
 import { Variables, type StatePlace } from './variables.ts';
 
-/** Maximum number of characters in the answer to a command. */
+/** Maximum line width of command output. */
 const WIDTH = 120;
 const THREAD = 1;
 
-/** Gets the arguments of a request, and returns the body of the response. */
+/** Takes a request's arguments and returns the response body. */
 type Handler = (request: any) => object | void | Promise<object | void>;
 
-/** Why the run has stopped. */
+/** Why the run stopped. */
 interface Arrival {
   readonly reason: string;
   readonly hitBreakpointIds?: readonly number[];
-  /** Explains the first stop. */
+  /** Explains why the debugger opened at this position. */
   readonly text?: string;
-  /** Whether the stop is at the focus, which comes before the violation. */
+  /** Whether the run stopped at the story's key event (its focus) rather than at the violation. */
   readonly isFocus?: boolean;
 }
 
-/** Gets the arguments of a request, and moves the cursor. */
+/** Takes a request's arguments and moves the cursor. */
 type Move = (request: any) => Promise<Arrival>;
 
-/** The arguments of the request `barksimStep`, which has the steps that the protocol lacks. */
+/** Arguments of the custom `barksimStep` request, which adds step kinds that the protocol doesn't define. */
 interface StepArguments {
   readonly kind: StepKind | 'event' | 'request';
   readonly direction: Direction;
@@ -63,13 +63,13 @@ export class DebuggedRun {
   readonly #document: RunDocument;
   readonly #variables = new Variables();
   readonly #breakpoints = new Breakpoints();
-  /** Undefined until the line debugger has told whether the run has code of the user. */
+  /** Whether the run has user code to step through. Undefined until the line debugger has been asked. */
   #isByLine: boolean | undefined;
   #isAtViolation = false;
   /** The `text` of the last stop. */
   #explanation: string | undefined;
   #requestsInProgress = 0;
-  /** Ends when the moves so far have ended. */
+  /** Resolves when all queued moves have finished. */
   #moved: Promise<void> = Promise.resolve();
 
   constructor(target: DebugTarget, stream: ProtocolStream) {
@@ -86,7 +86,7 @@ export class DebuggedRun {
     lines.onProgress = ({ phase, event, lastEvent }) =>
       this.#progress.show(phase === 'loading' ? phase : `${phase}, event ${event} of ${lastEvent}`, true);
     const changes = session.describeChanges(target);
-    if (changes.length > 0) this.#tell(changes.join(' '));
+    if (changes.length > 0) this.#notify(changes.join(' '));
     const { violation } = cursor.timeline;
     if (violation === undefined) return;
     const filter = { filter: 'violation', label: `Violation of ${violation.property}`, default: true };
@@ -94,22 +94,21 @@ export class DebuggedRun {
   }
 
   async handle(request: DebugProtocol.Request): Promise<void> {
-    const [move, handler] = [this.#moves[request.command], this.#handlers[request.command]];
+    const move = this.#moves[request.command];
+    const handler = this.#handlers[request.command];
     this.#requestsInProgress += 1;
     try {
       if (move !== undefined) {
-        // The editor offers Pause from the response until the stop.
+        // Respond first, because the editor enables Pause only between the response and the `stopped` event.
         this.#stream.respond(request, request.command === 'continue' ? { allThreadsContinued: true } : {});
-        await (this.#moved = this.#moved.then(() => this.#move(move, request.arguments ?? {})));
+        this.#moved = this.#moved.then(() => this.#move(move, request.arguments ?? {}));
+        await this.#moved;
       } else if (handler === undefined) this.#stream.refuse(request, `barksim does not support ${request.command}`);
       else this.#stream.respond(request, (await handler(request.arguments ?? {})) ?? {});
     } catch (error) {
-      // The editor shows the error of an expression in the place of its value.
-      this.#stream.refuse(
-        request,
-        messageOf(error),
-        request.command !== 'evaluate' && !(error instanceof CanceledError),
-      );
+      // The editor already shows an evaluation error in place of the value.
+      const showUser = request.command !== 'evaluate' && !(error instanceof CanceledError);
+      this.#stream.refuse(request, messageOf(error), showUser);
     }
     this.#requestsInProgress -= 1;
     if (this.#requestsInProgress === 0) this.#progress.end();
@@ -138,7 +137,7 @@ export class DebuggedRun {
 
   readonly #handlers: Readonly<Record<string, Handler>> = {
     pause: () => this.#lines.cancel(),
-    // Editors also cancel single requests, such as those of a hover. That must not end a move.
+    // Editors also cancel individual requests, such as hovers. That must not interrupt a move.
     cancel: ({ progressId }: DebugProtocol.CancelArguments) => {
       if (progressId !== undefined) this.#lines.cancel();
     },
@@ -178,7 +177,7 @@ export class DebuggedRun {
         return { breakpoints: await this.#lineView.setBreakpoints(file, breakpoints) };
       const events = await callFromEventLoop(() => breakpoints.map(({ line }) => this.#eventsAt(source, line)));
       if (file === undefined) this.#breakpoints.events = events.flat();
-      const message = file === undefined ? 'the run has no such event' : 'this run has no steps by line in this file';
+      const message = file === undefined ? 'the run has no such event' : 'this run cannot be stepped line by line';
       return {
         breakpoints: breakpoints.map(({ line }, at) =>
           events[at]!.length > 0 ? { verified: true, line } : { verified: false, line, message },
@@ -195,8 +194,7 @@ export class DebuggedRun {
     },
     dataBreakpointInfo: ({ variablesReference = 0, name }: DebugProtocol.DataBreakpointInfoArguments) => {
       const place = this.#variables.placeOf(variablesReference, name);
-      if (place === undefined)
-        return { dataId: null, description: 'only values in the state of a node can be watched' };
+      if (place === undefined) return { dataId: null, description: "only values in a node's state can be watched" };
       const description = `${place.node} ${formatPath(place.path)}`;
       return { dataId: JSON.stringify(place), description, accessTypes: ['write'], canPersist: true };
     },
@@ -220,7 +218,8 @@ export class DebuggedRun {
     },
     setVariable: () => {
       throw new Error(
-        'a state follows from the seed, and cannot be changed. To see what would happen without a message, type `branch drop` in the debug console',
+        'state is determined by the seed and cannot be changed. ' +
+          'To see what would happen without a message, type `branch drop` in the debug console',
       );
     },
   };
@@ -230,19 +229,19 @@ export class DebuggedRun {
       return (this.#isByLine ??= this.#lines.isAvailable && (await this.#lines.files()).length > 0);
     } catch (error) {
       if (error instanceof CanceledError) throw error;
-      if (this.#isByLine === undefined) this.#tell(`Steps go by event: ${messageOf(error)}`);
+      if (this.#isByLine === undefined) this.#notify(`Stepping by event instead of by line: ${messageOf(error)}`);
       return (this.#isByLine = false);
     }
   }
 
-  /** The editor shows an `important` text as a notification. */
-  #tell(text: string, category = 'important'): void {
+  /** Sends output to the editor, which shows the `important` category as a notification. */
+  #notify(text: string, category = 'important'): void {
     this.#stream.sendEvent('output', { category, output: `${text}\n` });
   }
 
   async #move(move: Move, request: object): Promise<void> {
     const arrival = await callFromEventLoop(() => move(request)).catch((error: unknown): Arrival => {
-      this.#tell(error instanceof CanceledError ? 'Canceled. The run is where it was.' : messageOf(error));
+      this.#notify(error instanceof CanceledError ? 'Canceled. The position has not changed.' : messageOf(error));
       return { reason: 'pause' };
     });
     await callFromEventLoop(() => this.#reportStop(arrival));
@@ -256,8 +255,9 @@ export class DebuggedRun {
     const isAtViolation = timeline.violation?.eventIndex === position && isAfterLines;
     this.#isAtViolation = isAtViolation;
     this.#explanation = arrival.text;
-    const edge =
-      position === 0 ? 'start of the run' : position === end && !isAtViolation ? 'end of the run' : undefined;
+    let edge: string | undefined;
+    if (position === 0) edge = 'start of the run';
+    else if (position === end && !isAtViolation) edge = 'end of the run';
     const moment = describeMoment(stop ?? { node: event.header.node, event: position, atMicros: event.atMicros });
     this.#stream.sendEvent('stopped', {
       ...arrival,
@@ -273,26 +273,26 @@ export class DebuggedRun {
       const output = `${describeMoment(stop)}: ${text}\n`;
       this.#stream.sendEvent('output', { category: 'stdout', output, source: sourceAt(stop.file), line: stop.line });
     }
-    if (note !== undefined) this.#tell(note, reason === 'step' ? 'console' : 'important');
+    if (note !== undefined) this.#notify(note, reason === 'step' ? 'console' : 'important');
     return reason === 'breakpoint' ? { reason, hitBreakpointIds: breakpoints } : { reason: 'step' };
   }
 
-  /** The reason `exception` makes an editor show the violation and the explanation below the line. */
+  /** Moves to the initial position. The `exception` reason makes the editor show the violation below the line. */
   async #open(): Promise<Arrival> {
     const cursor = this.#cursor;
     const { violation } = cursor.timeline;
     if (violation === undefined) return { reason: 'entry' };
-    // The run is at the event even if the user cancels the search for the line.
+    // Move to the event first, in case the user cancels the search for the line.
     const text = openAtFocus(cursor, this.#target, { toViolation: 'click Continue' }).join('\n');
     const isFocus = cursor.focus !== undefined;
-    // VS Code does not always show them in the list of events, and the first step closes them.
-    this.#tell(`Violation of ${violation.property}\n${describeViolation(violation, text)}`, 'console');
+    // Print it too: VS Code doesn't always show its exception popup in the event list, and closes it after one step.
+    this.#notify(`Violation of ${violation.property}\n${describeViolation(violation, text)}`, 'console');
     if (await this.#hasLines()) await this.#lines.goToFocus();
     if (cursor.stop === undefined) await this.#goTo(cursor.position, 'exception');
     return { reason: 'exception', isFocus, ...(text !== '' && { text }) };
   }
 
-  /** Goes to a line of the event, if it runs one. */
+  /** Moves to the event's first or last line, or to the event itself if it runs no user code. */
   async #goTo(event: number, reason: string, line: 'first' | 'last' = 'last'): Promise<Arrival> {
     if (event > 0 && event <= this.#cursor.end && (await this.#hasLines())) await this.#lines.goToEvent(event, line);
     else this.#cursor.moveTo(event);
@@ -308,7 +308,7 @@ export class DebuggedRun {
     return this.#goTo(await callFromEventLoop(() => findStepTarget(this.#cursor, kind, isForward)), 'step');
   }
 
-  /** Goes to the nearest breakpoint, at a line or at an event. */
+  /** Moves to the nearest line or event breakpoint. */
   async #resume(direction: Direction): Promise<Arrival> {
     const cursor = this.#cursor;
     const isForward = direction === 'forward';
@@ -326,23 +326,23 @@ export class DebuggedRun {
     return this.#goTo(limit, stop?.reason ?? 'pause');
   }
 
-  /** A text is JavaScript of the frame. If that fails, or the frame is an event, it is a command of the terminal. */
+  /** Evaluates the input as JavaScript. If that fails, or the frame is an event, runs it as a debugger command. */
   async #evaluate({ expression, frameId, context }: DebugProtocol.EvaluateArguments): Promise<object> {
     const frame = this.#lineView.findFrame(frameId);
     const [word = ''] = expression.trim().split(/\s/);
     if (frame !== undefined) {
       try {
         const { body, note } = await this.#lineView.evaluate(expression, frame);
-        if (note !== undefined && context === 'repl') this.#tell(note, 'console');
+        if (note !== undefined && context === 'repl') this.#notify(note, 'console');
         return body;
       } catch (error) {
         const isCommand = context === 'repl' && this.#session.complete(word)[0].includes(word);
         if (!isCommand || error instanceof CanceledError) throw error;
       }
     }
-    // The name of a variable, such as `s` or `next`, must not move the run.
+    // Hovering over or watching a variable called `s` or `next` must not run the command of that name.
     if (context === 'hover' || (context === 'watch' && word !== 'state'))
-      throw new Error('the frame is no line of code');
+      throw new Error('this frame is an event, not a line of code');
     const { position, stop } = this.#cursor;
     const answer = await callFromEventLoop(() => this.#session.execute(expression));
     const { lines, isInvalid, isEnd } = (await answer.later) ?? answer;
@@ -353,7 +353,7 @@ export class DebuggedRun {
     return { result: lines.join('\n'), variablesReference: 0 };
   }
 
-  /** Returns the event at a line of the document, if it has one. */
+  /** Returns the event on a line of the `RunDocument`, if there is one. */
   #eventsAt(source: DebugProtocol.Source | undefined, line: number): number[] {
     const event = fileOf(source) === undefined ? this.#document.eventAt(line) : undefined;
     return event === undefined ? [] : [event];
@@ -377,7 +377,7 @@ function describeViolation({ expected, seen }: ReportedViolation, explanation = 
   return `expected: ${expected}\nseen: ${seen}\n${explanation}`.trimEnd();
 }
 
-/** Returns undefined for the document. */
+/** Returns the source's file path, or undefined for the `RunDocument`. */
 function fileOf(source: DebugProtocol.Source | undefined): string | undefined {
   return source?.sourceReference === DOCUMENT ? undefined : source?.path;
 }

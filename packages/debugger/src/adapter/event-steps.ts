@@ -1,4 +1,4 @@
-/** Finds the event to which a step of an editor leads, in a run without lines. */
+/** Maps an editor's step commands to events, for runs that can't be stepped line by line. */
 import { findCause } from '@barksim/sim-core/internal';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { StepKind } from '../lines/line-types.ts';
@@ -11,7 +11,7 @@ export function findStepTarget(cursor: DebugCursor, kind: StepKind | 'request', 
   return kind === 'out' ? (findNextOfNode(cursor) ?? end) : (model.findEffect(position) ?? position + 1);
 }
 
-/** Returns the event that has led to this one. Skips TCP handshakes and other routine. */
+/** Returns the event that caused `event`, skipping routine events such as TCP handshakes. */
 export function findCaller({ timeline, model }: DebugCursor, event: number): number | undefined {
   let cause = findCause(timeline, event)?.index;
   while (cause !== undefined && model.nodes.isRoutineEvent(timeline.eventAt(cause).header))
@@ -19,7 +19,7 @@ export function findCaller({ timeline, model }: DebugCursor, event: number): num
   return cause;
 }
 
-/** Returns the neighboring event, or in a run with requests the start of the neighboring one. No step skips the violation. */
+/** Returns the adjacent event, or the start of the adjacent request if the run has any. Never skips the violation. */
 function findNeighbor(cursor: DebugCursor, direction: 'next' | 'previous'): number {
   const { position, end, model } = cursor;
   if (searchCalls(model.activity, []).length === 0) return position + (direction === 'next' ? 1 : -1);

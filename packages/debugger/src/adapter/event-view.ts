@@ -1,4 +1,4 @@
-/** Shows events to an editor as frames, with their calls, states and reasons as scopes. */
+/** Presents events to an editor as stack frames, with their calls, state and causes as scopes. */
 import { nodeStatuses, shownState, type World } from '@barksim/sim-core/internal';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
@@ -12,9 +12,9 @@ import { findCaller } from './event-steps.ts';
 import type { RunDocument } from './run-document.ts';
 import type { Variables } from './variables.ts';
 
-/** An event and the events that led to it. */
+/** Maximum number of event frames in the call stack. */
 const MAX_FRAMES = 20;
-/** Reference of the source `RunDocument`. */
+/** The `sourceReference` of the `RunDocument`. */
 export const DOCUMENT = 1;
 
 export class EventView {
@@ -28,7 +28,7 @@ export class EventView {
     this.#variables = variables;
   }
 
-  /** Continues the frames of lines with the current event, and the events that led to it. */
+  /** Appends the current event, and the events that led to it, to the source line `frames`. */
   describeStack(
     frames: DebugProtocol.StackFrame[],
     { startFrame = 0, levels = 0 }: DebugProtocol.StackTraceArguments,
@@ -44,7 +44,7 @@ export class EventView {
     return { stackFrames: frames.slice(startFrame, end), totalFrames: frames.length + Number(hasMore) };
   }
 
-  /** The id of its frame is the index of the event plus 1. */
+  /** Builds an event's stack frame. The frame id is the event index plus 1. */
   #describeFrame(event: number): DebugProtocol.StackFrame {
     const name = `#${event} ${summaryOf(this.#cursor.model.eventAt(event))}`;
     const line = this.#document.lineOf(event);
@@ -72,7 +72,7 @@ export class EventView {
     ];
   }
 
-  /** Adds the status and the state of each node after an event. */
+  /** Adds each node's status and state after an event. */
   addNodes(event: number): number {
     return this.#variables.add(() => {
       const world = this.#cursor.timeline.worldAt(event);
@@ -86,7 +86,7 @@ export class EventView {
     });
   }
 
-  /** Adds the state of the node after an event. */
+  /** Adds one node's state after an event. */
   #addState(event: number, name: string | undefined): number {
     if (name === undefined) return 0;
     const world = this.#cursor.timeline.worldAt(event);

@@ -1,4 +1,4 @@
-/** Translates the frames, values and breakpoints of the line debugger for an editor. */
+/** Converts the line debugger's frames, values and breakpoints to the Debug Adapter Protocol. */
 import path from 'node:path';
 import { formatMicros } from '@barksim/sim-core';
 import type { DebugProtocol } from '@vscode/debugprotocol';
@@ -6,10 +6,10 @@ import type { LineStop } from '../cursor/debug-cursor.ts';
 import type { LineDebugger } from '../lines/line-debugger.ts';
 import type { LineFrame, LineValue } from '../lines/line-types.ts';
 
-/** The ids of frames and values of lines are above this one. Those of events are below. */
+/** Frame and variable ids above this number belong to source lines. Lower ids belong to events. */
 const FIRST_ID = 1_000_000_000;
 
-/** A condition may start with the nodes of its breakpoint: `@n1 @n2 term > 3`. */
+/** Matches the optional prefix that limits a breakpoint condition to some nodes: `@n1 @n2 term > 3`. */
 const NODES = /^\s*(?:@\S+\s*)*/;
 
 export class LineView {
@@ -21,7 +21,7 @@ export class LineView {
     this.#lines = lines;
   }
 
-  /** Returns undefined for the frame of an event. */
+  /** Looks up a source line frame. Returns undefined if the id belongs to an event frame. */
   findFrame(id: number | undefined): LineFrame | undefined {
     return id === undefined ? undefined : this.#frames.get(id);
   }
@@ -31,7 +31,7 @@ export class LineView {
     this.#frames.clear();
   }
 
-  /** Each part of the stack that belongs to another event starts with a label. */
+  /** Returns the call stack, with a label frame wherever it crosses into another event. */
   async describeStack(): Promise<DebugProtocol.StackFrame[]> {
     const frames = await this.#lines.stack();
     return frames.flatMap((frame, at): DebugProtocol.StackFrame[] => {
@@ -42,8 +42,8 @@ export class LineView {
       const { functionName, file, line, link } = frame;
       const name = at === 0 ? `${functionName} (${describeMoment(frame)})` : functionName;
       const shown = { id: add(), name, source: sourceAt(file), line, column: 1, canRestart: true };
-      if (link === undefined || link === 'call' || (link !== 'message' && frame.event === frames[at - 1]!.event))
-        return [shown];
+      if (link === undefined || link === 'call') return [shown];
+      if (link !== 'message' && frame.event === frames[at - 1]!.event) return [shown];
       const label = `${link} from ${describeMoment(frame)}`;
       return [{ id: add(), name: label, line: 0, column: 0, presentationHint: 'label' }, shown];
     });
@@ -57,7 +57,7 @@ export class LineView {
     }));
   }
 
-  /** Returns undefined for a value of an event. */
+  /** Returns a variable's children, or undefined if the reference belongs to an event. */
   async describeVariables(reference: number): Promise<DebugProtocol.Variable[] | undefined> {
     if (reference <= FIRST_ID) return undefined;
     const variables = await this.#lines.variables(reference - FIRST_ID);
@@ -86,7 +86,7 @@ export class LineView {
   }
 }
 
-/** Returns a text such as `n2, event 618, 1.500000s`. */
+/** Returns a string such as `n2, event 618, 1.500000s`. */
 export function describeMoment({ node, event, atMicros }: Pick<LineStop, 'node' | 'event' | 'atMicros'>): string {
   return [node ?? [], `event ${event}`, formatMicros(atMicros)].flat().join(', ');
 }

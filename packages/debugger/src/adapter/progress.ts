@@ -1,4 +1,4 @@
-/** Shows an editor the progress of a slow replay. */
+/** Reports the progress of a slow replay to the editor. */
 import type { ProtocolStream } from './protocol-stream.ts';
 
 export class Progress {
@@ -10,7 +10,7 @@ export class Progress {
     this.#stream = stream;
   }
 
-  /** With `isCancellable`, the editor offers a button that sends the request `cancel`. */
+  /** Starts or updates the progress indicator. `isCancellable` adds a button that sends a `cancel` request. */
   show(message: string, isCancellable: boolean): void {
     if (this.#progressId !== undefined) {
       this.#stream.sendEvent('progressUpdate', { progressId: this.#progressId, message });

@@ -1,4 +1,4 @@
-/** Reads and writes the messages of the Debug Adapter Protocol: a header with the length, and JSON. */
+/** Reads and writes Debug Adapter Protocol messages: a Content-Length header followed by JSON. */
 import type { Readable, Writable } from 'node:stream';
 import { Framer } from '@barksim/wire';
 import type { DebugProtocol } from '@vscode/debugprotocol';
@@ -33,7 +33,7 @@ export class ProtocolStream {
     this.#send({ type: 'response', request_seq: seq, command, success: true, body });
   }
 
-  /** With `showUser`, the editor shows the message as a notification. */
+  /** Sends an error response. If `showUser` is set, the editor shows the message as a notification. */
   refuse({ seq, command }: DebugProtocol.Request, message: string, showUser = true): void {
     const error = { id: 1, format: '{text}', variables: { text: message }, showUser };
     this.#send({ type: 'response', request_seq: seq, command, success: false, message, body: { error } });

@@ -1,9 +1,9 @@
-/** The text that an editor shows while it debugs a run: a line for each event. Breakpoints on its lines stop there. */
+/** The document an editor shows while debugging a run. It has one line per event, and accepts breakpoints. */
 import { formatMicros } from '@barksim/sim-core';
 import { summaryOf } from '../model/run-event.ts';
 import type { RunModel } from '../model/run-model.ts';
 
-/** Longer runs show only the events before the violation, or before the end. */
+/** Maximum number of events listed. Longer runs show the last events before the violation or the end of the run. */
 const MAX_LINES = 5_000;
 
 export class RunDocument {
@@ -24,7 +24,7 @@ export class RunDocument {
       .join('\n');
   }
 
-  /** Lines count from 1. Returns undefined if the document does not have the event. */
+  /** Returns the event's 1-based line number, or undefined if the event isn't in the document. */
   lineOf(event: number): number | undefined {
     return event < this.#first || event > this.#last ? undefined : event - this.#first + 1;
   }

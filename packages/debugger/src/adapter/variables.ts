@@ -1,4 +1,4 @@
-/** The values that an editor shows as a tree. It asks for the children of a value when the user opens it. */
+/** Backs the editor's variable tree. Children are computed lazily, when the user expands a value. */
 import type { StatePath } from '@barksim/sim-core/internal';
 import type { DebugProtocol } from '@vscode/debugprotocol';
 import { formatPath } from '../rendering/paths.ts';
@@ -6,7 +6,7 @@ import { inOneLine } from '../rendering/values.ts';
 
 const VALUE_WIDTH = 200;
 
-/** A part of the state of a node. */
+/** A location in a node's state. */
 export interface StatePlace {
   readonly node: string;
   readonly path: StatePath;
@@ -20,17 +20,17 @@ interface Container {
 export class Variables {
   #containers: Container[] = [];
 
-  /** Call this when the run moves. The editor then asks for everything again. */
+  /** Invalidates all references. Call this after a move, when the editor requests everything again. */
   clear(): void {
     this.#containers = [];
   }
 
-  /** Returns a reference with which the editor asks for the children. */
+  /** Registers a container and returns the reference that the editor uses to request its children. */
   add(children: () => DebugProtocol.Variable[], place?: StatePlace): number {
     return this.#containers.push({ children, place });
   }
 
-  /** Adds the fields of a value. `place` is its place in the state of a node, if it belongs to one. */
+  /** Adds a value's fields. If the value is part of a node's state, `place` is its location there. */
   addValue(value: object, place?: StatePlace): number {
     return this.add(
       () =>
@@ -53,7 +53,7 @@ export class Variables {
     return this.#containers[reference - 1]?.children() ?? [];
   }
 
-  /** Returns the place of a child in the state of a node. Undefined if it belongs to none. */
+  /** Returns a child's location in its node's state, or undefined if it isn't part of any state. */
   placeOf(reference: number, name: string): StatePlace | undefined {
     const place = this.#containers[reference - 1]?.place;
     if (place === undefined) return undefined;

@@ -1,4 +1,4 @@
-/** Applies a change to the plan of a run, and describes it. */
+/** Applies a change to a run's plan and describes the change. */
 import {
   formatMicros,
   SECOND,
@@ -15,13 +15,13 @@ import { ChangeError, faultKindOf, type BranchChange } from './change.ts';
 
 export interface ChangedPlan {
   readonly plan: Plan;
-  /** Such as `without n1's vote request of term 2 to n3`. */
+  /** The change in words, such as `without n1's election timer`. */
   readonly description: string;
 }
 
 const CRASH_MICROS = SECOND;
 
-/** Throws ChangeError if the run has no such event, node or fault. */
+/** Returns the changed plan. Throws ChangeError if the run has no such event, node or fault. */
 export function changePlan(timeline: Timeline, change: BranchChange): ChangedPlan {
   const { plan } = timeline;
   if (change.action === 'without')
@@ -34,7 +34,7 @@ export function changePlan(timeline: Timeline, change: BranchChange): ChangedPla
       return crashNode(timeline, change);
     case 'reseed': {
       const reseed = { atMicros: timeline.eventAt(event).atMicros, seed: change.seed };
-      return { plan: { ...plan, reseed }, description: `with other random numbers after event ${event}` };
+      return { plan: { ...plan, reseed }, description: `with different random numbers after event ${event}` };
     }
     default:
       return intervene(timeline, change);
@@ -46,12 +46,12 @@ function removeFault(plan: Plan, position: number): ChangedPlan {
   if (fault === undefined)
     throw new ChangeError(`no fault ${position}: expected a position below ${plan.faults.length}`);
   const faults = plan.faults.toSpliced(position, 1);
-  return { plan: { ...plan, faults }, description: `without the fault ${fault.kind} at ${formatMicros(fault.at)}` };
+  return { plan: { ...plan, faults }, description: `without the ${fault.kind} fault at ${formatMicros(fault.at)}` };
 }
 
 function removeInterventions(plan: Plan, kind: string): ChangedPlan {
   const interventions = (plan.interventions ?? []).filter((each) => faultKindOf(each) !== kind);
-  return { plan: { ...plan, interventions }, description: `without the fault ${kind}` };
+  return { plan: { ...plan, interventions }, description: `without the ${kind} fault` };
 }
 
 function crashNode(
@@ -72,16 +72,16 @@ function crashNode(
   };
 }
 
-const TOO_LATE = 'this is too late: by then, the properties of the run expect that nothing more fails';
+const TOO_LATE = 'this is too late in the run: by then, the checks assume that all faults have stopped';
 
-/** From this time on, a fault or a lost message could violate properties that have a deadline. */
+/** Returns the time after which a fault or a lost message could make the run miss a liveness deadline. */
 function quietFrom({ scenario, plan, bug }: Timeline): Micros {
   return Math.min(scenario.build(plan, bug).quietFromMicros ?? Infinity, plan.liveness?.atMicros ?? Infinity);
 }
 
 type EventChange = Exclude<BranchChange, { readonly action: 'without' | 'crash' | 'reseed' }>;
 
-/** The actions of interventions on messages and timers. */
+/** Maps each change to the matching intervention action for a message and for a timer. */
 const ACTIONS: Readonly<Record<EventChange['action'], Readonly<Record<string, Intervention['action']>>>> = {
   drop: { message: 'drop', timer: 'never' },
   delay: { message: 'delay', timer: 'delay' },
@@ -95,10 +95,10 @@ function intervene(timeline: Timeline, change: EventChange): ChangedPlan {
   const actions = ACTIONS[change.action];
   const action = actions[header.kind];
   if (action === undefined)
-    throw new ChangeError(`event ${change.event} handles no ${Object.keys(actions).join(' and no ')}`);
+    throw new ChangeError(`event ${change.event} does not handle a ${Object.keys(actions).join(' or a ')}`);
   const cause = findCause(timeline, change.event);
   if (cause?.on === undefined)
-    throw new ChangeError(`event ${change.event} handles a ${header.kind} that no intervention can affect`);
+    throw new ChangeError(`event ${change.event} handles a ${header.kind} that a branch cannot change`);
   if (cause.atMicros >= quietFrom(timeline)) throw new ChangeError(TOO_LATE);
   const { on } = cause;
   const intervention = { on, action, ...(change.action === 'delay' && { delayMicros: change.delayMicros }) };
@@ -109,10 +109,10 @@ function intervene(timeline: Timeline, change: EventChange): ChangedPlan {
   };
 }
 
-/** Such as `n1's vote request of term 2 to n3`. */
+/** Describes the message or timer that an event handled, including the nodes involved. */
 function nameHandled(timeline: Timeline, header: TraceLine): string {
   const { kind, node, from, type } = header;
-  if (kind === 'timer') return `${node}'s timer ${type}`;
+  if (kind === 'timer') return `${node}'s ${type} timer`;
   return `${from}'s ${new RunModel(timeline).nodes.nameMessage(header)} to ${node}`;
 }
 
@@ -125,6 +125,6 @@ function describe(change: EventChange, handled: string): string {
     case 'duplicate':
       return `with a second copy of ${handled}`;
     case 'fire':
-      return `with ${handled} fired at once`;
+      return `with ${handled} fired immediately`;
   }
 }

@@ -1,8 +1,8 @@
 /**
- * Branches: what would have happened if one thing had been different? A branch is the plan of a run with one change. It
- * runs at once. All other random numbers stay the same.
+ * Runs branches, which show what would have happened if one thing had been different. A branch reruns the original plan
+ * with a single change, and all other random choices stay the same.
  *
- * Works in browsers too, so it imports no modules of Node.js.
+ * This file also runs in browsers, so it must not import Node.js modules.
  */
 import {
   SECOND,
@@ -21,18 +21,18 @@ import { changePlan } from './change-plan.ts';
 
 export interface Branch {
   readonly timeline: Timeline;
-  /** Index of the first event that differs from the run. Undefined if the change has no effect. */
+  /** Index of the first event that differs from the original run. Undefined if the change has no effect. */
   readonly firstDifference: number | undefined;
-  /** Such as `without n1's vote request of term 2 to n3`. */
+  /** The change in words, such as `without the drop fault`. */
   readonly description: string;
-  /** Such as `without n1's vote request of term 2 to n3: no violation; n2 becomes leader of term 2`. */
+  /** The change and its outcome, such as `without the drop fault: no violation; n2 becomes leader of term 2`. */
   readonly sentence: string;
 }
 
-/** A branch continues for this long after the violation of the run. */
+/** How long a branch continues past the time of the original violation. */
 const EXTRA_MICROS = SECOND;
 
-/** Runs a branch of the run. Throws ChangeError if the run has nothing that the change could affect. */
+/** Runs a branch. Throws ChangeError if the change doesn't apply to the run. */
 export function runBranch(timeline: Timeline, change: BranchChange): Branch {
   const { plan, description } = changePlan(timeline, change);
   const untilMicros = endOfBranch(timeline, plan);
@@ -42,7 +42,7 @@ export function runBranch(timeline: Timeline, change: BranchChange): Branch {
   return { timeline: branch, firstDifference, description, sentence: `${description}: ${outcome}` };
 }
 
-/** A shrunk failure ends with its violation. Without the violation, there is more to see. */
+/** Returns a branch's end time. A shrunk run stops at its violation, so the branch runs on to show what follows. */
 function endOfBranch({ scenario, untilMicros, violation }: Timeline, plan: Plan): Micros {
   if (violation === undefined) return untilMicros;
   return Math.max(untilMicros, Math.min(violation.atMicros + EXTRA_MICROS, usualEndMicros(scenario, plan)));
@@ -62,19 +62,19 @@ function describeVerdict(before: ReportedViolation | undefined, after: ReportedV
   return isSame ? `the same violation, at event ${eventIndex}` : `violation of ${property} at event ${eventIndex}`;
 }
 
-/** Number of events after the first difference in which a turning point is searched. */
+/** How many events after the first difference to search for a turning point. */
 const MAX_EVENTS = 500;
 
-/** Returns the first sentence about the branch that is not true of the run, and is as important as any of them. */
+/** Returns the most important sentence that describes the branch but not the original run. The earliest wins ties. */
 function findTurningPoint(timeline: Timeline, branch: Timeline, firstDifference: number): string | undefined {
-  const tell = (run: Timeline): readonly NodeSentence[] => {
+  const narrate = (run: Timeline): readonly NodeSentence[] => {
     const last = Math.min(run.totalEvents, firstDifference + MAX_EVENTS);
     return firstDifference > last ? [] : new RunModel(run).narrate(firstDifference, last).sentences;
   };
-  // Times differ a little in every branch.
-  const known = new Set(tell(timeline).map(timelessIdentityOf));
-  const told = tell(branch).filter((event) => !known.has(timelessIdentityOf(event)));
-  const importance = Math.max(...told.map((event) => event.importance));
-  const turningPoint = told.find((event) => event.importance === importance);
+  // Ignore times, because they differ slightly in every branch.
+  const known = new Set(narrate(timeline).map(timelessIdentityOf));
+  const added = narrate(branch).filter((event) => !known.has(timelessIdentityOf(event)));
+  const importance = Math.max(...added.map((event) => event.importance));
+  const turningPoint = added.find((event) => event.importance === importance);
   return turningPoint && inWords(turningPoint);
 }

@@ -1,4 +1,4 @@
-/** Formats the calls of processes for the terminal and for editors. */
+/** Formats the calls that processes make, for the terminal and for editors. */
 import fs from 'node:fs';
 import { formatMicros, type SourcePlace } from '@barksim/sim-core';
 import { maskText, type CallContent } from '@barksim/wire';
@@ -17,15 +17,15 @@ export interface CallStyle {
 
 const MAX_OUTCOME_WIDTH = 28;
 const MIN_TITLE_WIDTH = 20;
-/** Narrower tables have no times. */
+/** Tables narrower than this omit the time column. */
 const MIN_WIDTH_WITH_TIMES = 96;
-/** The indentation and the names of the facts about a call. */
+/** Width of the label column in a call's details, including indentation. */
 const LABELS_WIDTH = 12;
 const INDENT = '  ';
 
 export const describePlace = ({ file, line }: SourcePlace): string => `${printable(file)}:${line}`;
 
-/** Returns the lines of a text that a program has made. */
+/** Splits a program's output into lines that are safe to print. */
 export function linesOf(text: string): string[] {
   return text === ''
     ? []
@@ -50,7 +50,7 @@ function describeRoute({ node, target, file, isPushed }: RunCall, palette: Palet
   return `${palette.node(node)} ${isPushed === true ? '<-' : '->'} ${palette.node(printable(target))}`;
 }
 
-/** Returns a heading, and a row for each call. `!` marks a call that a fault has affected. */
+/** Returns a header row and one row per call. `!` marks a call that was hit by a fault. */
 export function tabulateCalls(calls: readonly RunCall[], { palette, width }: CallStyle): string[] {
   const hasTimes = width >= MIN_WIDTH_WITH_TIMES;
   const tabulate = (titleOf: (call: RunCall) => string): string[] => {
@@ -70,11 +70,12 @@ export function tabulateCalls(calls: readonly RunCall[], { palette, width }: Cal
   return tabulate(({ title }) => shortened(printable(title), Math.max(MIN_TITLE_WIDTH, room)));
 }
 
-/** Such as `c7  shop calls db: begin (src/shop.ts:9)`. */
+/** Describes one phase of a call, such as `c7  shop calls db: begin (src/shop.ts:9)`. */
 export function describeStep({ call, phase }: CallStep, { palette, width }: CallStyle): string {
   const { id, node, target, file, place, isPushed } = call;
   const title = shortened(printable(call.title), Math.max(MIN_TITLE_WIDTH, width / 2));
-  const [caller, outcome] = [`${id}  ${palette.node(node)}`, describeOutcome(call, palette, width / 2)];
+  const caller = `${id}  ${palette.node(node)}`;
+  const outcome = describeOutcome(call, palette, width / 2);
   if (phase === 'arrival') return `${id}  ${palette.node(target)} receives ${title}`;
   if (phase === 'end') return `${caller}: ${title} -> ${outcome}`;
   if (isPushed === true) return `${caller} ${title}`;
@@ -83,13 +84,14 @@ export function describeStep({ call, phase }: CallStep, { palette, width }: Call
   return `${start}: ${title}${phase === 'whole' ? ` -> ${outcome}` : ''}${where}`;
 }
 
-/** Describes a call in full: its course, its lines of source, its request and its reply. */
+/** Describes a call in full: its timing, source lines, request and reply. */
 export function describeCall(call: RunCall, activity: RunActivity, { palette, width }: CallStyle): string[] {
   const { id, start, arrival, end, transaction, fault, place, callers = [] } = call;
   const at = (moment: RunCall['start']): string =>
     `#${moment.eventIndex}  ${palette.time(formatMicros(moment.atMicros))}`;
   const parent = activity.calls.find((each) => each.id === call.parent);
-  const [took, isRemote] = [describeDuration(call), call.isLocal !== true && call.isPushed !== true];
+  const took = describeDuration(call);
+  const isRemote = call.isLocal !== true && call.isPushed !== true;
   const showLine = (each: SourcePlace, room: number): string => {
     const name = describePlace(each);
     return `${name}  ${palette.faint(shortened(readLine(each), Math.max(MIN_TITLE_WIDTH, room - name.length - 2)))}`;
@@ -110,8 +112,8 @@ export function describeCall(call: RunCall, activity: RunActivity, { palette, wi
   ];
   const section = (name: string, content: CallContent | undefined): string[] => {
     const body = content === undefined ? '' : formatBody(call, content, name === 'request');
-    const cut = content?.wholeBytes === undefined ? '' : `Cut here. The whole body has ${content.wholeBytes} bytes.`;
-    // The body comes first, because a small screen has room for few lines.
+    const cut = content?.wholeBytes === undefined ? '' : `Truncated. The full body is ${content.wholeBytes} bytes.`;
+    // Put the body before the headers, so that it is visible on a small screen.
     const lines = [...linesOf(body), ...[cut, content?.head ?? ''].flatMap(linesOf).map(palette.faint)];
     return lines.length === 0 ? [] : [palette.strong(name), ...lines.map((line) => INDENT + line)];
   };
@@ -126,7 +128,7 @@ export function describeCall(call: RunCall, activity: RunActivity, { palette, wi
   ];
 }
 
-/** Returns an empty text if the file cannot be read. A process may have written it to its simulated disk. */
+/** Reads a source line. Returns '' if the file can't be read, for example if it only exists on a simulated disk. */
 function readLine({ file, line }: SourcePlace): string {
   try {
     const text = fs.readFileSync(file, 'utf8').split('\n')[line - 1] ?? '';

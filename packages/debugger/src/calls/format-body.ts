@@ -1,10 +1,10 @@
-/** Lays out the bodies of calls. Only white space changes, so large numbers and repeated keys stay as they were sent. */
+/** Pretty-prints call bodies. Only whitespace changes, so large numbers and duplicate keys are preserved. */
 import { formatSql, type CallContent } from '@barksim/wire';
 import type { RunCall } from '../model/run-activity.ts';
 
 /** An object or array up to this length stays on one line. */
 const MAX_INLINE = 40;
-/** Deeper levels get no further indentation. */
+/** Maximum indentation level. */
 const MAX_DEPTH = 20;
 const JSON_TOKEN = /"(?:[^"\\]|\\.)*"|[{}[\],:]|[^\s"{}[\],:]+/g;
 
@@ -12,7 +12,7 @@ export function formatBody(call: RunCall, { body }: CallContent, isRequest: bool
   return isRequest && call.isSql ? formatSql(body) : formatJson(body);
 }
 
-/** Returns other texts unchanged. */
+/** Pretty-prints JSON. Anything else is returned unchanged. */
 export function formatJson(text: string): string {
   if (!isJson(text)) return text;
   const open: { readonly bracket: string; readonly entries: string[] }[] = [{ bracket: '', entries: [''] }];

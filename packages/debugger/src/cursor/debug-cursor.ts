@@ -1,8 +1,8 @@
 /**
- * A position in the timeline of a run. At position i, event i has just been executed. At position 0, all nodes have
- * booted. A step by line adds a stop within the event.
+ * A position in a run's timeline. At position i, event i has just been executed. At position 0, all nodes have booted.
+ * When stepping by line, the position also includes a `LineStop` within the event.
  *
- * The cursor prints nothing, so that other front ends than the terminal can use it.
+ * The cursor doesn't print anything, so any front end can use it.
  */
 import type { Focus, Micros, Timeline, TimelineEvent, TraceLine } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
@@ -13,24 +13,24 @@ import { matches, vocabularyOf, type EventCriterion, type EventVocabulary } from
 export type DebugNode = World['nodes'][number];
 
 /**
- * One execution of a statement of the user's code, before the statement runs. The stops of a run are numbered in the
- * order of their execution. The number is the same in every execution of the run.
+ * The point just before one execution of a statement in user code. Stops are numbered in execution order, so a stop has
+ * the same index every time the run is replayed.
  */
 export interface LineStop {
   readonly index: number;
   readonly event: number;
   readonly atMicros: Micros;
-  /** Undefined for code that belongs to no node, such as `format` of a disk. */
+  /** The node that runs the statement. Undefined for code outside any node, such as a disk's `format` function. */
   readonly node: string | undefined;
-  /** An absolute path. For compiled code with a source map, that of the source. */
+  /** The file's absolute path. For compiled code with a source map, this is the original source file. */
   readonly file: string;
-  /** Counted from 1. */
+  /** The 1-based line number. */
   readonly line: number;
-  /** Such as `Raft.#onRequestVote`, `createServer callback` or `(top level)`. */
+  /** For example, `Raft.#onRequestVote`, `createServer callback` or `(top level)`. */
   readonly functionName: string;
 }
 
-/** Number of headers that are found at once, and that are kept. */
+/** How many event headers to load per batch, and how many to cache. */
 const HEADERS_AT_ONCE = 128;
 const HEADERS_KEPT = 10_000;
 
@@ -42,7 +42,7 @@ export class DebugCursor {
   #position = 0;
   #stop: LineStop | undefined;
   #focus: Focus | undefined;
-  /** The world at the position of the last access to `world`. */
+  /** Cached by the `world` getter, so it can lag behind the position. */
   #world: World;
 
   constructor(timeline: Timeline) {
@@ -56,22 +56,22 @@ export class DebugCursor {
     return this.#position;
   }
 
-  /** The line within the event. Undefined after a move to an event. */
+  /** The current source line within the event. Undefined if the last move was to an event rather than a line. */
   get stop(): LineStop | undefined {
     return this.#stop;
   }
 
-  /** Set from `moveToFocus` until the next move. Its line has no `stop` yet, because finding that executes the run. */
+  /** The story's key event, set from `moveToFocus` until the next move. `stop` stays unset, to avoid a replay. */
   get focus(): Focus | undefined {
     return this.#focus;
   }
 
-  /** Index of the last event of the run. */
+  /** Index of the run's last event. */
   get end(): number {
     return this.timeline.totalEvents;
   }
 
-  /** The event at the position, with its changes. */
+  /** The current event and its state changes. */
   get event(): TimelineEvent {
     return this.timeline.eventAt(this.#position);
   }
@@ -88,7 +88,7 @@ export class DebugCursor {
     return this.#world;
   }
 
-  /** Returns the trace line of any event. The start of the run has none. */
+  /** Returns an event's trace line, or undefined for position 0. */
   headerAt(event: number): TraceLine | undefined {
     if (!this.#headers.has(event)) {
       if (this.#headers.size >= HEADERS_KEPT) this.#headers.clear();
@@ -107,7 +107,7 @@ export class DebugCursor {
     return this.world.nodes.find((node) => node.name === name);
   }
 
-  /** Goes to an event, or to the nearest end of the run if there is no such event. */
+  /** Moves to an event. An out-of-range index is clamped to the start or end of the run. */
   moveTo(event: number): void {
     this.#position = Math.max(0, Math.min(event, this.end));
     this.#stop = this.#focus = undefined;
@@ -123,14 +123,14 @@ export class DebugCursor {
     this.#stop = stop;
   }
 
-  /** Returns the nearest later or earlier event that starts a call with all these words (`searchCalls`). */
+  /** Returns the next or previous event that starts a call matching all `words` (see `searchCalls`). */
   findCall(direction: 'next' | 'previous', words: readonly string[] = []): number | undefined {
     const events = searchCalls(this.model.activity, words).map(({ start }) => start.eventIndex);
     if (direction === 'next') return events.find((event) => event > this.#position);
     return events.findLast((event) => event < this.#position);
   }
 
-  /** Returns the nearest later or earlier event that matches the criterion. */
+  /** Returns the next or previous event that matches the criterion. */
   findEvent(direction: 'next' | 'previous', criterion: EventCriterion): number | undefined {
     const accepts = (header: TraceLine): boolean => matches(header, criterion, (node) => this.nameOf(node));
     if (direction === 'next') return this.timeline.findNext(this.#position, accepts);

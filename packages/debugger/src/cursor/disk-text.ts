@@ -1,4 +1,4 @@
-/** Describes the contents of a node's disk, and what is durable. */
+/** Describes what is on a node's disk and which parts are durable. */
 import type { NamedFile } from '@barksim/sim-core';
 import type { DiskSave } from '@barksim/sim-core/internal';
 import type { DebugNode } from './debug-cursor.ts';
@@ -15,7 +15,7 @@ type LogSave = DiskSave['logs'][number][1];
 export const RECORDS_SHOWN = 5;
 const BYTES_SHOWN = 16;
 
-/** `records` is the number of records to show of each log. */
+/** Describes a node's disk, showing the last `records` records of each log. */
 export function describeDisk(node: DebugNode, style: DiskStyle, records = RECORDS_SHOWN): string[] {
   const saved = node.disk.save();
   const pending = saved.pending.length;
@@ -30,7 +30,7 @@ export function describeDisk(node: DebugNode, style: DiskStyle, records = RECORD
   if (files === undefined) lines.push(...describeCells(saved, style), ...describeFiles(saved, style));
   else lines.push(...files.flatMap((file) => describeNamedFile(file, style)));
   if (lines.length === 1) lines.push('  empty');
-  // The name of a file or a cell may contain a credential too.
+  // File and cell names can contain credentials too.
   return style.mask(lines);
 }
 
@@ -47,12 +47,9 @@ function describeLog(name: string, log: LogSave, maxRecords: number, style: Disk
     const index = firstIndex + at;
     const isDurable = index <= durableLast && durable[index - durableFirstIndex] === records[at];
     const damage = log.damage?.find((one) => one.index === index);
-    const mark =
-      damage !== undefined
-        ? style.palette.bad(`  (${damage.code} on read: ${damage.label})`)
-        : isDurable
-          ? ''
-          : style.palette.bad('  (not durable)');
+    let mark = '';
+    if (damage !== undefined) mark = style.palette.bad(`  (${damage.code} on read: ${damage.label})`);
+    else if (!isDurable) mark = style.palette.bad('  (not durable)');
     lines.push(`    ${index}  ${describeStored(name, records[at], style)}${mark}`);
   }
   return lines;
@@ -76,23 +73,18 @@ function describeCells(saved: DiskSave, style: DiskStyle): string[] {
   });
 }
 
-/** The name of a cell or a log may show that its value is a credential. */
+/** Formats a stored value, masking it if the cell or log `name` suggests a credential. */
 function describeStored(name: string, value: unknown, { mask, width }: DiskStyle): string {
   return inOneLine(maskAt(mask, [name], value), width - 24);
 }
 
 function describeFiles(saved: DiskSave, style: DiskStyle): string[] {
+  const show = (bytes: Uint8Array | undefined, missing: string): string =>
+    bytes === undefined ? missing : `${extentOf(bytes)}  ${startOf(bytes)}`;
   return saved.files.flatMap(([name, file]) => {
-    const lines = [
-      `  file ${style.palette.type(name)}  ${extentOf(file.bytes)}${file.bytes === undefined ? '' : `  ${startOf(file.bytes)}`}`,
-    ];
-    if (!areEqual(file.bytes, file.durable)) {
-      lines.push(
-        style.palette.bad(
-          `    not durable; durable content: ${file.durable === undefined ? 'none' : `${extentOf(file.durable)}  ${startOf(file.durable)}`}`,
-        ),
-      );
-    }
+    const lines = [`  file ${style.palette.type(name)}  ${show(file.bytes, 'absent')}`];
+    if (!areEqual(file.bytes, file.durable))
+      lines.push(style.palette.bad(`    not durable; durable content: ${show(file.durable, 'none')}`));
     for (const { label, offset, length, bytes } of file.damage ?? []) {
       const seen = bytes === null ? 'EIO on read' : `reads as ${startOf(bytes)}`;
       lines.push(style.palette.bad(`    damaged (${label}): bytes ${offset} to ${offset + length}, ${seen}`));
@@ -101,7 +93,7 @@ function describeFiles(saved: DiskSave, style: DiskStyle): string[] {
   });
 }
 
-/** Describes a file of a Node.js process. */
+/** Describes a file on a Node.js process's disk. */
 function describeNamedFile({ path, bytes, durable }: NamedFile, style: DiskStyle): string[] {
   const contentStyle = { ...style, width: style.width - path.length - 24 };
   const show = (content: Uint8Array | undefined): string =>
@@ -117,11 +109,11 @@ function textOrBytes(bytes: Uint8Array, { mask, width }: DiskStyle): string {
   return /[\x00-\x08\ufffd]/.test(text) ? startOf(bytes) : textInOneLine(mask(text), width);
 }
 
-function extentOf(bytes: Uint8Array | undefined): string {
-  return bytes === undefined ? 'absent' : `${bytes.length} ${bytes.length === 1 ? 'byte' : 'bytes'}`;
+function extentOf(bytes: Uint8Array): string {
+  return `${bytes.length} ${bytes.length === 1 ? 'byte' : 'bytes'}`;
 }
 
-/** Formats the first bytes as hexadecimal numbers. */
+/** Formats the first few bytes as hex. */
 function startOf(bytes: Uint8Array): string {
   const shown = Array.from(bytes.subarray(0, BYTES_SHOWN), (byte) => byte.toString(16).padStart(2, '0')).join(' ');
   return bytes.length > BYTES_SHOWN ? `${shown} …` : shown;

@@ -11,7 +11,7 @@ export interface EventCriterion {
   readonly type?: string;
 }
 
-/** The words that can be used in criteria for a run. */
+/** The node names, event kinds and types that you can search for in a run. */
 export interface EventVocabulary {
   readonly nodes: readonly string[];
   readonly kinds: readonly string[];

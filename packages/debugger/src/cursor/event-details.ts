@@ -1,4 +1,4 @@
-/** An event in detail: what it changed, what it depends on, and the nodes after it. Plain JSON without credentials. */
+/** Describes an event's changes, causes and resulting node state, as plain JSON with credentials masked. */
 import { toPlainJson } from '@barksim/sim-core';
 import { shownState, type World } from '@barksim/sim-core/internal';
 import type { NodeIds } from '../model/node-ids.ts';
@@ -18,23 +18,23 @@ export interface EventDetails {
   readonly reasons: readonly EarlierEvent[];
   /** The message or timer. */
   readonly payload?: unknown;
-  /** The state of the node after the event. */
+  /** The node's state after the event. */
   readonly state?: unknown;
-  /** The fields of the nodes, during a part of the run that includes the event. Only pages have them. */
+  /** The nodes' state fields over a range of events that includes this one. Only set for the HTML viewer. */
   readonly fields?: readonly FieldTable[];
-  /** Lines about the disk of the node. */
+  /** A description of the node's disk, one line per entry. */
   readonly disk: readonly string[];
-  /** A few words for each node after the event, such as `leader of term 2`. */
+  /** A short summary of each node after the event, such as `leader of term 2`. */
   readonly nodes: readonly string[];
 }
 
 export interface EarlierEvent {
   readonly index: number;
-  /** Such as `n3 sent it`, or the paths that the handler read. May be empty. */
+  /** How the events are related: `n3 sent it`, for example, or the state paths that the handler read. Can be empty. */
   readonly relation: string;
 }
 
-/** A value that a node shows to the properties with `expose`. */
+/** A value that a node makes available to checks through `expose`. */
 export interface ExposedValue {
   readonly node: string;
   readonly name: string;
@@ -45,7 +45,7 @@ const MAX_WRITES = 8;
 const MAX_PATHS = 4;
 const DISK_WIDTH = 100;
 
-/** The details that only the world right after the event has. */
+/** The details that must be read from the world immediately after the event. */
 export type NodeDetails = Pick<EventDetails, 'index' | 'nodes' | 'disk' | 'state'>;
 
 /** Describes the event at the cursor. */
@@ -53,7 +53,7 @@ export function describeDetails({ model, event, world }: DebugCursor, ids?: Node
   return detailsOf(model, describeNodes(model, world, event.header.node), world.secrets.mask, { ids });
 }
 
-/** Completes the details of an event, and masks them. */
+/** Adds an event's changes, causes and payload to its `NodeDetails`, and masks credentials. */
 export function detailsOf(
   model: RunModel,
   { index, ...ofNodes }: NodeDetails,
@@ -70,7 +70,7 @@ export function detailsOf(
   });
 }
 
-/** `world` is the world after an event of the node `nodeName`. */
+/** Describes the nodes immediately after `nodeName` handled an event. */
 export function describeNodes({ nodes }: RunModel, world: World, nodeName: string | undefined): NodeDetails {
   const node = world.nodes.find(({ name }) => name === nodeName);
   return {
@@ -89,7 +89,7 @@ export function listExposed({ world, timeline }: Pick<DebugCursor, 'world' | 'ti
   return world.nodes.flatMap((node) => {
     const { exposed = {} } = (node.isUp ? (shownState(node) ?? {}) : {}) as { readonly exposed?: object };
     const values = toPlainJson(world.secrets.mask(exposed)) as object;
-    // The test process exposes its progress for barksim itself.
+    // The test process's `progress` value is internal to barksim.
     return Object.entries(values)
       .filter(([name]) => !(node.name === tester && name === 'progress'))
       .map(([name, value]) => ({ node: node.name, name, value }));

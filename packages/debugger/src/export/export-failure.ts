@@ -21,16 +21,16 @@ export type ExportFormat = keyof typeof FORMATS;
 
 export const EXPORT_FORMATS = Object.keys(FORMATS) as readonly ExportFormat[];
 
-/** Describing 20,000 events takes about 5 s of processor time. */
+/** Describing 20,000 events takes about 5 s of CPU time. */
 export const MAX_EXPORTED_EVENTS = 100_000;
 
 export interface ExportOptions {
   readonly format: ExportFormat;
-  /** Whether to export all events up to the violation. Default: those of the story. */
+  /** Whether to export all events up to the violation. By default, only the story's events are exported. */
   readonly isComplete?: boolean;
 }
 
-/** Returns the text of the file. */
+/** Returns the contents of the exported file. */
 export function exportFailure(scenario: Scenario, failure: Failure, { format, isComplete }: ExportOptions): string {
   const options = { ...failure, ...(isComplete === true && { maxEvents: MAX_EXPORTED_EVENTS }) };
   const { narration, chosenEvents } = tellStory(modelForStory(scenario, failure), options);

@@ -1,4 +1,4 @@
-/** A failing run as the export formats see it. */
+/** The input that all export formats share. */
 import type { Failure } from '@barksim/sim-core';
 import type { TracedEvent } from '../model/run-event.ts';
 
@@ -6,6 +6,6 @@ export interface ExportedRun {
   readonly failure: Failure;
   /** The events to export. */
   readonly events: readonly TracedEvent[];
-  /** All events up to the violation, for causes that are not exported. */
+  /** All events up to the violation. Used to follow causality through events that aren't exported. */
   readonly allEvents: readonly TracedEvent[];
 }

@@ -1,4 +1,4 @@
-/** Writes an event per line, in the format of a trace with additional fields. */
+/** Writes one event per line, in the trace format plus a few extra fields. */
 import { toPlainJson } from '@barksim/sim-core';
 import { withoutLosses } from '../model/run-event.ts';
 import type { ExportedRun } from './exported-run.ts';

@@ -1,11 +1,11 @@
-/** Formats a run as a sequence diagram of Mermaid, which GitHub and GitLab draw in issues and READMEs. */
+/** Formats a run as a Mermaid sequence diagram, which GitHub and GitLab render in issues and READMEs. */
 import { nodesIn, withoutLosses, type EventSentence } from '../model/run-event.ts';
 import { wrapped } from '../rendering/wrapped.ts';
 import type { ExportedRun } from './exported-run.ts';
 
-/** Maximum number of characters in a line of a note. Longer lines make the diagram wider. */
+/** Maximum line length in a note. Longer lines would widen the diagram. */
 const NOTE_WIDTH = 36;
-/** Of a note over all nodes, per node. */
+/** Characters per node in a note that spans all nodes. */
 const WIDTH_PER_NODE = 26;
 
 export function toMermaid(run: ExportedRun): string {
@@ -25,7 +25,8 @@ export function toMermaid(run: ExportedRun): string {
     if (arrival !== undefined && !isRoutineArrival)
       lines.push(`  ${idOf(arrival.from)}->>${idOf(arrival.to)}: ${escape(arrival.name)}`);
     for (const [node, texts] of isMinor ? [] : textsByNode(sentences)) {
-      const [over, width] = node === undefined ? [everyone, fullWidth] : [idOf(node), NOTE_WIDTH];
+      const over = node === undefined ? everyone : idOf(node);
+      const width = node === undefined ? fullWidth : NOTE_WIDTH;
       lines.push(note(over, `#${index} ${texts.join('; ')}`, width));
     }
     for (const { from, to, name } of losses) lines.push(`  ${idOf(from)}-x${idOf(to)}: ${escape(name)} (lost)`);
@@ -48,19 +49,19 @@ function textsByNode(sentences: readonly EventSentence[]): Map<string | undefine
   return texts;
 }
 
-/** Returns the sentence without the name of its node, because the note stands over the node. */
+/** Strips the node name from a sentence, because the note is already drawn over that node. */
 function predicateOf(sentence: EventSentence): string {
   const { node } = sentence;
   const text = withoutLosses(sentence);
   return node !== undefined && text.startsWith(node) ? text.slice(node.length).replace(/^:? /, '') : text;
 }
 
-/** Whether a name can be the id of a participant. */
+/** Whether a name is a valid Mermaid participant id. */
 function isWord(name: string): boolean {
   return /^[a-z]\w*$/i.test(name) && !/^(?:end|note|loop|alt|opt|par|rect|critical|break|box|over|as)$/i.test(name);
 }
 
-/** Writes characters with a meaning in Mermaid or HTML as entities. */
+/** Escapes characters that are special in Mermaid or HTML. */
 function escape(text: string): string {
   return text.replaceAll(/[#;<&]/g, (character) => `#${character.charCodeAt(0)};`);
 }

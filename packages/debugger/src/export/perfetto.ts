@@ -1,22 +1,22 @@
 /**
- * Writes a trace for ui.perfetto.dev, in Chrome's trace event format. Nodes are threads. Messages are arrows between
- * events. Faults and operations are spans.
+ * Writes a trace for ui.perfetto.dev, in Chrome's trace event format. Nodes become threads, messages become arrows
+ * between events, and faults and operations become spans.
  */
 import { toPlainJson, type Fault, type Micros, type OperationId } from '@barksim/sim-core';
 import { summaryOf, type TracedEvent } from '../model/run-event.ts';
 import { nameRun } from '../report/run-name.ts';
 import type { ExportedRun } from './exported-run.ts';
 
-/** An event takes no virtual time. Its bar has at most this share of the length of the run, so that it can be seen. */
+/** Maximum bar length, as a fraction of the run. Events take no virtual time, so they would otherwise be invisible. */
 const BAR_SHARE = 0.002;
-/** Events of a node at the same time get bars of this length, one after the other. */
+/** Simultaneous events on one node are drawn as consecutive bars of this length. */
 const NANOSECOND = 0.001;
-/** Chrome's DevTools show an arrow only if it has the same category as the events at both ends. */
+/** Chrome DevTools shows an arrow only if it has the same category as the events at both ends. */
 const EVENT_CATEGORY = 'event';
 
 type TraceEvent = Readonly<Record<string, unknown>>;
 
-/** The bar of an event. Times are in microseconds. */
+/** The bar drawn for an event. Times are in microseconds. */
 interface Bar {
   readonly tid: number;
   readonly ts: number;
@@ -25,7 +25,7 @@ interface Bar {
 
 export function toPerfetto({ failure, events, allEvents }: ExportedRun): string {
   const { nodeNames, violation } = failure;
-  // Thread 0 has the events without a node, such as faults.
+  // Thread 0 holds the events that don't belong to a node, such as faults.
   const threads = ['simulator', ...nodeNames];
   const bars = placeBars(events, (node) => Math.max(0, threads.indexOf(node)));
   const traceEvents: TraceEvent[] = [
@@ -73,7 +73,7 @@ export function toPerfetto({ failure, events, allEvents }: ExportedRun): string 
   return `{"displayTimeUnit":"ms","traceEvents":[\n${lines.join(',\n')}\n]}\n`;
 }
 
-/** Bars of one thread do not overlap. */
+/** Lays out one bar per event, so that bars on the same thread don't overlap. */
 function placeBars(events: readonly TracedEvent[], threadOf: (node: string) => number): Map<number, Bar> {
   const duration = (events.at(-1)?.atMicros ?? 0) - (events[0]?.atMicros ?? 0);
   const longest = Math.max(1, Math.round(duration * BAR_SHARE));
@@ -96,7 +96,7 @@ interface ExportedOperation {
   readonly node: string;
   readonly text: string;
   readonly from: Micros;
-  /** Undefined if it has not ended. */
+  /** The end time, or undefined if the operation never finished. */
   to?: Micros;
 }
 

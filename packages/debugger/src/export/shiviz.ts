@@ -1,6 +1,6 @@
 /**
- * Writes a log for ShiViz, which draws the order of events from vector clocks. The first line is the regular expression
- * that ShiViz reads the log with. The second line would separate several runs, and is empty.
+ * Writes a log for ShiViz, which visualizes event order using vector clocks. The first line is the regular expression
+ * that ShiViz uses to parse the log. The second line, the delimiter between runs, is left empty.
  */
 import { summaryOf } from '../model/run-event.ts';
 import type { ExportedRun } from './exported-run.ts';
@@ -8,16 +8,16 @@ import type { ExportedRun } from './exported-run.ts';
 /** ShiViz adds `^` and `$`. */
 const EXPRESSION = String.raw`(?<host>\S+) (?<clock>\{.*?\}) (?<event>.*)`;
 
-/** Faults and deadlines belong to no node. */
+/** The host name for events that don't belong to a node, such as faults and deadlines. */
 const SYSTEM = 'simulator';
 
-/** The number of exported events of each node that happened before an instant. */
+/** A vector clock that counts only exported events. */
 type Clock = Readonly<Record<string, number>>;
 
 export function toShiViz({ events, allEvents }: ExportedRun): string {
   const exported = new Map(events.map((event) => [event.index, event]));
   const clocks = new Map<string, Clock>();
-  /** Clocks of senders, by event and sender. */
+  /** The sender's clock at each send, keyed by event index and sender. */
   const sent = new Map<string, Clock>();
   const lines: string[] = [];
   for (const { index, header, arrival, cause, lines: effects } of allEvents) {

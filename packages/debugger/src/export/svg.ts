@@ -1,6 +1,6 @@
 /**
- * Draws a run as an SVG picture. Time runs down, each node has a lane, and each event has a row with its sentences. The
- * colors follow the theme of the reader.
+ * Draws a run as an SVG image. Time runs downward, with one lane per node and one row per event. The colors follow the
+ * reader's light or dark theme.
  */
 import { formatMicros } from '@barksim/sim-core';
 import { nodesIn, withoutLosses, type RunEvent } from '../model/run-event.ts';
@@ -14,13 +14,13 @@ const WIDTH = 980;
 const MARGIN = 20;
 const TIME_WIDTH = 130;
 const MAX_LANE_WIDTH = 125;
-/** All lanes together. */
+/** Maximum combined width of all lanes. */
 const LANES_WIDTH = 430;
 const LINE_HEIGHT = 18;
 const ROW_GAP = 14;
-/** Height of a lost message below its event. */
+/** Vertical space for each lost message below its event. */
 const LOSS_HEIGHT = 16;
-/** Average width of a character. Sentences wrap where they would leave the picture in a wide font. */
+/** Average character width. It assumes a wide font, so that wrapped text stays inside the image. */
 const CHARACTER_WIDTH = 6.6;
 const BOLD_CHARACTER_WIDTH = 7.6;
 const SMALL_CHARACTER_WIDTH = 5.5;
@@ -50,7 +50,7 @@ const STYLE = `
 
 interface Row {
   readonly event: RunEvent;
-  /** The center of the first line. */
+  /** The vertical center of the first line of text. */
   readonly y: number;
   readonly lines: readonly string[];
 }
@@ -106,14 +106,16 @@ export function toSvg(run: ExportedRun): string {
     parts.push(textAt(MARGIN, y, 'small', `#${event.index}`));
     parts.push(textAt(MARGIN + TIME_WIDTH - 12, y, 'small end', formatMicros(atMicros)));
     if (arrival !== undefined && !event.isRoutineArrival && arrival.from !== arrival.to) {
-      const [from, to] = [laneOf(arrival.from), laneOf(arrival.to)];
-      // If the picture does not have the event that sent the message, the arrow starts a little above.
+      const from = laneOf(arrival.from);
+      const to = laneOf(arrival.to);
+      // If the sending event isn't shown, start the arrow just above this row.
       const start = rowOf.get(event.cause ?? -1)?.y ?? y - LINE_HEIGHT;
       parts.push(arrow(from, start, to, y), labelBetween(from, start, to, y, arrival.name));
     }
     for (const [place, { from, to, name }] of losses.entries()) {
       const side = Math.sign(laneOf(to) - laneOf(from));
-      const [end, endY] = [laneOf(from) + side * 0.4 * laneWidth, y + 12 + place * LOSS_HEIGHT];
+      const end = laneOf(from) + side * 0.4 * laneWidth;
+      const endY = y + 12 + place * LOSS_HEIGHT;
       parts.push(
         tag('path', { class: 'message lost', d: `M${laneOf(from)} ${y}L${end} ${endY}` }),
         tag('path', { class: 'message cross', d: `M${end - 4} ${endY - 4}l8 8m0 -8l-8 8` }),
@@ -123,11 +125,10 @@ export function toSvg(run: ExportedRun): string {
     for (const name of targets?.filter((target) => nodes.includes(target)) ?? [])
       parts.push(tag('path', { class: 'fault', d: `M${laneOf(name)} ${y - 6}l6 6l-6 6l-6 -6z` }));
     if (node !== undefined) parts.push(tag('circle', { class: 'event', cx: laneOf(node), cy: y, r: 4 }));
-    parts.push(
-      ...lines.map((line, at) =>
-        textAt(textLeft, y + at * LINE_HEIGHT, targets !== undefined ? 'fault' : event.isMinor ? 'minor' : '', line),
-      ),
-    );
+    let textClass = '';
+    if (targets !== undefined) textClass = 'fault';
+    else if (event.isMinor) textClass = 'minor';
+    parts.push(...lines.map((line, at) => textAt(textLeft, y + at * LINE_HEIGHT, textClass, line)));
   }
   const origin = `${nameRun(failure)}: event ${violation.eventIndex} violates ${violation.property}`;
   parts.push(textAt(MARGIN, height - MARGIN, 'small', origin));
@@ -140,8 +141,10 @@ export function toSvg(run: ExportedRun): string {
 
 function arrow(x1: number, y1: number, x2: number, y2: number): string {
   const length = Math.hypot(x2 - x1, y2 - y1);
-  const [dx, dy] = [(x2 - x1) / length, (y2 - y1) / length];
-  const [endX, endY] = [x2 - 5 * dx, y2 - 5 * dy];
+  const dx = (x2 - x1) / length;
+  const dy = (y2 - y1) / length;
+  const endX = x2 - 5 * dx;
+  const endY = y2 - 5 * dy;
   const wing = (side: number): string =>
     `${round(endX - 8 * dx + side * 3.5 * dy)} ${round(endY - 8 * dy - side * 3.5 * dx)}`;
   return (
@@ -150,7 +153,7 @@ function arrow(x1: number, y1: number, x2: number, y2: number): string {
   );
 }
 
-/** Writes the name of a message near the end of its arrow, because long arrows cross other rows. */
+/** Labels a message near its arrowhead, because the middle of a long arrow crosses other rows. */
 function labelBetween(x1: number, y1: number, x2: number, y2: number, name: string): string {
   const share = Math.max(0.5, 1 - LINE_HEIGHT / (y2 - y1));
   const text = shortened(name, Math.abs(x2 - x1) / SMALL_CHARACTER_WIDTH);

@@ -1,6 +1,6 @@
 /**
- * Replays a run in a debugger such as Chrome or VS Code. The run stops at the first line of the user's code in an event,
- * and later at the breakpoints and `debugger` statements of the user.
+ * Replays a run under an external debugger, such as Chrome DevTools or VS Code. The run pauses at the first line of
+ * user code in the chosen event, and after that at the user's breakpoints and `debugger` statements.
  *
  * The inspector opens only when the run has reached the event, so no breakpoint can stop it earlier.
  */
@@ -11,11 +11,11 @@ import type { DebugTarget } from '../target.ts';
 
 export interface BreakOptions {
   readonly target: DebugTarget;
-  /** Index of the event, from 1. If it runs no code of the user, the run stops in the next event that does. */
+  /** The 1-based index of the event to pause in. If it runs no user code, the next event that does is used. */
   readonly breakAt: number;
-  /** Whether the script with this URL is the user's. */
+  /** Whether the script at this URL is user code. */
   readonly isUserCode: (url: string) => boolean;
-  /** Called with each line that tells the user where to attach and where the run stops, and with the output of nodes. */
+  /** Called with each line to print: where to attach, where the run pauses, and the nodes' output. */
   readonly announce: (line: string) => void;
 }
 
@@ -30,9 +30,11 @@ interface FirstStop {
   readonly location: Debugger.Location;
 }
 
-/** Throws RangeError if the run has no such event, or if no node runs any code from there on. */
+/**
+ * Replays the run and pauses at `breakAt`. Throws RangeError if that event is out of range or no code runs after it.
+ */
 export function replayWithBreak({ target, breakAt, isUserCode, announce }: BreakOptions): BreakReport {
-  // A debugger that Node's own options have attached would stop in each of the following executions.
+  // A debugger attached through Node's `--inspect` would pause in every preliminary replay below.
   if (inspector.url() !== undefined) inspector.close();
   const { scenario, seed, savedViolation: _saved, ...timelineOptions } = target;
   const timeline = new Timeline(scenario, seed, timelineOptions);
@@ -41,12 +43,12 @@ export function replayWithBreak({ target, breakAt, isUserCode, announce }: Break
   }
   const stop =
     findFirstStop(timeline, breakAt, (session) => listPlaces(session, isUserCode)) ??
-    // The programs of a built-in scenario are part of barksim.
+    // Built-in scenarios have no user code, so fall back to the nodes' handlers.
     findFirstStop(timeline, breakAt, listHandlers);
   if (stop === undefined) throw new RangeError(`no node runs any code from event ${breakAt} on: choose an earlier one`);
   const { node = 'the simulator', atMicros } = timeline.eventAt(stop.event).header;
 
-  // Within an event, a write of barksim would count as output of the running process, and cause the next note.
+  // Print between events. During one, our output would be attributed to the running process and produce another note.
   const notes: TraceLine[] = [];
   const printNotes = (): void => {
     if (notes.length > 0) withoutGuards(() => notes.splice(0).forEach((note) => announce(describeNote(note))));
@@ -66,13 +68,13 @@ export function replayWithBreak({ target, breakAt, isUserCode, announce }: Break
   const { violation } = timeline;
   announce(
     violation === undefined
-      ? 'The run has ended without a violation.'
-      : `The run has ended with a violation of ${violation.property}, in event ${violation.eventIndex}.`,
+      ? 'The run ended without a violation.'
+      : `The run ended with a violation of ${violation.property} in event ${violation.eventIndex}.`,
   );
   return { events: world.eventCount, fingerprint: world.fingerprint.toString(), stoppedIn: stop.event };
 }
 
-/** Returns a line with the output of a process, or with a note of another program. */
+/** Formats a line of process output, or a note from any other kind of node. */
 function describeNote({ atMicros, node, data }: TraceLine): string {
   return `${formatMicros(atMicros)}  ${node}: ${String(data)}`;
 }
@@ -84,7 +86,7 @@ function share(value: unknown): void {
   Object.defineProperty(globalThis, Symbol.for('barksim.break'), { value, configurable: true });
 }
 
-/** Executes the run from an event on, until it reaches one of the listed places. */
+/** Replays the run from event `first` until it reaches one of the locations that `list` returns. */
 function findFirstStop(
   timeline: Timeline,
   first: number,
@@ -94,7 +96,7 @@ function findFirstStop(
   let stop: FirstStop | undefined;
   withSession((session) => {
     const places = list(session, world);
-    // Only the conditions run. After a pause without a debugger, `waitForDebugger` of Node.js would never return.
+    // Evaluate conditions but never pause: after a pause with no debugger attached, `waitForDebugger` never returns.
     ask(session, 'Debugger.setSkipAllPauses', { skip: true });
     share((at: number) => void (stop ??= { event: world.eventCount, location: places[at]! }));
     for (const [at, location] of places.entries())
@@ -108,10 +110,10 @@ function findFirstStop(
   return stop;
 }
 
-/** V8 returns at most this many places at once. */
+/** V8 returns at most this many breakpoint locations per request. */
 const MAX_PLACES = 1_000;
 
-/** Returns all places of the accepted scripts. The timeline has loaded all scripts of the run. */
+/** Lists all breakpoint locations in the accepted scripts, which were loaded when the timeline was created. */
 function listPlaces(session: inspector.Session, accepts: (url: string) => boolean): Debugger.Location[] {
   const scriptIds: string[] = [];
   session.on('Debugger.scriptParsed', ({ params }) => void (accepts(params.url) && scriptIds.push(params.scriptId)));
@@ -123,7 +125,7 @@ function listPlaces(session: inspector.Session, accepts: (url: string) => boolea
   return scriptIds.flatMap((scriptId) => listFrom({ scriptId, lineNumber: 0 }));
 }
 
-/** Returns the start of each handler of the nodes. */
+/** Returns the start location of every node's handlers. */
 function listHandlers(session: inspector.Session, { nodes }: World): Debugger.Location[] {
   ask(session, 'Debugger.enable');
   const names = ['start', 'onMessage', 'onTimer'] as const;
@@ -146,7 +148,7 @@ function withSession(body: (session: inspector.Session) => void): void {
   }
 }
 
-/** A session of this thread replies synchronously. Returns undefined if it refuses the request. */
+/** Sends an inspector request, which is synchronous on the same thread. Returns undefined if it fails. */
 function ask(session: inspector.Session, method: string, parameters: object = {}): any {
   let reply: object | undefined;
   session.post(method, parameters, (_error, result) => void (reply = result));
@@ -155,7 +157,7 @@ function ask(session: inspector.Session, method: string, parameters: object = {}
 
 function waitForDebugger(announce: BreakOptions['announce']): void {
   inspector.open();
-  // Another process uses the port.
+  // If the default port is in use, pick a free one.
   if (inspector.url() === undefined) inspector.open(0);
   announce(`Waiting for a debugger at ${inspector.url()}. Open chrome://inspect, or attach from an editor.`);
   inspector.waitForDebugger();

@@ -1,4 +1,4 @@
-/** Executes a failure once, and records some of its events: their lines, conditions and reads. */
+/** Replays a failure and records the lines, conditions and reads that selected events execute. */
 import path from 'node:path';
 import { nodeKindsOf, type Scenario } from '@barksim/sim-core';
 import { execute, WorldSource, type World } from '@barksim/sim-core/internal';
@@ -12,21 +12,21 @@ import { briefOf } from './values.ts';
 const MAX_VALUES = 6;
 const VALUE_LENGTH = 100;
 const STRING = /"((?:[^"\\]|\\.)*)"/g;
-/** The number of stops and reads that are recorded in one event. */
+/** Maximum number of statements and reads recorded per event. */
 const MAX_STEPS = 50_000;
 
 /** All calls of one function in an event. */
 interface Visit {
   readonly call: TrackedCall;
   readonly lines: Set<number>;
-  /** By the id of their site. */
+  /** The values read, keyed by `ReadSite` id. */
   readonly reads: Map<number, TracedRead>;
 }
 
 export function recordHandlers(scenario: Scenario, tracker: StopTracker, data: TracingData): HandlerTrace[] {
   const { seed, options, violation, laterEvents, tracedEvents } = data;
   const source = new WorldSource(scenario, seed, { ...options, shortOvertime: { violation, laterEvents } });
-  // Only a traced run finds all credentials of a process. A later event may reveal one, so the run goes to its end.
+  // Finding all of a process's credentials requires tracing. Run to the end, because a later event might reveal one.
   const hasProcesses = nodeKindsOf(scenario).some(({ canCheckpoint }) => !canCheckpoint);
   const world = source.create(hasProcesses ? { trace() {}, activity: { wantsOrigin: () => false } } : {});
   const recorders = new Map([...tracedEvents].map((event) => [event, new EventRecorder(tracker, world.secrets)]));
@@ -71,7 +71,7 @@ class EventRecorder {
     return this.#steps === MAX_STEPS;
   }
 
-  /** A statement counts with all its lines, up to the first statement of a function within it. */
+  /** Marks all of a statement's lines as executed, up to the first statement of any nested function. */
   addStop(call: TrackedCall, first: number): void {
     if (this.isFull) return;
     this.#steps += 1;
@@ -86,7 +86,7 @@ class EventRecorder {
     if (this.isFull) return;
     this.#steps += 1;
     const { lines, reads } = this.#visitOf(call);
-    // After an `await`, a line goes on without a stop.
+    // A line that resumes after an `await` doesn't trigger `addStop`, so mark it here.
     lines.add(site.line);
     const text = this.#describe(site.label, site.isCondition ? Boolean(value) : value);
     if (text === undefined || text === site.label) return;
@@ -116,7 +116,7 @@ class EventRecorder {
     const { mask, texts } = this.#secrets;
     const { text, shown } = briefOf(value, VALUE_LENGTH) ?? {};
     if (texts === undefined || !text?.includes('"')) return text;
-    // A name may show that a string is a credential, which other lines read under other names.
+    // This label might identify the value as a credential, which must then be masked under any other name too.
     texts.search(`${label} = ${text}`);
     const asField = maskAt(mask, [lastNameIn(label)], shown);
     // The value may also come from a list, such as an entry in a loop over a Map.

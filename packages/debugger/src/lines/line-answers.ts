@@ -1,4 +1,4 @@
-/** Answers the requests of `LineDebugger`. An answer yields each stop at which it needs the run to be paused. */
+/** Handles `LineDebugger` requests. Each handler is a generator that yields the stops where it needs the run paused. */
 import type { Focus } from '@barksim/sim-core';
 import { maskAt } from '../rendering/paths.ts';
 import type { Arrival, LineRequests, Position } from './line-protocol.ts';
@@ -19,18 +19,18 @@ import type { StopTracker } from './stop-tracker.ts';
 import { detailsOf, hasParts, partsOf, textOf, typeOf, type MaskText } from './values.ts';
 import { lastNameIn, learnSecretsOfFrame, maskFor } from './variable-masks.ts';
 
-/** Gets the pause at the stop that it has yielded. */
+/** A request in progress. It yields a stop index and is resumed with the `Pause` at that stop. */
 export type Answer<Result> = Generator<number, Result, any>;
 
 type Answers = {
   [Name in keyof LineRequests]: (...operands: Parameters<LineRequests[Name]>) => Answer<ReturnType<LineRequests[Name]>>;
 };
 
-/** How to find a value again, in any execution. */
+/** Locates a value in a way that stays valid across replays. */
 interface Reference {
   readonly frame: FrameId;
   readonly root: { readonly scope: LineScope['name'] } | { readonly expression: string };
-  /** Indexes into the parts of each value. */
+  /** The path from the root to the value, as indexes into `partsOf` at each level. */
   readonly path: readonly number[];
 }
 
@@ -40,7 +40,7 @@ interface ForwardStep {
   readonly to: number;
 }
 
-/** The result of testing the breakpoints of a stop. */
+/** The result of evaluating the breakpoints at a stop. */
 interface Outcome {
   readonly stop: number;
   readonly breakpoints: number[];
@@ -52,34 +52,31 @@ export interface LoggedRun {
   readonly stopLog: StopLog;
   readonly tracker: StopTracker;
   readonly nodes: readonly string[];
-  /** Whether executions share no objects. State machines share those of their modules and of checkpoints. */
+  /** Whether replays are isolated from each other. State machines aren't: they share modules and checkpoints. */
   readonly isIsolated: boolean;
 }
 
 const NOTHING = { breakpoints: [], logs: [] } as const;
-/** Going back evaluates the conditions of this many stops in one execution, and then of four times as many. */
+/** How many conditions a backward search evaluates in its first replay. Each further replay covers four times more. */
 const FIRST_BATCH = 16;
 
-const NO_LINE: Readonly<Record<Direction, (kind: StepKind) => string>> = {
-  forward: (kind) =>
-    kind === 'message'
-      ? 'No line of yours gets a message of this line. It sends none, or the message is lost.'
-      : 'This line leads to no later one. Go to another event to continue.',
-  back: (kind) =>
-    kind === 'message'
-      ? 'No message of a line of yours has led here.'
-      : kind === 'out'
-        ? 'No line of yours has led to this function.'
-        : 'No line runs before this one.',
-};
+/** Explains why a step has nowhere to go. */
+function explainNoLine(kind: StepKind, direction: Direction): string {
+  if (direction === 'forward') {
+    if (kind === 'message') return "This line doesn't send a message, or the message never reaches your code.";
+    return 'There is no later line to step to. Go to another event to continue.';
+  }
+  if (kind === 'message') return "This line wasn't triggered by a message from your code.";
+  return kind === 'out' ? "This function wasn't called from your code." : 'No line runs before this one.';
+}
 
-/* oxlint-disable require-yield -- all answers have one type */
+/* oxlint-disable require-yield -- every handler is a generator, even if it never pauses */
 export class LineAnswers implements Answers {
   readonly #run: LoggedRun;
   readonly #stopLog: StopLog;
   readonly #breakpoints: LineBreakpoints;
   readonly #references: Reference[] = [];
-  /** The steps that have led to the position, so that steps back can undo them. */
+  /** The forward steps that led to the current position, so that stepping back can undo them. */
   #trail: ForwardStep[] = [];
 
   constructor(run: LoggedRun) {
@@ -112,21 +109,21 @@ export class LineAnswers implements Answers {
     else if (kind !== 'message') to = stopLog.startOf(event + 1) - 1;
     else if (stopLog.startOf(event) === stopLog.startOf(event + 1)) to = -1;
     else to = stopLog.step(stopLog.startOf(event), kind, direction);
-    if (to < 0 || to >= stopLog.length) return { ...NOTHING, reason: 'none', note: NO_LINE[direction](kind) };
+    if (to < 0 || to >= stopLog.length) return { ...NOTHING, reason: 'none', note: explainNoLine(kind, direction) };
     const arrival = yield* this.goToStop(to);
     if (isUndo) trail.pop();
     else if (direction === 'forward' && stop !== undefined) trail.push({ kind, from: stop, to });
     this.#trail = isUndo || direction === 'forward' ? trail : [];
     const isOnward = direction === 'forward' && (kind === 'over' || kind === 'out');
     if (!isOnward || stop === undefined || !stopLog.leavesCallers(stop, kind)) return arrival;
-    return { ...arrival, note: 'That function and its callers run no more lines. This is the next line of the run.' };
+    return { ...arrival, note: 'That function and its callers have finished. This is the next line of the run.' };
   }
 
   *resume({ event, stop }: Position, direction: Direction, limitEvent: number): Answer<Arrival> {
     const stopLog = this.#stopLog;
     const logs: LogMessage[] = [];
     const isForward = direction === 'forward';
-    // The nodes boot before the first position.
+    // Boot code runs before position 0, but its breakpoints should still be hit.
     const here = isForward && event === 0 ? 0 : stopLog.startOf(event + 1);
     let next = stop === undefined ? here - Number(!isForward) : stop + (isForward ? 1 : -1);
     const end = stopLog.startOf(isForward || limitEvent > 0 ? limitEvent + 1 : 0);
@@ -159,7 +156,7 @@ export class LineAnswers implements Answers {
         if (condition && !this.#evaluate(pause, frame, condition)) continue;
       } catch (error) {
         if (!(error instanceof LineError)) throw error;
-        outcome.note = `The condition of breakpoint ${id} has failed: ${error.message}.`;
+        outcome.note = `The condition on breakpoint ${id} threw an error: ${error.message}.`;
         outcome.breakpoints.push(id);
         continue;
       }
@@ -183,7 +180,8 @@ export class LineAnswers implements Answers {
   }
 
   *goToEvent(event: number, end: 'first' | 'last'): Answer<Arrival> {
-    const [first, next] = [this.#stopLog.startOf(event), this.#stopLog.startOf(event + 1)];
+    const first = this.#stopLog.startOf(event);
+    const next = this.#stopLog.startOf(event + 1);
     if (first === next) return { ...NOTHING, reason: 'limit' };
     return yield* this.goToStop(end === 'first' ? first : next - 1);
   }
@@ -238,12 +236,15 @@ export class LineAnswers implements Answers {
       ...this.#describe(value, { frame, root: { expression }, path: [] }, mask),
       details: detailsOf(value, mask),
       ...(pause.isSpoiled && {
-        note: 'The expression may have side effects. If it has any, they are undone, and the run is the same.',
+        note: 'Any side effects of this expression are undone, so they do not change the run.',
       }),
     };
   }
 
-  /** V8 also suspects plain reads, such as `response.status`. After those, too, the next request gets a new execution. */
+  /**
+   * Evaluates an expression. If V8 suspects side effects, as it does even for `response.status`, and replays are
+   * isolated, evaluates it anyway. The next request then starts a fresh replay.
+   */
   #evaluate(pause: Pause, { stop, depth }: FrameId, expression: string): unknown {
     const { file } = depth === 0 ? this.#stopLog.functionOf(stop) : this.#stopLog.stack(stop)[depth]!;
     const names = this.#run.tracker.compiledNames.get(file) ?? {};

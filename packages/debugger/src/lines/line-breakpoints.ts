@@ -1,11 +1,11 @@
-/** Binds breakpoints to the lines of a stop log. Reads no file: during a pause, `node:fs` has the disk of a node. */
+/** Binds breakpoints to lines in a `StopLog`. It can't read files: while paused, `node:fs` sees a simulated disk. */
 import vm from 'node:vm';
 import { didYouMean } from '@barksim/sim-core';
 import type { BreakpointRequest, LineBreakpoint } from './line-types.ts';
 import type { StopLog } from './stop-log.ts';
 import type { StopTracker } from './stop-tracker.ts';
 
-/** An expression in the message of a log point. */
+/** Matches an `{expression}` placeholder in a logpoint message. */
 export const INTERPOLATION = /\{((?:[^{}]|\{[^{}]*\})+)\}/g;
 
 export class LineBreakpoints {
@@ -13,7 +13,7 @@ export class LineBreakpoints {
   readonly #statements: StopTracker['statements'];
   readonly #nodes: readonly string[];
   readonly #byFile = new Map<string, readonly LineBreakpoint[]>();
-  /** The bound ones, by line. */
+  /** The breakpoints that can be hit, keyed by line number. */
   #byLine = new Map<number, LineBreakpoint[]>();
   #count = 0;
 
@@ -23,7 +23,7 @@ export class LineBreakpoints {
     this.#nodes = nodes;
   }
 
-  /** A breakpoint that was there before keeps its id. */
+  /** Replaces a file's breakpoints. Unchanged breakpoints keep their ids. */
   set(file: string, requests: readonly BreakpointRequest[]): LineBreakpoint[] {
     const old = [...(this.#byFile.get(file) ?? [])];
     const breakpoints = requests.map((request): LineBreakpoint => {
@@ -40,7 +40,7 @@ export class LineBreakpoints {
     return breakpoints;
   }
 
-  /** Returns the breakpoints of a stop, whatever their conditions say. */
+  /** Returns the breakpoints at a stop, without evaluating their conditions. */
   at(stop: number): LineBreakpoint[] | undefined {
     const candidates = this.#byLine.get(this.#stopLog.lines.at(stop));
     if (candidates === undefined) return undefined;
@@ -48,12 +48,12 @@ export class LineBreakpoints {
     return candidates.filter((each) => each.file === file && isOnNode(each, node));
   }
 
-  /** Returns the line at which a breakpoint on this line stops. */
+  /** Returns the line where a breakpoint set on `line` actually stops. */
   bind(file: string, line: number): number {
     return this.#findLine(file, line) ?? line;
   }
 
-  /** Returns the line itself, that of the statement which it continues, or that of the next statement. */
+  /** Returns the first line of the statement that contains `line`, or else of the next statement. */
   #findLine(file: string, line: number): number | undefined {
     const statements = [...(this.#statements.get(file) ?? [])].sort(([one], [other]) => one - other);
     const [next] = statements.find(([first]) => first >= line) ?? [];
@@ -61,7 +61,7 @@ export class LineBreakpoints {
     return around !== undefined && (next ?? Infinity) > around[1] ? around[0] : next;
   }
 
-  /** The line of the request must be bound. */
+  /** Counts a breakpoint's hits, or explains why it can't be hit. `request.line` must come from `bind`. */
   check(file: string, request: BreakpointRequest): Pick<LineBreakpoint, 'hits' | 'problem'> {
     const { line, nodes = [] } = request;
     const problem = this.#checkFile(file, line) ?? this.#checkNodes(nodes) ?? checkExpressions(request);
@@ -82,9 +82,9 @@ export class LineBreakpoints {
 
   #checkFile(file: string, line: number): string | undefined {
     if (this.#statements.has(file))
-      return this.#findLine(file, line) === undefined ? `no statement is at or after line ${line}` : undefined;
+      return this.#findLine(file, line) === undefined ? `there is no statement at or after line ${line}` : undefined;
     if (/[\\/]node_modules[\\/]/.test(file)) return 'the debugger does not stop in installed packages';
-    return 'no node runs lines of this file. In compiled code, stop in the source, which needs a source map';
+    return 'no node runs this file. For compiled code, enable source maps and set the breakpoint in the source';
   }
 
   #checkNodes(nodes: readonly string[]): string | undefined {

@@ -1,12 +1,12 @@
 /**
- * Steps through a run by line, forward and back, and reads its variables. The terminal and editors share it.
+ * Steps forward and backward through a run line by line, and reads variables. Used by the terminal and by editors.
  *
- * The position is that of the cursor: `cursor.position` is the event, and `cursor.stop` the line within it. Moving the
- * cursor to an event leaves the line. From there, a step forward goes to the first line of that event, and a step back
- * to its last line. At `cursor.focus`, the first request that needs a line goes to that of the focus.
+ * The cursor holds the position: `cursor.position` is the event and `cursor.stop` is the line within it. Moving the
+ * cursor to an event clears the line. From there, stepping forward goes to the event's first line, and stepping back
+ * goes to its last. If `cursor.focus` is set, the first request that needs a line moves to the focus line.
  *
- * A thread executes the run, and starts with the first request. Requests are answered in order. They reject with
- * `LineError` for bad input, and with `CanceledError` after `cancel`.
+ * The run executes on a worker thread, which starts on the first request. Requests are handled in order. They reject
+ * with `LineError` on bad input, and with `CanceledError` after `cancel`.
  */
 import fs from 'node:fs';
 import { basename } from 'node:path';
@@ -49,10 +49,10 @@ interface Pending {
   reject(error: Error): void;
 }
 
-/** Time for the thread to end by itself, which also ends the real servers that it has started. */
+/** How long to wait for the thread to exit cleanly, which also stops any real servers it started. */
 const CLOSE_MILLIS = 2_000;
 
-/** Returns a line for a terminal. */
+/** Formats a progress line for the terminal. */
 export function describeProgress({ phase, event, lastEvent }: LineProgress): string {
   const what = phase === 'loading' ? 'loading the scenario' : `${phase}: event ${event} of ${lastEvent}`;
   return `${what} (Ctrl-C cancels)`;
@@ -70,12 +70,12 @@ export class LineDebugger {
   readonly #signals = new Int32Array(new SharedArrayBuffer(8));
   readonly #pending = new Map<number, Pending>();
   readonly #breakpoints = new Map<string, readonly LineBreakpoint[]>();
-  /** Ends when the moves so far have ended. */
+  /** Resolves when all queued moves have finished. */
   #moves: Promise<unknown> = Promise.resolve();
   readonly #openedAtMillis = Date.now();
   #cancelCount = 0;
   #thread: Thread | undefined;
-  /** Set once the thread has ended. */
+  /** The error that all requests reject with once the thread has exited. */
   #failure: LineError | undefined;
 
   constructor(target: DebugTarget, cursor: DebugCursor) {
@@ -83,24 +83,24 @@ export class LineDebugger {
     this.#cursor = cursor;
   }
 
-  /** False if no thread can load the scenario. All requests then reject. */
+  /** Whether a worker thread can load the scenario. If not, all requests reject. */
   get isAvailable(): boolean {
     return this.#target.lineSource !== undefined;
   }
 
-  /** Whether the cursor is at a focus whose line only the thread can find. */
+  /** Whether the cursor is at the story's key event, but the thread has yet to find the source line. */
   get needsFocusLine(): boolean {
     const { focus, model } = this.#cursor;
     if (focus === undefined || focus.place !== undefined) return false;
     return this.isAvailable && !model.nodes.blackBoxes.includes(focus.node);
   }
 
-  /** The breakpoints of all files. */
+  /** All breakpoints, ordered by id. */
   get breakpoints(): LineBreakpoint[] {
     return [...this.#breakpoints.values()].flat().sort((one, other) => one.id - other.id);
   }
 
-  /** Returns the absolute paths of the files that have stops. */
+  /** Returns the absolute paths of the files that can be stepped through. */
   files(): Promise<string[]> {
     return this.#request('files');
   }
@@ -110,7 +110,7 @@ export class LineDebugger {
     return this.#request('reaches', file, line);
   }
 
-  /** Replaces the breakpoints of a file, which is an absolute path. Returns one for each request. */
+  /** Replaces the breakpoints in the file at the absolute `path`. Returns one breakpoint per request. */
   async setBreakpoints(path: string, requests: readonly BreakpointRequest[]): Promise<LineBreakpoint[]> {
     const file = realPathOf(path);
     const breakpoints = await this.#request('setBreakpoints', file, requests);
@@ -118,7 +118,7 @@ export class LineDebugger {
     return breakpoints;
   }
 
-  /** Steps ignore breakpoints, so that they stay within their request. */
+  /** Takes one step. Ignores breakpoints, so that it doesn't jump into a concurrent request. */
   step(kind: StepKind, direction: Direction): Promise<MoveResult> {
     return this.#move(async () => {
       await this.#enterFocus();
@@ -127,8 +127,8 @@ export class LineDebugger {
   }
 
   /**
-   * Goes to the next or previous breakpoint. Without one, goes to the end of `limitEvent`. By default, that is the
-   * violation if it lies ahead, or else the end or the start of the run.
+   * Moves to the next or previous breakpoint, or to the end of `limitEvent` if there is none. The limit defaults to the
+   * violation if that is still ahead, and otherwise to the end or start of the run.
    */
   resume(direction: Direction, limitEvent?: number): Promise<MoveResult> {
     return this.#move(async () => {
@@ -140,7 +140,7 @@ export class LineDebugger {
     });
   }
 
-  /** Goes to the first or last line of an event. If it runs none, goes to the event, with the reason `limit`. */
+  /** Moves to an event's first or last line. If it runs no user code, moves to the event and reports `limit`. */
   goToEvent(event: number, end: 'first' | 'last'): Promise<MoveResult> {
     return this.#move(async () => {
       const arrival = await this.#request('goToEvent', event, end);
@@ -149,12 +149,12 @@ export class LineDebugger {
     });
   }
 
-  /** Goes to the `index` of a stop, such as that of a frame. */
+  /** Moves to the stop with this index, for example a stack frame's. */
   goToStop(index: number): Promise<MoveResult> {
     return this.#move(() => this.#request('goToStop', index));
   }
 
-  /** Goes to the line of `cursor.focus`. If it names none, goes to the first line of its handler. */
+  /** Moves to the source line of `cursor.focus`, or to the first line of its handler if no line is known. */
   goToFocus(): Promise<MoveResult> {
     return this.#move(async () => {
       await this.#enterFocus();
@@ -162,39 +162,36 @@ export class LineDebugger {
     });
   }
 
-  /**
-   * Returns the current line, and the lines that have led to it, also on other nodes. Empty if the cursor is at no
-   * line.
-   */
+  /** Returns the current line and the lines that led to it, even on other nodes. Empty if no line is selected. */
   async stack(): Promise<LineFrame[]> {
     if (this.#cursor.focus !== undefined) await this.goToFocus();
     const { stop } = this.#cursor;
     return stop === undefined ? [] : this.#request('stack', stop.index);
   }
 
-  /** Returns the scopes of a frame that have variables, innermost first. Default: the top frame. */
+  /** Returns a frame's scopes, innermost first. Defaults to the top frame. */
   async scopes(frame?: FrameId): Promise<LineScope[]> {
     return this.#request('scopes', frame ?? this.#topFrame);
   }
 
-  /** Returns the variables of a scope, or the parts of a value. Runs no getters. */
+  /** Returns a scope's variables or a value's children, without invoking getters. */
   variables(reference: number): Promise<LineVariable[]> {
     return this.#request('variables', reference);
   }
 
-  /** Never changes the run. Rejects with LineError if the expression throws, or if its side effects are refused. */
+  /** Evaluates an expression. Rejects with LineError if it throws or might have side effects that can't be undone. */
   async evaluate(expression: string, frame?: FrameId): Promise<Evaluation> {
     return this.#request('evaluate', expression, frame ?? this.#topFrame);
   }
 
-  /** Rejects all requests in progress, at once. */
+  /** Immediately rejects all pending requests. */
   cancel(): void {
     this.#cancelCount += 1;
     Atomics.store(this.#signals, SIGNAL.canceled, Atomics.load(this.#signals, SIGNAL.sent));
     this.#rejectAll(new CanceledError('canceled'));
   }
 
-  /** Ends the thread. An idle thread does not keep the process running. */
+  /** Stops the thread. Even without this call, an idle thread doesn't keep the process alive. */
   async close(): Promise<void> {
     this.cancel();
     const thread = this.#thread;
@@ -213,7 +210,7 @@ export class LineDebugger {
 
   get #topFrame(): FrameId {
     const { stop, position } = this.#cursor;
-    if (stop === undefined) throw new LineError(`the run is after event ${position}, and at no line: step into it`);
+    if (stop === undefined) throw new LineError(`you are at event ${position}, not at a line: step into it first`);
     return { stop: stop.index, depth: 0 };
   }
 
@@ -222,7 +219,7 @@ export class LineDebugger {
     if (focus === undefined) return;
     const place = focus.place && { ...focus.place, file: realPathOf(focus.place.file) };
     const { stop } = await this.#request('goToFocus', { ...focus, ...(place && { place }) });
-    // The user may have gone to another event meanwhile.
+    // The user might have moved to another event in the meantime.
     if (this.#cursor.focus !== focus) return;
     if (stop === undefined) this.#cursor.moveTo(focus.eventIndex);
     else this.#cursor.moveToStop(stop);
@@ -235,7 +232,7 @@ export class LineDebugger {
     return violation > position || (violation === position && stop !== undefined) ? violation : end;
   }
 
-  /** A move starts from where the one before it has ended. */
+  /** Queues a move, so that it starts where the previous move ended. */
   #move(request: () => Promise<Arrival>): Promise<MoveResult> {
     const cancelCount = this.#cancelCount;
     const moved = this.#moves.then(async () => {
@@ -244,7 +241,7 @@ export class LineDebugger {
       if (stop === undefined) return result;
       this.#cursor.moveToStop(stop);
       const isEdited = (fs.statSync(stop.file, { throwIfNoEntry: false })?.mtimeMs ?? 0) > this.#openedAtMillis;
-      const edit = `${basename(stop.file)} has changed since the debugger started, so its lines may be off. Start it again.`;
+      const edit = `${basename(stop.file)} has changed, so line numbers may be off. Restart the debugger.`;
       return isEdited ? { ...result, note: [result.note ?? [], edit].flat().join(' ') } : result;
     });
     this.#moves = moved.catch(() => {});
@@ -277,7 +274,7 @@ export class LineDebugger {
     const fail = (why: string): void =>
       this.#rejectAll((this.#failure ??= new LineError(`cannot step by line: ${why}`)));
     worker.on('error', (error: Error) => fail(error.message));
-    const ended = new Promise((resolve) => worker.once('exit', resolve)).then(() => fail('its thread has ended'));
+    const ended = new Promise((resolve) => worker.once('exit', resolve)).then(() => fail('the worker thread exited'));
     port.on('message', (reply: LineReply) => this.#receive(reply));
     worker.unref();
     return { worker, port, ended };

@@ -16,7 +16,7 @@ import type {
   StepKind,
 } from './line-types.ts';
 
-/** The position of the cursor: a stop, or else the end of an event. */
+/** The cursor's position. If `stop` is undefined, it is at the end of the event. */
 export interface Position {
   readonly event: number;
   readonly stop: number | undefined;
@@ -26,7 +26,7 @@ export interface Arrival extends MoveResult {
   readonly stop?: LineStop;
 }
 
-/** `LineDebugger` explains them. */
+/** The requests that the thread handles. See the `LineDebugger` methods with the same names. */
 export interface LineRequests {
   files(): string[];
   reaches(file: string, line: number): boolean;
@@ -34,7 +34,7 @@ export interface LineRequests {
   step(from: Position, kind: StepKind, direction: Direction): Arrival;
   resume(from: Position, direction: Direction, limitEvent: number): Arrival;
   goToEvent(event: number, end: 'first' | 'last'): Arrival;
-  /** The file of its place is an absolute path. */
+  /** `focus.place.file` must be an absolute path. */
   goToFocus(focus: Focus): Arrival;
   goToStop(stop: number): Arrival;
   stack(stop: number): LineFrame[];
@@ -44,7 +44,7 @@ export interface LineRequests {
 }
 
 export interface LineRequest {
-  /** Counted from 1. */
+  /** A sequence number, starting at 1. */
   readonly id: number;
   readonly name: keyof LineRequests | 'close';
   readonly operands: readonly unknown[];
@@ -55,7 +55,7 @@ export type LineReply =
   | { readonly id: number; readonly result: unknown }
   | { readonly id: number; readonly problem: string };
 
-/** The places in `ThreadData.signals`. */
+/** Indexes into `ThreadData.signals`. */
 export const SIGNAL = {
   /** The id of the last request that was sent. The thread waits for it to change. */
   sent: 0,
@@ -73,13 +73,13 @@ export interface ThreadRun {
 
 export interface TracingData extends ThreadRun {
   readonly violation: ReportedViolation;
-  /** As in `shortOvertime`. */
+  /** Passed on as `shortOvertime.laterEvents`. */
   readonly laterEvents: number;
   readonly tracedEvents: ReadonlySet<number>;
 }
 
 export interface ThreadData extends ThreadRun {
-  /** Of the run as the cursor knows it. */
+  /** The run's fingerprint on the main thread, which the worker's replay must match. */
   readonly fingerprint: string;
   readonly port: MessagePort;
   readonly signals: Int32Array;

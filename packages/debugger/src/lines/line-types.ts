@@ -1,35 +1,37 @@
-/** The arguments and results of the line debugger. They are plain data, because they pass between threads. */
+/** The line debugger's argument and result types. They are plain data, because they are passed between threads. */
 import type { LineStop } from '../cursor/debug-cursor.ts';
 import type { ReadSite } from './stop-tracker.ts';
 
 export type Direction = 'forward' | 'back';
 
 /**
+ * The kinds of steps, and where each one goes:
+ *
  * | step | forward | back |
  * |---|---|---|
- * | `over` | the next line of this call, also after `await` | the previous line of this call, or else its caller |
- * | `into` | into the function that the line calls, or the handler of its message | to the end of the previous line's call |
- * | `out` | the next line of the caller | the line that has called this function, or has sent its message |
- * | `message` | the handler of the message that this line sends | the line that has sent the message being handled |
+ * | `over` | this function's next line, even across `await` | its previous line, or else the caller |
+ * | `into` | the called function, or the sent message's handler | the end of the call on the previous line |
+ * | `out` | the caller's next line | the line that called this function or sent its message |
+ * | `message` | the handler of the message that this line sends | the line that sent the message being handled |
  *
- * A step back right after a step forward of the same kind undoes it. `over` undoes a step of any kind.
+ * Stepping back right after a forward step of the same kind undoes that step. `over` undoes a step of any kind.
  */
 export type StepKind = 'over' | 'into' | 'out' | 'message';
 
-/** The end of a move. The cursor has the new position. */
+/** The result of a move. Read the new position from the cursor. */
 export interface MoveResult {
   /**
-   * - `step`: the move has reached its line.
-   * - `breakpoint`: `resume` has reached a breakpoint.
-   * - `limit`: `resume` has found no breakpoint. The cursor is at the event of its limit, and at no line.
-   * - `none`: there is no such line, and the cursor has not moved. `note` says why.
+   * - `step`: the move reached its target line.
+   * - `breakpoint`: `resume` hit a breakpoint.
+   * - `limit`: `resume` didn't hit a breakpoint. The cursor is at the limit event, with no line selected.
+   * - `none`: there is no such line, so the cursor didn't move. `note` says why.
    */
   readonly reason: 'step' | 'breakpoint' | 'limit' | 'none';
-  /** The ids of the breakpoints that stop here. */
+  /** The ids of the breakpoints that were hit. */
   readonly breakpoints: readonly number[];
-  /** The messages of the log points that `resume` has passed, in that order. */
+  /** The messages from the logpoints that `resume` passed, in the order it passed them. */
   readonly logs: readonly LogMessage[];
-  /** A sentence for the user, for example that a condition has thrown. */
+  /** A message for the user, for example that a condition threw an error. */
   readonly note?: string;
 }
 
@@ -40,11 +42,11 @@ export interface LogMessage {
 
 export interface BreakpointRequest {
   readonly line: number;
-  /** An expression without side effects. The run also stops if it throws. */
+  /** A side-effect-free expression. The run stops if it is truthy or throws. */
   readonly condition?: string | undefined;
-  /** Makes the breakpoint a log point, which does not stop. `{expression}` stands for its value. */
+  /** Turns the breakpoint into a logpoint, which logs instead of stopping. `{expression}` is replaced by its value. */
   readonly logMessage?: string | undefined;
-  /** Default: all nodes. */
+  /** The nodes to stop on. Defaults to all nodes. */
   readonly nodes?: readonly string[] | undefined;
 }
 
@@ -52,50 +54,50 @@ export interface LineBreakpoint extends BreakpointRequest {
   readonly id: number;
   /** An absolute path, if the run has loaded the file. */
   readonly file: string;
-  /** The line that was asked for, or that of the statement to which it belongs, or of the next one. */
+  /** The actual line: the start of the statement that contains the requested line, or else of the next statement. */
   readonly line: number;
-  /** How often its nodes reach the line in the whole run, whatever the condition says. */
+  /** How many times the selected nodes reach the line during the run, ignoring the condition. */
   readonly hits: number;
-  /** Why the run can never stop here, such as `this run never reaches line 12`. Undefined if it is bound. */
+  /** Why the breakpoint can never be hit, such as `no node reaches line 12 in this run`. Undefined if it can be. */
   readonly problem?: string;
 }
 
-/** Names a frame. It stays valid after moves, because the run can go there again. */
+/** Identifies a stack frame. It stays valid after a move, because the run can be replayed to the same point. */
 export interface FrameId {
   /** The index of a stop at which the frame is on the real stack. */
   readonly stop: number;
-  /** The number of frames of the user above it at that stop. */
+  /** The number of user code frames above it at that stop. */
   readonly depth: number;
 }
 
-/** A line in the chain that has led to a stop. */
+/** One of the lines that led to a stop. */
 export interface LineFrame extends LineStop {
   readonly id: FrameId;
   /**
-   * How this line has led to the frame above it. The top frame has none.
-   * - `call`: it has called the function.
-   * - `await`: it has called the function, which has since waited.
-   * - `callback`: it has set the timer, or passed the callback.
-   * - `message`: it has sent the message or the request.
+   * How this line led to the frame above it. Undefined for the top frame.
+   * - `call`: it called the function.
+   * - `await`: it called the function, which has since resumed from an `await`.
+   * - `callback`: it set the timer or passed the callback.
+   * - `message`: it sent the message or request.
    *
-   * Below the first link that is no `call`, variables have the values that they had then. Reading them replays the run.
+   * From the first link that isn't a `call`, variables show their values at the time. Reading them replays the run.
    */
   readonly link?: 'call' | 'await' | 'callback' | 'message';
 }
 
 export interface LineScope {
-  /** `Local` has `this`, the parameters, and the variables of all blocks of the function. */
+  /** `Local` contains `this`, the parameters, and the function's local and block variables. */
   readonly name: 'Local' | 'Closure' | 'Module';
-  /** For `variables`. */
+  /** Pass this to `LineDebugger.variables` to list the scope's variables. */
   readonly reference: number;
 }
 
 export interface LineValue {
-  /** One line, as `util.inspect` writes it. */
+  /** The value on one line, formatted by `util.inspect`. */
   readonly text: string;
-  /** Such as `number` or `Map`. */
+  /** The type name, such as `number` or `Map`. */
   readonly type: string;
-  /** For `variables`. Positive, or 0 if the value has no parts. Stays valid after moves. */
+  /** Pass this to `LineDebugger.variables` to list the children. 0 if there are none. Stays valid after a move. */
   readonly reference: number;
 }
 
@@ -106,47 +108,47 @@ export interface LineVariable extends LineValue {
 export interface Evaluation extends LineValue {
   /** The value in full, on several lines if it is long. */
   readonly details: string;
-  /** Says that the side effects of the expression were undone. */
+  /** Tells the user that the expression's side effects were undone. */
   readonly note?: string;
 }
 
-/** The code that has run in an event. */
+/** The code that ran during an event. */
 export interface HandlerTrace {
   readonly eventIndex: number;
-  /** In the order of their first call. A function includes those that it defines. */
+  /** The functions that ran, in order of first call. Nested functions are merged into the enclosing function. */
   readonly functions: readonly TracedFunction[];
   /** Whether the event ran so long that only its start was recorded. */
   readonly isCut: boolean;
 }
 
 export interface TracedFunction {
-  /** Relative to the working directory. */
+  /** The path, relative to the working directory. */
   readonly file: string;
   readonly name: string;
   readonly firstLine: number;
   readonly lastLine: number;
-  /** The lines that have run. */
+  /** The lines that were executed. */
   readonly lines: readonly number[];
   readonly reads: readonly TracedRead[];
 }
 
 export interface TracedRead extends ReadSite {
-  /** How often the event has evaluated the expression. */
+  /** How many times the expression was evaluated during the event. */
   readonly count: number;
-  /** The first values, and the last one. Credentials are masked. */
+  /** The first few values and the last value, with credentials masked. */
   readonly values: readonly string[];
 }
 
-/** The state of a request that takes long. */
+/** The progress of a slow request. */
 export interface LineProgress {
-  /** `loading` has no events. `indexing` is the first execution, which finds the stops. */
+  /** `indexing` is the first replay, which builds the `StopLog`. During `loading`, both event counts are 0. */
   readonly phase: 'loading' | 'indexing' | 'replaying';
   readonly event: number;
   readonly lastEvent: number;
 }
 
-/** A request cannot be answered. The message is for the user, and the debugger can go on. */
+/** Thrown when a request fails. The message is meant for the user, and the debugger remains usable. */
 export class LineError extends Error {}
 
-/** `cancel` or `close` has ended a request. The position is as before. */
+/** Thrown when `cancel` or `close` aborts a request. The position is unchanged. */
 export class CanceledError extends LineError {}

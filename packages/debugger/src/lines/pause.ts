@@ -1,16 +1,16 @@
-/** Reads the frames of a paused run, through a session of V8's inspector in the same thread. Its calls are synchronous. */
+/** Reads a paused run's stack frames through a V8 inspector session. It's on the same thread, so it's synchronous. */
 import { Session, type Debugger, type Runtime } from 'node:inspector';
 import vm from 'node:vm';
 import type { World } from '@barksim/sim-core/internal';
 import { LineError, type LineScope } from './line-types.ts';
 import type { CompiledNames } from './stop-tracker.ts';
 
-/** A variable that passes values between the inspector and this code. It is no property of the global object. */
+/** A global `const` for passing values between the inspector and this code. It isn't visible on `globalThis`. */
 const SLOT = '__barksim_slot__';
 /** The variables that barksim and its compiler add. */
 const ADDED = /^__(?:barksim_|vite_ssr_)/;
 const CALL = '__barksim_call__';
-/** An expression may loop forever. */
+/** The evaluation timeout, in case an expression loops forever. */
 const EVALUATION_MILLIS = 5_000;
 
 export type Variables = Map<string, unknown>;
@@ -30,7 +30,7 @@ export class Inspector {
     this.post('Debugger.enable');
   }
 
-  /** Calls `body` in a pause. Ignores the `debugger` statements of the user at all other times. */
+  /** Pauses V8 and calls `body` with the stack frames. The user's own `debugger` statements are ignored. */
   pause(body: (frames: readonly Debugger.CallFrame[]) => void): void {
     const errors: unknown[] = [];
     this.#onPause = (frames) => {
@@ -54,14 +54,16 @@ export class Inspector {
   }
 
   valueOf({ objectId, value, unserializableValue: text }: Runtime.RemoteObject): unknown {
-    if (objectId === undefined)
-      return text === undefined ? value : text.endsWith('n') ? BigInt(text.slice(0, -1)) : +text;
+    if (objectId === undefined) {
+      if (text === undefined) return value;
+      return text.endsWith('n') ? BigInt(text.slice(0, -1)) : Number(text);
+    }
     const functionDeclaration = `function () { 'use strict'; ${SLOT}.value = this; }`;
     this.post('Runtime.callFunctionOn', { objectId, functionDeclaration });
     return this.#slot.value;
   }
 
-  /** Returns the private fields of an object, which the language cannot list. */
+  /** Returns an object's private fields, which JavaScript itself can't enumerate. */
   privateFieldsOf(value: object): [string, unknown][] {
     this.#slot.value = value;
     const { result } = this.post<Runtime.EvaluateReturnType>('Runtime.evaluate', {
@@ -78,7 +80,7 @@ export class Inspector {
   }
 }
 
-/** Newer versions of V8 throw for a variable that is not initialized yet. */
+/** Reads a variable. Returns undefined if it isn't initialized yet, in which case newer V8 versions throw. */
 function readVariable(scope: object, name: string): unknown {
   try {
     return Reflect.get(scope, name);
@@ -87,7 +89,7 @@ function readVariable(scope: object, name: string): unknown {
   }
 }
 
-/** An expression has thrown, or V8 has refused it. */
+/** Thrown when an expression throws, or when V8 refuses to evaluate it. */
 export class EvaluationError extends LineError {
   readonly hasSideEffects: boolean;
 
@@ -102,10 +104,10 @@ export class Pause {
   readonly inspector: Inspector;
   readonly world: World;
   readonly stop: number;
-  /** Set once an expression with side effects has run. The execution is then no longer that of the run. */
+  /** Whether an expression with possible side effects was evaluated, so this replay might no longer match the run. */
   isSpoiled = false;
   readonly #unread: Debugger.CallFrame[];
-  /** The user's frames that have been found, innermost first. */
+  /** The user code frames found so far, innermost first. */
   readonly #frames: Debugger.CallFrame[] = [];
 
   constructor(inspector: Inspector, world: World, stop: number, frames: readonly Debugger.CallFrame[]) {
@@ -115,26 +117,27 @@ export class Pause {
     this.#unread = [...frames];
   }
 
-  /** Returns the variables of a frame by scope. Inner variables hide outer ones of the same scope. */
+  /** Returns a frame's variables, grouped by scope. Within a group, inner variables shadow outer ones. */
   scopes(depth: number): Map<LineScope['name'], Variables> {
     const frame = this.#frameAt(depth);
     const scopes = new Map<LineScope['name'], Variables>([['Local', new Map()]]);
     const chain = frame.scopeChain.filter(({ type }) => type !== 'global' && type !== 'script');
     const objects = chain.map((scope) => this.#read(scope));
     const own = chain.findIndex(({ type }) => type === 'local');
-    // The module of a process is a function.
+    // In a process, each module is wrapped in a function.
     const top = objects.findIndex((each, at) => chain[at]!.type === 'module' || '__vite_ssr_import__' in each);
     for (const [at, object] of objects.entries()) {
       if (top >= 0 && at > top) break;
       const isTop = top >= 0 && at >= top - Number(chain[top - 1]?.type === 'block' && top - 1 > own);
-      const name = at <= own ? 'Local' : isTop ? 'Module' : 'Closure';
+      const outerName = isTop ? 'Module' : 'Closure';
+      const name = at <= own ? 'Local' : outerName;
       const variables = scopes.get(name) ?? new Map<string, unknown>();
       for (const key of Object.getOwnPropertyNames(object))
         if (!ADDED.test(key) && key !== 'arguments' && !variables.has(key))
           variables.set(key, readVariable(object, key));
       if (variables.size > 0) scopes.set(name, variables);
     }
-    // A function expression has its own name as a variable. The bundle turns declarations into such expressions.
+    // Hide the function's own name. It shows up as a local because the bundler turns declarations into expressions.
     const locals = scopes.get('Local')!;
     if (typeof locals.get(frame.functionName) === 'function') locals.delete(frame.functionName);
     const self = this.inspector.valueOf(frame.this);
@@ -142,10 +145,10 @@ export class Pause {
     return scopes;
   }
 
-  /** Throws EvaluationError. */
+  /** Evaluates an expression in a frame. Throws EvaluationError if it fails, or has side effects despite `isPure`. */
   evaluate(depth: number, expression: string, compiled: CompiledNames, isPure: boolean): unknown {
     const { callFrameId } = this.#frameAt(depth);
-    // In a bundle, a variable of the module with such a name belongs to another file.
+    // Ignore module scope: in a bundle, a module-level variable with the same name belongs to a different file.
     const isVariable = (name: string): boolean =>
       [...this.scopes(depth)].some(([scope, variables]) => scope !== 'Module' && variables.has(name));
     const words = [...new Set(expression.match(/[\w$]+/g))];

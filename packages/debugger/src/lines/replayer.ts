@@ -1,6 +1,6 @@
 /**
- * Executes a run up to a stop, and pauses it there in V8's inspector. A later stop continues the same execution. An
- * earlier one starts another execution, from a checkpoint if the run has them.
+ * Replays a run up to a stop and pauses it there in the V8 inspector. Moving to a later stop continues the same replay.
+ * Moving to an earlier stop starts a new replay, from a checkpoint if there is one.
  */
 import type { Timeline } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
@@ -11,9 +11,9 @@ import type { StopLog } from './stop-log.ts';
 import type { StopTracker } from './stop-tracker.ts';
 
 export interface ReplayClient {
-  /** Called in a pause. Returns the stop to go to next, or undefined to end the execution. */
+  /** Called while paused. Returns the next stop to pause at, or undefined to end the replay. */
   onPause(pause: Pause): number | undefined;
-  /** May throw, to cancel. */
+  /** Reports progress. Throw from it to cancel the replay. */
   onEvent(event: number, lastEvent: number): void;
 }
 
@@ -29,16 +29,22 @@ export class Replayer {
     this.#tracker = tracker;
   }
 
-  /** Returns when the client wants a stop that this execution cannot reach. */
+  /** Replays to the stop `first`, then follows the client until it asks for a stop that needs a new replay. */
   execute(first: number, client: ReplayClient): void {
-    const [timeline, stopLog, tracker] = [this.#timeline, this.#stopLog, this.#tracker];
+    const timeline = this.#timeline;
+    const stopLog = this.#stopLog;
+    const tracker = this.#tracker;
     const eventOf = (stop: number): number => stopLog.eventOf(stop);
     let wanted: number | undefined = first;
     let world: World | undefined;
-    let [event, stop] = [-1, 0];
+    let event = -1;
+    let stop = 0;
     let failure: unknown;
     const onStop = ({ eventCount }: World, line: number): void => {
-      if (eventCount !== event) [event, stop] = [eventCount, stopLog.startOf(eventCount)];
+      if (eventCount !== event) {
+        event = eventCount;
+        stop = stopLog.startOf(eventCount);
+      }
       if (stop++ !== wanted || line !== stopLog.lines.at(wanted)) return;
       const here = wanted;
       tracker.isFrozen = true;
@@ -51,8 +57,9 @@ export class Replayer {
           if (pause.isSpoiled || wanted < here || isFar) wanted = undefined;
         });
       } catch (error) {
-        // The program must not get it.
-        [failure, wanted] = [error, undefined];
+        // Rethrow it later, so that the program being debugged can't catch it.
+        failure = error;
+        wanted = undefined;
       }
       tracker.isFrozen = false;
     };
@@ -62,16 +69,19 @@ export class Replayer {
     };
     try {
       if (eventOf(first) > 0) listenTo(timeline.worldAt(timeline.hasCheckpoints ? eventOf(first) - 1 : 0));
-      world ??= timeline.worldAt(0, (created) => (listenTo(created), () => {}));
+      world ??= timeline.worldAt(0, (created) => {
+        listenTo(created);
+        return () => {};
+      });
       while (wanted !== undefined && world.eventCount < eventOf(wanted)) {
         client.onEvent(world.eventCount, eventOf(wanted));
         timeline.advance(world, Math.min(world.eventCount + EVENTS_AT_ONCE, eventOf(wanted)));
       }
       if (failure !== undefined) throw failure;
       if (wanted === undefined) return;
-      throw new LineError(`event ${eventOf(wanted)} runs other lines when it is repeated: check it with --verify`);
+      throw new LineError(`event ${eventOf(wanted)} ran different lines on replay: check the run with --verify`);
     } catch (error) {
-      // After side effects, the rest of the event may differ.
+      // Ignore errors in an abandoned replay, because an expression's side effects can make it diverge.
       if (wanted === undefined && failure === undefined) return;
       throw error;
     } finally {

@@ -1,4 +1,4 @@
-/** The loop of the line debugger's thread. It blocks while it waits for a request, also in the middle of an event. */
+/** The main loop of the line debugger's thread. It blocks while waiting for a request, even in mid-event. */
 import { parentPort, receiveMessageOnPort, workerData } from 'node:worker_threads';
 import { callFromEventLoop, Timeline, type Scenario } from '@barksim/sim-core';
 import { recordHandlers } from './handler-recorder.ts';
@@ -17,7 +17,7 @@ import { logStops } from './stop-logger.ts';
 import { Replayer, type ReplayClient } from './replayer.ts';
 import type { StopTracker } from './stop-tracker.ts';
 
-// Taken before a run replaces them.
+// Keep the originals, because a run patches these functions.
 const { wait, load } = Atomics;
 const { now } = Date;
 const receive = receiveMessageOnPort;
@@ -25,12 +25,12 @@ const exit = process.exit.bind(process);
 
 const PROGRESS_MILLIS = 200;
 
-/** Whether `traceHandlers` has started this thread, whose code must then track its reads. */
+/** Whether this thread was started by `traceHandlers`, in which case user code must be instrumented to track reads. */
 export function isTracingThread(): boolean {
   return 'tracedEvents' in workerData;
 }
 
-/** Answers the `LineDebugger` or the `traceHandlers` that has started this thread, and then ends the thread. */
+/** Serves the `LineDebugger` or `traceHandlers` call that started this thread, then exits the thread. */
 export async function serveLines(
   tracker: StopTracker,
   findScenario: (catalogUrl: string, name: string) => Promise<Scenario | undefined>,
@@ -39,7 +39,7 @@ export async function serveLines(
   const server = isTracingThread() ? undefined : new LineServer(data as ThreadData);
   server?.report({ phase: 'loading', event: 0, lastEvent: 0 });
   const scenario = await findScenario(data.catalogUrl, data.scenario);
-  if (scenario === undefined) throw new Error(`the scenario ${data.scenario} does not exist any more`);
+  if (scenario === undefined) throw new Error(`the scenario ${data.scenario} no longer exists`);
   await callFromEventLoop(() => {
     if (server !== undefined) server.serve(scenario, tracker);
     else parentPort!.postMessage(recordHandlers(scenario, tracker, data as TracingData), []);
@@ -52,7 +52,7 @@ class LineServer implements ReplayClient {
   #answers!: LineAnswers;
   #request: LineRequest | undefined;
   #answer: Answer<unknown> | undefined;
-  /** The stop that the answer waits for. */
+  /** The stop that the current request is waiting for. */
   #wanted: number | undefined;
   #lastId = 0;
   #reportedAtMillis = 0;
@@ -65,9 +65,9 @@ class LineServer implements ReplayClient {
     const { seed, options, fingerprint } = this.#data;
     const timeline = new Timeline(scenario, seed, options);
     if (timeline.fingerprint !== fingerprint)
-      throw new Error('the run differs when it is repeated. If a file has changed, start the debugger again');
+      throw new Error('the replay differs from the original run. If you changed a file, restart the debugger');
     const lastEvent = timeline.totalEvents;
-    // A canceled request does not end the first execution, because the next one needs it too.
+    // Canceling a request doesn't interrupt indexing, because the next request needs the index too.
     const stopLog = logStops(timeline, tracker, (event) => this.report({ phase: 'indexing', event, lastEvent }));
     const world = timeline.worldAt(0);
     const nodes = world.nodes.map(({ name }) => name);
@@ -99,7 +99,7 @@ class LineServer implements ReplayClient {
     this.#post({ progress });
   }
 
-  /** Answers requests until one needs another stop. Returns that stop, or undefined after `close`. */
+  /** Handles requests until one needs a different stop. Returns that stop, or undefined after `close`. */
   #work(pause?: Pause): number | undefined {
     for (;;) {
       const request = (this.#request ??= this.#receive());

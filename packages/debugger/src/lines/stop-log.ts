@@ -1,18 +1,19 @@
 /**
- * All stops of a run, in the order of their execution, and how they lead to each other. Every step is a search in it.
+ * Records every stop (executed statement) in a run, in order, along with the links between stops. Stepping is
+ * implemented as a search in this log.
  *
- * A *stretch* is the part of a call between its start, its `await`s and its end. -1 stands for no stop.
+ * A *stretch* is a part of a function call that runs without an `await`. An index of -1 means "no stop".
  */
 import type { Micros } from '@barksim/sim-core';
 import type { LineStop } from '../cursor/debug-cursor.ts';
 import type { Direction, LineFrame, StepKind } from './line-types.ts';
 
-/** A list of integers that takes four bytes for each. A run has millions of stops. */
+/** A growable list of 32-bit integers. It has to be compact, because a run can have millions of stops. */
 export class Column {
   length = 0;
   #values = new Int32Array(1_024);
 
-  /** Returns the index of the value. */
+  /** Appends a value and returns its index. */
   push(value: number): number {
     if (this.length === this.#values.length) {
       const values = new Int32Array(2 * this.length);
@@ -38,38 +39,38 @@ export interface LoggedFunction {
   readonly node: string | undefined;
 }
 
-/** Chains of timers and messages reach back to the start of the run. */
+/** Maximum number of async links in a stack. Timer and message chains can reach back to the start of the run. */
 const MAX_INDIRECT_LINKS = 12;
 const MAX_FRAMES = 200;
 
 export class StopLog {
-  // By stop.
+  // Indexed by stop.
   readonly lines = new Column();
   readonly stretches = new Column();
-  /** The previous and the next stop of the same call. */
+  /** The previous and next stops in the same function call. */
   readonly previous = new Column();
   readonly next = new Column();
 
-  // By stretch.
-  /** An index of `functions`. */
+  // Indexed by stretch.
+  /** Indexes into `functions`. */
   readonly functionIds = new Column();
   readonly firstStretches = new Column();
-  /** The stop of the call below it on the stack. */
+  /** The caller's current stop, or -1 if there is no caller on the stack. */
   readonly callers = new Column();
 
   readonly functions: LoggedFunction[] = [];
-  /** The stretches whose caller has waited since its last stop, as in `format(await query())`. */
+  /** The stretches whose caller awaited earlier in the same statement, as in `format(await query())`. */
   readonly afterAwaits = new Set<number>();
-  /** For stretches without a caller: the stop that has set the timer or passed the callback. */
+  /** For stretches without a caller: the stop that set the timer or passed the callback. */
   readonly schedulers = new Map<number, number>();
-  /** For stretches without a caller: the stop that has sent the message of their event. */
+  /** For stretches without a caller: the stop that sent the message being handled. */
   readonly senders = new Map<number, number>();
-  /** The stops that send messages, and the first stop that handles one of them, if any does. */
+  /** Maps each stop that sends messages to the first stop that handles one of them, or to -1. */
   readonly receivers = new Map<number, number>();
-  /** The stops whose message is a request, as its protocol has told. */
+  /** The stops that send a protocol-level request, such as an HTTP request. */
   readonly requests = new Set<number>();
 
-  // By event.
+  // Indexed by event.
   readonly firstStops = new Column();
   readonly times: Micros[] = [];
 
@@ -77,13 +78,14 @@ export class StopLog {
     return this.lines.length;
   }
 
-  /** Returns the first stop of an event, or else of a later one, or else `length`. */
+  /** Returns the first stop in or after an event, or `length` if there is none. */
   startOf(event: number): number {
     return event < this.firstStops.length ? this.firstStops.at(event) : this.length;
   }
 
   eventOf(stop: number): number {
-    let [low, high] = [0, this.firstStops.length - 1];
+    let low = 0;
+    let high = this.firstStops.length - 1;
     while (low < high) {
       const middle = (low + high + 1) >> 1;
       if (this.firstStops.at(middle) <= stop) low = middle;
@@ -101,7 +103,9 @@ export class StopLog {
     return { index, event, atMicros: this.times[event]!, line: this.lines.at(index), ...this.functionOf(index) };
   }
 
-  /** Returns the last stop at a line in an event or before it, or -1. A pool may send a call after its line has run. */
+  /**
+   * Returns the last stop on a line in or before `event`, or -1. A connection pool can defer a call to a later event.
+   */
   findLine(event: number, place: Pick<LineStop, 'node' | 'file' | 'line'>): number {
     let stop = this.startOf(event + 1) - 1;
     while (stop >= 0 && !(this.lines.at(stop) === place.line && isSameLine(this.describe(stop), place))) stop -= 1;
@@ -126,14 +130,14 @@ export class StopLog {
     const previous = this.previous.at(stop);
     if (kind === 'out' || previous < 0) return this.#originOf(stop)?.stop ?? (kind === 'out' ? -1 : stop - 1);
     if (kind === 'over') return previous;
-    // The last line of a call that the previous line has made, or else of the handler whose reply it has waited for.
+    // Step back into the function that the previous line called, or into the handler whose reply it awaited.
     if (stop - 1 > previous && this.#isAwaitedBy(stop - 1, previous)) return stop - 1;
     const stretch = this.stretches.at(stop);
     const sender = stretch === this.stretches.at(previous) ? undefined : this.senders.get(stretch);
     return sender !== undefined && sender > previous ? sender : previous;
   }
 
-  /** Returns the stop and the lines that have led to it. */
+  /** Returns the stop and the lines that led to it. */
   stack(top: number): LineFrame[] {
     const frames: LineFrame[] = [{ ...this.describe(top), id: { stop: top, depth: 0 } }];
     for (let indirect = 0; indirect < MAX_INDIRECT_LINKS && frames.length < MAX_FRAMES;) {
@@ -141,14 +145,14 @@ export class StopLog {
       const origin = this.#originOf(index);
       if (origin === undefined) break;
       const { stop } = origin;
-      // A function that has waited has lost its callers.
+      // After an `await`, a function's callers are no longer on the real stack.
       const hasWaited = id.depth > 0 && this.afterAwaits.has(this.stretches.at(frames.at(-2)!.index));
       const link = origin.link === 'call' && hasWaited ? 'await' : origin.link;
       if (link !== 'call') indirect += 1;
       const frame = this.describe(stop);
       const moment = link === 'call' && { event, atMicros, id: { ...id, depth: id.depth + 1 } };
       frames.push({ ...frame, link, id: { stop, depth: 0 }, ...moment });
-      // A timer that sets itself again.
+      // Don't keep following a timer that reschedules itself.
       if (link === 'callback' && frames.slice(0, -1).some((each) => isSameLine(each, frame))) break;
     }
     return frames;
@@ -158,7 +162,7 @@ export class StopLog {
     return this.callers.at(this.stretches.at(stop));
   }
 
-  /** Returns the line that has led to the call of a stop. */
+  /** Returns the stop that caused this stop's function to be called. */
   #originOf(stop: number): { readonly stop: number; readonly link: NonNullable<LineFrame['link']> } | undefined {
     if (this.#callerOf(stop) >= 0) return { stop: this.#callerOf(stop), link: 'call' };
     const first = this.firstStretches.at(this.stretches.at(stop));
@@ -175,7 +179,7 @@ export class StopLog {
     return below === caller;
   }
 
-  /** Like `#isWithin`, but also after the call has waited. */
+  /** Whether `caller` led to `stop` through calls, `await`s or callbacks, without a message in between. */
   #isAwaitedBy(stop: number, caller: number): boolean {
     let origin = this.#originOf(stop);
     while (origin !== undefined && origin.link !== 'message' && origin.stop > caller)
@@ -189,12 +193,12 @@ export class StopLog {
     return last;
   }
 
-  /** Whether a step over or out of a line finds no later line of its call or its callers. */
+  /** Whether stepping over or out finds no more lines in this function or its callers. */
   leavesCallers(stop: number, kind: 'over' | 'out'): boolean {
     return this.#nextOfCallers(kind === 'over' ? stop : this.#lastOfCall(stop)) < 0;
   }
 
-  /** After the end of a handler, returns the next line that any node runs. */
+  /** Returns where stepping over `stop` lands. At the end of a handler, that is the next line that any node runs. */
   #after(stop: number): number {
     const own = this.#nextOfCallers(stop);
     if (own >= 0) return own;
@@ -203,16 +207,16 @@ export class StopLog {
     return next < this.length ? next : -1;
   }
 
-  /** Returns the next line of the call, or else of its nearest caller that goes on, or of the line that gets its reply. */
+  /** Returns the next stop in this function, or else in the nearest caller or sender that continues later, or -1. */
   #nextOfCallers(stop: number): number {
     for (let at: number | undefined = stop; at !== undefined;) {
       let next = this.next.at(at);
-      // A caller that does not wait has gone on meanwhile.
+      // A caller that didn't await has moved on in the meantime.
       while (next >= 0 && next < stop) next = this.next.at(next);
       if (next >= 0) return next;
       const origin = this.#originOf(at);
       const isWaiting = origin !== undefined && this.next.at(origin.stop) > stop;
-      // A library has called a callback later, while the line that has passed it waits.
+      // Follow a callback or message only if the line that it came from is still waiting.
       at = origin?.link === 'call' || origin?.link === 'await' || isWaiting ? origin.stop : undefined;
     }
     return -1;
@@ -221,13 +225,13 @@ export class StopLog {
   #into(stop: number): number {
     if (stop + 1 < this.length && this.#callerOf(stop + 1) === stop) return stop + 1;
     const after = this.#after(stop);
-    // At the end of a call, the line of the caller may make another call, or send a message.
+    // When a function returns, the calling line might go on to make another call or send a message.
     for (let at = stop; at >= 0; at = this.next.at(at) < 0 ? this.#callerOf(at) : -1) {
       if (stop + 1 < this.length && this.#callerOf(stop + 1) === at) return stop + 1;
       const receiver = this.receivers.get(at) ?? -1;
       if (receiver > stop) return receiver;
     }
-    // A callback that a library calls while this line waits, such as the body of a transaction.
+    // Look for a callback that a library calls while this line is waiting, such as a transaction body.
     for (const [stretch, scheduler] of this.schedulers) {
       if (scheduler !== stop || this.firstStretches.at(stretch) !== stretch) continue;
       for (let at = stop + 1; at < after; at += 1) if (this.stretches.at(at) === stretch) return at;
@@ -235,7 +239,7 @@ export class StopLog {
     return after;
   }
 
-  /** Also finds the messages that the functions send which the line calls. */
+  /** Returns the stop that handles a message sent by this line or by any function it calls, or -1. */
   #receiverOf(stop: number): number {
     for (let at = stop; at === stop || (at < this.length && this.#isWithin(at, stop)); at += 1) {
       const receiver = this.receivers.get(at) ?? -1;
@@ -244,7 +248,7 @@ export class StopLog {
     return -1;
   }
 
-  /** Prefers the request that is being handled to a reply that has woken its handler. */
+  /** Returns the stop that sent the current message. The request being handled wins over a reply that resumed it. */
   #senderOf(stop: number): number {
     const { event } = this.describe(stop);
     const frames = this.stack(stop);

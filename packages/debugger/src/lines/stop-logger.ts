@@ -1,4 +1,4 @@
-/** Executes a run once, and records its stops and the lines that send its messages and set its timers. */
+/** Replays a run to build its `StopLog`, including which line sent each message and set each timer. */
 import { createHook, executionAsyncResource } from 'node:async_hooks';
 import type { Timeline, TimerId, TraceLine, Typed } from '@barksim/sim-core';
 import type { World } from '@barksim/sim-core/internal';
@@ -6,21 +6,21 @@ import { LineError } from './line-types.ts';
 import { StopLog } from './stop-log.ts';
 import type { StopTracker, TrackedCall } from './stop-tracker.ts';
 
-/** Each takes about 20 bytes. */
+/** Limits memory use. Each stop takes about 20 bytes. */
 const MAX_STOPS = 50_000_000;
-/** Number of events between reports of progress. */
+/** Number of events between progress reports. */
 export const EVENTS_AT_ONCE = 256;
-/** The async resources of callbacks that run once a line has asked for them. Those of sockets outlast many messages. */
+/** Async resource types that can be attributed to one line. Sockets can't be, because they carry many messages. */
 const CALLBACKS = /^(?:PROMISE|Timeout|Immediate|TickObject|Microtask|FSREQCALLBACK|WORK)$/;
 
-/** The line from which running code follows. */
+/** The line that caused the current code to run. */
 interface Origin {
   readonly stop: number;
-  /** `relay`: a node has got a message of that line, and has sent this one without running a line, as TCP does. */
+  /** `relay` means that a node received the line's message and sent another without running user code, as TCP does. */
   readonly link: 'callback' | 'message' | 'relay' | 'request';
 }
 
-/** `onEvent` may throw, to cancel. */
+/** Builds the stop log. `onEvent` is called to report progress, and can throw to cancel. */
 export function logStops(timeline: Timeline, tracker: StopTracker, onEvent: (event: number) => void): StopLog {
   return new StopLogger(tracker).run(timeline, onEvent);
 }
@@ -29,13 +29,13 @@ class StopLogger {
   readonly #stopLog = new StopLog();
   readonly #tracker: StopTracker;
   readonly #functionIds = new Map<string, number>();
-  /** By message or timer, and then by the node that gets it. */
+  /** The origin of each message or timer, keyed by payload and then by receiving node. */
   readonly #payloads = new WeakMap<object, Map<number, Origin | undefined>>();
   readonly #resources = new WeakMap<object, Origin | undefined>();
-  /** The stops that have started calls, such as HTTP requests, by the id of the call. */
+  /** The stop that started each call, such as an HTTP request, keyed by call id. */
   readonly #calls = new Map<string, number>();
   #world!: World;
-  /** Of the current event. */
+  /** The current event's origin. */
   #origin: Origin | undefined;
   #node: string | undefined;
 
@@ -72,7 +72,7 @@ class StopLogger {
 
   #listenTo(world: World): (line: TraceLine) => void {
     this.#world = world;
-    // The code that builds the world has no stops.
+    // Start listening only now, so that the scenario's setup code isn't logged.
     this.#tracker.listener = { world, onStop: (call, line) => this.#addStop(call, line) };
     for (const node of world.nodes) this.#listenToHost(node);
     return (line) => this.#trace(line);
@@ -89,10 +89,11 @@ class StopLogger {
         send(to, message);
       };
     }
-    // The timers of a process are async resources.
+    // A process's timers are already tracked as async resources.
     if (!nodeKind.canCheckpoint) return;
     const timers = new Map<TimerId, Typed>();
-    const [after, whenDurable] = [host.after.bind(host), host.whenDurable.bind(host)];
+    const after = host.after.bind(host);
+    const whenDurable = host.whenDurable.bind(host);
     const resetTimer = host.resetTimer.bind(host);
     host.after = (delay, timer) => {
       const timerId = after(delay, timer);
@@ -116,7 +117,7 @@ class StopLogger {
     this.#payloads.set(payload, (this.#payloads.get(payload) ?? new Map()).set(node, origin));
   }
 
-  /** Returns the running line, or else the line from which the running code follows. */
+  /** Returns the line that is executing, or else the line that caused the current code to run. */
   #findOrigin(): Origin | undefined {
     const stop = this.#runningStop(this.#tracker.current);
     if (stop >= 0) return { stop, link: 'callback' };
@@ -135,7 +136,7 @@ class StopLogger {
     const { id } = data as { readonly id: string };
     const running = this.#runningStop(this.#tracker.current);
     if (type === 'start' && running >= 0) this.#calls.set(id, running);
-    // A pool may write a request in the context of another one.
+    // Match by call id, because a connection pool can write one request in another request's async context.
     if (type === 'arrival' && this.#calls.has(id)) this.#origin = { stop: this.#calls.get(id)!, link: 'request' };
   }
 
@@ -181,16 +182,16 @@ class StopLogger {
     if (caller >= 0) return;
     const inherited = this.#resources.get(executionAsyncResource()) ?? this.#origin;
     if (inherited?.link === 'callback') schedulers.set(call.stretch, inherited.stop);
-    // The reply that ends an `await` comes with the event.
+    // Code that resumes from an `await` is handling the current event's message, which is the reply.
     const isResumed = call.stretch !== call.firstStretch;
-    // Only a request outlasts its event. Later code, such as the next step of a test, does not handle a reply.
+    // Only a request carries over to later events. A reply isn't the origin of later code, such as the next test step.
     const arrived = !isResumed && inherited?.link === 'request' ? inherited : this.#origin;
     if (arrived !== undefined && arrived.link !== 'callback') this.#addArrival(call.stretch, arrived, node);
   }
 
   #addArrival(stretch: number, { stop, link }: Origin, node: string | undefined): void {
     const { senders, receivers, requests, schedulers, length } = this.#stopLog;
-    // A server without lines has answered a line of this node.
+    // A server with no user code replied to this node, so treat the reply as a callback.
     if (link === 'relay' && this.#stopLog.functionOf(stop).node === node) {
       if (!schedulers.has(stretch)) schedulers.set(stretch, stop);
       return;

@@ -1,17 +1,17 @@
-/** Gets the calls that barksim has added to the user's code, and knows which of the user's functions is running. */
+/** Implements the hooks that barksim inserts into user code, and tracks which user function is running. */
 
-/** A call of a function of the user. The fields after `isWaiting` belong to the listener. */
+/** One call to a user function. The listener maintains the fields after `isWaiting`. */
 export interface TrackedCall {
   readonly file: string;
   readonly functionName: string;
-  /** The lines of the function. */
+  /** The function's line range. */
   readonly firstLine: number;
   readonly lastLine: number;
-  /** The next call on the stack. */
+  /** The caller on the stack. */
   below: TrackedCall | undefined;
-  /** Whether it is not on the stack. */
+  /** Whether the call is off the stack, because it is suspended or has returned. */
   isWaiting: boolean;
-  /** The stretch since it has started or last waited, or -1 before the first stop of that stretch. */
+  /** The current stretch (see `StopLog`), or -1 if no statement has run since the call started or resumed. */
   stretch: number;
   firstStretch: number;
   lastStop: number;
@@ -22,24 +22,22 @@ export interface StoppingModule {
   readonly compiledNames: Readonly<Record<string, CompiledNames>>;
 }
 
-/** The expressions that a compiler or a bundler has written for the names of a module. */
+/** Maps names in a module's source to the expressions that the compiler or bundler replaced them with. */
 export type CompiledNames = Readonly<Record<string, string>>;
 
 /** An expression whose value a line uses. */
 export interface ReadSite {
-  /** Unique in its module. */
+  /** Unique within the module. */
   readonly id: number;
   readonly line: number;
-  /** The code of a read, or the keyword of a condition or a result. */
+  /** The expression's source text, or the keyword that introduces a condition or result. */
   readonly label: string;
   readonly isCondition: boolean;
 }
 
-/** Gets the stops of one execution. */
+/** Receives the stops during one replay. */
 export interface StopListener {
-  /**
-   * Outside of handlers, the code belongs to the scenario: to a check, a view, a role or a narrator. It has no stops.
-   */
+  /** Used to ignore code that runs outside handlers, such as the scenario's checks, views, roles and narrators. */
   readonly world: { readonly isInHandler: boolean };
   onStop(call: TrackedCall, line: number): void;
   onRead?(call: TrackedCall, site: ReadSite, value: unknown): void;
@@ -47,17 +45,17 @@ export interface StopListener {
 
 export class StopTracker {
   listener: StopListener | undefined;
-  /** While it is set, the tracker changes nothing. V8 would take that for a side effect of an expression. */
+  /** Disables tracking while paused. Otherwise V8 would treat the tracker's updates as an expression's side effects. */
   isFrozen = false;
   /** The innermost call on the stack. */
   current: TrackedCall | undefined;
-  /** The first and last lines of the statements, by file. */
+  /** For each file, maps every statement's first line to its last. */
   readonly statements = new Map<string, Map<number, number>>();
-  /** By file. */
+  /** Each file's compiled names, keyed by path. */
   readonly compiledNames = new Map<string, CompiledNames>();
   readonly #isHidden: () => boolean;
 
-  /** `isHidden` tells whether barksim itself is calling the user's code, such as a function of `expose`. */
+  /** `isHidden` returns whether barksim itself is calling user code, such as an `expose` callback. */
   constructor(isHidden: () => boolean) {
     this.#isHidden = isHidden;
   }

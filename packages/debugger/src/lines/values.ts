@@ -1,4 +1,4 @@
-/** Describes the values of a paused run. Calls no traps of proxies and no custom inspectors, and lists getters unread. */
+/** Formats values in a paused run without invoking proxy traps, custom inspectors or getters. */
 import { inspect, types, type InspectOptions } from 'node:util';
 import type { Inspector } from './pause.ts';
 
@@ -6,12 +6,12 @@ const OPTIONS = { customInspect: false, showProxy: true, maxStringLength: 2_000 
 const MAX_TEXT_LENGTH = 200;
 const MAX_PARTS = 1_000;
 
-/** Stands for the value of an accessor. */
+/** Placeholder for the value of an accessor property. */
 const GETTER = Symbol('getter');
 
 export type MaskText = (text: string) => string;
 
-/** Masks the text before it is cut. */
+/** Formats a value on one line. Credentials are masked before the line is truncated. */
 export function textOf(value: unknown, mask: MaskText = (text) => text): string {
   if (value === GETTER) return '[Getter]';
   const text = isBuffer(value)
@@ -42,8 +42,8 @@ class Size implements Brief {
 }
 
 /**
- * Writes plain data in about `room` characters. Larger parts are replaced by their size, and never cut, because a mask
- * would not recognize half a credential. Returns undefined for functions, instances of classes and large objects.
+ * Formats plain data in about `room` characters. Parts that don't fit are replaced by their size rather than truncated,
+ * because half a credential wouldn't be masked. Returns undefined for functions, class instances and large objects.
  */
 export function briefOf(value: unknown, room: number): Brief | undefined {
   if (typeof value === 'string')
@@ -83,7 +83,7 @@ function isBuffer(value: unknown): value is Buffer {
   return types.isUint8Array(value) && Buffer.isBuffer(value);
 }
 
-/** `inspect` reads a few properties, such as the message of an error. Their getters may throw. */
+/** Calls `inspect` safely. It reads a few properties, such as an error's `message`, whose getters can throw. */
 function show(value: unknown, options: InspectOptions): string {
   try {
     return inspect(value, { ...OPTIONS, ...options });
@@ -102,15 +102,13 @@ export function hasParts(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !types.isProxy(value);
 }
 
-/** Returns the entries, properties and private fields of an object. Methods that are private are left out. */
+/** Returns an object's entries, properties and private fields, but not its private methods. */
 export function partsOf(value: unknown, inspector: Inspector): [name: string, value: unknown][] {
   if (!hasParts(value)) return [];
-  const entries: [string, unknown][] = types.isMap(value)
-    ? [...Map.prototype.entries.call(value)].map(([key, item]) => [textOf(key), item])
-    : types.isSet(value)
-      ? [...Set.prototype.values.call(value)].map((item, at) => [String(at), item])
-      : [];
-  // A buffer may have millions of keys.
+  let entries: [string, unknown][] = [];
+  if (types.isMap(value)) entries = [...Map.prototype.entries.call(value)].map(([key, item]) => [textOf(key), item]);
+  if (types.isSet(value)) entries = [...Set.prototype.values.call(value)].map((item, at) => [String(at), item]);
+  // A buffer can have millions of keys.
   const length = types.isTypedArray(value) ? value.length : undefined;
   const keys = length === undefined ? Reflect.ownKeys(value) : [...Array(Math.min(length, MAX_PARTS)).keys()];
   const properties = keys.slice(0, MAX_PARTS).map((key): [string, unknown] => {

@@ -1,22 +1,22 @@
-/** Masks a program's variables. A variable with a harmless name may hold a credential that another place reveals. */
+/** Masks credentials in variables, including values that are only recognizable as credentials somewhere else. */
 import { shownState, type World } from '@barksim/sim-core/internal';
 import type { Pause } from './pause.ts';
 import { textOf, type MaskText } from './values.ts';
 
-/** Learns the credentials in the state of the current event's node. */
+/** Registers any credentials in the current node's state. */
 export function learnSecretsOfNode({ nodes, queue, secrets }: World): void {
   const node = nodes[queue.node];
   if (node?.state !== undefined) secrets.mask(shownState(node));
 }
 
-/** Learns the credentials in a frame's variables, and in the state of its node. */
+/** Registers any credentials in a frame's variables and in its node's state. */
 export function learnSecretsOfFrame(pause: Pause, depth: number): void {
   learnSecretsOfNode(pause.world);
   for (const variables of pause.scopes(depth).values())
     for (const [name, value] of variables) textOf(value, maskFor(pause.world.secrets, name));
 }
 
-/** Returns the mask for the value of a variable or an expression. It takes text, so it runs no getters. */
+/** Returns a function that masks a variable's or expression's value. It works on strings, so no getters run. */
 export function maskFor(secrets: World['secrets'], code: string): MaskText {
   const prefix = `${lastNameIn(code)} = `;
   return (text) => {

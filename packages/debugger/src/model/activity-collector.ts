@@ -1,4 +1,4 @@
-/** Builds the activity of a run from its trace. */
+/** Builds a `RunActivity` from a run's trace. */
 import type {
   ActivityListener,
   CallPlaces,
@@ -21,11 +21,11 @@ import type {
 } from './run-activity.ts';
 import { factOf } from './trace-facts.ts';
 
-/** An activity line adds only this fraction to `position`, so other lines have the same position in every trace. */
+/** Activity lines advance `position` by only this much, so that tracing them doesn't shift the other lines. */
 const ACTIVITY_STEP = 2 ** -14;
 
 export class ActivityCollector implements ActivityListener {
-  /** Number of stack traces that the processes have offered to take. */
+  /** How many stack traces the processes could have captured, whether or not they did. */
   originCount = 0;
   /** The activity and `originCount` at the time of the violation. Undefined until the run has passed that time. */
   atViolation: { readonly activity: RunActivity; readonly originCount: number } | undefined;
@@ -33,13 +33,13 @@ export class ActivityCollector implements ActivityListener {
   readonly #violation: ReportedViolation | undefined;
   readonly #calls = new Map<string, RunCall>();
   readonly #bodies = new Map<string, () => CallBodies>();
-  /** The results of `#bodies`, until the call changes. */
+  /** Caches the results of `#bodies` until the call is updated. */
   readonly #decoded = new Map<string, CallBodies>();
   readonly #connections = new Map<number, RunConnection & { readonly calls: string[] }>();
   readonly #output: OutputLine[] = [];
   readonly #crashes: RunCrash[] = [];
   readonly #exits: RunExit[] = [];
-  /** The numbers that servers have given to transactions, by the server and each of their batches. */
+  /** Server-assigned transaction numbers, keyed by server name and batch id. */
   readonly #transactions = new Map<string, number>();
   #lastIndex = 0;
   #position = 0;
@@ -59,7 +59,10 @@ export class ActivityCollector implements ActivityListener {
     const { i: eventIndex, atMicros, kind, type, node = '', data } = line;
     if (atMicros > (this.#violation?.atMicros ?? Infinity))
       this.atViolation ??= { activity: this.finish(), originCount: this.originCount };
-    if (eventIndex !== this.#lastIndex) [this.#lastIndex, this.#position] = [eventIndex, 0];
+    if (eventIndex !== this.#lastIndex) {
+      this.#lastIndex = eventIndex;
+      this.#position = 0;
+    }
     this.#position = ACTIVITY_KINDS.has(kind) ? this.#position + ACTIVITY_STEP : Math.floor(this.#position) + 1;
     const moment = { eventIndex, atMicros, position: this.#position };
     if (kind === 'output') this.#output.push({ ...moment, node, ...(data as OutputRecord) });
@@ -78,7 +81,7 @@ export class ActivityCollector implements ActivityListener {
     if (type === 'start') return void this.#calls.set(id, { ...(data as CallStart), node, start: moment });
     const call = this.#calls.get(id)!;
     if (firstBatch !== undefined) {
-      // A proxy gives no numbers.
+      // A proxy doesn't assign transaction numbers.
       const transaction = this.#transactions.get(`${call.target} ${firstBatch}`);
       if (transaction !== undefined) this.#calls.set(id, { ...call, transaction });
     } else if (type === 'end') this.#calls.set(id, { ...call, end: { ...moment, ...(facts as Omit<CallEnd, 'id'>) } });
@@ -104,7 +107,7 @@ export class ActivityCollector implements ActivityListener {
     if (world.eventCount === this.#violation?.eventIndex) this.#holdings = listHoldings(world, this.#violation);
   }
 
-  /** Returns the activity so far. Later lines do not change it. */
+  /** Returns a snapshot of the activity so far. */
   finish(): RunActivity {
     for (const [id, read] of this.#bodies) if (!this.#decoded.has(id)) this.#decoded.set(id, read());
     const calls = [...this.#calls.values()].map((call) => ({ ...call, ...this.#decoded.get(call.id) }));
@@ -123,7 +126,7 @@ export class ActivityCollector implements ActivityListener {
 function listHoldings({ nodes, view, secrets }: World, { atMicros }: ReportedViolation): RunActivity['holdings'] {
   const stateOf = (id: number): unknown => (view.isUp(id) ? view.stateOf(id) : undefined);
   const entries = nodes.flatMap(({ id, name, isUp, nodeKind: { inspector } }) => {
-    // A check at the end of the run is later than the last event.
+    // Use the violation's time, because a check at the end of the run happens after the last event.
     const nowMicros = view.monotonicClockOf(id) + atMicros - view.nowMicros;
     const holdings = isUp ? inspector.holdingsOf?.(view.stateOf(id), nowMicros, stateOf) : undefined;
     return holdings === undefined ? [] : [[name, holdings] as const];

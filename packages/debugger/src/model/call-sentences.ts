@@ -1,11 +1,11 @@
-/** Describes the events in which a request arrives or ends, if its reply has a status. */
+/** Describes a request's arrival and completion, for protocols whose responses have a status code. */
 import type { SentenceWithGist } from '@barksim/sim-core';
 import type { RunCall } from './run-activity.ts';
 
 export interface CallSentence extends SentenceWithGist {
   readonly eventIndex: number;
   readonly node: string;
-  /** The id of the call. */
+  /** The call's id. */
   readonly call: string;
 }
 

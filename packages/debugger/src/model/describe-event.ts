@@ -1,4 +1,4 @@
-/** Turns the trace lines of an event into a `RunEvent`. Needs no states, and is therefore fast. */
+/** Converts an event's trace lines to a `RunEvent`. This is fast, because it doesn't need node state. */
 import {
   describeCallFault,
   findFaultDefinition,
@@ -15,7 +15,7 @@ import type { EventSentence, RunEvent, RunMessage } from './run-event.ts';
 import type { RunNodes } from './run-nodes.ts';
 import { factOf } from './trace-facts.ts';
 
-/** Event 0, without the lines of the boot. */
+/** Event 0, without the trace lines from booting the nodes. */
 export const START: TimelineEvent = {
   index: 0,
   atMicros: 0,
@@ -24,10 +24,10 @@ export const START: TimelineEvent = {
   change: undefined,
 };
 
-/** Most events share this list, which makes a long run faster to pass to the page. */
+/** Shared by most events, which makes a long run faster to transfer to the HTML viewer. */
 const NO_MESSAGES: readonly RunMessage[] = [];
 
-/** If there are no sentences about the event, describes it in general. `withLosses` adds what later events show. */
+/** Builds a `RunEvent`, with a generic description if `sentences` is missing. `withLosses` adds the lost messages. */
 export function toRunEvent(nodes: RunNodes, event: TimelineEvent, sentences?: readonly EventSentence[]): RunEvent {
   const { index, atMicros, header, lines, cause } = event;
   const { kind, type, node, data } = header;
@@ -52,7 +52,7 @@ export function toRunEvent(nodes: RunNodes, event: TimelineEvent, sentences?: re
   };
 }
 
-/** Adds the messages of an event that were lost, then or later. */
+/** Adds the messages that the event sent and that were lost, either immediately or later. */
 export function withLosses<Event extends RunEvent>(nodes: RunNodes, fates: MessageFates, event: Event): Event {
   const lost = fates.lostIn(event.index);
   if (lost.length === 0) return event;
@@ -65,12 +65,12 @@ export function toRunMessage(nodes: RunNodes, line: TraceLine): RunMessage {
   return { from: line.from!, to: line.to ?? line.node!, name: nodes.nameMessage(line) };
 }
 
-/** Says what an event was, and what its node sent. */
+/** Returns a generic description: what the node handled and what it sent. */
 function describeInGeneral(nodes: RunNodes, { header, lines }: TimelineEvent): EventSentence {
   const { node } = header;
   if (node === undefined) return { text: describeSystemEvent(nodes, header) };
   const sent = nodes.listSent(node, lines);
-  return { node, text: `${node} ${describeHandling(nodes, header)}${sent === '' ? '' : `, and sends ${sent}`}` };
+  return { node, text: `${node} ${describeHandling(nodes, header)}${sent === '' ? '' : ` and sends ${sent}`}` };
 }
 
 function describeHandling(nodes: RunNodes, header: TraceLine): string {
@@ -86,10 +86,10 @@ function describeSystemEvent(nodes: RunNodes, { kind, type, data }: TraceLine): 
     return `Fault ${(data as Fault).kind} is skipped (${type!.replaceAll('-', ' ')})`;
   if (kind === 'fault') return faultInWords(data as Fault, nodes.names, nodes.definitionOf(data as Fault));
   if (kind === 'heal') return `Fault ${type} ends`;
-  return kind === 'deadline' ? `barksim looks at ${type}` : `${kind} ${type}`;
+  return kind === 'deadline' ? `barksim checks ${type}` : `${kind} ${type}`;
 }
 
-/** Such as `Fault crash: on n1 until 1.500000s`. */
+/** Describes a fault, such as `Fault crash: on n1 until 1.500000s`. */
 export function faultInWords(
   fault: Fault,
   nodeNames: readonly string[],
@@ -98,10 +98,11 @@ export function faultInWords(
   const namesOf = (targets: readonly Target[]): string =>
     targets.map((target) => (typeof target === 'number' ? nodeNames[target] : target)).join(', ');
   const words = definition?.inWords?.(fault, namesOf);
-  return `Fault ${fault.kind}: ${words ?? joinFaultText(describeFault(fault, nodeNames, (value) => describeValue(value)))}`;
+  const details = words ?? joinFaultText(describeFault(fault, nodeNames, (value) => describeValue(value)));
+  return `Fault ${fault.kind}: ${details}`;
 }
 
-/** Such as `Fault: shop is killed right after write orders.json`. */
+/** Describes a fault on a call, such as `Fault: shop is killed right after write orders.json`. */
 export function callFaultInWords(node: string, fault: CallFaultFact): string {
   return `Fault: ${node} ${describeCallFault(fault)}`;
 }

@@ -1,4 +1,4 @@
-/** Names the code that a node runs in an event: its handler, and the line of an exception. */
+/** Identifies the code that a node runs in an event: the handler and, if it threw, the line. */
 import { NO_EXCEPTION, type Focus, type SourcePlace } from '@barksim/sim-core';
 import { findBuiltInSource, listFrames } from '@barksim/sim-core/built-in-sources';
 import { findSteps } from './find-calls.ts';
@@ -22,19 +22,19 @@ function nameHandler(model: RunModel, event: ReplayedEvent, node: string): strin
   if (header.node !== node) return undefined;
   if (nodes.isStateMachine(node)) {
     if (header.kind === 'sync') return 'a finished sync';
-    return header.kind === 'timer' ? `the timer ${header.type}` : header.type;
+    return header.kind === 'timer' ? `the ${header.type} timer` : header.type;
   }
   const call = nameHandledCall(model, event.index, node);
   if (call !== undefined || nodes.isRoutineEvent(header)) return call;
   if (header.kind === 'message') {
     const name = nodes.nameMessage(header);
-    // A packet's type, such as `udp`, names no handler.
+    // A packet's type, such as `udp`, doesn't identify a handler.
     return name === header.type && nodes.narratorOf(node).piece !== undefined ? undefined : name;
   }
   return header.kind === 'timer' && !nodes.blackBoxes.includes(node) ? 'a timer' : undefined;
 }
 
-/** Names the request that a process works on, or else the reply that it gets. */
+/** Describes the request that a process is handling, or else the reply that it just received. */
 function nameHandledCall({ activity }: RunModel, eventIndex: number, node: string): string | undefined {
   const steps = findSteps(activity, eventIndex);
   const own = steps.filter(({ call }) => call.node === node);
@@ -45,7 +45,7 @@ function nameHandledCall({ activity }: RunModel, eventIndex: number, node: strin
   return request?.title ?? (ended && `the result of ${ended.title}`);
 }
 
-/** Returns the innermost line of the stack that belongs to the user or to a built-in node. A browser finds none. */
+/** Returns the innermost stack frame in user code or in a built-in node. Always undefined in a browser. */
 export function placeOfException(exception: unknown): SourcePlace | undefined {
   for (const { file, line, isOfUser } of listFrames(exception)) {
     const path = process.getBuiltinModule('node:path');

@@ -1,19 +1,20 @@
-/** Finds calls in the activity of a run. */
+/** Finds calls in a run's activity. */
 import type { RunActivity, RunCall } from './run-activity.ts';
 
 /** What happens to a call in an event. */
 export interface CallStep {
   readonly call: RunCall;
-  /** `whole`: it starts and ends, as most calls on files do. */
+  /** `whole` means that the call starts and ends in the same event, as most file operations do. */
   readonly phase: 'start' | 'arrival' | 'end' | 'whole';
 }
 
-/** Returns the steps of an event: what has arrived, and then what starts. */
+/** Returns the calls that start, arrive or end in an event, oldest call first. */
 export function findSteps({ calls }: RunActivity, event: number): CallStep[] {
   return calls.flatMap((call): CallStep[] => {
     const [starts, arrives, ends] = [call.start, call.arrival, call.end].map((moment) => moment?.eventIndex === event);
     if (starts) return [{ call, phase: ends ? 'whole' : 'start' }];
-    return ends ? [{ call, phase: 'end' }] : arrives ? [{ call, phase: 'arrival' }] : [];
+    if (ends) return [{ call, phase: 'end' }];
+    return arrives ? [{ call, phase: 'arrival' }] : [];
   });
 }
 
@@ -24,7 +25,7 @@ export function findMainCall(activity: RunActivity, event: number): RunCall | un
   return (starting.find(({ call }) => call.file === undefined) ?? starting[0] ?? steps[0])?.call;
 }
 
-/** Returns the calls that contain all words, in any case. Without words, returns all but those on files. */
+/** Returns the calls that contain all `words`, ignoring case. With no words, returns all except file operations. */
 export function searchCalls({ calls }: RunActivity, words: readonly string[]): RunCall[] {
   if (words.length === 0) return calls.filter(({ file }) => file === undefined);
   return calls.filter(({ node, target, protocol, title, request, end, partialReply, fault }) => {

@@ -1,13 +1,13 @@
-/** Compares sentences by their gists. Only the texts of a scenario's author are read as words. */
+/** Compares sentences by their gist, a structured summary. Only text from the scenario's author is split into words. */
 import type { CallFaultFact, Gist, TraceLine } from '@barksim/sim-core';
 import type { NodeSentence } from './run-event.ts';
 import type { RunNodes } from './run-nodes.ts';
 
-/** Texts that start with this many equal words are alike, such as `commits entry`. */
+/** Sentences are of the same kind if they share this many leading words, such as `commits entry`. */
 const WORDS_OF_KIND = 2;
 const TIME = /\d+\.\d+s/g;
 
-/** Returns the sentence without the node at its start. */
+/** Returns the sentence without its leading node name. */
 export function predicateOf({ node, text }: Pick<NodeSentence, 'node' | 'text'>): string {
   return text.startsWith(node) ? text.slice(node.length) : text;
 }
@@ -21,7 +21,7 @@ export function gistOfCallFault(node: string, { action, kind, awaits, durationMi
   return { kind: `call-fault ${action} ${durationMicros}`, nodes: [node], texts: [kind, awaits] };
 }
 
-/** Returns the gist of what `RunNodes.listSent` lists. */
+/** Returns the gist of the messages that a node sent, matching the text from `RunNodes.listSent`. */
 export function gistOfSent(
   nodes: RunNodes,
   node: string | undefined,
@@ -32,12 +32,12 @@ export function gistOfSent(
   return { kind: `send ${texts[0]?.split(' ', 1)}`, nodes: sent.map(({ to }) => to!), texts };
 }
 
-/** Equal for sentences that say the same, each about its own node. */
+/** Returns a key that is equal for sentences that say the same thing, even about different nodes. */
 function identityOf({ gist, lost, arrival }: NodeSentence): string {
   return JSON.stringify([gist, lost, arrival]);
 }
 
-/** Equal for sentences of a node that differ only in the times that they quote. */
+/** Returns a key that is equal for sentences about the same node that differ only in their timestamps. */
 export function timelessIdentityOf(sentence: NodeSentence): string {
   const gist = { ...sentence.gist, texts: (sentence.gist.texts ?? []).map((text) => text.replaceAll(TIME, '')) };
   return `${sentence.node} ${identityOf({ ...sentence, gist })}`;

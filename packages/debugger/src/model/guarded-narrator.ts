@@ -1,4 +1,4 @@
-/** Keeps a mistake in a narrator from destroying a story or a page. */
+/** Prevents a bug in a narrator from breaking the story or the HTML viewer. */
 import type { Narrator, Sentence } from '@barksim/sim-core';
 import { describeValue } from '../rendering/short-values.ts';
 import { placeOfException } from './event-focus.ts';
@@ -6,7 +6,7 @@ import { placeOfException } from './event-focus.ts';
 type Result = readonly [expected: string, isValid: (result: any) => boolean];
 
 const TEXT: Result = ['a string', (result) => typeof result === 'string'];
-/** Leaves out `replica` and `holdings`, which may fail for a node that is down. */
+/** What each narrator method must return. Omits `replica` and `holdings`, which can fail when a node is down. */
 const RESULTS = {
   event: ['an array of { text, importance }', (result) => Array.isArray(result) && result.every(isSentence)],
   message: TEXT,
@@ -18,7 +18,7 @@ const RESULTS = {
   piece: ['{ text, isSuspicious }', (result) => typeof result.text === 'string'],
 } satisfies Partial<Record<keyof Narrator, Result>>;
 
-/** A function that throws or has an invalid result returns undefined instead. `problems` gets the node's first one. */
+/** Wraps a narrator so that errors and invalid results become undefined. Records the first one in `problems`. */
 export function guardNarrator(narrator: Narrator, node: string, problems: Map<string, string>): Narrator {
   function call(name: keyof typeof RESULTS, ...given: any[]): unknown {
     const [expected, isValid] = RESULTS[name];
@@ -26,7 +26,7 @@ export function guardNarrator(narrator: Narrator, node: string, problems: Map<st
       // A node whose `start` throws has no state, which isn't the narrator's mistake.
       if (problems.has(node) || given[0] === undefined) return;
       const where = name === 'event' ? `${node} at #${given[0].header.i}` : node;
-      const advice = `It must return ${expected}. The story uses plain lines instead`;
+      const advice = `It must return ${expected}. The story uses generic descriptions instead`;
       problems.set(node, `The narrator's ${name}() for ${where} ${describe()}. ${advice}`);
     };
     try {

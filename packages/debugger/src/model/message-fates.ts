@@ -1,10 +1,10 @@
-/** Follows each message from the handler that sent it to its arrivals, or to its loss. */
+/** Tracks each message from the handler that sent it until it is delivered or lost. */
 import type { EventLines, TimelineEvent, TraceLine } from '@barksim/sim-core';
 
-/** A message from one node to another. A program may send the same object several times. */
+/** A message from one node to another. A program can send the same object several times. */
 export interface SentMessage {
   readonly line: TraceLine;
-  /** The event whose handler sent it. It is earlier than the line if the message awaited a sync. */
+  /** The event whose handler sent it. Earlier than `line.i` if the message had to wait for a sync. */
   readonly senderIndex: number;
   /** The events in which it arrived. */
   readonly arrivals: readonly number[];
@@ -13,7 +13,7 @@ export interface SentMessage {
 }
 
 interface Sent extends SentMessage {
-  /** Position among all messages. */
+  /** The message's position in send order. */
   readonly order: number;
 
   readonly arrivals: number[];
@@ -24,21 +24,21 @@ interface Sent extends SentMessage {
 
 interface Link {
   readonly sent: WeakMap<object, Sent>;
-  /** The event whose handler sent each message that awaits a sync. */
+  /** For each message that is waiting for a sync, the event whose handler sent it. */
   readonly awaitingSync: WeakMap<object, number>;
-  /** `order` of the latest message that has arrived. */
+  /** The highest `order` among the messages delivered so far. */
   latestArrival: number;
 }
 
 export class MessageFates {
   readonly #links = new Map<string, Link>();
-  /** By the event of the arrival. `remark` is empty if the message has arrived once, and in order. */
+  /** Deliveries, keyed by event. `remark` is empty unless the message is a duplicate or arrived out of order. */
   readonly #arrivals = new Map<number, { readonly sent: Sent; readonly remark: string }>();
-  /** By the event of their handler. */
+  /** Messages, keyed by the event whose handler sent them. */
   readonly #sent = new Map<number, Sent[]>();
-  /** Lost messages, by the event in which they entered the network. */
+  /** Lost messages, keyed by the event in which they entered the network. */
   readonly #losses = new Map<number, Set<Sent>>();
-  /** The arrivals and losses of messages in their order, by receiver. */
+  /** Each receiver's deliveries and losses, in order. */
   readonly #ends = new Map<string, { readonly index: number; readonly sent: Sent }[]>();
   #sentCount = 0;
 
@@ -83,7 +83,9 @@ export class MessageFates {
     const link = this.#linkOf(header);
     const sent = link.sent.get(header.data as object);
     if (sent === undefined) return;
-    const oddity = sent.arrivalsDue === 0 ? 'second copy' : sent.order < link.latestArrival ? 'late' : '';
+    let oddity = '';
+    if (sent.arrivalsDue === 0) oddity = 'second copy';
+    else if (sent.order < link.latestArrival) oddity = 'late';
     this.#arrivals.set(header.i, { sent, remark: oddity && `${oddity}, sent at #${sent.senderIndex}` });
     sent.arrivals.push(header.i);
     listIn(this.#ends, header.node!).push({ index: header.i, sent });
@@ -91,20 +93,17 @@ export class MessageFates {
     link.latestArrival = Math.max(link.latestArrival, sent.order);
   }
 
-  /** Returns the messages that the handler of an event sent, and that have entered the network. */
+  /** Returns the messages sent by an event's handler, except those still waiting for a sync. */
   sentBy(eventIndex: number): readonly SentMessage[] {
     return this.#sent.get(eventIndex) ?? [];
   }
 
-  /** Returns the message that arrives in an event, if its sending is known. */
+  /** Returns the message delivered in an event, unless it was sent before tracking began. */
   arrivingIn(eventIndex: number): SentMessage | undefined {
     return this.#arrivals.get(eventIndex)?.sent;
   }
 
-  /**
-   * Returns the last message from each sender that has reached a node between two events, and the last one that was
-   * lost instead.
-   */
+  /** Returns each sender's last delivered and last lost message to `node`, between events `start` and `end`. */
   lastSentTo(node: string, start: number, end: number): SentMessage[] {
     const last = new Map<string, Sent>();
     const ends = this.#ends.get(node) ?? [];
@@ -116,18 +115,18 @@ export class MessageFates {
     return [...last.values()];
   }
 
-  /** Returns the `send` lines of an event whose message was lost, in their order. */
+  /** Returns an event's `send` lines for the messages that were lost, in send order. */
   lostIn(eventIndex: number): TraceLine[] {
     return [...(this.#losses.get(eventIndex) ?? [])].sort((a, b) => a.order - b.order).map(({ line }) => line);
   }
 
-  /** Returns an empty string if the message of the event has arrived in order. */
+  /** Returns a remark if the event's message is late or a duplicate, and an empty string otherwise. */
   describeArrival(eventIndex: number): string {
     return this.#arrivals.get(eventIndex)?.remark ?? '';
   }
 }
 
-/** Returns the list under a key, and adds an empty one if there is none. */
+/** Returns the list stored under `key`, creating it if necessary. */
 export function listIn<Key, Item>(lists: Map<Key, Item[]>, key: Key): Item[] {
   if (!lists.has(key)) lists.set(key, []);
   return lists.get(key)!;

@@ -1,4 +1,4 @@
-/** Tells a part of a run with the narrators of its scenario. Records the states of all its events, which takes time. */
+/** Describes a range of events using the scenario's narrators. This is slow, because it records every state. */
 import type { TraceLine } from '@barksim/sim-core';
 import { describeCall, type CallSentence } from './call-sentences.ts';
 import { toRunEvent, withLosses } from './describe-event.ts';
@@ -23,16 +23,16 @@ export class Narration {
   readonly fates = new MessageFates();
   readonly #byEvent: ReadonlyMap<number, readonly NodeSentence[]>;
   readonly #nodes: RunNodes;
-  /** Tell notes and operations. */
+  /** Each node's generic narrator, which describes notes and operations. */
   readonly #plain: ReadonlyMap<string, PlainNarrator>;
   readonly #calls: ReadonlyMap<number, readonly CallSentence[]>;
   /** The latest state of each node. */
   readonly #states: Map<string, unknown>;
   readonly #memory = new Map<unknown, unknown>();
   readonly #firstStates: ReplayedRun['firstStates'];
-  /** The nodes whose handlers and states are told in plain words, because the scenario has no narrator. */
+  /** The nodes that get generic descriptions of their handlers and state, because the scenario has no narrator. */
   readonly #unnarrated: ReadonlySet<string>;
-  /** The latest exposed values of the processes that no kit narrates. They outlast a restart, to show what it loses. */
+  /** The latest values exposed by each process that has no kit narrator. Kept across restarts, to show what is lost. */
   readonly #exposed = new Map<string, object>();
   #fields: StateFields | undefined = undefined;
   #texts: StateTexts | undefined = undefined;
@@ -61,7 +61,7 @@ export class Narration {
     this.#byEvent = groupByEvent(this.sentences);
   }
 
-  /** Studies all events when it's first needed. */
+  /** How the nodes' state fields behave. Computed from all events on first access. */
   get fields(): StateFields {
     return (this.#fields ??= new StateFields(this.#nodes.names, {
       events: this.events,
@@ -73,7 +73,7 @@ export class Narration {
     return (this.#texts ??= new StateTexts(this.#nodes, this.fields, this.ending.mask));
   }
 
-  /** Returns undefined for an event outside of the narrated part. */
+  /** Returns an event, or undefined if it is outside the narrated range. */
   eventAt(index: number): ReplayedEvent | undefined {
     return this.events[index - (this.events[0]?.index ?? 0)];
   }
@@ -82,7 +82,7 @@ export class Narration {
     return this.#byEvent.get(eventIndex) ?? [];
   }
 
-  /** Whether all that is said about an event comes from a narrator that gives it no importance. */
+  /** Whether a narrator described the event and marked every sentence as unimportant. */
   isDismissed(eventIndex: number): boolean {
     const sentences = this.sentencesIn(eventIndex);
     return sentences.length > 0 && sentences.every(({ isNarrated, importance }) => isNarrated && importance === 0);
@@ -100,12 +100,12 @@ export class Narration {
       const { node } = change;
       this.#states.set(node, change.after);
       const narrated = { ...event, ...change, nodeNames: nodes.names, stateOf, clockMicrosOf, memory: this.#memory };
-      // The steps of a Linux program's protocol say more than its log.
+      // If a kit reads protocol state from a Linux program's log, hide the raw log lines.
       const hidesLog = nodes.printsState(node);
       const lines = hidesLog ? event.lines.filter((line) => factOf(line, 'placed-note') === undefined) : event.lines;
       const sentences: PlainSentence[] = [
         ...(nodes.narratorOf(node).event?.(narrated) ?? []).map((sentence) => ({
-          // The narrators of barksim's own kinds of nodes bring a gist.
+          // A default: the narrators for built-in node kinds provide their own gist.
           gist: gistOfText('narrator', predicateOf({ node, text: sentence.text })),
           ...sentence,
           isNarrated: !change.hasBooted,
@@ -120,12 +120,12 @@ export class Narration {
       }
       const lost = nodes.listSent(node, losses);
       const lostGist = gistOfSent(nodes, node, losses);
-      // A message that waits for a sync is sent in an event without other sentences. A restart has two changes.
+      // A message held for a sync is sent in an otherwise silent event. Report its loss once, even across a restart.
       const isLastChange = change === event.changes.findLast((each) => each.node === node);
       const tellsOnlyLoss = lost !== '' && sentences.length === 0 && isLastChange;
       if (tellsOnlyLoss)
         sentences.push(masked({ text: `${node} sends ${lost}`, gist: lostGist, importance: 1, isPlain: true }));
-      // A process reads the segments of a stream in order, however they arrive.
+      // Arrival order doesn't matter to a process, because it always reads a stream's segments in order.
       const arrival = nodes.narratorOf(node).piece === undefined ? this.fates.describeArrival(eventIndex) : '';
       const loss = tellsOnlyLoss ? 'lost' : `lost: ${lost}`;
       const remarks = [...(arrival === '' ? [] : [arrival]), ...(lost === '' ? [] : [loss])];
@@ -154,8 +154,9 @@ export class Narration {
     let text: string | undefined;
     const describe = (): string => (text ??= this.ending.mask(this.texts.describeHandling(handling)));
     const kind = hasBooted ? 'restart' : `handle ${header?.type ?? header?.kind}`;
-    const importance = hasBooted ? 3 : hasChanged ? 2 : 0;
-    // The words are found on demand, because a story shows only a few of thousands.
+    const importanceOfChange = hasChanged ? 2 : 0;
+    const importance = hasBooted ? 3 : importanceOfChange;
+    // Build the text lazily, because a story shows only a few of the thousands of sentences.
     const sentence = {
       importance,
       isPlain: true,
@@ -188,7 +189,7 @@ export class Narration {
     });
   }
 
-  /** Returns the message or timer that a process is working on, also after it has waited for its disk. */
+  /** Returns the message or timer that a process is handling, even if it has since waited for disk I/O. */
   findTrigger(last: ReplayedEvent, node: string): TraceLine | undefined {
     let event: ReplayedEvent | undefined = last;
     while (event?.header.node === node) {
@@ -199,7 +200,7 @@ export class Narration {
     return undefined;
   }
 
-  /** Returns all events, each with its part of `sentences`. */
+  /** Returns all events, each with its matching `sentences` attached. */
   describeEvents(sentences: readonly PlacedSentence[] = this.sentences): TracedEvent[] {
     const byEvent = groupByEvent(sentences);
     return this.events.map((event) => ({
@@ -209,7 +210,7 @@ export class Narration {
     }));
   }
 
-  /** Describes a node after the last event. Returns an empty string if there is nothing to tell. */
+  /** Describes a node after the last event. Returns an empty string if there is nothing to say. */
   describeNode(name: string, wanted: readonly string[]): string {
     const whole = this.ending.states.get(name);
     const state = this.#exposed.has(name) ? this.ending.mask(whole) : whole;

@@ -1,6 +1,6 @@
 /**
- * Finds the numbers in states and messages that are node ids. Fields with the same name are judged together. A wrong
- * name for a term or an index is worse than a bare number, so a field in doubt keeps its numbers.
+ * Guesses which numbers in states and messages are node ids. Fields with the same name share their evidence. Showing a
+ * term or index as a node name is worse than showing a bare id, so doubtful fields are left as numbers.
  */
 import type { StatePath } from '@barksim/sim-core/internal';
 import { isList, isObject, partsOf } from '../rendering/short-values.ts';
@@ -9,31 +9,31 @@ import { isSameValue, type ValueDifference } from '../rendering/short-texts.ts';
 
 /** The evidence that a field's values, items or keys are node ids. */
 interface Evidence {
-  /** In the order of their first appearance. */
+  /** The numbers seen, in order of first appearance. */
   readonly numbers: Set<number>;
-  /** Whether they always equaled the node in a role, such as the sender of a `vote`. */
+  /** For each role, such as the sender of a `vote`, whether the number was always that node's id. */
   readonly matches: Map<string, boolean>;
-  /** The links whose receiver has stored the sender's id. Undefined once any other number has appeared. */
+  /** The links whose receiver stored the sender's id. Undefined once any other number has appeared. */
   links: Set<string> | undefined;
 }
 
 /** The details of an event that help decide whether a number it writes is a node id. */
 interface Context {
-  /** The names of the nodes that take part, by their role. */
+  /** The nodes involved in the event, by role. */
   readonly roles: Readonly<Record<string, readonly (string | undefined)[]>>;
   readonly type: string | undefined;
-  /** The message's values, except for those whose field is named like a node. */
+  /** The message's values, except for fields whose name matches `NODE_WORD`. */
   readonly carried: readonly unknown[];
   readonly message: unknown;
-  /** The value that the written one replaces. */
+  /** The value being overwritten. */
   readonly before?: unknown;
 }
 
 const MAX_DEPTH = 6;
 const NO_NODE = -1;
-/** A field of any name holds ids if it has equaled this many senders, against these odds. */
+/** Whatever its name, a field holds ids if it matched this many senders, with at most a 1 in `odds` chance of luck. */
 const BEYOND_CHANCE = { senders: 3, odds: 500 };
-/** A single number needs such a name, because a term often equals its leader's id throughout a short run. */
+/** Scalar fields normally need one of these names, because in a short run the term often equals the leader's id. */
 const NODE_WORD =
   /(leader|primary|backup|candidate|client|owner|holder|author|writer|peer|node|sender|source|target|votedFor)(Id)?$/i;
 /** Collections that usually have an entry for each node. */
@@ -41,11 +41,11 @@ const NODES_WORD = /^(acks|votes|voters|promises|replies|clients|peers|members|f
 
 export class NodeIds {
   readonly #names: readonly string[];
-  /** The ids of each group. */
+  /** The node ids in each group. */
   readonly #groups: readonly number[][];
   readonly #evidence = new Map<string, Evidence>();
   readonly #refuted = new Set<string>();
-  /** The lists that have all nodes of a group at the start. */
+  /** The list fields that initially contain every node in a group. */
   readonly #memberships = new Set<string>();
 
   /** Both lists are indexed by node id. */
@@ -54,12 +54,12 @@ export class NodeIds {
     this.#groups = [...new Set(groups)].map((group) => [...groups.keys()].filter((id) => groups[id] === group));
   }
 
-  /** Returns the node that the value at `path` of a state or message stands for. Items of Sets have an index too. */
+  /** Returns a node name if the value at `path` is a node id. Set items are addressed by index, like array items. */
   nameOfValue(path: StatePath, value: unknown): string | undefined {
     return typeof value === 'number' && this.#holdsIds(slotOf(path)) ? this.#names[value] : undefined;
   }
 
-  /** Returns the node that a key of the record, Map or array at `path` stands for. */
+  /** Returns a node name if `key`, in the record, Map or array at `path`, is a node id. */
   nameOfKey(path: StatePath, key: unknown): string | undefined {
     return typeof key === 'number' && this.#holdsIds(`${slotOf(path)}{}`) ? this.#names[key] : undefined;
   }
@@ -87,7 +87,7 @@ export class NodeIds {
     if (header.kind === 'message') this.#addValue([], data, context);
   }
 
-  /** The first states have no context. */
+  /** Collects evidence from a value and its children. `context` is undefined for initial states. */
   #addValue(path: StatePath, value: unknown, context: Context | undefined): void {
     const slot = slotOf(path);
     if (!isObject(value)) return this.#addNumber(slot, value, context);
@@ -97,9 +97,9 @@ export class NodeIds {
     // A record's values, and items that repeat, are usually counts.
     if (!isList(value) || new Set(value).size < parts.length) this.#refuted.add(`${slot}[]`);
     else if (context === undefined && parts.length > 1 && this.#groups.some(isGroup)) this.#memberships.add(slot);
-    // The indexes of a list that grows are only positions.
+    // A list that is sometimes empty isn't indexed by node id.
     if (isList(value) && parts.length === 0) this.#refuted.add(`${slot}{}`);
-    // Such as a leader beside its replicas.
+    // Fields next to a membership list might refer to a member, like `leader` next to `replicas`.
     const [, members] = parts.find(([key]) => this.#memberships.has(key as string)) ?? [];
     const member = partsOf(members).map(([, id]) => this.#names[id as number]);
     const inner = context && members ? { ...context, roles: { ...context.roles, member } } : context;
@@ -126,7 +126,7 @@ export class NodeIds {
       evidence.links.add(`${name} ${context.roles['handler']![0]}`);
     for (const [role, nodes] of Object.entries(context.roles)) {
       const key = `${role} ${context.type}`;
-      // A number that may be copied from the message equals the sender only by chance.
+      // If the number could have been copied from the message, matching the sender might be a coincidence.
       const isEvidence = NODE_WORD.test(slot) || (role === 'sender' && !context.carried.includes(value));
       if (!nodes.includes(name)) matches.set(key, false);
       else if (isEvidence && !matches.has(key)) matches.set(key, true);
@@ -140,13 +140,13 @@ export class NodeIds {
     const hasRole = [...evidence.matches.values()].includes(true);
     const areKeys = slot.endsWith('{}');
     if (!areKeys && !slot.endsWith('[]')) return hasRole && NODE_WORD.test(slot);
-    // Such as `proposedMembers` beside `members`.
+    // Accept lists named after a membership list, such as `proposedMembers` after `members`.
     if ([...this.#memberships].some((name) => slot.toLowerCase().endsWith(`${name.toLowerCase()}[]`))) return true;
     const numbers = [...evidence.numbers];
-    // Indexes and terms start at 0 or 1, and rise.
+    // Indexes and terms start at 0 or 1 and count up.
     const countsUp = numbers.every((id, at) => (at === 0 ? id <= 1 : id > numbers[at - 1]!));
     if (hasRole) return !countsUp || NODES_WORD.test(slot);
-    // Such as a table of clients, whose ids follow those of the servers.
+    // Accept a table keyed by a later group, such as clients, whose ids come after the servers' ids.
     return areKeys && this.#groups.some((ids) => ids[0]! > 2 && numbers.every((id) => ids.includes(id)));
   }
 }
@@ -154,9 +154,9 @@ export class NodeIds {
 function isAlwaysSender(slot: string, { numbers, links }: Evidence): boolean {
   if (links === undefined || links.size === 0) return false;
   if (NODES_WORD.test(slot)) return true;
-  // A list that only ever gains senders, each of them once, collects a quorum.
+  // A list that only ever gains distinct senders is collecting a quorum.
   if (slot.endsWith('[]') && numbers.size > 1 && links.size > 1) return true;
-  // A counter follows senders that take turns.
+  // A counter can match the sender ids by coincidence if the senders take turns.
   const isCounter = [...numbers].every((id, at, all) => at === 0 || Math.abs(id - all[at - 1]!) === 1);
   return !isCounter && numbers.size >= BEYOND_CHANCE.senders && numbers.size ** links.size >= BEYOND_CHANCE.odds;
 }
@@ -167,7 +167,7 @@ function contains(value: unknown, number: number, depth = 0): boolean {
   );
 }
 
-/** Returns the last name of a path, with `[]` for each later index. */
+/** Returns the last field name in a path, followed by `[]` for each index after it. */
 function slotOf(path: StatePath): string {
   return path.reduce<string>((slot, step) => (typeof step === 'string' ? step : `${slot}[]`), '');
 }

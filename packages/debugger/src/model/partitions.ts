@@ -1,19 +1,19 @@
-/** Finds the sides of the network, from the links that faults cut or block. */
+/** Works out how the network is partitioned from the links that faults have cut or blocked. */
 import { faultStatuses, type World } from '@barksim/sim-core/internal';
 import type { RunNodes } from './run-nodes.ts';
 
-/** The network from an event on, until the next split. */
+/** The state of the network from event `since` until the next split. */
 export interface NetworkSplit {
   readonly since: number;
-  /** The nodes of a side have the same cut links. A node without cut links is on no side. Empty if nothing is cut. */
+  /** Groups of nodes that are cut off from the same peers. Fully connected nodes don't belong to any side. */
   readonly sides: readonly (readonly number[])[];
-  /** The pairs of sides between which no message arrives, in this direction. Positions in `sides`. */
+  /** The directions in which messages can't get through, as pairs of indexes into `sides`. */
   readonly cuts: readonly (readonly [from: number, to: number])[];
 }
 
 export function findSplit(world: World, nodes: RunNodes): NetworkSplit {
   const since = world.eventCount;
-  // A large cluster has many links, which the network builds on demand.
+  // Avoid touching the links unless necessary: they are created lazily, and a large cluster has many.
   const mayCut = faultStatuses(world).some(
     ({ fault, status }) => status === 'active' && nodes.definitionOf(fault)?.cuts !== undefined,
   );

@@ -16,12 +16,12 @@ import { describeOperand, describeOperation } from '../rendering/short-texts.ts'
 import { factOf, firstLineOf, sessionFactOf } from './trace-facts.ts';
 
 export interface PlainSentence extends SentenceWithGist {
-  /** Whether a narrator of the scenario has said it, about another event than the boot of its node. */
+  /** Whether it comes from one of the scenario's narrators. Always false for a node's boot. */
   readonly isNarrated?: boolean;
   readonly isFault?: boolean;
   /** Whether it quotes a note or output. */
   readonly isNote?: boolean;
-  /** Whether it only lists the changes and messages of a handler. */
+  /** Whether it just lists a handler's state changes and sent messages. */
   readonly isPlain?: boolean;
   /** The operation that the sentence is about. */
   readonly startOf?: OperationId;
@@ -51,7 +51,7 @@ export class PlainNarrator implements Narrator {
       if (kind === 'invoke') sentences.push(this.#start(node, data as StartedOperation, header.atMicros));
     }
     const [oldest] = this.#open.values();
-    // With several operations, the request may belong to any of them.
+    // With several operations in progress, we can't tell which one is being retried.
     if (this.#hasRepeated(lines) && header.kind === 'timer' && this.#open.size === 1) {
       const name = this.#describe(oldest!.operation);
       sentences.push({ text: `${node} repeats ${name}`, gist: gistOfStep('repeat', name), importance: 2 });
@@ -66,13 +66,14 @@ export class PlainNarrator implements Narrator {
     return { text: `${node} starts ${name}`, gist: gistOfStep('start', name), importance: 2, startOf: id };
   }
 
-  /** Like the checkers: `c1: get key "x" -> 3`. */
+  /** Describes a completed operation in the same format as the checkers: `c1: get key "x" -> 3`. */
   #end(node: string, type: string, { id, result }: EndedOperation): PlainSentence[] {
     if (!this.#open.has(id)) return [];
     const { operation } = this.#open.get(id)!;
     this.#open.delete(id);
     const isWrite = (operation as { readonly value?: unknown } | undefined)?.value !== undefined;
-    const outcome = type !== 'ok' ? type : isWrite && (result ?? null) === null ? 'ok' : this.#describeResult(result);
+    const isEmptyWriteResult = isWrite && (result ?? null) === null;
+    const outcome = type !== 'ok' || isEmptyWriteResult ? type : this.#describeResult(result);
     const name = this.#describe(operation);
     return [{ text: `${node}: ${name} -> ${outcome}`, gist: gistOfText('end', name, outcome), importance: 2 }];
   }
@@ -89,7 +90,7 @@ export class PlainNarrator implements Narrator {
   node(): string {
     const [oldest] = this.#open.values();
     if (oldest === undefined) return '';
-    return `waits for ${this.#describe(oldest.operation)} since ${formatMicros(oldest.startedAtMicros)}`;
+    return `has been waiting for ${this.#describe(oldest.operation)} since ${formatMicros(oldest.startedAtMicros)}`;
   }
 }
 
@@ -98,19 +99,19 @@ interface OpenOperation {
   readonly startedAtMicros: Micros;
 }
 
-/** Data of `invoke` lines. */
+/** The `data` of an `invoke` trace line. */
 interface StartedOperation {
   readonly id: OperationId;
   readonly operation: unknown;
 }
 
-/** Data of `return` lines. */
+/** The `data` of a `return` trace line. */
 interface EndedOperation {
   readonly id: OperationId;
   readonly result: unknown;
 }
 
-/** Operations with the same function are alike. */
+/** Returns a gist that groups operations by their function name, such as `get`. */
 function gistOfStep(step: 'start' | 'repeat', operation: string): Gist {
   return { kind: `${step} ${operation.split(' ', 1)}`, texts: [operation] };
 }
@@ -129,7 +130,9 @@ function describeNote(node: string, note: TraceLine): PlainSentence {
 function gistOfSession(step: SessionFact): Gist {
   const sessions = [step.session, ...('holders' in step ? step.holders : [])];
   const sql = 'batch' in step ? (step.batch?.sql ?? '') : '';
-  const result = step.type === 'statement' ? step.result : step.type === 'session-end' ? (step.error ?? '') : '';
+  let result = '';
+  if (step.type === 'statement') result = step.result;
+  if (step.type === 'session-end') result = step.error ?? '';
   const kind = `${step.type} ${step.session.client} ${sql.split(' ', 1)}`;
   return { kind, nodes: sessions.map(({ client }) => client), texts: [sql, result] };
 }

@@ -1,12 +1,12 @@
-/** The events of a part of a run, with the states of the affected nodes before and after each event. */
+/** Replays a range of events, recording the affected nodes' state before and after each one. */
 import { copyData, type Micros, type Timeline, type TimelineEvent } from '@barksim/sim-core';
 import { faultStatuses, type FaultStatus, type World } from '@barksim/sim-core/internal';
 import type { ActivityCollector } from './activity-collector.ts';
 
 export interface ReplayedEvent extends TimelineEvent {
-  /** The node of the event, even if its state has not changed, and the nodes that booted. */
+  /** An entry for the event's own node, even if its state didn't change, and one for each node that booted. */
   readonly changes: readonly NodeChange[];
-  /** The monotonic clock of each node after the event, by its id. Undefined for a node that is down. */
+  /** Each node's monotonic clock after the event, indexed by node id. Undefined for a node that is down. */
   readonly clocksMicros: readonly (Micros | undefined)[];
 }
 
@@ -27,22 +27,22 @@ export interface ReplayedRun {
 /** The world after the last event. */
 export interface Ending {
   readonly states: ReadonlyMap<string, unknown>;
-  /** By the id of the node. */
+  /** Indexed by node id. */
   readonly isUp: readonly boolean[];
   readonly faults: readonly FaultStatus[];
-  /** Masks credentials in a text about states. The lines of the events are masked already. */
+  /** Masks credentials in anything derived from node state. Trace lines are already masked. */
   readonly mask: <Value>(value: Value) => Value;
 }
 
 export interface ReplayedEventsOptions {
-  /** Gets all of the execution. */
+  /** Receives the trace of the whole replay, not just of the requested events. */
   readonly activity?: ActivityCollector | undefined;
-  /** Whether the events come with what their handlers have read. */
+  /** Whether to record what each event's handler read. */
   readonly withAccesses?: boolean;
   readonly watch?: (world: World) => void;
 }
 
-/** Executes the run once. */
+/** Replays the run once and returns the events from `first` to `last`. */
 export function replayEvents(
   timeline: Timeline,
   first: number,
@@ -93,12 +93,12 @@ export function sliceEvents(run: ReplayedRun, first: number, last: number): Omit
   return { events: run.events.filter(({ index }) => index >= first && index <= last), firstStates };
 }
 
-/** Returns the monotonic clock of a node, or undefined if the node is down. */
+/** Returns a node's monotonic clock, or undefined if the node is down. */
 export function clockMicrosOf({ view }: World, node: number): Micros | undefined {
   return view.isUp(node) ? view.monotonicClockOf(node) : undefined;
 }
 
-/** A replayed event has no changes if its handler throws. A direct run keeps those before the exception. */
+/** Reads the final state from a direct run. Unlike a recorded event, it keeps changes made before a handler threw. */
 function loadEnding(timeline: Timeline, index: number): Ending {
   const world = timeline.worldAt(index);
   const ending = endingOf(world);
@@ -112,14 +112,14 @@ export function endingOf(world: World): Ending {
   return { states: statesOf(world), isUp, faults, mask: world.secrets.mask };
 }
 
-/** Later events change the state of a node without checkpoints in place. */
+/** Snapshots every node's state. Nodes that don't support checkpoints mutate their state, so it has to be copied. */
 function statesOf({ nodes }: World): Map<string, unknown> {
   return new Map(nodes.map(({ name, state, nodeKind }) => [name, nodeKind.canCheckpoint ? state : copyData(state)]));
 }
 
 /**
- * The states of nodes that booted, by event. The timeline does not record them, but they are the states before the next
- * event of the node.
+ * Returns each node's state right after it booted, keyed by event. The timeline doesn't record this, but it equals the
+ * state before the node's next event.
  */
 function findBootStates(
   events: readonly TimelineEvent[],

@@ -1,25 +1,25 @@
-/** What the services of a run do, in their own terms: calls, output and files. Plain JSON. */
+/** What a run's services did at the application level: calls, output and files. All of it is plain JSON. */
 import type { CallPlaces, EntryChange, Holding, Micros, OwnExit, SourcePlace } from '@barksim/sim-core';
 import type { CallContent, CallEnd, CallStart } from '@barksim/wire';
 
 export interface RunActivity {
-  /** In the order of their start. */
+  /** All calls, ordered by start time. */
   readonly calls: readonly RunCall[];
-  /** The connections that processes have begun, in the order of their start. */
+  /** The connections that processes initiated, ordered by start time. */
   readonly connections?: readonly RunConnection[];
   readonly output: readonly OutputLine[];
   readonly crashes: readonly RunCrash[];
-  /** The ends of processes that no fault has killed or asked to stop. */
+  /** Process exits that weren't caused by a fault killing or stopping the process. */
   readonly exits: readonly RunExit[];
-  /** The open resources of each running node at the violation, by its name. Missing without a violation. */
+  /** Each running node's open resources at the violation, keyed by node name. Missing if there is no violation. */
   readonly holdings?: Readonly<Record<string, readonly Holding[]>>;
 }
 
-/** An event, and its virtual time. */
+/** An event and its virtual time. */
 export interface EventMoment {
   readonly eventIndex: number;
   readonly atMicros: Micros;
-  /** Orders the moments of an event: the number of its ordinary trace lines so far, plus a fraction. */
+  /** Orders moments within an event. It is the number of ordinary trace lines so far, plus a fraction. */
   readonly position?: number;
 }
 
@@ -27,17 +27,17 @@ export interface RunCall extends CallStart, CallPlaces {
   /** The caller. */
   readonly node: string;
   readonly start: EventMoment;
-  /** When the target has got the request. Missing if it never has. */
+  /** When the target received the request. Missing if it never did. */
   readonly arrival?: EventMoment;
-  /** Missing if the call still waits at the end of the run, or if its caller has ended. */
+  /** When and how the call ended. Missing if it was still pending when the run ended or the caller exited. */
   readonly end?: EventMoment & Omit<CallEnd, 'id'>;
-  /** The start of a reply that has not ended, such as a stream of events. */
+  /** What has arrived so far of an unfinished reply, such as an event stream. */
   readonly partialReply?: CallContent;
   /** The id of the request that the caller was handling, if that is known. */
   readonly parent?: string;
-  /** The number of the explicit transaction that a statement belongs to. For a real server, stories have the same one. */
+  /** The number of the statement's explicit transaction. For a real server, the story uses the same number. */
   readonly transaction?: number;
-  /** The effect of a fault on the call, in words. */
+  /** A description of the fault that hit this call, if any. */
   readonly fault?: string;
 }
 
@@ -46,21 +46,21 @@ export interface RunConnection {
   readonly node: string;
   readonly target: string;
   readonly start: EventMoment;
-  /** Missing if the target has never accepted it. */
+  /** When the target accepted the connection. Missing if it never did. */
   readonly opened?: EventMoment;
-  /** As in `ConnectionStep`. */
+  /** When and why the connection ended. See `ConnectionStep`. */
   readonly end?: EventMoment & { readonly cause?: string };
-  /** When the network has stopped passing its segments. As in `ConnectionStep`. */
+  /** When the network stopped delivering the connection's segments. See `ConnectionStep`. */
   readonly dropped?: EventMoment & { readonly isBusy: boolean };
-  /** When the process at each side has ended. Only known for a connection with `calls`. */
+  /** When the process on each side exited. Only tracked for connections with `calls`. */
   readonly processEnds?: { readonly client?: EventMoment; readonly server?: EventMoment };
-  /** The ids of its calls, in order. Leaves out the requests of HTTP/1, which do not depend on one connection. */
+  /** The ids of the connection's calls, in order. Omits HTTP/1 requests, which aren't tied to one connection. */
   readonly calls: readonly string[];
-  /** The id of its last request of HTTP/1. */
+  /** The id of the last HTTP/1 request on the connection. */
   readonly lastRequest?: string;
 }
 
-/** The text that a process has printed with one call. */
+/** The text that a process printed in a single write. */
 export interface OutputLine extends EventMoment {
   readonly node: string;
   readonly text: string;
@@ -73,16 +73,16 @@ export interface RunExit extends EventMoment, OwnExit {
 
 export interface RunCrash extends EventMoment {
   readonly node: string;
-  /** A power loss also loses the writes that were not synced. */
+  /** The kind of crash. A power loss also discards unsynced writes. */
   readonly loss: 'process' | 'power';
   readonly files: readonly CrashedFile[];
 }
 
-/** The content of a file as text, or null if the file does not exist. */
+/** A file's contents before and after a crash. Null means that the file doesn't exist. */
 export interface CrashedFile {
   readonly path: string;
   readonly before: string | null;
   readonly after: string | null;
-  /** Set if the data was durable, and the crash has only undone this change of the directory. */
+  /** The directory change that the crash undid, if the file's data was itself durable. */
   readonly lostEntry?: EntryChange;
 }

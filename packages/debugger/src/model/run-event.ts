@@ -1,10 +1,10 @@
-/** An event as all front ends show it: stories, the terminal, the page, editors and exports. */
+/** The event model shared by all front ends: stories, the terminal, the HTML viewer, editors and exports. */
 import type { EventLines, Gist, Micros, SourcePlace, StoryLine } from '@barksim/sim-core';
 import type { PlainSentence } from './plain-narrator.ts';
 
-/** Plain JSON, because a worker or a file passes it to the page. */
+/** One event. It is plain JSON, because it reaches the HTML viewer through a worker or a file. */
 export interface RunEvent {
-  /** As in `TraceLine`. Event 0 has the kind `start`. */
+  /** The event's index, as in `TraceLine`. Event 0 is of kind `start`. */
   readonly index: number;
   readonly atMicros: Micros;
   readonly kind: string;
@@ -12,75 +12,75 @@ export interface RunEvent {
   readonly node?: string | undefined;
   /** Index of the event that sent the message, set the timer or began the sync, if it is known. */
   readonly cause?: number | undefined;
-  /** Set if the event is the arrival of a message. */
+  /** The delivered message, if the event is a delivery. */
   readonly arrival?: RunMessage;
-  /** Set if that message only manages a connection, such as a TCP handshake. Diagrams leave it out. */
+  /** Set if the message is connection overhead, such as a TCP handshake. Diagrams omit these. */
   readonly isRoutineArrival?: true;
-  /** Set if a fault starts or ends: the nodes that it targets. */
+  /** The targeted nodes, if the event starts or ends a fault. */
   readonly targets?: readonly string[];
   readonly sentences: readonly EventSentence[];
-  /** Whether the event changed nothing that is worth telling. Its sentence then only says what it was. */
+  /** Whether the event changed nothing worth reporting, in which case it only has a generic description. */
   readonly isMinor: boolean;
-  /** The messages that were sent in this event and lost, except for routine ones. */
+  /** The messages sent in this event that were lost, excluding routine messages. */
   readonly losses: readonly RunMessage[];
-  /** The other lost messages, such as heartbeats. */
+  /** The routine messages that were lost, such as heartbeats. */
   readonly routineLosses: readonly RunMessage[];
-  /** The kinds of the calls of its node that a `call-fault` affects in this event. */
+  /** The kinds of calls that a `call-fault` hits in this event. */
   readonly faultedCalls?: readonly string[];
   /** Text that nodes printed or noted. */
   readonly output?: string;
 }
 
-/** An event with its lines of the trace, which contain its messages. */
+/** An event together with its trace lines, which include message payloads. */
 export interface TracedEvent extends RunEvent, EventLines {}
 
 export interface RunMessage {
   readonly from: string;
   readonly to: string;
-  /** Such as `vote request of term 2`. */
+  /** A short description, from the narrator if there is one. */
   readonly name: string;
 }
 
 export interface EventSentence {
-  /** Missing for a fault, and for a sentence about the whole run. */
+  /** The node that the sentence is about. Missing for faults and for sentences about the whole run. */
   readonly node?: string;
-  /** Starts with the name of the node, if there is one. */
+  /** Starts with the node's name, if `node` is set. */
   readonly text: string;
-  /** `inWords` adds them to the text. */
+  /** Extra notes, which `inWords` appends in brackets. */
   readonly remarks?: readonly string[];
-  /** The one of the remarks that is about lost messages. */
+  /** The entry in `remarks` that lists lost messages. */
   readonly loss?: string;
-  /** Whether the sentence tells a fault or an intervention. */
+  /** Whether the sentence describes a fault or an intervention. */
   readonly isFault?: boolean;
-  /** Whether the story of a protocol tells in it what a crash has lost. */
+  /** Whether the sentence describes writes that a protocol node lost in a crash. */
   readonly isLostWrite?: boolean;
-  /** Set if the sentence tells a step of an explicit transaction. `waits`: the step begins to wait for a lock. */
+  /** The explicit transaction that this step belongs to. `waits` is true if the step blocks on a lock. */
   readonly transaction?: { readonly name: string; readonly number: number; readonly waits: boolean };
-  /** The id of the call that the sentence tells. */
+  /** The id of the call that the sentence describes. */
   readonly call?: string | undefined;
-  /** The line of the user's code that the sentence names for this call. */
+  /** The source line that the sentence cites for this call. */
   readonly place?: SourcePlace | undefined;
-  /** The other lines that it names. */
+  /** Any other source lines that the sentence cites. */
   readonly mentions?: readonly SourcePlace[];
 }
 
-/** A sentence with the index and the time of its event. */
+/** A sentence together with its event's index and time. */
 export interface PlacedSentence extends EventSentence, StoryLine {}
 
-/** A sentence of a narrator. */
+/** A sentence from a node's narrator. */
 export interface NodeSentence extends PlacedSentence, PlainSentence {
   readonly node: string;
-  /** The gist of the remark `loss`. */
+  /** The gist of the `loss` remark. */
   readonly lost?: Gist;
-  /** The remark about a message that is late or a copy. It is only compared with others. */
+  /** The remark about a late or duplicate message. Only used to compare sentences. */
   readonly arrival?: string;
 }
 
-export function withRemark<Told extends EventSentence>(sentence: Told, remark: string): Told {
+export function withRemark<Sentence extends EventSentence>(sentence: Sentence, remark: string): Sentence {
   return { ...sentence, remarks: [...(sentence.remarks ?? []), remark] };
 }
 
-/** Returns the text of a sentence, and its remarks in brackets. */
+/** Returns a sentence's text, followed by its remarks in brackets. */
 export function inWords({ text, remarks = [] }: EventSentence): string {
   return remarks.length === 0 ? text : `${text} [${remarks.join('; ')}]`;
 }
@@ -90,12 +90,12 @@ export function withoutLosses({ text, remarks = [], loss }: EventSentence): stri
   return inWords({ text, remarks: remarks.filter((remark) => remark !== loss) });
 }
 
-/** Returns the sentences of an event as one text, without the lost messages. */
+/** Joins an event's sentences into one string, without the lost messages. */
 export function summaryOf({ sentences }: RunEvent): string {
   return sentences.map(withoutLosses).join('; ');
 }
 
-/** Returns the nodes that take part in the events, and the `involved` ones, in the order of `nodeNames`. */
+/** Returns the nodes that appear in `events` or `involved`, in the order of `nodeNames`. */
 export function nodesIn(
   events: readonly RunEvent[],
   involved: readonly string[],
@@ -111,7 +111,7 @@ export function nodesIn(
   return nodeNames.filter((name) => shown.has(name));
 }
 
-/** Returns the sentences or other items about each event. */
+/** Groups sentences or other items by event index. */
 export function groupByEvent<Item extends { readonly eventIndex: number }>(
   items: readonly Item[],
 ): Map<number, Item[]> {

@@ -1,4 +1,4 @@
-/** The fields of nodes as tables, for protocols whose narrators draw no grid. The results are plain JSON. */
+/** Builds plain JSON tables of the nodes' state fields, for protocols whose narrators don't provide a grid. */
 import type { StatePath, World } from '@barksim/sim-core/internal';
 import { formatPath } from '../rendering/paths.ts';
 import { cutAtBorders, describeKey, describeValue, isObject, partsOf } from '../rendering/short-values.ts';
@@ -11,31 +11,31 @@ import { isSameValue } from '../rendering/short-texts.ts';
 import { groupOf, ownState, type StateField } from './state-fields.ts';
 import { valueAt } from './value-history.ts';
 
-/** Nodes with the same fields, during a part of a run. */
+/** A table of nodes that share the same fields, covering a range of events. */
 export interface FieldTable {
-  /** The most telling ones come first. A field has entries if it is a log, or a collection with strings as keys. */
+  /** The columns, most informative first. `hasEntries` is true for logs and string-keyed collections. */
   readonly fields: readonly { readonly name: string; readonly hasEntries: boolean }[];
   readonly rows: readonly FieldRow[];
 }
 
 interface FieldRow {
   readonly node: number;
-  /** The changes of each field, or null if the node lacks it. The first ones set its value before this part. */
+  /** Each field's changes, starting with its value before the range. Null if the node doesn't have the field. */
   readonly changes: readonly (readonly FieldChange[] | null)[];
 }
 
 export interface FieldChange {
-  /** Index of the event. */
+  /** Index of the event that made the change. */
   readonly since: number;
   /** The index or key of an entry, or 0 for a field without entries. */
   readonly key: number | string;
-  /** Missing if it is gone. */
+  /** The new value. Missing if it was removed. */
   readonly value?: FieldValue;
 }
 
 export interface FieldValue {
   readonly text: string;
-  /** The simple values inside an entry, from which its cell gets a label. */
+  /** The primitive values inside an entry, used to label its cell. */
   readonly parts?: readonly EntryPart[];
 }
 
@@ -50,20 +50,20 @@ interface ShownField {
   readonly hasEntries: boolean;
 }
 
-/** The fields that each group shows, by name. */
+/** The fields to show, keyed by node group and then by field name. */
 type Groups = ReadonlyMap<string, ReadonlyMap<string, ShownField>>;
 
 interface RunPart extends Pick<ReplayedRun, 'firstStates'> {
   readonly events: readonly Pick<ReplayedEvent, 'index' | 'header' | 'changes'>[];
 }
 
-/** Columns come in this order. */
+/** The sort order of the columns. */
 const RANKS = { simple: 0, log: 1, keyed: 2, nested: 3, constant: 4 };
 const MAX_ROWS = 12;
 const MAX_FIELDS = 24;
 const MAX_ITEMS = 8;
 const MAX_DEPTH = 3;
-/** In characters. Entries are compared by their texts, so those are nearly whole. */
+/** Maximum text lengths. Entries get much more room, because they are compared by their text. */
 const WIDTHS = { value: 120, entry: 1_000 };
 
 export class RunFields {
@@ -73,7 +73,7 @@ export class RunFields {
   readonly #groups: Groups;
   readonly #storyNodes: readonly string[];
 
-  /** Chooses the fields by how they change in the narration. Returns undefined if there are none. */
+  /** Picks the fields to show, based on how they change during the narration. Returns undefined if there are none. */
   static of(
     model: RunModel,
     narration: Narration,
@@ -85,7 +85,7 @@ export class RunFields {
     const groups = new Map<string, Map<string, ShownField>>();
     for (const [group, node] of members) {
       const state = narration.ending.states.get(node);
-      // The operations of a client say more than its state.
+      // Skip clients, because their operations are more informative than their state.
       const isServer = !clients.has(group) || clients.size === members.size;
       const canExpose = ownState(state) !== state && node !== timeline.scenario.extension?.work?.node;
       if (!(nodes.isStateMachine(node) ? isServer : canExpose)) continue;
@@ -117,7 +117,7 @@ export class RunFields {
     return this.#tablesOf({ firstStates, events: [{ index, header, changes }] });
   }
 
-  /** A group joins a table that has all of its fields. */
+  /** Builds the tables. A node group shares a larger group's table if that table contains all its fields. */
   #tablesOf(run: RunPart): FieldTable[] {
     const groups = [...this.#groups.values()].sort((one, other) => other.size - one.size);
     const rows = this.#chooseNodes(run).map((node) => {
@@ -130,7 +130,7 @@ export class RunFields {
     }));
   }
 
-  /** In a large cluster, the story's nodes come first, and those of the last event always have a row. */
+  /** Picks the rows. In a large cluster, prefers the story's nodes and always includes the last event's nodes. */
   #chooseNodes({ events }: RunPart): string[] {
     const names = this.#model.nodes.names.filter((name) => this.#groups.has(groupOf(name)));
     if (names.length <= MAX_ROWS) return names;
@@ -144,7 +144,7 @@ export class RunFields {
   #rowOf(node: string, fields: ReadonlyMap<string, ShownField>, { events, firstStates }: RunPart): FieldRow {
     const states: { readonly since: number; readonly state: object }[] = [];
     const add = (since: number, state: unknown): void => {
-      // A process that restarts keeps its values until it exposes new ones, which shows what it has lost.
+      // Keep a restarted process's old values until it exposes new ones, so that the table shows what it lost.
       const kept = this.#model.nodes.isStateMachine(node) ? undefined : states.at(-1)?.state;
       states.push({ since, state: { ...kept, ...this.#mask(ownState(state) as object) } });
     };
@@ -170,7 +170,7 @@ export class RunFields {
     return [...new Set([...old.keys(), ...now.keys()])].flatMap((key) => {
       const entry = now.get(key);
       if (isSameValue(old.get(key), entry)) return [];
-      // The mask of a state leaves its keys, which may be credentials too.
+      // Masking a state doesn't mask its keys, which can be credentials too.
       const change = { since, key: this.#mask(key) };
       if (entry === undefined) return change;
       const place = [...path, change.key];
@@ -186,14 +186,14 @@ export class RunFields {
     return parts.flatMap(([key, item]) => this.#partsOf([...path, this.#mask(key)], item, depth + 1));
   }
 
-  /** Cells are small, so a string by itself has no quotes. */
+  /** Formats a cell's value. A bare string is shown without quotes to save space. */
   #textOf(path: StatePath, value: unknown, width = WIDTHS.value): string {
     if (typeof value === 'string') return cutAtBorders(value, 0, width);
     return this.#mask(describeValue(value, { path, width, ids: this.ids }));
   }
 }
 
-/** Returns none for a group that never changes. Only the whole run proves that a field is constant. */
+/** Picks a node group's columns, or none if nothing changes. A field only counts as constant over a whole run. */
 function chooseFields(node: string, { ending, events, fields }: Narration): ShownField[] {
   const isWholeRun = events[0]?.index === 1;
   const states = [...ending.states].filter(([name]) => groupOf(name) === groupOf(node)).slice(0, MAX_ROWS);

@@ -1,8 +1,8 @@
 /**
- * The model of a run. It says what each event was, in the words of the scenario's narrators, and why it happened.
- * Stories, the terminal, the page, the debug adapter and the exports only choose and format what it returns.
+ * Describes what each event in a run was, using the scenario's narrators, and why it happened. Stories, the terminal,
+ * the HTML viewer, the debug adapter and the exports only select and format what this model returns.
  *
- * Works in browsers too.
+ * This file also runs in browsers.
  */
 import {
   allowsOvertime,
@@ -33,27 +33,27 @@ import { RunNodes } from './run-nodes.ts';
 import { factOf, isProblemOf } from './trace-facts.ts';
 import { ValueHistory } from './value-history.ts';
 
-/** The earlier events that an event depends on. Lists have the latest event first. */
+/** The earlier events that an event depends on. Lists are ordered newest first. */
 export interface EventReasons {
   /** The event that sent the message, set the timer or began the sync. */
   readonly cause?: Cause | undefined;
   /** The events that last changed what the handler read. */
   readonly writes: readonly StateWrite[];
-  /** Replaces both if the reads are unknown: the chain of causes, without acknowledgements and other routine. */
+  /** The chain of causes, minus routine events such as acks. Replaces `cause` and `writes` if the reads are unknown. */
   readonly origins: readonly number[];
 }
 
-/** An event in the chains of causes. */
+/** One event in a chain of causes. */
 interface Link {
-  /** The latest event that has led to it, and is not routine. */
+  /** The latest non-routine event that led to this one. */
   readonly origin: number | undefined;
   readonly isRoutine: boolean;
   readonly node: string | undefined;
-  /** Whether its node notes the problem that the violation reports. */
+  /** Whether the node logged the problem that the violation reports. */
   readonly notesProblem: boolean;
 }
 
-/** One execution of a run, up to its end. */
+/** One complete replay of a run. */
 interface Recording {
   readonly run: ReplayedRun;
   /** The world at the violation and at the end, by event. */
@@ -61,15 +61,15 @@ interface Recording {
   readonly collector: ActivityCollector;
 }
 
-/** Number of events that `eventAt` describes at once. A run can have millions. */
+/** How many events `eventAt` narrates per batch. A run can have millions. */
 const CHUNK_SIZE = 500;
 const CHUNKS_KEPT = 8;
-/** Number of later events in which the effect of an event is searched. */
+/** How many events ahead `findEffect` searches. */
 const EFFECT_SEARCH = 2_000;
-/** Number of earlier events in which `findReasonsFrom` searches. */
+/** How many events back `findReasonsFrom` searches. */
 const REASON_SEARCH = 10_000;
 const MAX_ORIGINS = 8;
-/** How many events of a failed check's wait a story or a page executes again, to show how later tries end. */
+/** How many events to replay after a check first fails, so that stories and pages can show how its retries went. */
 export const LATER_EVENTS = 1_000;
 
 /** The parts of a failure that determine its story. */
@@ -77,7 +77,7 @@ export interface ToldFailure extends Pick<Failure, 'seed' | 'plan' | 'violation'
   readonly options: Pick<Failure['options'], 'bug' | 'untilMicros'>;
 }
 
-/** Executes a failure up to its violation, although a check may have found it only later. A final check goes on. */
+/** Replays a failure up to its violation, even if it was detected later. A failed final check runs on to retry. */
 export function timelineOfFailure(scenario: Scenario, failure: ToldFailure, listener?: ActivityListener): Timeline {
   const {
     seed,
@@ -102,14 +102,14 @@ export class RunModel {
   /** The time at which the activity ends. */
   endMicros: Micros;
   #recording: Recording | undefined = undefined;
-  /** By their first event. */
+  /** Cached batches of events, keyed by their first index. */
   readonly #chunks = new Map<number, readonly TracedEvent[]>();
   /** Indexed by event. */
   readonly #chain: Link[] = [];
   #activity: RunActivity | undefined = undefined;
   readonly #wantsOrigin: ActivityListener['wantsOrigin'];
 
-  /** `wantsOrigin` limits the events in which the activity follows the user's lines. */
+  /** `wantsOrigin` selects the events for which calls are traced back to their source lines. */
   constructor(timeline: Timeline, violation = timeline.violation, wantsOrigin?: ActivityListener['wantsOrigin']) {
     this.#wantsOrigin = wantsOrigin;
     // State machines have no activity.
@@ -121,8 +121,8 @@ export class RunModel {
   }
 
   /**
-   * Executes the run once, and returns its events from `first` on. `watch` gets the world after each event. The
-   * activity, the reasons of events, and narrations up to the violation or the end then need no further execution.
+   * Replays the run once and returns its events from `first` on, calling `watch` after each event. Afterward, the
+   * activity, event reasons, and narrations that end at the violation or the last event don't need another replay.
    */
   record(first: number, watch: (world: World) => void): readonly TimelineEvent[] {
     const { timeline, violation } = this;
@@ -141,8 +141,8 @@ export class RunModel {
   }
 
   /**
-   * Returns the part of the recording that `timelineOfFailure` would execute. Returns undefined if the recording may
-   * end earlier, or if that part has more than `maxOrigins`.
+   * Returns a model of the part of the recording that `timelineOfFailure` would replay. Returns undefined if the
+   * recording might not cover that part, or if the part has more than `maxOrigins` stack traces.
    */
   recordedFailure(maxOrigins: number): RunModel | undefined {
     if (this.#recording === undefined) return undefined;
@@ -162,13 +162,13 @@ export class RunModel {
     return part;
   }
 
-  /** The calls, output and crashes of all processes. Executes the run again, unless `narrate` has done that. */
+  /** The calls, output and crashes of all processes. Replays the run, unless `narrate` already has. */
   get activity(): RunActivity {
     if (this.#activity === undefined) this.replay(1, 0);
     return this.#activity!;
   }
 
-  /** Tells the events from `first` to `last`. */
+  /** Describes the events from `first` to `last`. */
   narrate(first: number, last: number, options?: Pick<ReplayedEventsOptions, 'withAccesses'>): Narration {
     return new Narration(this, this.replay(Math.max(1, first), last, options));
   }
@@ -197,7 +197,7 @@ export class RunModel {
     return chunk[index - first]!;
   }
 
-  /** Returns the next event that an event caused by a message, or undefined if none follows soon. */
+  /** Returns the first event that delivers a message sent in this event, or undefined if none follows soon. */
   findEffect(index: number): number | undefined {
     const last = Math.min(this.timeline.totalEvents, index + EFFECT_SEARCH);
     for (let later = index + 1; later <= last; later += 1) {
@@ -211,9 +211,7 @@ export class RunModel {
     return this.#reasonsOf(index, explainEvent(this.timeline, index));
   }
 
-  /**
-   * Returns the reasons of all events from `first` on. With checkpoints, `findReasons` would execute the run for each.
-   */
+  /** Returns the reasons for all events from `first` on, avoiding a replay per event as with `findReasons`. */
   findReasonsFrom(first: number): EventReasons[] {
     const { hasCheckpoints, totalEvents } = this.timeline;
     if (!hasCheckpoints)
@@ -228,13 +226,13 @@ export class RunModel {
 
   #reasonsOf(index: number, { cause, reads }: ReturnType<typeof explainEvent>): EventReasons {
     if (reads === undefined || this.#isFailedCheck(index)) return { writes: [], origins: this.#findOrigins(index) };
-    // State that has not changed for long explains nothing.
+    // Omit state that hasn't changed recently, because it doesn't explain anything.
     return { cause, writes: reads.filter((write) => write.index > 0), origins: [] };
   }
 
   #findOrigins(index: number): number[] {
     const chain = this.#chain;
-    // One pass forward, because each step back may execute the run from its start.
+    // Build the chain in one forward pass, because each backward step could replay the run from the start.
     while (chain.length <= index) chain.push(this.#linkOf(this.timeline.eventAt(chain.length)));
     const origins: number[] = [];
     for (let at = chain[index]!.origin; at !== undefined && origins.length < MAX_ORIGINS; at = chain[at]!.origin)
@@ -245,21 +243,22 @@ export class RunModel {
   #linkOf({ index, header, lines, cause }: TimelineEvent): Link {
     const earlier = cause && this.#chain[cause.index]!;
     const seen = this.violation?.seen ?? '';
+    const nonRoutineCause = earlier?.isRoutine ? earlier.origin : cause?.index;
     return {
-      origin: this.#isFailedCheck(index) ? this.#findLastTry() : earlier?.isRoutine ? earlier.origin : cause?.index,
+      origin: this.#isFailedCheck(index) ? this.#findLastTry() : nonRoutineCause,
       isRoutine: this.nodes.isRoutineEvent(header),
       node: header.node,
       notesProblem: lines.some((line) => isProblemOf(seen, factOf(line, 'placed-note')?.problem)),
     };
   }
 
-  /** Whether an event is the deadline that reports a failed final check. It has no cause of its own. */
+  /** Whether an event is the deadline that reports a failed final check. Such an event has no direct cause. */
   #isFailedCheck(index: number): boolean {
     const { property, eventIndex } = this.violation ?? {};
     return property === 'finalCheck' && eventIndex === index && this.timeline.eventAt(index).header.kind === 'deadline';
   }
 
-  /** Returns the event of the chain so far in which the final check has failed, or else the last one of the test. */
+  /** Returns the last event so far in which the final check failed, or else the test's last non-routine event. */
   #findLastTry(): number | undefined {
     const tester = this.timeline.scenario.extension?.work?.node;
     const ofTest = [...this.#chain.keys()].filter((index) => this.#chain[index]!.node === tester);

@@ -1,4 +1,4 @@
-/** The nodes of a run, and the words that their narrators have for messages. */
+/** Gives access to a run's nodes and their narrators, and describes their messages. */
 import {
   findFaultDefinition,
   nodeKindOf,
@@ -17,7 +17,7 @@ import {
 import { describeText } from '../rendering/short-values.ts';
 import { guardNarrator } from './guarded-narrator.ts';
 
-/** A binary datagram may have pieces of JSON or other text, between lengths and tags. */
+/** Matches JSON or other readable text between the lengths and tags of a binary datagram. */
 const READABLE = /^[\t\n\r -~]+$|\{[ -~]+\}|[ -~]{4,}/g;
 const MAX_PARTS = 4;
 
@@ -26,9 +26,9 @@ export class RunNodes {
   readonly names: readonly string[];
   /** See `NodeKind.isBlackBox`. */
   readonly blackBoxes: readonly string[];
-  /** Whether black boxes print this kind of line in any run. False if the scenario has no profiling run. */
+  /** Whether black boxes also print this kind of line in normal runs. False if the scenario has no profiling run. */
   readonly isUsualLine: (kind: string) => boolean;
-  /** The first mistake that each node's narrator has made so far. */
+  /** The first error from each node's narrator. */
   readonly narratorProblems = new Map<string, string>();
   readonly #narrators = new Map<string | undefined, Narrator>();
   readonly #specs: ReadonlyMap<string | undefined, NodeSpec>;
@@ -45,12 +45,12 @@ export class RunNodes {
       this.#narrators.set(name, guardNarrator(narrator, name, this.narratorProblems));
   }
 
-  /** Its functions return undefined if they fail. */
+  /** Returns a node's narrator, wrapped by `guardNarrator`. */
   narratorOf(node: string | undefined): Narrator {
     return this.#narrators.get(node) ?? {};
   }
 
-  /** Whether the node is a black box whose printed lines a kit reads. */
+  /** Whether the node is a black box that reports its state to a kit by printing it. */
   printsState(node: string): boolean {
     return this.blackBoxes.includes(node) && this.narratorOf(node).replica !== undefined;
   }
@@ -63,7 +63,7 @@ export class RunNodes {
     return nodeKindOf(this.#specs.get(node)?.program ?? {}).inspector;
   }
 
-  /** Also finds the kinds that the nodes add. */
+  /** Looks up a fault's definition, including fault kinds added by the scenario's nodes. */
   definitionOf({ kind }: Fault): FaultDefinition | undefined {
     return findFaultDefinition(kind, this.#scenario);
   }
@@ -73,11 +73,11 @@ export class RunNodes {
     return [...new Set(targetsOf(fault).flatMap((target) => (typeof target === 'number' ? this.names[target]! : [])))];
   }
 
-  /** Names the message of a `send` or `message` line, such as `vote request of term 2`. Prefers the sender's words. */
+  /** Describes the message in a `send` or `message` trace line, preferring the sender's narrator to the receiver's. */
   nameMessage(line: TraceLine, otherwise = ({ type }: TraceLine): string => type!): string {
     const { from, node, data } = line;
     const name = this.narratorOf(from).message?.(data) ?? this.narratorOf(node).message?.(data) ?? otherwise(line);
-    // Unlike a segment of a stream, a datagram is a whole message.
+    // Unlike a stream segment, a datagram is a whole message.
     const text = line.type === 'udp' && name === line.type && this.inspectorOf(from).contentOf?.(data as Typed);
     if (typeof text !== 'string') return name;
     const parts = text.match(READABLE) ?? [];
@@ -89,24 +89,24 @@ export class RunNodes {
       : name;
   }
 
-  /** Lists the messages that a node sent among the lines, such as `vote to n1, n2; entry 3 to n1`. May be empty. */
+  /** Lists the messages that a node sent in `lines`, such as `vote to n1, n2; entry 3 to n1`. Can be empty. */
   listSent(node: string | undefined, lines: readonly TraceLine[]): string {
     const sent = lines.filter(({ kind, from }) => kind === 'send' && from === node);
     return listMessages(sent, (line) => this.nameMessage(line));
   }
 
-  /** Whether an event is about a connection or the event loop, and not about the program, such as a TCP handshake. */
+  /** Whether an event is connection or event loop overhead, such as a TCP handshake. */
   isRoutineEvent({ node, data }: TraceLine): boolean {
     return data !== undefined && this.inspectorOf(node).isRoutine?.(data as Typed) === true;
   }
 
-  /** Whether the loss of the message of a `send` line does not matter. */
+  /** Whether a `send` line's message is routine, like a heartbeat, so that its loss isn't worth reporting. */
   isRoutine({ from, data }: TraceLine): boolean {
     return this.narratorOf(from).isRoutine?.(data) === true;
   }
 }
 
-/** Such as `vote to n1, n2; entry 3 to n1`. */
+/** Lists messages with their receivers, such as `vote to n1, n2; entry 3 to n1`. */
 export function listMessages(sent: readonly TraceLine[], nameMessage: (line: TraceLine) => string): string {
   const receivers = new Map<string, Set<string>>();
   for (const line of sent) {
@@ -116,7 +116,7 @@ export function listMessages(sent: readonly TraceLine[], nameMessage: (line: Tra
   return [...receivers].map(([name, nodes]) => `${name} to ${[...nodes].join(', ')}`).join('; ');
 }
 
-/** Returns a function that describes the messages and timers of a failed run in the words of their nodes. */
+/** Returns a function that describes a failed run's messages and timers using each node's inspector. */
 export function payloadDescriberOf(
   scenario: Scenario,
   { plan, options }: Failure,

@@ -1,4 +1,4 @@
-/** The operations that the clients of a run have recorded. Plain JSON. */
+/** Collects the operations that a run's clients recorded, as plain JSON. */
 import type { OperationId, OperationRecord, TimelineEvent } from '@barksim/sim-core';
 import type { RunModel } from './run-model.ts';
 import { describeOperand, describeOperation } from '../rendering/short-texts.ts';
@@ -8,27 +8,27 @@ type Outcome = OperationRecord['outcome'];
 
 export interface RunOperation {
   readonly client: string;
-  /** Such as `get key "x"`. */
+  /** A description of the operation, such as `get key "x"`. */
   readonly call: string;
-  /** Index of the event. */
+  /** Index of the event in which the operation started. */
   readonly start: number;
-  /** Index of the event. Missing if the client has never ended the operation. */
+  /** Index of the event in which the operation ended. Missing if it never did. */
   readonly end?: number;
   readonly outcome: Outcome;
-  /** The returned value, or the reason for another outcome than `ok`. Missing if a write returns nothing. */
+  /** The returned value, or the reason if the outcome isn't `ok`. Missing for a write that returns nothing. */
   readonly result?: string;
-  /** Whether the violation names the operation, or the event in which it ends. */
+  /** Whether the violation refers to the operation or to the event in which it ended. */
   readonly isConflicting: boolean;
 }
 
-/** Data of `invoke` and `return` lines. */
+/** The `data` of an `invoke` or `return` trace line. */
 interface OperationStep {
   readonly id: OperationId;
   readonly operation?: { readonly value?: unknown };
   readonly result?: unknown;
 }
 
-/** Call `add` with each event. `finish` returns the operations in the order of their start. */
+/** Creates a collector. Call `add` with each event, then `finish` to get the operations ordered by start time. */
 export function followOperations({ nodes, violation }: RunModel) {
   const named = new Set(violation?.about?.map((fact) => factOf({ fact }, 'operation')?.id));
   const operations = new Map<OperationId, RunOperation>();

@@ -1,4 +1,4 @@
-/** A whole run at once: its events, the phases of its nodes, and its faults. Plain JSON. */
+/** Builds a plain JSON overview of a whole run: its events, node phases and faults. */
 import {
   EVENT_KINDS,
   findFaultDefinition,
@@ -32,21 +32,21 @@ import { isTurningPoint } from './turning-points.ts';
 
 export interface RunOverview {
   readonly nodeNames: readonly string[];
-  /** The nodes of the marked event, of the violation, and of the story from its end. A large cluster shows these. */
+  /** The nodes to show in a large cluster: the marked event's, then the violation's, then the rest of the story's. */
   readonly storyNodes: readonly string[];
   /** Consecutive events. The first one is the start of the run, unless the run is very long. */
   readonly events: readonly OverviewEvent[];
-  /** The phases of each node. Indexed by node. */
+  /** Each node's phases, indexed by node id. */
   readonly phases: readonly (readonly NodePhase[])[];
-  /** The changes of each node's term, role and log. Indexed by node. Empty unless its narrator has `replica`. */
+  /** Changes to each node's term, role and log, indexed by node id. Empty unless the narrator defines `replica`. */
   readonly replicas: readonly (readonly ReplicaChange[])[];
-  /** The changes of each node's versioned items. Indexed by node. Empty unless its narrator has `holdings`. */
+  /** Changes to each node's versioned items, indexed by node id. Empty unless the narrator defines `holdings`. */
   readonly holdings: readonly (readonly HoldingsChange[])[];
   readonly operations: readonly RunOperation[];
   readonly faults: readonly FaultSpan[];
-  /** The changes of the cut links. */
+  /** How the network's partitions change over time. */
   readonly splits: readonly NetworkSplit[];
-  /** The messages that the last event sends to other nodes, if it is the violation. They never arrive. */
+  /** If the run ends at the violation, the messages that its last event sent to other nodes. They never arrive. */
   readonly lastSent: readonly RunMessage[];
   readonly activity: RunActivity;
   readonly violation: ReportedViolation | null;
@@ -54,61 +54,59 @@ export interface RunOverview {
 }
 
 export interface OverviewEvent extends RunEvent {
-  /** The lines of the story about this event. Missing for events that are not part of it. */
+  /** The story's lines about this event. Missing if the event isn't in the story. */
   readonly story?: readonly EventSentence[];
 }
 
 export interface ReplicaChange {
-  /** Index of the event. */
+  /** Index of the event that made the change. */
   readonly since: number;
-  /** Null if the node shows none, for example while it reads its disk. A node that is down keeps its last state. */
+  /** Null if the state isn't available, for example during recovery. A node that is down keeps its last state. */
   readonly replica: Replica | null;
 }
 
 export interface HoldingsChange {
-  /** Index of the event. */
+  /** Index of the event that made the change. */
   readonly since: number;
-  /** Null while the node has no part in the items. */
+  /** Null while the narrator reports no holdings for the node. */
   readonly holdings: readonly HeldItem[] | null;
 }
 
 export interface NodePhase {
   /** Index of the first event. The phase lasts until the next one. */
   readonly since: number;
-  /** `leader` and `candidate`: as the narrator of the node says. */
+  /** `leader` and `candidate` come from the node's narrator. */
   readonly kind: 'up' | 'down' | 'paused' | 'leader' | 'candidate';
 }
 
-/** A fault that targets calls has one span for each call that it affects. */
+/** The period during which a fault is active. A call fault has one span per call that it hits. */
 export interface FaultSpan {
   readonly kind: string;
-  /** Position in the plan. */
+  /** The fault's index in the plan. */
   readonly position: number;
   readonly atMicros: Micros;
-  /** Null: until the end of the run. */
+  /** The end time, or null if the fault lasts until the end of the run. */
   readonly untilMicros: Micros | null;
   readonly nodes: readonly number[];
   /** Whether `splits` shows its effect. */
   readonly isPartition: boolean;
 }
 
-/** An overview has the last events of longer runs. */
+/** Maximum number of events in an overview. Longer runs keep only their last events. */
 const MAX_EVENTS = 200_000;
-/**
- * Number of events before the end that narrators tell. 5,000 take about a second. Without a story, all of them matter.
- */
+/** How many of the last events to narrate. 5,000 take about a second. Without a story, any event might matter. */
 const MAX_TOLD = { withStory: 5_000, withoutStory: 50_000 };
-/** A run with fewer turning points also tells the sentences that explain them. */
+/** If a run has fewer turning points than this, less important sentences are shown too. */
 const MIN_TURNING_POINTS = 5;
 
 /**
- * `tell` returns the story of the violation, and can use the recording of a run without checkpoints. A run without a
- * story tells its turning points, notes and faults. `watch` gets the world after each event of the overview.
- * `fields` is undefined if the run has no grid of fields.
+ * Builds the overview. `getStory` returns the violation's story, and is called after a run without checkpoints has been
+ * recorded, so that it can reuse the recording. If there is no story, the overview highlights turning points, notes and
+ * faults instead. `watch` is called after each event. `fields` is undefined if there are no field tables.
  */
 export function buildOverview(
   model: RunModel,
-  tell: () => readonly PlacedSentence[] | undefined,
+  getStory: () => readonly PlacedSentence[] | undefined,
   watch?: (world: World) => void,
 ): { readonly run: RunOverview; readonly fields: RunFields | undefined } {
   const { timeline, nodes, violation = null } = model;
@@ -119,27 +117,27 @@ export function buildOverview(
     if (world.eventCount >= first) watch?.(world);
   };
   const recorded = timeline.hasCheckpoints ? undefined : model.record(first, onWorld);
-  const story = tell();
+  const story = getStory();
   const fates = new MessageFates();
   const operations = followOperations(model);
   const narration = tellEnd(model, story === undefined ? MAX_TOLD.withoutStory : MAX_TOLD.withStory);
   const sentences = narration?.sentences ?? [];
-  const told = groupByEvent(sentences);
+  const narrated = groupByEvent(sentences);
   const chosen = groupByEvent(story ?? chooseTurningPoints(sentences));
   const described: OverviewEvent[] = [];
   const lastSent: RunMessage[] = [];
   const visit = (traced: TimelineEvent): void => {
     fates.add(traced);
     operations.add(traced);
-    const event = toRunEvent(nodes, traced, told.get(traced.index));
+    const event = toRunEvent(nodes, traced, narrated.get(traced.index));
     if (traced.index === violation?.eventIndex && traced.index === timeline.totalEvents) {
       const sent = traced.lines.filter(({ kind, from, to }) => kind === 'send' && from !== to);
       lastSent.push(...sent.map((line) => toRunMessage(nodes, line)));
     }
-    const isTold = story === undefined && (event.targets !== undefined || event.output !== undefined);
-    const lines = chosen.get(traced.index) ?? (isTold ? event.sentences : undefined);
+    const isShown = story === undefined && (event.targets !== undefined || event.output !== undefined);
+    const lines = chosen.get(traced.index) ?? (isShown ? event.sentences : undefined);
     if (lines !== undefined) described.push({ ...event, story: lines });
-    // The deadline of a failed check is no news beside its violation.
+    // A failed check's deadline adds nothing to the violation itself.
     else if (event.kind === 'deadline' && event.index === violation?.eventIndex)
       described.push({ ...event, sentences: [] });
     else described.push(event);
@@ -182,7 +180,7 @@ function chooseTurningPoints(sentences: readonly NodeSentence[]): NodeSentence[]
     : sentences.filter(({ importance }) => importance >= 2);
 }
 
-/** Executes the run, and passes its events to `visit`. Keeps neither states nor messages, because a run may be long. */
+/** Replays the run and passes each event to `visit`. Doesn't keep states or messages, because runs can be long. */
 function traceRun(
   { timeline }: RunModel,
   first: number,
@@ -211,7 +209,7 @@ function traceRun(
   world.dispose();
 }
 
-/** Follows the nodes, the links and the faults through one execution. Call `note` after each event. */
+/** Tracks changes to nodes, links and faults during a replay. Call `note` after each event. */
 function followChanges(model: RunModel) {
   const { nodes } = model;
   let world: World;
@@ -220,7 +218,8 @@ function followChanges(model: RunModel) {
   const holdings = nodes.names.map((): HoldingsChange[] => []);
   const splits: NetworkSplit[] = [];
   const noteNode = ({ id, name, isUp, pauseCount, state }: World['nodes'][number]): void => {
-    const kind = !isUp ? 'down' : pauseCount > 0 ? 'paused' : (nodes.narratorOf(name).role?.(state) ?? 'up');
+    let kind: NodePhase['kind'] = 'down';
+    if (isUp) kind = pauseCount > 0 ? 'paused' : (nodes.narratorOf(name).role?.(state) ?? 'up');
     if (phases[id]!.at(-1)?.kind !== kind) phases[id]!.push({ since: world.eventCount, kind });
     const { replica: read, holdings: list } = nodes.narratorOf(name);
     if (list !== undefined) {
@@ -230,7 +229,7 @@ function followChanges(model: RunModel) {
         holdings[id]!.push({ since: world.eventCount, holdings: held });
     }
     if (read === undefined) return;
-    // The disk of a node that is down may still change. A violation may leave a state that cannot be read.
+    // Read even if the node is down, because its disk can still change. A violation can leave the state unreadable.
     const replica = orNull(() => read(state, world.view.durableDiskOf(id), nodes.names));
     if (isSame(replica, replicas[id]!.at(-1)?.replica) || (replica === null && !isUp)) return;
     replicas[id]!.push({ since: world.eventCount, replica });
@@ -243,7 +242,7 @@ function followChanges(model: RunModel) {
   };
   return {
     note(current: World): void {
-      // An event without a node, such as a fault, may affect all nodes.
+      // An event without a node, such as a fault, can affect all nodes.
       const affectsAll = current !== world || current.queue.node < 0;
       world = current;
       if (affectsAll) noteAll();
@@ -268,7 +267,7 @@ function findFaultSpans(world: World, { calls }: RunActivity): FaultSpan[] {
     if (fault.kind !== 'call-fault') return [span];
     const affected = world.faults.calls.affectedCalls.filter((call) => call.position === position);
     return affected.map(({ node, atMicros }) => {
-      // A fault counts a long request only after its start.
+      // A fault can hit a long request after it started, so look back for the start.
       const { start, end } =
         faulted.findLast((call) => call.node === world.nodes[node]!.name && call.start.atMicros <= atMicros) ?? {};
       return { ...span, atMicros: start?.atMicros ?? atMicros, untilMicros: end?.atMicros ?? atMicros, nodes: [node] };
@@ -289,7 +288,7 @@ function tellEnd(model: RunModel, count: number): Narration | undefined {
   try {
     return model.narrate(totalEvents - count, totalEvents);
   } catch {
-    // A run that records its states may diverge. An overview can do without its sentences.
+    // A replay that records states can diverge. The overview still works without the narration.
     return undefined;
   }
 }

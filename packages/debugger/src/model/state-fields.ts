@@ -1,6 +1,6 @@
 /**
- * Learns from a run how the fields of its nodes behave, so that stories and pages need no narrator. These are guesses,
- * which only choose and word what is shown. Works in browsers too.
+ * Infers from a run how the nodes' state fields behave, so that stories and pages work without a narrator. These are
+ * heuristics, and they only affect what is shown. This file also runs in browsers.
  */
 import type { StatePath } from '@barksim/sim-core/internal';
 import { NodeIds } from './node-ids.ts';
@@ -8,11 +8,11 @@ import type { NodeChange, ReplayedEvent, ReplayedRun } from './replayed-events.t
 import { changesBetween, isWorthTelling, type ValueDifference } from '../rendering/short-texts.ts';
 
 export interface StateField {
-  /** Starts at `ownState`. Each part of a record with fixed keys is a field, such as `metadata.epoch`. */
+  /** Relative to `ownState`. Each property of a record with fixed keys is its own field, such as `metadata.epoch`. */
   readonly path: StatePath;
-  /** A `log` is an array, or a record or Map with numbers as keys. A `tick` field only measures time. */
+  /** A `log` is an array, or a record or Map with numeric keys. A `tick` field only measures time. */
   readonly kind: 'constant' | 'rare' | 'frequent' | 'log' | 'tick';
-  /** The number of events that change it, without restarts. */
+  /** How many events change the field, not counting restarts. */
   readonly changeCount: number;
 }
 
@@ -30,9 +30,9 @@ interface Group {
 }
 
 const MAX_FIELD_DEPTH = 3;
-/** A field is rare up to this number of changes, or up to this share of all events. */
+/** A field is rare if it changes at most `count` times, or in at most `share` of the events. */
 const RARE = { count: 12, share: 0.05 };
-/** Timers change a tick field at least this often, and in this share of their events. */
+/** A tick field must be changed by at least `count` timer events, and by at least `share` of all timer events. */
 const TICK = { count: 4, share: 0.1 };
 
 /** Returns the values that a process exposes, or the whole state of a state machine. */
@@ -42,14 +42,14 @@ export function ownState(state: unknown): unknown {
 
 const DIFFERENCES = new WeakMap<NodeChange, readonly ValueDifference[]>();
 
-/** Their paths start at `ownState`. */
+/** Returns the differences in a state change, with paths relative to `ownState`. */
 export function differencesOf(change: NodeChange): readonly ValueDifference[] {
   if (!DIFFERENCES.has(change))
     DIFFERENCES.set(change, changesBetween(ownState(change.before), ownState(change.after)));
   return DIFFERENCES.get(change)!;
 }
 
-/** Such as `broker` for `broker2`. */
+/** Returns a node's group name, such as `broker` for `broker2`. */
 export function groupOf(node: string): string {
   return node.replace(/\d+$/, '');
 }
@@ -57,7 +57,7 @@ export function groupOf(node: string): string {
 export class StateFields {
   readonly ids: NodeIds;
   readonly #groups = new Map<string, Group>();
-  /** A value that nodes tell each other does more than measure time. */
+  /** Field names that appear in messages. A value that nodes send to each other isn't just a tick counter. */
   readonly #messageFields = new Set<unknown>();
 
   constructor(names: readonly string[], { events, firstStates }: Omit<ReplayedRun, 'ending'>) {
@@ -84,7 +84,7 @@ export class StateFields {
     }
   }
 
-  /** Returns the fields of all nodes of this node's group, in the order of their state. */
+  /** Returns the fields of this node's group, in the order they appear in the state. */
   of(node: string): readonly StateField[] {
     const group = this.#groups.get(groupOf(node))!;
     group.fields ??= findPaths([...group.states], []).map((path) => this.#classify(path, group.steps));
@@ -115,7 +115,7 @@ export function startsWith(path: StatePath, start: StatePath): boolean {
   return start.every((step, at) => step === path[at]);
 }
 
-/** `values` are all that the run has had at `path`. */
+/** Returns the field paths under `path`, given all the `values` it held during the run. */
 function findPaths(values: readonly unknown[], path: StatePath): StatePath[] {
   const records = values.filter((value) => value !== undefined) as Record<string, unknown>[];
   const keysOf = (value: unknown): string[] => Object.keys(value ?? {});
@@ -126,7 +126,7 @@ function findPaths(values: readonly unknown[], path: StatePath): StatePath[] {
   return keys.flatMap((key) => findPaths([...new Set(records.map((record) => record?.[key]))], [...path, key]));
 }
 
-/** Whether timers keep counting or toggling a field. Unlike a term, it's reset, or counts all timers. */
+/** Whether timers keep incrementing or toggling a field. Unlike a term, such a field resets or counts every timer. */
 function measuresTime(steps: readonly Step[], all: readonly Step[]): boolean {
   const ticks = steps.filter(({ isTimer }) => isTimer).length;
   const timers = all.filter(({ isTimer }) => isTimer).length;
@@ -137,7 +137,7 @@ function measuresTime(steps: readonly Step[], all: readonly Step[]): boolean {
   return countsTimers || differences.some(({ before, after }) => Number(after) < Number(before));
 }
 
-/** Whether a field gets numbered items from 0 or 1 on, or many of them, and keeps most. */
+/** Whether a field behaves like a log: it gains numbered items (from 0 or 1, or many) and rarely changes them. */
 function growsAtEnd({ length }: StatePath, steps: readonly Step[]): boolean {
   const items = steps
     .flatMap(({ differences }) => differences)

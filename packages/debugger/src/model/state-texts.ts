@@ -1,4 +1,4 @@
-/** Words for what a handler has done, and for the state of a node, if no narrator has any. */
+/** Generic descriptions of what a handler did and of a node's state, used when no narrator provides them. */
 import type { TraceLine } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
 import { formatPath, formatShortPath, maskAt } from '../rendering/paths.ts';
@@ -19,21 +19,21 @@ import { differencesOf, ownState, startsWith, type StateFields } from './state-f
 import { overlaps, valueAt } from './value-history.ts';
 
 const MAX_CHANGES = 4;
-/** Each of these changes is compared with all others of its event. */
+/** Maximum number of changes per event to pass to `#widen`, which compares each with all the others. */
 const MAX_WIDENED = 50;
 const CHANGES_WIDTH = 120;
-/** Larger numbers are times or ids, whose digits say little. */
+/** Larger numbers are usually timestamps or ids, whose digits mean little to a reader. */
 const MAX_READABLE = 1e6;
 const STATE_WIDTH = 180;
 
 export interface Handling {
   readonly change: NodeChange;
-  /** The event that has led to the change, if it's known. */
+  /** The event that led to the change, if it's known. */
   readonly header: TraceLine | undefined;
-  /** Whether `header` is an earlier event, whose work has waited for the disk. */
+  /** Whether `header` is an earlier event whose handler has now resumed after disk I/O. */
   readonly isResumed?: boolean;
   readonly sent?: readonly TraceLine[];
-  /** As in `Accesses`. */
+  /** What the handler wrote to disk, in the format of `Accesses.diskWrites`. */
   readonly diskWrites?: ReadonlySet<string> | undefined;
   /** The values that the story is about. Their changes are preferred, even if they happen on every tick. */
   readonly followed?: readonly StatePath[];
@@ -50,7 +50,7 @@ export class StateTexts {
     this.#mask = mask;
   }
 
-  /** Such as `n1 handles ping from n2: count 0 → 1; writes count to disk; after a sync, sends pong to n2`. */
+  /** Describes a handler call, such as `n1 handles ping from n2: count 0 → 1; after a sync, sends pong to n2`. */
   describeHandling({ change, header, isResumed, sent = [], diskWrites, followed = [] }: Handling): string {
     const { node, hasBooted } = change;
     const start = `${node}${hasBooted ? ' restarts' : this.#describeTrigger(header, isResumed)}`;
@@ -73,14 +73,14 @@ export class StateTexts {
   }
 
   nameMessage(line: TraceLine, said = ''): string {
-    // The messages of a node with its own transport are packets, whose fields say nothing.
+    // A node with its own transport sends packets, whose fields aren't worth showing.
     if (this.#nodes.inspectorOf(line.from).isRoutine !== undefined) return this.#nodes.nameMessage(line);
     return this.#nodes.nameMessage(line, ({ data }) => this.#describe([], data, said));
   }
 
   /**
-   * Lists the fields that fit: plain values, then logs, then other collections, and last those that never change.
-   * Exposed values get more room, and keep the part that has a `wanted` word.
+   * Lists as many fields as fit: primitives first, then logs, other collections and constants. Exposed values get more
+   * room, and the part that contains a `wanted` word is always kept.
    */
   describeState(node: string, state: unknown, wanted: readonly string[] = []): string {
     const isExposed = ownState(state) !== state;
@@ -92,7 +92,10 @@ export class StateTexts {
         const path = [name as string];
         const kind = this.#fields.at(node, path)?.kind;
         if (value === undefined || (kind === 'tick' && !isExposed)) return [];
-        const rank = kind === 'constant' ? 3 : kind === 'log' ? 1 : kind !== undefined && isObject(value) ? 2 : 0;
+        let rank = 0;
+        if (kind === 'constant') rank = 3;
+        else if (kind === 'log') rank = 1;
+        else if (kind !== undefined && isObject(value)) rank = 2;
         const text = `${formatPath(path)} is ${this.#describe(path, value, '', options)}`;
         return { rank: name === wantedName ? -1 : rank, text };
       })
@@ -102,22 +105,22 @@ export class StateTexts {
     return [...shown, ...(shown.length < texts.length ? ['…'] : [])].join(', ');
   }
 
-  /** Leaves out the ids of timers, and the tick fields that aren't followed. */
+  /** Returns the differences worth showing. Omits timer ids, and tick fields that aren't in `followed`. */
   toldDifferences(change: NodeChange, followed: readonly StatePath[] = []): ValueDifference[] {
     return differencesOf(change)
       .filter(({ path }) => isWorthTelling(String(path.at(-1))))
       .filter(({ path }) => this.#fields.at(change.node, path)?.kind !== 'tick' || isAmong(path, followed));
   }
 
-  /** Returns the changes of a handler, the rarest first. */
+  /** Returns a handler's changes, with the most rarely changed fields first. */
   #changesOf(change: NodeChange, followed: readonly StatePath[]): ValueDifference[] {
-    const told = this.toldDifferences(change, followed);
+    const shown = this.toldDifferences(change, followed);
     const wholes = new Map<string, ValueDifference>();
-    for (const difference of told) {
+    for (const difference of shown) {
       if (wholes.has(String(difference.path.slice(0, -1)))) continue;
       const field = this.#fields.at(change.node, difference.path);
       if (field?.kind === 'log' && wholes.has(String(field.path))) continue;
-      const whole = wholes.size < MAX_WIDENED ? this.#widen(change, difference, told) : difference;
+      const whole = wholes.size < MAX_WIDENED ? this.#widen(change, difference, shown) : difference;
       wholes.set(String(whole.path), whole);
     }
     const rankOf = (difference: ValueDifference): number => {
@@ -126,14 +129,14 @@ export class StateTexts {
       const isCleared = after === undefined || (isObject(after) && partsOf(after).length === 0);
       const isTidying = isCleared && !change.hasBooted && field?.kind !== 'log';
       if (isTidying || isUnreadable(difference)) return Number.MAX_SAFE_INTEGER;
-      // A word, such as a role or a phase, says more than a number.
+      // A string, such as a role or phase, is more informative than a number.
       const isWord = typeof after === 'string' && field?.path.length === path.length;
       return isWord ? 0 : (field?.changeCount ?? 0);
     };
     return [...wholes.values()].sort((a, b) => rankOf(a) - rankOf(b));
   }
 
-  /** Returns the change of the list or small record that a difference belongs to, if that reads better. */
+  /** Widens a difference to the enclosing list or small record, if that reads better. */
   #widen(change: NodeChange, difference: ValueDifference, all: readonly ValueDifference[]): ValueDifference {
     const field = this.#fields.at(change.node, difference.path);
     const changeAt = (path: StatePath): ValueDifference => ({
@@ -193,17 +196,17 @@ export class StateTexts {
       return `${name} ${this.#describeItems(difference, said)}`;
     const old = this.#describe(path, before);
     const now = this.#describe(path, after);
-    // Long strings may differ only in what is left out.
+    // Long strings might differ only in the truncated part.
     return old === now ? `${name} changes` : `${name} ${old} → ${now}`;
   }
 
-  /** Such as `loses [8 more, "e"] from index 3 and gains "x" at index 3`. */
+  /** Describes a collection's changes, such as `loses [8 more, "e"] from index 3 and gains "x" at index 3`. */
   #describeItems(difference: ValueDifference, said: string): string {
     const { path, before, after } = withoutCommonEnd(difference);
     const describe = (verb: string, one: unknown, other: unknown): string[] => {
       const others = new Map(partsOf(other));
       const kept = new Set(others.values());
-      // An object that has only moved, as in a queue, is no change.
+      // An object that only moved, as in a queue, doesn't count as a change.
       const isKept = (item: unknown): boolean => (other instanceof Set || isObject(item)) && kept.has(item);
       const own = partsOf(one).filter(([key, item]) => !isKept(item) && !isSameValue(item, others.get(key)));
       if (own.length === 0) return [];
@@ -228,24 +231,24 @@ export class StateTexts {
     if (kind === 'message')
       return ` ${isResumed ? 'continues with' : 'handles'} ${this.nameMessage(header)} from ${from}`;
     if (kind === 'timer')
-      return this.#nodes.isStateMachine(header.node!) ? ` handles its timer ${type}` : ' runs a timer';
+      return this.#nodes.isStateMachine(header.node!) ? ` handles its ${type} timer` : ' runs a timer';
     return kind === 'restart' ? ' tries to restart' : ' finishes a sync';
   }
 }
 
-/** The paths of `followed` start at the whole state, also for a process. */
+/** Whether `path` overlaps a followed path. For a process, followed paths include the `exposed` prefix. */
 function isAmong(path: StatePath, followed: readonly StatePath[]): boolean {
   return followed.some((other) => overlaps(path, other) || overlaps(['exposed', ...path], other));
 }
 
-/** Whether a list of distinct strings has gained or lost some, so that others have moved. */
+/** Whether a list of distinct strings gained or lost items, which shifted the remaining items. */
 function isShifted({ before, after }: ValueDifference): boolean {
   if (!areDistinctStrings(before) || !areDistinctStrings(after)) return false;
   const hasSameItems = isSameValue(before.toSorted(), after.toSorted());
   return !hasSameItems && after.some((item, at) => item !== before[at] && before.includes(item));
 }
 
-/** Leaves out the last items of two arrays if a removal or an insertion has only moved them. */
+/** Drops the common suffix of two arrays if it was merely shifted by an insertion or removal. */
 function withoutCommonEnd(difference: ValueDifference): ValueDifference {
   const { path, before, after } = difference;
   if (!Array.isArray(before) || !Array.isArray(after)) return difference;

@@ -1,9 +1,9 @@
-/** Reads the facts of trace lines and violations. No code of the debugger reads the words that come with them. */
+/** Reads the structured facts attached to trace lines and violations, so that nothing has to parse their text. */
 import type { EngineFact, EventLines, Micros, ReportedViolation, TraceFact } from '@barksim/sim-core';
 import type { CallSubject, QuerySubject, SessionFact, SessionSubject, SqlSession } from '@barksim/wire';
 import type { RunCall } from './run-activity.ts';
 
-/** The facts that the debugger knows. It ignores others. */
+/** The fact types that the debugger understands. It ignores all others. */
 export type KnownFact = EngineFact | CallSubject | SessionFact | SessionSubject | QuerySubject;
 
 interface WithFact {
@@ -12,7 +12,7 @@ interface WithFact {
 
 type FactOfType<Type> = Extract<KnownFact, { readonly type: Type }>;
 
-/** Returns the fact of a line, if it has one of these types. */
+/** Returns a line's fact if it is of one of the given types. */
 export function factOf<Type extends KnownFact['type']>(
   { fact }: WithFact,
   ...types: readonly Type[]
@@ -20,7 +20,7 @@ export function factOf<Type extends KnownFact['type']>(
   return fact !== undefined && types.includes(fact.type as Type) ? (fact as FactOfType<Type>) : undefined;
 }
 
-/** Returns the things of one type that a violation is about. */
+/** Returns the entries of the given type in a violation's `about` list. */
 function subjectsOf<Type extends KnownFact['type']>(
   { about = [] }: Pick<ReportedViolation, 'about'>,
   type: Type,
@@ -28,7 +28,7 @@ function subjectsOf<Type extends KnownFact['type']>(
   return about.flatMap((fact) => factOf({ fact }, type) ?? []);
 }
 
-/** Whether a violation is about a request, a query or the like. Operations don't say where their data is. */
+/** Whether a violation is about a request, query or similar. Operations don't count: they don't locate any data. */
 export function hasSubject({ about = [] }: ReportedViolation): boolean {
   return about.some(({ type }) => type !== 'operation');
 }
@@ -44,12 +44,12 @@ export function isNamedBy(violation: ReportedViolation, { target, title }: RunCa
   return violation.nodes.includes(target) && subjectsOf(violation, 'request').some((named) => named.title === title);
 }
 
-/** Whether a violation says that its node waits for a call like this one. */
+/** Whether the violation reports that this node is stuck waiting for this kind of call. */
 export function isAwaitedIn(violation: ReportedViolation, { node, kind }: RunCall): boolean {
   return violation.nodes.includes(node) && subjectsOf(violation, 'waiting-call').some((named) => named.kind === kind);
 }
 
-/** Returns undefined unless a violation is about a race of two requests. */
+/** Returns when the race started, or undefined if the violation isn't about a race between two requests. */
 export function startOfRace(violation: Pick<ReportedViolation, 'about'>): Micros | undefined {
   return subjectsOf(violation, 'race')[0]?.startMicros;
 }
@@ -61,7 +61,7 @@ export function sessionFactOf(line: WithFact): SessionFact | undefined {
 /** Identifies an explicit transaction. */
 export type TransactionKey = `${number} ${string}`;
 
-/** Returns the transaction of a fact, and then those that it waits for. The fact belongs to the first one. */
+/** Returns the fact's own transaction, followed by any transactions that it is waiting for. */
 export function transactionsOf(fact: SessionFact | undefined): TransactionKey[] {
   return fact === undefined ? [] : keysOf([fact.session, ...(fact.type === 'lock-wait' ? fact.holders : [])]);
 }
@@ -71,7 +71,7 @@ export function transactionsNamedBy(violation: Pick<ReportedViolation, 'about'>)
   return keysOf(subjectsOf(violation, 'session'));
 }
 
-/** Returns the names in the query of the violated check, in lower case. */
+/** Returns the identifiers in the failed check's query, in lowercase. */
 export function queriedNamesOf(violation: Pick<ReportedViolation, 'about'>): string[] {
   return subjectsOf(violation, 'query').flatMap(({ names }) => names);
 }
@@ -82,7 +82,7 @@ function keysOf(sessions: readonly SqlSession[]): TransactionKey[] {
   );
 }
 
-/** Whether the `problem` of a `PlacedNote` has become the violation with this `seen`. */
+/** Whether a `PlacedNote`'s `problem` is what the violation reports in `seen`. */
 export function isProblemOf(seen: string, problem: string | undefined): boolean {
   return problem !== undefined && seen.startsWith(firstLineOf(problem));
 }

@@ -1,10 +1,10 @@
-/** Finds the event that last changed a value in the state of a node, or a log, cell or file on its disk. */
+/** Finds the event that last changed a value in a node's state, or a log, cell or file on its disk. */
 import { groupByWriter, lookUp, type StatePath, type StateWrite } from '@barksim/sim-core/internal';
 import { listIn } from './message-fates.ts';
 import type { NodeChange, ReplayedEvent } from './replayed-events.ts';
 import { isSameValue, isWorthTelling } from '../rendering/short-texts.ts';
 
-/** The events that change a value, in order. Those of its parts are found when they are needed. */
+/** The events that changed a value, in order. `parts` caches the same for its children, and is filled lazily. */
 interface Changes {
   readonly changes: readonly { readonly index: number; readonly before: unknown; readonly after: unknown }[];
   readonly parts: Map<StatePath[number], Changes>;
@@ -24,26 +24,26 @@ export class ValueHistory {
     }
   }
 
-  /** Returns the last event before `end` that changed the value. A restart that restores it has not changed it. */
+  /** Returns the last event before `end` that changed the value. A restart that restores it doesn't count. */
   lastChange(node: string, path: StatePath, end: number): number | undefined {
     const state = this.#states.get(node);
     return state && path.reduce(changesOfPart, state).changes.findLast(({ index }) => index < end)?.index;
   }
 
-  /** Returns up to `count` such events, the latest first. */
+  /** Returns up to `count` events before `end` that changed the value, newest first. */
   lastChanges(node: string, path: StatePath, end: number, count: number): number[] {
     const index = count === 0 ? undefined : this.lastChange(node, path, end);
     return index === undefined ? [] : [index, ...this.lastChanges(node, path, index, count - 1)];
   }
 
-  /** Returns the events that last changed what an event's handler read, the latest first. */
+  /** Returns the events that last changed what an event's handler read, newest first. */
   writesReadBy({ index, header, accesses }: ReplayedEvent): StateWrite[] {
     const reads = accesses?.reads ?? [];
     const writers = reads.map((path) => this.lastChange(header.node!, path, index) ?? 0);
     return groupByWriter(reads, writers);
   }
 
-  /** `name` is as in `Accesses`. */
+  /** Returns the last event before `end` that wrote `name`, which is in the format of `Accesses.diskWrites`. */
   lastDiskWrite(name: string, end: number): number | undefined {
     return this.#diskWrites.get(name)?.findLast((index) => index < end);
   }
@@ -61,26 +61,26 @@ function changesOfPart({ changes, parts }: Changes, step: StatePath[number]): Ch
   return parts.get(step)!;
 }
 
-/** Returns undefined if there is no such value. */
+/** Returns the value at `path`, or undefined if there is none. */
 export function valueAt(state: unknown, path: StatePath): unknown {
   return (lookUp(state, path) as { readonly value?: unknown }).value;
 }
 
-/** Returns how much a number in a state has grown, or NaN if it isn't a number both before and after the change. */
+/** Returns how much a number in a state increased, or NaN if it isn't a number both before and after the change. */
 export function growthOf({ before, after }: NodeChange, path: StatePath): number {
   const old = valueAt(before, path);
   const now = valueAt(after, path);
   return typeof old === 'number' && typeof now === 'number' ? now - old : NaN;
 }
 
-/** Whether one value is the other, or a part of it. A change of an item also changes the length of its array. */
+/** Whether one path is a prefix of the other. An array's items also overlap its `length`. */
 export function overlaps(one: StatePath, other: StatePath): boolean {
   const isLengthAndItem = (pair: StatePath): boolean => pair.includes('length') && pair.some(Number.isInteger);
   const steps = one.slice(0, other.length);
   return steps.every((step, at) => step === other[at] || isLengthAndItem([step, other[at]!]));
 }
 
-/** Returns the fields of its node's state that the handler of an event has changed, in alphabetical order. */
+/** Returns the top-level state fields that an event's handler changed, in alphabetical order. */
 export function changedFields({ change }: ReplayedEvent): string[] {
   const fields = new Set(change?.patches.map(({ path }) => String(path[0])));
   return [...fields].filter(isWorthTelling).sort();

@@ -1,6 +1,6 @@
 /**
- * Describes the changes of a state from Immer's patches. A patch has only the new value. The old value comes from the
- * state before the event.
+ * Describes a state change from its Immer patches. A patch contains only the new value, so the old value is read from
+ * the state before the event.
  */
 import type { StateChange } from '@barksim/sim-core';
 import { lookUp } from '@barksim/sim-core/internal';
@@ -48,7 +48,7 @@ export function describeBeforeAndAfter({ before, after }: ChangeLine, { bad, add
   return `${bad(before)} -> ${added(after)}`;
 }
 
-/** Members of a Set have no path of their own, so the change has the path of the Set. */
+/** Describes an added or removed Set member. Members have no path, so the Set's path is used. */
 function setChange(path: readonly unknown[], op: string, text: string): ChangeLine {
   return {
     path: formatPath(path),
@@ -57,7 +57,7 @@ function setChange(path: readonly unknown[], op: string, text: string): ChangeLi
   };
 }
 
-/** A line for each entry of a truncated array. */
+/** Returns one line for each entry removed by truncating an array. */
 function removedEntries(array: readonly unknown[], path: readonly unknown[], length: number): ChangeLine[] {
   return array.slice(length).map((entry, offset) => ({
     path: formatPath([...path, length + offset]),

@@ -1,4 +1,4 @@
-/** Describes the fields of a fault, with the names of nodes and formatted times. */
+/** Describes a fault's fields, with node names and formatted times. */
 import {
   fieldsOf,
   findFaultDefinition,
@@ -11,7 +11,7 @@ import {
   type FaultField,
 } from '@barksim/sim-core';
 
-/** The word before a field's nodes. Other fields with nodes keep their names. */
+/** The word that introduces each field's nodes. Fields that aren't listed use their own name. */
 const PREPOSITIONS: Readonly<Record<string, string>> = { nodes: 'on', node: 'on', groups: 'between', pairs: 'between' };
 
 interface FaultText {
@@ -21,7 +21,7 @@ interface FaultText {
   readonly remarks: string[];
 }
 
-/** Omits defaults, the kind and the start. `show` formats the values of fields that have no definition. */
+/** Describes a fault, omitting its kind, start time and defaults. `show` formats fields that have no definition. */
 export function describeFault(
   fault: Fault,
   nodeNames: readonly string[],
@@ -50,12 +50,12 @@ export function joinFaultText({ scope, remarks }: FaultText): string {
   return scope === '' || details === '' ? scope + details : `${scope} (${details})`;
 }
 
-/** Without `until`, a crash or a partition never ends. Other kinds may end by their own fields. */
+/** Whether a fault without `until` is permanent. Crashes and partitions are, but other kinds can end on their own. */
 function isEndless({ kind }: Fault): boolean {
   return kind === 'crash' || findFaultDefinition(kind)?.family === 'partitions';
 }
 
-/** The kinds that an extension adds have no definition here, but the names of their fields have units. */
+/** Describes a field that has no definition, as in an extension's faults. The unit is inferred from its name. */
 function describeOtherField(name: string, value: unknown, show: (value: unknown) => string): string {
   if (name.endsWith('Micros')) return `${name.slice(0, -'Micros'.length)} ${describeLength(Number(value))}`;
   return name === 'ppm' ? `probability ${describeShare(Number(value))}` : `${name} ${show(value)}`;
@@ -81,10 +81,10 @@ function describeDelay(delay: DelayShape): string {
 }
 
 function describeShare(ppm: number): string {
-  return `${ppm / 10_000} %`;
+  return `${ppm / 10_000}%`;
 }
 
-/** Keeps three digits. */
+/** Formats a duration with three significant digits. */
 function describeLength(micros: number): string {
   const [size, unit] = Math.abs(micros) < SECOND ? [MILLISECOND, 'ms'] : [SECOND, 's'];
   return `${Number((micros / size).toPrecision(3))}${unit}`;

@@ -1,4 +1,4 @@
-/** Describes the writes of a state machine or a real server that a power loss has undone. */
+/** Describes the writes that a state machine or real server lost in a power failure. */
 import type { LostWrite } from '@barksim/sim-core';
 import { changesBetween } from './short-texts.ts';
 import { describeEntryChange } from './file-text.ts';
@@ -7,7 +7,7 @@ import { describeValue } from './short-values.ts';
 
 const MAX_PARTS = 3;
 
-/** Continues a sentence that starts with the name of the node. Names every file, and folds the writes to each. */
+/** Returns the text that follows the node's name. Lists every file, combining repeated writes to the same file. */
 export function describeLostWrites(writes: readonly LostWrite[]): string {
   const folded = new Map<string, LostWrite[]>();
   for (const write of writes) {
@@ -15,7 +15,7 @@ export function describeLostWrites(writes: readonly LostWrite[]): string {
     if (!folded.has(key)) folded.set(key, []);
     folded.get(key)!.push(write);
   }
-  return `loses writes that were not synced: ${Array.from(folded.values(), describeAlike).join('; ')}`;
+  return `loses unsynced writes: ${Array.from(folded.values(), describeAlike).join('; ')}`;
 }
 
 function describeAlike(writes: readonly LostWrite[]): string {
@@ -29,7 +29,7 @@ function describeAlike(writes: readonly LostWrite[]): string {
 function describeWrite(write: LostWrite): string {
   if (write.type === 'entry') return describeEntryChange(write);
   if (write.type === 'resize') return `the resizing of ${write.name} to ${write.bytes} bytes`;
-  if (write.type === 'write') return `${write.isTorn ? 'a part of ' : ''}${write.bytes} bytes of ${write.name}`;
+  if (write.type === 'write') return `${write.isTorn ? 'part of ' : ''}${write.bytes} bytes of ${write.name}`;
   if ('first' in write) {
     const { type, name, first, last } = write;
     const records = first === last ? `record ${first}` : `records ${first} to ${last}`;
@@ -41,7 +41,7 @@ function describeWrite(write: LostWrite): string {
     return content === undefined ? undefined : describeValue(content);
   };
   const parts = changesBetween(write.before, write.after);
-  if (parts.length === 0) return `a change of ${type} ${name}`;
+  if (parts.length === 0) return `a change to ${type} ${name}`;
   const texts = parts.slice(0, MAX_PARTS).map(({ path, before, after }) => {
     const subject = path.length === 0 ? name : formatPath([name, ...path]);
     return `${type} ${describeUndoing(subject, describe(before), describe(after))}`;
@@ -51,6 +51,8 @@ function describeWrite(write: LostWrite): string {
 }
 
 function describeUndoing(subject: string, before: string | undefined, after: string | undefined): string {
-  if (before === undefined) return `${subject} is back, with ${after}`;
-  return `${subject} had ${before}, and ${after === undefined ? 'is gone' : `now has ${after}`}`;
+  if (before === undefined) return `${subject} is restored to ${after}`;
+  return after === undefined
+    ? `${subject} is gone (it was ${before})`
+    : `${subject} reverts from ${before} to ${after}`;
 }

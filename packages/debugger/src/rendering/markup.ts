@@ -3,7 +3,7 @@ const NOT_ALLOWED = /[^\t\n\r\u{20}-\u{D7FF}\u{E000}-\u{FFFD}\u{10000}-\u{10FFFF
 
 const ENTITIES: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
-/** Escapes text for an element or a quoted attribute of XML or HTML. */
+/** Escapes text for use in an XML or HTML element or quoted attribute. */
 export function escapeMarkup(text: string): string {
   return text.replaceAll(NOT_ALLOWED, '\u{FFFD}').replaceAll(/[&<>"]/g, (character) => ENTITIES[character] as string);
 }

@@ -1,7 +1,7 @@
 /** Colors for reports and for the debugger. Without color, every function returns its text unchanged. */
 import pc from 'picocolors';
 
-/** Colors of a report. */
+/** The functions that color a report's text. */
 export interface Style {
   /** Violations, losses and differences. */
   readonly bad: (text: string) => string;
@@ -21,7 +21,7 @@ export interface Palette extends Style {
 }
 
 export function createPalette(hasColor: boolean): Palette {
-  // `isTTY` of a pipe is undefined, and picocolors would then check the environment.
+  // A pipe's `isTTY` is undefined, which would make picocolors fall back to environment variables.
   const { red, bold, dim, cyan, yellow, blue, green } = pc.createColors(Boolean(hasColor));
   const error = (text: string): string => bold(red(text));
   return { hasColor, bad: red, strong: bold, faint: dim, node: cyan, type: yellow, time: blue, added: green, error };

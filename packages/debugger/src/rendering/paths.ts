@@ -1,10 +1,10 @@
-/** Paths in a node's state, such as `log[3].term`. They lead through objects, arrays, Maps and Sets. */
+/** Formats and parses paths into a node's state, such as `log[3].term`. Supports objects, arrays, Maps and Sets. */
 
 export type PathStep = string | number;
 
 const STEPS_AT_EACH_END = 4;
 
-/** Writes keys that are not identifiers in brackets: `replies["c1/7"]`. `nameAt` may name such a step. */
+/** Formats a path. Keys that aren't identifiers go in brackets (`replies["c1/7"]`), and `nameAt` can relabel them. */
 export function formatPath(path: readonly unknown[], nameAt?: (at: number) => string | undefined): string {
   let text = '';
   for (const [at, step] of path.entries()) {
@@ -14,7 +14,7 @@ export function formatPath(path: readonly unknown[], nameAt?: (at: number) => st
   return text === '' ? '(state)' : text;
 }
 
-/** Leaves out the middle of a long path. */
+/** Formats a path, eliding the middle if it is long. */
 export function formatShortPath(path: readonly unknown[], nameAt: (at: number) => string | undefined): string {
   const tail = path.length - STEPS_AT_EACH_END;
   if (tail <= STEPS_AT_EACH_END) return formatPath(path, nameAt);
@@ -22,7 +22,7 @@ export function formatShortPath(path: readonly unknown[], nameAt: (at: number) =
   return `${start}…${formatPath(path.slice(tail), (at) => nameAt(tail + at))}`;
 }
 
-/** Such as `term, log[3] and 2 more`. */
+/** Lists up to `max` paths, such as `term, log[3] and 2 more`. */
 export function listPaths(paths: readonly (readonly unknown[])[], max = Infinity): string {
   const shown = paths
     .slice(0, max)
@@ -31,7 +31,7 @@ export function listPaths(paths: readonly (readonly unknown[])[], max = Infinity
   return paths.length > max ? `${shown} and ${paths.length - max} more` : shown;
 }
 
-/** Reads `log[3].term`, `log.3.term` and `replies["c1/7"]`. Returns undefined if the path is invalid. */
+/** Parses `log[3].term`, `log.3.term` and `replies["c1/7"]`. Returns undefined if the path is invalid. */
 export function parsePath(text: string): PathStep[] | undefined {
   const steps: PathStep[] = [];
   const step = /\.?([\w$-]+)|\[("(?:[^"\\]|\\.)*"|-?\d+)\]/y;
@@ -55,7 +55,7 @@ export function stepsFrom(value: unknown): string[] {
 
 export type Mask = <Value>(value: Value) => Value;
 
-/** Masks the value at a path. A credential may be known only by the last name in that path. */
+/** Masks the value at a path. The last field name might be the only sign that the value is a credential. */
 export function maskAt(mask: Mask, path: readonly unknown[], value: unknown): unknown {
   const name = path.findLast((step) => typeof step === 'string') ?? '';
   return mask({ [name]: value })[name];

@@ -1,16 +1,16 @@
-/** Values, operations and changes of a state as short text. Operations look like those in explanations of checkers. */
+/** Formats operations the same way as the checkers do, and compares states. */
 import type { StatePath } from '@barksim/sim-core/internal';
 import { describeValue, isObject, toKey } from './short-values.ts';
 
-/** An array with more changed items, as after a `shift()`, has changed as a whole. */
+/** If more array items than this change, as after a `shift()`, the whole array counts as one change. */
 const MAX_CHANGED_ITEMS = 100;
 
-/** Checkers do not tell null from undefined, and call both `nil`. */
+/** Formats an operation's argument or result. As in the checkers, both null and undefined become `nil`. */
 export function describeOperand(value: unknown): string {
   return value === undefined || value === null ? 'nil' : describeValue(value);
 }
 
-/** Such as `put key "x" 3` or `read path "/a" offset 0`. */
+/** Formats an operation, such as `put key "x" 3` or `read path "/a" offset 0`. */
 export function describeOperation(operation: unknown): string {
   if (typeof operation !== 'object' || operation === null) return describeOperand(operation);
   const { f, value, ...details } = operation as Record<string, unknown>;
@@ -28,10 +28,10 @@ export interface ValueDifference {
   readonly after: unknown;
 }
 
-/** The result for each pair of objects that a comparison has met. */
+/** Memoized results for the pairs of objects compared so far. */
 type Compared<Result> = Map<unknown, Map<unknown, Result>>;
 
-/** Compares each pair only once, because a bug may make a state cyclic. Inside itself, a pair has the result `same`. */
+/** Compares each pair only once, because a bug can make a state cyclic. On a cycle, the result is `same`. */
 function compareOnce<Result>(compared: Compared<Result>, [one, other]: unknown[], same: Result, compare: () => Result) {
   const results = compared.get(one) ?? new Map<unknown, Result>();
   if (!results.has(other)) {
@@ -66,7 +66,7 @@ export function changesBetween(
   });
 }
 
-/** Returns the keys whose values aren't identical, or undefined unless both values have keys. */
+/** Returns the keys whose values aren't identical, or undefined if either argument is a primitive or a Set. */
 function differingKeys(one: unknown, other: unknown): StatePath | undefined {
   if (!isObject(one) || !isObject(other) || one instanceof Set || other instanceof Set) return undefined;
   const keysOf = (value: object): StatePath => {
@@ -82,7 +82,7 @@ function partAt(value: unknown, key: StatePath[number]): unknown {
   return Object.hasOwn(value as object, key) ? (value as Record<string, unknown>)[key] : undefined;
 }
 
-/** Compares plain data by its content. Fast for states that share their unchanged parts. */
+/** Deep equality for plain data. Fast for states that share their unchanged parts. */
 export function isSameValue(one: unknown, other: unknown, compared: Compared<boolean> = new Map()): boolean {
   return Object.is(one, other) || compareOnce(compared, [one, other], true, () => hasSameParts(one, other, compared));
 }
@@ -91,13 +91,14 @@ function hasSameParts(one: unknown, other: unknown, compared: Compared<boolean>)
   if (one instanceof Set && other instanceof Set) return isSameValue([...one], [...other], compared);
   if (Array.isArray(one) && Array.isArray(other))
     return one.length === other.length && one.every((item, at) => isSameValue(item, other[at], compared));
-  const [left, right] = [entriesOf(one), entriesOf(other)];
+  const left = entriesOf(one);
+  const right = entriesOf(other);
   if (left === undefined || left.size !== right?.size) return false;
   for (const [key, value] of left) if (!right.has(key) || !isSameValue(value, right.get(key), compared)) return false;
   return true;
 }
 
-/** Whether a change matters to a reader. Ids of timers change all the time, and mean nothing. */
+/** Whether a change is worth showing. Timer ids change constantly and mean nothing to a reader. */
 export function isWorthTelling(path: string): boolean {
   return !/timer$/i.test(path);
 }

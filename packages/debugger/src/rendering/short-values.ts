@@ -1,8 +1,8 @@
-/** Shortens values for sentences. Leaves out whole fields, items and words, and closes every bracket. */
+/** Shortens values for use in sentences. It omits whole fields, items and words, and keeps brackets balanced. */
 import type { StatePath } from '@barksim/sim-core/internal';
 
 export interface ValueOptions {
-  /** The text may be longer, because it keeps small records whole, and a `key` and a `value`. */
+  /** The target length. It can be exceeded, because small records and `key` and `value` fields are always kept. */
   readonly width?: number | undefined;
   /** Where the value is in its state or message. */
   readonly path?: StatePath;
@@ -11,7 +11,7 @@ export interface ValueOptions {
   readonly said?: string;
   /** The field or item that contains one of these words is kept. */
   readonly wanted?: readonly string[];
-  /** Changes each string before it's cut. */
+  /** Transforms each string before it is truncated. */
   readonly adapt?: ((text: string) => string) | undefined;
 }
 
@@ -23,12 +23,12 @@ const SMALL_SIZE = 5;
 const MAX_REPEATED_LENGTH = 24;
 /** The fields that say what an operation is about. */
 const TELLING_KEYS: readonly unknown[] = ['key', 'value'];
-/** A short string in quotes, or a word, number or place in a file. */
+/** Matches a short quoted string, a word, a number or a source location. */
 const TOKEN = /(?<!\w)"[^"]{0,40}"(?!\w)|[\w…-]+(?:[.:][\w-]+)*/g;
 const MAX_TOKEN_LENGTH = 42;
 export const UUID = /\b[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}\b/g;
 
-/** Such as `{term: 2, entries: [3 more, put {key: "x", value: 7}]}`. The `type` of an object goes before its fields. */
+/** Formats a value, such as `{term: 2, entries: [3 more, put {key: "x"}]}`. An object's `type` precedes its fields. */
 export function describeValue(value: unknown, options: ValueOptions = {}, depth = 0): string {
   const { path = [], ids, said = '', adapt } = options;
   if (typeof value === 'string') return JSON.stringify(cutAtBorders(adapt?.(value) ?? value, 0, WIDTH));
@@ -44,7 +44,7 @@ export function describeValue(value: unknown, options: ValueOptions = {}, depth 
   return isList(value) ? `[${content}]` : `{${content}}`;
 }
 
-/** Describes JSON as the value that it stands for, and any other text as a string. */
+/** Formats text as a parsed value if it is JSON, and as a string otherwise. */
 export function describeText(text: string): string {
   const short = shortenUuids(text);
   try {
@@ -54,11 +54,14 @@ export function describeText(text: string): string {
   }
 }
 
-/** Prefers the wanted part, the last of numbered items, and the plain fields of a record. */
+/** Lists as many parts as fit, preferring the `wanted` part, a list's last items and a record's primitive fields. */
 function listParts(parts: readonly Part[], hidesKeys: boolean, options: ValueOptions, depth: number): string {
   const { width = WIDTH, path = [], ids, wanted = [] } = options;
   const isNumbered = typeof parts[0]?.[0] === 'number';
-  const rankOf = ([key, value]: Part): number => (isObject(value) ? 2 : TELLING_KEYS.includes(key) ? 0 : 1);
+  const rankOf = ([key, value]: Part): number => {
+    if (isObject(value)) return 2;
+    return TELLING_KEYS.includes(key) ? 0 : 1;
+  };
   const found = findWanted(parts, wanted, hidesKeys);
   const end = found === undefined ? parts.length : parts.indexOf(found) + 1;
   const preferred = isNumbered
@@ -73,7 +76,7 @@ function listParts(parts: readonly Part[], hidesKeys: boolean, options: ValueOpt
     const isKept = isFlat || part === (found ?? main) || TELLING_KEYS.includes(key);
     if (room <= 0 && !isKept) continue;
     const label = hidesKeys ? '' : `${ids?.nameOfKey(path, key) ?? describeKey(key, depth + 1)}: `;
-    // Only the main part is shortened to fit. The others fit, or are left out.
+    // Only the parts that must be kept are shortened to fit. The others are omitted if they are too long.
     const inner = { ...options, width: isKept ? room : width, path: [...path, key as string] };
     const text = label + describeValue(value, inner, depth + 1);
     if (isKept || text.length <= room) texts.set(part, text);
@@ -103,12 +106,12 @@ export function indexOfWord(text: string, word: string): number {
   return text.search(new RegExp(`(?<!\\w)${word.replaceAll(/[.]/g, '\\.')}(?!\\w)`));
 }
 
-/** A Map's key may be an object. */
+/** Formats a key, which in a Map can be an object. */
 export function describeKey(key: unknown, depth = 0): string {
   return isObject(key) ? describeValue(key, {}, depth) : String(key);
 }
 
-/** Such a list or record is shown whole. */
+/** Whether a list or record is small and flat enough to show in full. */
 export function isSmall(parts: readonly Part[]): boolean {
   return parts.length <= SMALL_SIZE && !parts.some(([, value]) => isObject(value));
 }
@@ -126,14 +129,14 @@ export function isList(value: unknown): value is unknown[] | Set<unknown> {
   return Array.isArray(value) || value instanceof Set;
 }
 
-/** A key that a program writes as a number. */
+/** Matches property names that are really integers. */
 const INDEX = /^(0|[1-9]\d{0,14})$/;
 
 export function toKey(name: string): string | number {
   return INDEX.test(name) ? Number(name) : name;
 }
 
-/** Returns the fields or items of a value. Those of a Set are numbered. */
+/** Returns a value's entries. Set items are keyed by position. */
 export function partsOf(value: unknown): Part[] {
   if (!isObject(value) || ArrayBuffer.isView(value)) return [];
   if (value instanceof Map) return [...value];
@@ -141,12 +144,12 @@ export function partsOf(value: unknown): Part[] {
   return Object.entries(value).map(([name, item]) => [toKey(name), item]);
 }
 
-/** Keeps both ends, because UUIDs of version 7 start with the time. */
+/** Abbreviates UUIDs. Keeps both ends, because version 7 UUIDs start with a timestamp. */
 export function shortenUuids(text: string): string {
   return text.replaceAll(UUID, (id) => `${id.slice(0, 8)}…${id.slice(-4)}`);
 }
 
-/** Returns a part of a text, widened so that it splits no word, number or short string. `…` marks each cut. */
+/** Returns a substring, extended so that it doesn't split a word, number or short string. `…` marks each cut. */
 export function cutAtBorders(text: string, start: number, end: number): string {
   if (start === 0 && text.length <= end) return text;
   const tokens = [...text.slice(0, end + MAX_TOKEN_LENGTH).matchAll(TOKEN)]

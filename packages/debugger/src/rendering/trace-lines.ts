@@ -1,4 +1,4 @@
-/** Formats trace lines, for reports and for the debugger: an event on one line, and its effects indented below it. */
+/** Formats trace lines for reports and the debugger: each event on one line, with its effects indented below. */
 import {
   EVENT_KINDS,
   formatMicros,
@@ -21,18 +21,18 @@ export interface LineStyle {
   readonly width: number;
   /** Indexed by node. Faults refer to nodes by index. */
   readonly nodeNames: readonly string[];
-  /** Describes a message or timer in the words of its node. Returns undefined to show its fields. */
+  /** Returns a node-specific description of a message or timer, or undefined to show its raw fields. */
   readonly describe?: ((payload: unknown, node: string) => string | undefined) | undefined;
 }
 
 const GAP = '  ';
 const DETAIL_INDENT = '       ';
-/** Minimum number of characters of a payload, even if the line then exceeds the width. */
+/** Minimum width for a payload, even if that makes the line too long. */
 const MIN_PAYLOAD_WIDTH = 24;
-/** A note may fill about this many lines, because its end often says what to do. */
+/** Roughly how many lines a note can fill. Notes are wrapped because they often end with advice. */
 const NOTE_LINES = 3;
 
-/** Such as `#4711  12.000345s  n2 <- n3  AppendEntries  { term: 3 }`. */
+/** Formats an event, such as `#4711  12.000345s  n2 <- n3  AppendEntries  { term: 3 }`. */
 export function describeEvent(line: TraceLine, style: LineStyle): string {
   const { strong, time } = style.palette;
   return describeAfter(`${strong(`#${line.i}`)}${GAP}${time(formatMicros(line.atMicros))}${GAP}`, line, style);
@@ -52,7 +52,7 @@ export function describeTraceLine(
   return printable(describeAfter('', line, { palette: PLAIN, width: Infinity, nodeNames, describe }));
 }
 
-/** Aligns the indexes and times of the events, and cuts each line to the width. Wraps long notes. */
+/** Formats trace lines with aligned indexes and times. Long notes are wrapped, and other long lines are truncated. */
 export function formatTraceLines(
   lines: readonly TraceLine[],
   {
@@ -79,7 +79,7 @@ export function formatTraceLines(
   });
 }
 
-/** Shows a message or timer of a node. */
+/** Formats a node's message or timer. */
 export function showPayload(payload: unknown, node: string, { describe }: LineStyle, width: number): string {
   const text = describe?.(payload, node);
   return text === undefined ? payloadInOneLine(payload, width) : textInOneLine(text, width);
@@ -92,7 +92,7 @@ function describeAfter(margin: string, line: TraceLine, style: LineStyle): strin
   return end === '' ? start : start + GAP + end;
 }
 
-/** `rest` returns the end of the line, cut to the remaining width. */
+/** The pieces of a formatted line. `rest` returns the final piece, truncated to the remaining width. */
 type Wording = readonly [words: readonly string[], rest?: (width: number) => string];
 
 function wordLine(line: TraceLine, style: LineStyle): Wording {
@@ -163,9 +163,9 @@ function wordLine(line: TraceLine, style: LineStyle): Wording {
   }
 }
 
-/** Continues a sentence that starts with the name of the node. */
+/** Describes how a program exited. The result follows the node's name in a sentence. */
 export function describeProgramEnd(end: ProgramEndFact | undefined): string {
   if (end?.type === 'disk-error') return `stops after a disk error: ${end.message}`;
-  // The last events of a failure file may be edited.
+  // The fact can be missing if someone edited the failure file.
   return end === undefined ? 'exits' : `exits with code ${end.code}`;
 }

@@ -14,7 +14,7 @@ export function inOneLine(value: unknown, width: number): string {
   return shortened(text, width);
 }
 
-/** Cuts a text to at most `width` characters. `…` marks the cut. */
+/** Truncates a string to at most `width` characters, ending it with `…` if anything was removed. */
 export function shortened(text: string, width: number): string {
   return text.length <= width ? text : `${text.slice(0, Math.max(1, Math.floor(width) - 1))}…`;
 }
@@ -26,17 +26,10 @@ export function textInOneLine(text: string, width: number): string {
   return shortened(line, width);
 }
 
-/** Formats a value with one line or more for each field. Shows at most 100 entries of an array, Map or Set. */
+/** Formats a value with at least one line per field. Shows at most 100 entries of an array, Map or Set. */
 export function inFull(value: unknown, width: number, hasColor: boolean): string[] {
-  if (
-    typeof value !== 'object' ||
-    value === null ||
-    value instanceof Map ||
-    value instanceof Set ||
-    Array.isArray(value)
-  ) {
-    return inspectInFull(value, width, hasColor);
-  }
+  const isCollection = value instanceof Map || value instanceof Set || Array.isArray(value);
+  if (typeof value !== 'object' || value === null || isCollection) return inspectInFull(value, width, hasColor);
   const fields = Object.entries(value).flatMap(([name, field], position, all) => {
     const [first, ...rest] = inspectInFull(field, width, hasColor);
     const lines = [`  ${name}: ${first}`, ...rest.map((line) => `  ${line}`)];
@@ -49,7 +42,7 @@ export function inFull(value: unknown, width: number, hasColor: boolean): string
 function inspectInFull(value: unknown, width: number, hasColor: boolean): string[] {
   return inspect(value, {
     depth: 8,
-    // More than the width, because a log entry is easier to read on one long line than on eight short ones.
+    // Allow some overflow, because a log entry is easier to read on one long line than on eight short ones.
     breakLength: width + 24,
     compact: 3,
     maxArrayLength: 100,
@@ -65,8 +58,8 @@ export function payloadInOneLine(payload: unknown, width: number): string {
   return Object.keys(rest).length === 0 ? '' : inOneLine(rest, width);
 }
 
-/** Returns such as `0.4 ms` or `2.50 s`. */
+/** Formats a duration, such as `0.4 ms` or `2.50 s`. */
 export function formatLatency(micros: number): string {
-  // A longer time would be rounded to `1000.0 ms`.
+  // Switch to seconds before the value rounds to `1000.0 ms`.
   return micros < 999_950 ? `${(micros / 1_000).toFixed(1)} ms` : `${(micros / 1_000_000).toFixed(2)} s`;
 }

@@ -1,4 +1,4 @@
-/** Names a run in reports. A name has a seed only if that seed fails by itself, so that every printed seed reproduces. */
+/** Labels a run in reports. It includes a seed only if running that seed reproduces the failure. */
 import { formatDuration, type Failure } from '@barksim/sim-core';
 
 export type NamedRun = Pick<Failure, 'scenario' | 'failingSeed' | 'foundIn'> & {
@@ -6,7 +6,7 @@ export type NamedRun = Pick<Failure, 'scenario' | 'failingSeed' | 'foundIn'> & {
   readonly options: Pick<Failure['options'], 'bug' | 'strict'>;
 };
 
-/** Such as `counter, seed 19 with --until 20s, bug R1 planted`, or `counter, shrunk from seed 19`. */
+/** Returns a label such as `counter, seed 19 with --until 20s, bug R1 planted`, or `counter, shrunk from seed 19`. */
 export function nameRun({ scenario, failingSeed, foundIn, violation, options: { bug, strict } }: NamedRun): string {
   const parts = [scenario];
   if (failingSeed !== undefined) {

@@ -1,4 +1,4 @@
-/** Describes why a healed core may not have converged. */
+/** Describes possible reasons why the nodes didn't converge after their faults were healed. */
 import { formatMicros, type NodeCycle, type Starvation, type UndeliveredMessages } from '@barksim/sim-core';
 
 /** Maximum number of findings per kind. */
@@ -11,7 +11,7 @@ export function describeStarvation({ undelivered, unfired, cycles }: Starvation)
     ...undelivered.slice(0, MAX_LINES).map(undeliveredText),
     ...unfired
       .slice(0, MAX_LINES)
-      .map(({ node, type, dueInMicros }) => `timer ${type} of ${node} did not fire: ${dueText(dueInMicros)}`),
+      .map(({ node, type, dueInMicros }) => `${node}'s ${type} timer did not fire: ${dueText(dueInMicros)}`),
     ...cycles.slice(0, MAX_LINES).map(cycleText),
   ];
   if (lines.length === 0)
@@ -32,5 +32,6 @@ function dueText(dueInMicros: number): string {
 function cycleText({ node, steps, repeats, periodMicros }: NodeCycle): string {
   const shown = steps.slice(0, MAX_STEPS).join(', ');
   const rest = steps.length > MAX_STEPS ? `, and ${steps.length - MAX_STEPS} more` : '';
-  return `${node} repeats these steps every ${formatMicros(periodMicros)}, ${repeats} times until the end: ${shown}${rest}`;
+  const rate = `every ${formatMicros(periodMicros)}, ${repeats} times until the end`;
+  return `${node} repeats these steps ${rate}: ${shown}${rest}`;
 }

@@ -9,15 +9,15 @@ import { describeFocus, formatStory } from './story-text.ts';
 import { wrapped } from '../rendering/wrapped.ts';
 
 export interface ReportOptions {
-  /** Default: plain text. */
+  /** How to color the report. Defaults to plain text. */
   readonly style?: Style;
   /** Maximum number of characters in a line. Default: 100. */
   readonly width?: number;
-  /** Number of events to show, with all their details. Default: 8 if the failure has no story, otherwise none. */
+  /** How many of the last events to show in detail. Defaults to 0, or to 8 if the failure has no story. */
   readonly events?: number | undefined;
-  /** Default: true. An output with several runs has it only for the main one. */
+  /** Whether to show the run's fingerprint. Defaults to true. */
   readonly showsFingerprint?: boolean;
-  /** Describes a message or timer of a node in these events. Default: its fields. */
+  /** Formats a node's message or timer in the list of last events. By default, its fields are shown. */
   readonly describe?: ((payload: unknown, node: string) => string | undefined) | undefined;
 }
 
@@ -26,7 +26,8 @@ const DEFAULT_EVENTS = 8;
 const LABEL_WIDTH = 10;
 
 /**
- * Describes a failure in words. `replayCommand` reproduces the run. Undefined: no command does.
+ * Formats a failure as a readable report. `replayCommand` is the command that reproduces the run, or undefined if there
+ * isn't one.
  *
  * @example
  * import { describeFailure, readFailureFile } from 'barksim';
@@ -45,7 +46,7 @@ export function describeFailure(
   const lines = [
     `${style.bad('Violation')} ${style.strong(violation.property)}`,
     ...(violation.expected === violation.property ? [] : [labelled('expected', violation.expected, width)]),
-    // The diff of an assertion has several lines.
+    // An assertion's diff spans several lines.
     ...given.violation.seen
       .split('\n')
       .map((line, place) => labelled(place === 0 ? 'seen' : '', printable(line), width)),
@@ -66,7 +67,7 @@ export function describeFailure(
   return lines.join('\n');
 }
 
-/** A program or check that relies on the declared number of nodes may fail only because the run has fewer. */
+/** Points out a resized cluster, because code that assumes the declared node count can fail for that reason alone. */
 function clusterLines({ plan: { nodeCounts = {} } }: Failure, width: number): string[] {
   const groups = Object.entries(nodeCounts).map(([group, count]) => `${count} in group ${printable(group)}`);
   return groups.length === 0 ? [] : [labelled('cluster', `resized to ${groups.join(', ')}`, width)];
@@ -81,26 +82,27 @@ function starvationLines({ starvation }: Failure, style: Style, width: number): 
   ];
 }
 
-/** A check that never holds counts from its first miss, and its message tells the time of the later wait. */
+/** Describes when the violation happened. A retried check is dated at its first failure, so the run can end later. */
 function describeMoment({ violation: { eventIndex, atMicros }, simulatedMicros }: Failure): string {
   const moment = `event ${eventIndex}, at ${formatMicros(atMicros)} of virtual time`;
   const laterSeconds = Math.floor((simulatedMicros - atMicros) / SECOND);
-  return laterSeconds > 0 ? `${moment}; the run goes on for ${laterSeconds}s more` : moment;
+  return laterSeconds > 0 ? `${moment}; the run continues for another ${laterSeconds}s` : moment;
 }
 
-/** Counts the events up to the violation, as the shrinker does. */
+/** Describes the run's size before and after shrinking. Like the shrinker, it counts events up to the violation. */
 function describeSize(
   { violation: { eventIndex: events }, plan }: Failure,
   found: NonNullable<Failure['foundIn']>,
 ): string {
   const faults = countFaults(plan);
-  const size = `${counted(events, 'event')}, ${counted(faults, 'fault')}; ${counted(found.events, 'event')} before shrinking`;
+  const before = `${counted(found.events, 'event')} before shrinking`;
+  const size = `${counted(events, 'event')}, ${counted(faults, 'fault')}; ${before}`;
   if (found.isInterrupted === true) return `${size}, which was interrupted`;
   if (found.isTimedOut === true) return `${size}, which stopped at its time limit`;
   return found.maxEvents === undefined ? size : `${size}, which used up its budget`;
 }
 
-/** Needs the bytes of packets as they are, and makes each line printable itself. */
+/** Formats the last events. Takes the unescaped failure, because it needs raw packet bytes, and escapes the result. */
 function lastEvents(
   { lastEvents: lines, nodeNames }: Failure,
   count: number,

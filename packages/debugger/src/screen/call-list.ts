@@ -8,7 +8,7 @@ export class CallList {
   readonly #activity: RunActivity;
   #row = 0;
 
-  /** The run has at least one call. */
+  /** `activity` must contain at least one call. */
   constructor(activity: RunActivity, event: number) {
     this.#activity = activity;
     this.selectAt(event);
@@ -22,7 +22,7 @@ export class CallList {
     return this.#activity.calls[this.#row]!;
   }
 
-  /** Selects the call of an event, or else the last one that has started. */
+  /** Selects the event's call, or else the most recently started call. */
   selectAt(event: number): void {
     const { calls } = this.#activity;
     const call = findMainCall(this.#activity, event) ?? calls.findLast(({ start }) => start.eventIndex <= event);
@@ -33,7 +33,7 @@ export class CallList {
     this.#row = Math.max(0, Math.min(this.#row + rows, this.count - 1));
   }
 
-  /** Selects the request whose handler has made the call, or the first call that its own handler makes. */
+  /** Selects the request that led to the selected call, or the first call made while handling it. */
   follow(direction: 'parent' | 'child'): void {
     const { id, parent } = this.selected;
     const row = this.#activity.calls.findIndex((call) =>

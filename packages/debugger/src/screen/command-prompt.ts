@@ -1,11 +1,11 @@
-/** The line at the bottom of the screen in which a user types a command. */
+/** The command prompt at the bottom of the screen. */
 import type { DebugSession } from '../session/debug-session.ts';
 import type { Key } from './key.ts';
 
 export class CommandPrompt {
   readonly #session: DebugSession;
   readonly #history: string[] = [];
-  /** Position in the history. Its length means the line being typed. */
+  /** The current index in `#history`. One past the end is the line being typed. */
   #place = 0;
   text = '';
   isOpen = false;
@@ -20,7 +20,7 @@ export class CommandPrompt {
     this.#place = this.#history.length;
   }
 
-  /** Returns the command after Enter, or words to choose from after Tab. */
+  /** Handles a key press. Returns the command on Enter, or the completion candidates on Tab. */
   press({ name, ctrl, sequence }: Key): { readonly command?: string; readonly candidates?: readonly string[] } {
     if (name === 'return' || name === 'enter') {
       this.isOpen = false;
@@ -43,7 +43,7 @@ export class CommandPrompt {
     this.text = this.#history[this.#place] ?? '';
   }
 
-  /** Completes the last word as far as it is certain. */
+  /** Extends the last word to the candidates' longest common prefix. */
   #complete(): readonly string[] {
     const [candidates, started] = this.#session.complete(this.text);
     const [first = started] = candidates;

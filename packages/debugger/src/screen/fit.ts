@@ -1,7 +1,7 @@
-/** Fits text with color codes into columns of the terminal. */
+/** Fits colored text to the terminal's width. */
 import { wrapAnsi } from 'fast-wrap-ansi';
 
-/** Returns one line. `…` marks a cut. */
+/** Truncates text to a single line, ending it with `…` if anything was removed. */
 export function cut(text: string, width: number): string {
   const line = withoutControls(text).replaceAll('\n', ' ');
   const [start = ''] = wrapAnsi(line, width, { hard: true, trim: false, wordWrap: false }).split('\n', 1);
@@ -14,7 +14,7 @@ export function wrap(text: string, width: number): string[] {
   return wrapAnsi(withoutControls(text), width, { hard: true, trim: false }).split('\n');
 }
 
-/** Removes what would move the cursor, such as escape codes in the output of a process. Keeps codes for colors. */
+/** Strips control characters that would move the cursor, as in a process's output. Keeps color codes and newlines. */
 function withoutControls(text: string): string {
   return text.replaceAll('\t', '  ').replaceAll(/\p{Cc}(\[[\d;]*m)?/gu, (code, color: string | undefined) => {
     const isColor = code.startsWith('\u001B') && color !== undefined;

@@ -1,6 +1,6 @@
 /** A key press as `readline.emitKeypressEvents` reports it. */
 export interface Key {
-  /** Undefined for most signs, such as `:`. */
+  /** Undefined for most punctuation, such as `:`. */
   readonly name?: string;
   readonly ctrl: boolean;
   readonly sequence: string;

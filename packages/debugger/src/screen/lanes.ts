@@ -1,4 +1,4 @@
-/** Draws the part of a row with a column for each node: the event, its message, and what was lost. */
+/** Draws the lane diagram in an event's row: one column per node, with arrows for delivered and lost messages. */
 import type { RunEvent } from '../model/run-event.ts';
 import type { Palette } from '../rendering/palette.ts';
 
@@ -72,7 +72,7 @@ export class Lanes {
     for (const loss of losses) {
       const start = this.#columnOf(loss.from);
       const step = Math.sign(this.#columnOf(loss.to) - start);
-      // The arrow of the message that arrived is more important.
+      // Don't draw over the delivered message's arrow.
       if (start < 0 || signs[start + step] !== ' ') continue;
       if (this.#laneWidth > MIN_LANE_WIDTH) put(start + step, '─', bad);
       put(start + step * (this.#laneWidth > MIN_LANE_WIDTH ? 2 : 1), '×', bad);

@@ -1,7 +1,7 @@
 /**
- * The screen of a run, without a terminal: reacts to keys, and draws lines of text.
+ * The full-screen view of a run. It handles keys and returns lines of text, without touching the terminal itself.
  *
- * Shows a row per event with a column per node. Below the rows, it shows the selected event, or the answer to a command.
+ * It shows one row per event and one column per node. The lower pane shows the selected event or a command's output.
  */
 import { callFromEventLoop, formatMicros, type Story } from '@barksim/sim-core';
 import { findCause } from '@barksim/sim-core/internal';
@@ -28,23 +28,23 @@ export interface ScreenSize {
   readonly rows: number;
 }
 
-/** A request that the caller of the view has to carry out. */
+/** An action that the view's caller must perform. */
 export type ViewRequest = 'quit' | 'other-run';
 
-/** The events that the screen shows: those of the story, or all events of the run. */
+/** The events on the screen: either the story's events or all events. */
 interface EventRows {
   readonly count: number;
   at(row: number): RunEvent;
-  /** Returns the row of an event, or of the last one before it. */
+  /** Returns the event's row, or the nearest earlier row if the event isn't listed. */
   rowOf(event: number): number;
 }
 
-/** Lines above the events: the run, the violation, and the names of the nodes. */
+/** The lines above the events: run name, violation and node names. */
 const HEADER_HEIGHT = 3;
-/** The line between events and details, and the line of keys or the command. */
+/** The separator line and the footer. */
 const OTHER_HEIGHT = 2;
 const MIN_DETAILS_HEIGHT = 4;
-/** `why` executes earlier events again. After this event, that is too slow for every key, so it waits for `w`. */
+/** Past this event, `why` runs only when the user presses `w`, because it replays too much to run on every key. */
 const LAST_EVENT_WITH_WHY = 1_000;
 
 const KEYS = [
@@ -52,16 +52,16 @@ const KEYS = [
   'left, right  go to the cause of this event, or to its next effect',
   'home, end    go to the first or last event',
   'tab          switch between the story and all events',
-  'c            switch between events and the calls of processes',
+  'c            switch between events and calls',
   'n, p         go to the next or previous request',
   '], [         go to the next or previous line',
   '}, {         step into a call or a message, forward or back',
   '>, <         step out of a function, forward or back',
-  'o            show the console of the node',
+  "o            show the node's console output",
   'v            go to the violation',
   'w            show why this event happened',
-  'space, b     scroll the lines below the events',
-  'r            switch between the smallest run and the run as found',
+  'space, b     scroll the lower pane',
+  'r            switch between the shrunk run and the original run',
   ':            type a command, such as state n2',
   '/            search for events, such as n2 crash',
   'q            quit',
@@ -75,7 +75,7 @@ const LINE_COMMANDS_BY_KEY = new Map(
 );
 
 export class RunView {
-  /** Called when a command about lines has made progress or has ended. `error` is a defect of barksim. */
+  /** Called when a line command makes progress or finishes. An `error` indicates a bug in barksim. */
   onChange: ((error?: Error) => void) | undefined;
   readonly #cursor: DebugCursor;
   readonly #lines: LineDebugger;
@@ -87,23 +87,23 @@ export class RunView {
   /** Undefined if the run has no violation. */
   readonly #story: EventRows | undefined;
   readonly #storyNodes: readonly string[] = [];
-  /** Explains the position at which the screen has opened. Empty after the first move. */
+  /** Explains why the view opened at this position. Cleared after the first move. */
   #explanation: readonly string[];
   #rows: EventRows;
   /** Set while the screen shows calls in place of events. */
   #calls: CallList | undefined;
   #size: ScreenSize = { columns: 80, rows: 24 };
-  /** The answer to a command. Undefined: the details of the selected event. */
+  /** The last command's output. If undefined, the lower pane shows the selected event's details. */
   #answer: readonly string[] | undefined;
   #details: { readonly event: number; readonly lines: readonly string[] } | undefined;
-  /** Number of lines that are scrolled out above the details. */
+  /** The lower pane's scroll offset, in lines. */
   #scrolled = 0;
-  /** Set while a command about lines runs. */
+  /** The progress message, while a line command is running. */
   #progress: string | undefined;
 
-  /** `description` names the run in the first line. */
+  /** `description` is the title shown on the first line. */
   constructor(target: DebugTarget, description: string, hasColor: boolean) {
-    // Some answers are indented.
+    // Leave room for indented output.
     const { cursor, lines, session, palette } = openSession(target, hasColor, () => this.#size.columns - 4);
     this.#cursor = cursor;
     this.#session = session;
@@ -119,11 +119,11 @@ export class RunView {
     const { model } = cursor;
     const { violation } = model;
     this.#all = { count: cursor.end + 1, at: (row) => model.eventAt(row), rowOf: (event) => event };
-    let told: Story | undefined;
+    let builtStory: Story | undefined;
     if (violation !== undefined) {
       const { story, chosenEvents } = tellStory(storyModelOf(model, target), target);
       const events = chosenEvents();
-      told = story;
+      builtStory = story;
       const rowOf = (event: number): number =>
         Math.max(
           0,
@@ -132,10 +132,10 @@ export class RunView {
       this.#story = { count: events.length, at: (row) => events[row]!, rowOf };
       this.#storyNodes = nodesIn(events, violation.nodes, model.nodes.names);
     }
-    this.#explanation = openAtFocus(cursor, { story: told, ...target }, { toViolation: 'press v' });
+    this.#explanation = openAtFocus(cursor, { story: builtStory, ...target }, { toViolation: 'press v' });
     this.#rows = this.#story ?? this.#all;
     this.#reveal(cursor.position);
-    // The keys work meanwhile.
+    // Find the source line in the background, so that keys work right away.
     this.#redrawAfter(session.enterHandler());
   }
 
@@ -218,7 +218,7 @@ export class RunView {
     return undefined;
   }
 
-  /** Returns whether the key has a meaning of its own in the table of calls. */
+  /** Handles a key in the call table. Returns false if the key has no special meaning there. */
   #pressInCalls(calls: CallList, { name = '' }: Key): boolean {
     const rows = ROWS_BY_KEY.get(name);
     if (rows !== undefined) calls.moveBy(rows);
@@ -264,7 +264,7 @@ export class RunView {
     );
   }
 
-  /** Shows the answer to a command about lines. Below a new line, it shows the variables. */
+  /** Shows a line command's output, followed by the local variables if it moved to a new line. */
   async #showLater(later: Promise<CommandAnswer>): Promise<void> {
     const before = this.#cursor.stop;
     const { lines } = await later;
@@ -300,7 +300,7 @@ export class RunView {
     this.#select(this.#rows.rowOf(event));
   }
 
-  /** Shows all events if this one does not belong to the story. */
+  /** Switches to showing all events if `event` isn't in the story. */
   #reveal(event: number): void {
     if (this.#rows.at(this.#rows.rowOf(event))?.index !== event) this.#rows = this.#all;
   }
@@ -329,7 +329,8 @@ export class RunView {
     const { strong, error, faint } = this.#palette;
     const { timeline, position, end } = this.#cursor;
     const { violation } = timeline;
-    const what = this.#calls !== undefined ? 'calls' : this.#rows === this.#all ? 'all events' : 'story';
+    const eventMode = this.#rows === this.#all ? 'all events' : 'story';
+    const what = this.#calls === undefined ? eventMode : 'calls';
     return [
       `${strong(this.#description)}  ${faint(`${what}, event ${position} of ${end}`)}`,
       violation === undefined ? 'No property was violated in this run.' : error(`✗ ${violation.seen}`),
@@ -350,7 +351,9 @@ export class RunView {
       const isViolation = event.index === this.#cursor.timeline.violation?.eventIndex;
       const number = `#${event.index}`.padStart(numberWidth - 1);
       const text = `${isViolation ? '✗ ' : ''}${summaryOf(event)}`;
-      const paint = isViolation ? error : row === selected ? strong : event.isMinor ? faint : undefined;
+      let paint = event.isMinor ? faint : undefined;
+      if (row === selected) paint = strong;
+      if (isViolation) paint = error;
       lines.push(
         `${row === selected ? strong('›') : ' '}${faint(number)} ${lanes.draw(event)} ${paint?.(text) ?? text}`,
       );
@@ -383,11 +386,8 @@ export class RunView {
     const { node, sentences, losses } = this.#rows.at(this.#rows.rowOf(position));
     const { violation } = timeline;
     const hasCall = findMainCall(model.activity, position) !== undefined;
-    const commands = timeline.hasCheckpoints
-      ? ['changed', 'why', 'state']
-      : hasCall
-        ? ['call', 'why']
-        : ['why', 'message', 'state'];
+    const processCommands = hasCall ? ['call', 'why'] : ['why', 'message', 'state'];
+    const commands = timeline.hasCheckpoints ? ['changed', 'why', 'state'] : processCommands;
     const style = { palette: this.#palette, width: this.#size.columns };
     const answerTo = (command: string): readonly string[] =>
       command === 'why' && position > LAST_EVENT_WITH_WHY && timeline.hasCheckpoints

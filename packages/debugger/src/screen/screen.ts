@@ -1,8 +1,8 @@
-/** Draws lines on a terminal. Writes only those that have changed. */
+/** Draws lines on a terminal, rewriting only the lines that changed. */
 import type { Writable } from 'node:stream';
 import type { ScreenSize } from './run-view.ts';
 
-/** Escape codes of ECMA-48 and xterm, which all common terminals know. */
+/** ECMA-48 and xterm escape codes, which all common terminals support. */
 const ENTER = '\u001B[?1049h\u001B[?25l';
 const LEAVE = '\u001B[?25h\u001B[?1049l';
 const CLEAR = '\u001B[2J';
@@ -22,7 +22,7 @@ export class Screen {
     return { columns: columns || 80, rows: rows || 24 };
   }
 
-  /** Switches to an empty screen. `leave` shows the previous content again. */
+  /** Switches to the alternate screen. `leave` restores the previous contents. */
   enter(): void {
     this.#isEntered = true;
     this.#output.write(ENTER);

@@ -9,7 +9,7 @@ import { Screen } from './screen.ts';
 
 export interface ScreenRun {
   readonly target: DebugTarget;
-  /** Names the run in the first line. */
+  /** The title shown on the first line. */
   readonly description: string;
 }
 
@@ -40,7 +40,7 @@ export async function startScreen(options: ScreenOptions): Promise<void> {
     shown = runs[(runs.indexOf(shown) + 1) % runs.length] as ScreenRun;
     if (!views.has(shown)) screen.draw([`Executing ${shown.description} ...`]);
   };
-  // Before the terminal changes, because an error is printed on it.
+  // Open the run before switching screens, so that any error stays visible.
   withOpeningProgress(output, () => open(shown));
   const restore = restoreTerminal(() => {
     input.setRawMode(false);
@@ -56,7 +56,7 @@ export async function startScreen(options: ScreenOptions): Promise<void> {
           reject(error as Error);
         }
       };
-      // Keys can arrive faster than an event is described.
+      // Coalesce redraws, because keys can arrive faster than events can be described.
       const drawSoon = (): void => {
         clearImmediate(nextDraw);
         nextDraw = setImmediate(() => attempt(draw));
@@ -91,7 +91,7 @@ export async function startScreen(options: ScreenOptions): Promise<void> {
   }
 }
 
-/** Calls `restore` once: before the process ends for any reason, or when the returned function is called. */
+/** Calls `restore` once, either when the returned function is called or just before the process exits. */
 function restoreTerminal(restore: () => void): () => void {
   const events = ['uncaughtExceptionMonitor', 'exit', ...SIGNALS] as const;
   const finish = (): void => {
@@ -101,7 +101,7 @@ function restoreTerminal(restore: () => void): () => void {
   const end = (reason: unknown): void => {
     finish();
     const signal = SIGNALS.find((name) => name === reason);
-    // Without a listener, the signal ends the process.
+    // Raise the signal again. With our listener removed, it terminates the process.
     if (signal !== undefined) process.kill(process.pid, signal);
   };
   for (const event of events) process.on(event, end);

@@ -1,4 +1,4 @@
-/** The interface of a debugger command. Help and completion use it too. */
+/** The interface that debugger commands implement. It also drives help and tab completion. */
 import type { Branch } from '../branches/run-branch.ts';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { LineDebugger } from '../lines/line-debugger.ts';
@@ -21,22 +21,22 @@ export interface Command {
   /** Maximum number of words after the name. Default: no limit. */
   readonly maxWords?: number;
   readonly group: 'navigation' | 'lines' | 'inspection' | 'branches' | 'session';
-  /** Whether an empty line runs it again. Default: true in the group `navigation`. */
+  /** Whether pressing Enter repeats the command. Defaults to true for the `navigation` group. */
   readonly repeats?: boolean;
   readonly summary: string;
-  /** Further lines for `help <command>`. */
+  /** Additional lines for `help <command>`. */
   readonly details: readonly string[];
   readonly examples: readonly string[];
-  /** Returns the lines to print. Throws CommandError if the arguments are invalid. `line` is the whole command as typed. */
+  /** Returns the lines to print, or throws CommandError on invalid arguments. `line` is the command as typed. */
   run(context: CommandContext, words: readonly string[], line: string): string[] | Promise<string[]>;
   /** Returns the candidates for the next word. */
   complete?(context: CommandContext, words: readonly string[]): readonly string[];
 }
 
-/** An invalid command. The message says what was expected. */
+/** Thrown for an invalid command. The message says what was expected. */
 export class CommandError extends Error {}
 
-/** Reads an integer of at least `min`. Returns `fallback` if the word is missing. */
+/** Parses an integer of at least `min`. Returns `fallback` if the word is missing. */
 export function parseCount(word: string | undefined, fallback: number, min: number, what: string): number {
   if (word === undefined) return fallback;
   const count = Number(word);

@@ -1,6 +1,4 @@
-/**
- * A debug session without a terminal: executes a command line, and returns the lines to print.
- */
+/** A debug session, independent of any terminal. It executes commands and returns the lines to print. */
 import type { ReportedViolation } from '@barksim/sim-core';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { LineDebugger } from '../lines/line-debugger.ts';
@@ -20,7 +18,7 @@ export interface CommandAnswer {
   readonly isInvalid: boolean;
   /** Whether the session ends. */
   readonly isEnd: boolean;
-  /** The real answer of a command about lines. This one is then empty. */
+  /** The eventual result of an async command. When this is set, `lines` is empty. */
   readonly later?: Promise<CommandAnswer>;
 }
 
@@ -35,7 +33,7 @@ export class DebugSession {
     this.#context = { cursor, lines, style, storyOptions, branches: new Map() };
   }
 
-  /** Goes to the focus of a failure. Returns the lines to print before the first command. */
+  /** Moves to the event that the report says to look at. Returns the lines to print before the first prompt. */
   open(target: DebugTarget): string[] {
     const { cursor } = this.#context;
     const { totalEvents, violation } = cursor.timeline;
@@ -43,7 +41,7 @@ export class DebugSession {
     return [
       `${printable(nameTarget(target))}: ${totalEvents} events.`,
       ...(violation === undefined ? ['No property was violated in this run.'] : []),
-      // Without a focus, the position shows it.
+      // Without a focus, `showPosition` already prints the violation.
       ...(violation !== undefined && cursor.focus !== undefined ? describeViolation(violation, this.#context) : []),
       ...this.describeChanges(target),
       ...explanation,
@@ -51,7 +49,7 @@ export class DebugSession {
     ];
   }
 
-  /** Goes to the first line of the marked handler, and shows it. Returns undefined if `open` has left nothing to find. */
+  /** Moves to the marked handler's first line and shows it. Returns undefined if there is no line to look up. */
   enterHandler(): Promise<CommandAnswer> | undefined {
     const { cursor, lines, style } = this.#context;
     if (!lines.needsFocusLine) return undefined;
@@ -65,8 +63,8 @@ export class DebugSession {
   describeChanges({ savedViolation, changedSources: files = [] }: DebugTarget): string[] {
     const others = files.length > MAX_CHANGED_FILES ? ` and ${files.length - MAX_CHANGED_FILES} more` : '';
     const names = printable(files.slice(0, MAX_CHANGED_FILES).join(', ')) + others;
-    const changed = `${this.#context.style.palette.error('The source has changed since the failure was saved:')} ${names}.`;
-    return [...(files.length > 0 ? [changed] : []), ...this.#describeDifference(savedViolation)];
+    const warning = this.#context.style.palette.error('The source has changed since the failure was saved:');
+    return [...(files.length > 0 ? [`${warning} ${names}.`] : []), ...this.#describeDifference(savedViolation)];
   }
 
   #describeDifference(savedViolation: ReportedViolation | undefined): string[] {
@@ -76,7 +74,7 @@ export class DebugSession {
       return [];
     const said = `${printable(savedViolation.property)} at event ${savedViolation.eventIndex}`;
     return [
-      `${this.#context.style.palette.error('This run differs from the failure file:')} the file has ${said}.`,
+      `${this.#context.style.palette.error('This run differs from the failure file:')} the file recorded ${said}.`,
       'The code has changed since the failure was saved.',
     ];
   }
@@ -133,7 +131,7 @@ export class DebugSession {
   }
 }
 
-/** Splits a command line into words. Double quotes can contain spaces. A word that starts with `#` starts a comment. */
+/** Splits a command line into words, respecting double quotes. A word that begins with `#` starts a comment. */
 export function splitWords(line: string): string[] {
   const words: string[] = [];
   for (const match of line.matchAll(/\S*"[^"]*"?\S*|\S+/g)) {

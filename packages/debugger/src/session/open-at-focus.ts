@@ -1,4 +1,4 @@
-/** Every front end opens a failure at the focus of its story, which is the place that the report names. */
+/** Opens a failure at its focus, the place that the report says to look at. All front ends use this. */
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import { nameFocus } from '../report/story-text.ts';
 import { storyModelOf } from '../story/origin-budget.ts';
@@ -6,7 +6,7 @@ import { storyOf } from '../story/tell-story.ts';
 import type { DebugTarget } from '../target.ts';
 
 export interface OpeningOptions {
-  /** The action that goes to the violation, such as `press v`. */
+  /** How the user gets to the violation, such as `press v`. */
   readonly toViolation: string;
 }
 
@@ -23,10 +23,11 @@ export function openAtFocus(cursor: DebugCursor, target: DebugTarget, { toViolat
   if (focus === undefined || (focus.eventIndex === violation.eventIndex && !namesCode))
     cursor.moveTo(violation.eventIndex);
   else cursor.moveToFocus(focus);
-  const way = `To go to the violation at ${focus?.eventIndex === violation.eventIndex ? 'the end of this event' : `event ${violation.eventIndex}`}`;
-  const reason = `The report says to look here first. ${way}, ${toViolation}.`;
+  const isSameEvent = focus?.eventIndex === violation.eventIndex;
+  const where = isSameEvent ? 'the end of this event' : `event ${violation.eventIndex}`;
+  const reason = `The report says to look here first. To go to the violation at ${where}, ${toViolation}.`;
   return [
     ...(cursor.focus === undefined ? [] : [reason]),
-    ...(rival === undefined ? [] : [`The other read of this race is ${nameFocus(rival)}.`]),
+    ...(rival === undefined ? [] : [`The other read in this race is ${nameFocus(rival)}.`]),
   ];
 }

@@ -9,13 +9,13 @@ import { DebugSession } from './debug-session.ts';
 
 export interface OpenSession {
   readonly cursor: DebugCursor;
-  /** Shares the position of the cursor. The caller closes it. */
+  /** The line debugger, which shares the cursor's position. The caller must close it. */
   readonly lines: LineDebugger;
   readonly session: DebugSession;
   readonly palette: Palette;
 }
 
-/** Executes the run once. `width` returns the maximum number of characters in a line. */
+/** Executes the run once and opens a session on it. `width` returns the current maximum line length. */
 export function openSession(target: DebugTarget, hasColor: boolean, width: () => number): OpenSession {
   const { scenario, seed, savedViolation: _saved, ...options } = target;
   const cursor = new DebugCursor(new Timeline(scenario, seed, options));

@@ -1,4 +1,4 @@
-/** Commands that change one thing in the run, and show what would have happened. */
+/** Commands that change one thing in the run and show what would have happened. */
 import fs from 'node:fs';
 import path from 'node:path';
 import {
@@ -24,16 +24,16 @@ const branch: Command = {
   usage: 'branch <change>',
   maxWords: 2,
   group: 'branches',
-  summary: 'run again with one change, and show what would have happened',
+  summary: 'rerun with one change to see what would have happened',
   details: [
-    'drop               lose the message of the current event, or remove its timer',
+    "drop               drop the current event's message, or cancel its timer",
     'delay 200ms        delay the message or timer',
     'duplicate          deliver the message twice',
-    'fire               let the timer fire as soon as it is set',
+    'fire               fire the timer as soon as it is set',
     'crash n2           crash the node after the current event, for one second',
-    'without partition  leave out the last fault of this kind that has started, or else the next one',
+    'without partition  remove the most recent fault of this kind, or the next one if none has started',
     'without drop       deliver all messages that the story lists under "Fault drop"',
-    'reseed             use other random numbers after the current event',
+    'reseed             use different random numbers after the current event',
   ],
   examples: ['branch drop', 'branch delay 200ms', 'branch crash n2'],
   run(context, words) {
@@ -91,8 +91,8 @@ function faultKindsIn({ faults, interventions = [] }: Plan): string[] {
 }
 
 /**
- * Returns the position of the last fault of a kind that has started, or else of the next one. Returns the kind itself
- * if only interventions have it.
+ * Returns the plan index of the most recently started fault of a kind, or else of the next one. Returns the kind itself
+ * if it occurs only in interventions.
  */
 function findFault({ cursor }: CommandContext, kind: string | undefined): number | string {
   const { faults } = cursor.timeline.plan;
@@ -105,12 +105,13 @@ function findFault({ cursor }: CommandContext, kind: string | undefined): number
   if (kind !== undefined && kinds.includes(kind)) return kind;
   if (kinds.length === 0) throw new CommandError('this run has no faults');
   const isKind = (FAULT_KINDS as readonly string[]).includes(kind ?? '');
-  const problem =
-    kind === undefined ? 'missing kind of fault' : isKind ? `no ${kind} in this run` : `unknown fault '${kind}'`;
+  let problem = `unknown fault '${kind}'`;
+  if (kind === undefined) problem = 'missing fault kind';
+  else if (isKind) problem = `no ${kind} in this run`;
   throw new CommandError(`${problem}: expected one of ${kinds.join(', ')}`);
 }
 
-/** The name says what has changed, such as `drop-357`. */
+/** Names a branch after its change, such as `drop-357`. */
 function nameBranch({ cursor }: CommandContext, change: BranchChange): string {
   if (change.action === 'crash') return `crash-${cursor.nameOf(change.node)}-${change.event}`;
   if (change.action !== 'without') return `${change.action}-${change.event}`;
@@ -188,8 +189,8 @@ const save: Command = {
   run(context, [name, file]) {
     const failure = failureIn(findBranch(context, name));
     if (file === undefined) throw new CommandError(`missing file; usage: ${save.usage}`);
-    if (failure === undefined) throw new CommandError(`${name} violates no property: only failures can be saved`);
-    if (fs.existsSync(file)) throw new CommandError(`${file} exists: expected the name of a new file`);
+    if (failure === undefined) throw new CommandError(`${name} has no violation: only failures can be saved`);
+    if (fs.existsSync(file)) throw new CommandError(`${file} already exists: choose a different file name`);
     try {
       fs.mkdirSync(path.dirname(file), { recursive: true });
       fs.writeFileSync(file, formatFailure(failure), { flag: 'wx' });

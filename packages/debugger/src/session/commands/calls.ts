@@ -1,4 +1,4 @@
-/** Commands that show the requests, statements and file operations of processes. */
+/** Commands that show the requests, SQL statements and file operations that processes make. */
 import { findMainCall, searchCalls } from '../../model/find-calls.ts';
 import type { RunCall } from '../../model/run-activity.ts';
 import { describeCall, tabulateCalls } from '../../calls/call-text.ts';
@@ -13,9 +13,10 @@ const calls: Command = {
   group: 'inspection',
   summary: 'show the requests, statements and file operations around the current event',
   details: [
-    'Words search the nodes, titles, outcomes and bodies. `failed`, `fault`, `http`, `sql`, `redis` and `file` also match.',
-    '> marks the last call that has started, and ! a call that a fault affects. Outcomes may lie in the future.',
-    'Calls after the violation, such as further tries of a final check, are only shown from there on.',
+    'Add words to search nodes, titles, outcomes and bodies.',
+    'You can also filter by `failed`, `fault`, `http`, `sql`, `redis` or `file`.',
+    '> marks the most recent call, and ! marks a call hit by a fault. Outcomes are shown even for pending calls.',
+    'Calls after the violation, such as retries of a final check, are hidden until you move past it.',
   ],
   examples: ['calls', 'calls job1', 'calls shop failed'],
   run({ cursor, style }, words) {
@@ -23,7 +24,7 @@ const calls: Command = {
     if (activity.calls.length === 0) return [NO_CALLS];
     const matching = words.length === 0 ? activity.calls : searchCalls(activity, words);
     if (matching.length === 0) return [`No call matches: ${words.join(' ')}.`];
-    // A run goes on after a missed deadline, and a final check then repeats its calls many times.
+    // A run continues after a missed deadline, and the final check's retries would flood the list.
     const violationIndex = cursor.model.violation?.eventIndex ?? Infinity;
     const lastIndex = cursor.position <= violationIndex ? violationIndex : Infinity;
     const found = matching.filter(({ start }) => start.eventIndex <= lastIndex);
@@ -36,7 +37,7 @@ const calls: Command = {
     return [
       ...rows.map((row, at) => (at > 0 && first + at - 1 === current ? style.palette.strong('> ') : '  ') + row),
       ...(others.length === 0 ? [] : [`  and ${others.join(' and ')} calls`]),
-      ...(hidden === 0 ? [] : [`  and ${hidden} after the violation, while the run waits: \`goto end\` shows them`]),
+      ...(hidden === 0 ? [] : [`  and ${hidden} after the violation: type \`goto end\` to see them`]),
     ];
   },
   complete: ({ cursor }) => cursor.vocabulary.nodes,
@@ -47,8 +48,8 @@ const call: Command = {
   usage: 'call [id]',
   maxWords: 1,
   group: 'inspection',
-  summary: 'show a call with its request, its reply and its line of source',
-  details: ['Default: the call of the current event, or else the last one that has started.'],
+  summary: "show a call's request, reply and source line",
+  details: ["Defaults to the current event's call, or else the most recent call."],
   examples: ['call', 'call c12'],
   run(context, [id]) {
     const { cursor, style } = context;

@@ -1,4 +1,4 @@
-/** Commands that explain an event by earlier events. */
+/** Commands that trace an event back to its causes. */
 import { findLastWrite } from '@barksim/sim-core/internal';
 import { formatPath, listPaths } from '../../rendering/paths.ts';
 import { describeEvent } from '../../rendering/trace-lines.ts';
@@ -21,9 +21,9 @@ const why: Command = {
   group: 'inspection',
   summary: 'show what caused an event, and what wrote the state that its handler read',
   details: [
-    'Default: the current event. Leaves out state that has not changed for 100,000 events.',
+    'Defaults to the current event. Omits state that has not changed for 100,000 events.',
     'In runs with Node.js processes, shows the requests and timers that led to the event.',
-    'At a deadline that is the violation, also tells the story of the failure.',
+    "If the violation is a missed deadline, `why` at that event also shows the failure's story.",
   ],
   examples: ['why', 'why 4711'],
   run(context, words) {
@@ -39,7 +39,7 @@ const why: Command = {
     for (const { index, paths } of writes.slice(0, WRITES_SHOWN))
       shown.push(earlier(index), `       ${faint(listPaths(paths, PATHS_SHOWN))}`);
     if (writes.length > WRITES_SHOWN) shown.push(`  and ${writes.length - WRITES_SHOWN} earlier events`);
-    // No handler runs at a deadline, so its cause may be anywhere in the run.
+    // No handler runs at a deadline, so its cause could be anywhere in the run.
     if (event === cursor.model.violation?.eventIndex && cursor.headerAt(event)?.kind === 'deadline')
       shown.push(...formatStory(withPrintableTexts(storyOf(cursor.model, storyOptions)), style.palette, style.width));
     return shown.flatMap((text) => text.split('\n'));
@@ -57,8 +57,8 @@ const blame: Command = {
   usage: 'blame [node] [path]',
   maxWords: 2,
   group: 'inspection',
-  summary: 'show the event that last changed a value in the state of a node',
-  details: ['Searches from the current event back. Paths are the same as for state.'],
+  summary: "show the event that last changed a value in a node's state",
+  details: ['Searches backward from the current event. Paths use the same syntax as in `state`.'],
   examples: ['blame n2 log[3].term'],
   run(context, words) {
     const node = parseNode(context, words[0]);
@@ -66,7 +66,7 @@ const blame: Command = {
     const { cursor, style } = context;
     const event = findLastWrite(cursor.timeline, node.id, steps, cursor.position);
     return [
-      `${style.palette.node(node.name)} ${formatPath(steps)} is ${inOneLine(value, VALUE_WIDTH)} since:`,
+      `${style.palette.node(node.name)} ${formatPath(steps)} has been ${inOneLine(value, VALUE_WIDTH)} since:`,
       `  ${describeAt(context, event)}`,
     ];
   },

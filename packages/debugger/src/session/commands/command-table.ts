@@ -1,4 +1,4 @@
-/** All commands, and `help` and `quit`. */
+/** The list of all commands. Also defines `help` and `quit`. */
 import { didYouMean } from '@barksim/sim-core';
 import { CommandError, type Command } from '../command.ts';
 import { BRANCHES } from './branches.ts';
@@ -69,7 +69,7 @@ export const COMMANDS: readonly Command[] = [
   quit,
 ];
 
-/** Throws CommandError if there is no such command. */
+/** Looks up a command by name or short form. Throws CommandError if there is none. */
 export function findCommand(name: string): Command {
   const command = COMMANDS.find(({ names }) => names.includes(name));
   if (command !== undefined) return command;

@@ -1,4 +1,4 @@
-/** `history`: shows the operations of clients up to the current event. */
+/** The `history` command, which shows client operations up to the current event. */
 import { formatMicros } from '@barksim/sim-core';
 import { inColumns } from '../../rendering/columns.ts';
 import { inOneLine } from '../../rendering/values.ts';
@@ -9,9 +9,9 @@ export const history: Command = {
   usage: 'history [n]',
   maxWords: 1,
   group: 'inspection',
-  summary: 'show the last n operations of clients (default 20)',
+  summary: 'show the last n client operations (default 20)',
   details: [
-    'open: the client awaits the reply. unknown: the client has stopped waiting; the operation may still take effect.',
+    'open: the client is waiting for a reply. unknown: the client gave up, but the operation may still take effect.',
     'Incremental checkers may remove completed operations from the history.',
   ],
   examples: ['history', 'h 100'],

@@ -48,16 +48,11 @@ const where: Command = {
         .filter(Boolean)
         .join(', '),
     ]);
-    return [
-      `Event ${cursor.position} of ${cursor.end}, ${formatMicros(cursor.world.nowMicros)} of ${formatMicros(cursor.timeline.endMicros)}.`,
-      ...showPosition(context),
-      ...inColumns(rows),
-      ...(violation === undefined
-        ? ['No property was violated in this run.']
-        : violation.eventIndex === cursor.position
-          ? []
-          : describeViolation(violation, context)),
-    ];
+    const time = `${formatMicros(cursor.world.nowMicros)} of ${formatMicros(cursor.timeline.endMicros)}`;
+    const shown = [`Event ${cursor.position} of ${cursor.end}, ${time}.`, ...showPosition(context), ...inColumns(rows)];
+    if (violation === undefined) shown.push('No property was violated in this run.');
+    else if (violation.eventIndex !== cursor.position) shown.push(...describeViolation(violation, context));
+    return shown;
   },
 };
 
@@ -93,11 +88,11 @@ const state: Command = {
   usage: 'state [node] [path]',
   maxWords: 2,
   group: 'inspection',
-  summary: 'show the state of a node, or the value at a path',
+  summary: "show a node's state, or the value at a path",
   details: [
-    'Default: the node of the current event. A path has field names, array indexes and Map keys, such as log[3].term.',
-    'A node that is down has its last state.',
-    'Of a Node.js process, shows its environment, connections and timers, and what it shows with expose.',
+    "Defaults to the current event's node. A path consists of field names, indexes and Map keys, as in log[3].term.",
+    'If the node is down, shows its last state.',
+    'For a Node.js process, shows its environment, connections, timers and any values passed to `expose`.',
   ],
   examples: ['state n2', 'state n2 log[3].term'],
   run(context, words) {
@@ -112,7 +107,7 @@ const state: Command = {
   complete: completePath,
 };
 
-/** Returns a part of a node's masked state, by default all of it. Throws CommandError if there is no such part. */
+/** Returns the masked value at `path` in a node's state. Throws CommandError if the path doesn't exist. */
 export function findValue(
   { cursor }: CommandContext,
   node: DebugNode,
@@ -148,8 +143,8 @@ const changed: Command = {
   usage: 'changed',
   maxWords: 0,
   group: 'inspection',
-  summary: 'show how the current event changed the state of its node',
-  details: ['Each line has a path in the state, the old value and the new value.'],
+  summary: "show how the current event changed its node's state",
+  details: ['Each line shows a path, the old value and the new value.'],
   examples: ['changed'],
   run(context) {
     const { cursor, style } = context;
@@ -158,10 +153,12 @@ const changed: Command = {
     const hasThrown = violation?.property === NO_EXCEPTION && violation.eventIndex === index;
     if (change === undefined)
       return [
-        hasThrown ? 'The handler threw, so its changes are not recorded (see state).' : 'This event ran no handler.',
+        hasThrown
+          ? 'The handler threw, so its changes are not recorded (see state).'
+          : 'This event did not run a handler.',
       ];
     const { name, canCheckpoint } = parseNode(context, header.node).nodeKind;
-    if (!canCheckpoint) return [`The changes of a ${name} are not recorded (see state).`];
+    if (!canCheckpoint) return [`Changes are not recorded for a ${name} (see state).`];
     if (change.patches.length === 0)
       return [`${style.palette.node(header.node ?? '')}: this event did not change the state.`];
     const lines = describeChange(change, cursor.world.secrets.mask);
@@ -176,9 +173,9 @@ const flight: Command = {
   usage: 'flight [node]',
   maxWords: 1,
   group: 'inspection',
-  summary: 'show messages in flight, or only those from or to a node',
+  summary: 'show messages in flight, optionally only to or from one node',
   details: [
-    'Sorted by arrival time. Messages in the queue of a link and blocked messages come last.',
+    'Sorted by arrival time. Queued and blocked messages come last.',
     'A partition or crash can still drop a message that is in flight.',
   ],
   examples: ['flight', 'f n2'],
@@ -211,7 +208,7 @@ const timers: Command = {
   usage: 'timers [node]',
   maxWords: 1,
   group: 'inspection',
-  summary: 'show pending timers, or only those of a node',
+  summary: 'show pending timers, optionally for one node',
   details: [],
   examples: ['timers', 't n2'],
   run(context, words) {
@@ -261,10 +258,10 @@ const faults: Command = {
   usage: 'faults',
   maxWords: 0,
   group: 'inspection',
-  summary: 'show all faults of the run and their status',
+  summary: "show the run's faults and their status",
   details: [
     'A role such as leader is replaced by a node when the fault starts.',
-    'Faults without a time affect single messages, timers or operations: #3 is the third one, and * stands for all.',
+    'Faults without a time target individual messages, timers or operations: #3 means the third, and * means all.',
   ],
   examples: ['faults'],
   run({ cursor: { world, timeline }, style }) {
@@ -301,9 +298,9 @@ export const disk: Command = {
   usage: 'disk [node] [n]',
   maxWords: 2,
   group: 'inspection',
-  summary: 'show logs, cells and files of a node, and whether they are durable or damaged',
+  summary: "show a node's logs, cells and files, and whether they are durable or damaged",
   details: [
-    'Shows the last n records of each log (default 5). A power loss would lose everything that is marked "not durable".',
+    'Shows the last n records of each log (default 5). Anything marked "not durable" can be lost in a power failure.',
   ],
   examples: ['disk n2', 'd n2 20'],
   run(context, words) {
@@ -319,7 +316,7 @@ function cutRows(rows: readonly (readonly string[])[]): string[] {
   return [...inColumns(rows.slice(0, ROWS_SHOWN)), ...more];
 }
 
-/** Returns the node with this name, or the node of the current event if there is no name. */
+/** Looks up a node by name, defaulting to the current event's node. */
 export function parseNode(context: CommandContext, name: string | undefined): DebugNode {
   const { cursor } = context;
   const wanted = name ?? cursor.event.header.node;

@@ -1,4 +1,4 @@
-/** Commands that step by line, set breakpoints and show variables. They answer later, because a thread runs them. */
+/** Commands that step by line, set breakpoints and show variables. They are async, because they use a worker thread. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { callFromEventLoop, formatMicros } from '@barksim/sim-core';
@@ -18,11 +18,11 @@ import { listSource, nameOfFile, showPosition } from './show-position.ts';
 
 /** The steps that `back` reverses. */
 export const LINE_STEPS = ['over', 'into', 'out'] as const;
-/** Number of lines of the source before and after the current one. */
+/** How many source lines to show before and after the current line. */
 const CONTEXT_LINES = { move: 1, frame: 7 };
 
 const SUMMARIES = {
-  over: 'go to the next line of this function, also after await',
+  over: 'go to the next line of this function, even across an await',
   into: 'go into the function that this line calls, or to the handler of its message',
   out: 'go to the next line of the caller',
 };
@@ -34,7 +34,7 @@ const steps = LINE_STEPS.map((kind): Command => ({
   group: 'lines',
   repeats: true,
   summary: SUMMARIES[kind],
-  details: [`\`back ${kind}\` is its reverse. From an event, it goes to the first line of that event.`],
+  details: [`\`back ${kind}\` reverses it. If no line is selected, goes to the first line of the current event.`],
   examples: [kind, `${kind} 3`, `back ${kind}`],
   run: (context, words) => stepByLine(context, kind, 'forward', words[0]),
 }));
@@ -85,9 +85,9 @@ async function showMove(context: CommandContext, result: MoveResult, around = CO
     ...(note === undefined ? [] : [printable(note)]),
   ];
   if (reason === 'limit') {
-    // This may execute the run.
+    // This can replay the run, which can't be done from a microtask.
     const position = await callFromEventLoop(() => showPosition(context));
-    return [...said, 'No breakpoint stops the run on the way here.', ...position];
+    return [...said, 'No breakpoint was hit.', ...position];
   }
   if (cursor.stop === undefined) return said;
   const [title, ...source] = showLine(context, cursor.stop, around) as [string, ...string[]];
@@ -100,7 +100,8 @@ function showLine(context: CommandContext, stop: LineStop, around: number): stri
 }
 
 function describeMoment({ style: { palette } }: CommandContext, { event, atMicros, node }: LineStop): string {
-  return `${palette.strong(`#${event}`)}  ${formatMicros(atMicros)}  ${node === undefined ? 'scenario' : palette.node(node)}`;
+  const owner = node === undefined ? 'scenario' : palette.node(node);
+  return `${palette.strong(`#${event}`)}  ${formatMicros(atMicros)}  ${owner}`;
 }
 
 function describePlace({ functionName, file, line }: LineStop): string {
@@ -113,17 +114,17 @@ const setBreakpoint: Command = {
   names: ['break'],
   usage: 'break [<file>:<line> ...]',
   group: 'lines',
-  summary: 'set a breakpoint, or list all',
+  summary: 'set a breakpoint, or list all breakpoints',
   details: [
-    'After the line may follow, in this order: `on NODE,NODE`, `if CONDITION` and `log MESSAGE`.',
-    'With `log`, the run does not stop. It prints the message, with the value of each {expression}.',
-    'The end of the path is enough for the file. Each matching file that runs the line gets a breakpoint.',
+    'After the line number, you can add `on NODE,NODE`, `if CONDITION` and `log MESSAGE`, in that order.',
+    'With `log`, the debugger prints the message instead of stopping, and replaces each {expression} with its value.',
+    'You can give just the end of the path. Every matching file in which the line runs gets a breakpoint.',
   ],
   examples: ['break raft.mjs:71', 'break raft.mjs:71 on n1,n2 if term > 3', 'break shop.ts:16 log stock is {stock}'],
   async run(context, words, typed) {
     const { lines } = context;
     if (words.length === 0)
-      return lines.breakpoints.length === 0 ? ['No breakpoint is set.'] : lines.breakpoints.map(describeBreakpoint);
+      return lines.breakpoints.length === 0 ? ['No breakpoints are set.'] : lines.breakpoints.map(describeBreakpoint);
     const [, name, line, nodes, condition, logMessage] = BREAK.exec(typed) ?? [];
     if (name === undefined || Number(line) < 1)
       throw new CommandError('invalid breakpoint; usage: break FILE:LINE [on NODE,NODE] [if CONDITION] [log MESSAGE]');
@@ -147,9 +148,7 @@ async function addBreakpoint(
   throw new CommandError(printable(`cannot stop at ${nameOfFile(file)}:${request.line}: ${added.problem}`));
 }
 
-/**
- * Returns the file with this path, or the one whose path ends this way. Of several, returns those that run the line.
- */
+/** Finds files by path or path suffix. If several match, returns only those in which `line` runs. */
 async function findFiles({ lines }: CommandContext, name: string, line: number): Promise<string[]> {
   if (fs.existsSync(name)) return [fs.realpathSync(name)];
   const files = await lines.files();
@@ -157,9 +156,9 @@ async function findFiles({ lines }: CommandContext, name: string, line: number):
   if (named.length === 1) return named;
   const isReached = await Promise.all(named.map((file) => lines.reaches(file, line)));
   if (isReached.includes(true)) return named.filter((_file, at) => isReached[at]);
-  if (named.length > 0) throw new CommandError(`no node reaches line ${line} in this run, in any file '${name}'`);
+  if (named.length > 0) throw new CommandError(`no node reaches line ${line} of any file named '${name}' in this run`);
   const expected =
-    `${files.slice(0, 8).map(nameOfFile).join(', ')}${files.length > 8 ? ', …' : ''}` || 'a file of a node';
+    `${files.slice(0, 8).map(nameOfFile).join(', ')}${files.length > 8 ? ', …' : ''}` || 'a file that a node runs';
   throw new CommandError(`unknown file '${name}': expected ${expected}`);
 }
 
@@ -174,7 +173,7 @@ const deleteBreakpoint: Command = {
   usage: 'delete [breakpoint]',
   maxWords: 1,
   group: 'lines',
-  summary: 'remove a breakpoint, or all',
+  summary: 'remove one breakpoint, or all of them',
   details: [],
   examples: ['delete 2', 'delete'],
   async run({ lines }, [word]) {
@@ -192,7 +191,7 @@ const deleteBreakpoint: Command = {
   },
 };
 
-const LINKS = { call: '', await: 'waits since', callback: 'scheduled by', message: 'sent by' };
+const LINKS = { call: '', await: 'waiting since', callback: 'scheduled by', message: 'sent by' };
 
 async function readStack({ lines, cursor }: CommandContext): Promise<LineFrame[]> {
   const frames = await lines.stack();
@@ -212,15 +211,16 @@ const backtrace: Command = {
   usage: 'backtrace',
   maxWords: 0,
   group: 'lines',
-  summary: 'show the lines that led to this one, also on other nodes',
+  summary: 'show the lines that led to this one, even on other nodes',
   details: [],
   examples: ['backtrace'],
   async run(context) {
     return (await readStack(context)).flatMap((frame, at) => {
       const { link = 'call' } = frame;
       const moment = describeMoment(context, frame);
-      const heading = at === 0 ? [moment] : link === 'call' ? [] : [`${LINKS[link]} ${moment}`];
-      return [...heading, `${String(at).padStart(4)}  ${describePlace(frame)}`];
+      const row = `${String(at).padStart(4)}  ${describePlace(frame)}`;
+      if (at === 0) return [moment, row];
+      return link === 'call' ? [row] : [`${LINKS[link]} ${moment}`, row];
     });
   },
 };
@@ -230,7 +230,7 @@ const goToFrame: Command = {
   usage: 'frame [n]',
   maxWords: 1,
   group: 'lines',
-  summary: 'go back to a line of the backtrace, or show the source around this one',
+  summary: 'go back to a frame in the backtrace, or show the source around the current line',
   details: [],
   examples: ['frame 3'],
   run: async (context, [word]) =>
@@ -242,8 +242,8 @@ const locals: Command = {
   usage: 'locals [frame]',
   maxWords: 1,
   group: 'lines',
-  summary: 'show the variables of this line, or of a line of the backtrace',
-  details: ['Of the variables of the module, it lists only the names. `print` shows their values.'],
+  summary: 'show the variables at this line, or in a frame of the backtrace',
+  details: ['Module-level variables are listed by name only. Use `print` to see their values.'],
   examples: ['locals', 'locals 3'],
   async run(context, [word]) {
     const { lines, style } = context;
@@ -267,7 +267,7 @@ const print: Command = {
   usage: 'print <expression>',
   group: 'lines',
   summary: 'evaluate JavaScript at this line',
-  details: ['The run stays the same. In a process, side effects are undone. In a state machine, they are refused.'],
+  details: ['This never changes the run: side effects are undone in a process, and rejected in a state machine.'],
   examples: ['print lastTerm', 'print this.log.at(-1)'],
   async run(context, _words, typed) {
     const expression = typed.trim().replace(/^\S+\s*/, '');

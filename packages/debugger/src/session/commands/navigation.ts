@@ -1,4 +1,4 @@
-/** Commands that go to another event, and show it. */
+/** Commands that move to another event and show it. */
 import { didYouMean, parseMicros } from '@barksim/sim-core';
 import type { EventCriterion } from '../../cursor/event-criterion.ts';
 import { CommandError, parseCount, type Command, type CommandContext } from '../command.ts';
@@ -11,7 +11,7 @@ const step: Command = {
   usage: 'step [n]',
   maxWords: 1,
   group: 'navigation',
-  summary: 'go forward by one event, or by n',
+  summary: 'go forward n events (default 1)',
   details: [],
   examples: ['step', 's 10'],
   run(context, words) {
@@ -27,8 +27,8 @@ const back: Command = {
   usage: 'back [over | into | out] [n]',
   maxWords: 2,
   group: 'navigation',
-  summary: 'go back by one event, or by n, or reverse a step by line',
-  details: ['Right after a step by line, its reverse undoes it. `back over` undoes a step of any kind.'],
+  summary: 'go back n events (default 1), or step back by line',
+  details: ['Right after `into` or `out`, `back into` or `back out` undoes it. `back over` undoes any line step.'],
   examples: ['back', 'b 10', 'back over', 'back out'],
   complete: () => LINE_STEPS,
   run(context, words) {
@@ -48,7 +48,7 @@ const goto: Command = {
   maxWords: 1,
   group: 'navigation',
   summary: 'go to an event, or to the last event at a time such as 12.5s',
-  details: ['The id of a call, such as c12, stands for the event in which it starts.'],
+  details: ['You can also give a call id, such as c12, to go to the event in which that call starts.'],
   examples: ['goto 4711', 'goto 12.5s', 'g end'],
   run(context, words) {
     const { cursor } = context;
@@ -58,7 +58,7 @@ const goto: Command = {
   complete: () => ['start', 'end'],
 };
 
-/** Returns the index of the event that a word names. */
+/** Parses a `goto` destination and returns its event index. */
 export function parseDestination(context: CommandContext, word: string | undefined): number {
   const { cursor } = context;
   if (word === undefined) throw new CommandError(`missing destination; usage: ${goto.usage}`);
@@ -80,14 +80,14 @@ export function parseDestination(context: CommandContext, word: string | undefin
 const SEARCH_DETAILS = [
   'A node matches the events that it handles and the faults that target it. A type is a message, timer or fault type.',
   'An event must match all words.',
-  '`next call` goes to the next request or statement of a process. Further words search as for calls: `p call job1`.',
+  '`next call` goes to the next request or statement. Add words to filter as in `calls`, for example `p call job1`.',
 ];
 
 const next: Command = {
   names: ['next', 'n'],
   usage: 'next <node | kind | type> ...',
   group: 'navigation',
-  summary: 'go to the next event of a node, kind or type',
+  summary: 'go to the next event that matches a node, kind or type',
   details: SEARCH_DETAILS,
   examples: ['next n2', 'next fault', 'n n2 message'],
   run: (context, words) => search(context, 'next', words, next.usage),
@@ -98,7 +98,7 @@ const previous: Command = {
   names: ['previous', 'p'],
   usage: 'previous <node | kind | type> ...',
   group: 'navigation',
-  summary: 'go back to the previous event of a node, kind or type',
+  summary: 'go back to the previous event that matches a node, kind or type',
   details: SEARCH_DETAILS,
   examples: ['previous n2', 'p crash'],
   run: (context, words) => search(context, 'previous', words, previous.usage),
@@ -112,7 +112,7 @@ function search(
   usage: string,
 ): string[] {
   const { cursor } = context;
-  // A state machine may have a message of the type `call`.
+  // In a state machine, `call` could be a message type.
   const isCallSearch = words[0] === 'call' && cursor.model.activity.calls.length > 0;
   const found = isCallSearch
     ? cursor.findCall(direction, words.slice(1))
@@ -132,13 +132,10 @@ export function parseCriterion(
   const { nodes, kinds, types } = cursor.vocabulary;
   const criterion: { -readonly [Name in keyof EventCriterion]: EventCriterion[Name] } = {};
   for (const word of words) {
-    const field = nodes.includes(word)
-      ? 'node'
-      : kinds.includes(word)
-        ? 'kind'
-        : types.includes(word)
-          ? 'type'
-          : undefined;
+    let field: keyof EventCriterion | undefined;
+    if (nodes.includes(word)) field = 'node';
+    else if (kinds.includes(word)) field = 'kind';
+    else if (types.includes(word)) field = 'type';
     if (field === undefined) {
       const meant = didYouMean(word, [...nodes, ...kinds, ...types]);
       throw new CommandError(`unknown node, kind or type '${word}'${meant || '; type help next to list them'}`);

@@ -7,16 +7,16 @@ export const query: Command = {
   names: ['query', 'sql'],
   usage: 'query [node] <text>',
   group: 'inspection',
-  summary: 'run a query of SQL, MongoDB or Redis in the real database as it is now',
+  summary: 'run a SQL, MongoDB or Redis query against the real database at the current event',
   details: [
-    'The query sees what has been committed, and does not change the run. It needs the installed server.',
-    'The node is optional unless two databases have the language of the query.',
+    'The query sees committed data and does not change the run. The database server must be installed.',
+    'You only need to name the node if several databases use the same query language.',
   ],
   examples: ['query select * from account', 'query db.accounts.find()', 'query cache GET user:1'],
   run({ cursor }, [first], line) {
     const databases = cursor.world.nodes.filter(({ nodeKind }) => nodeKind.inspector.query !== undefined);
     if (databases.length === 0)
-      throw new CommandError('no node is a real database: expected postgresServer() or redisServer()');
+      throw new CommandError('this run has no real database, such as postgresServer() or redisServer()');
     const named = databases.find(({ name }) => name === first);
     const text = line.replace(named === undefined ? /^\s*\S+/ : /^\s*\S+\s+\S+/, '').trim();
     if (text === '') throw new CommandError('expected a query, such as `query select * from account`');
@@ -31,7 +31,7 @@ export const query: Command = {
   },
 };
 
-/** Returns the only database, or the only one with the language of the text. */
+/** Returns the only database, or the only one that understands the query's language. */
 function chooseDatabase(databases: World['nodes'], text: string): World['nodes'][number] {
   const fitting = databases.filter(({ nodeKind }) => nodeKind.inspector.isQuery?.(text));
   const candidates = fitting.length > 0 ? fitting : databases;

@@ -13,7 +13,7 @@ import { shortened } from '../../rendering/values.ts';
 import type { CommandContext } from '../command.ts';
 
 const DETAIL_LINES = 12;
-/** Number of lines of the source before and after that of the focus. */
+/** How many source lines to show before and after the focus line. */
 const AROUND_FOCUS = 2;
 
 /** Describes the current event, its effects and the fields that it changed. */
@@ -26,7 +26,7 @@ export function showPosition(context: CommandContext): string[] {
   ];
   // The violation is described in full at the end.
   const activity = describeActivity(cursor, style);
-  // Calls replace their packets, and the notes that name them.
+  // When calls are shown, hide their packets and the notes about them.
   const isReplaced = ({ kind, type }: TraceLine): boolean =>
     activity.length > 0 && (kind === 'send' || type === 'detail');
   const within = cursor.position === 0 ? [] : lines.filter((line) => line.kind !== 'violation' && !isReplaced(line));
@@ -43,7 +43,7 @@ export function showPosition(context: CommandContext): string[] {
   return shown;
 }
 
-/** Shows the source of the cursor's line, or of the focus if the cursor is there. */
+/** Shows the source around the cursor's current line, or around its focus. */
 export function showFocusedLine({ focus, stop }: DebugCursor, style: CallStyle): string[] {
   const node = (stop ?? focus)?.node;
   const place = stop ? { file: nameOfFile(stop.file), line: stop.line } : focus?.place;

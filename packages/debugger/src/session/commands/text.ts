@@ -1,4 +1,4 @@
-/** Commands that show text: the whole message of an event, and the output of nodes. */
+/** Commands that show an event's full message and a node's output. */
 import { formatMicros, type TraceLine, type Typed } from '@barksim/sim-core';
 import type { OutputLine } from '../../model/run-activity.ts';
 import { describePlace, linesOf } from '../../calls/call-text.ts';
@@ -12,12 +12,12 @@ const message: Command = {
   usage: 'message',
   maxWords: 0,
   group: 'inspection',
-  summary: 'show the whole message or timer of the current event',
-  details: ['Of a Node.js process, shows the text of the packet. `call` shows whole requests and replies.'],
+  summary: "show the current event's message or timer in full",
+  details: ["For a Node.js process, shows the packet's text. Use `call` to see whole requests and replies."],
   examples: ['message'],
   run({ cursor, style }) {
     const { data, type, node = '' } = cursor.event.header;
-    if (data === undefined) return ['This event has no message and no timer.'];
+    if (data === undefined) return ['This event has no message or timer.'];
     const text = cursor.model.nodes.inspectorOf(node).textOf?.(data as Typed);
     if (text !== undefined) return text.trimEnd().split(/\r?\n/);
     const [first, ...rest] = inFull(data, style.width, style.palette.hasColor);
@@ -39,8 +39,8 @@ const output: Command = {
   usage: 'output [node] [n]',
   maxWords: 2,
   group: 'inspection',
-  summary: 'show the last n notes of a node (default 20), such as the console output of a process',
-  details: ['Default: the node of the current event.'],
+  summary: "show a node's last n notes or console messages (default 20)",
+  details: ["Defaults to the current event's node."],
   examples: ['output n2', 'o n2 100'],
   run(context, words) {
     const { cursor, style } = context;
@@ -50,10 +50,10 @@ const output: Command = {
     const printed = cursor.model.activity.output.filter(
       (line) => line.node === node.name && line.eventIndex <= cursor.position,
     );
-    // Servers such as PostgreSQL have only notes.
+    // Prefer console output. Servers such as PostgreSQL only produce notes.
     if (printed.length > 0) return printed.slice(-count).flatMap((line) => describeOutput(line, palette));
     let notes: TraceLine[] = [];
-    // Search from one checkpoint to the next.
+    // Search backward, one checkpoint interval at a time.
     for (let end = cursor.position; notes.length < count;) {
       const start = cursor.timeline.checkpointBefore(end);
       const events = end === 0 ? [cursor.timeline.eventAt(0)] : [...cursor.timeline.headers(start + 1, end)];

@@ -315,7 +315,8 @@ export class Causes {
     const holders = transactionsOf(fact.step).flatMap((key) => this.#transactions.get(key)?.slice(-1) ?? []);
     const steps = this.transactionWith(fact);
     if (steps.length <= SHORT_TRANSACTION) return [...steps, ...holders].map((step) => [step]);
-    const [first, last] = [steps[0]!.at.order, steps.at(-1)!.at.order];
+    const first = steps[0]!.at.order;
+    const last = steps.at(-1)!.at.order;
     const concurrent = [...this.#transactions.values()]
       .filter((other) => other !== steps && other[0]!.at.order < last && other.at(-1)!.at.order > first)
       .flat();

@@ -49,7 +49,8 @@ export function findRace(chain: ReadonlySet<Fact>, causes: Causes): StaleRead[] 
     (fact) => ownerOf(fact) !== undefined && owners.has(ownerOf(fact)) && isExact(fact) && focusOf(fact) !== undefined,
   );
   const isUndone = (write: Fact): boolean => causes.transactionWith(write).slice(-1).some(isRollback);
-  const [reads, writes] = [accesses.filter(isRead), accesses.filter((each) => isWrite(each) && !isUndone(each))];
+  const reads = accesses.filter(isRead);
+  const writes = accesses.filter((each) => isWrite(each) && !isUndone(each));
   const findStaleRead = (owner: Fact | undefined, other: Fact | undefined): StaleRead | undefined =>
     reads
       .filter((read) => ownerOf(read) === owner)
@@ -65,7 +66,8 @@ export function findRace(chain: ReadonlySet<Fact>, causes: Causes): StaleRead[] 
   const writers = [...new Set([...chain].filter(isWrite).map(ownerOf))];
   for (const [at, one] of writers.entries())
     for (const other of writers.slice(0, at)) {
-      const [first, second] = [findStaleRead(one, other), findStaleRead(other, one)];
+      const first = findStaleRead(one, other);
+      const second = findStaleRead(other, one);
       if (first && second) return [first, second].sort((a, b) => orderOf(b.read) - orderOf(a.read));
     }
   return [];

@@ -321,7 +321,8 @@ function findBrokenAt({ eventIndex }: Moment, connections: readonly RunConnectio
 
 function readLine(line: TraceLine, at: Moment, nodes: RunNodes, connections: readonly RunConnection[]): Fact[] {
   const { kind, type, node = '', data } = line;
-  const [hit, end] = [factOf(line, 'call-fault'), factOf(line, 'exit', 'disk-error', 'lost-writes')];
+  const hit = factOf(line, 'call-fault');
+  const end = factOf(line, 'exit', 'disk-error', 'lost-writes');
   const step = sessionFactOf(line);
   if (step !== undefined) return [{ kind: 'statement', at, node, step }];
   if (hit !== undefined)
