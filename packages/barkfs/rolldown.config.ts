@@ -1,4 +1,4 @@
-/** Bundles the entry `barkfs/nodes`, whose programs are in a package that is not published. The engine stays in barksim. */
+/** Bundles `barkfs/nodes`, whose programs live in an unpublished package. The engine is still imported from barksim. */
 import type { BuildOptions } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 
@@ -7,7 +7,7 @@ const ENTRIES = { '@barksim/authoring': 'barksim', '@barksim/authoring/protocols
 const code: BuildOptions = {
   input: 'dist/nodes.js',
   platform: 'node',
-  // The programs take only units of time from `barksim` itself. With a copy of those, a server does not load the simulator.
+  // The programs only need time units from `barksim` itself. Inlining those keeps servers from loading the simulator.
   external: ['@barksim/authoring/protocols'],
   treeshake: { moduleSideEffects: false },
   output: { dir: 'bundle', cleanDir: true, paths: ENTRIES },

@@ -1,4 +1,4 @@
-/** The status page. Asks the gateway for the status of the cluster once per second. */
+/** The status page. Polls the gateway for the cluster's status once per second. */
 const COUNTS = {
   files: 'files',
   chunks: 'chunks',
@@ -10,7 +10,7 @@ const COUNTS = {
 
 const find = (selector) => document.querySelector(selector);
 
-/** File names come from clients, so all content is text. */
+/** Creates an element. Strings are added as text, never as HTML, because file names come from clients. */
 function element(tag, content, className = '') {
   const created = Object.assign(document.createElement(tag), { className });
   created.append(...[content].flat());
@@ -27,15 +27,15 @@ function showHealth(className, textContent) {
 }
 
 function healthOf({ problems }) {
-  if (problems.length === 0) return ['good', 'All servers run. No chunk misses a replica.'];
+  if (problems.length === 0) return ['good', 'All servers are running, and all chunks are fully replicated.'];
   return [problems[0].severity, problems.map(({ text }) => text).join(' ')];
 }
 
 function stateOf(node, id, leader) {
-  if (!node.isUp) return ['bad', 'down', 'no reply'];
-  if (node.isRetired) return ['bad', 'retired', 'has lost its disk'];
+  if (!node.isUp) return ['bad', 'down', 'not responding'];
+  if (node.isRetired) return ['bad', 'retired', 'lost its disk'];
   if (node.role === 'gateway') return ['good', 'up', `operations in progress: ${node.operations}`];
-  if (node.role === 'master' && leader?.voters.includes(id) === false) return ['warning', 'spare', 'has no vote'];
+  if (node.role === 'master' && leader?.voters.includes(id) === false) return ['warning', 'spare', 'non-voting'];
   if (node.role === 'master')
     return ['good', node.name === leader?.name ? 'leader' : 'follower', `term ${node.term}, entry ${node.applied}`];
   const stored = `${node.replicas} replicas, ${formatBytes(node.bytes)}`;
@@ -45,7 +45,7 @@ function stateOf(node, id, leader) {
   return leader?.registered.includes(id) ? ['good', 'up', stored] : ['warning', 'not registered', stored];
 }
 
-/** The meter shows the used part of the whole disk, including other data. */
+/** Renders a usage meter for the whole disk, including data that isn't BarkFS's. */
 function diskUsage({ role, freeBytes, totalBytes }) {
   if (role !== 'chunkserver' || totalBytes === undefined) return [];
   const value = 1 - freeBytes / totalBytes;
@@ -133,7 +133,7 @@ find('form').addEventListener('submit', (event) => {
 
 async function refreshForever() {
   for (;;) {
-    if (!document.hidden) await refresh().catch(() => showHealth('bad', 'The gateway does not reply.'));
+    if (!document.hidden) await refresh().catch(() => showHealth('bad', 'The gateway is not responding.'));
     await new Promise((resolve) => setTimeout(resolve, 1_000));
   }
 }

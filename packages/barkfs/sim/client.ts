@@ -1,4 +1,4 @@
-/** Sends random WebDAV requests for a few paths to any gateway, and records what it is told. */
+/** Sends random WebDAV requests for a few paths to random gateways, and records the responses in the history. */
 import { hash, randomBytes, randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';
@@ -14,19 +14,19 @@ const GATEWAYS = process.env['GATEWAYS']!.split(',');
 const FILES = ['/a', '/b', '/c', '/d/a', '/e/a'];
 const DIRECTORIES = ['/d', '/e'];
 const TIMEOUT_MILLIS = 5_000;
-/** All clients start their requests at multiples of this time, and mostly for the same file, so that they race. */
+/** To provoke races, all clients send their requests at multiples of this interval, mostly for the same file. */
 const ROUND_MILLIS = 600;
 const ROUNDS_PER_RACE = 10;
 
 type Drawn = readonly [method: Method, request: Request, body?: Buffer];
 
-/** The entity tag of each content that this client has read. */
+/** Maps each file content that this client has read to its ETag. */
 const tags = new Map<string, string>();
 
 const pick = <Item>(items: readonly Item[]): Item => items[randomInt(items.length)]!;
 const contentOf = (md5: string, size: number | string): string => `${md5.slice(0, 8)}, ${size} B`;
 
-/** Draws a source for a destination. */
+/** Returns a request with the given destination and a random source. */
 function towards(to: string, paths: readonly string[]): Request {
   return { path: pick(paths.filter((other) => other !== to)), to };
 }
@@ -36,7 +36,7 @@ function put(request: Request): Drawn {
   return ['PUT', { ...request, content: contentOf(hash('md5', body), body.length) }, body];
 }
 
-/** Directories never replace each other, and are removed only if empty. These changes would take several steps. */
+/** Picks a random request. Never overwrites a directory or deletes one recursively, since neither is atomic. */
 function drawRequest(path: string): Drawn {
   return pick<() => Drawn>([
     () => ['GET', { path }],
@@ -66,7 +66,7 @@ function headersOf(method: Method, { to, onlyIfNew = false, onlyIfContent }: Req
   };
 }
 
-/** Returns the result as the model has it. Throws if the reply does not tell. */
+/** Sends a request and returns its result in the model's format. Throws if the response is inconclusive. */
 async function send([method, request, body]: Drawn): Promise<string | number> {
   const { path } = request;
   const options = { method, path, headers: headersOf(method, request), signal: AbortSignal.timeout(TIMEOUT_MILLIS) };
@@ -109,7 +109,9 @@ async function sendAndRecord(drawn: Drawn): Promise<string | number | undefined>
 
 const nextRound = (): Promise<void> => sleep(ROUND_MILLIS - (Date.now() % ROUND_MILLIS));
 
-/** All clients move a file of their own to one new path, and then update it. Random requests seldom meet in these ways. */
+/**
+ * Races the other clients to move a file to the same new path and update it. Random requests rarely collide this way.
+ */
 async function raceFor(to: string): Promise<void> {
   const path = `/${hostname()}`;
   await sendAndRecord(put({ path }));

@@ -1,12 +1,12 @@
-/** The cluster file of the simulated cluster. */
+/** The configuration of the simulated cluster. */
 import type { BarkfsCluster, BarkfsNode } from '../src/cluster/cluster-folder.ts';
 
 export const WEBDAV_PORT = 7400;
 export const TOKEN = 'bark_simulated';
-/** Small, so that small files have several chunks. */
+/** A tiny chunk size, so that even small files span several chunks. */
 export const CHUNK_BYTES = 1_024;
 
-/** The names of the hosts are their roles, with a number. */
+/** Builds the cluster file. Each host name must be a role followed by a number. */
 export function clusterOf(hosts: readonly string[]): BarkfsCluster {
   const nodes = hosts.map((name) => {
     const role = name.replace(/\d+$/, '') as BarkfsNode['role'];

@@ -1,4 +1,4 @@
-/** A node of BarkFS. At its first boot, it does what `barkfs init` does for it. Then it runs like `barkfs master`. */
+/** A BarkFS node. On first boot, it sets itself up as `barkfs init` would. Then it runs the server for its role. */
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import { hostname } from 'node:os';
@@ -26,7 +26,7 @@ async function serve(): Promise<void> {
   const cluster = readCluster(FOLDER);
   const options = nodeOptionsOf(FOLDER, cluster, name);
   const { http } = cluster.nodes.find((each) => each.name === name)!;
-  // The other servers do not load the gateway, which saves time at each boot.
+  // Load the gateway code only on gateways, so that the other servers boot faster.
   const gateway = http === undefined ? undefined : await import('../src/gateway/gateway.ts');
   const node = await (gateway?.startGateway(FOLDER, options, http!) ?? startNode(options));
   throw (await node.ended).error;
@@ -36,7 +36,7 @@ try {
   if (!fs.existsSync(clusterFileOf(FOLDER))) await install();
   await serve();
 } catch (error) {
-  // Only a full disk may end a node. The simulator then starts it again, like a supervisor.
+  // A full disk is the only acceptable reason to exit. The simulator then restarts the node, as systemd would.
   if (!inspect(error).includes('ENOSPC')) throw error;
   process.exit(1);
 }

@@ -1,39 +1,40 @@
-/** What WebDAV promises to clients: each request takes effect at one instant, on one tree of files. */
+/** Models what the gateways guarantee to WebDAV clients: each request takes effect atomically on a single file tree. */
 import { IMPOSSIBLE, isPending, type Specification } from 'barksim/protocols';
 
 export const DIRECTORY = 'directory';
-/** The result for 201 and 204. The gateway chooses between them before the change. */
+/** Stands for both 201 and 204, because the gateway chooses between them before it makes the change. */
 export const DONE = 'done';
 
-/** Each path has `DIRECTORY`, or a text that identifies the content of its file. */
+/** Maps each path to `DIRECTORY`, or to a string that identifies the file's contents. */
 type Tree = Readonly<Record<string, string>>;
 
 export type Method = 'GET' | 'PROPFIND' | 'PUT' | 'MKCOL' | 'DELETE' | 'MOVE' | 'COPY';
 
-/** The value of an operation. */
+/** An operation's arguments. */
 export interface Request {
   readonly path: string;
   readonly to?: string;
   readonly content?: string;
-  /** `Overwrite: F`, or `If-None-Match: *`. */
+  /** Whether to send `Overwrite: F` or `If-None-Match: *`. */
   readonly onlyIfNew?: boolean;
-  /** `If-Match`, with an entity tag that the client got for this content. */
+  /** If set, the client sends `If-Match` with the ETag that it received for this content. */
   readonly onlyIfContent?: string;
 }
 
-/** A result is `DONE`, the status of a refusal, or what the tree has at the path. */
+/** An operation's result is `DONE`, an HTTP error status or, for a read, the entry at the path. */
 export const treeModel: Specification<Tree> = {
   name: 'tree',
   functions: ['GET', 'PROPFIND', 'PUT', 'MKCOL', 'DELETE', 'MOVE', 'COPY'] satisfies Method[],
   initial: {},
   apply(tree, operation) {
-    const [method, request] = [operation.f as Method, operation.value as Request];
+    const method = operation.f as Method;
+    const request = operation.value as Request;
     if (isRead(method))
       return isPending(operation) || operation.result === (tree[request.path] ?? 404) ? tree : IMPOSSIBLE;
     const refusals = refusalsOf(tree, method, request);
     if (isPending(operation)) return refusals.length > 0 ? tree : change(tree, method, request);
     if (operation.result === DONE) return refusals.length > 0 ? IMPOSSIBLE : change(tree, method, request);
-    // A copy has the same content, but another entity tag.
+    // `If-Match` can fail even if the content matches, because a copy has a different ETag.
     const mayDiffer = operation.result === 412 && request.onlyIfContent !== undefined;
     return mayDiffer || refusals.includes(operation.result as number) ? tree : IMPOSSIBLE;
   },
@@ -45,14 +46,14 @@ export function isRead(method: Method): boolean {
   return method === 'GET' || method === 'PROPFIND';
 }
 
-/** Returns each status with which the gateway may refuse the request. If there is one, it must not make the change. */
+/** Returns every error status that applies to the request. If there are any, the change must not happen. */
 function refusalsOf(tree: Tree, method: Method, { path, to = path, onlyIfNew, onlyIfContent }: Request): number[] {
   const parent = to.slice(0, to.lastIndexOf('/'));
   const lacksParent = method !== 'DELETE' && parent !== '' && !(parent in tree);
   const hasSource = method === 'MOVE' || method === 'COPY';
   const reasons: [status: number, applies: boolean][] = [
     [404, (hasSource || method === 'DELETE') && !(path in tree)],
-    // The master has one error for a missing source and a missing parent.
+    // The master returns the same error for a missing source and a missing parent.
     [404, hasSource && lacksParent],
     [405, method === 'MKCOL' && path in tree],
     [409, lacksParent],

@@ -1,9 +1,9 @@
-/** BarkFS as it runs on real machines, in simulated processes: with its gateway, its journal and its transport. */
+/** Runs the production BarkFS code, including its gateway, journal and transport, in simulated processes. */
 import { createRequire } from 'node:module';
 import { defineScenario, linearizable, nodeProcess, progress, type ProcessOptions } from 'barksim';
 import { treeModel } from './tree-model.ts';
 
-/** Takes the bundle of barksim. `tsconfig.json` leads to its sources, which load more slowly at each boot. */
+/** Paths to the bundles. Without these, `tsconfig.json` would resolve to the sources, which slows down every boot. */
 const BUNDLES = Object.fromEntries(
   ['barkfs/nodes', 'barksim', 'barksim/host', 'barksim/protocols', 'barksim/raft'].map((name) => [
     name,
@@ -22,7 +22,7 @@ function server(patch: ProcessOptions['patch'] = {}) {
 
 export default defineScenario({
   name: 'webdav',
-  description: 'the real servers of BarkFS, and WebDAV clients that race for a few paths',
+  description: 'the real BarkFS servers, with WebDAV clients racing on a few paths',
   nodes: {
     master: [3, server()],
     chunkserver: [3, server()],

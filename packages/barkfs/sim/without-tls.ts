@@ -1,4 +1,4 @@
-/** Replaces `node:tls` in the servers, so that they need no certificates for each other. */
+/** Replaces `node:tls` in the servers, so that they can talk to each other without certificates. */
 import net from 'node:net';
 
 export default {

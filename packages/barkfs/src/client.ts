@@ -1,4 +1,4 @@
-/** A client of a gateway. The commands use it, and other Node.js programs can too. */
+/** A gateway client, used by the CLI and available to other Node.js programs. */
 import fs from 'node:fs';
 import http from 'node:http';
 import https from 'node:https';
@@ -15,29 +15,29 @@ import { OPERATOR_PATH, type OperatorRequest } from './gateway/operator-requests
 import { encodePath, OWN_DIRECTORY, pathOfUrl } from './files/paths.ts';
 import { elementsIn, parseXml, textIn } from './webdav/xml.ts';
 
-/** For requests that exceed the rate of the token. */
+/** Maximum number of attempts for a rate-limited request. */
 const MAX_ATTEMPTS = 30;
 
 export interface Connection {
   readonly url: string;
   readonly token: string;
-  /** The certificate of the cluster's authority, for HTTPS. */
+  /** The cluster's CA certificate, for HTTPS. */
   readonly ca?: string | undefined;
 }
 
 export interface RemoteEntry {
   readonly path: string;
   readonly kind: 'file' | 'directory';
-  /** Undefined for a file if no good replica of its last chunk replies. */
+  /** The size in bytes. Undefined if no intact replica of the file's last chunk is reachable. */
   readonly size: number | undefined;
-  /** Directories have no time. */
+  /** The modification time. Undefined for directories. */
   readonly modified: Date | undefined;
 }
 
-/** Bytes, or a function that opens a stream. It is called again if the request is repeated. */
+/** The data to upload, or a function that opens a stream of it. The function is called again on each retry. */
 export type Content = string | Uint8Array | (() => Readable);
 
-/** Fills in the first gateway of a cluster, and the token of its administrator. That token goes to no other URL. */
+/** Fills in connection settings from a cluster's folder. The admin token is only used if you don't pass a URL. */
 export function connectionTo(
   folder: string,
   given: { readonly [Key in keyof Connection]?: string | undefined } = {},
@@ -46,13 +46,13 @@ export function connectionTo(
     fs.existsSync(path.join(folder, name)) ? fs.readFileSync(path.join(folder, name), 'utf8').trim() : undefined;
   const url = given.url ?? urlOf(readCluster(folder).nodes.find(({ role }) => role === 'gateway')!.http!);
   if (!/^https?:/.test(url) || !URL.canParse(url))
-    throw new SetupError(`invalid URL "${url}": expected one such as https://files.example:7400`);
+    throw new SetupError(`invalid URL "${url}": expected something like https://files.example:7400`);
   const token = given.token ?? (given.url === undefined ? read('admin-token') : undefined);
-  if (token === undefined) throw new SetupError(`expected a token for ${url} in the variable BARKFS_TOKEN`);
+  if (token === undefined) throw new SetupError(`no token for ${url}: set the BARKFS_TOKEN environment variable`);
   return { url, token, ca: given.ca ?? read('ca.pem') };
 }
 
-/** All methods reject with an HttpError if the gateway refuses the request or is unreachable. */
+/** A BarkFS client. Every method rejects with an HttpError if the gateway returns an error or is unreachable. */
 export class BarkfsClient {
   readonly connection: Connection;
 
@@ -81,7 +81,7 @@ export class BarkfsClient {
     return this.#change('MOVE', from, { destination: this.#urlOf(to), overwrite: overwrite ? 'T' : 'F' });
   }
 
-  /** Copies a file or a tree at one instant, without copying its data. */
+  /** Makes an atomic copy of a file or directory tree without duplicating its data. */
   snapshot(from: string, to: string): Promise<void> {
     return this.#change('COPY', from, { destination: this.#urlOf(to), overwrite: 'F' });
   }
@@ -100,7 +100,7 @@ export class BarkfsClient {
     return (await json(await this.get(`${OWN_DIRECTORY}/status`))) as ClusterStatus;
   }
 
-  /** Runs one step of an operator command. Needs the permission `operate`. */
+  /** Runs one step of an operator command. Requires the `operate` permission. */
   async operate<Result = unknown>(operation: OperatorRequest): Promise<Result> {
     return (await json(await this.#request('POST', OPERATOR_PATH, {}, JSON.stringify(operation)))) as Result;
   }
@@ -129,7 +129,7 @@ export class BarkfsClient {
       const [request, response] = await this.#send(method, remote, headers, content);
       if (response.statusCode! < 300) return response;
       const error = new HttpError(response.statusCode!, (await text(response)).trim());
-      // Ends an upload that the gateway has refused. The socket of a finished request may already carry another one.
+      // Abort a rejected upload. Leave a finished request alone, since its socket might already have been reused.
       if (!request.writableFinished) request.destroy();
       if (error.status !== 429 || attempt === MAX_ATTEMPTS) throw error;
       await sleep(1_000);
@@ -148,7 +148,7 @@ export class BarkfsClient {
       const request = (url.startsWith('https') ? https : http).request(this.#urlOf(remote), options);
       request.on('response', (response) => resolve([request, response]));
       request.on('error', ({ code, message }: NodeJS.ErrnoException) => {
-        const why = code === 'ECONNREFUSED' ? 'nothing listens there. Start it with `barkfs up`' : message;
+        const why = code === 'ECONNREFUSED' ? 'nothing is listening there. Start it with `barkfs up`' : message;
         reject(new HttpError(503, `cannot reach the gateway at ${url}: ${why}`));
       });
       if (typeof content === 'function') pipeline(content().on('error', reject), request, () => undefined);

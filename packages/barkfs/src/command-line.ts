@@ -1,4 +1,4 @@
-/** The command `barkfs`. */
+/** The `barkfs` command. */
 import fs from 'node:fs';
 import { SetupError } from 'barksim/host';
 import yargs from 'yargs';
@@ -11,7 +11,10 @@ import { addTokenCommands } from './commands/token-commands.ts';
 import { DEFAULT_FOLDER } from './commands/up.ts';
 import { HttpError } from './http-error.ts';
 
-/** Returns the exit status: 1 if an operation has failed, 2 for bad input. `up` starts the calling script for each node. */
+/**
+ * Runs the CLI and returns the exit code: 1 if an operation failed, 2 for invalid input. `up` forks the calling script
+ * once per node.
+ */
 export async function runCommandLine(args: readonly string[], programs = CORRECT_PROGRAMS): Promise<number> {
   const parser = yargs(args.length === 0 ? ['--help'] : args)
     .scriptName('barkfs')
@@ -21,7 +24,7 @@ export async function runCommandLine(args: readonly string[], programs = CORRECT
       type: 'string',
       default: process.env['BARKFS_DIR'] ?? DEFAULT_FOLDER,
       requiresArg: true,
-      describe: 'Folder of the cluster. Also $BARKFS_DIR',
+      describe: "The cluster's folder (or set $BARKFS_DIR)",
     })
     .locale('en')
     .wrap(Math.min(110, process.stdout.columns ?? 110))
@@ -44,7 +47,7 @@ export async function runCommandLine(args: readonly string[], programs = CORRECT
     if (code === 'EPIPE') return 0;
     if (!(error instanceof SetupError || error instanceof HttpError || code !== undefined)) throw error;
     console.error(
-      `barkfs: ${code === 'ECONNRESET' ? 'the gateway has ended the transfer. Its log says why' : message}`,
+      `barkfs: ${code === 'ECONNRESET' ? 'the gateway aborted the transfer. See its log for details' : message}`,
     );
     return error instanceof SetupError ? USAGE_STATUS : 1;
   }

@@ -1,4 +1,4 @@
-/** A request that is refused or has failed. The message is the body of the reply. */
+/** The error for a rejected or failed request. Its message is the response body. */
 export class HttpError extends Error {
   override readonly name = 'HttpError';
   readonly status: number;
@@ -11,7 +11,7 @@ export class HttpError extends Error {
   }
 }
 
-/** For `catch`: ignores errors with one of these statuses. */
+/** Returns a `catch` handler that ignores errors with one of these HTTP status codes. */
 export function ignoring(...statuses: readonly number[]): (error: unknown) => undefined {
   return (error) => {
     if (error instanceof HttpError && statuses.includes(error.status)) return undefined;

@@ -1,4 +1,4 @@
-/** Works on several items at a time, and yields the results in order. Takes an item only when there is room for it. */
+/** Processes up to `limit` items concurrently and yields the results in order. Reads from `items` lazily. */
 export async function* inParallel<Item, Result>(
   items: Iterable<Item> | AsyncIterable<Item>,
   limit: number,
@@ -8,7 +8,7 @@ export async function* inParallel<Item, Result>(
   try {
     for await (const item of items) {
       const result = work(item);
-      // An error is thrown in its turn.
+      // Avoid an unhandled rejection. The error is thrown later, when this result is yielded.
       result.catch(() => undefined);
       running.push(result);
       if (running.length >= limit) yield running.shift()!;
@@ -19,7 +19,7 @@ export async function* inParallel<Item, Result>(
   }
 }
 
-/** Returns all results of `inParallel`. */
+/** Like `inParallel`, but collects the results in an array. */
 export async function mapInParallel<Item, Result>(
   ...parameters: Parameters<typeof inParallel<Item, Result>>
 ): Promise<Result[]> {

@@ -1,5 +1,5 @@
-/** The entry `barkfs/nodes`: the node programs of BarkFS, its client library, and their data. See docs/reference/barkfs.md. */
-/* oxlint-disable no-restricted-imports -- these programs are not published by themselves, and so are bundled here */
+/** The `barkfs/nodes` entry point: BarkFS's node programs, client library and types. See docs/reference/barkfs.md. */
+/* oxlint-disable no-restricted-imports -- these programs are not published separately, so they are bundled here */
 export {
   BARKFS_MESSAGE_TYPES,
   MAX_ATTRIBUTES_LENGTH,

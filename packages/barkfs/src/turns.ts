@@ -1,6 +1,6 @@
-/** Runs work with the same key one after the other. */
+/** A per-key mutex: tasks with the same key run one at a time. */
 export class Turns {
-  /** The last work that waits for each key. */
+  /** The most recently queued task for each key. */
   readonly #last = new Map<string, Promise<unknown>>();
 
   run<Result>(key: string, work: () => Promise<Result>): Promise<Result> {

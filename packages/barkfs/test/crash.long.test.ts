@@ -1,6 +1,6 @@
 /**
- * Kills real processes while clients write. `BARKSIM_KILLS=50` makes it a campaign. `BARKSIM_SEED` chooses the victims,
- * the number of uploads before each kill, and their contents. The timing of real processes is not repeatable.
+ * Kills real processes while clients are writing. Set `BARKSIM_KILLS=50` for a longer run. `BARKSIM_SEED` determines
+ * the victims, the number of uploads before each kill and their contents, but real process timing isn't reproducible.
  */
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
@@ -19,13 +19,13 @@ const KILLS = Number(process.env['BARKSIM_KILLS'] ?? sized(1, 4));
 const SEED = Number(process.env['BARKSIM_SEED'] ?? 1);
 
 const ROUND = fc.record({
-  /** For each of the six nodes: it is killed if this is 0. */
+  /** One number per node. A node is killed if its number is 0. */
   lots: fc.array(fc.nat(2), { minLength: 6, maxLength: 6 }),
   acks: fc.integer({ min: 3, max: 11 }),
   uploadBytes: fc.array(fc.nat(2 * CHUNK_BYTES), { minLength: 16, maxLength: 16 }),
 });
 
-test(`after kill -9 of some nodes and then of all, files are what the clients were told (seed ${SEED})`, async () => {
+test(`files match what clients were told after kill -9 of some nodes, then all of them (seed ${SEED})`, async () => {
   const { client, folder, output, stop } = await startCluster(3, 3);
   onTestFinished(stop);
   const uploads: { name: string; content: string; isAcknowledged: boolean }[] = [];
@@ -59,7 +59,7 @@ test(`after kill -9 of some nodes and then of all, files are what the clients we
   const found = await mapInParallel(uploads, 32, ({ name }) => client.get(name).then(text, ignoring(404)));
   for (const [position, { content, isAcknowledged }] of uploads.entries())
     expect(isAcknowledged ? [content] : [content, undefined]).toContain(found[position]);
-  expect(output()).not.toContain('has failed');
+  expect(output()).not.toContain(' failed: ');
   for (const { name } of status!.nodes)
     expect(fs.readFileSync(path.join(folder, name, 'log.jsonl'), 'utf8')).not.toContain('message-refused');
 });

@@ -10,7 +10,7 @@ const logOf = (name: string): string => fs.readFileSync(path.join(cluster.folder
 
 function damage(folder: string): void {
   fs.rmSync(path.join(folder, 'm1', 'disk'), { recursive: true });
-  // The empty journal then lacks 100 bytes that were synced.
+  // Claim that 100 bytes were synced, so that the empty journal looks corrupt.
   const mark = Buffer.alloc(12);
   mark.writeDoubleLE(100);
   mark.writeUInt32LE(crc32(mark.subarray(0, 8)), 8);
@@ -26,13 +26,13 @@ function damage(folder: string): void {
 beforeAll(async () => void (cluster = await startCluster(3, 2, 1, damage)));
 afterAll(() => cluster.stop());
 
-test('up continues without the damaged nodes, and names them', async () => {
-  await until(() => cluster.output().includes('m1 has lost its disk'));
+test('up continues without the damaged nodes and reports them', async () => {
+  await until(() => cluster.output().includes('m1 lost its disk'));
   expect(cluster.output()).toMatch(/cs1 cannot start: the journal .* is corrupt/);
-  expect(logOf('m1')).toContain('this master has lost its disk');
+  expect(logOf('m1')).toContain('this master lost its disk');
 });
 
-test('a file without a good replica shows in the log and in the status, and can be moved', async () => {
+test('a file with no intact replica shows up in the log and the status, and can still be moved', async () => {
   await cluster.client.put('/rotten', 'woof');
   const files = path.join(cluster.folder, 'cs2', 'disk', 'files');
   await until(() => {
@@ -42,7 +42,7 @@ test('a file without a good replica shows in the log and in the status, and can 
   let result = { status: 0, output: '' };
   await until(async () => {
     result = await runBarkfs('status', '--dir', cluster.folder);
-    return /m1 .* retired[^]*cs1 .* down[^]*cs2 .* damaged[^]*Some chunks have blocks that no reachable/.test(
+    return /m1 .* retired[^]*cs1 .* down[^]*cs2 .* damaged[^]*Some chunks have blocks with no intact copy/.test(
       result.output,
     );
   });

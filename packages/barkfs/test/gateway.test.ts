@@ -1,4 +1,4 @@
-/** The commands, WebDAV and tokens, against one small cluster. */
+/** Tests the commands, WebDAV and tokens against one small cluster. */
 import { execFileSync } from 'node:child_process';
 import { hash, randomBytes } from 'node:crypto';
 import fs from 'node:fs';
@@ -37,7 +37,8 @@ describe('commands', () => {
   });
 
   test('put and get copy a folder with files of any size and name', async () => {
-    const [source, copy] = [path.join(cluster.directory, 'tree'), path.join(cluster.directory, 'copy')];
+    const source = path.join(cluster.directory, 'tree');
+    const copy = path.join(cluster.directory, 'copy');
     const sizes = { '.empty': 0, '007': 1, 'ä &<#?%': CHUNK_BYTES, 'sub/large': 5 * CHUNK_BYTES + 1 };
     fs.mkdirSync(path.join(source, 'sub'), { recursive: true });
     for (const [name, size] of Object.entries(sizes)) fs.writeFileSync(path.join(source, name), randomBytes(size));
@@ -59,7 +60,7 @@ describe('commands', () => {
     });
   });
 
-  test('a snapshot keeps what is later replaced, moved and removed', async () => {
+  test('a snapshot preserves files that are later replaced, moved or removed', async () => {
     await barkfs('mkdir', '/notes');
     await cluster.client.put('/notes/a', 'old');
     await barkfs('snapshot', '/notes', '/backup');
@@ -75,22 +76,22 @@ describe('commands', () => {
   });
 
   test.each([
-    ['up', 'another process uses it'],
+    ['up', 'another process is using it'],
     ['up --masters 5', 'was created with --masters=1'],
     ['up --port many', 'invalid --port "many"'],
     ['master cs1', 'expected the name of a master: m1'],
-    ['master', 'another process uses it'],
-    ['ls --url http://127.0.0.1:1', 'expected a token'],
+    ['master', 'another process is using it'],
+    ['ls --url http://127.0.0.1:1', 'no token for'],
     ['token add big --max-size much', 'invalid size'],
     ['lss', 'Did you mean ls?'],
-  ])('`barkfs %s` is refused with one line', async (line, reason) => {
+  ])('`barkfs %s` fails with a one-line error', async (line, reason) => {
     const { status, output } = await barkfs(...line.split(' '));
     expect([status, output.split('\n')]).toEqual([2, [expect.stringContaining(reason)]]);
   });
 });
 
 describe('WebDAV', () => {
-  test('ranges and conditions refer to one content of a file', async () => {
+  test('ranges and conditions apply to a specific version of a file', async () => {
     expect(await statusOf('PUT /range', {}, `${'.'.repeat(CHUNK_BYTES - 2)}woof.`)).toBe(201);
     const part = await request('GET /range', { range: `bytes=${CHUNK_BYTES - 2}-${CHUNK_BYTES + 1}` });
     const etag = part.headers.get('etag')!;
@@ -102,13 +103,13 @@ describe('WebDAV', () => {
     expect(await statusOf('GET /range', { range: 'bytes=6-' })).toBe(416);
   });
 
-  test('of several uploads that each require a new name, one succeeds', async () => {
+  test('exactly one of several concurrent create-only uploads succeeds', async () => {
     const uploads = ['a', 'b', 'c', 'd'].map((body) => statusOf('PUT /once', { 'if-none-match': '*' }, body));
     expect((await Promise.all(uploads)).sort()).toEqual([201, 412, 412, 412]);
   });
 
   test.each(['MOVE', 'COPY'])(
-    'of several %s requests for a new name, through two gateways, one succeeds',
+    'exactly one of several %s requests to the same new path succeeds across two gateways',
     async (method) => {
       const { nodes } = await cluster.client.status();
       const gateways = nodes.flatMap(({ http }) =>
@@ -131,7 +132,7 @@ describe('WebDAV', () => {
     },
   );
 
-  test('of several uploads for one entity tag, through two gateways, one succeeds', async () => {
+  test('exactly one of several uploads with the same ETag succeeds across two gateways', async () => {
     await cluster.client.put('/counter', '0');
     const headers = {
       authorization: `Bearer ${cluster.client.connection.token}`,
@@ -145,18 +146,19 @@ describe('WebDAV', () => {
     expect(statuses.toSorted((left, right) => left - right)).toEqual([204, 412, 412, 412]);
   });
 
-  test('a file exists at all times while a copy replaces it', async () => {
+  test('a file never goes missing while a copy is replacing it', async () => {
     await Promise.all([cluster.client.put('/original', 'new'), cluster.client.put('/replaced', 'old')]);
     const copies = Promise.all([1, 2, 3].map(() => statusOf('COPY /original', { destination: '/replaced' })));
     while (!Array.isArray(await Promise.race([copies, read('/replaced')])));
     expect([await copies, await read('/replaced')]).toEqual([[204, 204, 204], 'new']);
   });
 
-  test('dates are conditions, and a long suffix is the whole file', async () => {
+  test('date conditions work, and an oversized suffix range returns the whole file', async () => {
     await cluster.client.put('/dated', 'woof');
     const tail = await request('GET /dated', { range: 'bytes=-999' });
     expect([tail.status, await tail.text()]).toEqual([206, 'woof']);
-    const [before, modified] = ['Mon, 01 Jan 1990 00:00:00 GMT', tail.headers.get('last-modified')!];
+    const before = 'Mon, 01 Jan 1990 00:00:00 GMT';
+    const modified = tail.headers.get('last-modified')!;
     expect(await statusOf('GET /dated', { 'if-modified-since': before })).toBe(200);
     expect(await statusOf('GET /dated', { 'if-modified-since': modified })).toBe(304);
     for (const method of ['GET', 'PUT', 'DELETE'])
@@ -172,7 +174,7 @@ describe('WebDAV', () => {
     },
   );
 
-  test('a listing is complete if its reply has several pieces', async () => {
+  test('a listing is complete even if the response is streamed in several pieces', async () => {
     await cluster.client.mkdir('/wide');
     await Promise.all(Array.from({ length: 12 }, (_, number) => cluster.client.mkdir(`/wide/${number}`)));
     const body = `<propfind xmlns="DAV:"><prop><${'a'.repeat(7_000)}/></prop></propfind>`;
@@ -180,7 +182,7 @@ describe('WebDAV', () => {
     expect(elementsIn(parseXml(reply), 'response')).toHaveLength(13);
   });
 
-  test('the error of an upload names its file', async () => {
+  test('an upload error includes the target path', async () => {
     let before: number | undefined;
     await until(async () => (before = await countFiles()));
     const body = new PassThrough();
@@ -192,7 +194,7 @@ describe('WebDAV', () => {
     await expect(upload).rejects.toThrow(/^\/taken: it is a directory/);
   });
 
-  test('an upload that breaks off leaves the old file, and nothing else', async () => {
+  test('an interrupted upload keeps the old file and leaves nothing behind', async () => {
     await cluster.client.put('/whole', 'old');
     let before: number | undefined;
     await until(async () => (before = await countFiles()));
@@ -245,10 +247,11 @@ describe('properties', () => {
   const find = async (target: string, query = '<allprop/>'): Promise<string> =>
     (await request(`PROPFIND ${target}`, { depth: '0' }, `<propfind xmlns="DAV:">${query}</propfind>`)).text();
 
-  test('a property stays through a copy, a move and an upload, until it is removed', async () => {
+  test('a property survives a copy, a move and an upload, until it is removed', async () => {
     await cluster.client.mkdir('/kennel');
     await cluster.client.put('/kennel/rex', 'woof');
-    const [breed, plain] = ['<breed xmlns="dog"><b a="1">🐕 &lt;</b></breed>', '<plain xmlns="">x</plain>'];
+    const breed = '<breed xmlns="dog"><b a="1">🐕 &lt;</b></breed>';
+    const plain = '<plain xmlns="">x</plain>';
     for (const target of ['/kennel', '/kennel/rex']) expect(await patch(target, set(breed + plain))).toEqual(['200']);
     await cluster.client.snapshot('/kennel', '/yard');
     await cluster.client.move('/yard/rex', '/rex');
@@ -266,7 +269,7 @@ describe('properties', () => {
     expect(await find('/stubborn')).not.toContain('tail');
   });
 
-  test('an edit of equal size shows in the hash and in the time that rclone sets', async () => {
+  test('a same-size edit changes the hash and the modification time that rclone sets', async () => {
     for (const [content, seconds] of [
       ['woof', 1e9],
       ['meow', 2e9],
@@ -295,14 +298,14 @@ describe('properties', () => {
 describe('tokens', () => {
   const addToken = async (line: string): Promise<string> => (await barkfs('token', 'add', ...line.split(' '))).output;
 
-  test('without a token, there is only the empty status page', async () => {
+  test('only the empty status page is accessible without a token', async () => {
     const lines = ['GET /', 'PUT /a', 'GET /.barkfs/status', 'GET /.barkfs/', 'GET /.barkfs/page.js'];
     expect(await Promise.all(lines.map((line) => statusOf(line, { authorization: '' })))).toEqual([
       401, 401, 401, 200, 200,
     ]);
   });
 
-  test('a token allows only its permissions, until it is revoked', async () => {
+  test('a token grants only its own permissions, until it is revoked', async () => {
     const authorization = `Bearer ${await addToken('reader')}`;
     expect(await statusOf('PROPFIND /', { authorization, depth: '1' })).toBe(207);
     for (const method of ['PUT', 'DELETE', 'MKCOL', 'MOVE', 'COPY', 'LOCK', 'PROPPATCH'])
@@ -312,7 +315,7 @@ describe('tokens', () => {
     expect(await statusOf('PROPFIND /', { authorization, depth: '1' })).toBe(401);
   });
 
-  test('an upload fails if its token is revoked before it ends', async () => {
+  test('an upload fails if its token is revoked before it finishes', async () => {
     const late = new BarkfsClient({ ...cluster.client.connection, token: await addToken('late --allow write') });
     let before: number | undefined;
     await until(async () => (before = await countFiles()));
@@ -325,7 +328,7 @@ describe('tokens', () => {
     await expect(upload).rejects.toThrow('expected a valid token');
   });
 
-  test('a token is limited to its directory and its size', async () => {
+  test('a token is limited to its directory and maximum file size', async () => {
     const token = await addToken('guest --allow read write --path /guest --max-size 1kB');
     const guest = new BarkfsClient({ ...cluster.client.connection, token });
     await guest.mkdir('/guest');
@@ -338,7 +341,7 @@ describe('tokens', () => {
     expect(fs.readFileSync(path.join(cluster.folder, 'tokens.json'), 'utf8')).not.toContain(token);
   });
 
-  test('a refused upload gets its reason, and does not disturb the next request', async () => {
+  test('a rejected upload reports why and does not affect the next request', async () => {
     const token = await addToken('tiny --allow read write --max-size 1kB');
     const tiny = new BarkfsClient({ ...cluster.client.connection, token });
     for (const parts of [1, 1, 1, 5, 50, 5_000, 5_000, 5_000, 5_000]) {
@@ -348,7 +351,7 @@ describe('tokens', () => {
     }
   });
 
-  test('a token that exceeds its rate has to wait', async () => {
+  test('a token that exceeds its rate limit has to wait', async () => {
     const authorization = `Bearer ${await addToken('slow --rate 1')}`;
     await until(async () => (await statusOf('OPTIONS /', { authorization })) === 429);
     expect(await statusOf('OPTIONS /')).toBe(200);

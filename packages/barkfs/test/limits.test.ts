@@ -10,14 +10,14 @@ import { MAX_REQUESTS_IN_PROGRESS, RequestLimits } from '../src/access/request-l
 const options = { chunkBytes: 16, operationTimeoutMicros: 60e6 };
 const grant = { name: 'a', permissions: [], path: '/' };
 
-test('a token saves up the requests of at most one second', () => {
+test('a token can burst at most one second of requests', () => {
   const limits = new RequestLimits();
   const request = (atMillis: number) => () => limits.admit({ ...grant, requestsPerSecond: 2 }, atMillis)();
   for (const atMillis of [0, 0, 500, 9_000, 9_000]) expect(request(atMillis)).not.toThrow();
   expect(request(9_499)).toThrow('too many requests');
 });
 
-test('a token has a limited number of requests in progress', () => {
+test('a token has a limited number of concurrent requests', () => {
   const limits = new RequestLimits();
   const [finish] = Array.from({ length: MAX_REQUESTS_IN_PROGRESS }, () => limits.admit(grant, 0));
   expect(() => limits.admit(grant, 0)).toThrow('too many requests');
@@ -25,7 +25,7 @@ test('a token has a limited number of requests in progress', () => {
   expect(() => limits.admit(grant, 0)).not.toThrow();
 });
 
-test('a write waits until earlier ones have left the window, even by failing', async () => {
+test('a write waits until earlier ones have left the window, even if they failed', async () => {
   const window = new ByteWindow(10);
   const started: (() => void)[] = [];
   for (const bytes of [5, 5, 5, 5])
@@ -51,7 +51,7 @@ test('a download reads only a few pieces ahead, and fails if the file is replace
   await expect(pieces.next()).rejects.toThrow('has changed during the download');
 });
 
-test('each entry of a copied tree delays the next copy, also if both were admitted together', async () => {
+test('each entry of a copied tree delays the next copy, even if both were admitted together', async () => {
   const limits = new RequestLimits();
   const copy = (atMillis: number): Promise<void> =>
     limits.copyTree(
@@ -66,7 +66,7 @@ test('each entry of a copied tree delays the next copy, also if both were admitt
   await expect(copy(10_000)).resolves.toBeUndefined();
 });
 
-test('a new connection displaces one without a token, then an idle one, and never a request', () => {
+test('a new connection evicts an unauthenticated one, then an idle one, but never a busy one', () => {
   const connections = new Connections(3);
   let remotePort = 0;
   const connect = (): net.Socket => {
@@ -74,7 +74,9 @@ test('a new connection displaces one without a token, then an idle one, and neve
     connections.add(socket);
     return socket;
   };
-  const [busy, idle, anonymous] = [connect(), connect(), connect()];
+  const busy = connect();
+  const idle = connect();
+  const anonymous = connect();
   connections.protect(busy);
   connections.protect(idle)();
   connections.protect(connect());
@@ -83,7 +85,7 @@ test('a new connection displaces one without a token, then an idle one, and neve
   expect([idle.destroyed, connect().destroyed, busy.destroyed]).toEqual([true, true, false]);
 });
 
-test('a listing has the files without a good replica, and does not wait long for each', async () => {
+test('a listing includes files with no intact replica, without waiting long for each', async () => {
   const names = Array.from({ length: 100 }, (_, number) => String(number));
   const timeouts: number[] = [];
   const run = async ({ f, withoutSize, timeoutMicros }: any): Promise<unknown> => {

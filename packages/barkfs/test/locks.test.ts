@@ -23,7 +23,7 @@ test.each([
   [{}, { path: '/a' }],
   [{}, { path: '/a/b/c' }],
   [{ isDeep: true }, { path: '/a/bc', isDeep: true }],
-])('a lock on /a/b with %j allows one with %j', (first, second) => {
+])('a lock on /a/b with %j is compatible with one with %j', (first, second) => {
   expect(() => locksWith(first, second)).not.toThrow();
 });
 
@@ -32,7 +32,7 @@ test.each([
   [{}, { isShared: true }],
   [{}, { path: '/a', isDeep: true }],
   [{ isDeep: true }, { path: '/a/b/c' }],
-])('a lock on /a/b with %j excludes one with %j', (first, second) => {
+])('a lock on /a/b with %j conflicts with one with %j', (first, second) => {
   expect(() => locksWith(first, second)).toThrow('is locked');
 });
 

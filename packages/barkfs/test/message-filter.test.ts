@@ -9,7 +9,7 @@ function refusalOf(sender: Role, receiver: Role, type: string, fields = {}): str
   return messageFilterOf({ nodes }, receiver, 100)({ type, ...fields }, ROLES.indexOf(sender));
 }
 
-test('only masters can send messages of Raft', () => {
+test('only masters can send Raft messages', () => {
   const fields = { term: 1_000, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0, memberSession: 0 };
   expect(refusalOf('master', 'master', 'append-entries', fields)).toBeUndefined();
   for (const sender of ['chunkserver', 'gateway'] as const)

@@ -1,4 +1,4 @@
-/** The operator commands refuse bad input before they change anything. No node runs. */
+/** Checks that the operator commands reject bad input before changing anything. These tests don't start any nodes. */
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -21,7 +21,8 @@ beforeAll(async () => {
   const local = ['127.0.0.1'];
   // Nothing listens on this port.
   await createCluster(folder, { hosts: { master: local, chunkserver: local, gateway: local }, port: 1 });
-  const [cluster, backup] = [readCluster(folder), takeCheckpoint(emptyMetadata())];
+  const cluster = readCluster(folder);
+  const backup = takeCheckpoint(emptyMetadata());
   writeBackup(fileOf('good'), cluster, backup);
   writeBackup(fileOf('foreign'), { ...cluster, id: 'other' }, backup);
   writeBackup(fileOf('later'), withNewNode(cluster, 'master', 'a.lan'), backup);
@@ -31,21 +32,21 @@ afterAll(() => fs.rmSync(directory, { recursive: true }));
 
 test.each([
   [['add', 'master', 'no host'], 'invalid address'],
-  [['add', 'chunkserver', '127.0.0.1:2'], 'm1 has the address'],
-  [['replace', 'm1', 'cs1'], 'cs1 is no master of this cluster'],
-  [['drain', 'm1'], 'm1 is no chunkserver of this cluster'],
-  [['remove', 'g1'], 'g1 is no master or chunkserver'],
+  [['add', 'chunkserver', '127.0.0.1:2'], 'm1 already uses the address'],
+  [['replace', 'm1', 'cs1'], 'cs1 is not a master in this cluster'],
+  [['drain', 'm1'], 'm1 is not a chunkserver in this cluster'],
+  [['remove', 'g1'], 'g1 is not a master or chunkserver'],
   [['purge'], 'expected either a path or --orphans'],
-  [['backup', fileOf('good')], 'expected the name of a new file'],
-  [['backup', fileOf('missing/new')], 'expected a directory'],
-  [['backup', fileOf('good/new')], 'expected a directory'],
+  [['backup', fileOf('good')], 'already exists'],
+  [['backup', fileOf('missing/new')], 'does not exist'],
+  [['backup', fileOf('good/new')], 'does not exist'],
   [restore('cluster'), 'it is a directory'],
   [restore('missing'), 'there is no such file'],
-  [restore('cluster/cluster.json'), 'expected a file that `barkfs backup` has written'],
+  [restore('cluster/cluster.json'), 'expected a file written by `barkfs backup`'],
   [restore('cut'), 'it is damaged'],
-  [restore('foreign'), 'it is of the cluster other'],
+  [restore('foreign'), 'it belongs to cluster other'],
   [restore('later'), 'cluster.json is older than the backup'],
-  [restore('good'), 'repeat this with --force'],
+  [restore('good'), 'try again with --force'],
 ])('%j is refused: %s', async (args, message) => {
   const contents = (): unknown[] => [fs.readdirSync(folder, { recursive: true }), readCluster(folder)];
   const before = contents();

@@ -1,4 +1,4 @@
-/** The decisions of the operator commands, with a scripted gateway. `runbook.long.test.ts` has real nodes. */
+/** Tests the operator commands against a scripted gateway. See `runbook.long.test.ts` for tests with real nodes. */
 import path from 'node:path';
 import { emptyMetadata, takeCheckpoint } from 'barkfs/nodes';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
@@ -31,7 +31,7 @@ interface Situation {
   readonly down?: string;
   readonly retired?: string;
   readonly leader?: object | null;
-  /** Fields of the result of each operation. */
+  /** Fields to include in every operation's result. */
   readonly result?: object;
 }
 
@@ -42,7 +42,7 @@ beforeEach(() => {
   transcript = [];
   writeCluster(workingDirectory(), CLUSTER);
   vi.spyOn(console, 'log').mockImplementation((line) => transcript.push(line));
-  // A command that waits for an obstacle to go away gives up at once.
+  // Fake the clock so that commands time out immediately instead of waiting for the cluster.
   let millis = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (millis += 60_000));
   return () => vi.restoreAllMocks();
@@ -89,15 +89,15 @@ describe('remove', () => {
 
   test.each<[string, Situation, string]>([
     ['m1', {}, 'is a voting master'],
-    ['m2', { leader: null }, 'no master leads'],
-    ['m2', { id: 'theirs' }, 'is of the cluster theirs'],
+    ['m2', { leader: null }, 'there is no leader'],
+    ['m2', { id: 'theirs' }, 'belongs to cluster theirs'],
     ['cs1', {}, 'is not drained'],
     ['cs1', { leader: { draining: [2] }, result: { replicasLeft: 1 } }, 'is not drained'],
     ['cs1', { down: 'cs2' }, 'too few chunk servers'],
     ['cs1', { leader: { draining: [3] } }, 'too few chunk servers'],
-    ['cs1', { down: 'cs1', leader: { counts: { unavailable: 1 } } }, 'cs1 may have them'],
-    ['cs1', { down: 'cs1', leader: { counts: { underReplicated: 1 } } }, 'not replaced yet'],
-    ['cs1', { down: 'cs1', leader: { registered: [2, 3] } }, 'not replaced yet'],
+    ['cs1', { down: 'cs1', leader: { counts: { unavailable: 1 } } }, 'blocks that cs1 may have'],
+    ['cs1', { down: 'cs1', leader: { counts: { underReplicated: 1 } } }, 'not been replaced yet'],
+    ['cs1', { down: 'cs1', leader: { registered: [2, 3] } }, 'not been replaced yet'],
   ])('keeps %s with %j: %s', async (name, situation, reason) => {
     await expect(removeServer(workingDirectory(), gateway(situation), name)).rejects.toThrow(reason);
     expect(removedNodes()).toEqual([]);
@@ -105,7 +105,7 @@ describe('remove', () => {
 });
 
 describe('replace', () => {
-  test.each([0, 1])('removes the old master, also when it is repeated (voter: %i)', async (voter) => {
+  test.each([0, 1])('removes the old master, even when run a second time (voter: %i)', async (voter) => {
     await replaceMaster(workingDirectory(), gateway({ leader: { voters: [voter] } }), 'm1', 'm2');
     expect([transcript[0], removedNodes()]).toEqual(['replace-master 0 1', ['m1']]);
   });
@@ -113,25 +113,25 @@ describe('replace', () => {
   test.each<[Situation, string]>([
     [{ leader: { voters: [0, 1] } }, 'expected a voting master'],
     [{ leader: { voters: [] } }, 'expected a voting master'],
-    [{ down: 'm2' }, 'm2 does not reply'],
-    [{ retired: 'm2' }, 'm2 has lost its disk'],
+    [{ down: 'm2' }, 'm2 is not responding'],
+    [{ retired: 'm2' }, 'm2 lost its disk'],
   ])('changes nothing with %j: %s', async (situation, reason) => {
     await expect(replaceMaster(workingDirectory(), gateway(situation), 'm1', 'm2')).rejects.toThrow(reason);
     expect([transcript, removedNodes()]).toEqual([[], []]);
   });
 });
 
-test('drain needs a running server, and ends when it has no replica', async () => {
+test('drain needs a running server and finishes when no replicas are left', async () => {
   await expect(drainServer(workingDirectory(), gateway({ down: 'cs1' }), 'cs1')).rejects.toThrow('cs1 is down');
   await drainServer(workingDirectory(), gateway(), 'cs1');
   expect(transcript).toEqual(['drain 2', 'cs1 is drained.']);
 });
 
 test.each<[Situation, string]>([
-  [{ down: 'm2' }, 'these masters work: m1.'],
-  [{ leader: null }, 'these masters work: m1, m2.'],
+  [{ down: 'm2' }, 'these masters are still up: m1.'],
+  [{ leader: null }, 'these masters are still up: m1, m2.'],
   [{ leader: null, retired: 'm1' }, 'authority.pem is missing'],
-])('restore gets as far as the certificates only if the majority is lost: %j', async (situation, reason) => {
+])('restore only proceeds if a majority of the masters is lost: %j', async (situation, reason) => {
   const file = path.join(workingDirectory(), 'backup');
   writeBackup(file, CLUSTER, takeCheckpoint(emptyMetadata()));
   await expect(
@@ -147,10 +147,10 @@ describe('fsck', () => {
     { path: '/.deleted/1', damage: 'lost' },
   ];
 
-  test('verifies each server that runs, even before it has registered', async () => {
+  test('verifies every running server, even before it has registered', async () => {
     await fsck(gateway({ leader: { registered: [2] } }));
     expect(transcript).toContain('cs2       verified, corrupt replicas: 0');
-    expect(transcript.at(-1)).toBe('No file is damaged.');
+    expect(transcript.at(-1)).toBe('No damaged files found.');
   });
 
   test.each<[string, Situation]>([
@@ -166,24 +166,24 @@ describe('deleted files', () => {
   const report = ['/a/b/c', '/a/b/c', '/a/taken', '/ab', '/.barkfs/g1/1'].map((path, fileId) => ({ path, fileId }));
   const client = gateway({ result: { report } });
 
-  test('return once for each path, after their directories', async () => {
+  test('are restored once per path, after their directories', async () => {
     await undelete(client, 'a');
     expect(transcript.slice(1)).toEqual([
       'mkdir /a',
       'mkdir /a/b',
       'undelete /a/b/c',
-      'Restored files: 1. Skipped, because their paths are taken: 1.',
+      'Restored files: 1. Skipped because their paths are taken: 1.',
     ]);
   });
 
   test.each([
-    ['/.barkfs', 'no deleted file is kept'],
+    ['/.barkfs', 'no deleted files found'],
     ['/a/taken', 'Move them first'],
-  ])('in %s cannot return: %s', async (top, reason) => {
+  ])('in %s cannot be restored: %s', async (top, reason) => {
     await expect(undelete(client, top)).rejects.toThrow(reason);
   });
 
-  test('are purged in all their versions', async () => {
+  test('have all of their versions purged', async () => {
     await purge(client, '/a/b');
     expect(transcript.slice(1)).toEqual(['delete /.deleted/0', 'delete /.deleted/1', 'Purged files: 2.']);
   });

@@ -13,7 +13,7 @@ const PHOTOS = { '/photos/dog': 'woof'.repeat(CHUNK_BYTES), '/photos/old/cat': '
 let cluster: TestCluster;
 
 interface Drill {
-  /** Brings about the situation of the section. */
+  /** Sets up the situation that the section describes. */
   before?(): unknown;
   after?(): unknown;
 }
@@ -34,7 +34,7 @@ const DRILLS: Readonly<Record<string, Drill>> = {
       await untilHealthy();
       await expectRefusal(/cs1 is not drained/, 'remove', 'cs1');
       await expectRefusal(/m2 is a voting master/, 'remove', 'm2');
-      await expectRefusal(/expected a voting master, and one from/, 'replace', 'm2', 'm3');
+      await expectRefusal(/expected a voting master and a spare from/, 'replace', 'm2', 'm3');
     },
   },
   'Drain a chunk server': { after: () => until(() => cluster.output().includes('cs1 was removed')) },
@@ -51,7 +51,7 @@ const DRILLS: Readonly<Record<string, Drill>> = {
   'Restore the metadata': {
     async before() {
       await cluster.client.put('/newer', 'NEWER');
-      await expectRefusal(/these masters work/, 'restore', inTest('monday.backup'), '--masters', '127.0.0.1');
+      await expectRefusal(/these masters are still up/, 'restore', inTest('monday.backup'), '--masters', '127.0.0.1');
       await loseDisks('m2', 'm3');
     },
     async after() {
@@ -62,7 +62,7 @@ const DRILLS: Readonly<Record<string, Drill>> = {
   },
 };
 
-/** Runs before a command of the page. */
+/** Extra checks to run before specific commands on the page. */
 const CHECKS: Readonly<Record<string, () => Promise<void>>> = {
   async 'barkfs purge --orphans'() {
     const { orphans, registered } = (await cluster.client.status()).leader!;
@@ -94,7 +94,7 @@ async function loseDisks(...names: readonly string[]): Promise<void> {
   });
 }
 
-/** Returns the files with this content on the chunk servers that stay. */
+/** Returns the files with this content on the remaining chunk servers. */
 function replicasWith(content: string): string[] {
   return ['cs3', 'cs4', 'cs5'].flatMap((name) => {
     const directory = path.join(cluster.folder, name, 'disk', 'files');
@@ -123,7 +123,7 @@ function execute(command: string): Promise<{ hasFailed: boolean; output: string 
   });
 }
 
-/** An ellipsis stands for any text in its line. */
+/** Converts expected output to a regex, in which an ellipsis matches any text within a line. */
 function patternOf(output: string): RegExp {
   return new RegExp(`^${output.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll('…', '.*')}$`);
 }
@@ -142,7 +142,7 @@ test('every drill has a section', () => {
   expect(sections.map(({ heading }) => heading)).toEqual(expect.arrayContaining(Object.keys(DRILLS)));
 });
 
-test.each(sections)('$heading: the commands print what the page shows, and files stay', async ({ heading, steps }) => {
+test.each(sections)('$heading: output matches the page and no files are lost', async ({ heading, steps }) => {
   await DRILLS[heading]?.before?.();
   expect(steps).not.toEqual([]);
   for (const [, command, output] of steps) {

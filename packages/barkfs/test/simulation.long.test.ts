@@ -1,4 +1,4 @@
-/** The real servers in simulated processes. */
+/** Runs the real servers in simulated processes. */
 import { runSeed } from 'barksim';
 import { expect, test } from 'vitest';
 import { sized } from '../../../testing/test-kit.ts';
@@ -6,7 +6,7 @@ import webdav from '../sim/webdav.sim.ts';
 
 const seeds = (count: number): string[] => Array.from({ length: count }, (_, at) => String(at));
 
-test.each(seeds(sized(1, 20)))('what WebDAV clients are told is linearizable (seed %s)', async (seed) => {
+test.each(seeds(sized(1, 20)))('WebDAV requests are linearizable (seed %s)', async (seed) => {
   expect(await runSeed(webdav, seed)).toMatchObject({ verdict: 'pass', violations: [] });
 });
 

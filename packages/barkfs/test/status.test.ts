@@ -22,19 +22,19 @@ function statusWith(changes: Replies): Promise<ClusterStatus> {
 }
 
 test.each<[string, Replies]>([
-  ['bad: No master leads', { m1: {} }],
-  ['bad: Some chunks have blocks that no reachable', { m1: leads({ counts: { unavailable: 1 } }) }],
-  ['warning: Some chunks miss replicas', { m1: leads({ counts: { underReplicated: 1 } }) }],
-  ['warning: Since the restore', { m1: leads({ orphans: 0 }) }],
+  ['bad: There is no leader', { m1: {} }],
+  ['bad: Some chunks have blocks with no intact copy', { m1: leads({ counts: { unavailable: 1 } }) }],
+  ['warning: Some chunks are under-replicated', { m1: leads({ counts: { underReplicated: 1 } }) }],
+  ['warning: Orphaned chunks', { m1: leads({ orphans: 0 }) }],
   ['warning: cs1 is down', { m1: leads({ registered: [] }), cs1: undefined }],
   ['warning: cs1 is not registered', { m1: leads({ registered: [] }) }],
   ['warning: m2 has not replaced a master', { m1: leads({ voters: [0] }) }],
-  ['warning: m2 has an old cluster.json', { m2: { revision: 4 } }],
-  ['warning: cs1 has an old cluster.json', { m2: { revision: 6 }, cs1: { revision: 5 } }],
-  ['warning: m2 has lost its disk', { m2: { isRetired: true } }],
-  ['warning: The disk of cs1 is full, or nearly so.', { cs1: { isFull: true } }],
+  ['warning: m2 has an outdated cluster.json', { m2: { revision: 4 } }],
+  ['warning: cs1 has an outdated cluster.json', { m2: { revision: 6 }, cs1: { revision: 5 } }],
+  ['warning: m2 lost its disk', { m2: { isRetired: true } }],
+  ["warning: cs1's disk is full or nearly full.", { cs1: { isFull: true } }],
   ['warning: cs1 has found corrupt data', { cs1: { corrupt: 1, failedReads: 1 } }],
-])('the status has the one problem "%s"', async (expected, replies) => {
+])('the status reports exactly one problem: "%s"', async (expected, replies) => {
   const { problems } = await statusWith(replies);
   expect(problems.map(({ severity, text }) => `${severity}: ${text}`)).toEqual([expect.stringContaining(expected)]);
 });
@@ -56,7 +56,7 @@ test('the newest event comes first', async () => {
   expect(events.map(({ node }) => node)).toEqual(['cs1', 'm2']);
 });
 
-test('a cluster is complete if each node runs and is registered, or is excepted', async () => {
+test('a cluster is complete if every node that is not excluded is up and registered', async () => {
   expect(isComplete(await statusWith({}))).toBe(true);
   expect(isComplete(await statusWith({ m2: undefined }))).toBe(false);
   expect(isComplete(await statusWith({ m2: undefined }), ['m2'])).toBe(true);

@@ -1,4 +1,4 @@
-/** A cluster of real processes survives corrupt blocks in all replicas, and a node whose files fail. */
+/** Checks that a real cluster survives corrupt blocks in every replica, and file errors on a node. */
 import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -13,7 +13,7 @@ let cluster: TestCluster;
 beforeAll(async () => void (cluster = await startCluster(1, 3)));
 afterAll(() => cluster.stop());
 
-/** Stores a file of one chunk, and corrupts one block of each replica. */
+/** Stores a single-chunk file and corrupts one block of each replica. */
 async function putAndCorrupt(name: string, size: number, blocks: readonly number[]): Promise<Buffer> {
   const content = randomBytes(size);
   await cluster.client.put(name, content);
@@ -35,7 +35,7 @@ test('a file whose replicas are corrupt in different blocks is read and repaired
   await until(async () => (await runBarkfs('fsck', '--dir', cluster.folder)).status === 0);
 });
 
-test('a file with a lost block is refused and listed as lost, but its other blocks are read', async () => {
+test('a file with a lost block is reported as lost, but its other blocks can still be read', async () => {
   const content = await putAndCorrupt('/lost', CHUNK_BYTES - 2, [1, 1, 1]);
   await expect(cluster.client.get('/lost')).rejects.toMatchObject({ status: 500 });
   const { url, token } = cluster.client.connection;
@@ -44,7 +44,7 @@ test('a file with a lost block is refused and listed as lost, but its other bloc
   expect((await runBarkfs('fsck', '--dir', cluster.folder)).output).toMatch(/^lost +\/lost$/m);
 });
 
-test('up outlasts the failing files of its only master, says why once, and starts it again', async () => {
+test('up survives file errors on its only master, reports them once and restarts it', async () => {
   await cluster.client.put('/note', 'woof');
   const fileOf = (name: string): string => path.join(cluster.folder, 'm1', name);
   const pid = Number(fs.readFileSync(fileOf('pid'), 'utf8'));
@@ -57,7 +57,7 @@ test('up outlasts the failing files of its only master, says why once, and start
   process.kill(pid, 'SIGKILL');
   await until(() => cluster.output().includes('m1 cannot start'));
 
-  // A second reason shows that the supervisor has tried again.
+  // A different error proves that the supervisor retried.
   fs.renameSync(fileOf('cert.pem'), fileOf('cert.away'));
   await until(() => cluster.output().includes('cert.pem is missing'));
   for (const name of ['key', 'cert']) fs.renameSync(fileOf(`${name}.away`), fileOf(`${name}.pem`));

@@ -1,4 +1,4 @@
-/** A cluster of `barkfs up` with real processes, and the command line for it. */
+/** Starts a real cluster with `barkfs up` and runs commands against it. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -15,7 +15,7 @@ export const CHUNK_BYTES = 16_384;
 const PORTS = 28;
 
 export interface TestCluster {
-  /** For the files of a test. The cluster's folder is inside. */
+  /** A temporary directory for the test's files. It also contains the cluster's folder. */
   readonly directory: string;
   readonly folder: string;
   readonly client: BarkfsClient;
@@ -52,7 +52,7 @@ export async function startCluster(
   return { directory, folder, client: new BarkfsClient(connectionTo(folder)), output: () => output, stop };
 }
 
-/** Returns the first of some free ports. They are below the ports of outgoing connections. */
+/** Finds a range of free ports below the ephemeral range, and returns the first one. */
 async function freePorts(): Promise<number> {
   for (let first = 21_000 + (process.pid % 200) * PORTS; ; first += PORTS) {
     const servers = Array.from({ length: PORTS }, (_, offset) =>
@@ -75,7 +75,7 @@ export async function runBarkfs(...args: string[]): Promise<{ status: number; ou
   return { status, output: lines.join('\n') };
 }
 
-/** The limit only ends a test that hangs. */
+/** Waits for a condition. The timeout is only there to stop a test that hangs. */
 export async function until(condition: () => unknown): Promise<void> {
   await vi.waitUntil(condition, { timeout: 300_000, interval: 50 });
 }

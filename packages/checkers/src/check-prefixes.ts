@@ -1,12 +1,12 @@
-/** Finds the first return in a history that cannot be right. */
+/** Finds the first impossible result in a history. */
 import { isPending, type Operation } from './history/operation.ts';
 import type { Specification } from './models/specification.ts';
 import { checkHistory } from './registers/check-registers.ts';
 import type { LinearizabilityOptions, LinearizabilityVerdict } from './linearizability/check-linearizability.ts';
 
 /**
- * Checks whether a history is linearizable. If not, returns the verdict on its shortest prefix that is not linearizable
- * either: the operation `blocked` has the first return that cannot be right.
+ * Checks whether a history is linearizable. If it isn't, returns the verdict for the shortest non-linearizable prefix,
+ * so that `blocked` is the first operation that returned an impossible result.
  *
  * @example
  * import { checkPrefixes, keyValue, type Operation } from 'barksim/protocols';
@@ -24,7 +24,7 @@ export function checkPrefixes(
   return earlier.verdict === 'violation' ? earlier : verdict;
 }
 
-/** Operations that had not returned are pending. */
+/** Returns the history up to position `order`. Operations that hadn't returned by then become pending. */
 function historyBefore(operations: readonly Operation[], order: number): Operation[] {
   return operations
     .filter(({ invokedOrder }) => invokedOrder < order)

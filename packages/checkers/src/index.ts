@@ -1,4 +1,4 @@
-/** The public names, which `barksim/protocols` exports. */
+/** The public API, re-exported by `barksim/protocols`. */
 
 // Histories
 export { isPending, type Operation } from './history/operation.ts';

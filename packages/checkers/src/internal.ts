@@ -1,4 +1,4 @@
-/** For the other packages of this repository. */
+/** Internal exports for the other packages in this repository. */
 export { prepareHistory } from './check-file/check-file.ts';
 export { operationsOf } from './check-file/judge-object.ts';
 export { chartHistory } from './chart/chart-file.ts';

@@ -1,4 +1,4 @@
-/** The axioms of Biswas and Enea (OOPSLA 2019, Figure 2): tries every commit order. */
+/** Checks Biswas and Enea's axioms (OOPSLA 2019, Figure 2) by trying every commit order. */
 import type { IsolationLevel } from '../src/transactions/isolation-levels.ts';
 import type { Transaction } from '../src/transactions/transaction.ts';
 import { permutations } from './permutations.ts';
@@ -9,14 +9,15 @@ interface Read {
   readonly from: Transaction | undefined;
 }
 
-/** Cache of the orders of the last history, since every level needs them. */
+/** Caches the most recent history's commit orders, since every level needs them. */
 let lastAsked: { transactions: readonly Transaction[]; orders: readonly Transaction[][] } = {
   transactions: [],
   orders: [[]],
 };
 
 /**
- * Takes committed transactions with unique values. Each transaction writes a key once and does not read its own writes.
+ * Requires committed transactions with unique values, which write each key at most once and never read their own
+ * writes.
  */
 export function hasLevelByBruteForce(transactions: readonly Transaction[], level: IsolationLevel): boolean {
   const readsOf = new Map(transactions.map((one) => [one, outsideReads(one, transactions)]));

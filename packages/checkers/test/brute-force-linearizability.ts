@@ -1,4 +1,4 @@
-/** The definition of linearizability: tries every order of the operations. */
+/** Checks linearizability straight from its definition, by trying every order of the operations. */
 import { IMPOSSIBLE, isPending, type Operation, type Specification } from '../src/index.ts';
 
 export function isLinearizableByBruteForce(

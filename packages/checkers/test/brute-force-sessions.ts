@@ -1,9 +1,9 @@
-/** The definitions of the session models: tries every order of the operations. */
+/** Checks the session models straight from their definitions, by trying every order of the operations. */
 import type { Operation } from '../src/index.ts';
 import type { SessionModel } from '../src/sessions/consistency-table.ts';
 import { permutations } from './permutations.ts';
 
-/** Takes completed reads and writes of unique values, sorted by invocation. */
+/** Requires completed reads and writes of unique values, sorted by invocation. */
 export function hasModelByBruteForce(operations: readonly Operation[], model: SessionModel): boolean {
   const writerOf = (read: Operation): Operation | undefined =>
     operations.find(({ f, key, value }) => f === 'write' && key === read.key && value === read.result);
@@ -97,7 +97,7 @@ function closure(operations: readonly Operation[], relation: Relation): Relation
   };
 }
 
-/** Whether there is an order that respects the relation, and in which every read returns the last write of its key. */
+/** Whether some order respects `mustPrecede` and has every read return the latest write to its key. */
 function hasLegalOrder(
   operations: readonly Operation[],
   mustPrecede: Relation,

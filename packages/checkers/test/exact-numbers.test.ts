@@ -4,13 +4,24 @@ import { checkFile } from '../src/index.ts';
 import { parseJson } from '../src/readers/exact-json.ts';
 
 /** Two integers that are equal as JavaScript numbers. */
-const [FIRST, SECOND] = ['9007199254740992', '9007199254740993'];
+const FIRST = '9007199254740992';
+const SECOND = '9007199254740993';
 
 /** A write of FIRST and a read of SECOND, in each format. */
 const HISTORIES: Readonly<Record<string, string>> = {
-  jsonl: `{"client":1,"f":"write","value":${FIRST},"invoked":1,"returned":2}\n{"client":1,"f":"read","result":${SECOND},"invoked":3,"returned":4}`,
-  edn: `{:process 0, :type :invoke, :f :write, :value ${FIRST}}\n{:process 0, :type :ok, :f :write, :value ${FIRST}}\n{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value ${SECOND}}`,
-  json: `{"process":0,"type":"invoke","f":"write","value":${FIRST}}\n{"process":0,"type":"ok","f":"write","value":${FIRST}}\n{"process":0,"type":"invoke","f":"read"}\n{"process":0,"type":"ok","f":"read","value":${SECOND}}`,
+  jsonl:
+    `{"client":1,"f":"write","value":${FIRST},"invoked":1,"returned":2}\n` +
+    `{"client":1,"f":"read","result":${SECOND},"invoked":3,"returned":4}`,
+  edn:
+    `{:process 0, :type :invoke, :f :write, :value ${FIRST}}\n` +
+    `{:process 0, :type :ok, :f :write, :value ${FIRST}}\n` +
+    `{:process 0, :type :invoke, :f :read}\n` +
+    `{:process 0, :type :ok, :f :read, :value ${SECOND}}`,
+  json:
+    `{"process":0,"type":"invoke","f":"write","value":${FIRST}}\n` +
+    `{"process":0,"type":"ok","f":"write","value":${FIRST}}\n` +
+    `{"process":0,"type":"invoke","f":"read"}\n` +
+    `{"process":0,"type":"ok","f":"read","value":${SECOND}}`,
   'porcupine-etcd': [
     `:invoke\t:write\t${FIRST}`,
     `:ok\t:write\t${FIRST}`,
@@ -58,7 +69,8 @@ describe('integers beyond 2^53', () => {
   });
 
   it('are added without rounding', () => {
-    const add = `{:process 0, :type :invoke, :f :add, :value ${FIRST}}\n{:process 0, :type :ok, :f :add, :value ${FIRST}}\n`;
+    const add =
+      `{:process 0, :type :invoke, :f :add, :value ${FIRST}}\n` + `{:process 0, :type :ok, :f :add, :value ${FIRST}}\n`;
     const read = (value: string): string =>
       `{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value ${value}}\n`;
     for (const model of ['counter', 'linearizable-counter']) {

@@ -21,7 +21,7 @@ const LEVEL_OF: Readonly<Record<string, string>> = {
   Serializable: 'serializable',
 };
 
-/** The tests of dbcop are Rust code. This translation to JSON has no public source, so nothing can download it. */
+/** dbcop's tests are written in Rust. This JSON translation isn't published anywhere, so it can't be downloaded. */
 const file = findOracle('elle/isolation-cases.json');
 const cases: Case[] = file === undefined ? [] : JSON.parse(fs.readFileSync(file, 'utf8')).cases;
 
@@ -31,7 +31,7 @@ describe('isolation levels of dbcop cases', () => {
     expect(cases.length).toBeGreaterThan(0);
   });
 
-  it.each(cases)('$id has exactly the levels expected', ({ expected, sessions, serializableBruteForce }) => {
+  it.each(cases)('$id satisfies exactly the expected levels', ({ expected, sessions, serializableBruteForce }) => {
     const verdicts = isolationLevels(readSessions({ sessions }));
     const holds = Object.fromEntries(verdicts.map(({ level, holds }) => [level, holds]));
     const known = Object.entries(expected).map(([level, isExpected]) => [LEVEL_OF[level]!, isExpected ? 'yes' : 'no']);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkFile } from '../src/index.ts';
 
-/** Takes events such as `0 invoke add 1`: process, type, f, and the value as EDN. */
+/** Checks events written like `0 invoke add 1`: process, type, f, and the value as EDN. */
 function check(model: string, ...lines: string[]): ReturnType<typeof checkFile> {
   const events = lines.map((line) => {
     const [, process, type, f, value = 'nil'] = /^(\d+) (\w+) (\w+) ?(.*)$/.exec(line)!;
@@ -30,8 +30,10 @@ describe('set', () => {
 });
 
 describe('set-full', () => {
-  it('loses an element if the latest read does not return it', () => {
-    expect(check('set-full', ...ADDED, ...read('[1]'), ...read('[]')).explanation).toMatch(/^Elements were lost/);
+  it('reports an element as lost if the latest read does not return it', () => {
+    expect(check('set-full', ...ADDED, ...read('[1]'), ...read('[]')).explanation).toMatch(
+      /^Elements that were in the set are missing/,
+    );
     expect(check('set-full', ...ADDED, ...read('[]'), ...read('[1]')).verdict).toBe('ok');
   });
 
@@ -77,14 +79,14 @@ describe('bank', () => {
     ['{0 4, 1 7}', 'a total of 11 instead of 10'],
     ['{0 11, 1 -1}', 'negative balances: account 1 has -1'],
     ['{0 10, 2 0}', 'unknown accounts: 2'],
-    ['{0 10, 1 nil}', 'no balance for the accounts 1'],
-  ])('reports problems of the balances %s: %j', (balances, problem) => {
+    ['{0 10, 1 nil}', 'no balance for accounts 1'],
+  ])('reports problems with the balances %s: %j', (balances, problem) => {
     const report = check('bank', ...first, ...read(balances));
     expect(report.verdict).toBe(problem === '' ? 'ok' : 'violation');
     expect(report.explanation).toContain(problem);
   });
 
-  it('allows negative balances by an option', () => {
+  it('allows negative balances if the option is set', () => {
     const text = '{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :read, :value {0 11, 1 -1}}';
     expect(checkFile(text, { allowsNegativeBalances: true })).toMatchObject({ model: 'bank', verdict: 'ok' });
   });
@@ -102,7 +104,7 @@ describe('unique-ids', () => {
 });
 
 describe('long-fork and comments', () => {
-  it('reject two reads that each miss a write of the other', () => {
+  it('reject two reads that each miss a write that the other saw', () => {
     const left = ['0 invoke read [[:r 1 nil] [:r 2 nil]]', '0 ok read [[:r 1 1] [:r 2 nil]]'];
     const right = ['1 invoke read [[:r 2 nil] [:r 1 nil]]', '1 ok read [[:r 2 1] [:r 1 nil]]'];
     const both = ['1 invoke read [[:r 2 nil] [:r 1 nil]]', '1 ok read [[:r 2 1] [:r 1 1]]'];

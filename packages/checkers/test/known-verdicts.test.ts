@@ -13,10 +13,11 @@ interface KnownHistory {
 
 function modelOf({ model = '', checker = '' }: KnownHistory): string {
   if (checker !== '') return checker.replace(/^(elle|jepsen) /, '').replace(/ .*$/, '');
-  return model.includes('cas-register') ? 'cas-register' : /key-?value|kv/.test(model) ? 'key-value' : model;
+  if (model.includes('cas-register')) return 'cas-register';
+  return /key-?value|kv/.test(model) ? 'key-value' : model;
 }
 
-describe.each(['porcupine', 'knossos', 'elle'])('histories of %s with known verdicts', (folder) => {
+describe.each(['porcupine', 'knossos', 'elle'])('%s histories with known verdicts', (folder) => {
   const found = findOracle(folder);
   const read = (file: string): string => fs.readFileSync(`${found}/${file}`, 'utf8');
   const histories: KnownHistory[] = found === undefined ? [] : JSON.parse(read('verdicts.json')).histories;
@@ -27,7 +28,7 @@ describe.each(['porcupine', 'knossos', 'elle'])('histories of %s with known verd
     expect(unique.length).toBeGreaterThan(0);
   });
 
-  it.each(unique)('$file gets its verdict, with and without the name of the model', (history) => {
+  it.each(unique)('$file gets the known verdict, with or without an explicit model', (history) => {
     const { file, linearizable, valid } = history;
     const content = read(file);
     for (const report of [checkFile(content), checkFile(content, { model: modelOf(history) })]) {

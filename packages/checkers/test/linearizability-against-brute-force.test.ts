@@ -85,7 +85,7 @@ const REGISTERS: readonly (readonly [string, Specification, readonly OperationRe
     ],
   ],
   [
-    'appends of texts without common prefixes',
+    'appends of strings without common prefixes',
     keyValue(),
     [
       { f: 'append', values: ['a', 'b', 'c', 'd'] },
@@ -143,7 +143,7 @@ const OTHERS: readonly (readonly [string, Specification, readonly OperationRecip
   ['mutex', mutex(), [{ f: 'acquire' }, { f: 'release' }]],
   ['counter', counter(), [{ f: 'add', values: [1, 2, -1] }, { f: 'increment' }, { f: 'read', results: [0, 1, 2] }]],
   [
-    'specification of a user',
+    'user-defined specification',
     MAXIMUM,
     [
       { f: 'write', values: [1, 2, 3] },
@@ -152,7 +152,7 @@ const OTHERS: readonly (readonly [string, Specification, readonly OperationRecip
   ],
 ];
 
-/** `write x 1` as a step of a transaction. */
+/** Parses transaction steps such as `write x 1`. */
 function steps(...texts: string[]): unknown {
   return texts.map((text) => {
     const [f, key, value] = text.split(' ');
@@ -169,7 +169,7 @@ const CASES = [
   ),
 ];
 
-describe(`${RUNS} random histories get the verdict of brute force, and witnesses that it confirms`, () => {
+describe(`brute force confirms the verdicts and witnesses for ${RUNS} random histories`, () => {
   it.each(sampled(CASES, 5))(
     '%s, by %s',
     (_name, _checker, check, specification, operations) => {

@@ -22,12 +22,12 @@ describe('the result of a read', () => {
     ['"result":4', 'violation'],
     ['"value":4', 'violation'],
     ['"result":null', 'violation'],
-  ])('is in the field result or value: %s is %s', (fields, verdict) => {
+  ])('can be in the result or value field: %s is %s', (fields, verdict) => {
     expect(verdictWith(fields)).toBe(verdict);
   });
 
   it('must be present and unambiguous', () => {
-    expect(verdictWith('"output":3')).toBe('line 2: the read has no field result; expected a value or null');
+    expect(verdictWith('"output":3')).toBe('line 2: the read has no "result" field; expected a value or null');
     expect(verdictWith('"value":3,"result":"ok"')).toMatch(
       /^line 2: the read has the value 3 and the result "ok"; expected/,
     );
@@ -38,11 +38,11 @@ describe('other fields', () => {
   it.each([
     [
       '{"client":1,"f":"write","val":3,"invoked":1,"returned":2}',
-      /^line 1: the write has no field value; expected a value or null/,
+      /^line 1: the write has no "value" field; expected a value or null/,
     ],
     [
       '{"client":1,"f":"cas","value":3,"result":true,"invoked":1,"returned":2}',
-      /^line 1: the cas has no field expected; expected a value or null/,
+      /^line 1: the cas has no "expected" field; expected a value or null/,
     ],
     [
       '{"client":1,"f":"write","value":3,"outcome":"fail","invoked":1,"returned":2}',
@@ -54,9 +54,9 @@ describe('other fields', () => {
     ],
     [
       '{"model":"register","inital":5}',
-      /^line 1: unknown field "inital" in the first line; expected an operation .*, or a header with model and initial/,
+      /^line 1: unknown field "inital" on the first line; expected an operation .*, or a header with model and initial/,
     ],
-    ['{"model":["register"]}', /^line 1: invalid model \["register"\]; expected the name of a model/],
+    ['{"model":["register"]}', /^line 1: invalid model \["register"\]; expected a model name/],
     ['{"client":1,"op":"write","value":3}', /^line 1: missing field f; expected the name/],
   ])('must be valid: %s', (line, message) => {
     expect(verdictWith('"result":3', [line])).toMatch(message);

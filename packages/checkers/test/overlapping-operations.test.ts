@@ -3,7 +3,7 @@ import { checkFile } from '../src/index.ts';
 
 const WRITERS = 30;
 
-/** Overlapping operations, some with the same value. A search cannot try all of their orders. */
+/** Returns overlapping operations, some with equal values. There are too many orders for a search to try. */
 function overlapping(f: string, valueOf: (value: number) => unknown): object[] {
   return Array.from({ length: WRITERS }, (_, client) => ({
     client,
@@ -20,7 +20,7 @@ function check(operations: readonly object[], model: string): ReturnType<typeof 
 }
 
 describe('among many overlapping operations', () => {
-  it('a set that lacks an element is a violation, with the operation that added it', () => {
+  it('a missing set element is a violation, reported with the operation that added it', () => {
     const read = { client: 99, f: 'read', result: [], invoked: 5_000, returned: 5_001 };
     const lost = { client: 98, f: 'add', value: 'lost', invoked: 4_000, returned: 4_001 };
     expect(check([...overlapping('add', Number), lost, read], 'linearizable-set')).toMatchObject({

@@ -23,7 +23,7 @@ export function randomOperations(recipe: HistoryRecipe): fc.Arbitrary<Operation[
     .map((numbers) => numbers.map((number, index) => decode(number, index, recipe)));
 }
 
-/** Returns a function that takes a number below `bound` out of `number`, again and again. */
+/** Treats `number` as a source of randomness: each call to the returned function extracts a digit in base `bound`. */
 export function digitsOf(number: number): (bound: number) => number {
   let rest = number;
   return (bound) => {

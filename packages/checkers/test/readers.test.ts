@@ -23,7 +23,8 @@ describe('a format', () => {
     ['json', '[{"process":0,"type":"invoke","f":"write","value":1},\n{"process":0,"type":"ok","f":"write","value":1}]'],
     [
       'porcupine-kv',
-      '{:process 0, :type :invoke, :f :put, :key "0", :value "x"}\n{:process 0, :type :ok, :f :put, :key "0", :value "x"}\n',
+      '{:process 0, :type :invoke, :f :put, :key "0", :value "x"}\n' +
+        '{:process 0, :type :ok, :f :put, :key "0", :value "x"}\n',
     ],
     ['jsonl', '{"client":1,"f":"write","value":1,"invoked":1,"returned":2}\n'],
     ['sessions', '{"sessions":[[{"committed":true,"ops":[["w","x",1]]}]]}'],
@@ -37,7 +38,7 @@ describe('a format', () => {
     expect(checkFile(text)).toMatchObject({ format, operations: 1, verdict: 'ok' });
   });
 
-  it('may name the model and the initial value in the first line', () => {
+  it('can declare the model and initial value on the first line', () => {
     const lines = [
       '{"model":"cas-register","initial":5}',
       '{"client":1,"f":"cas","expected":5,"value":6,"invoked":1,"returned":null}',
@@ -46,20 +47,23 @@ describe('a format', () => {
     ];
     const report = checkFile(lines.join('\n'));
     expect(report).toMatchObject({ model: 'cas-register', operations: 2, verdict: 'ok' });
-    expect(report.notes).toEqual(['ignored 1 failed operation, without an effect']);
+    expect(report.notes).toEqual(['ignored 1 failed operation that had no effect']);
   });
 
-  it('may have the steps of a transaction as a string', () => {
+  it('can encode transaction steps as a string', () => {
     const text =
-      '{:process 0, :type :invoke, :f :txn, :value "[[:write :x 1]]"}\n{:process 0, :type :ok, :f :txn, :value "[[:write :x 1] [:read :y 3]]"}';
+      '{:process 0, :type :invoke, :f :txn, :value "[[:write :x 1]]"}\n' +
+      '{:process 0, :type :ok, :f :txn, :value "[[:write :x 1] [:read :y 3]]"}';
     expect(checkFile(text)).toMatchObject({ model: 'multi-register', verdict: 'violation' });
   });
 
   // The write skew in dbcop's documentation.
   it.each([
-    '[[{"events":[{"Write":{"variable":0,"version":1}},{"Write":{"variable":1,"version":2}}],"committed":true},{"events":[{"Read":{"variable":1,"version":2}},{"Write":{"variable":0,"version":3}}],"committed":true}],[{"events":[{"Read":{"variable":0,"version":1}},{"Write":{"variable":1,"version":4}}],"committed":true}]]',
+    '[[{"events":[{"Write":{"variable":0,"version":1}},{"Write":{"variable":1,"version":2}}],"committed":true},' +
+      '{"events":[{"Read":{"variable":1,"version":2}},{"Write":{"variable":0,"version":3}}],"committed":true}],' +
+      '[{"events":[{"Read":{"variable":0,"version":1}},{"Write":{"variable":1,"version":4}}],"committed":true}]]',
     '[x:=1 y:=2] [y==2 x:=3]\n---\n// Session 2\n[x==1 y:=4]\n[y==9]!',
-  ])('of dbcop is checked for isolation levels: %s', (text) => {
+  ])('from dbcop is checked for isolation levels: %s', (text) => {
     expect(checkFile(text, { model: 'SnapshotIsolation' }).verdict).toBe('ok');
     expect(checkFile(text, { model: 'Serializable' }).verdict).toBe('violation');
   });
@@ -100,7 +104,7 @@ describe('the format determines', () => {
   it('which events are ignored', () => {
     const report = checkFile(`{:process :nemesis, :type :info, :f :start, :value "cut"}\n${EDN}`);
     expect(report.operations).toBe(1);
-    expect(report.notes).toEqual(['ignored 1 event of the nemesis, which is not a client']);
+    expect(report.notes).toEqual(['ignored 1 nemesis event']);
   });
 
   it('when an operation without a recorded call started', () => {
@@ -111,7 +115,9 @@ describe('the format determines', () => {
 
 describe('a consistency model or isolation level', () => {
   const skew =
-    '{"sessions":[[{"ops":[["w","x",1],["w","y",1]]}],[{"ops":[["r","x",1],["w","y",2]]}],[{"ops":[["r","y",1],["w","x",2]]}]]}';
+    '{"sessions":[[{"ops":[["w","x",1],["w","y",1]]}],' +
+    '[{"ops":[["r","x",1],["w","y",2]]}],' +
+    '[{"ops":[["r","y",1],["w","x",2]]}]]}';
 
   it.each([
     ['snapshot-isolation', 'ok'],
@@ -121,7 +127,7 @@ describe('a consistency model or isolation level', () => {
     ['serializable', 'violation'],
     ['Serializable', 'violation'],
     ['strong-session-serializable', 'violation'],
-  ])('can be named: %s is %s', (model, verdict) => {
+  ])('can be selected by name: %s is %s', (model, verdict) => {
     expect(checkFile(skew, { model }).verdict).toBe(verdict);
   });
 
@@ -152,20 +158,20 @@ describe('an invalid file', () => {
       /^line 1: invalid :type began; expected one of :invoke, :ok, :fail, :info/,
     ],
     ['{:process 0, :type :invoke, :f :write, :value}', /^line 1: a map has a key without a value/],
-    ['[{:process 0, :type :invoke, :f :write, :value 1}', /is not closed; expected "\]"/],
-    ['{:process 0, :type :invoke, :f :write, :value "1}', /^line 1: a string is not closed/],
+    ['[{:process 0, :type :invoke, :f :write, :value 1}', /unclosed bracket; expected "\]"/],
+    ['{:process 0, :type :invoke, :f :write, :value "1}', /^line 1: unterminated string/],
     [`${EDN}{:process 0, :type :invoke, :f :read]}`, /^line 3: unmatched "\]"/],
     [
       `${EDN}{:process 0, :type :invoke, :f :read}\n{:process 0, :type :invoke, :f :read}`,
-      /^line 4: process 0 calls read before its read of line 3 has completed/,
+      /^line 4: process 0 calls read before its read on line 3 has completed/,
     ],
     [
       `${EDN}{:process 0, :type :invoke, :f :read}\n{:process 0, :type :ok, :f :write}`,
-      /^line 4: process 0 completes write, but it called read in line 3/,
+      /^line 4: process 0 completes write, but it called read on line 3/,
     ],
     [
       `${ETCD}INFO  jepsen.util - 0\t:invoke\t:write\tmany\n`,
-      /^line 3: invalid value many of :write; expected an integer or nil/,
+      /^line 3: invalid value many for :write; expected an integer or nil/,
     ],
     [
       `${ETCD}INFO jepsen.core - started\n`,
@@ -196,26 +202,29 @@ describe('an invalid file', () => {
     ],
     [
       '{:type :invoke, :value [[:append :x 1]]}\n{:type :ok, :value [[:append :x 1] [:r :x 7]]}',
-      /^line 1: transaction 0 has the step \[r :x 7\]; expected appends, and reads that return a list/,
+      /^line 1: transaction 0 has the invalid step \[r :x 7\]; expected appends, and reads that return a list/,
     ],
     [
       '{:type :invoke, :value [[:append :x 1]]}\n{:type :ok, :value [[:append :x 1] [:constructor :x 7]]}',
       /^line 1: invalid step \[:constructor :x 7\]/,
     ],
     [
-      '{:type :invoke, :f :add, :value 1}\n{:type :ok, :f :add, :value 1}\n{:type :invoke, :f :read}\n{:type :ok, :f :read, :value "x"}',
+      '{:type :invoke, :f :add, :value 1}\n' +
+        '{:type :ok, :f :add, :value 1}\n' +
+        '{:type :invoke, :f :read}\n' +
+        '{:type :ok, :f :read, :value "x"}',
       /^line 3: operation 1 \(read\) returned "x"; expected a list/,
     ],
     [
       '{:type :invoke, :f :append, :key 1, :value #{2}}',
-      /^line 1: operation 0 \(append\) has the argument #\{2\}; expected text to append/,
+      /^line 1: operation 0 \(append\) has the argument #\{2\}; expected a string to append/,
     ],
     ['[x:=1 y==1]\n[x=1]', /^line 2: invalid step x=1; expected x:=1, x==1 or x==\?/],
     [
       EDN.replaceAll('write', 'polish'),
-      /cannot infer the model from the operations polish; expected a model by name: register/,
+      /cannot infer the model from the operations polish; expected an explicit model, one of register/,
     ],
-  ])('is an error that names the line and what was expected: %#', (text, message) => {
+  ])('produces an error with the line number and what was expected: %#', (text, message) => {
     expect(problem(text)).toMatch(message);
   });
 

@@ -34,7 +34,7 @@ describe('unique values', () => {
     expect(checkKeyValueHistory([put(1, 1, 2), put(2, 3, 8), get(1, 4, 5), get(2, 6, 7)]).verdict).toBe('ok');
   });
 
-  it('explains a stale get by the put that it saw and the put that it missed', () => {
+  it('explains a stale get using the put that it saw and the put that it missed', () => {
     const history = [put(1, 1, 2), put(2, 3, 4, { client: 2 }), get(1, 5, 6, { client: 3 })];
     const { witness, explanation } = violationOf(checkKeyValueHistory(history));
     expect(witness).toEqual(history);
@@ -79,10 +79,11 @@ describe('unique values', () => {
 });
 
 describe('repeated values, compare-and-set and append', () => {
-  it('names the states that were possible while the blocked operation ran', () => {
+  it('lists the states that were possible while the blocked operation ran', () => {
     const history = [put(3, 0, 1), put(1, 2, 3), put(1, 4, 5), put(2, 6, 9), get(3, 7, 8)];
     expect(violationOf(checkKeyValueHistory(history)).explanation).toContain(
-      'get -> 3 (called at 7, returned at 8) has no place in any legal order. While it ran, the state could only be 1 or 2.',
+      'get -> 3 (called at 7, returned at 8) does not fit into any legal order. ' +
+        'While it ran, the state could only be 1 or 2.',
     );
   });
 
@@ -103,10 +104,12 @@ describe('repeated values, compare-and-set and append', () => {
   });
 
   it('does not blame an operation that was still running', () => {
-    const [first, second] = [put(1, 1, 4), put(2, 1, 4)];
-    const [newer, older] = [get(2, 5, 6), get(1, 8, 10)];
+    const first = put(1, 1, 4);
+    const second = put(2, 1, 4);
+    const newer = get(2, 5, 6);
+    const older = get(1, 8, 10);
     const running = get(7, 7, 20);
-    // The slow put leaves no quiet moment at which the history could be cut.
+    // Because of the slow put, there is no idle point at which to split the history.
     const slow = put(9, 0.1, 11);
     const history = [put(1, 0, 0.5), slow, first, second, newer, running, older, put(7, 12, 15)];
     const { witness } = violationOf(checkKeyValueHistory(history));

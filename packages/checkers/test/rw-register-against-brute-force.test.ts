@@ -27,7 +27,7 @@ function inOwnSessions(transactions: readonly Transaction[]): Transaction[] {
 
 describe('rw-register', () => {
   it.each(sampled(MODELS, 1))(
-    `gets the verdict of brute force for %s, on ${RUNS} random histories`,
+    `agrees with brute force for %s on ${RUNS} random histories`,
     (model, level, sessions) => {
       const counts = { ok: 0, violation: 0, unknown: 0 };
       fc.assert(

@@ -9,7 +9,7 @@ import { digitsOf } from './random-operations.ts';
 const RUNS = Number(process.env['BRUTE_FORCE_RUNS'] ?? sized(2_000, 20_000));
 const KEYS = ['x', 'y'];
 
-/** Reads and writes of up to three sequential clients. Values are unique, and most reads return one of them. */
+/** Reads and writes by up to three sequential clients. Values are unique, and most reads return one of them. */
 const randomHistories = fc.array(fc.nat(0x7fffffff), { minLength: 2, maxLength: 6 }).map((numbers) => {
   const lastReturn = [0, 0, 0];
   const operations = numbers.map((number, id): Operation => {

@@ -11,8 +11,8 @@ type Script = readonly [
 ];
 
 /**
- * Takes steps such as `a x 1` (append), `w x 1` (write), and `r x 1,2` or `r x 1` (read). `r x -` read the initial
- * value.
+ * Parses steps such as `a x 1` (append), `w x 1` (write), and `r x 1,2` or `r x 1` (read). `r x -` is a read of the
+ * initial value.
  */
 function transactionsOf(scripts: readonly Script[], isList: boolean): Transaction[] {
   return scripts.map(([session, invokedOrder, returnedOrder, text, outcome = 'committed'], id) => ({
@@ -199,7 +199,7 @@ describe('list-append', () => {
     expect(anomaliesOfLists(...scripts)).toContain(anomaly);
   });
 
-  it('allows an append of unknown outcome to be read or not', () => {
+  it('allows an append with an unknown outcome to be visible or not', () => {
     expect(anomaliesOfLists([0, 1, 9, 'a x 1', 'unknown'], [1, 1, 9, 'r x 1'])).toEqual([]);
     expect(anomaliesOfLists([0, 1, 2, 'a x 1', 'unknown'], [1, 3, 9, 'r x -'])).toEqual([]);
   });

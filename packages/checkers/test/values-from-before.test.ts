@@ -33,7 +33,7 @@ describe('a value that was never written', () => {
     expect(witness?.explanation).toContain('read "x" = 2, read "x" = 3');
   });
 
-  it('is kept if the key has another one, or also a read of null', () => {
+  it('is kept if the key has another unwritten value or a read of null', () => {
     for (const other of [4, null]) {
       const history = [transaction(['r', 'x', 3]), transaction(['r', 'x', other])];
       expect(valuesFromBefore(history)).toBe(history);

@@ -1,4 +1,6 @@
-/** Writes the capture of one boot of a node: `<name>.<boot>.jsonl`, with a header in the first line. */
+/**
+ * Records a node's inputs for replay. Each boot gets its own file, `<name>.<boot>.jsonl`, which starts with a header.
+ */
 import fs from 'node:fs';
 import path from 'node:path';
 import { CAPTURE_FORMAT, captureProgram, type AnyProgram, type CaptureHeader, type Typed } from '@barksim/sim-core';
@@ -7,7 +9,7 @@ import { makeDirectory } from './disk/system-calls.ts';
 import type { NodeOptions, CaptureOptions } from './node-options.ts';
 
 export class CaptureFile {
-  /** Runs in place of the node's program. */
+  /** A recording wrapper to run in place of the node's program. */
   readonly program: AnyProgram;
   readonly #descriptor: number;
 
@@ -29,7 +31,7 @@ export class CaptureFile {
     });
   }
 
-  /** Returns the message that the program gets. A node with a capture wraps its messages. */
+  /** Extracts the program's message from the envelope that capturing nodes add. */
   unwrap(received: Typed & { readonly value?: Typed }): Typed {
     return 'captureTag' in received ? (received.value ?? { type: '' }) : received;
   }

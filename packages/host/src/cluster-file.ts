@@ -1,4 +1,4 @@
-/** The cluster file: the names and addresses of all nodes, as JSON. The position of a node is its `NodeId`. */
+/** Reads the cluster file, a JSON list of node names and addresses. A node's index in the list is its `NodeId`. */
 import fs from 'node:fs';
 import net from 'node:net';
 import type { NodeId } from '@barksim/sim-core';
@@ -7,18 +7,18 @@ import { SetupError } from './setup-error.ts';
 
 export interface ClusterNode {
   readonly name: string;
-  /** `host:port`. The node listens here, and the others connect to it. */
+  /** The `host:port` that the node listens on and other nodes connect to. */
   readonly address: string;
-  /** `host:port` of an HTTP server with `/metrics`. Default: none. */
+  /** The `host:port` on which to serve `/metrics` over HTTP. Disabled by default. */
   readonly metrics?: string;
-  /** With TLS, the certificate of the node must have this role. */
+  /** The role that the node's certificate must have when TLS is used. */
   readonly role?: string;
-  /** The node has left permanently, and keeps its position. Other nodes exchange no messages with it. */
+  /** Whether the node has left for good. It stays listed so that node IDs don't shift, but other nodes ignore it. */
   readonly isRemoved?: boolean;
 }
 
 export interface Cluster {
-  /** Any unique text. Nodes refuse the disks and the connections of a cluster with another id. */
+  /** Any unique string. Nodes reject disks and connections from a cluster with a different ID. */
   readonly id?: string;
   readonly nodes: readonly ClusterNode[];
 }
@@ -33,7 +33,7 @@ export interface Address {
 }
 
 /**
- * Reads the names and addresses of the nodes. Keeps fields that it does not know. Throws SetupError.
+ * Reads the nodes' names and addresses, preserving any unknown fields. Throws SetupError if the file is invalid.
  *
  * @example
  * import { readClusterFile } from 'barksim/host';
@@ -46,8 +46,7 @@ export function readClusterFile(file: string): Cluster {
     s.checkValue(cluster, CLUSTER, '');
     const names = new Set<string>();
     for (const { name, address, metrics } of cluster.nodes) {
-      if (names.has(name))
-        throw new Error(`a node has the name ${JSON.stringify(name)}: expected a unique name such as "n1"`);
+      if (names.has(name)) throw new Error(`duplicate node name ${JSON.stringify(name)}: expected a unique name`);
       names.add(name);
       parseAddress(address);
       if (metrics !== undefined) parseAddress(metrics);
@@ -59,7 +58,7 @@ export function readClusterFile(file: string): Cluster {
 }
 
 /**
- * Returns the position of a node in the cluster. Throws SetupError for an unknown name.
+ * Returns a node's ID, which is its index in the cluster. Throws SetupError if there is no node with that name.
  *
  * @example
  * import { nodeIdOf, readClusterFile } from 'barksim/host';
@@ -100,7 +99,7 @@ export function isLoopback(address: string): boolean {
 }
 
 /**
- * Lets a server listen. Throws SetupError if the address is not available.
+ * Starts a server listening on an address. Throws SetupError if the address isn't available.
  *
  * @example
  * import http from 'node:http';
@@ -112,7 +111,7 @@ export function listen(server: net.Server, address: string): Promise<void> {
   return new Promise((resolve, reject) => {
     server.on('error', ({ code, message }: NodeJS.ErrnoException) => {
       const why =
-        code === 'EADDRINUSE' ? 'another process uses it. Stop that process, or choose another port' : message;
+        code === 'EADDRINUSE' ? 'another process is using it. Stop that process or choose a different port' : message;
       reject(new SetupError(`cannot listen on ${address}: ${why}`));
     });
     server.listen(parseAddress(address), resolve);

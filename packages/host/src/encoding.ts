@@ -1,15 +1,15 @@
 /**
- * Encodes plain data for sockets and disks: the length of a JSON text, the text, and the bytes of all payloads. Payloads
- * are not copied in either direction.
+ * Encodes plain data for the network and disk as length-prefixed JSON, followed by any binary payloads. Binary payloads
+ * aren't copied during encoding or decoding.
  */
 import { parseTaggedJson, toTaggedJson, type Tagged } from '@barksim/sim-core';
 
 const LENGTH_BYTES = 4;
-/** Longer text is stored like a payload if possible. JSON needs six bytes for a control character. */
+/** Longer Latin-1 strings are stored as payloads, because JSON takes six bytes per control character. */
 const MAX_INLINE_TEXT = 4_096;
 const WIDE_CHARACTER = /[\u0100-\uffff]/;
 
-/** Returns the parts of the encoding, in order. */
+/** Encodes a value as a list of buffers to be written in order. */
 export function encode(value: unknown): Uint8Array[] {
   const payloads: Uint8Array[] = [];
   const text = JSON.stringify(toTaggedJson(value, (part) => tagPayload(part, payloads)));
@@ -18,7 +18,7 @@ export function encode(value: unknown): Uint8Array[] {
   return [head, ...payloads];
 }
 
-/** The payloads of the result share their memory with `bytes`. */
+/** Decodes a value. Binary payloads in the result share memory with `bytes`. */
 export function decode(bytes: Buffer): unknown {
   let position = LENGTH_BYTES + bytes.readUInt32LE();
   const text = bytes.toString('utf8', LENGTH_BYTES, position);
@@ -32,7 +32,7 @@ export function totalBytes(parts: readonly Uint8Array[]): number {
   return parts.reduce((sum, part) => sum + part.length, 0);
 }
 
-/** Adds bytes and long text to the payloads, and returns a tag with their length. Returns undefined for other values. */
+/** Moves a byte array or long string to `payloads` and returns a placeholder. Returns undefined for other values. */
 function tagPayload(value: string | object, payloads: Uint8Array[]): Tagged | undefined {
   if (value instanceof Uint8Array) {
     payloads.push(value);

@@ -1,4 +1,4 @@
-/** The metrics of a node, in the text format of Prometheus. */
+/** Exposes a node's metrics in the Prometheus text format. */
 import http from 'node:http';
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
 
@@ -7,12 +7,12 @@ export class Metrics {
   readonly sent = this.counter('barksim_messages_sent_total', 'Messages that the program sent', 'type');
   readonly received = this.counter('barksim_messages_received_total', 'Messages that the program handled', 'type');
   readonly dropped = this.counter('barksim_messages_dropped_total', 'Messages that did not leave this node', 'reason');
-  readonly refused = this.counter('barksim_messages_refused_total', 'Messages that `refusalOf` refused', 'peer');
+  readonly refused = this.counter('barksim_messages_refused_total', 'Messages rejected by `refusalOf`', 'peer');
   readonly bytes = this.counter('barksim_bytes_total', 'Bytes that were sent, received or synced', 'kind');
-  readonly reached = this.counter('barksim_reached_total', 'Calls of probe.sometimes', 'name');
+  readonly reached = this.counter('barksim_reached_total', 'Calls to probe.sometimes', 'name');
   readonly syncSeconds = new Histogram({
     name: 'barksim_sync_seconds',
-    help: 'Duration of the sync of a group of writes',
+    help: 'Time taken to sync a group of writes',
     buckets: [0.001, 0.004, 0.016, 0.064, 0.25, 1, 4],
     registers: [this.registry],
   });
@@ -21,7 +21,9 @@ export class Metrics {
     this.gauge('process_resident_memory_bytes', 'Resident memory', () => process.memoryUsage.rss());
   }
 
-  /** Returns a function that counts. It is cheap enough for every message: labels are only processed for a scrape. */
+  /**
+   * Registers a counter and returns its increment function, which is cheap because labels are resolved at scrape time.
+   */
   counter(name: string, help: string, label: string): (value: string, count?: number) => void {
     const counts = new Map<string, number>();
     const counter: Counter = new Counter({
@@ -41,7 +43,7 @@ export class Metrics {
     const gauge: Gauge = new Gauge({ name, help, registers: [this.registry], collect: () => gauge.set(read()) });
   }
 
-  /** Returns a server for `/metrics` that does not listen yet. */
+  /** Creates an HTTP server for `/metrics`. The caller must call `listen` on it. */
   createServer(): http.Server {
     return http.createServer((request, response) => {
       if (request.url !== '/metrics') return void response.writeHead(404).end('expected /metrics\n');

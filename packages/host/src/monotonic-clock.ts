@@ -1,19 +1,19 @@
 /**
- * A clock that never steps back, even if the machine reboots. A file has a limit that no reading has exceeded. After a
- * reboot, the clock continues at this limit or at the time of day, whichever is later.
+ * A clock that never goes backward, even across reboots. A file stores an upper bound on all readings so far. After a
+ * reboot, the clock resumes from that bound or the wall-clock time, whichever is later.
  */
 import fs from 'node:fs';
 import { SECOND, type Micros } from '@barksim/sim-core';
 import { READ_WRITE, replaceFile, withFile, writeAt } from './disk/system-calls.ts';
 
-/** The file is written once in this time. */
+/** How far ahead the stored bound is set, which determines how often the file is rewritten. */
 const RESERVED_MICROS = 60 * SECOND;
 /** Less than a sector, so that an overwrite is atomic and needs no free space. */
 const FILE_BYTES = 256;
 const BOOT_ID_FILE = '/proc/sys/kernel/random/boot_id';
 
 export interface MachineClocks {
-  /** Changes at a reboot. Without it, every start of the process counts as one. */
+  /** Returns an ID that changes on every reboot. If there is none, every process start is treated as a reboot. */
   bootId(): string | undefined;
   uptimeMicros(): Micros;
   wallMicros(): Micros;

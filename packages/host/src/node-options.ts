@@ -1,4 +1,4 @@
-/** The options of a real node. */
+/** Options for running a node on a real machine. */
 import type { Micros, NodeProgram, NodeId, HistoryWriter, Typed } from '@barksim/sim-core';
 import type { Cluster } from './cluster-file.ts';
 import type { Logger } from './logger.ts';
@@ -11,58 +11,58 @@ export interface NodeOptions<State = any, Options = any> {
   readonly program: NodeProgram<State, any, any, Options>;
   /** Passed to `format` and `start`. */
   readonly options: Options;
-  /** The disk of the node. */
+  /** The directory where the node stores its data. */
   readonly directory: string;
-  /** Settings that the stored data depends on, such as a block size. A disk that was formatted with others is refused. */
+  /** Settings that the stored data depends on, such as a block size. They must match those used to format the disk. */
   readonly layout?: Readonly<Record<string, string | number>>;
-  /** Returns why a message of another node must not reach the program, or undefined. It may have any fields. */
+  /** Returns a reason to reject an incoming message, or undefined to accept it. Treat its fields as untrusted. */
   readonly refusalOf?: (message: Typed, from: NodeId) => string | undefined;
-  /** Texts for the log, by the name of a `probe.sometimes` that an operator should know about. */
+  /** Maps `probe.sometimes` names to warnings that are logged when the program reaches them. */
   readonly warnings?: Readonly<Record<string, string>>;
-  /** The same for events that are no problem. */
+  /** Like `warnings`, but for informational events. */
   readonly notices?: Readonly<Record<string, string>>;
-  /** Without credentials, all nodes must have loopback addresses. */
+  /** The node's TLS credentials. If omitted, all nodes must use loopback addresses. */
   readonly credentials?: Credentials | undefined;
-  /** `host:port`, for example behind NAT. Default: the address of the node in the cluster. */
+  /** The `host:port` to listen on if it differs from the node's cluster address, for example behind NAT. */
   readonly listen?: string | undefined;
-  /** Receives the operations of a client program, and their results. */
+  /** Records a client program's operations and their results. */
   readonly history?: HistoryWriter;
-  /** Returns what other nodes get from `statusOf`, as plain data. `events` has those since the boot, by name. */
+  /** Returns the plain data that other nodes receive from `statusOf`. `events` holds the events since boot, by name. */
   readonly status?: (state: State, monotonicMicros: Micros, events: ReadonlyMap<string, NodeEvent>) => unknown;
-  /** Captures the inputs of the node, for `barksim replay`. All nodes must do so from their first boot. */
+  /** Records the node's inputs for `barksim replay`. Must be enabled on every node from its first boot. */
   readonly capture?: CaptureOptions | undefined;
-  /** Default: JSON lines on standard error. */
+  /** The logger. By default, JSON lines are written to standard error. */
   readonly log?: Logger;
-  /** Default: 64 MiB for a message, and 128 MiB for the others. */
+  /** Size limits. `maxMessageBytes` defaults to 64 MiB, and the others to 128 MiB. */
   readonly limits?: Partial<NodeLimits>;
 }
 
-/** One of the `warnings` or `notices`, or the boot. */
+/** A notable event on a node: its boot, or one of its `warnings` or `notices`. */
 export interface NodeEvent {
   readonly level: 'warn' | 'info';
   readonly text: string;
   readonly count: number;
-  /** Wall-clock time of the last one. */
+  /** Wall-clock time of the most recent occurrence. */
   readonly atMillis: number;
 }
 
 export interface CaptureOptions {
-  /** Each boot of each node adds a file. */
+  /** The directory for capture files. Each node writes one file per boot. */
   readonly directory: string;
-  /** Name of a scenario that builds the same nodes from `settings`. Its properties are checked in a replay. */
+  /** Name of a scenario that builds the same nodes from `settings`. Its properties are checked during replay. */
   readonly scenario: string;
-  /** Default: the settings that the scenario draws for seed 0. */
+  /** The scenario's settings. Defaults to the ones it picks for seed 0. */
   readonly settings?: unknown;
-  /** The known bug of the scenario that the programs contain. */
+  /** Which of the scenario's known bugs the programs contain, if any. */
   readonly bug?: string | undefined;
 }
 
 export interface NodeLimits {
-  /** Larger messages are dropped. */
+  /** Messages larger than this are dropped. */
   readonly maxMessageBytes: number;
-  /** Messages to a node are dropped while more bytes wait for it. */
+  /** Messages to a node are dropped while its send queue is larger than this. */
   readonly maxQueuedBytes: number;
-  /** The node reads no messages while more bytes await a sync. */
+  /** The node stops reading messages while more than this many bytes are waiting to be synced. */
   readonly maxUnsyncedBytes: number;
 }
 

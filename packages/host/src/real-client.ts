@@ -1,4 +1,4 @@
-/** Runs a client program on a real node, and gives the rest of the process its results as promises. */
+/** Runs a client program on a real node and exposes its operations through a promise-based API. */
 import type { HistoryWriter, Typed } from '@barksim/sim-core';
 import type { NodeOptions } from './node-options.ts';
 import { startNode, type RealNode } from './real-node.ts';
@@ -6,15 +6,15 @@ import { startNode, type RealNode } from './real-node.ts';
 export interface RealClient<State = unknown> {
   readonly node: RealNode<State>;
   /**
-   * Returns the result of an operation. Calls run one after the other. The promise is rejected if the operation fails, if
-   * its outcome is unknown, or if the node ends.
+   * Runs an operation and resolves with its result. Calls run one at a time. Rejects if the operation fails, its
+   * outcome is unknown, or the node stops.
    */
   call<Operation extends Typed>(operation: Operation): Promise<unknown>;
 }
 
 /**
- * Starts a client program. For each call, the program gets the timer `{ type: 'call', operation }`. It must record that
- * operation, and later its outcome, in its history. Throws SetupError.
+ * Starts a client program. Each call is delivered to the program as a `{ type: 'call', operation }` timer. The program
+ * must record the operation in its history, and later its outcome. Throws SetupError if the node can't start.
  *
  * @example
  * import { readClusterFile, startClient } from 'barksim/host';
@@ -34,7 +34,7 @@ export async function startClient<State, Options>(
   const history: HistoryWriter = {
     invoke: () => (count += 1),
     ok: (_id, result) => waiting?.resolve(result),
-    fail: (_id, reason) => waiting?.reject(new Error(`${reason}: the operation has not taken effect`)),
+    fail: (_id, reason) => waiting?.reject(new Error(`${reason}: the operation did not take effect`)),
     unknown: (_id, reason) => waiting?.reject(new Error(`${reason}: the operation may still take effect`)),
   };
   const node = await startNode({ ...options, history });

@@ -18,20 +18,21 @@ import { CaptureFile } from './capture-file.ts';
 import { SetupError } from './setup-error.ts';
 import { Timers } from './timers.ts';
 
-/** A warning that repeats is logged once in this time. */
+/** A repeated warning is logged at most once per interval. */
 const WARNING_INTERVAL_MILLIS = 10_000;
 
-/** Messages of the program are sent as they are. The host's own values are arrays. */
+/** A value sent between nodes. Program messages are sent as is, and the host's own messages are arrays. */
 type Envelope = Typed | readonly ['status?', id: string] | readonly ['status', id: string, status: unknown];
 
 export interface NodeEnd {
-  /** 0 after `stop`, 1 after an error, or what the program passed to `exit`. */
+  /** The exit code: 0 after `stop`, 1 after an error, or whatever the program passed to `exit`. */
   readonly code: number;
   readonly error?: unknown;
 }
 
 /**
- * Prepares the disk of a new node. `startNode` never does, so that a program can notice a lost disk.
+ * Formats a new node's disk. `startNode` never does this automatically, so that a program can tell when it has lost its
+ * disk.
  *
  * @example
  * import { formatNode, nodeOfScenario, readClusterFile } from 'barksim/host';
@@ -57,7 +58,7 @@ export async function formatNode(node: NodeOptions): Promise<void> {
 }
 
 /**
- * Recovers the disk of a node, and boots its program. Throws SetupError.
+ * Runs crash recovery on a node's disk and boots its program. Throws SetupError if the node can't start.
  *
  * @example
  * import { nodeOfScenario, readClusterFile, startNode } from 'barksim/host';
@@ -75,7 +76,7 @@ export class RealNode<State = unknown> {
   readonly id: NodeId;
   readonly metrics = new Metrics();
   readonly log: Logger;
-  /** Resolves when the program has ended. A supervisor, such as systemd, should then start the process again. */
+  /** Resolves when the program exits. A process manager such as systemd should then restart the process. */
   readonly ended: Promise<NodeEnd>;
   #options: NodeOptions<State>;
   readonly #limits: NodeLimits;
@@ -98,7 +99,7 @@ export class RealNode<State = unknown> {
   #state!: State;
   #isRunning = false;
   #isInHandler = false;
-  /** The clocks do not advance during a handler, as in the simulator. */
+  /** The time when the current handler started. As in the simulator, clocks don't advance during a handler. */
   #monotonicMicros = 0;
   #wallMicros: Micros | undefined;
 
@@ -133,7 +134,7 @@ export class RealNode<State = unknown> {
     return node;
   }
 
-  /** The state of the program. Do not change it. */
+  /** The program's state. Treat it as read-only. */
   get state(): State {
     return this.#state;
   }
@@ -142,18 +143,20 @@ export class RealNode<State = unknown> {
     return this.#options.cluster;
   }
 
-  /** Continues with a cluster that has further or removed nodes. Throws SetupError, and changes nothing, for another. */
+  /**
+   * Updates the cluster after nodes join or leave. Throws SetupError if the cluster ID or any node's ID would change.
+   */
   update({ cluster, refusalOf, status }: Pick<NodeOptions<State>, 'cluster' | 'refusalOf' | 'status'>): void {
     const { id, nodes } = this.cluster;
     if (cluster.id !== id || nodes.some(({ name }, position) => name !== cluster.nodes[position]?.name))
       throw new SetupError(
-        `expected the same cluster id, and these nodes first: ${nodes.map(({ name }) => name).join(', ')}`,
+        `expected the same cluster id and a node list that starts with ${nodes.map(({ name }) => name).join(', ')}`,
       );
     this.#transport.setCluster(cluster);
     this.#options = { ...this.#options, cluster, ...(refusalOf && { refusalOf }), ...(status && { status }) };
   }
 
-  /** Calls `onTimer` of the program now. This is how the rest of the process gives work to the program. */
+  /** Calls the program's `onTimer` immediately. Use this to pass work to the program from the rest of the process. */
   input<Timer extends Typed>(timer: Timer): void {
     this.#handle(() => this.#program.onTimer(this.#state, timer, this.#host));
   }
@@ -173,7 +176,7 @@ export class RealNode<State = unknown> {
     });
   }
 
-  /** Ends the program without telling it, like a crash of the process. */
+  /** Stops the program without warning, as if its process had crashed. */
   stop(): Promise<NodeEnd> {
     this.#end({ code: 0 });
     return this.ended;
@@ -196,7 +199,7 @@ export class RealNode<State = unknown> {
     this.#host = this.#createHost();
     this.#isRunning = true;
     this.log('info', 'boot', { program: program.kind, pid: process.pid });
-    this.#countEvent('boot', 'info', 'the node has started');
+    this.#countEvent('boot', 'info', 'the node started');
     this.#handle(() => (this.#state = this.#program.start(this.#host, options)));
   }
 
@@ -217,7 +220,7 @@ export class RealNode<State = unknown> {
       cancelTimer: (id) => this.#timers.cancel(id),
       exit: (code) => {
         this.#end({ code });
-        throw new Error(`the program has exited with code ${code}`);
+        throw new Error(`the program exited with code ${code}`);
       },
       clock: { monotonic: () => this.#monotonicMicros, wall: () => (this.#wallMicros ??= THIS_MACHINE.wallMicros()) },
       random: new SeededStreams(randomUUID()).stream('node'),
@@ -231,7 +234,7 @@ export class RealNode<State = unknown> {
     return {
       always(condition, name, expected, seen) {
         const wrong = readAlways(condition, name, seen);
-        if (wrong !== undefined) throw new Error(`${name} is violated: expected ${expected}, seen ${wrong}`);
+        if (wrong !== undefined) throw new Error(`${name} is violated: expected ${expected}, but saw ${wrong}`);
       },
       sometimes: (name) => {
         this.metrics.reached(name);
@@ -262,7 +265,7 @@ export class RealNode<State = unknown> {
 
   #deadlineAfter(delay: Micros): Micros {
     if (Number.isInteger(delay) && delay >= 0) return this.#monotonicMicros + delay;
-    throw new ContractError(`a timer has a delay of ${delay}: expected microseconds, an integer >= 0`);
+    throw new ContractError(`invalid timer delay ${delay}: expected an integer >= 0, in microseconds`);
   }
 
   #transmit(to: NodeId, envelope: Envelope): void {
@@ -293,10 +296,11 @@ export class RealNode<State = unknown> {
     }
   }
 
-  /** Runs a handler. An exception ends the program, because its state may be inconsistent. */
+  /** Runs a handler. If it throws, the program is stopped, because its state might be inconsistent. */
   #handle(handler: () => void): void {
     if (!this.#isRunning) return;
-    if (this.#isInHandler) throw new ContractError('input() was called during a handler: expected a later call');
+    if (this.#isInHandler)
+      throw new ContractError('input() was called inside a handler: call it after the handler returns');
     this.#isInHandler = true;
     try {
       this.#monotonicMicros = this.#readClock();

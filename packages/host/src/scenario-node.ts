@@ -3,7 +3,7 @@ import type { NodeOptions } from './node-options.ts';
 import { SetupError } from './setup-error.ts';
 
 /**
- * Returns the program and the options that a node has in a scenario, with the settings of seed 0.
+ * Returns the program and options for one of a scenario's nodes, using the settings for seed 0.
  *
  * @example
  * import { nodeOfScenario } from 'barksim/host';

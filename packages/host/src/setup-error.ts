@@ -1,4 +1,4 @@
-/** A problem that the operator can fix, such as a wrong cluster file. The message says how. */
+/** A problem that the operator can fix, such as an invalid cluster file. The message explains what to do. */
 export class SetupError extends Error {
   override readonly name = 'SetupError';
 }

@@ -1,7 +1,7 @@
-/** The timers of a node. A timer never fires before its deadline on the node's monotonic clock. */
+/** Manages a node's timers. A timer never fires before its deadline on the node's monotonic clock. */
 import type { Micros, TimerId, Typed } from '@barksim/sim-core';
 
-/** `setTimeout` fires at once for longer delays. */
+/** The longest delay that `setTimeout` supports. With anything longer, it fires immediately. */
 const MAX_DELAY_MILLIS = 2 ** 31 - 1;
 
 interface PendingTimer {
@@ -58,7 +58,7 @@ export class Timers {
       pending.timeout = setTimeout(() => this.#arm(id, pending), Math.min(leftMillis, MAX_DELAY_MILLIS));
       return;
     }
-    // After a pause of the process, the messages that have arrived come first. They may reset the timer.
+    // If the process was paused, handle any messages that arrived first, since they might reset the timer.
     pending.immediate = setImmediate(() => {
       if (pending.deadlineMicros > this.#now()) return this.#arm(id, pending);
       this.#pending.delete(id);

@@ -1,4 +1,4 @@
-/** The same programs and the same disk operations, on the simulated host and on the real one. */
+/** Runs the same programs and disk operations on the simulated host and the real one, and compares the results. */
 import { isDeepStrictEqual } from 'node:util';
 import {
   payloadText,
@@ -19,10 +19,10 @@ import { copyRot } from './copy-rot.ts';
 import { contentsOf, diskStep, runStep, type Contents, type DiskStep } from './disk-steps.ts';
 import { durable, localCluster, openDisk, startTestNode, temporaryDirectory, until } from './fixtures.ts';
 
-/** Node 0 runs the script. Node 1 returns every message. A script ends when it has seen `END`. */
+/** A script for node 0 to run, while node 1 echoes every message. The script finishes when it passes `END` to `see`. */
 interface Script {
   start(host: Host<any, any>, see: (value: unknown) => void): void;
-  /** Default: sees the value of the message or timer. */
+  /** Handles a message or timer. By default, passes its value to `see`. */
   on?(value: any, host: Host<any, any>, see: (value: unknown) => void): void;
 }
 
@@ -91,7 +91,7 @@ const SCRIPTS: Readonly<Record<string, Script & { readonly sees: readonly unknow
     },
     sees: ['sent'],
   },
-  'a cancelled timer neither fires nor can be reset': {
+  'a cancelled timer does not fire and cannot be reset': {
     start(host, see) {
       const id = host.after(0, the('cancelled'));
       host.cancelTimer(id);
@@ -124,7 +124,7 @@ const SCRIPTS: Readonly<Record<string, Script & { readonly sees: readonly unknow
     },
     sees: [1, 2, 3],
   },
-  'a notification without writes comes after the handler': {
+  'a notification with nothing to sync still arrives after the handler': {
     start(host, see) {
       host.whenDurable(the(END));
       see('asked');
@@ -154,7 +154,7 @@ const SCRIPTS: Readonly<Record<string, Script & { readonly sees: readonly unknow
     },
     sees: ['ab', 'bc', 'cd', 'de', 'ef'],
   },
-  'an exit loses timers and notifications, but neither writes nor the monotonic time': {
+  'an exit loses timers and notifications, but preserves writes and monotonic time': {
     start(host, see) {
       const time = host.disk.cell<number>('time');
       if (time.read() === undefined) {
@@ -192,7 +192,7 @@ describe.each([
   });
 });
 
-/** During `rot`, the node is down, and one bit flips. It follows a restart, so that all data is durable. */
+/** `rot` flips one bit while the node is down. It always follows a restart, so that all data is durable. */
 type Step = DiskStep | 'sync' | 'restart' | 'rot';
 
 const ROT_AT_MICROS = 1_000 * SECOND;
@@ -220,7 +220,7 @@ async function onRealDisk(steps: readonly Step[], rotten?: Contents): Promise<un
   return seen;
 }
 
-/** The same on the disk of a node in a run. */
+/** Like `onRealDisk`, but on a simulated node's disk. */
 function onSimulatedDisk(steps: readonly Step[]): Promise<unknown[]> {
   const left = [...steps];
   const proceed: Script['start'] = (host, see) => {
@@ -247,7 +247,7 @@ function onSimulatedDisk(steps: readonly Step[]): Promise<unknown[]> {
   return simulate(script, steps.includes('rot') ? rot : []);
 }
 
-/** The same on the disk of unit tests, which has nothing to sync and no restarts. */
+/** Like `onRealDisk`, but on the disk used in unit tests, which has no syncs or restarts. */
 function onScriptedDisk(steps: readonly Exclude<Step, 'rot'>[]): unknown[] {
   const disk = new ScriptedDisk(() => undefined);
   return steps
@@ -256,10 +256,10 @@ function onScriptedDisk(steps: readonly Exclude<Step, 'rot'>[]): unknown[] {
 }
 
 const step = fc.oneof({ weight: 8, arbitrary: diskStep }, fc.constantFrom('sync', 'restart'));
-/** `BARKSIM_DISK_RUNS=1000` makes it a campaign. */
+/** Set `BARKSIM_DISK_RUNS=1000` for a longer run. */
 const RUNS = { seed: 1, numRuns: Number(process.env['BARKSIM_DISK_RUNS'] ?? sized(30, 300)) };
 
-test('the real, the simulated and the scripted disk agree on any operations, syncs and restarts', async () => {
+test('real, simulated and scripted disks agree on random operations, syncs and restarts', async () => {
   const property = fc.asyncProperty(fc.array(step, { maxLength: 120, size: 'max' }), async (drawn) => {
     const steps = [...drawn, 'restart' as const];
     const real = await onRealDisk(steps);
@@ -269,7 +269,7 @@ test('the real, the simulated and the scripted disk agree on any operations, syn
   await fc.assert(property, RUNS);
 });
 
-test('the real and the simulated disk agree on any operations after a bit has flipped', SLOW, async () => {
+test('real and simulated disks agree on random operations after a bit flip', SLOW, async () => {
   const someSteps = fc.array(step, { maxLength: 60, size: 'max' });
   const places = new Set<string | undefined>();
   const property = fc.asyncProperty(someSteps, someSteps, async (before, after) => {

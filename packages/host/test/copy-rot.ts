@@ -1,4 +1,4 @@
-/** Flips a bit of a real disk, in the place that the simulator has chosen. */
+/** Reproduces the simulator's bit flip on a real disk. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -6,7 +6,7 @@ import { Journal, type Place } from '../src/disk/journal.ts';
 import type { StoredChange } from '../src/disk/value-store.ts';
 import { NAMES, type Contents } from './disk-steps.ts';
 
-/** Damages each record, cell and file that differs between the two contents. The disk is closed. */
+/** Corrupts each record, cell and file that differs between `intact` and `rotten`. The disk must be closed. */
 export function copyRot(directory: string, intact: Contents, rotten: Contents): void {
   const journal = path.join(directory, 'journal');
   for (const [log, { first, records }] of intact.logs.entries()) {
@@ -23,7 +23,7 @@ export function copyRot(directory: string, intact: Contents, rotten: Contents): 
       fs.writeFileSync(path.join(directory, 'files', files[position]!), text, 'latin1');
 }
 
-/** Damages the last entry whose head starts like this. */
+/** Corrupts the last journal entry whose head begins with `start`. */
 function flipBitOfValue(directory: string, start: readonly unknown[]): void {
   const journal = new Journal<StoredChange>(directory, Infinity);
   let last!: Place;

@@ -1,4 +1,4 @@
-/** Kills a real process under load. `BARKSIM_KILLS=200` makes it a campaign. */
+/** Kills a real process under load. Set `BARKSIM_KILLS=200` for a longer run. */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -13,7 +13,7 @@ import { BLOCK_BYTES, store } from './programs/store.mjs';
 
 const KILLS = Number(process.env['BARKSIM_KILLS'] ?? 4);
 
-/** Returns what the client was told. */
+/** Returns the writes that were acknowledged to the client. */
 async function killUnderLoad(directory: string, captured?: string): Promise<{ number: number; index: number }[]> {
   const capture = captured === undefined ? undefined : { directory: captured, scenario: 'store' };
   const shared = { cluster: await localCluster(2), capture };
@@ -29,7 +29,7 @@ async function killUnderLoad(directory: string, captured?: string): Promise<{ nu
     ]);
     await once(server, 'message');
     const before = acknowledged.length;
-    // Messages are lost until the client has a new connection. Their number must not grow much on a slow machine.
+    // Messages are lost until the client reconnects. Back off, so that a slow machine doesn't lose many more.
     for (let pauseMillis = 5; acknowledged.length === before; pauseMillis *= 1.2) {
       put(5);
       await sleep(pauseMillis);
@@ -43,7 +43,7 @@ async function killUnderLoad(directory: string, captured?: string): Promise<{ nu
   return acknowledged;
 }
 
-test('everything that the client was told is on the disk after kill -9 at random moments', async () => {
+test('every acknowledged write survives kill -9 at random moments', async () => {
   const directory = temporaryDirectory();
   const acknowledged = await killUnderLoad(directory);
   const disk = openDisk(directory);
@@ -57,7 +57,7 @@ test('everything that the client was told is on the disk after kill -9 at random
   await disk.close();
 });
 
-test('the simulator repeats a capture with kills exactly, and notices a changed program', async () => {
+test('the simulator replays a capture with kills exactly, and detects a changed program', async () => {
   const captured = temporaryDirectory();
   const acknowledged = await killUnderLoad(temporaryDirectory(), captured);
   const read = (name: string): CapturedBoot => {

@@ -35,8 +35,8 @@ test.each<[string, (node: NodeOptions, label: string) => Partial<NodeOptions> | 
   ['blockBytes 8: expected 4', () => ({ layout: { blockBytes: 4 } })],
   ['the format version 99', (_, label) => fs.writeFileSync(label, '{"format":99}')],
   ['label.json is unreadable', (_, label) => fs.writeFileSync(label, '{')],
-  ['it has data, but no label.json', (_, label) => fs.rmSync(label)],
-])('a disk is refused and stays unchanged: %s', async (reason, change) => {
+  ['it contains data but no label.json', (_, label) => fs.rmSync(label)],
+])('a disk is rejected and left unchanged: %s', async (reason, change) => {
   const node = await formattedNode();
   const changed = { ...node, ...change(node, path.join(node.directory, 'label.json')) };
   const before = contentsOf(node.directory);
@@ -50,7 +50,7 @@ test('an empty disk belongs to the first node that starts with it', async () => 
   await expect(startTestNode({ ...shared, name: 'n2' })).rejects.toThrow('the node name "n1"');
 });
 
-test('a process with other ports cannot use a directory until its owner is killed, even with a long path', async () => {
+test('a process on other ports cannot use a directory until its owner is killed, even with a long path', async () => {
   const shared = { name: 'n1', directory: path.join(temporaryDirectory(), 'long'.repeat(40)) };
   const owner = fork(new URL('programs/store-process.mjs', import.meta.url), [
     JSON.stringify({ ...shared, cluster: await localCluster(1) }),
@@ -58,14 +58,14 @@ test('a process with other ports cannot use a directory until its owner is kille
   onTestFinished(() => void owner.kill('SIGKILL'));
   await once(owner, 'message');
   const second = { ...shared, cluster: await localCluster(1), program: store };
-  await expect(startTestNode(second)).rejects.toThrow(/cannot lock .*: another process uses it/);
+  await expect(startTestNode(second)).rejects.toThrow(/cannot lock .*: another process is using it/);
   owner.kill('SIGKILL');
   await once(owner, 'exit');
   await (await startTestNode(second)).stop();
   expect(fs.readdirSync(shared.directory).filter((name) => name.startsWith('lock'))).toEqual([]);
 });
 
-test('of simultaneous attempts to lock a directory, at most one succeeds', async () => {
+test('at most one of several simultaneous attempts to lock a directory succeeds', async () => {
   const directory = temporaryDirectory();
   const attempts = await Promise.allSettled([1, 2, 3, 4].map(() => lockDirectory(directory)));
   const unlocks = attempts.flatMap((attempt) => (attempt.status === 'fulfilled' ? [attempt.value] : []));

@@ -14,7 +14,7 @@ export function temporaryDirectory(): string {
   return directory;
 }
 
-/** Below the ports of outgoing connections, which could take the port of a node while it is down. */
+/** Stays below the ephemeral range, so that an outgoing connection can't take a node's port while it is down. */
 let nextPort = 12_000 + (process.pid % 80) * 100;
 
 export async function freeAddress(): Promise<string> {
@@ -27,7 +27,7 @@ export async function freeAddress(): Promise<string> {
   }
 }
 
-/** The nodes are n1, n2, …. */
+/** Returns a cluster of local nodes named n1, n2 and so on. */
 export async function localCluster(size: number): Promise<Cluster> {
   const addresses = await Promise.all(Array.from({ length: size }, freeAddress));
   return { nodes: addresses.map((address, id) => ({ name: `n${id + 1}`, address })) };
@@ -57,7 +57,7 @@ export function durable(disk: RealDisk): Promise<void> {
   return new Promise((resolve) => disk.whenDurable(resolve));
 }
 
-/** The limit only ends a test that hangs. */
+/** Waits for a condition. The timeout is only there to stop a test that hangs. */
 export async function until(condition: () => unknown): Promise<void> {
   await vi.waitUntil(condition, { timeout: 120_000, interval: 5 });
 }

@@ -58,8 +58,9 @@ test('any plain data survives frames that arrive in pieces of any size', SLOW, (
   fc.assert(property, { seed: 1 });
 });
 
-test('a node connects again, with TLS, when its peer has restarted', async () => {
-  const [cluster, issue] = [await localCluster(2), await createAuthority()];
+test('a node reconnects over TLS after its peer restarts', async () => {
+  const cluster = await localCluster(2);
+  const issue = await createAuthority();
   const sender = await startTestNode({ cluster, name: 'n1', program, credentials: await issue('n1') });
   for (let boot = 1; boot <= 2; boot += 1) {
     const receiver = await startTestNode({ cluster, name: 'n2', program, credentials: await issue('n2') });
@@ -69,15 +70,16 @@ test('a node connects again, with TLS, when its peer has restarted', async () =>
   }
 });
 
-test('a running node accepts a node that was added, with a certificate of the stored authority', async () => {
+test('a running node accepts a newly added node whose certificate is from the stored CA', async () => {
   const file = path.join(temporaryDirectory(), 'authority.pem');
   const cluster = await localCluster(3);
   const before = { nodes: cluster.nodes.slice(0, 2) };
-  const [issue, issueLater] = [await createAuthority(file), await createAuthority(file)];
+  const issue = await createAuthority(file);
+  const issueLater = await createAuthority(file);
   const receiver = await startTestNode({ cluster: before, name: 'n2', program, credentials: await issue('n2') });
   const sender = await startTestNode({ cluster, name: 'n3', program, credentials: await issueLater('n3') });
   expect(() => receiver.update({ cluster: { nodes: cluster.nodes.toReversed() } })).toThrow(
-    'these nodes first: n1, n2',
+    'a node list that starts with n1, n2',
   );
   receiver.update({ cluster });
   await sendUntil(sender, () => receiver.state.length > 0);
@@ -92,7 +94,9 @@ test.each([
   ['the receiver', 'a certificate of another authority'],
   ['the receiver', 'the certificate of another node'],
 ] as const)('no message arrives if %s has %s', async (impostor, kind) => {
-  const [cluster, issue, forge] = [await localCluster(3), await createAuthority(), await createAuthority()];
+  const cluster = await localCluster(3);
+  const issue = await createAuthority();
+  const forge = await createAuthority();
   const credentials = { n1: await issue('n1'), n2: await issue('n2') };
   const name = impostor === 'the sender' ? 'n1' : 'n2';
   const wrong = {
@@ -109,8 +113,9 @@ test.each([
   expect(receiver.state).toEqual([]);
 });
 
-test('nodes of different clusters refuse each other, also without TLS', async () => {
-  const [cluster, { log, has }] = [await localCluster(2), collectedLog()];
+test('nodes from different clusters reject each other, even without TLS', async () => {
+  const cluster = await localCluster(2);
+  const { log, has } = collectedLog();
   const receiver = await startTestNode({ cluster: { ...cluster, id: 'ours' }, name: 'n2', program, log });
   const sender = await startTestNode({ cluster: { ...cluster, id: 'theirs' }, name: 'n1', program });
   await sendUntil(sender, () => has('n1 has the cluster id theirs: expected ours') || receiver.state.length > 0);
@@ -121,7 +126,8 @@ test.each([false, true])(
   'a refused message is logged, and only the next one arrives (capture: %s)',
   async (hasCapture) => {
     const capture = hasCapture ? { directory: temporaryDirectory(), scenario: 'relay' } : undefined;
-    const [cluster, { log, has }] = [await localCluster(2), collectedLog()];
+    const cluster = await localCluster(2);
+    const { log, has } = collectedLog();
     const refusalOf = (message: object): string | undefined => ('data' in message ? undefined : 'no data');
     const receiver = await startTestNode({ cluster, name: 'n2', program, log, refusalOf, capture });
     const sender = await startTestNode({ cluster, name: 'n1', program, capture });
@@ -131,7 +137,7 @@ test.each([false, true])(
   },
 );
 
-test('a node without TLS refuses a cluster beyond the loopback address', async () => {
+test('a node without TLS rejects non-loopback addresses', async () => {
   const cluster = { nodes: [{ name: 'n1', address: '192.0.2.1:7000' }] };
   await expect(startTestNode({ cluster, name: 'n1', program })).rejects.toThrow('expected a loopback address, or TLS');
   const local = { cluster: await localCluster(1), name: 'n1', program, listen: '0.0.0.0:7000' };
@@ -139,7 +145,8 @@ test('a node without TLS refuses a cluster beyond the loopback address', async (
 });
 
 test('a node closes a connection that sends garbage', async () => {
-  const [cluster, { log, has }] = [await localCluster(1), collectedLog()];
+  const cluster = await localCluster(1);
+  const { log, has } = collectedLog();
   await startTestNode({ cluster, name: 'n1', program, log });
   const socket = net.connect(parseAddress(cluster.nodes[0]!.address)).resume();
   socket.write('GET / HTTP/1.1\r\n');
@@ -147,7 +154,7 @@ test('a node closes a connection that sends garbage', async () => {
   expect(has('expected at most')).toBe(true);
 });
 
-test('messages to a node that does not read are dropped, and the metrics say so', async () => {
+test('messages to a node that is not reading are dropped and counted in the metrics', async () => {
   const [first, second] = (await localCluster(2)).nodes;
   const deaf = net.createServer({ pauseOnConnect: true }, (socket) => socket.unref());
   await listen(deaf, second!.address);

@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { startClient, type RealClient } from '../src/index.ts';
 import { localCluster, temporaryDirectory } from './fixtures.ts';
 
-/** Ends each operation in a later event, as its type says. */
+/** Completes each operation in a later event, with the outcome given by the operation's type. */
 const program: AnyProgram = {
   kind: 'client',
   messageTypes: [],
@@ -40,13 +40,13 @@ it('gives each of several calls its own outcome', async () => {
   );
   expect(await Promise.all(calls)).toEqual([
     'text 0',
-    'Error: text 1: the operation has not taken effect',
+    'Error: text 1: the operation did not take effect',
     'Error: text 2: the operation may still take effect',
     'text 3',
   ]);
 });
 
-it('rejects the current call and all later ones with the exception that has ended the node', async () => {
+it('rejects the current call and all later ones with the exception that stopped the node', async () => {
   const client = await start();
   await expect(client.call({ type: 'throw' })).rejects.toThrow('broken');
   await expect(client.call({ type: 'ok' })).rejects.toThrow('broken');

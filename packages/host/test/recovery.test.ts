@@ -29,7 +29,7 @@ function damage(directory: string, text: string): void {
 test.each<[string, (bytes: Buffer, at: number) => Uint8Array]>([
   ['ends', (bytes, at) => bytes.subarray(0, at)],
   ['is wrong', (bytes, at) => bytes.with(at, bytes[at]! ^ 0x55)],
-])('if the unsynced journal %s at any byte, the writes before it remain, and new ones follow', async (_, tear) => {
+])('if the unsynced journal %s at any byte, earlier writes survive and new ones work', async (_, tear) => {
   vi.spyOn(fs, 'fdatasyncSync').mockReturnValue();
   const directory = temporaryDirectory();
   let disk = openDisk(directory);
@@ -55,7 +55,7 @@ test.each<[string, (bytes: Buffer, at: number) => Uint8Array]>([
   }
 });
 
-test('damage of synced data is reported, and not taken for a torn write', async () => {
+test('damage to synced data is reported, not mistaken for a torn write', async () => {
   const directory = temporaryDirectory();
   let disk = openDisk(directory);
   for (const record of ['first', 'second']) disk.log('a').append(record);
@@ -99,7 +99,7 @@ test('a group of writes waits for one sync of each file and directory that it ch
   expect(released).toBe(100);
 });
 
-test('a restart syncs the files that the previous process has left unsynced', async () => {
+test('a restart syncs the files that the previous process left unsynced', async () => {
   const directory = temporaryDirectory();
   const disk = openDisk(directory);
   disk.file('f').write(0, Uint8Array.of(1));
@@ -110,7 +110,7 @@ test('a restart syncs the files that the previous process has left unsynced', as
   expect(inodes).toContain(fs.statSync(path.join(directory, 'files/000000000001-f')).ino);
 });
 
-test('a failed sync stops the disk, and releases nothing', async () => {
+test('a failed sync stops the disk without reporting anything as durable', async () => {
   vi.spyOn(fs, 'fdatasync').mockImplementation((_, done) => done(new Error('EIO')));
   let isReleased = false;
   const error = await new Promise((onFailure) => {
@@ -152,7 +152,7 @@ test('the journal frees the space of compacted records, and keeps old cells', as
   expect(contentsOf(openDisk(directory))).toEqual(before);
 });
 
-test.for(['is idle', 'restarts'])('the journal gives back its only segment if the node %s', async (when, context) => {
+test.for(['is idle', 'restarts'])('the journal reclaims its only segment if the node %s', async (when, context) => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   context.onTestFinished(() => void vi.useRealTimers());
   const directory = temporaryDirectory();
@@ -177,7 +177,9 @@ test.for(['is idle', 'restarts'])('the journal gives back its only segment if th
 
 test('the monotonic clock continues exactly after a restart, and never steps back after a reboot', () => {
   const file = path.join(temporaryDirectory(), 'clock');
-  let [boot, uptime, wall] = ['first', 500e6, 9e9];
+  let boot = 'first';
+  let uptime = 500e6;
+  let wall = 9e9;
   const machine = { bootId: () => boot, uptimeMicros: () => uptime, wallMicros: () => wall };
   const start = openMonotonicClock(file, machine)();
   const restarted = openMonotonicClock(file, machine);

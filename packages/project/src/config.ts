@@ -1,15 +1,15 @@
-/** The config file of a project: `barksim.config.ts`. */
+/** Defines and validates a project's config file, `barksim.config.ts`. */
 import * as s from '@barksim/sim-core/schema';
 import { UsageError } from './usage-error.ts';
 
-/** The content of `barksim.config.ts`. */
+/** The options in `barksim.config.ts`. */
 export interface BarksimConfig {
   /**
-   * Glob patterns of the files that export scenarios, relative to the config file. Default: files named `*.sim.ts` or
-   * `*.sim.js` in the directories `sim`, `src`, `test` and `tests`.
+   * Glob patterns for the files that export scenarios, relative to the config file. By default, barksim looks for
+   * `*.sim.ts` and `*.sim.js` files in the project root and under `sim`, `src`, `test` and `tests`.
    */
   readonly scenarios?: string | readonly string[];
-  /** Directory for the failure files of these scenarios, relative to the config file. Default: `sim/failures`. */
+  /** The directory to save failure files in, relative to the config file. Default: `sim/failures`. */
   readonly failures?: string;
 }
 
@@ -30,7 +30,7 @@ const CONFIG = s.object<BarksimConfig>({
   failures: s.nonBlank("a directory such as 'sim/failures'"),
 });
 
-/** Returns the default export of a config file. Throws UsageError if it is invalid. */
+/** Validates and returns a config file's default export. Throws UsageError if it is invalid. */
 export function checkConfig(config: unknown, file: string): BarksimConfig {
   if (typeof config !== 'object' || config === null || Array.isArray(config))
     throw new UsageError(`invalid ${file}: expected \`export default defineConfig({ … })\``);

@@ -1,9 +1,9 @@
-/** Errors that end a command early. The command line turns them into messages and exit statuses. */
+/** Errors that abort a command. The CLI turns them into messages and exit codes. */
 import { UsageError } from './usage-error.ts';
 
-/** barksim or a scenario has failed. The message says what could not be done, and `cause` why. */
+/** An internal error in barksim or a scenario. The message says what failed, and `cause` says why. */
 export class HarnessError extends Error {
-  /** The result for `--json`, without the error. */
+  /** The fields to print for `--json`, in addition to the error itself. */
   readonly result: object;
 
   constructor(message: string, cause: unknown, result: object) {
@@ -12,10 +12,10 @@ export class HarnessError extends Error {
   }
 }
 
-/** Ctrl-C or SIGTERM has ended the command before it had a result. */
+/** Thrown when Ctrl-C or SIGTERM interrupts a command before it has a result. */
 export class InterruptedError extends Error {}
 
-/** Compares names, because importing those classes would load the engine for every command. */
+/** Whether invalid input caused the error. Checks names, since importing the classes would load the whole engine. */
 export function isUsageError(error: unknown): error is Error {
   if (error instanceof UsageError) return true;
   return error instanceof Error && ['ContractError', 'ScenarioError'].includes(error.name);
@@ -25,17 +25,17 @@ export function isDivergenceError(error: unknown): error is Error {
   return error instanceof Error && error.name === 'DivergenceError';
 }
 
-/** Whether a run has exceeded its time limit. */
+/** Whether the error means that a run exceeded its time limit. */
 export function isTimeoutError(error: unknown): error is Error {
   return error instanceof Error && error.name === 'SeedTimeoutError';
 }
 
-/** A rejection handler for runs whose result the caller can do without. */
+/** A rejection handler that swallows timeouts, for runs whose result is optional. */
 export function ignoreTimeout(error: unknown): undefined {
   if (!isTimeoutError(error)) throw error;
 }
 
-/** Returns a rejection handler, which turns unexpected errors into a HarnessError. */
+/** Returns a rejection handler that wraps unexpected errors in a HarnessError. */
 export function asHarnessError(message: string, result: object = {}): (error: unknown) => never {
   return (error) => {
     const isExpected = isUsageError(error) || isDivergenceError(error) || error instanceof InterruptedError;

@@ -1,4 +1,4 @@
-/** Imports modules of the user, in TypeScript or JavaScript: config files and scenario files. */
+/** Imports the user's config and scenario files, which can be TypeScript or JavaScript. */
 import module from 'node:module';
 import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -18,15 +18,15 @@ const OWN_MANIFEST = new URL('../package.json', import.meta.url).href;
 let registration: Promise<void> | undefined;
 
 /**
- * Lets Node.js import the user's TypeScript. Only the first call has an effect. An import of `barksim` then leads to the
- * package whose `package.json` is at `manifestUrl`. Default: the package that this code is bundled into.
+ * Lets Node.js import the user's TypeScript files. Only the first call has any effect. Imports of `barksim` then
+ * resolve to the package whose `package.json` is at `manifestUrl`, by default the one that this code is bundled into.
  */
 export function registerTypeScriptHooks(manifestUrl: string = OWN_MANIFEST): Promise<void> {
   return (registration ??= register(manifestUrl));
 }
 
 async function register(manifestUrl: string): Promise<void> {
-  // Before a module can keep a reference to a function of Node.js.
+  // Do this first, before a user module can hold on to an unpatched Node.js function.
   trapModules();
   const data = { manifestUrl, decoratorsUrl: import.meta.resolve('@barksim/processes/decorators') };
   if (registerHooks === undefined) return module.register(import.meta.resolve('../dist/typescript-hooks.js'), { data });
@@ -41,30 +41,30 @@ let reloadCount = 0;
 onProjectChange(() => {
   if (registration === undefined) return;
   reloadCount += 1;
-  // A Node.js limit: if an imported file is just `module.exports = require(…)`, it's empty when it is loaded again.
+  // Known Node.js limitation: an imported file that is just `module.exports = require(…)` is empty when reloaded.
   const { cache } = module.createRequire(import.meta.url);
   for (const file of Object.keys(cache)) if (!file.includes('node_modules')) delete cache[file];
 });
 
-/** Throws UsageError if the module cannot be loaded. The message names the line below `directory` that failed. */
+/** Imports a module. On failure, throws a UsageError that points to the failing source line under `directory`. */
 export async function importUserModule(file: string, directory: string): Promise<Readonly<Record<string, unknown>>> {
   await registerTypeScriptHooks();
   declareEnvFiles(directory);
   // The module may put secrets into `process.env`.
   const loading = importFile(file, directory).finally(rereadEnvironment);
-  // The campaign watches its worker threads.
+  // Worker threads don't need a timeout here, because the campaign already enforces one.
   return isMainThread ? withinLimit(loading, file) : loading;
 }
 
-/** Time to print an error. */
+/** How long to wait for the error to be printed before exiting. */
 const EXIT_DELAY_MILLIS = 1_000;
 
-/** Rejects with UsageError if the file does not load. Then ends the process, which the file may keep running. */
+/** Rejects with UsageError if loading times out, then forces an exit in case the module keeps the process alive. */
 function withinLimit<Module>(loading: Promise<Module>, file: string): Promise<Module> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => {
-      const advice = 'Look for a top-level await in it, and in the files that it imports';
-      const cause = `it has not loaded after ${SEED_LIMIT_MILLIS / 1_000} s. ${advice}`;
+      const advice = 'Look for a top-level await in it or in the files it imports';
+      const cause = `timed out after ${SEED_LIMIT_MILLIS / 1_000} s. ${advice}`;
       reject(new UsageError(`cannot load ${path.relative('', file)}: ${cause}`));
       setTimeout(() => process.exit(), EXIT_DELAY_MILLIS).unref();
     }, SEED_LIMIT_MILLIS);
@@ -84,10 +84,10 @@ async function importFile(file: string, directory: string): Promise<Readonly<Rec
   }
 }
 
-/** Matches `at f (/path/store.ts:3:29)`, `at file:///path/store.js:3:29`, and `/path/store.ts:3` of a syntax error. */
+/** Matches `at f (/path/store.ts:3:29)`, `at file:///path/store.js:3:29`, and `/path/store.ts:3` in a syntax error. */
 const PLACES = /^(?: +at (?:.*\(|async )?)?((?:file:\/\/|\/|[A-Z]:\\).*?)(:\d+(?::\d+)?)\)?$/gm;
 
-/** Returns the innermost line of a stack trace that is in `directory`, but not in a dependency. */
+/** Returns the innermost stack frame's location under `directory`, skipping dependencies. */
 function innermostLine(stack: string, directory: string): string | undefined {
   for (const [, location, line] of stack.matchAll(PLACES) as Iterable<[string, string, string]>) {
     const file = location.startsWith('file:') ? fileURLToPath(location) : location;

@@ -17,13 +17,13 @@ const CONFIG_FILES = ['barksim.config.ts', 'barksim.config.js', 'barksim.config.
 const DEFAULT_SCENARIOS = '{*,{sim,src,test,tests}/**/*}.sim.{ts,mts,js,mjs,cjs}';
 const DEFAULT_FAILURES = 'sim/failures';
 
-/** The directory for failure files outside of a project, and for those of built-in scenarios. */
+/** Where failure files go for built-in scenarios, and when barksim runs outside a project. */
 export const DEFAULT_OUT_DIRECTORY = 'barksim-failures';
 
 /**
- * Returns the layout from the nearest config file, in `start` or a directory above. Without a config file, the nearest
- * `package.json` marks the project, and the defaults apply. Without one, only the files in `start` belong to the project.
- * Throws UsageError if the config file is invalid.
+ * Reads the layout from the nearest config file at or above `start`. If there is none, the nearest `package.json` marks
+ * the project root and the defaults apply. If neither exists, the project is just the files in `start`. Throws
+ * UsageError if the config file is invalid.
  */
 export async function findLayout(start: string): Promise<ProjectLayout> {
   const configFile = findUpwards(start, CONFIG_FILES);

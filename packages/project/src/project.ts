@@ -1,10 +1,10 @@
-/** Everything that a command takes from its surroundings, apart from the terminal. */
+/** The context that a command runs in: its working directory, environment variables and cache. */
 import fs from 'node:fs';
 import { announceProjectChange } from '@barksim/processes/current-project';
 import { resetOrigins } from '@barksim/wire';
 
 export interface Project {
-  /** The absolute path that relative paths start from. The config file may be in a directory above. */
+  /** The working directory, as an absolute path. The config file can be in a parent directory. */
   readonly directory: string;
   /** All environment variables. Nothing is inherited from this process. */
   readonly env: Readonly<NodeJS.ProcessEnv>;
@@ -12,7 +12,7 @@ export interface Project {
   readonly cache?: string | undefined;
 }
 
-/** Returns the working directory and the environment of this process. */
+/** Returns this process's working directory and environment variables as a project. */
 export function projectOfProcess(): Project {
   return { directory: process.cwd(), env: { ...process.env } };
 }
@@ -22,20 +22,19 @@ const WAKE_MILLIS = 1_000;
 let current: Project | undefined;
 
 /**
- * Calls `work` as if the process had just started in `project`: it sees the current contents of the project's files, and
- * loads its modules again. barksim's own code stays loaded and optimized, and so does any ES module that is imported
- * through a `package.json`, by a package name or by `#name`.
+ * Calls `work` as if the process had just started in `project`: files are read again and the project's modules are
+ * reloaded. barksim's own code stays loaded and optimized, as does any ES module imported by package name or `#name`.
  *
- * Scenario files are ordinary code that reads `process.cwd()` and `process.env`, and threads and child processes inherit
- * both. So this function sets them, and restores them afterwards. It rejects if a call for another project is in progress.
+ * Scenario files can read `process.cwd()` and `process.env`, and threads and child processes inherit them, so this
+ * function sets both and restores them afterward. It rejects if a call for a different project is in progress.
  */
 export async function withinProject<Result>(project: Project, work: () => Promise<Result> | Result): Promise<Result> {
   if (project === current) return work();
   if (current !== undefined)
-    throw new Error(`cannot enter ${project.directory}: wait until the command in ${current.directory} has ended`);
+    throw new Error(`cannot enter ${project.directory}: wait until the command in ${current.directory} finishes`);
   const outer = projectOfProcess();
   enter(project);
-  // Not on the way out, because a late error could still print a secret of this project.
+  // Reset on entry rather than on exit, so that this project's secrets are still masked in any late error.
   resetOrigins();
   current = project;
   const waker = setInterval(wakeThreadPool, WAKE_MILLIS).unref();
@@ -49,8 +48,8 @@ export async function withinProject<Result>(project: Project, work: () => Promis
 }
 
 /**
- * glibc can lose the signal that wakes libuv's thread pool (https://sourceware.org/PR25847), as in Debian 12. A job, such
- * as reading a module, then waits until the next one arrives.
+ * Works around a glibc bug, present in Debian 12, that can lose the signal that wakes libuv's thread pool
+ * (https://sourceware.org/PR25847). A job such as reading a module then stalls until another job is submitted.
  */
 function wakeThreadPool(): void {
   fs.access('/', () => {});

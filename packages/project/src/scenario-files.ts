@@ -1,4 +1,4 @@
-/** Loads the scenarios that the files of a project export. */
+/** Finds and loads a project's scenario files. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { globSync } from 'tinyglobby';
@@ -7,22 +7,22 @@ import { UsageError } from './usage-error.ts';
 import { importUserModule } from './import-user-module.ts';
 import type { ProjectLayout } from './layout.ts';
 
-/** The scenarios of a file. */
+/** A file and the scenarios it exports. */
 export interface ScenarioFile {
   /** Absolute path. */
   readonly file: string;
   readonly scenarios: readonly Scenario[];
 }
 
-/** Returns the absolute paths of the files that the configuration of the project matches. */
+/** Returns the absolute paths of the files that match the project's scenario patterns. */
 export function findScenarioFiles({ directory, scenarios }: ProjectLayout): string[] {
   const files = globSync(scenarios, { cwd: directory, absolute: true, ignore: ['**/node_modules/**'] });
   return files.sort().map((file) => path.normalize(file));
 }
 
 /**
- * Loads all scenario files of the project. Throws UsageError if two scenarios have the same name, or if a file is broken.
- * Skips broken files if another one has the scenario `wanted`.
+ * Loads all of the project's scenario files. Throws UsageError if two scenarios have the same name or a file fails to
+ * load. Load failures are ignored if the `wanted` scenario is found in another file.
  */
 export async function loadScenarioFiles(layout: ProjectLayout, wanted?: string): Promise<ScenarioFile[]> {
   const loaded: ScenarioFile[] = [];
@@ -47,7 +47,7 @@ export async function loadScenarioFiles(layout: ProjectLayout, wanted?: string):
   return loaded;
 }
 
-/** Loads the default export and the named exports that are scenarios. Throws UsageError if there is none. */
+/** Loads the scenarios among a file's default and named exports. Throws UsageError if there are none. */
 export async function loadScenarioFile(file: string, directory: string): Promise<ScenarioFile> {
   if (!fs.existsSync(file)) throw new UsageError(`cannot load ${path.relative('', file)}: no such file`);
   const exported = await importUserModule(file, directory);
@@ -65,7 +65,7 @@ export function isScenario(value: unknown): value is Scenario {
   return typeof name === 'string' && typeof draw === 'function' && typeof build === 'function';
 }
 
-/** Returns the lines that give a scenario this name, or only the file if there is none. */
+/** Returns the `file:line` locations that set this scenario name, or just the file if none can be found. */
 function placesOfName(file: string, name: string): string[] {
   const shown = path.relative('', file);
   const quoted = [`'${name}'`, `"${name}"`, `\`${name}\``];

@@ -1,6 +1,6 @@
 /**
- * Module hooks that load the TypeScript files of the user, always as ES modules. Node.js can call them in this thread
- * (`registerHooks`) or from a thread of their own (`register`), so they never wait for a promise.
+ * Module hooks that load the user's TypeScript files, always as ES modules. They never await anything, so that they
+ * work both as synchronous hooks (`registerHooks`) and on a separate thread (`register`).
  */
 import fs from 'node:fs';
 import {
@@ -15,21 +15,21 @@ import { compileTypeScript } from '@barksim/processes/compile-typescript';
 import { clearResolverCaches, compilerOptionsOf, findModule, isTypeScript } from '@barksim/processes/find-module';
 import type { OxcError } from 'oxc-transform';
 
-/** In Node.js 20, the hooks' thread has no `import.meta.resolve` to find this module. */
+/** The decorator helpers' URL. It is passed in because Node.js 20 has no `import.meta.resolve` on the hooks thread. */
 let decoratorsUrl: string;
-/** The `package.json` of the package that answers to the name `barksim`. */
+/** The `package.json` of the package that `barksim` imports resolve to. */
 let manifestUrl: string;
-/** The query parameter with which `importUserModule` has last loaded a file again. */
+/** The most recent value of the `reload` query parameter, which `importUserModule` adds to bypass the module cache. */
 let lastReload: string | undefined;
 
-/** Node.js calls this with the `data` of `register`. */
+/** Node.js calls this with the `data` passed to `register`. */
 export function initialize(data: { readonly manifestUrl: string; readonly decoratorsUrl: string }): void {
   ({ manifestUrl, decoratorsUrl } = data);
 }
 
 type Awaitable<Value> = Value | Promise<Value>;
 
-/** Finds imports that end with `.js`, `.ts` or no extension, and gives all importers the same copy of barksim. */
+/** Resolves imports that end in `.js`, `.ts` or no extension, and gives all importers the same copy of barksim. */
 export function resolve(
   specifier: string,
   context: ResolveHookContext,
@@ -39,13 +39,13 @@ export function resolve(
     checkEntry(specifier);
     return nextResolve(specifier, { ...context, parentURL: manifestUrl });
   }
-  // Hooks in this thread also get `require`, which finds its files by itself and accepts no URL.
+  // Synchronous hooks also see `require` calls, which do their own resolution and don't accept URLs.
   if (context.conditions.includes('require')) return nextResolve(specifier, context);
   const { parentURL } = context;
   if (parentURL?.startsWith('file:') !== true || parentURL.includes('/node_modules/'))
     return nextResolve(specifier, context);
   const found = /^\.{0,2}\//.test(specifier) ? findPath(specifier, parentURL) : findAlias(specifier, parentURL);
-  // A file that is loaded again must not get the old versions of the files that it imports.
+  // When a file is reloaded, reload its imports too.
   const reload = reloadOf(parentURL);
   if (reload !== undefined) found?.searchParams.set('reload', reload);
   return nextResolve(found?.href ?? specifier, context);
@@ -67,7 +67,7 @@ function findPath(specifier: string, parentURL: string): URL | undefined {
   return found === undefined ? undefined : new URL(pathToFileURL(found).href + url.search + url.hash);
 }
 
-/** Returns the URL of a file of the project that `paths` or `baseUrl` of `tsconfig.json` name. */
+/** Resolves a specifier to a project file using `paths` or `baseUrl` from `tsconfig.json`. */
 function findAlias(specifier: string, parentURL: string): URL | undefined {
   const importer = fileURLToPath(parentURL);
   if (!isTypeScript(importer) || isBuiltin(specifier)) return undefined;
@@ -76,13 +76,13 @@ function findAlias(specifier: string, parentURL: string): URL | undefined {
   return found === undefined || found.includes('node_modules') ? undefined : pathToFileURL(found);
 }
 
-/** Compiles TypeScript. The source map is part of the code, so that stack traces name the lines of the user. */
+/** Compiles TypeScript with an inline source map, so that stack traces point to the original lines. */
 export function load(
   url: string,
   context: LoadHookContext,
   nextLoad: (url: string, context?: Partial<LoadHookContext>) => Awaitable<LoadFnOutput>,
 ): Awaitable<LoadFnOutput> {
-  // In a thread of their own, the hooks have no other way to notice that the project has changed.
+  // When the hooks run on a separate thread, a new `reload` value is the only sign that the project changed.
   const reload = reloadOf(url) ?? lastReload;
   if (reload !== lastReload) clearResolverCaches();
   lastReload = reload;
@@ -92,7 +92,7 @@ export function load(
   const [error] = errors;
   if (error !== undefined) throw syntaxError(error);
   const inlineMap = Buffer.from(JSON.stringify(map)).toString('base64');
-  // At the end, which keeps the lines.
+  // The import goes at the end so that line numbers don't shift.
   const helpers = code.includes('babelHelpers.')
     ? `import { DECORATOR_HELPERS as babelHelpers } from ${JSON.stringify(decoratorsUrl)};`
     : '';
@@ -103,7 +103,7 @@ export function load(
   };
 }
 
-/** The compiler tells the position only in its code frame. */
+/** Converts a compiler error to a SyntaxError. Its position is only available from the code frame. */
 function syntaxError({ message, codeframe }: OxcError): SyntaxError {
   const error = new SyntaxError(message);
   const [, place] = /\[(.+:\d+:\d+)\]/.exec(codeframe ?? '') ?? [];

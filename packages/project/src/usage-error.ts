@@ -1,14 +1,14 @@
 import { didYouMean } from '@barksim/sim-core';
 
-/** Invalid input of the user. The message is one line that says what is wrong and what is expected. */
+/** Thrown for invalid user input. The message is one line that says what was wrong and what was expected. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-/** A saved failure whose check is undecided. It ends every command with `EXIT.inconclusive`. */
+/** Thrown if a saved failure's check is inconclusive. The command then exits with `EXIT.inconclusive`. */
 export class UndecidedFailureError extends UsageError {}
 
-/** Returns the error for a name that is not among `known`. It suggests a similar name, or else the `remedy`. */
+/** Creates the error for a name that isn't in `known`. Suggests a similar name if possible, and `remedy` otherwise. */
 export function unknownName(what: string, typed: string, known: readonly string[], remedy?: string): UsageError {
   const hint =
     didYouMean(typed, known) || (remedy === undefined ? `: expected one of ${known.join(', ')}` : `; ${remedy}`);

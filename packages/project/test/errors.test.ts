@@ -5,7 +5,7 @@ import { unknownName, UsageError } from '../src/usage-error.ts';
 const named = (name: string): Error => Object.assign(new Error('failed'), { name });
 
 it.each([new UsageError(), new InterruptedError(), named('ScenarioError'), named('DivergenceError')])(
-  'asHarnessError passes %s on',
+  'asHarnessError rethrows %s unchanged',
   (error) => expect(Promise.reject(error).catch(asHarnessError('cannot run'))).rejects.toBe(error),
 );
 
@@ -15,7 +15,7 @@ it.each([new TypeError(), 'text', { name: 'ScenarioError' }])('asHarnessError wr
   await expect(wrapped).rejects.toMatchObject({ message: 'cannot run', cause, result: { seed: '7' } });
 });
 
-it('ignoreTimeout ignores only a time limit', () => {
+it('ignoreTimeout ignores only timeouts', () => {
   expect(ignoreTimeout(named('SeedTimeoutError'))).toBeUndefined();
   expect(() => ignoreTimeout(named('TypeError'))).toThrow('failed');
 });

@@ -21,11 +21,11 @@ describe('the project', () => {
       writeProject({ [file]: '' });
   });
 
-  it('is only the folder itself if nothing marks it', async () => {
+  it('is just the current folder if there is no config file or package.json', async () => {
     expect(await layoutIn('.')).toEqual({ directory: '', failures: 'barksim-failures', files: ['a.sim.ts'] });
   });
 
-  it('starts at the nearest package.json, and has the scenario files in the usual folders', async () => {
+  it('starts at the nearest package.json and finds scenario files in the usual folders', async () => {
     writeProject({ 'package.json': {} });
     const files = ['a.sim.ts', 'sim/deep/c.sim.cjs'];
     expect(await layoutIn('sim/deep')).toEqual({ directory: '', failures: 'sim/failures', files });

@@ -30,7 +30,7 @@ it.each(['./name', './name.js', './name.ts'])('finds a TypeScript file that is i
   expect(await loadNames()).toEqual(['first']);
 });
 
-it('follows the paths and decorators of tsconfig.json', async () => {
+it('respects the path and decorator settings in tsconfig.json', async () => {
   writeProject({
     'tsconfig.json': { compilerOptions: { experimentalDecorators: true, paths: { '@lib/*': ['./lib/*'] } } },
     'lib/rename.ts': `export const rename = (): any => class { static title = 'renamed'; };`,
@@ -49,7 +49,7 @@ it('skips a broken file only if another one has the wanted scenario', async () =
   await expect(loadNames()).rejects.toThrow('cannot load a.sim.ts');
 });
 
-it("names the user's line, and not that of a package which throws", async () => {
+it("points to the user's source line when a dependency throws", async () => {
   writeProject({
     'node_modules/strict/index.js': "exports.check = () => { throw new Error('refused'); };",
     'a.sim.mjs': "import { check } from 'strict';\ncheck();",
@@ -71,7 +71,7 @@ describe('a scenario file is refused', () => {
       /^cannot load sim\/a\.sim\.ts: .*Cannot find module .*sim\/b' imported from/,
     ],
     [
-      'if barksim lacks the entry',
+      'if it imports an unknown barksim entry point',
       "import 'barksim/x';",
       /unknown import 'barksim\/x': expected barksim, barksim\/raft/,
     ],

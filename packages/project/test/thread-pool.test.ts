@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { testProject } from '../../../testing/test-kit.ts';
 import { withinProject } from '../src/project.ts';
 
-it('gives the thread pool a job each second of a command, so that a lost wakeup cannot hang it', async () => {
+it('wakes the thread pool every second during a command, so that a lost wakeup cannot hang it', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const access = vi.spyOn(fs, 'access');

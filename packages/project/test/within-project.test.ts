@@ -17,7 +17,7 @@ describe('a command', () => {
     expect(await withinProject({ ...project, cache: 'own' }, () => process.env['BARKSIM_CACHE'])).toBe('own');
   });
 
-  it.each(['resolve', 'reject'] as const)('leaves the process as it was if it ends with %s', async (end) => {
+  it.each(['resolve', 'reject'] as const)('restores the process state when its promise %ss', async (end) => {
     const before = projectOfProcess();
     const work = (): Promise<void> => {
       process.env['ADDED'] = '1';
@@ -31,7 +31,7 @@ describe('a command', () => {
     expect(projectDirectory()).toBe(before.directory);
   });
 
-  it('can enter its own project again, but no other one', async () => {
+  it('can reenter its own project, but cannot enter another', async () => {
     const project = testProject();
     await withinProject(project, async () => {
       expect(await withinProject(project, () => 'inner')).toBe('inner');
@@ -69,7 +69,7 @@ describe('the next command', () => {
     ],
     ['imported CommonJS', 'value.cjs', 'module.exports =', 'main.ts', "export { default } from './value.cjs';"],
     ['required JSON', 'value.json', '', 'main.cjs', "module.exports = require('./value.json');"],
-  ])('sees an edit of %s', async (_kind, file, start, main, text) => {
+  ])('sees an edit to %s', async (_kind, file, start, main, text) => {
     writeProject({ [main]: text });
     for (const value of [1, 2]) {
       writeProject({ [file]: `${start} ${value}` });

@@ -1,9 +1,9 @@
-/** Limits the requests of each token: their rate, with bursts of one second, and how many are in progress. */
+/** Limits each token's request rate and concurrency. Allows bursts of up to one second's worth of requests. */
 import { HttpError } from '../http-error.ts';
 import { DEFAULT_REQUESTS_PER_SECOND, type Grant } from './tokens.ts';
 import { Turns } from '../turns.ts';
 
-/** Bounds the memory, because each transfer holds a few pieces. */
+/** Limits memory use, since each transfer buffers a few pieces of its file. */
 export const MAX_REQUESTS_IN_PROGRESS = 64;
 
 interface Usage {
@@ -15,10 +15,12 @@ interface Usage {
 export class RequestLimits {
   readonly #usage = new Map<string, Usage>();
   readonly #copies = new Turns();
-  /** When the rate of each token has paid for the entries that it has copied. */
+  /** For each token, the time at which its past tree copies stop counting against its rate limit. */
   readonly #copiesPaidAtMillis = new Map<string, number>();
 
-  /** Returns a function to call at the end of the request. Throws HttpError if the client has to wait. */
+  /**
+   * Admits a request and returns a function to call when it finishes. Throws HttpError if the token is over a limit.
+   */
   admit({ name, requestsPerSecond = DEFAULT_REQUESTS_PER_SECOND }: Grant, nowMillis: number): () => void {
     const usage = this.#usage.get(name) ?? { credit: requestsPerSecond, atMillis: nowMillis, inProgress: 0 };
     this.#usage.set(name, usage);
@@ -26,7 +28,7 @@ export class RequestLimits {
     usage.credit = Math.min(requestsPerSecond, usage.credit + earned);
     usage.atMillis = nowMillis;
     if (usage.credit < 1 || usage.inProgress >= MAX_REQUESTS_IN_PROGRESS) {
-      const limits = `${requestsPerSecond} per second, and ${MAX_REQUESTS_IN_PROGRESS} at a time`;
+      const limits = `${requestsPerSecond} per second and ${MAX_REQUESTS_IN_PROGRESS} at a time`;
       throw new HttpError(429, `too many requests: expected at most ${limits}`, { 'retry-after': '1' });
     }
     usage.credit -= 1;
@@ -35,8 +37,8 @@ export class RequestLimits {
   }
 
   /**
-   * Runs a copy of a tree, which returns its number of entries. Each entry counts as a request against later copies of
-   * the token. Throws HttpError if the client has to wait.
+   * Rate-limits tree copies. `copy` returns the number of entries it copied, and each counts as one request against the
+   * token's later copies. Throws HttpError if the token is over its limit.
    */
   copyTree(grant: Grant, clockMillis: () => number, copy: () => Promise<number>): Promise<void> {
     const { name, requestsPerSecond = DEFAULT_REQUESTS_PER_SECOND } = grant;

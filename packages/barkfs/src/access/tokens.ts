@@ -1,4 +1,4 @@
-/** The tokens of clients. `tokens.json` has only their hashes. Changes apply to the next request. */
+/** Manages client tokens. `tokens.json` stores only their hashes, and changes take effect on the next request. */
 import { hash, randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -13,7 +13,7 @@ export type Permission = (typeof PERMISSIONS)[number];
 export interface Grant {
   readonly name: string;
   readonly permissions: readonly Permission[];
-  /** Reads and writes must be in this directory. */
+  /** The directory that reads and writes are restricted to. */
   readonly path: string;
   readonly requestsPerSecond?: number | undefined;
   readonly maxFileBytes?: number | undefined;
@@ -48,10 +48,10 @@ export class TokenFile {
     return this.#grants;
   }
 
-  /** Returns the new token. */
+  /** Creates a token for the grant and returns it. */
   add(grant: Grant): string {
     if (this.list().some(({ name }) => name === grant.name))
-      throw new SetupError(`the token "${grant.name}" exists. Choose another name, or revoke it first`);
+      throw new SetupError(`the token "${grant.name}" already exists. Choose another name, or revoke it first`);
     const token = `bark_${randomBytes(24).toString('base64url')}`;
     this.#save([...this.list(), { ...grant, sha256: hash('sha256', token) }]);
     return token;
@@ -64,7 +64,9 @@ export class TokenFile {
     this.#save(others);
   }
 
-  /** Accepts a bearer token, or a token as the password of any user. */
+  /**
+   * Returns the grant for an Authorization header. Accepts a bearer token, or Basic auth with the token as password.
+   */
   authenticate(authorization = ''): Grant {
     const [scheme, value = ''] = authorization.split(' ');
     const token = /^basic$/i.test(scheme!)
@@ -72,7 +74,7 @@ export class TokenFile {
           .toString()
           .replace(/^[^:]*:/, '')
       : value;
-    // The time of a comparison of hashes tells nothing about a token.
+    // This doesn't need to be constant-time, because timing a hash comparison reveals nothing about the token.
     const sha256 = hash('sha256', token);
     const grant = this.list().find((known) => known.sha256 === sha256);
     if (grant !== undefined) return grant;
@@ -86,10 +88,10 @@ export class TokenFile {
   }
 }
 
-/** Throws HttpError unless the grant allows this. */
+/** Throws HttpError unless the grant includes `permission` for the `target` path. */
 export function authorize(grant: Grant, permission: Permission, target = grant.path): void {
   if (!grant.permissions.includes(permission))
-    throw new HttpError(403, `the token "${grant.name}" lacks the permission "${permission}"`);
+    throw new HttpError(403, `the token "${grant.name}" does not have the "${permission}" permission`);
   if (!isWithin(target, grant.path)) throw new HttpError(403, `the token "${grant.name}" is limited to ${grant.path}`);
   if (isReserved(target)) throw new HttpError(403, `${target} is reserved for BarkFS`);
 }

@@ -1,4 +1,4 @@
-/** The file with a backup of the metadata: a header in the first line, and the metadata in the second, both as JSON. */
+/** Reads and writes metadata backups. A backup is two lines of JSON: a header, followed by the metadata. */
 import { hash } from 'node:crypto';
 import fs from 'node:fs';
 import type { MetadataBackup } from 'barkfs/nodes';
@@ -18,7 +18,9 @@ interface Header {
 
 export function writeBackup(file: string, cluster: Pick<BarkfsCluster, 'id' | 'nodes'>, backup: MetadataBackup): void {
   const body = JSON.stringify(backup);
-  const [revision, time, sha256] = [revisionOf(cluster), new Date().toISOString(), hash('sha256', body)];
+  const revision = revisionOf(cluster);
+  const time = new Date().toISOString();
+  const sha256 = hash('sha256', body);
   const header: Header = { format: FORMAT, cluster: cluster.id, revision, time, sha256 };
   replaceFile(file, `${JSON.stringify(header)}\n${body}\n`);
 }
@@ -31,11 +33,11 @@ export function readBackup(file: string, cluster: Pick<BarkfsCluster, 'id' | 'no
   if (!fs.existsSync(file)) refuse('there is no such file');
   if (fs.statSync(file).isDirectory()) refuse('it is a directory');
   const [first = '', body = ''] = fs.readFileSync(file, 'utf8').split('\n');
-  const header = parseHeader(first) ?? refuse('expected a file that `barkfs backup` has written');
-  if (header.sha256 !== hash('sha256', body)) refuse('it is damaged, because its checksum does not match');
-  if (header.cluster !== cluster.id) refuse(`it is of the cluster ${header.cluster}: expected ${cluster.id}`);
-  // The new masters could get the ids of earlier ones.
-  if (header.revision > revisionOf(cluster)) refuse('cluster.json is older than the backup: expected its latest copy');
+  const header = parseHeader(first) ?? refuse('expected a file written by `barkfs backup`');
+  if (header.sha256 !== hash('sha256', body)) refuse('it is damaged (checksum mismatch)');
+  if (header.cluster !== cluster.id) refuse(`it belongs to cluster ${header.cluster}, not ${cluster.id}`);
+  // With an outdated cluster file, the new masters could reuse the IDs of earlier nodes.
+  if (header.revision > revisionOf(cluster)) refuse('cluster.json is older than the backup. Use the latest copy');
   return JSON.parse(body);
 }
 

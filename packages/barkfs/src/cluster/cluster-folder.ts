@@ -1,4 +1,4 @@
-/** The folder of a cluster: `cluster.json`, `ca.pem`, tokens, and a folder with the key and the disk of each node. */
+/** A cluster's folder holds `cluster.json`, `ca.pem`, the tokens, and a subfolder with each node's key and disk. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { BarkfsOptions } from 'barkfs/nodes';
@@ -15,7 +15,7 @@ import {
 
 const WATCH_MILLIS = 500;
 
-/** In the order of the first nodes in the cluster file. Nodes that were added later follow. */
+/** The node roles, in the order that a new cluster file lists them. Nodes added later go at the end of the file. */
 export const ROLES = ['master', 'chunkserver', 'gateway'] as const;
 export type Role = (typeof ROLES)[number];
 
@@ -26,12 +26,12 @@ export interface BarkfsNode extends ClusterNode {
 }
 
 export interface BarkfsCluster {
-  /** Random. Each disk records it. */
+  /** A random ID, which is also recorded on each node's disk. */
   readonly id: string;
   readonly nodes: readonly BarkfsNode[];
-  /** False: nodes neither encrypt nor authenticate. All addresses must then be loopback addresses. */
+  /** Whether nodes use TLS, which is the default. Without it, all nodes must use loopback addresses. */
   readonly tls?: boolean;
-  /** Whether all nodes capture their inputs, in the folder `capture`. */
+  /** Whether all nodes record their inputs in the `capture` folder for replay. */
   readonly capture?: boolean;
   readonly options?: Partial<BarkfsOptions>;
 }
@@ -44,11 +44,11 @@ export function readCluster(folder: string): BarkfsCluster {
   const file = clusterFileOf(folder);
   if (!fs.existsSync(file))
     throw new SetupError(
-      `there is no cluster in ${folder}. Start one with \`barkfs up\`, or name its folder with --dir`,
+      `there is no cluster in ${folder}. Start one with \`barkfs up\`, or specify its folder with --dir`,
     );
   const cluster = readClusterFile(file) as BarkfsCluster;
   if (cluster.id === undefined)
-    throw new SetupError(`${file} has no "id": expected the cluster id that is in the label.json of its disks`);
+    throw new SetupError(`${file} has no "id": expected the cluster id from label.json on any node's disk`);
   const roles = cluster.nodes.map(({ role }) => role).filter((role, position, all) => role !== all[position - 1]);
   if (roles.slice(0, ROLES.length).join() !== ROLES.join() || roles.some((role) => !ROLES.includes(role)))
     throw new SetupError(`the nodes in ${file} have the roles ${roles.join(', ')}: expected ${ROLES.join(', ')} first`);
@@ -60,18 +60,20 @@ export function writeCluster(folder: string, cluster: BarkfsCluster): void {
   replaceFile(clusterFileOf(folder), `${JSON.stringify(cluster, null, 2)}\n`);
 }
 
-/** Calls `onChange` whenever the cluster file differs from `known`. Reports each error once. Returns how to stop. */
+/** Calls `onChange` whenever the cluster file changes, and `onError` once per error. Returns a stop function. */
 export function watchCluster(
   folder: string,
   known: BarkfsCluster,
   { onChange, onError }: { onChange(cluster: BarkfsCluster): void; onError(message: string): void },
 ): () => void {
-  let [lastText, lastError] = [JSON.stringify(known), ''];
+  let lastText = JSON.stringify(known);
+  let lastError = '';
   const timer = setInterval(() => {
     try {
       const cluster = readCluster(folder);
       if (JSON.stringify(cluster) !== lastText) onChange(cluster);
-      [lastText, lastError] = [JSON.stringify(cluster), ''];
+      lastText = JSON.stringify(cluster);
+      lastError = '';
     } catch (error) {
       const { message } = error as Error;
       if (message !== lastError) onError(message);
@@ -81,22 +83,22 @@ export function watchCluster(
   return () => clearInterval(timer);
 }
 
-/** Returns the nodes that were not removed. */
+/** Returns the nodes that haven't been removed, optionally filtered by role. */
 export function presentNodes<Node extends BarkfsNode>({ nodes }: { nodes: readonly Node[] }, role?: Role): Node[] {
   return nodes.filter((node) => node.isRemoved !== true && node.role === (role ?? node.role));
 }
 
-/** Grows whenever a node is added or removed. */
+/** Returns a number that increases whenever a node is added or removed. */
 export function revisionOf(cluster: Pick<BarkfsCluster, 'nodes'>): number {
   return 2 * cluster.nodes.length - presentNodes(cluster).length;
 }
 
-/** The file with the key that signs certificates. */
+/** Returns the path of the file that holds the CA's signing key. */
 export function authorityFileOf(folder: string): string {
   return path.join(folder, 'authority.pem');
 }
 
-/** Gives the nodes new certificates. Creates the authority if the folder has none. */
+/** Issues new certificates for the nodes, creating the CA first if necessary. */
 export async function certifyNodes(folder: string, nodes: readonly BarkfsNode[]): Promise<void> {
   const issue = await createAuthority(authorityFileOf(folder));
   for (const { name, role, address, http = address } of nodes) {

@@ -1,4 +1,4 @@
-/** Creates the folder of a new cluster. */
+/** Creates the folder for a new cluster. */
 import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -12,13 +12,13 @@ export const NAME_PREFIXES = { master: 'm', chunkserver: 'cs', gateway: 'g' };
 export interface NewCluster extends Omit<BarkfsCluster, 'id' | 'nodes'> {
   /** The host of each node. */
   readonly hosts: Readonly<Record<Role, readonly string[]>>;
-  /** Gateways serve clients from this port on. The ports of the nodes and of their metrics follow. */
+  /** The first of a range of consecutive ports, used for WebDAV, then node-to-node traffic, then metrics. */
   readonly port: number;
 }
 
 export async function createCluster(folder: string, { hosts, port, ...settings }: NewCluster): Promise<void> {
   if (fs.existsSync(folder) && fs.readdirSync(folder).length > 0)
-    throw new SetupError(`cannot create a cluster in ${folder}: expected an empty folder. Name another with --dir`);
+    throw new SetupError(`cannot create a cluster in ${folder}: expected an empty folder. Choose another with --dir`);
   const replicationGoal = Math.min(3, hosts.chunkserver.length);
   const cluster = {
     id: randomUUID(),
@@ -27,7 +27,7 @@ export async function createCluster(folder: string, { hosts, port, ...settings }
     options: { replicationGoal, ...settings.options },
   };
   makeDirectory(folder);
-  // The folder has keys, and is often inside a project.
+  // Keep the private keys out of Git, since the folder is often inside a project.
   replaceFile(path.join(folder, '.gitignore'), '*\n');
   await certifyNodes(folder, cluster.nodes);
   for (const { name } of cluster.nodes) await formatNode(nodeOptionsOf(folder, cluster, name));

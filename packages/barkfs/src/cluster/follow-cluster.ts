@@ -1,10 +1,10 @@
-/** Lets a running node follow the changes of `cluster.json`. */
+/** Applies changes in `cluster.json` to a running node. */
 import type { TopologyChange } from 'barkfs/nodes';
 import type { RealNode } from 'barksim/host';
 import { watchCluster, type BarkfsCluster } from './cluster-folder.ts';
 import { masterOptionsOf, nodeOptionsOf } from './node-options.ts';
 
-/** Stops the node once it is removed. Other options than `racks` only change at a restart. */
+/** Watches the cluster file, and stops the node if it is removed. Changing any option but `racks` takes a restart. */
 export function followCluster(folder: string, node: RealNode): void {
   const stop = watchCluster(folder, node.cluster as BarkfsCluster, {
     onChange(cluster) {
@@ -13,7 +13,7 @@ export function followCluster(folder: string, node: RealNode): void {
       node.log('info', 'cluster-changed', {});
       if (cluster.nodes[node.id]!.isRemoved === true) return void node.stop();
       const { masters, chunkServers, racks } = masterOptionsOf(cluster).barkfs;
-      // Masters learn of each other through Raft, and of chunk servers when these register.
+      // Masters don't need this: they discover each other through Raft, and chunk servers register with them.
       if (role !== 'master')
         node.input<TopologyChange>({ type: 'topology-changed', topology: { masters, chunkServers, racks } });
     },

@@ -1,6 +1,6 @@
 /**
- * Decides which messages reach the program of a node: by the roles of sender and receiver, and by the types and ranges of
- * the fields. It does not notice a node that lies with well-formed messages.
+ * Validates messages before they reach a node's program. Checks the sender's and receiver's roles, and the type and
+ * range of each field. It can't detect a malicious node that sends well-formed messages.
  */
 import type { BarkfsMessage, RaftMessage } from 'barkfs/nodes';
 import type { NodeOptions } from 'barksim/host';
@@ -184,7 +184,7 @@ const LOG_END = { ...TERM, lastLogIndex: integer, lastLogTerm: integer };
 const MEMBER = { ...TERM, memberSession: integer };
 const SNAPSHOT_END = { lastIndex: natural, lastTerm: integer };
 
-/** The messages of Raft's own clients and operators are missing, because no node of BarkFS sends them. */
+/** Raft's own client and operator messages are omitted, because BarkFS nodes never send them. */
 const RAFT_RULES: Readonly<Partial<Record<RaftMessage['type'], Rule>>> = {
   'request-vote': [MASTERS, LOG_END],
   vote: [MASTERS, { ...TERM, granted: flag }],
@@ -226,7 +226,7 @@ const RAFT_RULES: Readonly<Partial<Record<RaftMessage['type'], Rule>>> = {
 
 const RULES = new Map<unknown, Rule>(Object.entries({ ...BARKFS_RULES, ...RAFT_RULES }));
 
-/** Returns the option `refusalOf` of a node with the role `receiver`. */
+/** Returns the `refusalOf` option for a node whose role is `receiver`. */
 export function messageFilterOf(
   { nodes }: Pick<BarkfsCluster, 'nodes'>,
   receiver: Role,
@@ -241,6 +241,6 @@ export function messageFilterOf(
     if (!routes.includes(routeFrom[from]!))
       return `a ${nodes[from]!.role} must not send ${message.type} to a ${receiver}`;
     const invalid = invalidField(fields, message, bounds);
-    return invalid && `the field ${invalid} of ${message.type} is invalid`;
+    return invalid && `the ${invalid} field of ${message.type} is invalid`;
   };
 }

@@ -1,4 +1,4 @@
-/** The programs of BarkFS, with sizes and timeouts for real machines. */
+/** Configures the BarkFS programs with sizes and timeouts suitable for real machines. */
 import path from 'node:path';
 import {
   gatewayProgram,
@@ -16,7 +16,7 @@ import { messageFilterOf } from './message-filter.ts';
 import { NOTICES, statusOfNode, WARNINGS } from './status.ts';
 
 const MIB = 2 ** 20;
-/** The limit for all nodes that a cluster ever has. Raft has arrays of this length. */
+/** Maximum number of nodes over a cluster's lifetime, including removed ones. Raft allocates arrays of this length. */
 export const MAX_NODES = 1_000;
 
 const REAL_OPTIONS: Partial<BarkfsOptions> = {
@@ -47,7 +47,7 @@ const REAL_OPTIONS: Partial<BarkfsOptions> = {
 export interface ServerPrograms {
   readonly master: AnyProgram;
   readonly chunkServer: AnyProgram;
-  /** The known bug that the programs contain, for captures. */
+  /** The known bug that the programs contain, if any. It is recorded in capture files. */
   readonly bug?: string;
 }
 
@@ -97,7 +97,7 @@ export function masterOptionsOf({ nodes, capture, options = {} }: BarkfsCluster)
     throw new SetupError(`invalid option "${name}" in cluster.json: expected ${hint}`);
   }
   const firstMasterCount = nodes.findIndex(({ role }) => role !== 'master');
-  // Any node that is added later may be a master. A cluster with a capture gets no further nodes.
+  // Reserve room for masters that are added later. Nodes can't be added while capturing, so no room is needed then.
   const clusterSize = capture === true ? firstMasterCount : MAX_NODES;
   return {
     ...DEFAULT_RAFT_OPTIONS,
@@ -107,7 +107,7 @@ export function masterOptionsOf({ nodes, capture, options = {} }: BarkfsCluster)
     electionTimeoutMaxMicros: 1_500 * MILLISECOND,
     heartbeatMicros: 150 * MILLISECOND,
     readMode: 'lease',
-    // Entries collect while a follower syncs, and leave in one message.
+    // Entries that accumulate while a follower is syncing are then sent as one batch.
     maxInflightMessages: 1,
     maxEntriesPerMessage: 256,
     maxInflightEntries: 2_048,

@@ -1,4 +1,4 @@
-/** The reports of nodes for the status page. */
+/** Collects each node's status for the status page and `barkfs status`. */
 import fs from 'node:fs';
 import type { Micros, NodeId } from 'barksim';
 import {
@@ -18,23 +18,23 @@ const MAX_LISTED_EVENTS = 12;
 const REPLY_MILLIS = 700;
 
 const FAILED_READS = {
-  'barkfs/checksum-failure-caught': 'a replica is corrupt: the checksum of a block does not match. Check this disk',
-  'barkfs/corrupt-cell-dropped': 'the record of a replica is corrupt, and the replica was dropped. Check this disk',
+  'barkfs/checksum-failure-caught': 'a replica is corrupt: a block failed its checksum. Check this disk',
+  'barkfs/corrupt-cell-dropped': 'a replica was dropped because its metadata is corrupt. Check this disk',
   'barkfs/unreadable-data': 'a replica is unreadable. Check this disk',
 };
 
-/** The events of the programs that go to the log. */
+/** The program events that are logged as warnings. */
 export const WARNINGS = {
   ...FAILED_READS,
   'barkfs/corrupt-replica-reported': 'a chunk server has a corrupt replica',
-  'barkfs/server-declared-dead': 'a chunk server has stopped replying, and counts as dead',
-  'barkfs/disk-full': 'a write has failed, because the disk is full',
-  'raft/retired-without-disk': 'this master has lost its disk. It is retired, and does not count toward a majority',
+  'barkfs/server-declared-dead': 'a chunk server stopped responding and was declared dead',
+  'barkfs/disk-full': 'a write failed because the disk is full',
+  'raft/retired-without-disk': 'this master lost its disk, so it is retired and no longer counts toward a majority',
 };
 
-/** The events that are no problem. */
+/** The program events that are logged for information only. */
 export const NOTICES = {
-  'raft/service-led': 'this master has become the leader',
+  'raft/service-led': 'this master became the leader',
   'barkfs/master-replaced': 'a master was replaced',
   'barkfs/re-replicated': 'a replica was copied to another server',
 };
@@ -52,7 +52,7 @@ export interface LeaderStatus {
   readonly registered: readonly NodeId[];
   readonly voters: readonly NodeId[];
   readonly draining: readonly NodeId[];
-  /** After a restore: the number of kept chunks that belong to no file. Otherwise null. */
+  /** The number of chunks kept after a restore although they belong to no file. Null if orphans aren't being kept. */
   readonly orphans: number | null;
   readonly counts: Readonly<
     Record<'files' | 'chunks' | 'underReplicated' | 'unavailable' | 'repairs' | 'leases', number>
@@ -68,15 +68,15 @@ export interface NodeStatus {
   readonly term?: number;
   readonly applied?: number;
   readonly leading?: LeaderStatus | undefined;
-  /** The master has lost its disk, and ignores all messages. */
+  /** Whether this is a master that lost its disk and now ignores all messages. */
   readonly isRetired?: boolean;
   readonly freeBytes?: number;
   readonly totalBytes?: number;
-  /** A write has failed for lack of space, or the disk has no room for a chunk. */
+  /** Whether a recent write ran out of space, or the disk has no room for another chunk. */
   readonly isFull?: boolean;
-  /** Replicas that are known to be corrupt, and not replaced yet. */
+  /** The number of replicas that are known to be corrupt and haven't been replaced yet. */
   readonly corrupt?: number;
-  /** Reads of corrupt or unreadable data since the boot of the node. */
+  /** The number of reads that hit corrupt or unreadable data since the node started. */
   readonly failedReads?: number;
   readonly replicas?: number;
   readonly bytes?: number;
@@ -84,23 +84,23 @@ export interface NodeStatus {
 }
 
 export interface Problem {
-  /** `bad`: some operations fail. `warning`: the cluster has less redundancy than it should. */
+  /** `bad` means that some operations fail, and `warning` that the cluster has less redundancy than it should. */
   readonly severity: 'bad' | 'warning';
   readonly text: string;
 }
 
 export interface ClusterStatus {
   readonly id: string;
-  /** By node id. Includes removed nodes. */
+  /** All nodes, including removed ones, indexed by node ID. */
   readonly nodes: readonly (BarkfsNode & Omit<NodeStatus, 'leading' | 'events'> & { readonly isUp: boolean })[];
   readonly leader: (LeaderStatus & { readonly name: string }) | null;
-  /** Empty if the cluster is healthy. The worst come first. */
+  /** Current problems, worst first. Empty if the cluster is healthy. */
   readonly problems: readonly Problem[];
-  /** The latest event of each kind and node, newest first. A node forgets its events when it ends. */
+  /** Each node's latest event of each kind, newest first. Events don't survive a node restart. */
   readonly events: readonly (NodeEvent & { readonly node: string })[];
 }
 
-/** Returns the function with which a node reports its `NodeStatus`. */
+/** Returns the `status` callback that reports a node's `NodeStatus`. */
 export function statusOfNode(role: Role, directory: string, revision: number): NonNullable<NodeOptions['status']> {
   return (state, now, events): NodeStatus => {
     const ofAll = { revision, events: [...events.values()] };
@@ -175,7 +175,7 @@ function leaderStatus(leading: LeadingState, metadata: MasterMetadata, now: Micr
   };
 }
 
-/** Asks all nodes. */
+/** Asks every node for its status and combines the replies. */
 export async function clusterStatus(asker: RealNode): Promise<ClusterStatus> {
   const cluster = asker.cluster as BarkfsCluster;
   const replies = await Promise.all(
@@ -204,8 +204,8 @@ export function problemsOf({ nodes, leader }: Pick<ClusterStatus, 'nodes' | 'lea
   };
   const { unavailable = 0, underReplicated = 0 } = leader?.counts ?? {};
   const outdated = outdatedNodes({ nodes });
-  add(leader === null, 'bad', 'No master leads. A majority of the masters must run, and have their disks.');
-  add(unavailable > 0, 'bad', 'Some chunks have blocks that no reachable server has intact.');
+  add(leader === null, 'bad', 'There is no leader. A majority of the masters must be running with intact disks.');
+  add(unavailable > 0, 'bad', 'Some chunks have blocks with no intact copy on any reachable server.');
   for (const [id, node] of nodes.entries()) {
     const { name, role, isRemoved, isUp, isRetired, isFull, corrupt = 0, failedReads = 0 } = node;
     if (isRemoved === true) continue;
@@ -217,23 +217,23 @@ export function problemsOf({ nodes, leader }: Pick<ClusterStatus, 'nodes' | 'lea
       'warning',
       `${name} has not replaced a master yet.`,
     );
-    add(outdated.includes(name), 'warning', `${name} has an old cluster.json.`);
-    add(isRetired, 'warning', `${name} has lost its disk, and is retired.`);
-    add(isFull, 'warning', `The disk of ${name} is full, or nearly so.`);
-    add(corrupt + failedReads > 0, 'warning', `${name} has found corrupt data since its start.`);
+    add(outdated.includes(name), 'warning', `${name} has an outdated cluster.json.`);
+    add(isRetired, 'warning', `${name} lost its disk and is retired.`);
+    add(isFull, 'warning', `${name}'s disk is full or nearly full.`);
+    add(corrupt + failedReads > 0, 'warning', `${name} has found corrupt data since it started.`);
   }
-  add(underReplicated > 0, 'warning', 'Some chunks miss replicas.');
-  add(typeof leader?.orphans === 'number', 'warning', 'Since the restore, chunks that belong to no file are kept.');
+  add(underReplicated > 0, 'warning', 'Some chunks are under-replicated.');
+  add(typeof leader?.orphans === 'number', 'warning', 'Orphaned chunks are being kept after a restore.');
   return problems;
 }
 
-/** Returns the running nodes with an older `cluster.json` than another node, or than the revision `latest`. */
+/** Returns the running nodes whose `cluster.json` is older than another node's, or older than revision `latest`. */
 export function outdatedNodes({ nodes }: Pick<ClusterStatus, 'nodes'>, latest = revisionOf({ nodes })): string[] {
   const newest = Math.max(latest, ...nodes.map(({ revision = 0 }) => revision));
   return nodes.filter(({ revision = newest }) => revision < newest).map(({ name }) => name);
 }
 
-/** Whether all nodes run, and the leader knows all chunk servers, except for the nodes that are named. */
+/** Whether all nodes are up and all chunk servers are registered with the leader, ignoring the nodes in `except`. */
 export function isComplete({ nodes, leader }: ClusterStatus, except: readonly string[] = []): boolean {
   return nodes.every(
     ({ name, isUp, role, isRemoved }, id) =>

@@ -1,6 +1,6 @@
 /**
- * Runs each node of a cluster in a process of its own, and starts it again when it ends. The files of a node may be on
- * a full or broken disk, so none of their errors ends the supervisor.
+ * Runs each node in its own process and restarts it when it exits. A node's disk might be full or broken, so errors
+ * writing its files never stop the supervisor.
  */
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -10,28 +10,28 @@ import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { readCluster, type BarkfsNode } from './cluster-folder.ts';
 
-/** Exit status for problems that need the user. */
+/** The exit code for problems that the user has to fix. */
 export const USAGE_STATUS = 2;
 
-/** The pause after a failure doubles with each further one, up to this multiple of `restartMillis`. */
+/** The restart delay doubles with each consecutive failure, up to this multiple of `restartMillis`. */
 const MAX_BACKOFF_FACTOR = 4;
 const MIN_BACKOFF_MILLIS = 250;
-/** A node has recovered once it has run for this long. On a full disk, it may start and fail at its first write. */
+/** How long a node must run to count as recovered. With a full disk, it can start but fail on its first write. */
 const RECOVERY_MILLIS = 5_000;
 const PID_RETRY_MILLIS = 1_000;
 
 export interface Supervision {
   readonly folder: string;
   readonly restartMillis: number;
-  /** Ends the process. */
+  /** Aborting this signal kills the node's process. */
   readonly signal: AbortSignal;
   readonly say: (text: string) => void;
-  /** Called each time that the node fails. It starts again unless the signal is aborted. */
+  /** Called whenever the node fails. The node is then restarted unless `signal` is aborted. */
   readonly onFailure: (failure: NodeFailure) => void;
 }
 
 export interface NodeFailure {
-  /** Names the node and the reason. */
+  /** A message that says which node failed and why. */
   readonly text: string;
   readonly needsUser: boolean;
 }
@@ -39,20 +39,20 @@ export interface NodeFailure {
 interface ProcessEnd {
   readonly status: number | null;
   readonly killedBy: string | null;
-  /** The last error that the process has reported. */
+  /** The last error that the process reported. */
   readonly reason: string | undefined;
   readonly hasStarted: boolean;
 }
 
-/** Returns after the signal, or once the node is removed. */
+/** Keeps a node running until the signal is aborted or the node is removed from the cluster. */
 export async function superviseNode(node: BarkfsNode, supervision: Supervision): Promise<void> {
   const { name } = node;
   const { folder, restartMillis, signal, say, onFailure } = supervision;
-  /** The failures since the node has last recovered, and the last one that was reported. */
+  /** The number of failures since the node last recovered. */
   let failures = 0;
   let reported = '';
   const onRecovered = (): void => {
-    if (failures > 0) say(`${name} runs again.`);
+    if (failures > 0) say(`${name} is running again.`);
     failures = 0;
   };
   const files = new NodeFiles(folder, name, say);
@@ -62,18 +62,19 @@ export async function superviseNode(node: BarkfsNode, supervision: Supervision):
     if (isRemoved(folder, name)) return say(`${name} was removed.`);
     let pauseMillis = restartMillis;
     if (status === 0 || killedBy !== null) {
-      const how = killedBy === null ? 'has stopped' : `was killed by ${killedBy}`;
-      say(`${name} ${how}. It starts again in ${restartMillis / 1_000} s.`);
+      const how = killedBy === null ? 'stopped' : `was killed by ${killedBy}`;
+      say(`${name} ${how}. Restarting in ${restartMillis / 1_000} s.`);
     } else {
-      const text = `${name} ${hasStarted ? 'has failed' : 'cannot start'}: ${reason ?? `see ${files.logFile}`}`;
+      const text = `${name} ${hasStarted ? 'failed' : 'cannot start'}: ${reason ?? `see ${files.logFile}`}`;
       const needsUser = status === USAGE_STATUS;
       onFailure({ text, needsUser });
       const leastMillis = Math.max(restartMillis, MIN_BACKOFF_MILLIS);
       pauseMillis = leastMillis * Math.min(2 ** failures, MAX_BACKOFF_FACTOR);
       const pauses = `${leastMillis / 1_000} to ${(leastMillis * MAX_BACKOFF_FACTOR) / 1_000} s`;
-      // A full disk fails another write each time, which is no news. Another problem for the user is.
-      if (!signal.aborted && (failures === 0 || (needsUser && text !== reported))) {
-        say(`${text}\nbarkfs tries to start ${name} every ${pauses}.`);
+      // A full disk gives a different error each time, so only report later failures if the user has to act on them.
+      const isWorthReporting = failures === 0 || (needsUser && text !== reported);
+      if (!signal.aborted && isWorthReporting) {
+        say(`${text}\nbarkfs will try to start ${name} every ${pauses}.`);
         reported = text;
       }
       failures += 1;
@@ -88,11 +89,12 @@ async function runProcess(
   files: NodeFiles,
   onRecovered: () => void,
 ): Promise<ProcessEnd> {
-  let [reason, hasStarted]: [string | undefined, boolean] = [undefined, false];
+  let reason: string | undefined;
+  let hasStarted = false;
   let recovery: NodeJS.Timeout | undefined;
   const command = [role === 'gateway' ? 'serve' : role, name, '--dir', folder];
-  // The node ends when this channel closes, so it does not outlive a killed supervisor. Its log goes through a pipe, so
-  // that the reason of a failure is known even if the log file cannot be written.
+  // The node exits when the IPC channel closes, so it can't outlive a killed supervisor. Its log goes through a pipe,
+  // so that we know why it failed even if the log file can't be written.
   const child = fork(process.argv[1]!, command, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
   const kill = (): void => void child.kill('SIGKILL');
   signal.addEventListener('abort', kill);
@@ -110,7 +112,7 @@ async function runProcess(
     const [status, killedBy] = await once(child, 'close');
     return { status, killedBy, reason, hasStarted };
   } catch (error) {
-    // The system has no memory or file descriptors for another process.
+    // Spawning failed, typically because the system is out of memory or file descriptors.
     return { status: null, killedBy: null, reason: (error as Error).message, hasStarted };
   } finally {
     signal.removeEventListener('abort', kill);
@@ -119,7 +121,7 @@ async function runProcess(
   }
 }
 
-/** Returns the error with which a node ends, if this line of its log has one. */
+/** Extracts a node's fatal error from a log line, if the line contains one. */
 function errorIn(line: string): string | undefined {
   if (line.startsWith('barkfs: ')) return line.slice('barkfs: '.length);
   try {
@@ -130,13 +132,13 @@ function errorIn(line: string): string | undefined {
   }
 }
 
-/** The log file and the pid file of a node. The node runs without them if they cannot be written. */
+/** A node's log file and PID file. The node keeps running if they can't be written. */
 class NodeFiles {
   readonly logFile: string;
   readonly #pidFile: string;
   readonly #name: string;
   readonly #say: Supervision['say'];
-  /** The files whose error was reported. */
+  /** The files for which an error has already been reported. */
   readonly #reported = new Set<string>();
   #pidRetry: NodeJS.Timeout | undefined;
 
@@ -151,7 +153,7 @@ class NodeFiles {
     this.#change(this.logFile, () => fs.appendFileSync(this.logFile, `${line}\n`, { mode: 0o600 }));
   }
 
-  /** Tries again until it succeeds, or until `removePid`. */
+  /** Writes the PID file, retrying until it succeeds or `removePid` is called. */
   writePid(pid: number): void {
     if (!this.#change(this.#pidFile, () => fs.writeFileSync(this.#pidFile, `${pid}\n`)))
       this.#pidRetry = setTimeout(() => this.writePid(pid), PID_RETRY_MILLIS);
@@ -162,7 +164,7 @@ class NodeFiles {
     this.#change(this.#pidFile, () => fs.rmSync(this.#pidFile, { force: true }));
   }
 
-  /** Returns false after an error. Reports the first one of each file. */
+  /** Runs `change` and returns whether it succeeded. Only the first error for each file is reported. */
   #change(file: string, change: () => void): boolean {
     try {
       change();
@@ -177,7 +179,7 @@ class NodeFiles {
   }
 }
 
-/** `up` reports an unreadable cluster file. */
+/** Whether the node was removed. Ignores an unreadable cluster file, since `up` already reports that. */
 function isRemoved(folder: string, name: string): boolean {
   try {
     return readCluster(folder).nodes.some((node) => node.name === name && node.isRemoved === true);

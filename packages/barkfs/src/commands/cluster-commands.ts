@@ -13,7 +13,7 @@ import { DEFAULT_PORT, up } from './up.ts';
 
 const NEW_CLUSTER_OPTIONS = {
   port: {
-    describe: 'Port of WebDAV. Two ports per node follow',
+    describe: 'WebDAV port. Each node also uses two of the ports after it',
     defaultDescription: String(DEFAULT_PORT),
     coerce: integerUpTo(65_000, 'port'),
   },
@@ -30,22 +30,22 @@ const UP_OPTIONS = {
   ...NEW_CLUSTER_OPTIONS,
   tls: {
     type: 'boolean',
-    describe: 'With --no-tls, every user of this machine can act as a node',
+    describe: 'Use TLS between nodes. With --no-tls, any local user can impersonate a node',
     defaultDescription: 'true',
   },
   'restart-after': {
-    describe: 'Seconds until a killed node starts again',
+    describe: 'Seconds to wait before restarting a killed node',
     default: 10,
     coerce: integerUpTo(86_400, 'restart-after'),
   },
 } as const;
 
-const HOSTS = { type: 'string', demandOption: true, describe: 'Host names or addresses, with commas' } as const;
+const HOSTS = { type: 'string', demandOption: true, describe: 'Comma-separated host names or addresses' } as const;
 
 const SERVER_COMMANDS = [
   ['master', 'master', 'Run a master'],
   ['chunkserver', 'chunkserver', 'Run a chunk server'],
-  ['serve', 'gateway', 'Run a gateway: WebDAV and the status page'],
+  ['serve', 'gateway', 'Run a gateway, which serves WebDAV and the status page'],
 ] as const;
 
 interface ServerArguments {
@@ -64,13 +64,13 @@ export function addClusterCommands(parser: Argv<{ dir: string }>, programs: Serv
   );
   parser.command(
     'init',
-    'Create the folder of a cluster for several machines',
+    'Set up a cluster that spans several machines',
     (command) => command.options({ masters: HOSTS, chunkservers: HOSTS, gateways: HOSTS, ...NEW_CLUSTER_OPTIONS }),
     async ({ dir, masters, chunkservers, gateways, port = DEFAULT_PORT, capture = false }) => {
       const hosts = { master: masters.split(','), chunkserver: chunkservers.split(','), gateway: gateways.split(',') };
       await createCluster(dir, { hosts, port, capture });
       console.log(`Created ${dir}. Copy cluster.json and ca.pem to every machine, and tokens.json to the gateways.`);
-      console.log('Move the folder of each node to its machine, and run there:\n');
+      console.log("Move each node's folder to its machine, then start the node there:\n");
       for (const { name, role, address } of readCluster(dir).nodes)
         console.log(`  ${address}  barkfs ${role === 'gateway' ? 'serve' : role} ${name} --dir ${dir}`);
     },
@@ -91,13 +91,13 @@ export function addClusterCommands(parser: Argv<{ dir: string }>, programs: Serv
   }
   parser.command(
     'certify',
-    'Replace the authority and all certificates',
+    'Replace the certificate authority and reissue all certificates',
     (command) => command,
     async ({ dir }) => {
       const nodes = presentNodes(readCluster(dir));
       fs.rmSync(authorityFileOf(dir), { force: true });
       await certifyNodes(dir, nodes);
-      console.log("Copy ca.pem, and each node's cert.pem and key.pem, to the machines. Then restart all nodes.");
+      console.log("Copy ca.pem and each node's cert.pem and key.pem to its machine, then restart all nodes.");
     },
   );
 }
@@ -112,14 +112,14 @@ async function runServer(
   const chosen = candidates.find((node) => (name === undefined ? candidates.length === 1 : node.name === name));
   if (chosen === undefined)
     throw new SetupError(`expected the name of a ${role}: ${candidates.map((node) => node.name).join(' or ')}`);
-  // V8 would mark the whole heap after every few dozen MB of buffers, although nearly all of them die young.
+  // Otherwise V8 marks the whole heap after every few dozen MB of buffers, even though nearly all are short-lived.
   if (role !== 'master') v8.setFlagsFromString('--no-incremental-marking');
   const options = { ...nodeOptionsOf(dir, cluster, chosen.name, programs), listen };
   const address = typeof http === 'string' ? http : chosen.http!;
   const node = await (role === 'gateway' ? startGateway(dir, options, address) : startNode(options));
   if (role === 'gateway') node.log('info', 'serving', { url: urlOf(address) });
   followCluster(dir, node);
-  // Under `barkfs up`, the node ends with its supervisor.
+  // Under `barkfs up`, `disconnect` stops the node when the parent process exits.
   for (const event of ['SIGINT', 'SIGTERM', 'disconnect']) process.once(event, () => void node.stop());
   process.send?.('started');
   process.exit((await node.ended).code);

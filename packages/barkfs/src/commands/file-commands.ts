@@ -10,7 +10,7 @@ import { formatBytes } from './quantities.ts';
 import { download, pathInside, upload } from './transfers.ts';
 
 interface FileCommand {
-  /** With the arguments `path` and `target`. */
+  /** The yargs usage string. Positional arguments must be named `path` and `target`. */
   readonly usage: string;
   readonly summary: string;
   readonly flags?: Readonly<Record<string, { readonly describe: string; readonly alias?: string }>>;
@@ -30,8 +30,8 @@ const COMMANDS: readonly FileCommand[] = [
   },
   {
     usage: 'get <path> [target]',
-    summary: 'Copy a file or a folder out of BarkFS. The target - prints a file',
-    // The parser turns a single dash into empty text.
+    summary: 'Copy a file or a folder out of BarkFS. Use - as the target to print a file',
+    // The parser turns a single dash into an empty string.
     run: (client, { path, target = '.' }) => download(client, path, target || '-'),
   },
   {
@@ -42,7 +42,7 @@ const COMMANDS: readonly FileCommand[] = [
   },
   {
     usage: 'stat <path>',
-    summary: 'Show the kind, size and time of a path',
+    summary: 'Show the type, size and modification time of a path',
     flags: JSON_FLAG,
     run: async (client, { path, json }) => print(await client.stat(path), json, describeEntry),
   },
@@ -55,7 +55,7 @@ const COMMANDS: readonly FileCommand[] = [
   },
   {
     usage: 'mv <path> <target>',
-    summary: 'Move or rename. A file replaces another file',
+    summary: 'Move or rename a path. Moving a file overwrites any file at the target',
     async run(client, { path, target }) {
       const to = await pathInside(client, target!, posix.basename(path));
       const entries = await Promise.all([client.stat(path), client.stat(to).catch(ignoring(404))]);
@@ -64,12 +64,12 @@ const COMMANDS: readonly FileCommand[] = [
   },
   {
     usage: 'snapshot <path> <target>',
-    summary: 'Copy a file or a directory at one instant, without copying data',
+    summary: 'Atomically copy a file or directory without duplicating its data',
     run: (client, { path, target }) => client.snapshot(path, target!),
   },
   {
     usage: 'status',
-    summary: 'Show the servers and the health of the chunks. Fails if there is a problem',
+    summary: 'Show server and chunk health. Exits with 1 if there is a problem',
     flags: JSON_FLAG,
     async run(client, { json }) {
       const status = await client.status();
@@ -104,13 +104,14 @@ function timeOf({ modified }: RemoteEntry): string {
 }
 
 function lineOf(entry: RemoteEntry): string {
-  const [size, slash] =
-    entry.kind === 'file' ? [entry.size === undefined ? '?' : formatBytes(entry.size), ''] : ['', '/'];
+  const fileSize = entry.size === undefined ? '?' : formatBytes(entry.size);
+  const size = entry.kind === 'file' ? fileSize : '';
+  const slash = entry.kind === 'file' ? '' : '/';
   return `${size.padStart(9)}  ${timeOf(entry).padEnd(20)}  ${posix.basename(entry.path)}${slash}`;
 }
 
 function describeEntry(entry: RemoteEntry): string[] {
-  const size = entry.size === undefined ? 'unknown: no good replica replies' : `${entry.size} bytes`;
+  const size = entry.size === undefined ? 'unknown: no intact replica is reachable' : `${entry.size} bytes`;
   const details = entry.kind === 'file' ? [`size      ${size}`, `modified  ${timeOf(entry)}`] : [];
   return [`path      ${entry.path}`, `kind      ${entry.kind}`, ...details];
 }

@@ -1,14 +1,14 @@
-/** The options of all commands that talk to a gateway. */
+/** Options shared by all commands that talk to a gateway. */
 import fs from 'node:fs';
 import { BarkfsClient, connectionTo } from '../client.ts';
 
 export const GATEWAY_OPTIONS = {
   url: {
     type: 'string',
-    describe: 'The gateway. Its token is $BARKFS_TOKEN',
+    describe: 'Gateway URL. Pass the token in $BARKFS_TOKEN',
     defaultDescription: '$BARKFS_URL, or from --dir',
   },
-  ca: { type: 'string', describe: 'The file ca.pem of the cluster, for HTTPS' },
+  ca: { type: 'string', describe: "Path to the cluster's ca.pem, for HTTPS" },
 } as const;
 
 export interface GatewayArguments {

@@ -17,7 +17,7 @@ export function addOperatorCommands(parser: Argv<{ dir: string }>): void {
 function addServerCommands(parser: Argv<{ dir: string }>): void {
   parser.command(
     'add <role> <host>',
-    'Add a chunk server, or a master for `replace`',
+    'Add a chunk server, or a spare master to use with `replace`',
     (command) =>
       command
         .positional('role', { choices: ['master', 'chunkserver'] as const, demandOption: true })
@@ -26,17 +26,17 @@ function addServerCommands(parser: Argv<{ dir: string }>): void {
   );
   parser.command(
     'replace <old> <new>',
-    'Replace a master by one from `add`',
+    'Replace a master with a spare created by `add`',
     (command) => command.positional('old', TEXT).positional('new', TEXT).options(GATEWAY_OPTIONS),
     (given) => replaceMaster(given.dir, clientOf(given), given.old, given.new),
   );
   parser.command(
     'drain <name>',
-    'Move all replicas away from a chunk server',
+    'Move all replicas off a chunk server',
     (command) =>
       command
         .positional('name', TEXT)
-        .options({ cancel: { type: 'boolean', describe: 'Let the server take replicas again' }, ...GATEWAY_OPTIONS }),
+        .options({ cancel: { type: 'boolean', describe: 'Let the server accept replicas again' }, ...GATEWAY_OPTIONS }),
     (given) => (given.cancel === true ? cancelDrain : drainServer)(given.dir, clientOf(given), given.name),
   );
   parser.command(
@@ -56,38 +56,38 @@ function addRepairCommands(parser: Argv<{ dir: string }>): void {
   );
   parser.command(
     'purge [path]',
-    'Free the space of the deleted files at or below a path now',
+    'Permanently remove the deleted files at or below a path',
     (command) =>
       command.positional('path', { type: 'string' }).options({
-        orphans: { type: 'boolean', describe: 'After a restore: delete the chunks that belong to no file' },
+        orphans: { type: 'boolean', describe: 'Delete the chunks that belong to no file after a restore' },
         ...GATEWAY_OPTIONS,
       }),
     async ({ path = '', orphans = false, ...given }) => {
       if ((path !== '') === orphans) throw new SetupError('expected either a path or --orphans (see --help)');
       if (!orphans) return purge(clientOf(given), path);
       await clientOf(given).operate({ f: 'purge-orphans' });
-      console.log('The chunk servers now delete the chunks that belong to no file.');
+      console.log('The chunk servers will now delete the orphaned chunks.');
     },
   );
   parser.command(
     'fsck',
-    'Verify all replicas, and list the damaged files. Fails if there is damage',
+    'Verify all replicas and list damaged files. Exits with 1 if there is damage',
     (command) => command.options(GATEWAY_OPTIONS),
     (given) => fsck(clientOf(given)),
   );
   parser.command(
     'backup <file>',
-    'Write the metadata to a new file',
+    'Back up the metadata to a new file',
     (command) => command.positional('file', TEXT).options(GATEWAY_OPTIONS),
     (given) => backUp(clientOf(given), given.file),
   );
   parser.command(
     'restore <file>',
-    'Replace lost masters by new ones with the metadata of a backup',
+    'Replace lost masters with new ones restored from a backup',
     (command) =>
       command.positional('file', TEXT).options({
-        masters: { ...TEXT, describe: 'Hosts of the new masters, with commas' },
-        force: { type: 'boolean', default: false, describe: 'Continue if no gateway replies' },
+        masters: { ...TEXT, describe: 'Comma-separated hosts for the new masters' },
+        force: { type: 'boolean', default: false, describe: 'Continue even if the gateway is unreachable' },
         ...GATEWAY_OPTIONS,
       }),
     ({ file, masters, force, ...given }) =>

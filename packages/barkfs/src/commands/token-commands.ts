@@ -1,4 +1,4 @@
-/** `barkfs token`: manages the tokens in the folder of a gateway. */
+/** `barkfs token`: manages the tokens in a gateway's folder. */
 import { posix } from 'node:path';
 import type { Argv } from 'yargs';
 import { readCluster } from '../cluster/cluster-folder.ts';
@@ -8,27 +8,27 @@ import { formatBytes, integerUpTo, parseBytes } from './quantities.ts';
 const NAME = { type: 'string', demandOption: true } as const;
 
 const GRANT_OPTIONS = {
-  allow: { type: 'array', choices: PERMISSIONS, default: ['read'], describe: 'Permissions' },
-  path: { type: 'string', default: '/', describe: 'Allow only this directory' },
+  allow: { type: 'array', choices: PERMISSIONS, default: ['read'], describe: 'Permissions to grant' },
+  path: { type: 'string', default: '/', describe: 'Restrict access to this directory' },
   rate: {
-    describe: 'Requests per second',
+    describe: 'Maximum requests per second',
     defaultDescription: String(DEFAULT_REQUESTS_PER_SECOND),
     coerce: integerUpTo(1_000_000, 'rate'),
   },
   'max-size': {
     type: 'string',
-    describe: 'Largest file',
+    describe: 'Maximum file size',
     defaultDescription: formatBytes(DEFAULT_MAX_FILE_BYTES),
     coerce: parseBytes,
   },
 } as const;
 
 export function addTokenCommands(parser: Argv<{ dir: string }>): void {
-  parser.command('token', 'Add, list and revoke the tokens of clients', (token) =>
+  parser.command('token', 'Add, list and revoke client tokens', (token) =>
     token
       .command(
         'add <name>',
-        'Print a new token',
+        'Create a token and print it',
         (command) => command.positional('name', NAME).options(GRANT_OPTIONS),
         ({ dir, name, allow, path, rate, maxSize }) => {
           const limits = { requestsPerSecond: rate, maxFileBytes: maxSize };
@@ -46,7 +46,7 @@ export function addTokenCommands(parser: Argv<{ dir: string }>): void {
       )
       .command(
         'revoke <name>',
-        'Refuse a token from now on',
+        'Revoke a token',
         (command) => command.positional('name', NAME),
         ({ dir, name }) => tokensOf(dir).revoke(name),
       )

@@ -1,4 +1,4 @@
-/** `barkfs put` and `barkfs get`: copy a file or a folder, with a progress bar if it takes long. */
+/** `barkfs put` and `barkfs get`: copy a file or a folder, with a progress bar for slow transfers. */
 import { isUtf8 } from 'node:buffer';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -21,21 +21,21 @@ interface Transfer {
   readonly size: number;
 }
 
-/** Passes bytes on, and counts them. */
+/** A pass-through stream that counts bytes. */
 type Counter = (source: AsyncIterable<Buffer>) => AsyncIterable<Buffer>;
 
-/** Copies into `target` if it is a directory, like `cp -r`. */
+/** Uploads a file or folder. As with `cp -r`, it goes inside `target` if that is a directory. */
 export async function upload(client: BarkfsClient, source: string, target: string): Promise<void> {
   const transfers: Transfer[] = [];
   async function add(local: string, remote: string, stats: fs.Stats): Promise<void> {
     if (stats.isFile()) return void transfers.push({ local, remote, size: stats.size });
-    if (!stats.isDirectory()) return console.error(`Skipped ${local}: BarkFS only has files and directories.`);
+    if (!stats.isDirectory()) return console.error(`Skipped ${local}: BarkFS only supports files and directories.`);
     await client.mkdir(remote).catch(ignoring(405));
     for (const bytes of fs.readdirSync(local, 'buffer')) {
       const name = bytes.toString();
       const child = path.join(local, name);
       if (isUtf8(bytes) && isValidName(name)) await add(child, `${remote}/${name}`, fs.lstatSync(child));
-      else console.error(`Skipped ${JSON.stringify(child)}: names in BarkFS are UTF-8 without control characters.`);
+      else console.error(`Skipped ${JSON.stringify(child)}: names must be UTF-8 without control characters.`);
     }
   }
   const remote = await pathInside(client, target, path.basename(path.resolve(source)));
@@ -47,13 +47,13 @@ export async function upload(client: BarkfsClient, source: string, target: strin
 
 /** Returns the path of `name` in `target` if that is a directory, and otherwise `target`. */
 export async function pathInside(client: BarkfsClient, target: string, name: string): Promise<string> {
-  // A token may allow writes only.
+  // Ignore 403 too, because the token might be write-only.
   const isDirectory =
     target.endsWith('/') || (await client.stat(target).catch(ignoring(403, 404)))?.kind === 'directory';
   return path.posix.resolve('/', target, isDirectory ? name : '');
 }
 
-/** The target `-` is standard output. */
+/** Downloads a file or directory. A target of `-` means standard output. */
 export async function download(client: BarkfsClient, source: string, target: string): Promise<void> {
   const root = await client.stat(source);
   if (target === '-') {
@@ -74,7 +74,7 @@ export async function download(client: BarkfsClient, source: string, target: str
   );
 }
 
-/** A failed download leaves an existing file unchanged. */
+/** Saves a download through a temporary file, so that a failure leaves any existing file unchanged. */
 async function save(bytes: AsyncIterable<Buffer>, file: string): Promise<void> {
   const isDevice = fs.statSync(file, { throwIfNoEntry: false })?.isFile() === false;
   if (isDevice) return pipeline(bytes, fs.createWriteStream(file));

@@ -25,7 +25,7 @@ export const DEFAULT_FOLDER = 'barkfs-data';
 export const DEFAULT_PORT = 7_400;
 const LOOPBACK = '127.0.0.1';
 
-/** Only for a new cluster. */
+/** The settings for a new cluster. If the cluster already exists, any that are set must match it. */
 export interface LocalLayout {
   readonly masters: number | undefined;
   readonly chunkservers: number | undefined;
@@ -42,12 +42,12 @@ export async function up(folder: string, layout: LocalLayout, restartMillis: num
   setMaxListeners(0, signal);
   for (const name of ['SIGINT', 'SIGTERM']) process.once(name, () => stop.abort());
   console.log(`Starting the cluster in ${folder} ...`);
-  /** The nodes that have failed during the start. The cluster starts without them, if it can. */
+  /** The nodes that failed during startup. The cluster starts without them if it can. */
   const failed: string[] = [];
   let isStarting = true;
   let fatalError: Error | undefined;
   const onFailure = (name: string, { text, needsUser }: NodeFailure): void => {
-    // Once the cluster is up, no node ends it.
+    // Once the cluster is up, node failures are never fatal.
     if (!isStarting || failed.includes(name)) return;
     if (canServeWithout(cluster, [...failed, name])) return void failed.push(name);
     if (!needsUser) return;
@@ -84,7 +84,7 @@ export async function up(folder: string, layout: LocalLayout, restartMillis: num
     await Promise.allSettled(nodes);
   }
   if (fatalError !== undefined) throw fatalError;
-  console.log(`Stopped. The files stay in ${folder}.`);
+  console.log(`Stopped. Your data is still in ${folder}.`);
 }
 
 async function openCluster(folder: string, layout: LocalLayout): Promise<BarkfsCluster> {
@@ -118,7 +118,7 @@ async function checkAddress(address: string): Promise<void> {
   server.close();
 }
 
-/** Whether the first gateway, a chunk server and a majority of the masters are left. */
+/** Whether the first gateway, a chunk server and a majority of the masters would remain without these nodes. */
 function canServeWithout(cluster: BarkfsCluster, names: readonly string[]): boolean {
   const left = { ...cluster, nodes: cluster.nodes.filter(({ name }) => !names.includes(name)) };
   return (
@@ -140,13 +140,13 @@ async function untilReady(
       if (status === undefined) continue;
       const retired = status.nodes.filter(({ isRetired }) => isRetired === true).map(({ name }) => name);
       if (retired.length > 0 && !canServeWithout(cluster, [...failed, ...retired]))
-        throw new SetupError(`the disk of ${retired.join(' and ')} is lost: expected a majority of masters with disks`);
+        throw new SetupError(`disk lost on ${retired.join(' and ')}: a majority of the masters need intact disks`);
       if (!isComplete(status, failed)) continue;
-      for (const name of retired) console.error(`${name} has lost its disk, and is retired.`);
+      for (const name of retired) console.error(`${name} lost its disk and is retired.`);
       return;
     }
   };
-  // The administrator's token may be revoked.
+  // The admin token might have been revoked.
   await poll().catch(ignoring(401));
 }
 

@@ -1,6 +1,6 @@
 /**
- * Limits the bytes that a gateway has in flight. Without it, many uploads to a slow cluster make all writes time out, and
- * their retries slow it down further.
+ * Limits how many bytes a gateway has in flight. Otherwise, concurrent uploads to a slow cluster would make every write
+ * time out, and the retries would slow it down further.
  */
 export class ByteWindow {
   #freeBytes: number;
@@ -10,7 +10,7 @@ export class ByteWindow {
     this.#freeBytes = bytes;
   }
 
-  /** Work starts in the order of these calls. */
+  /** Runs `work` once the window has room. Waiting calls start in FIFO order. */
   async use(bytes: number, work: () => Promise<unknown>): Promise<void> {
     await new Promise<void>((start) => {
       this.#waiting.push({ bytes, start });

@@ -1,4 +1,6 @@
-/** Whole files and trees, made of the operations of BarkFS. Data moves in pieces, so memory does not grow with a file. */
+/**
+ * Builds whole-file and tree operations on top of BarkFS. Data is streamed, so memory use doesn't depend on file size.
+ */
 import { randomUUID } from 'node:crypto';
 import { posix } from 'node:path';
 import type { BarkfsOptions, ChangeCondition, ListResult, ReadResult, StatResult } from 'barkfs/nodes';
@@ -15,14 +17,17 @@ const PARALLEL_PIECES = 4;
 const MAX_WRITE_BYTES_IN_FLIGHT = 8 * MAX_PIECE_BYTES;
 const OWN_PATH = new RegExp(`^${OWN_DIRECTORY}\\b[^:]*`);
 const PARALLEL_ENTRIES = 32;
-/** The part of the timeout of operations for which a listing waits for a size: 10 s, enough for an election and a lease. */
+/**
+ * How long a listing waits for a file's size, as a fraction of the operation timeout. By default that is 10 s, enough
+ * to elect a leader and get a lease.
+ */
 const SIZE_TIMEOUT_SHARE = 1 / 6;
-/** The timeout once a size of the listing is unknown, so that many damaged files do not add up. */
+/** A shorter timeout for the rest of a listing once one size lookup fails, so that the delays don't add up. */
 const SHORT_SIZE_TIMEOUT_MICROS = 0.5e6;
 
 type SizedEntry = StatResult & { readonly path: string };
 export type FileEntry = Extract<SizedEntry, { kind: 'file' }>;
-/** Only chunk servers know the size of a file. */
+/** A file or directory. A file's size can be missing, because only the chunk servers know it. */
 export type Entry = Exclude<SizedEntry, FileEntry> | (Omit<FileEntry, 'size'> & { readonly size: number | undefined });
 
 export interface FileStart {
@@ -33,7 +38,7 @@ export interface FileStart {
 
 export class FileSystem {
   readonly run: RunOperation;
-  /** Orders the requests of this gateway that check a path and then replace it. */
+  /** Serializes this gateway's requests that check a path and then replace it. */
   readonly turns = new Turns();
   readonly #pieceBytes: number;
   readonly #sizeTimeoutMicros: number;
@@ -57,13 +62,13 @@ export class FileSystem {
     return { ...(await this.run<StatResult>({ f: 'stat', path })), path };
   }
 
-  /** Like `stat`, but without the size. It needs no chunk server, so it also works for a file whose replicas are lost. */
+  /** Like `stat`, but omits the size. It only asks the master, so it works even if the file's replicas are lost. */
   async lookUp(path: string): Promise<Entry> {
     const result = await this.run<StatResult>({ f: 'stat', path, withoutSize: true });
     return result.kind === 'file' ? { ...result, path, size: undefined } : { ...result, path };
   }
 
-  /** Like `lookUp`, but the path may not exist. */
+  /** Like `lookUp`, but returns undefined if the path doesn't exist. */
   find(path: string): Promise<Entry | undefined> {
     return this.lookUp(path).catch(ignoring(404));
   }
@@ -72,7 +77,7 @@ export class FileSystem {
     return (await this.find(path))?.kind;
   }
 
-  /** Like `stat`, but leaves out a size that no chunk server tells in time. */
+  /** Like `stat`, but omits the size if no chunk server reports it in time. */
   async describe(path: string, timeoutMicros = this.#sizeTimeoutMicros): Promise<Entry> {
     const result = await this.run<StatResult>({ f: 'stat', path, timeoutMicros }).catch(ignoring(500, 503));
     return result === undefined ? this.lookUp(path) : { ...result, path };
@@ -89,7 +94,7 @@ export class FileSystem {
     return entries.filter((entry) => entry !== undefined);
   }
 
-  /** Returns the first piece of a file, with one operation. Returns undefined for a directory. */
+  /** Reads the first piece of a file in a single operation. Returns undefined for a directory. */
   async readStart(path: string): Promise<FileStart | undefined> {
     const read = this.run<ReadResult>({ f: 'read', path, offset: 0, length: this.#pieceBytes });
     const result = await read.catch(ignoring(405));
@@ -102,7 +107,7 @@ export class FileSystem {
     );
   }
 
-  /** Yields the bytes `from..to`. Throws if the file is replaced meanwhile. */
+  /** Yields the bytes in the range `[from, to)`. Throws if the file is replaced while it is being read. */
   read({ path, fileId }: FileEntry, from: number, to: number): AsyncGenerator<Uint8Array> {
     return inParallel(rangesOf(from, to, this.#pieceBytes), PARALLEL_PIECES, async ({ offset, length }) => {
       const result = await this.run<ReadResult>({ f: 'read', path, offset, length });
@@ -111,7 +116,7 @@ export class FileSystem {
     });
   }
 
-  /** Creates a file. */
+  /** Creates a file and streams `source` into it. */
   async write(path: string, source: AsyncIterable<Buffer>): Promise<void> {
     await this.run({ f: 'create', path });
     await mapInParallel(piecesOf(source, this.#pieceBytes), PARALLEL_PIECES, (piece) =>
@@ -120,8 +125,8 @@ export class FileSystem {
   }
 
   /**
-   * Gives `work` a temporary path to fill and to rename to `to`, so readers never see a part of the result. After an
-   * error, removes what is at this path. Errors name `to` instead.
+   * Calls `work` with a temporary path to write to and then rename to `to`, so that readers never see a partial result.
+   * On failure, deletes the temporary path and replaces it with `to` in the error message.
    */
   async withTemporary(to: string, work: (path: string) => Promise<unknown>): Promise<void> {
     const path = `${this.#uploads}/${randomUUID().slice(-12)}`;
@@ -129,7 +134,7 @@ export class FileSystem {
       await (this.#prepared ??= this.#prepareUploads());
       await work(path);
     } catch (error) {
-      // If this fails too, the gateway removes the file after its next start.
+      // If this fails too, the gateway removes the file after it restarts.
       if (this.#prepared !== undefined) await this.remove(path).catch(() => undefined);
       if (!(error instanceof HttpError)) throw error;
       throw new HttpError(
@@ -182,7 +187,8 @@ async function* piecesOf(
   pieceBytes: number,
 ): AsyncGenerator<{ offset: number; data: Buffer }> {
   let parts: Buffer[] = [];
-  let [offset, buffered] = [0, 0];
+  let offset = 0;
+  let buffered = 0;
   for await (const part of source) {
     parts.push(part);
     buffered += part.length;

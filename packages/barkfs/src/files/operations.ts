@@ -4,7 +4,7 @@ import type { ClientOperation, GatewayInput } from 'barkfs/nodes';
 import { startNode, type NodeOptions, type RealNode } from 'barksim/host';
 import { HttpError } from '../http-error.ts';
 
-/** Rejects with an HttpError. */
+/** Runs a BarkFS operation. Rejects with an HttpError if it fails. */
 export type RunOperation = <Result = unknown>(operation: ClientOperation) => Promise<Result>;
 
 const ERRORS: Readonly<Record<string, readonly [status: number, text: string]>> = {
@@ -46,7 +46,7 @@ export async function startClientNode(options: NodeOptions): Promise<{ node: Rea
   const node = await startNode({
     ...options,
     history: {
-      // The program invokes each operation during `input`.
+      // The program calls `invoke` synchronously inside `input`, so `lastId` is the right ID.
       invoke: () => lastId,
       ok: (id, result) => take(id).resolve(result),
       fail,

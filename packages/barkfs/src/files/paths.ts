@@ -1,16 +1,16 @@
-/** Paths of files, and their form in URLs. */
+/** Validates file paths and converts them to and from URLs. */
 import { HttpError } from '../http-error.ts';
 
-/** In URLs, the status page. In the file system, uploads in progress. */
+/** A reserved path. As a URL it serves the status page, and in the file system it holds uploads in progress. */
 export const OWN_DIRECTORY = '/.barkfs';
 const MAX_PATH_BYTES = 4_096;
 
-/** Whether a path is this directory, or below it. */
+/** Whether `path` is `directory` or is inside it. */
 export function isWithin(path: string, directory: string): boolean {
   return directory === '/' || path === directory || path.startsWith(`${directory}/`);
 }
 
-/** Whether clients must not use the path. Deleted files may come from directories that a client must not read. */
+/** Whether the path is off limits to clients. `/.deleted` could expose files that a client isn't allowed to read. */
 export function isReserved(path: string): boolean {
   return isWithin(path, OWN_DIRECTORY) || isWithin(path, '/.deleted');
 }
@@ -44,6 +44,6 @@ function decodeName(encoded: string): string {
   }
   throw new HttpError(
     400,
-    `invalid name "${encoded}": expected UTF-8 without slashes and control characters, not . or ..`,
+    `invalid name "${encoded}": expected UTF-8 without slashes or control characters, other than . or ..`,
   );
 }

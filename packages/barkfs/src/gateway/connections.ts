@@ -1,4 +1,4 @@
-/** Limits the connections of a gateway. A new one displaces an idle one, so idle connections lock nobody out. */
+/** Caps a gateway's connection count. New connections evict idle ones, so idle clients can't lock others out. */
 import type { Socket } from 'node:net';
 
 interface Connection {
@@ -9,14 +9,14 @@ interface Connection {
 
 export class Connections {
   readonly #maxCount: number;
-  /** The oldest come first. */
+  /** The open connections, oldest first. */
   readonly #open = new Map<string, Connection>();
 
   constructor(maxCount: number) {
     this.#maxCount = maxCount;
   }
 
-  /** At the limit, closes the oldest connection that has shown no token, or else an idle one, or else the new one. */
+  /** Tracks a connection. At the limit, evicts an unauthenticated one, then an idle one, or else drops the new one. */
   add(socket: Socket): void {
     if (this.#open.size >= this.#maxCount) {
       const open = [...this.#open];
@@ -31,7 +31,9 @@ export class Connections {
     socket.once('close', () => this.#open.get(key)?.socket === socket && this.#open.delete(key));
   }
 
-  /** Keeps a connection open for a request with a valid token. Returns a function to call at the end of the reply. */
+  /**
+   * Protects an authenticated request's connection from eviction. Call the returned function when the response ends.
+   */
   protect(socket: Socket): () => void {
     const connection = this.#open.get(keyOf(socket));
     if (connection === undefined) return () => undefined;
@@ -41,7 +43,7 @@ export class Connections {
   }
 }
 
-/** With HTTPS, a request has another socket object than its connection. */
+/** Identifies a connection by address, since an HTTPS request's socket isn't the same object as its TCP socket. */
 function keyOf({ localAddress, remoteAddress, remotePort }: Socket): string {
   return `${localAddress} ${remoteAddress} ${remotePort}`;
 }

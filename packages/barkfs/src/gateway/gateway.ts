@@ -1,6 +1,6 @@
 /**
- * A gateway: a node of the cluster that serves WebDAV and the status page. Clients only talk to gateways, so masters and
- * chunk servers get no messages from anybody without a certificate.
+ * A gateway is a cluster node that serves WebDAV and the status page. Clients only talk to gateways, so masters and
+ * chunk servers never receive messages from anyone without a certificate.
  */
 import fs from 'node:fs';
 import http from 'node:http';
@@ -23,29 +23,31 @@ import { authorize, TokenFile, type Grant } from '../access/tokens.ts';
 
 const MAX_CONNECTIONS = 1_024;
 const IDLE_MILLIS = 300_000;
-/** A large upload may take any time, as long as it is not idle. */
+/** There is no request timeout, so a large upload can take as long as it needs unless it goes idle. */
 const TIMEOUTS = { requestTimeout: 0, headersTimeout: 30_000, keepAliveTimeout: 30_000 };
 
-/** The files of the status page. They contain no data, and need no token. */
+/** The status page's static files. They contain no cluster data, so they are served without a token. */
 const PAGE_FILES = new Map([
   [OWN_DIRECTORY, { file: 'index.html', type: 'text/html' }],
   [`${OWN_DIRECTORY}/page.js`, { file: 'page.js', type: 'text/javascript' }],
   [`${OWN_DIRECTORY}/page.css`, { file: 'page.css', type: 'text/css' }],
 ]);
 
-/** Tokens never cross a network in plain text. */
+/** Returns a gateway's URL. Anything but loopback uses HTTPS, so that tokens never cross a network in plain text. */
 export function urlOf(address: string): string {
   return `${isLoopback(address) ? 'http' : 'https'}://${address}`;
 }
 
-/** Serves clients at `address` until the node ends. */
+/** Serves clients at `address` until the node stops. */
 export async function startGateway(folder: string, options: NodeOptions, address: string): Promise<RealNode> {
   const server = isLoopback(address)
     ? http.createServer(TIMEOUTS)
     : https.createServer({ ...TIMEOUTS, ...readCredentials(folder, options.name) });
   const { node, run } = await startClientNode(options);
   const files = new FileSystem(run, options.name, options.options);
-  const [tokens, limits, locks] = [new TokenFile(folder), new RequestLimits(), new Locks()];
+  const tokens = new TokenFile(folder);
+  const limits = new RequestLimits();
+  const locks = new Locks();
   const connections = new Connections(MAX_CONNECTIONS);
   const countReply = node.metrics.counter('barkfs_http_replies_total', 'Replies to clients', 'status');
 
@@ -78,13 +80,11 @@ export async function startGateway(folder: string, options: NodeOptions, address
 
   function refuse(request: http.IncomingMessage, response: http.ServerResponse, error: unknown): void {
     const isKnown = error instanceof HttpError;
-    const { status, message, headers } = isKnown
-      ? error
-      : new HttpError(500, 'internal error: see the log of the gateway');
+    const { status, message, headers } = isKnown ? error : new HttpError(500, 'internal error: see the gateway log');
     const { method, url } = request;
     if (status >= 500) node.log('warn', 'request-failed', { method, url, error: isKnown ? message : inspect(error) });
     if (response.headersSent) return void response.destroy();
-    // Discards the rest of an upload. If the connection closed instead, the client could miss the reply.
+    // Drain the rest of the upload. If we closed the connection instead, the client could miss the response.
     request.resume();
     response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8', ...headers }).end(`${message}\n`);
   }

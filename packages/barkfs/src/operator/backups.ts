@@ -12,9 +12,9 @@ import { OWN_DIRECTORY } from '../files/paths.ts';
 import { printNextSteps } from './servers.ts';
 
 export async function backUp(client: BarkfsClient, file: string): Promise<void> {
-  if (fs.existsSync(file)) throw new SetupError(`${file} exists: expected the name of a new file`);
+  if (fs.existsSync(file)) throw new SetupError(`${file} already exists. Choose a different file name`);
   if (!fs.existsSync(`${dirname(file)}/`))
-    throw new SetupError(`cannot write ${file}: expected a directory ${dirname(file)}`);
+    throw new SetupError(`cannot write ${file}: the directory ${dirname(file)} does not exist`);
   const { report } = await client.operate<ReportResult<'backup'>>({ f: 'report', subject: 'backup' });
   writeBackup(file, await client.status(), report);
   console.log(`Wrote the metadata to ${file}. Files: ${report.files.length - report.deletedFiles.length}.`);
@@ -24,11 +24,11 @@ export interface Restore {
   readonly file: string;
   /** The hosts of the new masters, with or without ports. */
   readonly places: readonly string[];
-  /** Whether to continue if no gateway replies. */
+  /** Whether to continue even if the gateway is unreachable. */
   readonly isForced: boolean;
 }
 
-/** Replaces all masters by new ones that have the metadata of the backup. Changes no existing disk. */
+/** Replaces all masters with new ones initialized from the backup. Existing disks are left untouched. */
 export async function restore(
   folder: string,
   client: BarkfsClient,
@@ -42,7 +42,7 @@ export async function restore(
   const masters = places.map((_, position) => old.nodes.length + position);
   const added = cluster.nodes.slice(old.nodes.length);
   await installNodes(folder, cluster, added, (disk, id) => formatRestoredMaster(disk, id, masters, backup));
-  console.log(`Removed ${oldMasters.join(', ')}. Their disks are not deleted.`);
+  console.log(`Removed ${oldMasters.join(', ')}. Their disks were not deleted.`);
   printNextSteps(folder, added);
 }
 
@@ -51,18 +51,18 @@ async function requireLostMasters(client: BarkfsClient, isForced: boolean): Prom
   if (status === undefined && isForced) return;
   if (status === undefined)
     throw new SetupError(
-      'no gateway replies, so the masters may be intact. If they are lost, repeat this with --force',
+      'cannot reach the gateway to check whether the masters are lost. If they are, try again with --force',
     );
   const masters = presentNodes(status, 'master');
   const intact = masters.filter(({ isUp, isRetired }) => isUp && isRetired !== true);
   if (status.leader === null && 2 * intact.length <= masters.length) return;
   const names = intact.map(({ name }) => name).join(', ');
   throw new SetupError(
-    `a restore drops all changes since the backup, but these masters work: ${names}. Stop them first`,
+    `a restore discards all changes since the backup, but these masters are still up: ${names}. Stop them first`,
   );
 }
 
-/** A gateway that runs may have created its directory after the backup, and does not create it again. */
+/** Adds any upload directories that the backup is missing, because a running gateway won't create its own again. */
 function withUploadDirectories(backup: MetadataBackup, cluster: BarkfsCluster): MetadataBackup {
   const paths = [OWN_DIRECTORY, ...presentNodes(cluster, 'gateway').map(({ name }) => `${OWN_DIRECTORY}/${name}`)];
   const missing = paths.filter((path) => !backup.namespace.some(([known]) => known === path));

@@ -8,21 +8,21 @@ import { mapInParallel } from '../in-parallel.ts';
 
 const PARALLEL_FILES = 16;
 
-/** Restores the last deleted file of each path at or below `top`, and its directories. Replaces no file. */
+/** Restores the most recently deleted file for each path under `top`, with its parent directories. Never overwrites. */
 export async function undelete(client: BarkfsClient, top: string): Promise<void> {
   const paths = new Set(
     (await deletedFilesIn(client, top)).map(({ path }) => path).filter((path) => !isReserved(path)),
   );
   for (const directory of new Set([...paths].flatMap(directoriesOf)))
     await client.mkdir(directory).catch(ignoring(405, 409));
-  // A file may have expired since, or another file may have its path or that of its directory.
+  // Skip files that have just expired, or whose path or parent path is now taken by another file.
   const results = await mapInParallel(paths, PARALLEL_FILES, (path) =>
     client.operate({ f: 'undelete', path }).catch(ignoring(404, 405, 409)),
   );
   const count = results.filter((result) => result !== undefined).length;
-  if (paths.size === 0) throw new HttpError(404, `${top}: no deleted file is kept for this path`);
-  if (count === 0) throw new HttpError(405, `${top}: other files have the paths of the deleted ones. Move them first`);
-  console.log(`Restored files: ${count}. Skipped, because their paths are taken: ${paths.size - count}.`);
+  if (paths.size === 0) throw new HttpError(404, `${top}: no deleted files found at this path`);
+  if (count === 0) throw new HttpError(405, `${top}: other files now exist at the same paths. Move them first`);
+  console.log(`Restored files: ${count}. Skipped because their paths are taken: ${paths.size - count}.`);
 }
 
 /** Removes the deleted files at or below `top` permanently. */
@@ -38,7 +38,7 @@ async function deletedFilesIn(client: BarkfsClient, top: string): Promise<Delete
   return report.filter(({ path }) => isWithin(path, posix.resolve('/', top)));
 }
 
-/** Parents come first. */
+/** Returns a path's ancestor directories, outermost first, excluding the root. */
 function directoriesOf(path: string): string[] {
   const parent = posix.dirname(path);
   return parent === '/' ? [] : [...directoriesOf(parent), parent];

@@ -18,7 +18,7 @@ export async function fsck(client: BarkfsClient): Promise<void> {
     }),
   );
   for (const [position, count] of corruptCounts.entries()) {
-    const result = count === undefined ? 'not verified: it does not reply' : `verified, corrupt replicas: ${count}`;
+    const result = count === undefined ? 'not verified: not responding' : `verified, corrupt replicas: ${count}`;
     console.log(`${servers[position]!.name.padEnd(9)} ${result}`);
   }
   const { report } = await client.operate<ReportResult<'damaged-files'>>({ f: 'report', subject: 'damaged-files' });
@@ -32,10 +32,10 @@ export async function fsck(client: BarkfsClient): Promise<void> {
   };
   const findings = Object.entries(counts).flatMap(([what, count]) => (count > 0 ? [`${what}: ${count}`] : []));
   if (findings.length > 0) throw new HttpError(500, findings.join(', '));
-  console.log('No file is damaged.');
+  console.log('No damaged files found.');
 }
 
-/** Returns the number of corrupt replicas. */
+/** Has a chunk server verify all of its replicas, and returns how many are corrupt. */
 async function verify(client: BarkfsClient, server: number): Promise<number> {
   for (let isStart = true; ; isStart = false) {
     const { replicasLeft, corruptReplicas } = await client.operate<VerifyResult>({ f: 'verify', server, isStart });

@@ -31,8 +31,8 @@ export async function addServer(folder: string, role: Role, place: string): Prom
 }
 
 export function printNextSteps(folder: string, added: readonly BarkfsNode[]): void {
-  console.log(`Added ${added.map(({ name }) => name).join(', ')}. Unless \`barkfs up\` runs the cluster:`);
-  console.log('copy cluster.json to every machine, move the folder of each new node to its machine, and run there:');
+  console.log(`Added ${added.map(({ name }) => name).join(', ')}. If you are not using \`barkfs up\`,`);
+  console.log("copy cluster.json to every machine, move each new node's folder to its machine, and start it there:");
   for (const { name, role, address } of added) console.log(`  ${address}  barkfs ${role} ${name} --dir ${folder}`);
 }
 
@@ -43,24 +43,26 @@ export async function replaceMaster(
   newName: string,
 ): Promise<void> {
   const cluster = readChangeableCluster(folder);
-  const [leaving, joining] = [idOfPresent(cluster, oldName, 'master'), idOfPresent(cluster, newName, 'master')];
+  const leaving = idOfPresent(cluster, oldName, 'master');
+  const joining = idOfPresent(cluster, newName, 'master');
   const { leader } = await statusWhenInformed(client, cluster);
-  const [isOldVoter, isNewVoter] = [leader.voters.includes(leaving), leader.voters.includes(joining)];
+  const isOldVoter = leader.voters.includes(leaving);
+  const isNewVoter = leader.voters.includes(joining);
   const isRepetition = !isOldVoter && isNewVoter && joining > leaving;
   if (!isRepetition && (!isOldVoter || isNewVoter))
     throw new SetupError(
-      `cannot replace ${oldName} by ${newName}: expected a voting master, and one from \`barkfs add\``,
+      `cannot replace ${oldName} with ${newName}: expected a voting master and a spare from \`barkfs add\``,
     );
   await awaitStatus(client, ({ nodes }) => {
     const { isUp, isRetired } = nodes[joining]!;
-    if (isRetired === true) throw new SetupError(`${newName} has lost its disk. Remove it, and add another master`);
-    return isUp ? undefined : `${newName} does not reply. Start it first`;
+    if (isRetired === true) throw new SetupError(`${newName} lost its disk. Remove it and add another master`);
+    return isUp ? undefined : `${newName} is not responding. Start it first`;
   });
   await client.operate({ f: 'replace-master', leaving, joining });
   markRemoved(folder, oldName);
 }
 
-/** Returns when the server has no replica that is in use. */
+/** Moves all replicas off a chunk server, and waits until it holds none that are still in use. */
 export async function drainServer(folder: string, client: BarkfsClient, name: string): Promise<void> {
   const cluster = readCluster(folder);
   const server = idOfPresent(cluster, name, 'chunkserver');
@@ -79,10 +81,10 @@ export async function drainServer(folder: string, client: BarkfsClient, name: st
 
 export async function cancelDrain(folder: string, client: BarkfsClient, name: string): Promise<void> {
   await client.operate({ f: 'undrain', server: idOfPresent(readCluster(folder), name, 'chunkserver') });
-  console.log(`${name} takes replicas again.`);
+  console.log(`${name} is accepting replicas again.`);
 }
 
-/** Only removes a node that the cluster does not need. */
+/** Removes a node, after checking that the cluster no longer needs it. */
 export async function removeServer(folder: string, client: BarkfsClient, name: string): Promise<void> {
   const cluster = readChangeableCluster(folder);
   const id = idOfPresent(cluster, name, 'master', 'chunkserver');
@@ -94,11 +96,11 @@ export async function removeServer(folder: string, client: BarkfsClient, name: s
     if (isUp && !(await isDrained(client, status, id)))
       throw new SetupError(`${name} is not drained. Run \`barkfs drain ${name}\` first`);
     await awaitStatus(client, ({ leader: { registered, counts } }) => {
-      if (counts.unavailable > 0) return `some chunks lack blocks, and ${name} may have them. Run \`barkfs fsck\``;
+      if (counts.unavailable > 0) return `some chunks are missing blocks that ${name} may have. Run \`barkfs fsck\``;
       const isRepaired = isUp || (!registered.includes(id) && counts.underReplicated === 0);
-      return isRepaired ? undefined : `the replicas of ${name} are not replaced yet. Try again later`;
+      return isRepaired ? undefined : `${name}'s replicas have not been replaced yet. Try again later`;
     });
-    // The masters have the last word, also about a server that is down: they refuse while it may have orphans.
+    // Ask the masters even if the server is down. They refuse if it might hold orphaned chunks that must be kept.
     await client.operate({ f: 'drain', server: id });
   }
   markRemoved(folder, name);
@@ -109,15 +111,15 @@ async function isDrained(client: BarkfsClient, { leader }: LedStatus, server: nu
   return (await client.operate<DrainResult>({ f: 'drain', server })).replicasLeft === 0;
 }
 
-/** Waits until all running nodes have this cluster file. A node cannot talk to one that it does not know. */
+/** Waits until all running nodes have this cluster file, since nodes can only talk to peers they know about. */
 function statusWhenInformed(client: BarkfsClient, cluster: BarkfsCluster): Promise<LedStatus> {
   return awaitStatus(client, (status) => {
     if (status.id !== cluster.id)
-      throw new SetupError(`the gateway is of the cluster ${status.id}: expected ${cluster.id}, as in cluster.json`);
+      throw new SetupError(`the gateway belongs to cluster ${status.id}, but cluster.json is for ${cluster.id}`);
     if (revisionOf(status) > revisionOf(cluster))
       throw new SetupError('the gateway has a newer cluster.json. Copy it to this machine first');
     const names = outdatedNodes(status, revisionOf(cluster));
-    return names.length === 0 ? undefined : `cluster.json is old on ${names.join(', ')}. Copy it to every machine`;
+    return names.length === 0 ? undefined : `cluster.json is outdated on ${names.join(', ')}. Copy it to every machine`;
   });
 }
 
@@ -128,10 +130,12 @@ function requireOtherServers(cluster: BarkfsCluster, { nodes, leader }: LedStatu
   const running = ids.filter((id) => nodes[id]!.isUp || leader.registered.includes(id));
   const others = running.filter((id) => id !== leaving && !leader.draining.includes(id));
   if (others.length >= replicationGoal) return;
-  throw new SetupError(`without ${name}, too few chunk servers run: expected ${replicationGoal}. Add or start one`);
+  throw new SetupError(
+    `too few chunk servers would be running without ${name}: expected ${replicationGoal}. Add or start one`,
+  );
 }
 
 function markRemoved(folder: string, name: string): void {
   writeCluster(folder, withoutNodes(readCluster(folder), [name]));
-  console.log(`Removed ${name}. It stops when its machine has the new cluster.json. Its disk is not deleted.`);
+  console.log(`Removed ${name}. It will stop once its machine has the new cluster.json. Its disk was not deleted.`);
 }

@@ -1,6 +1,6 @@
 /**
- * The attributes that gateways store with an entry: the time and the hashes of a file, and the properties that clients
- * define. Times and hashes use the headers of ownCloud, because WebDAV has none and rclone knows these.
+ * The attributes that gateways store with an entry: a file's modification time and hashes, and any client-defined
+ * properties. Times and hashes use ownCloud's headers, because WebDAV doesn't define any and rclone supports these.
  */
 import { createHash } from 'node:crypto';
 import type { Element } from '@xmldom/xmldom';
@@ -8,17 +8,17 @@ import type { Attributes } from 'barkfs/nodes';
 import type { Entry } from '../files/file-system.ts';
 import { HttpError } from '../http-error.ts';
 
-/** The attribute with the time that a client has set, in seconds since 1970. */
+/** The attribute that holds a modification time set by a client, as a Unix timestamp in seconds. */
 export const MODIFIED = 'modified';
-/** Also the names of their attributes. */
+/** The supported hash algorithms. Each hash is stored in an attribute with the same name. */
 const HASHES = ['MD5', 'SHA1'];
 
-/** Returns the name of the attribute for a property. Its text is the whole element, as XML. */
+/** Returns the name of the attribute that stores a property. The attribute's value is the whole XML element. */
 export function attributeNameOf({ namespaceURI, localName }: Element): string {
   return `{${namespaceURI ?? ''}}${localName}`;
 }
 
-/** Returns the attributes that are properties of clients. */
+/** Returns the attributes that hold client-defined properties. */
 export function storedPropertiesOf(entry: Pick<Entry, 'attributes'> | undefined): Attributes {
   return Object.fromEntries(Object.entries(entry?.attributes ?? {}).filter(([name]) => name.startsWith('{')));
 }
@@ -27,23 +27,23 @@ export function modifiedSecondsOf({ attributes, changedAtWall }: Extract<Entry, 
   return Number(attributes?.[MODIFIED] ?? Math.floor(changedAtWall / 1e6));
 }
 
-/** Returns a time without its fraction, or undefined if the text is not a number of seconds. */
+/** Truncates a Unix timestamp to whole seconds. Returns undefined if it is invalid. */
 export function parseSeconds(text: string): string | undefined {
   return /^\s*(-?\d{1,10})(\.\d+)?\s*$/.exec(text)?.[1];
 }
 
-/** Returns texts such as `MD5:d41d…`. */
+/** Returns the entry's checksums in the form `MD5:d41d…`. */
 export function checksumsOf({ attributes = {} }: Entry): string[] {
   return HASHES.filter((name) => name in attributes).map((name) => `${name}:${attributes[name]}`);
 }
 
 export interface HashedBody {
   readonly parts: AsyncIterable<Buffer>;
-  /** Returns the hashes after the last part. Throws HttpError if the client has sent another one. */
+  /** Returns the hashes once all parts have been read. Throws HttpError if the client's checksum doesn't match. */
   finish(): Attributes;
 }
 
-/** Computes MD5, and SHA-1 too if the header `OC-Checksum` has it. */
+/** Hashes a body as it streams. Always computes MD5, and also SHA-1 if the `OC-Checksum` header uses it. */
 export function hashBody(body: AsyncIterable<Buffer>, checksumHeader = ''): HashedBody {
   const [given = '', expected] = checksumHeader.toUpperCase().split(':');
   const hashes = HASHES.filter((name) => name === 'MD5' || name === given).map(

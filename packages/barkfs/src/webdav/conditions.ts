@@ -7,7 +7,7 @@ import { modifiedSecondsOf } from './attributes.ts';
 import { headerOf, type Exchange } from './exchange.ts';
 import type { Lock } from './locks.ts';
 
-/** Each list may need a query of the masters. */
+/** Limits the lists in an `If` header, because each one can require a query to the masters. */
 const MAX_IF_LISTS = 64;
 
 /** Gateways never change a file in place, so its id identifies its content. */
@@ -15,20 +15,20 @@ export function etagOf(entry: Entry | FileStart | undefined): string | undefined
   return entry !== undefined && 'fileId' in entry ? `"${entry.fileId}"` : undefined;
 }
 
-/** Whether a header such as `If-Match` names the entry. Undefined without the header. */
+/** Whether a header such as `If-Match` matches the entry's ETag. Undefined if the header is absent. */
 export function namesEntry(header: string | undefined, entry: Entry | undefined): boolean | undefined {
   return header?.split(/\s*,\s*/).some((tag) => (tag === '*' ? entry !== undefined : tag === etagOf(entry)));
 }
 
-/** Whether a file has changed after the date in a header. Undefined without a valid date, or without a file. */
+/** Whether a file was modified after the date in a header. Undefined if the date is invalid or there is no file. */
 export function changedSince(header: string | undefined, entry: Entry | undefined): boolean | undefined {
-  // The old format of asctime has no zone. All formats start with the day of the week.
+  // All HTTP date formats start with the day of the week. The obsolete asctime format has no time zone, so add GMT.
   const sinceMillis = /^[a-z]{3}/i.test(header ?? '') ? Date.parse(header!.replace(/( GMT)?$/, ' GMT')) : NaN;
   if (Number.isNaN(sinceMillis) || entry?.kind !== 'file') return undefined;
   return modifiedSecondsOf(entry) * 1_000 > sinceMillis;
 }
 
-/** Whether `If-Match` holds, or in its absence `If-Unmodified-Since`. */
+/** Whether `If-Match` is satisfied or, if that header is absent, `If-Unmodified-Since`. */
 export function isExpected(exchange: Exchange, entry: Entry | undefined): boolean {
   return (
     namesEntry(headerOf(exchange, 'if-match'), entry) ??
@@ -41,16 +41,16 @@ export function holdsLock(exchange: Exchange, { client, token }: Lock, header = 
 }
 
 /**
- * Throws unless the conditions of the request hold, and the client has the locks of the paths that it changes. Pass the
- * result to the change: the master then checks an entity tag of `If-Match` again, which also orders other gateways.
+ * Throws unless the request's preconditions hold and the client holds any locks on the `changed` paths. Pass the result
+ * along with the change, so that the master rechecks the `If-Match` ETag. That prevents races with other gateways.
  */
 export async function checkConditions(exchange: Exchange, ...changed: readonly string[]): Promise<ChangeCondition> {
   const { files, path, locks } = exchange;
-  const [wanted, unwanted, lists] = ['if-match', 'if-none-match', 'if'].map((name) => headerOf(exchange, name));
-  const entry =
-    (wanted ?? unwanted ?? headerOf(exchange, 'if-unmodified-since')) === undefined
-      ? undefined
-      : await files.find(path);
+  const wanted = headerOf(exchange, 'if-match');
+  const unwanted = headerOf(exchange, 'if-none-match');
+  const lists = headerOf(exchange, 'if');
+  const needsEntry = (wanted ?? unwanted ?? headerOf(exchange, 'if-unmodified-since')) !== undefined;
+  const entry = needsEntry ? await files.find(path) : undefined;
   const tagsFit = isExpected(exchange, entry) && namesEntry(unwanted, entry) !== true;
   if (!tagsFit || (lists !== undefined && !(await anyListHolds(exchange, lists))))
     throw new HttpError(412, `${path}: a condition of the request does not hold`);
@@ -59,10 +59,10 @@ export async function checkConditions(exchange: Exchange, ...changed: readonly s
   return hasTag && entry?.kind === 'file' ? { onlyIf: { path, fileId: entry.fileId } } : {};
 }
 
-/** The header looks like `<url> (<lock token> ["etag"]) (Not <lock token>)`. */
+/** Evaluates an `If` header, which looks like `<url> (<lock token> ["etag"]) (Not <lock token>)`. */
 async function anyListHolds({ path, grant, files, locks }: Exchange, header: string): Promise<boolean> {
   if (header.split('(').length - 1 > MAX_IF_LISTS)
-    throw new HttpError(400, `the header If is too long: expected at most ${MAX_IF_LISTS} lists`);
+    throw new HttpError(400, `the If header is too long: expected at most ${MAX_IF_LISTS} lists`);
   let subject = path;
   for (const [, url, list] of header.matchAll(/<([^<>]*)>|\(([^()]*)\)/g)) {
     if (url !== undefined) subject = pathOfUrl(url);

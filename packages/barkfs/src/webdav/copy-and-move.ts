@@ -1,4 +1,4 @@
-/** COPY and MOVE (RFC 4918 §9.8, §9.9). The master decides whether the destination exists, also between gateways. */
+/** COPY and MOVE (RFC 4918 §9.8, §9.9). The master enforces `Overwrite: F`, so it is atomic even across gateways. */
 import type { ChangeCondition, DoneResult } from 'barkfs/nodes';
 import type { Entry } from '../files/file-system.ts';
 import { HttpError, ignoring } from '../http-error.ts';
@@ -12,15 +12,15 @@ export async function copyOrMove(exchange: Exchange): Promise<void> {
   const to = destinationOf(exchange);
   const isMove = request.method === 'MOVE';
   const overwrite = headerOf(exchange, 'overwrite')?.toUpperCase() ?? 'T';
-  if (overwrite !== 'T' && overwrite !== 'F') throw new HttpError(400, 'expected T or F in the header Overwrite');
+  if (overwrite !== 'T' && overwrite !== 'F') throw new HttpError(400, 'expected T or F in the Overwrite header');
   authorize(grant, 'write', to);
   if (isWithin(to, path) || isWithin(path, to))
-    throw new HttpError(403, `${path} and ${to}: expected two paths of which neither contains the other`);
+    throw new HttpError(403, `${path} and ${to}: the source and destination must not overlap`);
   const status = await files.turns.run(to, async () => {
     const [source, existing] = await Promise.all([files.lookUp(path), files.kindOf(to), requireParent(exchange, to)]);
     const condition = await checkConditions(exchange, to, ...(isMove ? [path] : []));
     const replaceWith = async (from: string): Promise<void> => {
-      // A rename replaces a file with a file in one step.
+      // A rename can only replace a file with a file, so anything else has to be removed first.
       if (existing !== undefined && (existing !== 'file' || source.kind !== 'file'))
         await files.remove(to).catch(ignoring(404));
       await files.run({ f: 'rename', path: from, to, ...condition });
@@ -43,7 +43,7 @@ export async function copyOrMove(exchange: Exchange): Promise<void> {
   reply(exchange, status);
 }
 
-/** For `catch`, after an operation that needs a new name: an existing one is a failed precondition. */
+/** Returns a `catch` handler that turns an "already exists" error into 412 Precondition Failed. */
 export function refuseExisting(path: string): (error: unknown) => never {
   return (error) => {
     ignoring(405)(error);
@@ -51,7 +51,7 @@ export function refuseExisting(path: string): (error: unknown) => never {
   };
 }
 
-/** A copy is a snapshot: it shares its chunks with the original. */
+/** Copies an entry by taking a snapshot, which shares its chunks with the original. */
 async function copy(
   exchange: Exchange,
   { kind, path }: Entry,
@@ -70,7 +70,7 @@ async function copy(
 
 function destinationOf(exchange: Exchange): string {
   const destination = headerOf(exchange, 'destination');
-  if (destination === undefined) throw new HttpError(400, 'expected the header Destination');
+  if (destination === undefined) throw new HttpError(400, 'expected a Destination header');
   const [origin = '', scheme = 'http:'] = /^([a-z][a-z\d+.-]*:)?\/\/[^/]*/i.exec(destination) ?? [];
   const host = headerOf(exchange, 'host');
   // The scheme may differ behind a proxy.

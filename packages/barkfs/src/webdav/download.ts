@@ -15,7 +15,7 @@ export async function download(exchange: Exchange): Promise<void> {
   const { request, response, files, path } = exchange;
   const isPlain = request.method === 'GET' && !SELECTING_HEADERS.some((name) => name in request.headers);
   const start = isPlain ? await files.readStart(path) : undefined;
-  // A small file needs no `stat`, which halves its cost. The reply then has no Last-Modified.
+  // Skipping `stat` halves the cost of serving a small file, but leaves the response without Last-Modified.
   if (start?.isWhole === true)
     return void response
       .writeHead(200, { ...FILE_HEADERS, 'content-length': start.data.length, etag: etagOf(start) })
@@ -30,11 +30,12 @@ export async function download(exchange: Exchange): Promise<void> {
     changedSince(request.headers['if-modified-since'], entry) === false;
   if (isCached) return reply(exchange, 304);
   const range = rangeOf(exchange, entry);
-  const [from, to] = range === undefined ? [0, entry.size] : [range.start, range.end + 1];
+  const from = range?.start ?? 0;
+  const to = range === undefined ? entry.size : range.end + 1;
   const known = start?.fileId === entry.fileId ? start.data : undefined;
   const pieces = files.read(entry, known?.length ?? from, request.method === 'HEAD' ? from : to);
   try {
-    // Until the first piece, an error can still become the status.
+    // Read the first piece before sending the headers, so that an error can still set the status code.
     const first = known ?? (await pieces.next()).value;
     response.writeHead(range === undefined ? 200 : 206, {
       ...FILE_HEADERS,
@@ -50,18 +51,20 @@ export async function download(exchange: Exchange): Promise<void> {
   }
 }
 
-/** Returns undefined for the whole file. */
+/** Returns the requested byte range, or undefined if the whole file should be sent. */
 function rangeOf(exchange: Exchange, entry: FileEntry): parseRange.Range | undefined {
   const header = headerOf(exchange, 'range');
   if (header === undefined || namesEntry(headerOf(exchange, 'if-range'), entry) === false) return undefined;
   if (entry.size === 0 && /=\s*-0*[1-9]/.test(header)) return undefined;
-  // A suffix that is longer than the file means the whole file. The parser would refuse it.
+  // A suffix longer than the file means the whole file. Clamp it, because the parser would reject it.
   const clamped = header.replace(
     /([=,])\s*-(\d+)/g,
     (_, before, length) => `${before}-${Math.min(length, entry.size)}`,
   );
   const ranges = parseRange(entry.size, clamped, { combine: true });
   if (ranges === -1)
-    throw new HttpError(416, `${entry.path} has ${entry.size} bytes`, { 'content-range': `bytes */${entry.size}` });
+    throw new HttpError(416, `${entry.path} is only ${entry.size} bytes long`, {
+      'content-range': `bytes */${entry.size}`,
+    });
   return ranges !== -2 && ranges.type === 'bytes' && ranges.length === 1 ? ranges[0] : undefined;
 }

@@ -1,4 +1,4 @@
-/** A request of an authenticated client, and its reply. */
+/** An authenticated request and its response. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { posix } from 'node:path';
 import { pipeline } from 'node:stream/promises';
@@ -35,14 +35,14 @@ export async function* bodyOf({ request }: Exchange, maxBytes: number): AsyncGen
   };
   check(Number(request.headers['content-length'] ?? 0));
   let bytes = 0;
-  // The connection stays open for the reply.
+  // Keep the connection open if we stop reading early, so that we can still respond.
   for await (const part of request.iterator({ destroyOnReturn: false })) {
     check((bytes += part.length));
     yield part;
   }
 }
 
-/** Returns undefined if the request has no body. */
+/** Parses the request body as XML. Returns undefined if there is no body. */
 export async function xmlOf(exchange: Exchange): Promise<Element | undefined> {
   const parts: Buffer[] = [];
   for await (const part of bodyOf(exchange, MAX_XML_BYTES)) parts.push(part);
@@ -54,7 +54,7 @@ export function reply({ response }: Exchange, status: number): void {
   response.end();
 }
 
-/** The content uses the prefix `D` for WebDAV's elements. A long reply is produced as the client reads it. */
+/** Sends an XML response, streaming it if it is long. `content` must use the `D` prefix for WebDAV elements. */
 export async function replyWithXml(
   { response }: Exchange,
   status: number,
@@ -70,7 +70,7 @@ export async function replyWithXml(
   await pipeline(pieces, response);
 }
 
-/** Only the last piece is shorter than `XML_PIECE_LENGTH`. */
+/** Yields an XML document in pieces. All but the last are at least `XML_PIECE_LENGTH` long. */
 function* documentOf(root: string, content: Iterable<string>): Generator<string> {
   let piece = `<?xml version="1.0" encoding="utf-8"?>\n<D:${root} xmlns:D="DAV:">`;
   for (const part of content) {
@@ -82,7 +82,7 @@ function* documentOf(root: string, content: Iterable<string>): Generator<string>
   yield `${piece}</D:${root}>\n`;
 }
 
-/** For `catch`, after an operation that creates an entry: a missing parent is a conflict. */
+/** Returns a `catch` handler that turns a missing parent directory into 409 Conflict. */
 export function refuseOrphan(path: string): (error: unknown) => never {
   return (error) => {
     ignoring(404)(error);

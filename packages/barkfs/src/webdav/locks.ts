@@ -1,6 +1,6 @@
 /**
- * Write locks (RFC 4918 §6, §7). Some clients mount a server without locks read-only. Locks are in the memory of one
- * gateway: other gateways do not know them, and a restart ends them.
+ * Write locks (RFC 4918 §6, §7), without which some clients only mount a server read-only. Each gateway keeps its locks
+ * in memory, so other gateways can't see them and they don't survive a restart.
  */
 import { posix } from 'node:path';
 import { HttpError } from '../http-error.ts';
@@ -8,7 +8,7 @@ import { encodePath, isWithin } from '../files/paths.ts';
 import { element, textNode } from './xml.ts';
 
 const MAX_LOCKS_PER_CLIENT = 1_000;
-/** A listing repeats the locks of a directory for each entry. */
+/** Kept low because a listing repeats a directory's locks for every entry. */
 const MAX_SHARED_LOCKS = 32;
 const MAX_OWNER_LENGTH = 1_024;
 
@@ -26,7 +26,7 @@ export interface Lock {
 export class Locks {
   #locks: Lock[] = [];
 
-  /** Returns the locks that protect a path. With `isDeep`, also those below it. */
+  /** Returns the locks that protect a path. If `isDeep` is set, includes locks on its descendants. */
   on(path: string, isDeep = false): Lock[] {
     this.removeWhere((lock) => lock.expiresAtMillis <= performance.now());
     return this.#locks.filter(
@@ -50,7 +50,7 @@ export class Locks {
     this.#locks = this.#locks.filter((lock) => !matches(lock));
   }
 
-  /** Throws unless the client may replace the path in its directory. */
+  /** Throws if the path, its descendants or its parent directory are locked and the client doesn't hold the lock. */
   check(path: string, isHeld: (lock: Lock) => boolean): void {
     const locks = [...this.on(path, true), ...this.on(posix.dirname(path))];
     const foreign = locks.find((lock) => !this.on(lock.path).some(isHeld));

@@ -1,4 +1,4 @@
-/** The methods of WebDAV (RFC 4918 §9), and the permissions that they need. */
+/** The WebDAV methods (RFC 4918 §9) and the permissions they require. */
 import { randomUUID } from 'node:crypto';
 import { HttpError, ignoring } from '../http-error.ts';
 import { isWithin } from '../files/paths.ts';
@@ -14,7 +14,7 @@ import { element, elementsIn, textIn } from './xml.ts';
 
 const MAX_LOCK_SECONDS = 3_600;
 
-/** The permission is for the path of the request. A destination also needs `write`. */
+/** Each permission applies to the request path. COPY and MOVE also require `write` on the destination. */
 const METHODS: Readonly<Record<string, readonly [Permission, (exchange: Exchange) => Promise<void> | void]>> = {
   GET: ['read', download],
   HEAD: ['read', download],
@@ -53,7 +53,7 @@ async function makeDirectory(exchange: Exchange): Promise<void> {
   reply(exchange, 201);
 }
 
-/** With `Depth: 0`, a directory must be empty. */
+/** Handles DELETE. With `Depth: 0`, a directory is only deleted if it is empty. */
 async function remove(exchange: Exchange): Promise<void> {
   const { files, path, locks } = exchange;
   const condition = await checkConditions(exchange, path);
@@ -64,7 +64,7 @@ async function remove(exchange: Exchange): Promise<void> {
   reply(exchange, 204);
 }
 
-/** Without a body, the request extends a lock. A lock of a missing path creates an empty file. */
+/** Handles LOCK. A request without a body refreshes a lock. Locking a nonexistent path creates an empty file. */
 async function lock(exchange: Exchange): Promise<void> {
   const { response, files, path, grant, locks } = exchange;
   const body = await xmlOf(exchange);
@@ -72,7 +72,7 @@ async function lock(exchange: Exchange): Promise<void> {
   const expiresAtMillis = performance.now() + Math.min(seconds, MAX_LOCK_SECONDS) * 1_000;
   if (body === undefined) {
     const held = locks.on(path).find((each) => holdsLock(exchange, each));
-    if (held === undefined) throw new HttpError(412, `${path}: expected one of its locks in the header If`);
+    if (held === undefined) throw new HttpError(412, `${path}: expected a valid lock token in the If header`);
     held.expiresAtMillis = expiresAtMillis;
     return replyWithXml(exchange, 200, 'prop', [element('lockdiscovery', describeLock(held))]);
   }
@@ -99,7 +99,7 @@ async function lock(exchange: Exchange): Promise<void> {
 function unlock(exchange: Exchange): void {
   const { locks, path } = exchange;
   const held = locks.on(path).find((each) => holdsLock(exchange, each, 'lock-token'));
-  if (held === undefined) throw new HttpError(409, `${path}: expected one of its locks in the header Lock-Token`);
+  if (held === undefined) throw new HttpError(409, `${path}: expected a valid Lock-Token header`);
   locks.removeWhere((each) => each === held);
   reply(exchange, 204);
 }

@@ -1,4 +1,4 @@
-/** PROPFIND and PROPPATCH (RFC 4918 §9.1, §9.2). The properties that clients define are attributes of the entry. */
+/** PROPFIND and PROPPATCH (RFC 4918 §9.1, §9.2). Client-defined properties are stored as attributes of the entry. */
 import { STATUS_CODES } from 'node:http';
 import type { Element } from '@xmldom/xmldom';
 import { MAX_ATTRIBUTES_LENGTH, type Attributes } from 'barkfs/nodes';
@@ -18,18 +18,18 @@ import { headerOf, replyWithXml, xmlOf, type Exchange } from './exchange.ts';
 import { describeLock, describeLockKind, type Locks } from './locks.ts';
 import { childrenOf, element, elementsIn, emptyCopy, emptyElement, serialize } from './xml.ts';
 
-/** Browsers do not run such files, so an upload cannot read the token of whoever opens it. */
+/** Browsers never execute this content type, so an uploaded file can't steal the token of a user who opens it. */
 export const CONTENT_TYPE = 'application/octet-stream';
-/** The reply repeats the names for each entry, each with its namespace. */
+/** Limits the response size, since every requested name and namespace is repeated for each entry. */
 const MAX_PROPERTIES = 128;
 const MAX_NAMES_LENGTH = 8 * 1_024;
-/** Leaves room for the time and the hashes of the next upload. */
+/** The size limit for client-defined properties. Leaves room for the next upload's modification time and hashes. */
 const MAX_STORED_LENGTH = MAX_ATTRIBUTES_LENGTH - 128;
 const SUPPORTED_LOCKS = [false, true].map((isShared) => element('lockentry', describeLockKind(isShared))).join('');
 
 const OWNCLOUD = 'http://owncloud.org/ns';
 const CHECKSUMS = `{${OWNCLOUD}}checksums`;
-/** ownCloud's way to set the time of a file. */
+/** The property that ownCloud clients use to set a file's modification time. */
 const SET_TIME = '{DAV:}lastmodified';
 
 /** The properties that the gateway computes. Each returns its content, or undefined if the entry does not have it. */
@@ -55,7 +55,7 @@ export async function findProperties(exchange: Exchange): Promise<void> {
   const wantsNames = body !== undefined && elementsIn(body, 'propname').length > 0;
   const entry = await files.describe(path);
   const depth = entry.kind === 'file' ? '0' : headerOf(exchange, 'depth');
-  if (depth !== '0' && depth !== '1') throw new HttpError(403, 'expected the header Depth, with 0 or 1');
+  if (depth !== '0' && depth !== '1') throw new HttpError(403, 'expected a Depth header of 0 or 1');
   const entries = [entry, ...(depth === '1' ? await files.list(path) : [])];
   function* responses(): Generator<string> {
     for (const each of entries) {
@@ -70,12 +70,12 @@ export async function findProperties(exchange: Exchange): Promise<void> {
   await replyWithXml(exchange, 207, 'multistatus', responses());
 }
 
-/** Makes all changes, or none. */
+/** Handles PROPPATCH atomically: either all of the changes are applied or none are. */
 export async function patchProperties(exchange: Exchange): Promise<void> {
   const { files, path } = exchange;
   const body = await xmlOf(exchange);
   const properties = withinLimits(body === undefined ? [] : childrenOf(body, 'set', 'remove').flatMap(propertiesIn));
-  if (properties.length === 0) throw new HttpError(400, 'expected properties to set or to remove');
+  if (properties.length === 0) throw new HttpError(400, 'expected properties to set or remove');
   const response = await files.turns.run(path, async () => {
     const condition = await checkConditions(exchange, path);
     const entry = await files.lookUp(path);
@@ -97,20 +97,20 @@ export async function patchProperties(exchange: Exchange): Promise<void> {
   await replyWithXml(exchange, 207, 'multistatus', [response]);
 }
 
-/** Returns the change of the attributes for a property in `set` or `remove`, or undefined if it is not allowed. */
+/** Returns the attribute update that sets or removes a property, or undefined if the change isn't allowed. */
 function changeOf(property: Element, entry: Entry): Attributes | undefined {
   const name = attributeNameOf(property);
   const isSet = property.parentNode!.parentNode!.localName === 'set';
   const text = isSet ? property.textContent!.trim() : '';
   if (property.namespaceURI === 'DAV:' && Object.hasOwn(LIVE_PROPERTIES, property.localName!)) return undefined;
-  // rclone repeats a checksum when it sets the time.
+  // rclone resends the existing checksum when it sets the modification time.
   if (name === CHECKSUMS) return checksumsOf(entry).includes(text) ? {} : undefined;
   if (name !== SET_TIME) return { [name]: isSet ? serialize(property) : '' };
   const seconds = parseSeconds(text);
   return seconds === undefined ? undefined : { [MODIFIED]: seconds };
 }
 
-/** Returns the properties as XML, by the names of `attributeNameOf`. */
+/** Returns an entry's properties as XML, keyed by `attributeNameOf`. */
 function propertiesOf(entry: Entry, locks: Locks): Map<string, string> {
   const properties = new Map(Object.entries(storedPropertiesOf(entry)));
   for (const [name, read] of Object.entries(LIVE_PROPERTIES)) {
@@ -134,7 +134,7 @@ function propertiesIn(parent: Element): Element[] {
 
 function withinLimits(named: Element[]): Element[] {
   if (named.length <= MAX_PROPERTIES && named.map(emptyCopy).join('').length <= MAX_NAMES_LENGTH) return named;
-  const limits = `${MAX_PROPERTIES}, whose names and namespaces have ${MAX_NAMES_LENGTH} characters`;
+  const limits = `${MAX_PROPERTIES}, with names and namespaces totaling at most ${MAX_NAMES_LENGTH} characters`;
   throw new HttpError(413, `too many properties: expected at most ${limits}`);
 }
 

@@ -1,4 +1,4 @@
-/** PUT (RFC 4918 §9.7). The upload goes to a temporary file, which then replaces the old one in one step. */
+/** PUT (RFC 4918 §9.7). The upload goes to a temporary file, which then atomically replaces the target. */
 import type { Attributes } from 'barkfs/nodes';
 import { HttpError } from '../http-error.ts';
 import { DEFAULT_MAX_FILE_BYTES } from '../access/tokens.ts';
@@ -38,6 +38,6 @@ function timeOf(exchange: Exchange): Attributes {
   const header = headerOf(exchange, 'x-oc-mtime');
   if (header === undefined) return {};
   const seconds = parseSeconds(header);
-  if (seconds === undefined) throw new HttpError(400, 'expected seconds since 1970 in the header X-OC-Mtime');
+  if (seconds === undefined) throw new HttpError(400, 'expected a Unix timestamp in the X-OC-Mtime header');
   return { [MODIFIED]: seconds };
 }

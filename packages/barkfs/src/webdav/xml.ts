@@ -1,4 +1,4 @@
-/** The XML of WebDAV. The parser neither loads nor expands entities that a document defines. */
+/** Parses and generates WebDAV XML. The parser never loads or expands entities defined in a document. */
 import {
   DOMImplementation,
   DOMParser,
@@ -17,12 +17,12 @@ export function parseXml(text: string): Element {
   }
 }
 
-/** Returns WebDAV's elements of this name, at any depth. */
+/** Returns all descendants that are WebDAV elements with this name. */
 export function elementsIn(parent: Element, name: string): Element[] {
   return Array.from(parent.getElementsByTagNameNS('DAV:', name));
 }
 
-/** Returns the children that are WebDAV's elements with one of these names. */
+/** Returns the children that are WebDAV elements with one of these names. */
 export function childrenOf({ children }: Element, ...names: readonly string[]): Element[] {
   return Array.from(children).filter(
     ({ namespaceURI, localName }) => namespaceURI === 'DAV:' && names.includes(localName!),
@@ -40,12 +40,12 @@ export function serialize(node: Node): string {
   return new XMLSerializer().serializeToString(node);
 }
 
-/** Returns a text as XML. */
+/** Escapes a string for use as XML text. */
 export function textNode(text: string): string {
   return serialize(DOCUMENT.createTextNode(text));
 }
 
-/** Returns an element with the same name and namespace, and without content, as XML. */
+/** Returns the XML for an empty element with the same name and namespace. */
 export function emptyCopy({ localName, namespaceURI }: Element): string {
   return emptyElement(namespaceURI, localName!);
 }
@@ -54,7 +54,7 @@ export function emptyElement(namespace: string | null, name: string): string {
   return serialize(DOCUMENT.createElementNS(namespace, name));
 }
 
-/** Returns one of WebDAV's elements. The content is XML. */
+/** Returns the XML for a WebDAV element. `content` must already be XML. */
 export function element(name: string, ...content: readonly string[]): string {
   return content.length === 0 ? `<D:${name}/>` : `<D:${name}>${content.join('')}</D:${name}>`;
 }

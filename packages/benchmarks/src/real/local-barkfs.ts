@@ -43,7 +43,7 @@ export async function startBarkfs(folder: string, options: readonly string[], pr
     async stop() {
       up.kill();
       await ended;
-      if (output.includes('has failed')) throw new Error(output);
+      if (output.includes(' failed: ')) throw new Error(output);
     },
   };
 }

@@ -1,10 +1,12 @@
 import type { OperationId } from '../history/operation.ts';
 
 /**
- * - `ordered`: in the legal order
- * - `blocked`: no legal order reaches its return
- * - `open`: not in the order, or there is no order
- * - `later`: called after the blocked operation returned
+ * How an operation relates to the legal order that the chart shows.
+ *
+ * - `ordered`: it is part of the order
+ * - `blocked`: no legal order can explain its result
+ * - `open`: it isn't part of the order, or the chart shows no order
+ * - `later`: it was called after the blocked operation returned
  */
 export type BarRole = 'ordered' | 'blocked' | 'open' | 'later';
 
@@ -12,14 +14,14 @@ export type BarRole = 'ordered' | 'blocked' | 'open' | 'later';
 export interface ChartBar {
   readonly id: OperationId;
   readonly label: string;
-  /** The full description, shown when the mouse is over the bar. */
+  /** The full description, shown on hover. */
   readonly text: string;
   readonly from: number;
-  /** Infinity while pending. */
+  /** Infinity if the operation is pending. */
   readonly to: number;
   readonly role: BarRole;
   readonly isWitness: boolean;
-  /** Place in the legal order, from 1. */
+  /** Position in the legal order, starting at 1. */
   readonly place?: number;
   readonly stateBefore?: string;
   readonly stateAfter?: string;
@@ -31,10 +33,10 @@ export interface ChartLane {
   readonly bars: readonly ChartBar[];
 }
 
-/** A checked history as a chart. Plain data. */
+/** Plain data for drawing a checked history as a chart. */
 export interface HistoryChart {
   readonly lanes: readonly ChartLane[];
-  /** Possible states while the blocked operation ran. */
+  /** The states that the object could have been in while the blocked operation was running. */
   readonly statesMet: readonly string[];
   /** Remarks about the chart, such as how many operations it leaves out. */
   readonly notes: readonly string[];

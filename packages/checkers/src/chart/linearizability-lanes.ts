@@ -1,6 +1,6 @@
 /**
- * Chart of a history that was checked for linearizability. It shows a legal order with the state after each operation.
- * If there is a violation, this is an order of the operations that returned before the blocked operation did.
+ * Charts a history that was checked for linearizability, showing a legal order and the state after each operation. If
+ * there is a violation, the order stops at the blocked operation: the first one whose result can't be explained.
  */
 import { count, describeCall, describeOperation, describeValue } from '../history/describe-operation.ts';
 import { groupBy } from '../history/group-by.ts';
@@ -12,10 +12,10 @@ import type { BarRole, ChartBar, HistoryChart } from './history-chart.ts';
 
 const MAX_STEPS = 2_000_000;
 const MAX_BARS = 400;
-/** Maximum number of operations shown that were called after the blocked operation returned. */
+/** How many operations to show after the blocked operation returned. */
 const MAX_LATER = 8;
 
-/** `part` is an independent part of the history, sorted by invocation. */
+/** Charts one independent part of a history. `part` must be sorted by invocation. */
 export function linearizabilityLanes(
   part: readonly Operation[],
   specification: Specification,
@@ -29,7 +29,7 @@ export function linearizabilityLanes(
   const blocked = outcome === 'none' ? part[search.blockedOperation] : undefined;
   const statesMet = outcome === 'none' ? search.statesMet.map((state) => describeState(model.valueOf(state))) : [];
   const notes: string[] = [];
-  if (outcome === 'out-of-steps') notes.push('No legal order is shown: the search for one took too many steps.');
+  if (outcome === 'out-of-steps') notes.push('No legal order is shown because the search took too many steps.');
 
   const orderable = blocked === undefined ? part : openPrefixWithout(part, blocked);
   model.load(orderable);
@@ -38,8 +38,11 @@ export function linearizabilityLanes(
   const placed = new Map<OperationId, Pick<ChartBar, 'place' | 'stateBefore' | 'stateAfter'>>();
   for (const [index, operation] of order.entries()) {
     const after = model.step(state, operation);
-    const [stateBefore, stateAfter] = [state, after].map((number) => describeState(model.valueOf(number)));
-    placed.set(orderable[operation]!.id, { place: index + 1, stateBefore: stateBefore!, stateAfter: stateAfter! });
+    placed.set(orderable[operation]!.id, {
+      place: index + 1,
+      stateBefore: describeState(model.valueOf(state)),
+      stateAfter: describeState(model.valueOf(after)),
+    });
     state = after;
   }
 
@@ -61,7 +64,7 @@ export function linearizabilityLanes(
   return { lanes, statesMet, notes };
 }
 
-/** Operations called before the blocked one returned. Those that returned later are pending. */
+/** The other operations that were called before `blocked` returned. Any that were still running become pending. */
 function openPrefixWithout(part: readonly Operation[], blocked: Operation): Operation[] {
   return part
     .filter((operation) => operation !== blocked && operation.invokedOrder <= blocked.returnedOrder)
@@ -70,7 +73,7 @@ function openPrefixWithout(part: readonly Operation[], blocked: Operation): Oper
     );
 }
 
-/** The operations around the blocked one, or the last ones. */
+/** Selects the operations around `blocked`, or the end of the history if no operation is blocked. */
 function nearestTo(blocked: Operation | undefined, part: readonly Operation[]): readonly Operation[] {
   const later = blocked === undefined ? -1 : part.findIndex(({ invokedOrder }) => invokedOrder > blocked.returnedOrder);
   const relevant = later < 0 ? part : part.slice(0, later + MAX_LATER);

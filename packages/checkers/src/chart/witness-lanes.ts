@@ -1,4 +1,4 @@
-/** Charts that only mark the witness, for transactions and for Jepsen's checks. */
+/** Charts for transactions and Jepsen's checks. They highlight the operations that prove a violation (the witness). */
 import { describeValue } from '../history/describe-operation.ts';
 import { groupBy } from '../history/group-by.ts';
 import type { OperationId } from '../history/operation.ts';
@@ -7,7 +7,7 @@ import { describeTransaction, nameOf, type Transaction } from '../transactions/t
 import type { ChartLane } from './history-chart.ts';
 
 const MAX_BARS = 400;
-/** Number of operations shown before the first one of the witness. */
+/** How many operations to show before the witness starts. */
 const MAX_BEFORE_WITNESS = 20;
 
 export function transactionLanes(transactions: readonly Transaction[], witness: ReadonlySet<OperationId>): ChartLane[] {
@@ -17,7 +17,7 @@ export function transactionLanes(transactions: readonly Transaction[], witness: 
     bars: members.map((transaction, index) => {
       const { id, steps, invokedOrder, returnedOrder } = transaction;
       const described = steps.map(({ f, key, value }) => `${f} ${describeValue(key)} ${describeValue(value)}`);
-      // A history without times shows the order in each session.
+      // If the history has no timestamps, space each session's transactions evenly.
       const hasTimes = invokedOrder !== -Infinity;
       return {
         id,

@@ -1,4 +1,4 @@
-/** Checks a history file: recognizes its format and model, reads it and judges it. */
+/** Detects a history file's format and model, then parses and checks it. */
 import { MalformedHistory } from '../history/malformed-history.ts';
 import { CONSISTENCY_MODELS, type ConsistencyModel } from '../transactions/consistency-models.ts';
 import { ISOLATION_LEVELS, type IsolationLevel } from '../transactions/isolation-levels.ts';
@@ -18,25 +18,25 @@ import { judgeTransactions } from './judge-transactions.ts';
 import { readHistoryFile, type HistoryFile } from './read-history-file.ts';
 
 export interface CheckFileOptions {
-  /** Name of the file, for the report. */
+  /** The file name to show in the report. */
   readonly file?: string;
-  /** One of HISTORY_FORMATS. Default: recognized. */
+  /** One of HISTORY_FORMATS. Detected automatically by default. */
   readonly format?: string;
-  /** One of HISTORY_MODELS, a consistency model or an isolation level. Default: recognized. */
+  /** One of HISTORY_MODELS, a consistency model or an isolation level. Detected automatically by default. */
   readonly model?: string;
   /** Initial value of a register, counter or key. */
   readonly initial?: unknown;
-  /** Limits each search. Default: 10 million for linearizability, and 1 million for other models. */
+  /** Maximum number of steps per search. Default: 10 million for linearizability, 1 million for other models. */
   readonly maxSteps?: number;
-  /** For `bank`. */
+  /** Whether the `bank` model allows negative balances. */
   readonly allowsNegativeBalances?: boolean;
   /** Whether to report which weaker and stronger models hold. */
   readonly table?: boolean;
-  /** Clock for `wallMillis`. Default: `wallMillis` is 0. */
+  /** The clock used to measure `wallMillis`. If omitted, `wallMillis` is 0. */
   readonly nowMillis?: () => number;
 }
 
-/** A history file with its model. */
+/** A parsed history file and the model to check it against. */
 export interface PreparedHistory {
   readonly file: HistoryFile;
   readonly model: HistoryModel;
@@ -46,7 +46,7 @@ export interface PreparedHistory {
 }
 
 /**
- * Checks the text of a history file. Throws MalformedHistory if the text or an option is invalid.
+ * Checks the contents of a history file. Throws MalformedHistory if the contents or options are invalid.
  *
  * @example
  * import fs from 'node:fs';
@@ -104,7 +104,7 @@ function formatOf(text: string, name: string | undefined): HistoryFormat {
   throw new MalformedHistory(0, `unknown format "${name}"`, `one of ${HISTORY_FORMATS.join(', ')}`);
 }
 
-/** Also accepts the names of dbcop, such as `CommittedRead` and `SnapshotIsolation`. */
+/** Looks up a level by name. Also accepts dbcop's spellings, such as `CommittedRead` and `SnapshotIsolation`. */
 function levelNamed(name: string): ConsistencyModel | IsolationLevel | undefined {
   const spaced = name
     .replace(/([a-z])([A-Z])/g, '$1 $2')
@@ -117,13 +117,13 @@ function levelNamed(name: string): ConsistencyModel | IsolationLevel | undefined
   );
 }
 
-/** In barksim's own format, `set` and `counter` are linearizable objects. Elsewhere, they are checks of Jepsen. */
+/** In barksim's own format, `set` and `counter` mean linearizable objects. In other formats they mean Jepsen checks. */
 function inFormat(model: HistoryModel, format: HistoryFormat): HistoryModel {
   if (format !== 'jsonl') return model;
-  return model === 'set' ? 'linearizable-set' : model === 'counter' ? 'linearizable-counter' : model;
+  return model === 'set' || model === 'counter' ? `linearizable-${model}` : model;
 }
 
-/** The default in the tests of the tool that wrote the file. */
+/** Returns the default initial value, following the conventions of the tool that wrote the file. */
 function initialValueOf(model: HistoryModel, format: HistoryFormat): unknown {
   if (format === 'porcupine-kv') return '';
   const isRegister = model === 'register' || model === 'cas-register' || model === 'multi-register';

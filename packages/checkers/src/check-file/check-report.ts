@@ -11,9 +11,9 @@ export interface WitnessEntry {
 export interface ModelRow {
   readonly model: string;
   readonly holds: 'yes' | 'no' | 'unknown';
-  /** For `no`: operations or transactions that prove it. */
+  /** If the model doesn't hold, the operations or transactions that prove it. */
   readonly witness?: readonly WitnessEntry[];
-  /** For `no` and `unknown`. */
+  /** Why the model doesn't hold, or why the check was inconclusive. */
   readonly explanation?: string;
 }
 
@@ -25,23 +25,23 @@ export interface CheckReport {
   /** Number of operations or transactions in the file. */
   readonly operations: number;
   readonly verdict: 'ok' | 'violation' | 'unknown';
-  /** Operations or transactions that prove the violation. Otherwise empty. */
+  /** The operations or transactions that prove the violation. Empty if there is no violation. */
   readonly witness: readonly WitnessEntry[];
   /** Reason for the verdict. Empty for `ok`. */
   readonly explanation: string;
   readonly steps: number;
   readonly wallMillis: number;
-  /** Lines that were ignored, and assumptions about the file. */
+  /** Notes on ignored lines and on assumptions made about the file. */
   readonly notes: readonly string[];
   /** Names of all anomalies in a transactional history. */
   readonly anomalies?: readonly string[];
-  /** Consistency models or isolation levels. */
+  /** The result for each consistency model or isolation level. */
   readonly models?: readonly ModelRow[];
-  /** Statistics of Jepsen's checks. */
+  /** Statistics and other details specific to the check. */
   readonly details?: Readonly<Record<string, unknown>>;
 }
 
-/** The part of the report that does not describe the file. */
+/** The part of the report that comes from the check rather than from the file. */
 export type Judgment = Pick<CheckReport, 'verdict' | 'witness' | 'explanation' | 'notes'> & Partial<CheckReport>;
 
 export function operationEntries(operations: readonly Operation[]): WitnessEntry[] {

@@ -1,19 +1,19 @@
 import { MalformedHistory } from '../history/malformed-history.ts';
 
 /**
- * Formats of history files.
+ * The supported history file formats.
  *
  * - `jsonl`: barksim's own format, one JSON object per operation
- * - `edn`, `json`: events of Jepsen, Knossos and Elle
+ * - `edn`, `json`: Jepsen, Knossos and Elle events
  * - `porcupine-kv`, `porcupine-etcd`: Porcupine's test data
- * - `sessions`: transactions by session, as JSON of barksim or dbcop
- * - `hist`: transactions by session, in dbcop's text notation
+ * - `sessions`: transactions grouped by session, in barksim's or dbcop's JSON format
+ * - `hist`: transactions grouped by session, in dbcop's text notation
  */
 export const HISTORY_FORMATS = ['jsonl', 'edn', 'json', 'porcupine-kv', 'porcupine-etcd', 'sessions', 'hist'] as const;
 /** The format of a history file. */
 export type HistoryFormat = (typeof HISTORY_FORMATS)[number];
 
-/** Infers the format from the first lines. Throws MalformedHistory if they match no format. */
+/** Infers the format from the first few lines. Throws MalformedHistory if it isn't recognized. */
 export function recognizeFormat(text: string): HistoryFormat {
   const lines = text
     .split('\n', 50)
@@ -24,18 +24,18 @@ export function recognizeFormat(text: string): HistoryFormat {
   if (/^(?:INFO|WARN)\s+jepsen\./.test(first)) return 'porcupine-etcd';
   if (/^(?:\/\/|-+$|\[\s*\w+(?::=|==))/.test(first)) return 'hist';
   if (!/^[[({#]/.test(first)) {
-    const expected = 'EDN or JSON maps, a Jepsen log, or JSON lines; if the file is one of these, name its format';
+    const expected = 'EDN or JSON maps, a Jepsen log, or JSON lines; if the file is one of these, specify its format';
     throw new MalformedHistory(1, `unknown format: the file begins with "${first.slice(0, 60)}"`, expected);
   }
   const firstElement = first.replace(/^\[(?=\s*\{)/, '').replace(/,$/, '');
   const json = parseLoosely(firstElement) ?? parseLoosely(text);
   if (json !== undefined) return formatOfJson(json);
-  // The reader will say what is wrong with this JSON.
+  // This looks like malformed JSON, so let the JSON reader report the error.
   if (/^\{\s*"/.test(first)) return 'jsonl';
   return lines.some((each) => /:f :(?:get|put|append)\b/.test(each) && /:key /.test(each)) ? 'porcupine-kv' : 'edn';
 }
 
-/** Rounds large numbers. Returns undefined if the text is not JSON. */
+/** Parses JSON without preserving the precision of large numbers. Returns undefined if it is invalid. */
 function parseLoosely(text: string): object | undefined {
   try {
     return JSON.parse(text) as object;
@@ -48,6 +48,6 @@ function formatOfJson(value: object): HistoryFormat {
   if (Array.isArray(value)) return Array.isArray(value[0]) ? 'sessions' : 'json';
   if ('type' in value || ':type' in value) return 'json';
   const hasSessions = 'sessions' in value || 'data' in value;
-  // An operation may have extra fields with any name.
+  // An operation can have an extra field called `sessions` or `data`, so check for `f` too.
   return hasSessions && !('f' in value) ? 'sessions' : 'jsonl';
 }

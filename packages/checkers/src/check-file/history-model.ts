@@ -1,4 +1,4 @@
-/** The models that a history file can be checked against, and how to recognize the model of a file. */
+/** Lists the models that a history file can be checked against, and detects which one a file uses. */
 import { describeValue } from '../history/describe-operation.ts';
 import { isNumber } from '../history/exact-number.ts';
 import { MalformedHistory } from '../history/malformed-history.ts';
@@ -15,7 +15,7 @@ import type { Specification } from '../models/specification.ts';
 import type { ParsedOperation } from '../readers/history-event.ts';
 import type { HistoryFormat } from './history-format.ts';
 
-/** Linearizable objects, by model. Each function takes the initial value. */
+/** Factories for linearizable objects, keyed by model name. Each takes the initial value. */
 export const OBJECT_MODELS = {
   register,
   'cas-register': casRegister,
@@ -30,7 +30,7 @@ export const OBJECT_MODELS = {
 
 type JepsenCheck = (operations: readonly ParsedOperation[], options: BankOptions) => JepsenVerdict;
 
-/** Jepsen's own checks. */
+/** The checks modeled on Jepsen's, keyed by model name. */
 export const JEPSEN_MODELS = {
   set: checkSet,
   'set-full': checkSetFull,
@@ -46,10 +46,10 @@ const TRANSACTION_MODELS = ['list-append', 'rw-register', 'isolation'] as const;
 export type ObjectModelName = keyof typeof OBJECT_MODELS;
 export type JepsenModel = keyof typeof JEPSEN_MODELS;
 export type TransactionModel = (typeof TRANSACTION_MODELS)[number];
-/** A data type that `checkFile` knows. */
+/** A data type that `checkFile` supports. */
 export type HistoryModel = ObjectModelName | JepsenModel | TransactionModel;
 
-/** Data types that `checkFile` knows. */
+/** The data types that `checkFile` supports. */
 export const HISTORY_MODELS: readonly HistoryModel[] = [
   ...(Object.keys(OBJECT_MODELS) as ObjectModelName[]),
   ...(Object.keys(JEPSEN_MODELS) as JepsenModel[]),
@@ -75,7 +75,7 @@ function initialCount(initial: unknown): number | bigint {
   throw new MalformedHistory(0, `the initial value of the counter is ${describeValue(initial)}`, 'a number');
 }
 
-/** Infers the model from the operations' names and values. Throws MalformedHistory if they don't determine it. */
+/** Infers the model from the operations' names and values. Throws MalformedHistory if no model fits. */
 export function recognizeModel(operations: readonly ParsedOperation[], format: HistoryFormat): HistoryModel {
   if (format === 'porcupine-etcd') return 'cas-register';
   if (format === 'porcupine-kv') return 'key-value';
@@ -98,23 +98,23 @@ export function recognizeModel(operations: readonly ParsedOperation[], format: H
   if (has('get', 'put')) return 'key-value';
   if (has('contains', 'remove')) return 'linearizable-set';
   const returnsNumber = reads.some(({ result }) => typeof result === 'number');
-  if (has('increment', 'decrement') || (has('add') && (returnsNumber || hasRepeatedAmounts(operations))))
-    return 'counter';
+  const addsAmounts = has('add') && (returnsNumber || hasRepeatedAmounts(operations));
+  if (has('increment', 'decrement') || addsAmounts) return 'counter';
   if (has('add')) return reads.length > 1 && format !== 'jsonl' ? 'set-full' : 'set';
   if (has('cas')) return 'cas-register';
   if (has('write') && returnsList) return 'comments';
   if (has('read', 'write')) return 'register';
   const problem = `cannot infer the model from the operations ${[...functions].join(', ')}`;
-  throw new MalformedHistory(0, problem, `a model by name: ${HISTORY_MODELS.join(', ')}`);
+  throw new MalformedHistory(0, problem, `an explicit model, one of ${HISTORY_MODELS.join(', ')}`);
 }
 
-/** Elements of a set are added once. The amounts added to a counter repeat. */
+/** Whether the same number is added more than once, which suggests a counter rather than a set. */
 function hasRepeatedAmounts(operations: readonly ParsedOperation[]): boolean {
   const amounts = operations.filter(({ f }) => f === 'add').map(({ argument, result }) => argument ?? result);
   return amounts.every((amount) => typeof amount === 'number') && new Set(amounts).size < amounts.length;
 }
 
-/** Names of the steps if the value is a transaction. */
+/** Returns the names of a transaction's steps, or an empty array if the value isn't a transaction. */
 function stepNames(value: unknown): string[] {
   if (!Array.isArray(value) || value.length === 0 || !value.every((step) => Array.isArray(step) && step.length >= 2))
     return [];

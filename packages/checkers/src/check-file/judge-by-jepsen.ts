@@ -1,4 +1,4 @@
-/** Runs one of Jepsen's own checks. Keys are independent. */
+/** Runs a Jepsen-style check on each key separately. */
 import { describeValue } from '../history/describe-operation.ts';
 import { groupBy } from '../history/group-by.ts';
 import type { BankOptions } from '../jepsen/bank-check.ts';
@@ -23,7 +23,7 @@ export function judgeByJepsen(parsed: readonly ParsedOperation[], model: JepsenM
           .map((record) => ({ ...record, client: record.process, value: record.argument, result: record.result })),
       ),
       explanation: `${prefix}${explanations.join(' ')}`,
-      // JSON has no bigint.
+      // JSON can't represent bigints.
       details: Object.fromEntries(
         Object.entries(details).map(([name, value]) => [name, typeof value === 'bigint' ? String(value) : value]),
       ),

@@ -13,18 +13,20 @@ export function judgeObject(prepared: PreparedHistory, model: ObjectModelName, o
   const specification: Specification = OBJECT_MODELS[model](prepared.initial);
   const verdict = checkHistory(operations, specification, options);
   const hasTable = options.table === true && isRegister(specification);
+  let explanation = '';
+  if (verdict.verdict === 'violation') explanation = verdict.explanation;
+  else if (verdict.verdict === 'unknown') explanation = verdict.reason;
   return {
     verdict: verdict.verdict,
     witness: verdict.verdict === 'violation' ? operationEntries(verdict.witness) : [],
-    explanation:
-      verdict.verdict === 'violation' ? verdict.explanation : verdict.verdict === 'unknown' ? verdict.reason : '',
+    explanation,
     steps: verdict.steps,
     notes,
     ...(hasTable ? { models: tableRows(operations, specification, options) } : {}),
   };
 }
 
-/** The operations of the file, and notes about those that were left out. */
+/** Returns the file's operations, with notes about any that were left out. */
 export function operationsOf({ file }: PreparedHistory): ReturnType<typeof toOperations> {
   if (file.operations !== undefined) return { operations: file.operations, notes: [] };
   const isEtcd = file.format === 'porcupine-etcd';

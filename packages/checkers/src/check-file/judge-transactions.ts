@@ -47,24 +47,26 @@ function outcomeOf({ verdict, reason = '', anomalies, strongestPossible, notes }
   };
 }
 
-/** An anomaly rules out a model. A model without anomalies may still not hold. */
+/** Lists the models that the anomalies rule out. The rest are `unknown`, since finding no anomaly isn't proof. */
 function anomalyTable({ anomalies }: AnomalyReport): ModelRow[] {
   return CONSISTENCY_MODELS.map((model): ModelRow => {
     const anomaly = anomalies.find(({ name }) => forbids(model, name));
-    if (anomaly === undefined) return { model, holds: 'unknown', explanation: 'no anomaly found that it forbids' };
+    if (anomaly === undefined) return { model, holds: 'unknown', explanation: 'no forbidden anomaly found' };
     const { transactions, explanation } = anomaly;
     return { model, holds: 'no', witness: transactionEntries(transactions), explanation };
   });
 }
 
-/** Without a level, the strongest one decides. */
+const VERDICTS = { yes: 'ok', no: 'violation', unknown: 'unknown' } as const;
+
+/** Checks every isolation level. The verdict comes from `level`, or from the strongest level if none is given. */
 function judgeLevels(
   transactions: readonly Transaction[],
   level: PreparedHistory['level'],
   options: CheckFileOptions,
 ): Judgment {
   const verdicts = isolationLevels(transactions, options);
-  // Every isolation level respects sessions.
+  // All of these levels already require session order, so the two names mean the same thing here.
   const name = level === 'strong-session-serializable' ? 'serializable' : level?.replace(/-/g, ' ');
   const decisive = name === undefined ? verdicts.at(-1)! : verdicts.find((verdict) => verdict.level === name);
   if (decisive === undefined) {
@@ -78,7 +80,7 @@ function judgeLevels(
   });
   const { holds, witness, reason = '' } = decisive;
   return {
-    verdict: holds === 'yes' ? 'ok' : holds === 'no' ? 'violation' : 'unknown',
+    verdict: VERDICTS[holds],
     witness: witness === undefined ? [] : transactionEntries(witness.transactions),
     explanation: witness?.explanation ?? reason,
     steps: verdicts.reduce((sum, { steps }) => sum + steps, 0),

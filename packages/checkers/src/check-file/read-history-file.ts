@@ -13,17 +13,17 @@ import type { HistoryFormat } from './history-format.ts';
 export interface HistoryFile {
   readonly format: HistoryFormat;
   readonly parsed: readonly ParsedOperation[];
-  /** For `jsonl`. */
+  /** Set only for the `jsonl` format. */
   readonly operations?: readonly Operation[];
-  /** For `sessions` and `hist`. */
+  /** Set only for the `sessions` and `hist` formats. */
   readonly transactions?: readonly Transaction[];
-  /** Named in the file. */
+  /** The model that the file declares, if any. */
   readonly model?: string | undefined;
   readonly initial?: unknown;
   readonly notes: readonly string[];
 }
 
-/** Throws MalformedHistory. */
+/** Parses a history file. Throws MalformedHistory if it is invalid. */
 export function readHistoryFile(text: string, format: HistoryFormat): HistoryFile {
   switch (format) {
     case 'jsonl': {
@@ -57,18 +57,19 @@ function readEvents(text: string, format: HistoryFormat): Iterable<HistoryEvent>
 
 const RETURNING = ['read', 'get', 'dequeue', 'pop', 'txn', 'generate'];
 
-/** For the checks that take parsed operations. */
+/** Converts an operation to the form that the Jepsen and transaction checks expect. */
 function parsedOf(operation: Operation): ParsedOperation {
   const { id, client, f, key, value, expected, result, invokedOrder, returnedOrder, line = 0 } = operation;
   const isOpen = isPending(operation);
   const argument = f === 'cas' ? [expected, value] : value;
+  const completionValue = RETURNING.includes(f) ? (result ?? null) : argument;
   return {
     id,
     process: client,
     f,
     key,
     argument,
-    result: isOpen ? undefined : RETURNING.includes(f) ? (result ?? null) : argument,
+    result: isOpen ? undefined : completionValue,
     outcome: isOpen ? 'open' : 'ok',
     invokedOrder,
     returnedOrder,

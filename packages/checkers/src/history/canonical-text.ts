@@ -1,6 +1,6 @@
 /**
- * Returns the same text for equal plain data, and different texts for different data. The order of sets, maps and
- * object fields does not matter. `undefined` equals `null`.
+ * Serializes plain data so that two values produce the same string if and only if they are equal. Ignores the order of
+ * set elements, map entries and object fields, and treats `undefined` as `null`.
  */
 export function canonicalText(value: unknown): string {
   if (value === undefined || value === null) return 'null';

@@ -1,10 +1,10 @@
-/** Operations and values as text, for explanations and error messages. */
+/** Formats operations and values for explanations and error messages. */
 import { isPending, type Operation } from './operation.ts';
 
 const MAX_LENGTH = 72;
 const MAX_LISTED = 6;
 
-/** Shortens long values in the middle. */
+/** Formats a value, replacing the middle with an ellipsis if it is too long. */
 export function describeValue(value: unknown): string {
   const text = fullText(value);
   return text.length <= MAX_LENGTH ? text : `${text.slice(0, MAX_LENGTH / 2)}…${text.slice(-MAX_LENGTH / 2)}`;
@@ -22,19 +22,19 @@ function fullText(value: unknown): string {
   return `{${entries.join(',')}}`;
 }
 
-/** `1, 2 or nil`. */
+/** Formats a list such as `1, 2 or nil`. */
 export function listAlternatives(texts: readonly string[]): string {
   const listed = texts.slice(0, MAX_LISTED);
   if (texts.length > MAX_LISTED) listed.push(`${texts.length - MAX_LISTED} more`);
   return listed.length <= 1 ? listed.join('') : `${listed.slice(0, -1).join(', ')} or ${listed.at(-1)!}`;
 }
 
-/** `1 operation`, `2 operations`. */
+/** Formats a count such as `1 operation` or `2 operations`. */
 export function count(number: number, noun: string): string {
   return `${number} ${noun}${number === 1 ? '' : 's'}`;
 }
 
-/** `read -> 3`, `cas 1 to 2 -> true`, `enqueue 4`. */
+/** Formats a call such as `read -> 3`, `cas 1 to 2 -> true` or `enqueue 4`. */
 export function describeCall(operation: Operation): string {
   const { f, key, value, expected, result } = operation;
   const words = [f];
@@ -47,7 +47,7 @@ export function describeCall(operation: Operation): string {
   return words.join(' ');
 }
 
-/** `op12 client 3: read -> 7 (called at 40, returned at 44)`. In a report, `#12` would be an event. */
+/** Formats an operation as `op12 client 3: read -> 7 (called at 40, returned at 44)`. Reports use `#12` for events. */
 export function describeOperation(operation: Operation): string {
   const { id, client, invokedOrder, returnedOrder, times = [invokedOrder, returnedOrder] } = operation;
   const end = isPending(operation) ? 'outcome unknown' : `returned at ${times[1]}`;
@@ -55,7 +55,7 @@ export function describeOperation(operation: Operation): string {
   return `op${id} ${name}: ${describeCall(operation)} (called at ${times[0]}, ${end})`;
 }
 
-/** Leaves out the key, for explanations about the operations on one key. */
+/** Like `describeOperation`, but omits the key. Used when all operations in an explanation share a key. */
 export function describeWithoutKey(operation: Operation): string {
   return describeOperation({ ...operation, key: undefined });
 }

@@ -1,7 +1,7 @@
 /**
- * Numbers of a history file, without rounding. A number is a JavaScript number if that is exact, a bigint if it is a
- * larger integer, and a string if it is a decimal with more digits than a double holds. Equal numbers have the same
- * form, so `===` compares them.
+ * Represents the numbers in a history file without rounding. Integers too large for a double become bigints, decimals
+ * with too many digits become strings, and everything else is a JavaScript number. Equal numbers always have the same
+ * representation, so they can be compared with `===`.
  */
 
 export type ExactNumber = number | bigint | string;
@@ -12,12 +12,12 @@ interface Decimal {
   readonly exponent: number;
 }
 
-/** A double represents every decimal with this many digits exactly. */
+/** Any decimal with up to this many digits survives a round trip through a double. */
 const EXACT_DIGITS = 15;
-/** Larger powers of ten stay strings: the bigint could exhaust the memory. */
+/** Numbers with larger exponents are kept as strings, because a bigint could exhaust memory. */
 const MAX_EXPONENT = 400;
 
-/** Takes a literal such as `12`, `-1.5` or `2e9`. */
+/** Parses a literal such as `12`, `-1.5` or `2e9`. */
 export function exactNumber(literal: string): ExactNumber {
   const value = Number(literal);
   if (literal.length <= EXACT_DIGITS && !/e/i.test(literal)) return value;
@@ -32,13 +32,14 @@ export function isNumber(value: unknown): value is number | bigint {
   return typeof value === 'bigint' || (typeof value === 'number' && Number.isFinite(value));
 }
 
-/** Adds decimals without rounding: 0.1 and 0.2 give 0.3. */
+/** Adds decimals without rounding, so 0.1 + 0.2 is exactly 0.3. */
 export function addExactly(left: ExactNumber, right: ExactNumber): ExactNumber {
   if (Number.isSafeInteger(left) && Number.isSafeInteger(right)) {
     const sum = (left as number) + (right as number);
     if (Number.isSafeInteger(sum)) return sum;
   }
-  const [first, second] = [decimalOf(String(left)), decimalOf(String(right))];
+  const first = decimalOf(String(left));
+  const second = decimalOf(String(right));
   const exponent = Math.min(first.exponent, second.exponent);
   const sum = [first, second].reduce(
     (total, decimal) => total + decimal.digits * 10n ** BigInt(decimal.exponent - exponent),
@@ -49,8 +50,9 @@ export function addExactly(left: ExactNumber, right: ExactNumber): ExactNumber {
 
 export function isAtMost(left: ExactNumber, right: ExactNumber): boolean {
   // JavaScript compares numbers and bigints exactly.
-  const [first, second] = [left, right].map((number) => (typeof number === 'string' ? Number(number) : number));
-  return first! <= second!;
+  const first = typeof left === 'string' ? Number(left) : left;
+  const second = typeof right === 'string' ? Number(right) : right;
+  return first <= second;
 }
 
 function decimalOf(literal: string): Decimal {

@@ -1,9 +1,9 @@
 import type { Operation } from './operation.ts';
 
-/** Thrown if a history file is invalid. The message has the line, the problem and what was expected. */
+/** Thrown if a history file is invalid. The message includes the line number, the problem and what was expected. */
 export class MalformedHistory extends Error {
   override readonly name = 'MalformedHistory';
-  /** From 1. 0 if the problem concerns the whole file. */
+  /** The 1-based line number, or 0 if the problem applies to the whole file. */
   readonly line: number;
 
   constructor(line: number, problem: string, expected: string) {
@@ -22,13 +22,13 @@ export function malformedOperation(
 
 const MAX_QUOTE_LENGTH = 100;
 
-/** A piece of the file for an error message, on one line and shortened. */
+/** Shortens an excerpt from the file to a single line, for use in an error message. */
 export function quote(text: string): string {
   const trimmed = text.trim().replace(/\s+/g, ' ');
   return trimmed.length <= MAX_QUOTE_LENGTH ? trimmed : `${trimmed.slice(0, MAX_QUOTE_LENGTH)}…`;
 }
 
-/** Maximum nesting depth of values. Recursive functions then cannot overflow the stack. */
+/** Maximum nesting depth of a value. The limit keeps recursive functions from overflowing the stack. */
 export const MAX_DEPTH = 200;
 
 export function tooDeep(line: number): MalformedHistory {

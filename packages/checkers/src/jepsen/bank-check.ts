@@ -1,6 +1,6 @@
 /**
- * Jepsen's `bank` (jepsen.tests.bank): clients transfer money between accounts. Every read must return a balance for
- * each account, with the same total. By default, balances must not be negative.
+ * Jepsen's `bank` check (jepsen.tests.bank), in which clients transfer money between accounts. Every read must return a
+ * balance for each account, and the total must never change. Negative balances are rejected by default.
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
@@ -14,7 +14,7 @@ export interface BankOptions {
   readonly allowsNegativeBalances?: boolean;
 }
 
-/** The first successful read determines the accounts and the total. */
+/** Checks every read against the accounts and total that the first successful read returned. */
 export function checkBank(operations: readonly ParsedOperation[], options: BankOptions = {}): JepsenVerdict {
   const reads = operations.filter(isCompletedRead).sort(byReturn);
   const [first] = reads;
@@ -31,7 +31,7 @@ export function checkBank(operations: readonly ParsedOperation[], options: BankO
   return verdictOf(problems, { reads: reads.length, errors: problems.length, total });
 }
 
-/** The amount is undefined if the read returned none. */
+/** An account and its balance, which is undefined if the read didn't return one. */
 type Balance = readonly [account: string, amount: number | bigint | undefined];
 
 function balancesOf(read: ParsedOperation): Balance[] {
@@ -58,7 +58,7 @@ function problemOf(
   const unknown = balances.filter(([account]) => !accounts.has(account)).map(([account]) => account);
   if (unknown.length > 0) return `unknown accounts: ${unknown.join(', ')}`;
   const missing = balances.filter(([, amount]) => amount === undefined).map(([account]) => account);
-  if (missing.length > 0) return `no balance for the accounts ${missing.join(', ')}`;
+  if (missing.length > 0) return `no balance for accounts ${missing.join(', ')}`;
   const sum = totalOf(balances);
   if (sum !== total) return `a total of ${sum} instead of ${total}`;
   const negative = balances.filter(([, amount]) => amount! < 0);

@@ -36,7 +36,8 @@ export function checkCounterBounds(operations: readonly ParsedOperation[]): Jeps
       const least = lowerAtCall.get(operation)!;
       if (!isNumber(result)) throw malformedOperation(operation, `returned ${describeValue(result)}`, 'a number');
       if (isAtMost(least, result) && isAtMost(result, upper)) continue;
-      const explanation = `Operation ${id} of process ${process} read ${result}, but the counter was between ${least} and ${upper}.`;
+      const bounds = `between ${least} and ${upper}`;
+      const explanation = `Operation ${id} of process ${process} read ${result}, but the counter was ${bounds}.`;
       problems.push({ explanation, operations: [id] });
     }
   }

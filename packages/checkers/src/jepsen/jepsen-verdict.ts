@@ -1,4 +1,4 @@
-/** Common parts of Jepsen's own checks. */
+/** Types and functions shared by the Jepsen-style checks. */
 import { describeValue } from '../history/describe-operation.ts';
 import { malformedOperation } from '../history/malformed-history.ts';
 import type { OperationId } from '../history/operation.ts';
@@ -6,13 +6,13 @@ import type { ParsedOperation } from '../readers/history-event.ts';
 
 export interface JepsenProblem {
   readonly explanation: string;
-  /** Ids of the operations that prove it. */
+  /** IDs of the operations that demonstrate the problem. */
   readonly operations: readonly OperationId[];
 }
 
 export interface JepsenVerdict {
   readonly verdict: 'ok' | 'violation' | 'unknown';
-  /** For `violation`: all problems, the worst first. For `unknown`: the reason. */
+  /** All problems, worst first. If the verdict is `unknown`, this holds the reason instead. */
   readonly explanations: readonly string[];
   /** Operations that prove the first problem. */
   readonly witness: readonly OperationId[];
@@ -41,7 +41,7 @@ export function isCompletedRead({ f, outcome, result }: ParsedOperation): boolea
   return f === 'read' && outcome === 'ok' && result !== null && result !== undefined;
 }
 
-/** The elements that a read of a set returned. */
+/** Returns the elements seen by a set read. */
 export function elementsOf(read: ParsedOperation): readonly unknown[] {
   const { result } = read;
   if (Array.isArray(result) || result instanceof Set) return [...result];

@@ -14,13 +14,13 @@ import {
 
 interface Snapshot {
   readonly id: OperationId;
-  /** By canonical text of the key. */
+  /** The values read, indexed by `canonicalText(key)`. */
   readonly values: ReadonlyMap<string, unknown>;
 }
 
 /**
- * `long-fork` (jepsen.tests.long-fork): every key is written once. Two reads of the same keys must not each return a
- * write that the other one misses.
+ * The `long-fork` check (jepsen.tests.long-fork). Every key is written once. The check fails if two reads of the same
+ * keys each see a write that the other misses.
  */
 export function checkLongFork(operations: readonly ParsedOperation[]): JepsenVerdict {
   const groups = new Map<string, Snapshot[]>();
@@ -32,7 +32,7 @@ export function checkLongFork(operations: readonly ParsedOperation[]): JepsenVer
       const other = writers.get(text);
       if (other !== undefined)
         return undecided(
-          `the check needs keys that are written only once, but operations ${other} and ${id} write ${text}`,
+          `this check requires each key to be written only once, but operations ${other} and ${id} both write ${text}`,
         );
       writers.set(text, id);
     }
@@ -51,11 +51,14 @@ export function checkLongFork(operations: readonly ParsedOperation[]): JepsenVer
         const onlyRight = keysOnlyIn(right, left);
         if (onlyLeft === undefined || onlyRight === undefined)
           return undecided(
-            `the check needs keys that are written only once, but operations ${left.id} and ${right.id} read different values of a key`,
+            'this check requires each key to be written only once, ' +
+              `but operations ${left.id} and ${right.id} read different values for the same key`,
           );
         if (onlyLeft.length === 0 || onlyRight.length === 0) continue;
         problems.push({
-          explanation: `Operation ${left.id} saw the write of ${onlyLeft.join(', ')} but not of ${onlyRight.join(', ')}, and operation ${right.id} saw the opposite.`,
+          explanation:
+            `Operation ${left.id} saw the write to ${onlyLeft.join(', ')} but not to ${onlyRight.join(', ')}, ` +
+            `while operation ${right.id} saw the opposite.`,
           operations: [left.id, right.id],
         });
       }
@@ -64,7 +67,7 @@ export function checkLongFork(operations: readonly ParsedOperation[]): JepsenVer
   return verdictOf(problems, { reads, forks: problems.length });
 }
 
-/** Keys with a value on the left and none on the right. Undefined if both have different values of a key. */
+/** Returns the keys that are set in `left` but not in `right`, or undefined if the two have conflicting values. */
 function keysOnlyIn(left: Snapshot, right: Snapshot): string[] | undefined {
   const keys: string[] = [];
   for (const [key, value] of left.values) {
@@ -101,7 +104,7 @@ export function checkComments(operations: readonly ParsedOperation[]): JepsenVer
           (other) => other.outcome === 'ok' && other.returnedOrder < write.invokedOrder && !seen.has(other.text),
         );
       if (missing === undefined) continue;
-      const explanation = `Operation ${read.id} saw ${text} but not ${missing.text}, which was written before.`;
+      const explanation = `Operation ${read.id} saw ${text} but not ${missing.text}, which was written earlier.`;
       return [{ explanation, operations: [missing.id, write!.id, read.id] }];
     }
     return [];

@@ -1,4 +1,4 @@
-/** Jepsen's checks of acknowledged elements (jepsen.checker): `set`, `set-full` and `unique-ids`. */
+/** Jepsen's `set`, `set-full` and `unique-ids` checks (jepsen.checker). */
 import { canonicalText } from '../history/canonical-text.ts';
 import { groupBy } from '../history/group-by.ts';
 import { byReturn } from '../history/operation.ts';
@@ -13,8 +13,8 @@ import {
 } from './jepsen-verdict.ts';
 
 /**
- * `set`: clients add elements, and a final read returns them. Acknowledged elements must be present. Elements that no
- * client tried to add must not be.
+ * The `set` check: clients add elements, then read the set at the end. That read must contain every acknowledged
+ * element, and only elements that a client tried to add.
  */
 export function checkSet(operations: readonly ParsedOperation[]): JepsenVerdict {
   const final = operations.filter(isCompletedRead).sort(byReturn).at(-1);
@@ -35,8 +35,9 @@ export function checkSet(operations: readonly ParsedOperation[]): JepsenVerdict 
     });
   }
   if (unexpected.length > 0) {
+    const elements = listOf(unexpected);
     problems.push({
-      explanation: `The final read (operation ${final.id}) returned elements that were never added: ${listOf(unexpected)}.`,
+      explanation: `The final read (operation ${final.id}) returned elements that were never added: ${elements}.`,
       operations: [final.id],
     });
   }
@@ -52,16 +53,16 @@ export function checkSet(operations: readonly ParsedOperation[]): JepsenVerdict 
 
 interface ElementState {
   readonly add: ParsedOperation;
-  /** Position from which the element is certainly in the set. Infinity if it may never have been added. */
+  /** The position at which the element became known to be in the set. Infinity if it might never have been added. */
   known: number;
-  /** The latest read with the element, and the latest read without it, by invocation. */
+  /** The most recently invoked reads that did and didn't contain the element. */
   lastPresent: ParsedOperation | undefined;
   lastAbsent: ParsedOperation | undefined;
 }
 
 /**
- * `set-full`: any number of reads. An element is lost if the latest read does not return it, although it was in the set
- * before this read. No read may return an element twice.
+ * The `set-full` check, which looks at every read. An element counts as lost if it was known to be in the set but is
+ * missing from the latest read. A read must not return an element twice.
  */
 export function checkSetFull(operations: readonly ParsedOperation[]): JepsenVerdict {
   const states = new Map<string, ElementState>();
@@ -97,7 +98,7 @@ export function checkSetFull(operations: readonly ParsedOperation[]): JepsenVerd
     const [{ add, lastAbsent }] = lost as [ElementState];
     const elements = listOf(lost.map((state) => canonicalText(state.add.argument)));
     problems.unshift({
-      explanation: `Elements were lost: they were in the set, but the latest reads do not return them: ${elements}.`,
+      explanation: `Elements that were in the set are missing from the latest reads: ${elements}.`,
       operations: [add.id, lastAbsent!.id],
     });
   }

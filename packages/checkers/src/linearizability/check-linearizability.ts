@@ -1,8 +1,8 @@
 /**
  * Checks whether a history is linearizable (Herlihy and Wing 1990).
  *
- * Independent parts of the history, such as keys, are checked separately. Each part first gets a small budget of steps,
- * so that an obvious violation in one part ends the check before the search spends much time on the others.
+ * Independent parts of the history, such as different keys, are checked separately. Each part starts with a small step
+ * budget, so an obvious violation in one part is found before much time is spent on the others.
  */
 import { count, describeValue } from '../history/describe-operation.ts';
 import { groupBy } from '../history/group-by.ts';
@@ -16,7 +16,8 @@ import { findUnexplainedResult, type Contradiction } from './value-flow.ts';
 
 export interface LinearizabilityOptions {
   /**
-   * Maximum number of search steps for each part. The verdict is `unknown` if they do not suffice. Default 10,000,000.
+   * Maximum number of search steps per independent part of the history, such as a key. If the search hits this limit,
+   * the verdict is `unknown`. Default: 10,000,000.
    */
   readonly maxSteps?: number;
 }
@@ -29,16 +30,16 @@ export type LinearizabilityVerdict =
 
 export interface LinearizabilityViolation {
   readonly verdict: 'violation';
-  /** Key of the operations in the witness. */
+  /** The key that the operations in `witness` access. */
   readonly key: Operation['key'];
-  /** The first operation whose return no legal order reaches. */
+  /** The first operation whose result can't be explained by any legal order. */
   readonly blocked: Operation;
   /**
    * A few operations, sorted by invocation, that prove the violation: starting from any of `statesBefore`, they have no
    * legal order.
    */
   readonly witness: readonly Operation[];
-  /** The initial state, or the possible states before the witness if many operations lead to them. */
+  /** The states that `witness` can start from. This is the initial state, unless a long prefix was left out. */
   readonly statesBefore: readonly unknown[];
   /** The independent part of the history that contains the violation, sorted by invocation. */
   readonly part: readonly Operation[];
@@ -93,8 +94,8 @@ export function validateOperations(operations: readonly Operation[], specificati
 }
 
 /**
- * Checks independent parts, each sorted by invocation. `findContradiction` may find a violation that is easier to
- * explain than the result of the search.
+ * Checks a history's independent parts, each sorted by invocation. If the search finds no legal order,
+ * `findContradiction` gets a chance to find a violation that is easier to explain.
  */
 export function checkParts(
   parts: readonly (readonly Operation[])[],
@@ -124,7 +125,7 @@ export function checkParts(
     }
     if (undecided.length === 0) return { verdict: 'ok', steps };
     if (budget === maxSteps) {
-      const limit = isOutOfMemory ? 'ran out of memory for states' : `took more than ${maxSteps} steps`;
+      const limit = isOutOfMemory ? 'reached its memory limit' : `took more than ${maxSteps} steps`;
       return {
         verdict: 'unknown',
         reason: `the search for a legal order of ${describeParts(undecided)} ${limit}`,
@@ -135,7 +136,7 @@ export function checkParts(
   }
 }
 
-/** `14 operations on key "a" (and of 2 other parts)`. */
+/** Returns a description such as `14 operations on key "a" (and of 2 other parts of the history)`. */
 function describeParts([first = [], ...others]: readonly (readonly Operation[])[]): string {
   const key = first[0]?.key;
   const place = key === undefined ? '' : ` on key ${describeValue(key)}`;

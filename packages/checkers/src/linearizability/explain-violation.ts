@@ -1,11 +1,11 @@
 /**
- * Explains why a history has no legal order. Finds the blocked operation, which is the first one whose return no legal
- * order reaches, and a witness: a small part of the history that has no legal order on its own.
+ * Explains why a history has no legal order. Finds the blocked operation (the first one whose result no legal order can
+ * explain) and a witness (a small part of the history that has no legal order on its own).
  *
- * The witness leaves out operations that were called after the blocked operation returned. It also leaves out these, if
- * the rest still has no legal order:
- * - operations before the last quiet moment, except for a few that lead to the states possible at that moment
- * - observers, and groups that the specification allows to remove
+ * The witness omits operations that were called after the blocked operation returned. As long as the violation remains,
+ * it also omits:
+ * - operations before the object was last idle, except the few needed to reach its possible states at that point
+ * - read-only operations (observers), and groups that the specification marks as removable
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue, describeWithoutKey, listAlternatives } from '../history/describe-operation.ts';
@@ -20,19 +20,19 @@ export interface Explanation extends Contradiction {
   readonly statesBefore: readonly unknown[];
 }
 
-/** Maximum number of steps of one search. */
+/** Maximum number of steps per search. */
 const MAX_SEARCH_STEPS = 200_000;
-/** Maximum number of steps for reducing the witness. */
+/** Maximum number of steps to spend on shrinking the witness. */
 const MAX_REDUCING_STEPS = 2_000_000;
-/** Maximum number of operations replayed to find those that lead to the states before the witness. */
+/** Maximum number of operations to replay while shrinking the prefix that leads up to the witness. */
 const MAX_REPLAYED = 200_000;
-/** If more operations lead to the states before the witness, the explanation names the states instead. */
+/** If the prefix leading up to the witness is longer than this, the explanation lists the resulting states instead. */
 const MAX_LEADING = 50;
 const MAX_STATES_BEFORE = 16;
-/** Maximum number of operations in the text. */
+/** Maximum number of other operations listed in the explanation. */
 const MAX_DESCRIBED = 8;
 
-/** Takes operations on one object, sorted by invocation, that have no legal order. */
+/** Explains why the operations have no legal order. They must access one object and be sorted by invocation. */
 export function explainViolation(
   operations: readonly Operation[],
   specification: Specification,
@@ -46,7 +46,7 @@ class Explainer {
   readonly #specification: Specification;
   readonly #model: ObjectModel;
   readonly #search: LinearizationSearch;
-  /** By copy that `#openPrefixOf` made. */
+  /** Maps each copy made by `#openPrefixOf` to the original operation. */
   readonly #originals = new Map<Operation, Operation>();
   #reducingSteps = 0;
 
@@ -66,7 +66,7 @@ class Explainer {
     const statesBefore = leading === undefined ? states : [this.#specification.initial];
     const label = leading === undefined ? 'Earlier state' : 'Initial state';
     const explanation = [
-      `${describeWithoutKey(blocked)} has no place in any legal order.`,
+      `${describeWithoutKey(blocked)} does not fit into any legal order.`,
       ...(statesMet?.length ? [`While it ran, the state could only be ${this.#describeStates(statesMet)}.`] : []),
       `${label}: ${this.#describeStates(statesBefore)}.`,
       ...describeOthers(witness, blocked),
@@ -74,7 +74,7 @@ class Explainer {
     return { blocked, witness, statesBefore, explanation };
   }
 
-  /** Also returns the states in which the search tried the blocked operation, unless there are too many to visit. */
+  /** Finds the blocked operation and, if the step budget allows, the states in which the search tried it. */
   #findBlocked(operations: readonly Operation[]): { blocked: Operation; statesMet: readonly unknown[] | undefined } {
     const model = this.#model;
     const search = this.#search;
@@ -98,13 +98,13 @@ class Explainer {
   #prefixOf(operations: readonly Operation[], blocked: Operation): readonly Operation[] {
     const open = this.#openPrefixOf(operations, blocked);
     if (this.#hasNoOrder(open, [this.#specification.initial])) return open;
-    // The results of operations that returned later matter.
+    // The violation depends on operations that returned later, so keep their results.
     return operations.filter(({ invokedOrder }) => invokedOrder <= blocked.returnedOrder);
   }
 
   /**
-   * The history at the moment when `last` returned. Operations that were still running are pending, and running
-   * observers are left out.
+   * Returns the history as it stood when `last` returned. Operations that were still running become pending, or are
+   * dropped if they are read-only.
    */
   #openPrefixOf(operations: readonly Operation[], last: Operation): Operation[] {
     const prefix: Operation[] = [];
@@ -120,7 +120,7 @@ class Explainer {
     return prefix;
   }
 
-  /** Splits the operations at the last moment before the blocked call at which no operation was running or pending. */
+  /** Splits the history at the last point before `blocked` was called when nothing was running or pending. */
   #cutAtQuietMoment(operations: readonly Operation[], blocked: Operation): QuietCut {
     let cut = 0;
     let latestReturn = -Infinity;
@@ -136,7 +136,7 @@ class Explainer {
     return { before: [], after: operations, states: [this.#specification.initial] };
   }
 
-  /** A few of the operations that lead to the same final states. Undefined if there are many, as for a counter. */
+  /** Shrinks `operations` to a few that still produce `states`. Returns undefined if too many are needed. */
   #leadingTo(states: readonly unknown[], operations: readonly Operation[]): readonly Operation[] | undefined {
     const expected = states.map(canonicalText).sort().join();
     let replayed = 0;
@@ -156,7 +156,7 @@ class Explainer {
     return kept.length <= MAX_LEADING ? kept : undefined;
   }
 
-  /** Removes observers, then groups: first many at once, then fewer. */
+  /** Shrinks the witness by dropping read-only operations and then removable groups, in ever smaller batches. */
   #reduce(operations: readonly Operation[], states: readonly unknown[], blocked: Operation): readonly Operation[] {
     const specification = this.#specification;
     const observersOf = (all: readonly Operation[]): Operation[][] =>
@@ -182,7 +182,7 @@ class Explainer {
     return witness;
   }
 
-  /** Undefined if there are many, or if the search runs out of steps. */
+  /** Returns the possible final states, or undefined if there are too many or the search runs out of steps. */
   #finalStatesOf(operations: readonly Operation[]): readonly unknown[] | undefined {
     const { initial } = this.#specification;
     if (operations.length === 0) return [initial];
@@ -194,7 +194,7 @@ class Explainer {
     return search.finalStates.map((state) => model.valueOf(state));
   }
 
-  /** Whether the operations certainly have no legal order from any of the states. */
+  /** Whether the operations definitely have no legal order from any of the states. */
   #hasNoOrder(operations: readonly Operation[], states: readonly unknown[]): boolean {
     const model = this.#model;
     const search = this.#search;

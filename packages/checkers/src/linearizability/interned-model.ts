@@ -1,6 +1,6 @@
 /**
- * Runs any specification in the search. States and operations become numbers, and the result of each step is cached.
- * States are equal if their canonical texts are.
+ * Adapts any specification for the search by interning its states and operations as numbers and caching the result of
+ * each step. States are compared using `canonicalText`.
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import { isPending, type Operation } from '../history/operation.ts';
@@ -10,19 +10,19 @@ import { ILLEGAL, type SequentialModel } from './linearization-search.ts';
 /** A sequential model for the operations on one object. */
 export interface ObjectModel extends SequentialModel {
   /**
-   * Replaces the operations. They must be sorted by invocation. State numbers become invalid.
+   * Loads new operations, which must be sorted by invocation. Invalidates existing state numbers.
    *
-   * With `initial`, the model may reject steps that no legal order from this state contains. Without it, a search
-   * visits every reachable state.
+   * If `initial` is given, the model can prune steps that aren't part of any legal order starting from that state.
+   * Otherwise, the search visits every reachable state.
    */
   load(operations: readonly Operation[], initial?: { readonly state: unknown }): void;
   stateOf(state: unknown): number;
   valueOf(state: number): unknown;
 }
 
-/** Limits the memory for states: the total length of their canonical texts. */
+/** Caps memory use by limiting the total length of all serialized states. */
 const MAX_STATE_LENGTH = 100_000_000;
-/** Cached states are discarded between histories if there are more. */
+/** The cache is cleared between histories if it holds more states than this. */
 const MAX_KEPT_STATES = 20_000;
 
 /** Operations with the same effect. */
@@ -31,7 +31,7 @@ interface OperationClass {
   readonly sample: Operation;
   readonly isObserver: boolean;
   readonly isBlind: boolean;
-  /** The results of earlier steps, by the state before. */
+  /** Cached transitions, from the state before the operation to the state after it. */
   readonly steps: Map<number, number>;
 }
 
@@ -40,11 +40,11 @@ export class InternedModel implements ObjectModel {
   readonly invoked: number[] = [];
   readonly returned: number[] = [];
   readonly #original: Specification;
-  /** The original or a narrowed specification. */
+  /** The specification in use: either the original or the result of its `narrow` method. */
   #specification: Specification;
   readonly #classOf: OperationClass[] = [];
   readonly #classes = new Map<string, OperationClass>();
-  /** The explanation of a violation loads the same operations many times. */
+  /** Cached because explaining a violation loads the same operations many times. */
   readonly #classByOperation = new Map<Operation, OperationClass>();
   readonly #numbers = new Map<string, number>();
   readonly #states: unknown[] = [];
@@ -115,7 +115,7 @@ export class InternedModel implements ObjectModel {
     return this.#classOf[operation]!.isBlind;
   }
 
-  twinClass(operation: number): number {
+  effectClass(operation: number): number {
     return this.#classOf[operation]!.number;
   }
 

@@ -1,13 +1,13 @@
 /**
  * Searches for a legal order: one that respects real time and a sequential model. The search is depth-first over the
  * operations that may come next (Wing and Gong 1993), with a memo of visited configurations (Lowe 2017) and three
- * prunings:
+ * pruning rules:
  *
  * - Observers first. An operation that never changes the state, such as a read, is taken as soon as it is legal. The
  *   search does not branch on it. A write of the current value is not an observer: a later read may need it.
- * - Pending operations on demand. They are optional. The search takes one only if it changes the state, and only right
- *   before an operation that depends on the state.
- * - Twins in order. Of equal pending operations, the search takes the one that was called first.
+ * - Pending operations on demand. Since they are optional, the search takes one only if it changes the state, and only
+ *   right before an operation that depends on the state.
+ * - Equivalent operations in order. If several pending operations have the same effect, the earliest is taken first.
  *
  * Operations and states are numbers. The budget counts steps, so the outcome does not depend on the machine.
  */
@@ -16,9 +16,7 @@ import { VisitedConfigurations } from './visited-configurations.ts';
 /** Returned by `SequentialModel.step` if the operation is not legal in the state. */
 export const ILLEGAL = -1;
 
-/**
- * Operations and their effects on a state. Operations are numbered by invocation, from 0. States are numbers from 0.
- */
+/** Operations and their effects on a state. Both are numbered from 0, with operations in invocation order. */
 export interface SequentialModel {
   /** Number of operations. */
   readonly count: number;
@@ -32,8 +30,8 @@ export interface SequentialModel {
   isObserver(operation: number): boolean;
   /** Whether the operation is legal in every state and always leads to the same state. */
   isBlind(operation: number): boolean;
-  /** Equal for pending operations with the same effect. */
-  twinClass(operation: number): number;
+  /** Returns a number shared by all pending operations that have the same effect. */
+  effectClass(operation: number): number;
   /** Whether the model has reached its memory limit. The search then stops as if out of steps. */
   readonly isExhausted?: boolean;
 }
@@ -45,27 +43,27 @@ const NO_OPERATION = -1;
 export class LinearizationSearch {
   /** Steps taken by the last search. */
   steps = 0;
-  /** After `none`: the first operation whose return no legal order reaches. */
+  /** If the outcome was `none`, the first operation whose result no legal order can explain. */
   blockedOperation = NO_OPERATION;
-  /** After `find` returned `none`: the states in which the search tried the blocked operation. */
+  /** If `find` returned `none`, the states in which the search tried the blocked operation. */
   readonly statesMet: number[] = [];
-  /** After `findAll`: every state in which a legal order can end. */
+  /** Every state in which a legal order can end. Set by `findAll`. */
   readonly finalStates: number[] = [];
 
   #model!: SequentialModel;
   #wantsAll = false;
   #watched = NO_OPERATION;
 
-  /** Completed operations that are not in the order yet: a linked list by invocation, anchored at index `count`. */
+  /** A linked list of the completed operations not yet ordered, in invocation order. Index `count` is its sentinel. */
   #next: number[] = [];
   #previous: number[] = [];
   #pending: number[] = [];
-  /** Index in `#pending` of the previous twin, or -1. */
-  #earlierTwin: number[] = [];
+  /** For each pending operation, the index in `#pending` of the previous equivalent one, or -1. */
+  #previousEquivalent: number[] = [];
   #pendingUsed: boolean[] = [];
-  /** Index in `#pending`, by operation. */
+  /** Maps an operation to its index in `#pending`. */
   #placeOf: number[] = [];
-  readonly #lastTwin = new Map<number, number>();
+  readonly #lastInClass = new Map<number, number>();
 
   /** One bit per completed operation: whether it is in the order. */
   #linearized = new Int32Array(0);
@@ -75,7 +73,7 @@ export class LinearizationSearch {
   #memoReady = false;
   #furthestReturn = -Infinity;
 
-  /** Observers taken without branching, in order, for backtracking. */
+  /** A stack of the observers taken without branching, so that backtracking can undo them. */
   readonly #trail: number[] = [];
   readonly #frameOperation: number[] = [];
   readonly #frameState: number[] = [];
@@ -97,7 +95,7 @@ export class LinearizationSearch {
     return outcome;
   }
 
-  /** Like `find`, without `statesMet`. */
+  /** Like `find`, but doesn't collect `statesMet`. */
   decide(model: SequentialModel, initial: number, maxSteps: number): SearchOutcome {
     this.#wantsAll = false;
     this.#watched = NO_OPERATION;
@@ -165,8 +163,8 @@ export class LinearizationSearch {
     this.#trail.length = 0;
     this.#pending.length = 0;
     this.#pendingUsed.length = 0;
-    this.#earlierTwin.length = 0;
-    if (this.#lastTwin.size > 0) this.#lastTwin.clear();
+    this.#previousEquivalent.length = 0;
+    if (this.#lastInClass.size > 0) this.#lastInClass.clear();
     const words = (count >> 5) + 1;
     if (this.#linearized.length < words) this.#linearized = new Int32Array(words * 2);
     else this.#linearized.fill(0, 0, words);
@@ -185,10 +183,10 @@ export class LinearizationSearch {
   }
 
   #addPending(operation: number): void {
-    const twinClass = this.#model.twinClass(operation);
+    const effectClass = this.#model.effectClass(operation);
     this.#placeOf[operation] = this.#pending.length;
-    this.#earlierTwin.push(this.#lastTwin.get(twinClass) ?? -1);
-    this.#lastTwin.set(twinClass, this.#pending.length);
+    this.#previousEquivalent.push(this.#lastInClass.get(effectClass) ?? -1);
+    this.#lastInClass.set(effectClass, this.#pending.length);
     this.#pending.push(operation);
     this.#pendingUsed.push(false);
   }
@@ -234,7 +232,7 @@ export class LinearizationSearch {
     return 'open';
   }
 
-  /** The next operation to try in a frame. Cursor values from the anchor on are indexes of pending operations. */
+  /** Returns the next operation to try in a frame. A cursor of `anchor + i` refers to `#pending[i]`. */
   #nextCandidate(depth: number): number {
     const model = this.#model;
     const next = this.#next;
@@ -262,8 +260,8 @@ export class LinearizationSearch {
       const operation = this.#pending[place]!;
       if (model.invoked[operation]! > limit) break;
       if (this.#pendingUsed[place] || (needsUse && model.isBlind(operation))) continue;
-      const twin = this.#earlierTwin[place]!;
-      if (twin >= 0 && !this.#pendingUsed[twin]) continue;
+      const equivalent = this.#previousEquivalent[place]!;
+      if (equivalent >= 0 && !this.#pendingUsed[equivalent]) continue;
       this.steps += 1;
       const after = model.step(state, operation);
       if (after === ILLEGAL || after === state) continue;

@@ -1,7 +1,7 @@
 /**
- * Finds a result that no operation explains: a value that was read before any write of it was called, or removed more
- * often than it was added. Also finds a result that lacks a value although it was added before. This needs one pass over the
- * values, where a search may have to try every order. A history without such a result may still be incorrect.
+ * Finds obviously impossible results: a value that was read before any write of it was called, was removed more often
+ * than it was added, or went missing after it was added. This takes one pass over the values, whereas a search might
+ * have to try every order. A history that passes can still be incorrect.
  */
 import { addToGroup } from '../history/group-by.ts';
 import { byInvocation, byReturn, isPending, type Operation } from '../history/operation.ts';
@@ -25,7 +25,7 @@ export function contradiction(operations: readonly Operation[], explanation: str
   return { blocked, witness: operations.toSorted(byInvocation), explanation };
 }
 
-/** Takes operations sorted by invocation. */
+/** Finds a result that no operation can explain. `operations` must be sorted by invocation. */
 export function findUnexplainedResult(operations: readonly Operation[], flow: ValueFlow): Contradiction | undefined {
   const producers = new Map<unknown, Operation[]>();
   for (const operation of operations) {
@@ -51,14 +51,15 @@ export function findUnexplainedResult(operations: readonly Operation[], flow: Va
         explanation:
           consuming.length === 1
             ? `${text} depends on a value that no earlier or concurrent operation wrote.`
-            : `When ${text} returned, its value had been removed ${count(consuming.length, 'time')} but added only ${count(added, 'time')}.`,
+            : `When ${text} returned, its value had been removed ${count(consuming.length, 'time')} ` +
+              `but added only ${count(added, 'time')}.`,
       };
     }
   }
   return undefined;
 }
 
-/** Finds a result that lacks a value although it had been added before, and no operation may have removed it. */
+/** Finds a result that is missing a value that was added earlier and can't have been removed. */
 function findLostValue(
   operations: readonly Operation[],
   { shows, mayRemove }: ValueFlow,
@@ -72,7 +73,8 @@ function findLostValue(
     for (const [value, producing] of producers) {
       const added = producing.find(({ returnedOrder }) => returnedOrder < operation.invokedOrder);
       if (added === undefined || shown.has(value) || removed.has(value)) continue;
-      const explanation = `${describeWithoutKey(operation)} lacks a value that ${describeWithoutKey(added)} had added before.`;
+      const adder = describeWithoutKey(added);
+      const explanation = `${describeWithoutKey(operation)} is missing a value that ${adder} had already added.`;
       return { blocked: operation, witness: [added, operation], explanation };
     }
   }

@@ -1,6 +1,6 @@
 /**
- * The memo of the linearization search (Lowe 2017): a hash set of configurations without a legal order. A configuration
- * has a fixed number of 32-bit words.
+ * The linearization search's memo table (Lowe 2017): a hash set of configurations known to be dead ends. Each
+ * configuration is a fixed number of 32-bit words.
  */
 export class VisitedConfigurations {
   #wordCount = 0;
@@ -10,7 +10,7 @@ export class VisitedConfigurations {
   #words = new Int32Array(0);
   #used = new Uint8Array(0);
 
-  /** Clears the set, and sets the size of configurations. */
+  /** Clears the set and prepares it for configurations of `wordCount` words. */
   reset(wordCount: number): void {
     if (this.#count > 0) this.#used.fill(0);
     this.#count = 0;
@@ -32,7 +32,7 @@ export class VisitedConfigurations {
     for (let word = 0; word < this.#wordCount; word += 1) this.#words[start + word] = configuration[word]!;
   }
 
-  /** The slot with the configuration, or the free slot where it belongs. */
+  /** Returns the slot that holds the configuration, or the free slot where it belongs. */
   #slotOf(configuration: Int32Array): number {
     const wordCount = this.#wordCount;
     const words = this.#words;

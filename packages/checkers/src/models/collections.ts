@@ -5,12 +5,12 @@ import { malformedOperation } from '../history/malformed-history.ts';
 import { isPending, type Operation } from '../history/operation.ts';
 import { IMPOSSIBLE, type Specification } from './specification.ts';
 
-/** Canonical texts, sorted. */
+/** A set's elements, serialized with `canonicalText` and sorted. */
 type Elements = readonly string[];
 
 /**
- * `add`, `remove`, `contains` and `read`, which returns all elements. `add` and `remove` may return whether they
- * changed the set.
+ * Models a set with the operations `add`, `remove`, `contains` and `read`, which returns all elements. `add` and
+ * `remove` can optionally return whether they changed the set.
  *
  * @example
  * import { checkLinearizability, setModel, type Operation } from 'barksim/protocols';
@@ -67,7 +67,7 @@ function applyToSet(state: Elements, operation: Operation): Elements | typeof IM
   }
 }
 
-/** Elements are independent unless an operation reads all of them. */
+/** Splits the history into one part per element, unless an operation reads the whole set. */
 function splitByElement(operations: readonly Operation[]): readonly (readonly Operation[])[] {
   if (operations.some((operation) => operation.f === 'read' && !isPending(operation))) return [operations];
   const onElements = operations.filter(({ f }) => f !== 'read');
@@ -75,7 +75,7 @@ function splitByElement(operations: readonly Operation[]): readonly (readonly Op
 }
 
 /**
- * `enqueue` and `dequeue`, first in, first out. `dequeue` returns nil if the queue is empty.
+ * Models a FIFO queue with the operations `enqueue` and `dequeue`. `dequeue` returns null if the queue is empty.
  *
  * @example
  * import { checkLinearizability, queue, type Operation } from 'barksim/protocols';
@@ -87,7 +87,7 @@ export function queue(): Specification<readonly unknown[]> {
 }
 
 /**
- * `push` and `pop`, last in, first out. `pop` returns nil if the stack is empty.
+ * Models a stack with the operations `push` and `pop`. `pop` returns null if the stack is empty.
  *
  * @example
  * import { checkLinearizability, stack, type Operation } from 'barksim/protocols';
@@ -117,7 +117,8 @@ function elementList(name: 'queue' | 'stack', add: string, remove: string): Spec
       return isQueue ? state.slice(1) : state.slice(0, -1);
     },
     isObserver: isEmptyResult,
-    /** A pending `remove` may concern any element. An element that was added twice cannot be removed alone. */
+    // Groups by element. That isn't safe for elements added twice, or if a pending removal could have taken any
+    // element.
     removableGroups: (operations) => {
       if (operations.some((operation) => operation.f === remove && isPending(operation))) return [];
       const groups = groupBy(
@@ -134,8 +135,8 @@ function elementList(name: 'queue' | 'stack', add: string, remove: string): Spec
   };
 
   /**
-   * Of two elements that are in the list together, one must be removed first. The narrowed specification rejects an
-   * `add` if this contradicts real time. Applies to elements that are added once.
+   * Prunes the search early. The order in which two elements are added determines which must be removed first, so an
+   * `add` is rejected if the removals happened the other way around. Applies only to elements that are added once.
    */
   const narrow = (operations: readonly Operation[]): Specification<readonly unknown[]> => {
     const adds = groupBy(
@@ -151,7 +152,8 @@ function elementList(name: 'queue' | 'stack', add: string, remove: string): Spec
     }
     const isAddedOnce = (element: string): boolean => adds.get(element)?.length === 1;
     const mayFollow = (earlier: string, added: string): boolean => {
-      const [first, second] = (isQueue ? [earlier, added] : [added, earlier]).map((element) => removals.get(element));
+      const first = removals.get(isQueue ? earlier : added);
+      const second = removals.get(isQueue ? added : earlier);
       if (second === undefined) return true;
       return first === undefined ? hasPendingRemovals : first.invokedOrder <= second.returnedOrder;
     };

@@ -5,7 +5,8 @@ import { isPending, type Operation } from '../history/operation.ts';
 import { IMPOSSIBLE, type Specification } from './specification.ts';
 
 /**
- * `add`, `increment`, `decrement` and `read`. The default amount is 1. Only the results of `read` are checked.
+ * Models a counter with the operations `add`, `increment`, `decrement` and `read`. The amount defaults to 1. Only the
+ * results of `read` are checked.
  *
  * @example
  * import { checkLinearizability, counter, type Operation } from 'barksim/protocols';
@@ -35,7 +36,7 @@ function amountOf(operation: Operation): number | bigint {
 }
 
 /**
- * `acquire` and `release`. As in Knossos, any client may release the mutex.
+ * Models a mutex with the operations `acquire` and `release`. As in Knossos, any client can release it.
  *
  * @example
  * import { checkLinearizability, mutex, type Operation } from 'barksim/protocols';

@@ -1,7 +1,4 @@
-/**
- * Several registers that a transaction reads and writes atomically (Knossos: multi-register). `value` and `result` are
- * lists of steps `['read' | 'r' | 'write' | 'w', key, value]`. A read of nil is always legal: its result is unknown.
- */
+/** A group of registers that transactions read and write atomically, like Knossos's multi-register. */
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
 import { groupBy } from '../history/group-by.ts';
@@ -13,11 +10,13 @@ import { IMPOSSIBLE, type Specification } from './specification.ts';
 /** A read or write of one register. */
 export type RegisterStep = readonly [f: string, key: unknown, value?: unknown];
 
-/** Values by the canonical text of the key. */
+/** Register values, indexed by `canonicalText(key)`. */
 type Registers = Readonly<Record<string, unknown>>;
 
 /**
- * Every register has the same initial value.
+ * Models a group of registers that transactions read and write atomically. Every register starts at `initial`. An
+ * operation's `value` and `result` are lists of `['read' | 'r' | 'write' | 'w', key, value]` steps. A read that returns
+ * null is always legal, because null means that the result is unknown.
  *
  * @example
  * import { checkLinearizability, multiRegister, type Operation } from 'barksim/protocols';
@@ -84,7 +83,7 @@ function stepsOf(operation: Operation): readonly RegisterStep[] {
   throw malformedOperation(operation, `has the argument ${describeValue(steps)}`, expected);
 }
 
-/** Two transactions are in the same part if a chain of transactions with common keys connects them. */
+/** Splits the transactions into groups that have no keys in common. */
 function splitByConnectedKeys(operations: readonly Operation[]): readonly (readonly Operation[])[] {
   const parent = new Map<string, string>();
   const rootOf = (name: string): string => {

@@ -1,6 +1,6 @@
 /**
- * Registers and key-value stores: `read` or `get`, `write` or `put`, `cas` (compare-and-set) and `append`, which adds
- * text. A completed `cas` returns whether it replaced the value.
+ * Models for registers and key-value stores. The operations are `read` or `get`, `write` or `put`, `cas`
+ * (compare-and-set) and `append` (string concatenation). A completed `cas` returns whether it replaced the value.
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
@@ -10,7 +10,7 @@ import { isPending, type Operation } from '../history/operation.ts';
 import { IMPOSSIBLE, type Specification } from './specification.ts';
 
 /**
- * `read` and `write`.
+ * Models a register with the operations `read` and `write`.
  *
  * @example
  * import { checkLinearizability, register, type Operation } from 'barksim/protocols';
@@ -22,7 +22,7 @@ export function register(initial: unknown = null): Specification {
 }
 
 /**
- * `read`, `write` and `cas` (compare-and-set).
+ * Models a register with the operations `read`, `write` and `cas` (compare-and-set).
  *
  * @example
  * import { casRegister, checkLinearizability, type Operation } from 'barksim/protocols';
@@ -34,7 +34,8 @@ export function casRegister(initial: unknown = null): Specification {
 }
 
 /**
- * Every key has the initial value at first. `null` stands for an absent key.
+ * Models a key-value store with the operations `get`, `put`, `cas` (compare-and-set) and `append`. Every key starts at
+ * `initial`, and `null` means that a key is absent.
  *
  * @example
  * import { checkLinearizability, keyValue, type Operation } from 'barksim/protocols';
@@ -46,7 +47,7 @@ export function keyValue(initial: unknown = null): Specification {
   return { ...registerModel('key-value', ['get', 'put', 'cas', 'append'], initial), describeState };
 }
 
-/** The first two functions are the read and the write. */
+/** `functions` must start with the names of the read and write operations, in that order. */
 function registerModel(name: string, functions: readonly string[], initial: unknown): Specification {
   const initialText = canonicalText(initial);
   return {
@@ -109,8 +110,8 @@ export function isSame(left: unknown, right: unknown): boolean {
 }
 
 /**
- * The writes and reads of a value can be removed together, unless a `cas` expects this value. A failed `cas` and an
- * `append` depend on all values.
+ * Groups reads and writes by value. A group can be dropped from a witness unless a `cas` expects its value. Nothing can
+ * be dropped if there is an `append` or a failed `cas`, since those could depend on any value.
  */
 function groupsOfValues(operations: readonly Operation[]): readonly (readonly Operation[])[] {
   if (operations.some((operation) => operation.f === 'append' || isFailedCas(operation))) return [];
@@ -129,5 +130,5 @@ function validateOperation(operation: Operation): void {
     throw malformedOperation(operation, `returned ${describeValue(result)}`, expected);
   }
   if (f === 'append' && typeof value === 'object' && value !== null)
-    throw malformedOperation(operation, `has the argument ${describeValue(value)}`, 'text to append');
+    throw malformedOperation(operation, `has the argument ${describeValue(value)}`, 'a string to append');
 }

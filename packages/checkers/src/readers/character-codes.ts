@@ -1,4 +1,4 @@
-/** Codes of the characters that structure JSON. `OPEN_MAP` is `{`, and `OPEN_VECTOR` is `[`. */
+/** Character codes for JSON punctuation. `OPEN_MAP` is `{` and `OPEN_VECTOR` is `[`. */
 export const NEWLINE = 0x0a;
 export const QUOTE = 0x22;
 export const OPEN_VECTOR = 0x5b;

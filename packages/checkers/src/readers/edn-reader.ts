@@ -1,5 +1,5 @@
 /**
- * Reads EDN, the notation of Clojure, as plain data. Numbers are exact.
+ * Parses EDN, Clojure's data notation, into plain data without rounding numbers.
  *
  * | EDN | JavaScript |
  * |---|---|
@@ -13,12 +13,12 @@ import { exactNumber } from '../history/exact-number.ts';
 import { MalformedHistory, MAX_DEPTH, quote, tooDeep } from '../history/malformed-history.ts';
 
 export interface EdnForm {
-  /** Line of the file, from 1. */
+  /** The 1-based line number. */
   readonly line: number;
   readonly value: unknown;
 }
 
-/** Reads the forms of a file. One vector or list around them is ignored. Throws MalformedHistory. */
+/** Parses a file's top-level forms, unwrapping an enclosing vector or list. Throws MalformedHistory on bad syntax. */
 export function* readEdnForms(text: string): Generator<EdnForm> {
   const reader = new EdnReader(text, 1);
   const isWrapped = ['[', '('].includes(reader.peek(0));
@@ -27,7 +27,7 @@ export function* readEdnForms(text: string): Generator<EdnForm> {
   reader.expectEnd();
 }
 
-/** Reads a string with exactly one form. `line` is the line where it starts. */
+/** Parses a string that contains exactly one form. `line` is the line number where it starts. */
 export function readEdnValue(text: string, line: number): unknown {
   const reader = new EdnReader(text, line);
   const value = reader.read(0);
@@ -35,7 +35,7 @@ export function readEdnValue(text: string, line: number): unknown {
   return value;
 }
 
-/** The character after the last one. */
+/** What `peek` returns at the end of the input. */
 const END = '';
 const CLOSING: Readonly<Record<string, string>> = { '[': ']', '(': ')', '{': '}' };
 /** A keyword, symbol, number, character or tag. */
@@ -55,7 +55,7 @@ const ESCAPED: ReadonlyMap<string, string> = new Map([
   ['/', '/'],
 ]);
 
-/** In all methods, `depth` is the number of enclosing forms. */
+/** A recursive descent parser. In every method, `depth` is the number of enclosing forms. */
 class EdnReader {
   line: number;
   readonly #text: string;
@@ -90,19 +90,19 @@ class EdnReader {
     return CLOSING[this.#text[this.#at - 1]!]!;
   }
 
-  /** Skips the closing bracket and returns true if it comes next. */
+  /** If the closing bracket comes next, consumes it and returns true. */
   close(closing: string, openedOnLine: number, depth: number): boolean {
     const next = this.peek(depth);
     if (next === closing) this.#at += 1;
     else if (next === END)
-      throw new MalformedHistory(openedOnLine, 'a bracket is not closed', `"${closing}" before the end of the file`);
+      throw new MalformedHistory(openedOnLine, 'unclosed bracket', `"${closing}" before the end of the file`);
     return next === closing;
   }
 
   expectEnd(): void {
     if (this.peek(0) === END) return;
     const rest = quote(this.#text.slice(this.#at, this.#at + 200));
-    throw new MalformedHistory(this.line, `unexpected text after the value: ${rest}`, 'the end');
+    throw new MalformedHistory(this.line, `unexpected text after the value: ${rest}`, 'the end of the input');
   }
 
   read(depth: number): unknown {
@@ -123,7 +123,7 @@ class EdnReader {
       case ')':
         throw new MalformedHistory(this.line, `unmatched "${next}"`, 'an operation');
       case END:
-        throw new MalformedHistory(this.line, 'the file ends too early', 'a value');
+        throw new MalformedHistory(this.line, 'unexpected end of file', 'a value');
       default:
         return valueOfWord(this.#take(WORD));
     }
@@ -147,12 +147,12 @@ class EdnReader {
   #readString(): string {
     const { line } = this;
     const written = this.#take(STRING);
-    if (written === '') throw new MalformedHistory(line, 'a string is not closed', '" before the end of the file');
+    if (written === '') throw new MalformedHistory(line, 'unterminated string', '" before the end of the file');
     this.line += written.match(/\n/g)?.length ?? 0;
     return unescape(written.slice(1, -1), line);
   }
 
-  /** Skips what the pattern matches here, and returns it. */
+  /** Consumes and returns the text that matches the pattern at the current position. */
   #take(pattern: RegExp): string {
     const start = this.#at;
     pattern.lastIndex = start;
@@ -166,8 +166,7 @@ function isBlank(character: string): boolean {
 }
 
 function mapOf(line: number, items: readonly unknown[]): Map<unknown, unknown> {
-  if (items.length % 2 === 1)
-    throw new MalformedHistory(line, 'a map has a key without a value', 'pairs of keys and values');
+  if (items.length % 2 === 1) throw new MalformedHistory(line, 'a map has a key without a value', 'key-value pairs');
   const map = new Map<unknown, unknown>();
   for (let at = 0; at < items.length; at += 2) map.set(items[at], items[at + 1]);
   return map;
@@ -184,7 +183,7 @@ function unescape(written: string, line: number): string {
   return written.replace(/\\(u[0-9a-fA-F]{4}|[^])/g, (escape, name: string) => {
     const character = name.length > 1 ? String.fromCharCode(Number.parseInt(name.slice(1), 16)) : ESCAPED.get(name);
     if (character !== undefined) return character;
-    const expected = 'one of \\n, \\t, \\r, \\b, \\f, \\", \\\\, or \\u and four digits';
+    const expected = 'one of \\n, \\t, \\r, \\b, \\f, \\", \\\\, or \\u followed by four hex digits';
     throw new MalformedHistory(line, `invalid escape sequence ${escape}`, expected);
   });
 }

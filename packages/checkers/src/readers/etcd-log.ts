@@ -1,6 +1,6 @@
 /**
- * Reads the logs of Jepsen's etcd test that Porcupine uses: `INFO  jepsen.util - 3<tab>:invoke<tab>:cas<tab>[0 4]`. A
- * read that timed out failed. Other operations that timed out have an unknown outcome.
+ * Parses the Jepsen etcd logs in Porcupine's test data: `INFO  jepsen.util - 3<tab>:invoke<tab>:cas<tab>[0 4]`. A
+ * timeout counts as a failure for reads, and as an unknown outcome for other operations.
  */
 import { exactNumber } from '../history/exact-number.ts';
 import { MalformedHistory, quote } from '../history/malformed-history.ts';
@@ -32,7 +32,7 @@ function readValue(f: string, text: string, line: number): unknown {
   const numbers = (f === 'cas' ? /^\[(-?\d+|nil)\s+(-?\d+|nil)\]$/ : /^(-?\d+|nil)$/).exec(text)?.slice(1);
   if (numbers === undefined) {
     const expected = f === 'cas' ? 'the expected value and the new value, such as [0 4]' : 'an integer or nil';
-    throw new MalformedHistory(line, `invalid value ${quote(text)} of :${f}`, expected);
+    throw new MalformedHistory(line, `invalid value ${quote(text)} for :${f}`, expected);
   }
   const values = numbers.map((number) => (number === 'nil' ? null : exactNumber(number)));
   return f === 'cas' ? values : values[0];

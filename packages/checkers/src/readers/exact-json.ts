@@ -3,14 +3,13 @@ import { exactNumber } from '../history/exact-number.ts';
 import { MalformedHistory, MAX_DEPTH, tooDeep } from '../history/malformed-history.ts';
 import { BACKSLASH, CLOSE_MAP, CLOSE_VECTOR, NEWLINE, OPEN_MAP, OPEN_VECTOR, QUOTE } from './character-codes.ts';
 
-/**
- * Matches numbers that a double may not hold: many digits, or an exponent. May also match text, which only costs time.
- */
+/** Matches numbers that might lose precision as doubles. A false match inside a string only costs time. */
 const MAY_BE_ROUNDED = /(?:^|[\s:,[])-?(?:[\d.]{16}|[\d.]+[eE])/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
 
 /**
- * Throws SyntaxError, or MalformedHistory if values are nested too deeply. `line` is the line where the text starts.
+ * Parses JSON that starts at the given line of a file. Throws SyntaxError if it is invalid, or MalformedHistory if it
+ * is nested too deeply.
  */
 export function parseJson(text: string, line = 1): unknown {
   checkDepth(text, line);
@@ -27,7 +26,7 @@ export function tryJson(text: string, line = 1): unknown {
   }
 }
 
-/** Like JSON.parse, but if a number might get rounded, `readNumber` converts each number from its digits. */
+/** Like JSON.parse, but if any number might lose precision, passes every number's source text to `readNumber`. */
 export function parseExactJson(text: string, readNumber: (literal: string) => unknown): unknown {
   if (!MAY_BE_ROUNDED.test(text)) return JSON.parse(text);
   // Numbers become strings with the prefix `n`, so that JSON.parse leaves them alone. Strings get the prefix `t`.

@@ -5,9 +5,9 @@ export type EventType = (typeof EVENT_TYPES)[number];
 
 /** One line of a recorded history: the call or the completion of an operation. */
 export interface HistoryEvent {
-  /** Line of the file, from 1. */
+  /** The 1-based line number. */
   readonly line: number;
-  /** A client, which runs one operation at a time. */
+  /** Identifies the client. Each client runs one operation at a time. */
   readonly process: number | string;
   readonly type: EventType;
   /** Name of the operation. Empty if the event has none. */
@@ -22,9 +22,9 @@ export interface ParsedOperation {
   readonly process: number | string;
   readonly f: string;
   readonly key: string | number | undefined;
-  /** Value of the call. Undefined if the call was not recorded. */
+  /** The value from the call event. Undefined if the call wasn't recorded. */
   readonly argument: unknown;
-  /** Value of the completion. Undefined if it was not recorded. */
+  /** The value from the completion event. Undefined if the completion wasn't recorded. */
   readonly result: unknown;
   /** `open` if the completion was not recorded. Like `info`, this means that the outcome is unknown. */
   readonly outcome: 'ok' | 'fail' | 'info' | 'open';
@@ -38,6 +38,6 @@ export interface ParsedOperation {
 export interface ReadHistory {
   /** Sorted by invocation. */
   readonly operations: readonly ParsedOperation[];
-  /** Lines that were ignored, and assumptions. */
+  /** Notes on ignored lines and on assumptions made about the file. */
   readonly notes: readonly string[];
 }

@@ -1,5 +1,5 @@
 /**
- * Reads the histories of Jepsen, Knossos and Elle, as EDN or JSON. Each event is a map with `:type` (invoke, ok, fail,
+ * Reads Jepsen, Knossos and Elle histories in EDN or JSON. Each event is a map with `:type` (invoke, ok, fail,
  * info), `:process`, `:f` and `:value`. Porcupine's key-value logs also have `:key`. Other fields are ignored.
  */
 import { describeValue } from '../history/describe-operation.ts';
@@ -12,7 +12,7 @@ export function* readEdnEvents(text: string): Generator<HistoryEvent> {
   for (const { line, value } of readEdnForms(text)) yield eventOf(value, line);
 }
 
-/** Takes an array of events, or one event per line. */
+/** Parses either a JSON array of events or one event per line. */
 export function* readJsonEvents(text: string): Generator<HistoryEvent> {
   const whole = tryJson(text);
   const events = Array.isArray(whole) ? withLines(whole, text) : readJsonLines(text);
@@ -24,7 +24,7 @@ interface JsonLine {
   readonly value: unknown;
 }
 
-/** Also accepts an array with one element per line. */
+/** Parses one JSON value per line. Also accepts an array written with one element per line. */
 export function* readJsonLines(text: string): Generator<JsonLine> {
   let line = 0;
   for (let start = 0; start < text.length;) {
@@ -44,7 +44,7 @@ function readJsonLine(text: string, line: number): unknown {
   throw new MalformedHistory(line, `${quote(text)} is not JSON`, 'one JSON object per line, or one array of them');
 }
 
-/** Adds the line of each element. Without one element per line, every element gets line 1. */
+/** Pairs each element with its line number. Falls back to line 1 unless each element starts on a new line. */
 function withLines(values: readonly unknown[], text: string): JsonLine[] {
   const starts: number[] = [];
   for (const [index, line] of text.split('\n').entries()) if (/^\s*\[?\s*\{/.test(line)) starts.push(index + 1);
@@ -82,7 +82,7 @@ function eventOf(value: unknown, line: number): HistoryEvent {
   };
 }
 
-/** A process or key. Integers beyond 2^53 become strings. */
+/** Validates a process ID or key. Integers beyond 2^53 are converted to strings. */
 function nameOf(value: unknown, field: string, line: number): number | string | undefined {
   if (value === undefined || value === null) return undefined;
   if (typeof value === 'number' || typeof value === 'string') return value;
@@ -96,7 +96,7 @@ function withoutColon(value: unknown): string {
   return text.startsWith(':') ? text.slice(1) : text;
 }
 
-/** Some tools write the steps of a transaction as a string. */
+/** Parses transaction steps that were written as a string, as some tools do. Returns other values unchanged. */
 function readTextValue(value: unknown, line: number): unknown {
   return typeof value === 'string' && /^\s*\[\s*\[/.test(value) ? readEdnValue(value, line) : value;
 }

@@ -1,6 +1,6 @@
 /**
  * Reads barksim's own format: one JSON object per operation. `invoked` and `returned` are positions in the total order
- * of calls and returns, such as times:
+ * of calls and returns, such as timestamps:
  *
  *     {"client": 1, "f": "write", "key": "x", "value": 3, "invoked": 4, "returned": 9}
  *     {"client": 2, "f": "cas", "expected": 3, "value": 5, "result": true, "invoked": 5, "returned": 12}
@@ -24,7 +24,7 @@ export interface OperationLines {
 type Fields = Readonly<Record<string, unknown>>;
 type Time = number | bigint;
 
-/** An operation whose times may exceed the range of exact numbers. */
+/** An operation whose timestamps might be too large for a JavaScript number. */
 type Draft = { -readonly [Name in keyof Operation]: Operation[Name] } & {
   longTimes?: readonly [invoked: Time, returned: Time];
 };
@@ -32,7 +32,7 @@ type Draft = { -readonly [Name in keyof Operation]: Operation[Name] } & {
 const HEADER_FIELDS = ['model', 'initial'];
 const OUTCOMES: readonly unknown[] = [undefined, null, 'ok', 'unknown', 'failed'];
 const RETURNING = ['read', 'get', 'dequeue', 'pop', 'generate', 'txn'];
-/** Required arguments. `null` is a value. */
+/** The required arguments for each operation. `null` counts as a value. */
 const REQUIRED: ReadonlyMap<string, readonly string[]> = new Map([
   ['cas', ['expected', 'value']],
   ...['write', 'put', 'append', 'enqueue', 'push', 'remove', 'contains'].map((f): [string, string[]] => [f, ['value']]),
@@ -63,7 +63,7 @@ export function readOperationLines(text: string): OperationLines {
     ids.add(operation.id);
     operations.push(operation);
   }
-  const notes = failed > 0 ? [`ignored ${count(failed, 'failed operation')}, without an effect`] : [];
+  const notes = failed > 0 ? [`ignored ${count(failed, 'failed operation')} that had no effect`] : [];
   const earliest = shortenTimes(operations);
   if (earliest !== undefined) notes.push(`times are relative to the earliest one, ${earliest}`);
   return { operations, model: header?.['model'] as string | undefined, initial: header?.['initial'], notes };
@@ -73,11 +73,11 @@ function checkHeader(fields: Fields, line: number): Fields {
   const unknown = Object.keys(fields).find((name) => !HEADER_FIELDS.includes(name));
   if (unknown !== undefined) {
     const expected = `an operation with client, f and invoked, or a header with ${HEADER_FIELDS.join(' and ')}`;
-    throw new MalformedHistory(line, `unknown field ${describeValue(unknown)} in the first line`, expected);
+    throw new MalformedHistory(line, `unknown field ${describeValue(unknown)} on the first line`, expected);
   }
   const { model } = fields;
   if (model !== undefined && typeof model !== 'string')
-    throw new MalformedHistory(line, `invalid model ${describeValue(model)}`, 'the name of a model');
+    throw new MalformedHistory(line, `invalid model ${describeValue(model)}`, 'a model name');
   return fields;
 }
 
@@ -96,14 +96,14 @@ function operationOf(fields: Fields, line: number, place: number): Draft {
   if (key !== undefined && nameOf(key) === undefined) throw invalid('key', 'a number or a string');
   if (!OUTCOMES.includes(outcome)) throw invalid('outcome', '"ok", "unknown" or "failed"');
   if (!isTime(invoked)) throw invalid('invoked', 'an integer, or a number with at most 15 digits');
-  // With a misspelled `returned`, the operation would count as pending, and any result would be right.
+  // Without this check, misspelling `returned` would make the operation pending, and any result would pass.
   if (returned === undefined && fields['result'] !== undefined && (outcome ?? 'ok') === 'ok')
-    throw invalid('returned', 'the time of the result, or null if the operation is pending');
+    throw invalid('returned', 'the return time, or null if the operation is pending');
   const isOpen = returned === null || returned === undefined || outcome === 'unknown';
   if (!isOpen && !(isTime(returned) && returned >= invoked))
     throw invalid('returned', `null or a number >= ${invoked}`);
   const missing = REQUIRED.get(f)?.find((name) => fields[name] === undefined);
-  if (missing !== undefined) throw new MalformedHistory(line, `the ${f} has no field ${missing}`, 'a value or null');
+  if (missing !== undefined) throw new MalformedHistory(line, `the ${f} has no "${missing}" field`, 'a value or null');
   const end = isOpen ? Infinity : (returned as Time);
   const operation: Draft = {
     id,
@@ -125,17 +125,17 @@ function isTime(value: unknown): value is Time {
   return typeof value === 'number' || typeof value === 'bigint';
 }
 
-/** Integers beyond 2^53 become strings. */
+/** Returns a client, ID or key, or undefined if it is invalid. Integers beyond 2^53 are converted to strings. */
 function nameOf(value: unknown): number | string | undefined {
   if (typeof value === 'bigint') return String(value);
   return typeof value === 'number' || typeof value === 'string' ? value : undefined;
 }
 
-/** The result is in `result`, or in `value` as in Jepsen's histories. */
+/** Returns the `result` field, falling back to `value`, which is where Jepsen histories put the result. */
 function resultOf({ f, value, result }: Fields, line: number): unknown {
   if (result === undefined && value === undefined)
-    throw new MalformedHistory(line, `the ${String(f)} has no field result`, 'a value or null');
-  // The value of a transaction is a list of steps without results.
+    throw new MalformedHistory(line, `the ${String(f)} has no "result" field`, 'a value or null');
+  // A transaction can have both: its value lists the steps without their results.
   const isAmbiguous =
     result !== undefined && value !== undefined && value !== null && !Array.isArray(value) && !isSame(value, result);
   if (isAmbiguous) {
@@ -146,8 +146,8 @@ function resultOf({ f, value, result }: Fields, line: number): unknown {
 }
 
 /**
- * Makes times beyond 2^53 exact, such as nanoseconds since 1970: all times become relative to the earliest one. Returns
- * the earliest time, or undefined if no time is that large.
+ * If any timestamp exceeds 2^53, as nanoseconds since 1970 do, preserves precision by making all timestamps relative to
+ * the earliest one. Returns that timestamp, or undefined if nothing needed to change.
  */
 function shortenTimes(operations: readonly Draft[]): Time | undefined {
   if (operations.every(({ longTimes }) => longTimes === undefined)) return undefined;
@@ -172,6 +172,6 @@ function differenceOf(time: Time, earliest: Time, line: number): number {
   const areIntegers = [earliest, time].every((one) => typeof one === 'bigint' || Number.isInteger(one));
   const difference = areIntegers ? Number(BigInt(time) - BigInt(earliest)) : Infinity;
   if (Number.isSafeInteger(difference)) return difference;
-  const expected = 'integers less than 2^53 apart, and null for an unknown return';
+  const expected = 'integers less than 2^53 apart, or null if the return time is unknown';
   throw new MalformedHistory(line, `cannot compare the time ${time} exactly with ${earliest}`, expected);
 }

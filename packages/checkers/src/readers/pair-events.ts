@@ -1,4 +1,4 @@
-/** Pairs the calls and completions of a recorded history. */
+/** Matches each call in a recorded history with its completion. */
 import { count } from '../history/describe-operation.ts';
 import { MalformedHistory } from '../history/malformed-history.ts';
 import { byInvocation } from '../history/operation.ts';
@@ -6,7 +6,7 @@ import type { HistoryEvent, ReadHistory, ParsedOperation } from './history-event
 
 type Draft = { -readonly [Name in keyof ParsedOperation]: ParsedOperation[Name] };
 
-/** Positions grow by two per line. This leaves room for calls that were not recorded. */
+/** Positions advance by two per line, to leave room for calls that weren't recorded. */
 const POSITIONS_PER_LINE = 2;
 
 export function pairEvents(events: Iterable<HistoryEvent>): ReadHistory {
@@ -26,7 +26,7 @@ export function pairEvents(events: Iterable<HistoryEvent>): ReadHistory {
     const open = running.get(process);
     if (type === 'invoke') {
       if (open !== undefined) {
-        const problem = `process ${process} calls ${event.f} before its ${open.f} of line ${open.line} has completed`;
+        const problem = `process ${process} calls ${event.f} before its ${open.f} on line ${open.line} has completed`;
         throw new MalformedHistory(line, problem, 'an ok, fail or info event first');
       }
       const draft = draftOf(event, operations.length, position, event.value);
@@ -38,11 +38,11 @@ export function pairEvents(events: Iterable<HistoryEvent>): ReadHistory {
     if (completed === undefined) {
       if (type === 'info') continue;
       withoutCall += 1;
-      // The earliest possible call explains the most results.
+      // Assume the earliest possible call time, since that allows the most orderings.
       completed = draftOf(event, operations.length, (lastPosition.get(process) ?? 0) + 1, undefined);
       operations.push(completed);
     } else if (event.f !== '' && completed.f !== '' && event.f !== completed.f) {
-      const problem = `process ${process} completes ${event.f}, but it called ${completed.f} in line ${completed.line}`;
+      const problem = `process ${process} completes ${event.f}, but it called ${completed.f} on line ${completed.line}`;
       throw new MalformedHistory(line, problem, `the completion of ${completed.f}`);
     }
     running.delete(process);
@@ -54,9 +54,9 @@ export function pairEvents(events: Iterable<HistoryEvent>): ReadHistory {
   if (withoutCall > 0) operations.sort(byInvocation);
   moveIndependentKeys(operations);
   const notes: string[] = [];
-  if (ignored > 0) notes.push(`ignored ${count(ignored, 'event')} of the nemesis, which is not a client`);
+  if (ignored > 0) notes.push(`ignored ${count(ignored, 'nemesis event')}`);
   if (withoutCall > 0)
-    notes.push(`assumed ${count(withoutCall, 'missing call')} right after the previous operation of the process`);
+    notes.push(`assumed ${count(withoutCall, 'missing call')} happened right after the process's previous operation`);
   return { operations, notes };
 }
 
@@ -78,11 +78,9 @@ function draftOf(event: HistoryEvent, id: number, invokedOrder: number, argument
 
 type KeyedValue = readonly [key: string | number, value: unknown];
 
-/**
- * Jepsen's `independent` tests write every value as `[key value]`. Moves the key of such values into the `key` field.
- */
+/** Moves the key into the `key` field if every value is a `[key value]` pair, as in Jepsen's `independent` tests. */
 function moveIndependentKeys(operations: readonly Draft[]): void {
-  // The call of an ordinary read has no value. This distinguishes `[key value]` from the argument of a compare-and-set.
+  // Look at reads, which normally have no argument. A compare-and-set's argument is a pair even without a key.
   const hasKeyedRead = operations.some(({ f, argument }) => f === 'read' && isKeyedValue(argument));
   const isKeyed =
     hasKeyedRead &&

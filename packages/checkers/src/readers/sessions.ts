@@ -1,6 +1,6 @@
 /**
- * Reads transactions by session, without times. A read of null saw the initial value. So did a read of 0 if no
- * transaction writes 0 to the key: 0 is the default value of a register.
+ * Parses transactions that are grouped by session and have no timestamps. A read of null means the initial value. So
+ * does a read of 0, a register's default, unless a transaction writes 0 to that key.
  */
 import { describeValue } from '../history/describe-operation.ts';
 import { exactNumber } from '../history/exact-number.ts';
@@ -8,8 +8,9 @@ import { MalformedHistory, quote } from '../history/malformed-history.ts';
 import type { Transaction, TransactionStep } from '../transactions/transaction.ts';
 
 /**
- * Reads `{"sessions": [[{"committed": true, "ops": [["w", "x", 1], ["r", "y", null]]}]]}`, or a JSON file of dbcop.
- * There, the fields are `data` and `events`, and a step is `{"Write": {"variable": 0, "version": 1}}`.
+ * Reads `{"sessions": [[{"committed": true, "ops": [["w", "x", 1], ["r", "y",
+ * null]]}]]}` or dbcop's JSON format. dbcop calls the fields `data` and `events`, and writes a step as `{"Write":
+ * {"variable": 0, "version": 1}}`.
  */
 export function readSessions(value: unknown): Transaction[] {
   const { sessions, data = sessions } = Array.isArray(value) ? { sessions: value } : fieldsOf(value);
@@ -44,7 +45,7 @@ function readStep(step: unknown, where: string): TransactionStep {
   const isValid = (f === 'r' || f === 'w') && key !== undefined && (f === 'r' || value !== null);
   if (isValid) return { f, key, value };
   const expected = '["r", key, value] or ["w", key, value]';
-  throw new MalformedHistory(0, `${where} has the step ${describeValue(step)}`, expected);
+  throw new MalformedHistory(0, `${where} has the invalid step ${describeValue(step)}`, expected);
 }
 
 const LINE = /^(?:\[[^\]]*\]!?\s*)+$/;

@@ -1,8 +1,8 @@
 /**
  * Converts parsed operations for the linearizability checker. The rules depend on the tool that wrote the history:
  *
- * - A failed operation did not take effect and is left out. In etcd logs, a failed compare-and-set is a result instead:
- *   the value was different.
+ * - A failed operation had no effect and is left out. The exception is a failed compare-and-set in an etcd log, which
+ *   is kept because it shows that the value didn't match.
  * - An operation with an unknown outcome is pending. If it is a read, it is left out.
  * - A read of nil has an unknown result and is left out, as in Knossos. In Porcupine's logs, nil is a value.
  */
@@ -38,8 +38,8 @@ export function toOperations(
     else operations.push(operationOf(record));
   }
   const notes: string[] = [];
-  if (failed > 0) notes.push(`ignored ${count(failed, 'failed operation')}, without an effect`);
-  if (nilReads > 0) notes.push(`ignored ${count(nilReads, 'read')} of nil, which means an unknown result`);
+  if (failed > 0) notes.push(`ignored ${count(failed, 'failed operation')} that had no effect`);
+  if (nilReads > 0) notes.push(`ignored ${count(nilReads, 'read')} that returned nil (result unknown)`);
   return { operations, notes };
 }
 
@@ -78,7 +78,7 @@ function operationOf(record: ParsedOperation): Operation {
   return operation;
 }
 
-/** In EDN, the names of steps are keywords. */
+/** Strips the leading colon from step names, which are keywords in EDN. */
 function withoutColons(steps: unknown): unknown {
   if (!Array.isArray(steps)) return steps;
   return steps.map((step: unknown) =>

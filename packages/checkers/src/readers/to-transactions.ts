@@ -1,5 +1,6 @@
 /**
- * Converts parsed operations to transactions. A committed transaction has the steps of the completion, with results.
+ * Converts parsed operations to transactions. A committed transaction's steps come from its completion event, because
+ * that includes the results.
  */
 import { describeValue } from '../history/describe-operation.ts';
 import { MalformedHistory } from '../history/malformed-history.ts';
@@ -21,7 +22,7 @@ export function toTransactions(parsed: readonly ParsedOperation[]): Transaction[
     const steps = (isCommitted ? result : argument) ?? argument ?? result ?? [];
     if (!Array.isArray(steps)) {
       const expected = 'a list of steps such as [[:r :x nil] [:append :y 1]]';
-      throw new MalformedHistory(line, `the value of the transaction is ${describeValue(steps)}`, expected);
+      throw new MalformedHistory(line, `the transaction's value is ${describeValue(steps)}`, expected);
     }
     return {
       id,

@@ -1,10 +1,9 @@
 /**
- * Finds two or three operations that contradict each other, on a key with only appends and reads. Most incorrect
- * histories of this kind contain such operations, and finding them needs no search. A history without them may still be
- * incorrect.
+ * Looks for two or three operations that contradict each other, on a key that is only appended to and read. This
+ * catches most incorrect histories of that kind without a search, but a history that passes can still be incorrect.
  *
- * The value only grows, so every read must return a prefix of every longer one. The other rules apply to texts that
- * were appended once.
+ * Since the value only grows, every read must be a prefix of every longer read. The remaining rules apply only to
+ * strings that were appended exactly once.
  */
 import { describeWithoutKey as describe } from '../history/describe-operation.ts';
 import { byReturn, isPending, type Operation } from '../history/operation.ts';
@@ -15,13 +14,13 @@ import { countWrites, Splitter, type ValueNumbers } from './append-order.ts';
 interface Read {
   readonly operation: Operation;
   readonly value: string;
-  /** The appended texts that the value consists of. */
+  /** The appended strings that make up the value. */
   readonly texts: readonly string[];
 }
 
 type Appends = ReadonlyMap<string, Operation>;
 
-/** Returns undefined if the key has other operations, or if a value can be split into texts in several ways. */
+/** Finds a contradiction, if any. Gives up if the key has other kinds of operations, or if splitting is ambiguous. */
 export function findAppendContradiction(
   operations: readonly Operation[],
   initial: unknown,
@@ -52,17 +51,17 @@ export function findAppendContradiction(
   );
 }
 
-/** A read that contains a text twice, or before it was appended. */
+/** Finds a read that contains a string twice, or before it was appended. */
 function findImpossibleText(reads: readonly Read[], appends: Appends): Contradiction | undefined {
   for (const { operation, texts } of reads) {
     const known = texts.filter((text) => appends.has(text));
     if (new Set(known).size < known.length)
-      return contradiction([operation], `${describe(operation)} contains a text twice that was appended once.`);
+      return contradiction([operation], `${describe(operation)} repeats a string that was appended only once.`);
     const later = known
       .map((text) => appends.get(text)!)
       .find((append) => append.invokedOrder > operation.returnedOrder);
     if (later === undefined) continue;
-    const explanation = `${describe(operation)} returned text before it was appended. The append was called later: ${describe(later)}.`;
+    const explanation = `${describe(operation)} returned text before it was appended by ${describe(later)}.`;
     return contradiction([operation, later], explanation);
   }
   return undefined;
@@ -79,7 +78,7 @@ function findDifferentPrefixes(reads: readonly Read[]): Contradiction | undefine
   return undefined;
 }
 
-/** A read that returned less than an earlier one. */
+/** Finds a read that returned a shorter value than an earlier read. */
 function findStaleRead(reads: readonly Read[]): Contradiction | undefined {
   const byEnd = reads.toSorted((left, right) => byReturn(left.operation, right.operation));
   let returned = 0;
@@ -88,13 +87,14 @@ function findStaleRead(reads: readonly Read[]): Contradiction | undefined {
     for (; byEnd[returned]!.operation.returnedOrder < read.operation.invokedOrder; returned += 1)
       if (longest === undefined || byEnd[returned]!.value.length > longest.value.length) longest = byEnd[returned];
     if (longest === undefined || longest.value.length <= read.value.length) continue;
-    const explanation = `${describe(read.operation)} returned less than an earlier read: ${describe(longest.operation)}.`;
+    const earlier = describe(longest.operation);
+    const explanation = `${describe(read.operation)} returned a shorter value than an earlier read: ${earlier}.`;
     return contradiction([longest.operation, read.operation], explanation);
   }
   return undefined;
 }
 
-/** A read without a text whose append had returned before the read was called. */
+/** Finds a read that is missing an append that completed before the read was called. */
 function findMissingText(reads: readonly Read[], appends: Appends): Contradiction | undefined {
   for (const { operation, texts } of reads) {
     const seen = new Set(texts);
@@ -102,14 +102,14 @@ function findMissingText(reads: readonly Read[], appends: Appends): Contradictio
       if (append.returnedOrder >= operation.invokedOrder || seen.has(text)) continue;
       return contradiction(
         [append, operation],
-        `${describe(operation)} misses an earlier append: ${describe(append)}.`,
+        `${describe(operation)} is missing an earlier append: ${describe(append)}.`,
       );
     }
   }
   return undefined;
 }
 
-/** A read that contains a text, but not before it another text whose append had returned earlier. */
+/** Finds two appends that ran one after the other, where a read shows the second without the first before it. */
 function findWrongOrder(reads: readonly Read[], appends: Appends): Contradiction | undefined {
   const longest = reads.toSorted((left, right) => right.value.length - left.value.length)[0];
   if (longest === undefined) return undefined;
@@ -121,7 +121,8 @@ function findWrongOrder(reads: readonly Read[], appends: Appends): Contradiction
         continue;
       return contradiction(
         [first, second, longest.operation],
-        `${describe(longest.operation)} contradicts the order of two appends: ${describe(first)} returned before ${describe(second)} was called.`,
+        `${describe(longest.operation)} contradicts the order of two appends: ` +
+          `${describe(first)} returned before ${describe(second)} was called.`,
       );
     }
   }

@@ -1,23 +1,24 @@
 /**
- * Derives rules for the order of appends from reads. The rules reject only steps that no legal order contains, so they
- * speed up the search and do not change the verdict.
+ * Uses reads to infer constraints on the order of appends. The constraints only reject steps that can't be part of a
+ * legal order, so they speed up the search without changing the verdict.
  *
- * The rules need values that can be split into the written texts in only one way. This holds if no text is a prefix of
- * another.
+ * This requires each value to split unambiguously into the strings that were written, which is guaranteed if no string
+ * is a prefix of another.
  */
 import { isPending, type Operation } from '../history/operation.ts';
 
-/** No rule. */
+/** Means that there is no constraint. */
 export const ANY = -1;
 
 export interface Adjacency {
   /**
-   * By operation: the only state in which the append can be legal, or ANY. A read shows it if the text is written once.
+   * For each append, the only state in which it can be legal, or ANY. A read reveals this state if the appended string
+   * is unique.
    */
   readonly before: readonly number[];
   /**
-   * By state: the only text that may be appended, as the state that holds only this text, or ANY. A state that contains
-   * a text written once cannot occur again, so a read that shows its continuation leaves no choice.
+   * For each state, the state number of the only string that can be appended next, or ANY. A state that contains a
+   * unique string can't recur, so a read that shows what followed it rules out everything else.
    */
   readonly next: readonly number[];
 }
@@ -27,7 +28,7 @@ export interface ValueNumbers {
   append(state: number, text: number): number;
 }
 
-/** Returns undefined if the operations have no appends, or if the rules do not apply. */
+/** Infers the constraints from the reads. Returns undefined if there are no appends or the method doesn't apply. */
 export function observedAdjacency(
   operations: readonly Operation[],
   initial: unknown,
@@ -68,7 +69,7 @@ export function observedAdjacency(
   return { before, next };
 }
 
-/** How often each text is written. Undefined unless values can be split in only one way. */
+/** Counts how often each string is written. Returns undefined if there are no appends or splitting is ambiguous. */
 export function countWrites(operations: readonly Operation[]): Map<string, number> | undefined {
   const writes = new Map<string, number>();
   let hasAppends = false;
@@ -79,14 +80,14 @@ export function countWrites(operations: readonly Operation[]): Map<string, numbe
     writes.set(value, (writes.get(value) ?? 0) + 1);
   }
   if (!hasAppends) return undefined;
-  // In sorted order, a prefix comes right before a text that it begins.
+  // After sorting, any prefix is directly followed by a string that starts with it.
   const sorted = [...writes.keys()].sort();
   return sorted.some((text, place) => place > 0 && text.startsWith(sorted[place - 1]!)) ? undefined : writes;
 }
 
 interface Split {
   readonly texts: readonly string[];
-  /** The state after each text. */
+  /** The state after each string was appended. */
   readonly states: readonly number[];
 }
 
@@ -94,7 +95,7 @@ export class Splitter {
   readonly #writes: ReadonlyMap<string, number>;
   readonly #numbers: ValueNumbers;
   readonly #lengths: readonly number[];
-  /** The last split. A value that continues the last one reuses it. */
+  /** The previous value and its split, which is reused if the next value extends it. */
   #lastValue = '';
   #lastSplit: Split = { texts: [], states: [] };
 
@@ -104,7 +105,7 @@ export class Splitter {
     this.#lengths = [...new Set([...writes.keys()].map((text) => text.length))];
   }
 
-  /** Returns undefined if the value contains other text. */
+  /** Splits a value into the strings that were written. Returns undefined if it contains anything else. */
   split(value: string): Split | undefined {
     const isContinued = this.#lastValue !== '' && value.startsWith(this.#lastValue);
     const texts = isContinued ? this.#lastSplit.texts.slice() : [];

@@ -1,6 +1,6 @@
 /**
- * Checks histories of registers and key-value stores, faster than `checkLinearizability`. If every value of a key is
- * written once, the zones of the values decide. Otherwise the search runs on numbers.
+ * A faster `checkLinearizability` for registers and key-value stores. If all values written to a key are unique, no
+ * search is needed (see `zones.ts`). Otherwise, the search uses a specialized numeric model.
  */
 import { groupBy } from '../history/group-by.ts';
 import { byInvocation, type Operation } from '../history/operation.ts';

@@ -1,6 +1,6 @@
 /**
- * The operations on one register or key, as a sequential model for the search. Values become numbers, so that a step
- * only compares and looks up numbers. Values are strings, numbers or booleans.
+ * A sequential model of one register or key, optimized for the search. Values must be strings, numbers or booleans.
+ * They are interned, so a step only has to compare and look up integers.
  */
 import type { Operation } from '../history/operation.ts';
 import type { ObjectModel } from '../linearizability/interned-model.ts';
@@ -28,7 +28,7 @@ export class RegisterModel implements ObjectModel {
 
   readonly #numbers = new Map<unknown, number>();
   readonly #values: unknown[] = [null];
-  /** The state after an append, by the state before and the text. */
+  /** Caches the state after an append, keyed by the previous state and the appended string. */
   readonly #appended = new Map<number, number>();
   #adjacency: Adjacency | undefined;
 
@@ -87,11 +87,11 @@ export class RegisterModel implements ObjectModel {
     return this.#kind[operation] === WRITE;
   }
 
-  twinClass(operation: number): number {
+  effectClass(operation: number): number {
     return (this.#kind[operation]! * 0x200000 + this.#value[operation]!) * 0x200000 + this.#expected[operation]!;
   }
 
-  /** The state after appending a text. The text is given as the state that holds only this text. */
+  /** Returns the state after appending a string. `text` is the string's number, as returned by `stateOf`. */
   append(state: number, text: number): number {
     const pair = pairOf(state, text);
     const known = this.#appended.get(pair);
@@ -111,7 +111,7 @@ export class RegisterModel implements ObjectModel {
   }
 }
 
-/** Numbers all pairs (Szudzik 2006). Small pairs get small integers, which are the fastest keys of a Map. */
+/** Maps a pair to a unique integer (Szudzik 2006). Small pairs give small integers, which are the fastest Map keys. */
 function pairOf(first: number, second: number): number {
   return first < second ? second * second + first : first * first + first + second;
 }

@@ -35,8 +35,9 @@ interface Reason {
 }
 
 /**
- * Decides the operations on one key, which must be sorted by invocation. A contradiction has at most six operations.
- * The method applies to reads and writes of primitive values, if no write repeats a value or the initial one.
+ * Checks the operations on one key, which must be sorted by invocation. Applies only to reads and writes of primitives,
+ * where every written value is unique and differs from the initial value. A contradiction involves at most six
+ * operations.
  */
 export function judgeZones(
   operations: readonly Operation[],
@@ -82,7 +83,8 @@ function explainCrossing(first: Cluster, second: Cluster, describeState: (value:
     returned === undefined
       ? 'because it is the initial value'
       : `because ${describeWithoutKey(returned)} returned before ${describeWithoutKey(called!)} was called`;
-  const [one, other] = [describeState(first.value), describeState(second.value)];
+  const one = describeState(first.value);
+  const other = describeState(second.value);
   const explanation =
     `The values ${one} and ${other} must each come before the other. ` +
     `${one} before ${other}, ${because(forth)}. ${other} before ${one}, ${because(back)}. ` +
@@ -102,7 +104,7 @@ function findCrossing(clusters: readonly Cluster[]): readonly [Cluster, Cluster]
       return { cluster, firstReturn, lastCall, begin: Math.min(firstReturn, lastCall) };
     })
     .sort((left, right) => left.begin - right.begin);
-  /** The last forward zone so far. Zones before it have ended. */
+  /** The most recent forward zone. All earlier forward zones have ended. */
   let forward = zones[0]!;
   for (const zone of zones.slice(1)) {
     if (forward.firstReturn < zone.lastCall && zone.firstReturn < forward.lastCall)
@@ -112,7 +114,7 @@ function findCrossing(clusters: readonly Cluster[]): readonly [Cluster, Cluster]
   return undefined;
 }
 
-/** The usual conflict: the newer value was written after the older one, and then the older one was read again. */
+/** Describes the most common conflict: an old value was read after it had been overwritten. */
 function describeStaleRead(older: Cluster, newer: Cluster, forth: Reason, back: Reason): string | undefined {
   const isOverwritten = forth.returned === older.write && (forth.called ?? newer.write) === newer.write;
   if (!isOverwritten || back.called === undefined || back.called === older.write) return undefined;
@@ -126,7 +128,7 @@ function describeStaleRead(older: Cluster, newer: Cluster, forth: Reason, back: 
   return sentences.join(' ');
 }
 
-/** The reasons for both directions that involve the fewest operations. */
+/** Picks a reason for each direction of the conflict, so that as few operations as possible are involved. */
 function fewestReasons(first: Cluster, second: Cluster): { forth: Reason; back: Reason; witness: Operation[] } {
   const candidates = reasons(first, second).flatMap((forth) =>
     reasons(second, first).map((back) => {

@@ -1,12 +1,12 @@
 /**
- * Decides PRAM (Lipton and Sandberg 1988) and causal memory (Ahamad et al. 1995).
+ * Checks PRAM (Lipton and Sandberg 1988) and causal memory (Ahamad et al. 1995).
  *
- * Both models require an order for each client. It contains all writes and the reads of this client, and every read
- * returns the last write. PRAM respects the order of operations in each client. Causal memory also respects which write
- * each read saw, transitively.
+ * Both models require that, for each client, all writes and that client's reads can be ordered so that every read
+ * returns the latest write. Under PRAM, this order must respect each client's program order. Under causal memory, it
+ * must also respect the reads-from relation, transitively.
  *
- * The algorithm adds the constraints that follow from the reads until there are no more (Wei et al. for PRAM; Bouajjani
- * et al., POPL 2017, for causal memory). A cycle is a violation.
+ * The algorithm adds the constraints implied by the reads until it reaches a fixed point (Wei et al. for PRAM;
+ * Bouajjani et al., POPL 2017, for causal memory). A cycle means that the model is violated.
  */
 import { groupBy } from '../history/group-by.ts';
 import { ClosedOrder, type OrderEdge } from '../transactions/order-graph.ts';
@@ -14,10 +14,10 @@ import { INITIAL, type SessionHistory } from './session-history.ts';
 
 export type ViewModel = 'PRAM' | 'causal';
 
-/** Time and memory grow with the square of the number of operations. */
+/** Limits the size of the history, because time and memory grow quadratically. */
 export const MAX_VIEWED_OPERATIONS = 1500;
 
-/** Returns a cycle if some client has no such order. */
+/** Returns a cycle if some client's view of the history can't be ordered under the model. */
 export function viewCycle(history: SessionHistory, model: ViewModel): readonly OrderEdge[] | undefined {
   for (let client = 0; client < history.clients.length; client += 1) {
     const order = baseOrder(history, model, client);

@@ -1,6 +1,6 @@
 /**
- * Decides which consistency models a history of registers has, from linearizable to the session guarantees. Finds a
- * small witness for each model that does not hold.
+ * Determines which consistency models a register history satisfies, from linearizability down to the session
+ * guarantees. Finds a small counterexample (a witness) for each model that doesn't hold.
  */
 import { describeOperation, describeValue } from '../history/describe-operation.ts';
 import { byInvocation, type Operation } from '../history/operation.ts';
@@ -12,7 +12,7 @@ import { searchSequentialOrder } from './sequential-search.ts';
 import { guaranteeCycle } from './session-guarantees.ts';
 import { INITIAL, sessionHistory, type SessionHistory } from './session-history.ts';
 
-/** Consistency models of registers. */
+/** The consistency models for registers. */
 export const SESSION_MODELS = [
   'linearizable',
   'sequential',
@@ -23,24 +23,24 @@ export const SESSION_MODELS = [
   'monotonic reads',
   'read your writes',
 ] as const;
-/** A consistency model of registers, such as `sequential`. */
+/** A consistency model for registers, such as `sequential`. */
 export type SessionModel = (typeof SESSION_MODELS)[number];
 
 export interface SessionModelVerdict {
   readonly model: SessionModel;
   readonly holds: 'yes' | 'no' | 'unknown';
-  /** For `no`: a few operations for which the model does not hold either. */
+  /** If the model doesn't hold, a few operations that are enough to violate it. */
   readonly witness?: readonly Operation[];
-  /** For `no` and `unknown`. */
+  /** Why the model doesn't hold, or why the check was inconclusive. */
   readonly explanation?: string;
 }
 
 export interface ConsistencyTableOptions {
-  /** Maximum number of steps of each search. Default 1,000,000. */
+  /** Maximum number of steps per search. Default: 1,000,000. */
   readonly maxSteps?: number;
 }
 
-/** Larger witnesses are not reduced one operation at a time. */
+/** The largest witness that is worth shrinking one operation at a time. */
 const MAX_REDUCED_OPERATIONS = 150;
 
 type ModelFinding = Omit<SessionModelVerdict, 'model'> & {
@@ -50,7 +50,7 @@ type ModelFinding = Omit<SessionModelVerdict, 'model'> & {
 };
 
 /**
- * Returns which consistency models hold. For `register`, `casRegister` and `keyValue`.
+ * Reports which consistency models a history satisfies. Works with `register`, `casRegister` and `keyValue`.
  *
  * @example
  * import { consistencyTable, keyValue, type Operation } from 'barksim/protocols';
@@ -76,7 +76,7 @@ export function consistencyTable(
   return verdicts;
 }
 
-/** `stronger` comes before `model` in the list of models. */
+/** Whether `stronger` implies `model`. `stronger` must come before `model` in SESSION_MODELS. */
 function implies(stronger: SessionModel, model: SessionModel): boolean {
   if (stronger === 'PRAM') return model !== 'writes follow reads';
   return stronger === 'linearizable' || stronger === 'sequential' || stronger === 'causal';
@@ -137,7 +137,7 @@ function ofCycle(cycle: readonly OrderEdge[] | undefined, history: SessionHistor
   return cycle === undefined ? { holds: 'yes' } : { holds: 'no', cycle, history };
 }
 
-/** Removes operations while the model still does not hold. Starts with those that are not in the cycle. */
+/** Removes operations for as long as the violation remains, starting with those outside the cycle. */
 function findWitness(
   operations: readonly Operation[],
   first: ModelFinding,
@@ -147,7 +147,7 @@ function findWitness(
   let finding = first;
   const reduceTo = (fewer: Operation[]): boolean => {
     const reduced = judge(fewer);
-    // A finding with a witness is a read whose write was removed.
+    // A witness here means that we removed a write that some read saw, which is a different violation.
     if (reduced.holds !== 'no' || reduced.witness !== undefined) return false;
     witness = fewer;
     finding = reduced;
@@ -175,7 +175,7 @@ function operationsOf({ nodes }: SessionHistory, cycle: readonly OrderEdge[]): S
 function explain(witness: readonly Operation[], { cycle, history }: ModelFinding): string {
   const described = `Operations: ${witness.map(describeOperation).join('; ')}.`;
   if (cycle === undefined)
-    return `No order that respects the order of each client explains the results of all reads. ${described}`;
+    return `No interleaving of the clients' operations explains the results of all reads. ${described}`;
   const label = (node: number): string =>
     node === INITIAL ? 'the initial value' : `op${history!.nodes[node]!.operation!.id}`;
   const reasonOf = ({ from, to, kind, reader }: OrderEdge): string => {
@@ -183,11 +183,11 @@ function explain(witness: readonly Operation[], { cycle, history }: ModelFinding
       case 'reads':
         return `${label(to)} read its value`;
       case 'overwritten':
-        return `${label(reader!)} sees both and read ${describeValue(history!.nodes[to]!.operation?.value)}`;
+        return `${label(reader!)} saw both and read ${describeValue(history!.nodes[to]!.operation?.value)}`;
       case 'not-yet':
         return `${label(from)} did not see it`;
       default:
-        return from === INITIAL ? 'it is the initial value' : 'both have the same client';
+        return from === INITIAL ? 'it is the initial value' : 'same client';
     }
   };
   const edges = cycle.map((edge) => `${label(edge.from)} before ${label(edge.to)} (${reasonOf(edge)})`);

@@ -1,9 +1,10 @@
 /**
- * Decides sequential consistency (Lamport 1979): whether there is a legal order of all operations that respects the
- * order of each client, but not real time. The problem is NP-complete even for registers, and keys are not independent.
+ * Checks sequential consistency (Lamport 1979): whether there is a legal order of all operations that respects each
+ * client's program order, though not necessarily real time. The problem is NP-complete even for registers, and keys
+ * can't be checked independently.
  *
- * The search is depth-first over the progress of each client. It remembers dead ends and takes observers first. A
- * pending operation belongs to a client of its own, since it may take effect at any later time, or never.
+ * The search explores interleavings depth-first, remembering dead ends and taking read-only operations first. Each
+ * pending operation is treated as a separate client, since it could take effect at any later time, or never.
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import { groupBy } from '../history/group-by.ts';
@@ -11,7 +12,7 @@ import { byInvocation, isPending, type Operation } from '../history/operation.ts
 import type { SearchOutcome } from '../linearizability/linearization-search.ts';
 import { IMPOSSIBLE, type Specification } from '../models/specification.ts';
 
-/** The specification describes one key. */
+/** Searches for a sequentially consistent order. `specification` describes the behavior of a single key. */
 export function searchSequentialOrder(
   operations: readonly Operation[],
   specification: Specification,
@@ -29,7 +30,7 @@ class SequentialSearch {
   readonly #specification: Specification;
   readonly #maxSteps: number;
   #steps = 0;
-  /** Number of operations in the order, by client. */
+  /** How many of each client's operations have been ordered so far. */
   readonly #progress: number[];
   /** State of each key, with its canonical text. */
   readonly #states = new Map<unknown, { readonly state: unknown; readonly text: string }>();
@@ -78,7 +79,7 @@ class SequentialSearch {
     return 'none';
   }
 
-  /** Takes every observer that is legal now. Returns the client of each. */
+  /** Takes every read-only operation that is currently legal. Returns their clients, for backtracking. */
   #takeObservers(): number[] {
     const progress = this.#progress;
     const taken: number[] = [];

@@ -1,21 +1,21 @@
 /**
- * Decides the four session guarantees (Terry et al., PDIS 1994). Each guarantee defines which earlier writes are
+ * Checks the four session guarantees (Terry et al., PDIS 1994). Each guarantee defines which earlier writes are
  * visible to a read:
  *
  * - read your writes: the client's own writes
  * - monotonic reads: the writes that the client has read
- * - monotonic writes: the writes that precede a write the client has read, in the session of the writer
+ * - monotonic writes: the writes that precede a write the client has read, in the writer's session
  * - writes follow reads: the writes that the writer had read before a write the client has read, transitively
  *
- * A read must return the newest visible write of its key. A guarantee does not hold if no order of the writes fits all
- * reads of some client. The order also respects each session. Clients may see different orders.
+ * A read must return the newest visible write to its key. A guarantee is violated if no order of the writes is
+ * consistent with both session order and all of one client's reads. Different clients may see different orders.
  */
 import { OrderGraph, type OrderEdge } from '../transactions/order-graph.ts';
 import { INITIAL, type SessionHistory } from './session-history.ts';
 
 export type SessionGuarantee = 'read your writes' | 'monotonic reads' | 'monotonic writes' | 'writes follow reads';
 
-/** By write: other writes that become visible with it. */
+/** Maps each write to the other writes that become visible along with it. */
 type VisibleWrites = ReadonlyMap<number, Iterable<number>>;
 
 /** Returns a cycle of writes if the guarantee does not hold. */
@@ -35,7 +35,7 @@ export function guaranteeCycle(history: SessionHistory, guarantee: SessionGuaran
   return undefined;
 }
 
-/** The order of writes that the reads of one client require. */
+/** Returns the constraints that one client's reads place on the order of writes. */
 function requiredOrder(
   { nodes }: SessionHistory,
   client: readonly number[],
@@ -43,7 +43,7 @@ function requiredOrder(
   visibleWith: VisibleWrites,
 ): OrderEdge[] {
   const required: OrderEdge[] = [];
-  /** By key. */
+  /** The visible writes to each key. */
   const visible = new Map<string, Set<number>>();
   const addVisible = (write: number): void => {
     const { key } = nodes[write]!;
@@ -81,7 +81,7 @@ function addSessionOrder({ nodes, clients }: SessionHistory, graph: OrderGraph):
   }
 }
 
-/** By write: the last earlier write of the same client to each key. */
+/** Maps each write to the same client's most recent earlier write to each key. */
 function previousWrites({ nodes, clients }: SessionHistory): VisibleWrites {
   const previous = new Map<number, readonly number[]>();
   for (const client of clients) {
@@ -95,7 +95,7 @@ function previousWrites({ nodes, clients }: SessionHistory): VisibleWrites {
   return previous;
 }
 
-/** By write: the writes that its client had read before, transitively. */
+/** Maps each write to the writes that its client had already read, transitively. */
 function previousReads({ nodes, clients }: SessionHistory): VisibleWrites {
   const previous = new Map<number, Set<number>>();
   for (const client of clients) {
@@ -106,7 +106,7 @@ function previousReads({ nodes, clients }: SessionHistory): VisibleWrites {
       else if (from !== INITIAL) read.add(from);
     }
   }
-  // A loop over a Set also visits what it adds.
+  // Iterating over a Set also visits elements added along the way, so this computes the transitive closure.
   for (const writes of previous.values())
     for (const write of writes) for (const earlier of previous.get(write) ?? []) writes.add(earlier);
   return previous;

@@ -1,9 +1,10 @@
 /**
- * The history of registers for the weaker consistency models: the reads and writes of each client in order, and the
- * write that each read saw. This requires that every value is written only once per key.
+ * Prepares a register history for the weaker consistency models. Lists each client's reads and writes in order, along
+ * with the write that each read saw. All values written to a key must be unique.
  *
- * A successful compare-and-set is a read and a write. A failed one is left out. A pending write is left out if no read
- * saw it. Otherwise it is the only operation of a separate client, since it may have taken effect at any later time.
+ * A successful compare-and-set counts as a read and a write, and a failed one is left out. A pending write is left out
+ * unless a read saw it. In that case it is treated as a separate client, since it could have taken effect at any time
+ * after its call.
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import { byInvocation, isPending, type Operation } from '../history/operation.ts';
@@ -20,7 +21,7 @@ export interface AccessNode {
   readonly client: number;
   readonly key: string;
   readonly isWrite: boolean;
-  /** For a read: the node of the write that it saw. */
+  /** If this is a read, the node of the write that it saw. */
   readonly from: number;
 }
 
@@ -32,11 +33,11 @@ export interface SessionHistory {
   readonly unexplainedRead: Operation | undefined;
 }
 
-/** Returns the reason if the history does not meet the requirements. */
+/** Builds the history, or returns a string that explains why the operations aren't supported. */
 export function sessionHistory(operations: readonly Operation[], initial: unknown): SessionHistory | string {
   const other = operations.find((operation) => !isRead(operation) && !isWrite(operation) && operation.f !== 'cas');
   if (other !== undefined)
-    return `the model needs reads, writes and compare-and-sets, but operation ${other.id} is ${other.f}`;
+    return `this model supports only reads, writes and compare-and-sets, but operation ${other.id} is ${other.f}`;
   const sorted = operations.toSorted(byInvocation);
   const writers = new Map<string, Operation>();
   const seen = new Set<string>();
@@ -47,7 +48,7 @@ export function sessionHistory(operations: readonly Operation[], initial: unknow
     if (!mayWrite(operation)) continue;
     const version = versionOf(operation, operation.value);
     if (writers.has(version) || canonicalText(operation.value) === initialText)
-      return `the model needs values that are written only once, but operation ${operation.id} writes a value again`;
+      return `this model requires each value to be written only once, but operation ${operation.id} repeats a value`;
     writers.set(version, operation);
   }
   return buildHistory(sorted, writers, seen, initialText);

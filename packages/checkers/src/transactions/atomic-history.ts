@@ -1,8 +1,8 @@
 /**
- * Transactions for the isolation levels (Biswas and Enea, OOPSLA 2019): the keys that each one wrote, and the
- * transaction that each read saw. This requires that every value is written only once per key.
+ * Prepares transactions for the isolation level checks (Biswas and Enea, OOPSLA 2019). Records the keys that each
+ * transaction wrote and the transaction that each read saw. All values written to a key must be unique.
  *
- * Transactions see only the last write of another transaction to a key. Reads that violate this are reported as
+ * Only a transaction's last write to a key should be visible to others. Reads that violate this are reported as
  * problems.
  */
 import { canonicalText } from '../history/canonical-text.ts';
@@ -22,10 +22,10 @@ export interface OutsideRead {
 export interface TransactionNode {
   /** Undefined for node 0. */
   readonly transaction: Transaction | undefined;
-  /** Index of the session, and place in it. -1 for node 0. */
+  /** The session's index and the transaction's position in that session. Both are -1 for node 0. */
   readonly session: number;
   readonly place: number;
-  /** In order. A key occurs several times if its reads saw different transactions. */
+  /** The reads, in order. A key appears more than once if its reads saw different transactions. */
   readonly reads: readonly OutsideRead[];
   readonly writes: ReadonlySet<string>;
 }
@@ -34,7 +34,7 @@ export type ReadAnomaly = 'G1a' | 'G1b' | 'garbage-read' | 'future-read' | 'inte
 
 export interface ReadProblem {
   readonly anomaly: ReadAnomaly;
-  /** The reader first. */
+  /** The transactions involved, starting with the reader. */
   readonly transactions: readonly Transaction[];
   readonly explanation: string;
 }
@@ -48,11 +48,11 @@ export interface AtomicHistory {
 
 interface Write {
   readonly by: Transaction;
-  /** Whether it is the last write of the transaction to the key. */
+  /** Whether this is the transaction's last write to the key. */
   readonly isFinal: boolean;
 }
 
-/** Leaves out aborted transactions, and those of unknown outcome whose writes nobody read. */
+/** Builds the history. Omits aborted transactions, and those with an unknown outcome whose writes were never read. */
 export function atomicHistory(transactions: readonly Transaction[]): AtomicHistory {
   validateSteps(transactions, 'w');
   const problems: ReadProblem[] = [];
@@ -89,7 +89,7 @@ export function atomicHistory(transactions: readonly Transaction[]): AtomicHisto
   return { nodes, sessions, problems };
 }
 
-/** By version. */
+/** Indexes the writes by `versionText`. */
 function indexWrites(transactions: readonly Transaction[]): Map<string, Write> {
   const writes = new Map<string, Write>();
   for (const by of transactions) {
@@ -112,7 +112,7 @@ function outsideReads(
   problems: ReadProblem[],
 ): OutsideRead[] {
   const reads: OutsideRead[] = [];
-  /** By key: the value that the transaction wrote, and the writer that it first read from. */
+  /** For each key, the value that this transaction wrote and the writer that it first read from. */
   const own = new Map<string, unknown>();
   const firstWriter = new Map<string, number>();
   for (const step of reader.steps) {
@@ -127,7 +127,7 @@ function outsideReads(
     };
     const isOwn = own.has(key);
     if (isOwn && canonicalText(own.get(key)) === canonicalText(step.value)) continue;
-    if (isOwn) report('internal', `but it had written ${describeValue(own.get(key))} before`);
+    if (isOwn) report('internal', `but it had previously written ${describeValue(own.get(key))}`);
     let from = INITIAL;
     if (step.value !== null && step.value !== undefined) {
       const write = writes.get(versionText(step.key, step.value));
@@ -136,7 +136,7 @@ function outsideReads(
         continue;
       }
       if (write.by === reader) {
-        if (!isOwn) report('future-read', 'but it wrote this value later');
+        if (!isOwn) report('future-read', 'but it did not write this value until later');
         continue;
       }
       if (write.by.outcome === 'aborted') {
@@ -149,7 +149,7 @@ function outsideReads(
     if (isOwn) continue;
     const first = firstWriter.get(key);
     if (first === undefined) firstWriter.set(key, from);
-    else if (first !== from) report('non-repeatable-read', 'but another value before');
+    else if (first !== from) report('non-repeatable-read', 'but it had previously read a different value');
     const last = reads.at(-1);
     if (first === undefined || last?.key !== key || last.from !== from) reads.push({ key, from });
   }

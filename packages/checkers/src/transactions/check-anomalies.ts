@@ -1,6 +1,6 @@
 /**
- * Finds anomalies in transactional histories, like Elle. Every reported anomaly is certain, but a history may violate a
- * model without an anomaly.
+ * Finds anomalies in transactional histories, as Elle does. Every reported anomaly is real, but a history can violate a
+ * model even if no anomaly is found.
  */
 import { CONSISTENCY_MODELS, forbids, weakestForbidding, type ConsistencyModel } from './consistency-models.ts';
 import {
@@ -19,42 +19,42 @@ import { holdsModel } from './register-levels.ts';
 import { describeRepeatedWrite, describeTransaction, nameOf, type Transaction } from './transaction.ts';
 
 export interface Anomaly {
-  /** Name in Elle. */
+  /** Elle's name for the anomaly. */
   readonly name: string;
   readonly transactions: readonly Transaction[];
   readonly explanation: string;
 }
 
 export interface AnomalyOptions {
-  /** Default strict-serializable. */
+  /** The consistency model to check against. Default: `strict-serializable`. */
   readonly model?: ConsistencyModel;
-  /** For registers: whether the write of a transaction follows the version that it read. */
+  /** Whether to assume that a transaction's write comes after the version it read. Applies only to registers. */
   readonly writesFollowReads?: boolean;
-  /** Maximum number of steps of the search for an order of the transactions. Default 1,000,000. */
+  /** Maximum number of steps to spend searching for a transaction order. Default: 1,000,000. */
   readonly maxSteps?: number;
 }
 
 export interface AnomalyReport {
   readonly verdict: 'ok' | 'violation' | 'unknown';
-  /** For `unknown`. */
+  /** If the verdict is `unknown`, why the check was inconclusive. */
   readonly reason?: string;
-  /** Those that the model forbids come first. */
+  /** All anomalies found, starting with those that the model forbids. */
   readonly anomalies: readonly Anomaly[];
   /** The strongest model that no anomaly rules out. */
   readonly strongestPossible: ConsistencyModel | undefined;
   readonly notes: readonly string[];
 }
 
-/** What the reads of a history reveal. */
+/** The anomalies and dependencies inferred from a history's reads. */
 export interface Inference {
   readonly anomalies: readonly Anomaly[];
   readonly notes: readonly string[];
-  /** Transactions are identified by their index. */
+  /** Dependencies between transactions, which are identified by index. */
   readonly dependencies: readonly Dependency[];
 }
 
 /**
- * Checks transactions that read lists and append to them. Every list is empty at first.
+ * Checks transactions that read lists and append to them. Every list starts out empty.
  *
  * @example
  * import { checkListAppend } from 'barksim/protocols';
@@ -67,8 +67,8 @@ export function checkListAppend(transactions: readonly Transaction[], options: A
 }
 
 /**
- * Checks transactions that read and write registers. A value that was never written may have existed before the history.
- * It is reported as a note, not as an anomaly.
+ * Checks transactions that read and write registers. Reading a value that was never written produces a note rather than
+ * an anomaly, because the value might predate the history.
  *
  * @example
  * import { checkReadWriteRegister } from 'barksim/protocols';
@@ -105,16 +105,15 @@ function report(
   { model = 'strict-serializable' }: AnomalyOptions,
 ): AnomalyReport {
   const anomalies = [...inReads, ...cycleAnomalies(transactions, dependencies)];
-  const [forbidden, allowed] = [true, false].map((isForbidden) =>
-    anomalies.filter(({ name }) => forbids(model, name) === isForbidden),
-  );
+  const forbidden = anomalies.filter(({ name }) => forbids(model, name));
+  const allowed = anomalies.filter(({ name }) => !forbids(model, name));
   const weakest = Math.min(
     CONSISTENCY_MODELS.length,
     ...anomalies.map(({ name }) => CONSISTENCY_MODELS.indexOf(weakestForbidding(name))),
   );
   return {
-    verdict: forbidden!.length > 0 ? 'violation' : 'ok',
-    anomalies: [...forbidden!, ...allowed!],
+    verdict: forbidden.length > 0 ? 'violation' : 'ok',
+    anomalies: [...forbidden, ...allowed],
     strongestPossible: CONSISTENCY_MODELS[weakest - 1],
     notes,
   };
@@ -141,7 +140,8 @@ function cycleAnomalies(transactions: readonly Transaction[], dependencies: read
       const place = about === '' ? '' : ` (${about})`;
       return `${nameOf(transactions[to]!)} ${VERBS[kind]} ${nameOf(transactions[from]!)}${place}`;
     });
-    const explanation = `${anomaly}: the transactions form a cycle. ${reasons.join('; ')}. ${members.map(describeTransaction).join('; ')}.`;
+    const described = members.map(describeTransaction).join('; ');
+    const explanation = `${anomaly}: the transactions form a cycle. ${reasons.join('; ')}. ${described}.`;
     return { name: anomaly, transactions: members, explanation };
   });
 }
@@ -150,6 +150,6 @@ const VERBS: Readonly<Record<number, string>> = {
   [WRITE_WRITE]: 'overwrote',
   [WRITE_READ]: 'read from',
   [READ_WRITE]: 'overwrote what was read by',
-  [PROCESS]: 'ran in its session after',
+  [PROCESS]: 'ran in the same session after',
   [REAL_TIME]: 'started after the end of',
 };

@@ -1,4 +1,4 @@
-/** From the weakest to the strongest. Each model also forbids the anomalies of the models before it. */
+/** Transactional consistency models, weakest first. Each one forbids everything that the weaker ones forbid. */
 export const CONSISTENCY_MODELS = [
   'read-uncommitted',
   'read-committed',
@@ -9,7 +9,7 @@ export const CONSISTENCY_MODELS = [
   'strict-serializable',
 ] as const;
 
-/** A consistency model of transactions. */
+/** A consistency model for transactions. */
 export type ConsistencyModel = (typeof CONSISTENCY_MODELS)[number];
 
 /** The weakest model that forbids an anomaly (Adya 1999; Elle's elle.consistency-model). */

@@ -1,5 +1,5 @@
 /**
- * Finds cycles in Adya's dependency graph (1999), and names them like Elle (Kingsbury and Alvaro, VLDB 2020):
+ * Finds cycles in Adya's dependency graph (1999) and names them as Elle does (Kingsbury and Alvaro, VLDB 2020):
  *
  * | name | dependencies in the cycle |
  * |---|---|
@@ -9,10 +9,10 @@
  * | G-nonadjacent | several anti-dependencies, but no two in a row |
  * | G2-item | any |
  *
- * The suffix `-process` or `-realtime` means that the cycle also needs the order of sessions or real time.
+ * A `-process` or `-realtime` suffix means that the cycle also relies on session order or real-time order.
  */
 
-/** Kinds of dependencies, as bits. */
+/** Bit flags for the kinds of dependency. */
 export const WRITE_WRITE = 1;
 export const WRITE_READ = 2;
 export const READ_WRITE = 4;
@@ -20,12 +20,12 @@ export const PROCESS = 8;
 export const REAL_TIME = 16;
 const ALL_KINDS = WRITE_WRITE | WRITE_READ | READ_WRITE | PROCESS | REAL_TIME;
 
-/** The transaction `from` comes before `to`. */
+/** An edge that requires transaction `from` to come before `to`. */
 export interface Dependency {
   readonly from: number;
   readonly to: number;
   readonly kind: number;
-  /** The key and value that cause the dependency. Empty for the order of sessions and real time. */
+  /** The key and value that cause the dependency. Empty for session and real-time edges. */
   readonly about: string;
 }
 
@@ -56,7 +56,9 @@ export class DependencyGraph {
     this.#outgoing[dependency.from]!.push(dependency);
   }
 
-  /** Returns a short cycle for each name. A name with a suffix appears only if there is no cycle without the suffix. */
+  /**
+   * Returns one short cycle per kind of anomaly, using session or real-time edges only if there is none without them.
+   */
   namedCycles(): NamedCycle[] {
     const found: NamedCycle[] = [];
     if (this.#components(ALL_KINDS) === undefined) return found;
@@ -92,8 +94,8 @@ export class DependencyGraph {
   }
 
   /**
-   * Finds a short cycle with an edge of kind `first`, followed by edges of kind `rest`. The cycle is in a strongly
-   * connected component of the graph with the edges `within`.
+   * Finds a short cycle that starts with a `first` edge and continues with `rest` edges. Searches only inside the
+   * strongly connected components formed by `within` edges. All three are bit masks of dependency kinds.
    */
   #shortest(within: number, first: number, rest: number, manner: Manner): Dependency[] | undefined {
     const component = this.#components(within);
@@ -116,8 +118,8 @@ export class DependencyGraph {
   }
 
   /**
-   * Breadth-first search from the end of the edge to its start. The state of the search has two bits besides the node:
-   * whether an anti-dependency led to the node, and whether the path meets the condition of `manner`.
+   * Searches breadth-first from the edge's target back to its source. Each search state is a node plus two bits:
+   * whether it was reached by an anti-dependency, and whether the path already satisfies `manner`.
    */
   #pathBack(edge: Dependency, rest: number, manner: Manner, component: Int32Array): Dependency[] | undefined {
     const start = edge.to * 4 + (manner === 'any' ? 2 : 1);
@@ -147,7 +149,7 @@ export class DependencyGraph {
     return undefined;
   }
 
-  /** Strongly connected components (Tarjan's algorithm): a number for each node. Undefined if there is no cycle. */
+  /** Labels each node with its strongly connected component (Tarjan). Returns undefined if there are no cycles. */
   #components(kinds: number): Int32Array | undefined {
     const outgoing = this.#outgoing;
     const count = outgoing.length;
@@ -214,7 +216,7 @@ export class DependencyGraph {
 type Manner = 'any' | 'apart' | 'adjacent';
 
 const MAX_CYCLES_TRIED = 2000;
-/** Maximum number of edges visited for one name. */
+/** Maximum number of edges to visit per kind of anomaly. */
 const MAX_VISITS = 20_000_000;
 
 function unwind(
@@ -228,8 +230,8 @@ function unwind(
 }
 
 /**
- * Adds the real-time order with few edges. A transaction gets an edge from another one that returned before its call,
- * unless a path already connects them. `spans` are by node. A return is Infinity if it is unknown.
+ * Adds an edge to each transaction from those that returned before it was called, skipping edges implied by
+ * transitivity. `spans` is indexed by node, and an unknown return time is Infinity.
  */
 export function addRealTime(
   graph: DependencyGraph,

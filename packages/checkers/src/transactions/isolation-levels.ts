@@ -1,5 +1,6 @@
 /**
- * Decides which isolation levels a transactional history has. Finds a small witness for each level that does not hold.
+ * Determines which isolation levels a transactional history satisfies. Finds a small counterexample (a witness) for
+ * each level that doesn't hold.
  *
  * - Read committed is Adya's PL-2. A transaction must also read the versions of one key in order.
  * - Repeatable read also requires that a transaction sees its own writes, and the same value if it reads a key again.
@@ -15,7 +16,7 @@ import { causalCycle, readAtomicCycle, readCommittedCycle } from './saturated-le
 import { MAX_UNITS, searchLevel, type LevelOutcome } from './searched-levels.ts';
 import { describeRepeatedWrite, describeTransaction, nameOf, versionText, type Transaction } from './transaction.ts';
 
-/** From the weakest to the strongest. */
+/** The isolation levels, weakest first. */
 export const ISOLATION_LEVELS = [
   'read committed',
   'repeatable read',
@@ -31,9 +32,9 @@ export const ISOLATION_LEVELS = [
 export type IsolationLevel = (typeof ISOLATION_LEVELS)[number];
 
 export interface IsolationWitness {
-  /** Name by Adya and Elle: G0, G1a, G1b, G1c, G-single, G2-item, lost-update, … */
+  /** The name that Adya and Elle use: G0, G1a, G1b, G1c, G-single, G2-item, lost-update, … */
   readonly anomaly: string;
-  /** A few transactions for which the level does not hold either. */
+  /** A few transactions that are enough to violate the level. */
   readonly transactions: readonly Transaction[];
   readonly explanation: string;
 }
@@ -41,19 +42,19 @@ export interface IsolationWitness {
 export interface LevelVerdict {
   readonly level: IsolationLevel;
   readonly holds: 'yes' | 'no' | 'unknown';
-  /** For `no`. */
+  /** A counterexample, if the level doesn't hold. */
   readonly witness?: IsolationWitness;
-  /** For `unknown`. */
+  /** If `holds` is `unknown`, why the check was inconclusive. */
   readonly reason?: string;
   readonly steps: number;
 }
 
 export interface IsolationOptions {
-  /** Maximum number of search steps for each level. Default 1,000,000. */
+  /** Maximum number of search steps per level. Default: 1,000,000. */
   readonly maxSteps?: number;
 }
 
-/** Larger witnesses are not reduced one transaction at a time. */
+/** The largest witness that is worth shrinking one transaction at a time. */
 const MAX_REDUCED_TRANSACTIONS = 200;
 
 /** The weakest level that forbids an anomaly. */
@@ -66,9 +67,7 @@ const WEAKEST_FORBIDDING: Readonly<Record<ReadAnomaly, IsolationLevel>> = {
   'non-repeatable-read': 'repeatable read',
 };
 
-/**
- * Returns verdicts from the weakest to the strongest level. Without times, there is none for strict serializable.
- */
+/** Returns a verdict for each level, weakest first. Skips strict serializability if there are no timestamps. */
 export function isolationLevels(
   transactions: readonly Transaction[],
   { maxSteps = 1_000_000 }: IsolationOptions = {},
@@ -101,7 +100,7 @@ export function isolationLevels(
 
 function unknownReason(steps: number, maxSteps: number): string {
   if (steps === 0) return `the history has more than ${MAX_UNITS} transactions (some levels count a transaction twice)`;
-  return `the search for an order of the transactions took more than ${maxSteps} steps`;
+  return `the search for a transaction order took more than ${maxSteps} steps`;
 }
 
 /** An undecided level holds if a stronger one does. */
@@ -139,8 +138,8 @@ function ofCycle(cycle: readonly OrderEdge[] | undefined): LevelOutcome {
 }
 
 /**
- * Removes transactions and reads while the level still does not hold. Starts with the transactions that are not in the
- * cycle. If a transaction is removed, so are all reads of its writes.
+ * Removes transactions and steps for as long as the violation remains, starting with the transactions outside the
+ * cycle. Removing a transaction also removes all reads of its writes.
  */
 function witnessOf(
   transactions: readonly Transaction[],
@@ -182,7 +181,7 @@ function transactionsOf({ nodes }: AtomicHistory, cycle: readonly OrderEdge[]): 
   return ids;
 }
 
-/** The transactions with these ids, without their reads of other transactions. */
+/** Keeps only the transactions in `ids`, and drops their reads of values written by the others. */
 function onlyAmong(transactions: readonly Transaction[], ids: ReadonlySet<OperationId>): Transaction[] {
   const writtenElsewhere = new Set<string>();
   for (const { id, steps } of transactions) {
@@ -224,11 +223,11 @@ function reasonOf({ kind, key, reader, from, to }: OrderEdge, label: (node: numb
     case 'real-time':
       return 'it ended before the other started';
     case 'reads':
-      return `${label(to)} read its ${key}`;
+      return `${label(to)} read its write to ${key}`;
     case 'overwritten':
-      return `${label(reader!)} sees both and read ${key} of ${label(to)}`;
+      return `${label(reader!)} saw both and read ${key} from ${label(to)}`;
     case 'not-yet':
-      return `${label(from)} did not see ${key} of ${label(to)}`;
+      return `${label(from)} did not see ${label(to)}'s write to ${key}`;
     case 'conflict':
       return `both write ${key}, so they must not overlap`;
   }

@@ -14,7 +14,7 @@ import { nameOf, validateSteps, type Transaction, type TransactionStep } from '.
 interface Append {
   /** Index of the transaction. */
   readonly by: number;
-  /** Whether it is the last append of the transaction to this key. */
+  /** Whether this is the transaction's last append to the key. */
   readonly isFinal: boolean;
 }
 
@@ -27,7 +27,7 @@ interface ListRead {
 
 interface KeyHistory {
   readonly key: unknown;
-  /** By element. */
+  /** The append that added each element. */
   readonly appends: Map<string, Append>;
   readonly reads: ListRead[];
 }
@@ -66,9 +66,9 @@ function elementsOf({ value }: TransactionStep): readonly string[] {
   return ((value ?? []) as readonly unknown[]).map(canonicalText);
 }
 
-/** A read must return what the transaction read before, followed by its own appends. */
+/** Checks that each read returns what the transaction last read, followed by its own appends since then. */
 function checkInternal(transaction: Transaction, anomalies: Anomaly[]): void {
-  /** By key: the expected list, or its end if the transaction has not read the key yet. */
+  /** The expected list for each key, or just its suffix if the transaction hasn't read the key yet. */
   const expected = new Map<string, { readonly isWholeList: boolean; readonly elements: readonly string[] }>();
   const report = (name: string, explanation: string): void => {
     anomalies.push({
@@ -95,7 +95,7 @@ function checkInternal(transaction: Transaction, anomalies: Anomaly[]): void {
       const compared = isWholeList ? seen : seen.slice(Math.max(0, seen.length - elements.length));
       if (compared.join() !== elements.join()) {
         const requirement = isWholeList ? 'the list must be' : 'the list must end with';
-        report('internal', `${read}, but by its earlier steps ${requirement} [${elements.join(' ')}]`);
+        report('internal', `${read}, but given its earlier steps, ${requirement} [${elements.join(' ')}]`);
       }
     }
     const later = transaction.steps
@@ -163,18 +163,20 @@ class ListKey {
       if (append === undefined) {
         this.#report('garbage-read', `${this.#describe(read)}, but ${element} was never appended`, read.by);
       } else if (this.#transactions[append.by]!.outcome === 'aborted') {
-        const explanation = `${this.#describe(read)}, but ${this.#nameOf(append.by)}, which appended ${element}, was aborted`;
+        const writer = this.#nameOf(append.by);
+        const explanation = `${this.#describe(read)}, but ${writer}, which appended ${element}, was aborted`;
         this.#report('G1a', explanation, read.by, append.by);
       }
     }
     const last = appends.get(read.elements.at(-1) ?? '');
     if (last !== undefined && !last.isFinal && last.by !== read.by) {
-      const explanation = `${this.#describe(read)}, but ${this.#nameOf(last.by)} appended more after ${read.elements.at(-1)!}`;
+      const writer = this.#nameOf(last.by);
+      const explanation = `${this.#describe(read)}, but ${writer} appended more after ${read.elements.at(-1)!}`;
       this.#report('G1b', explanation, read.by, last.by);
     }
   }
 
-  /** The longest read. Reports a read that is not a prefix of it. */
+  /** Returns the elements of the longest read. Reports an anomaly if another read isn't a prefix of it. */
   #versionOrder(): readonly string[] {
     let longest: ListRead | undefined;
     for (const read of this.#history.reads)
@@ -198,7 +200,9 @@ class ListKey {
       if (first === undefined || second === undefined) continue;
       if (this.#transactions[first.by]!.outcome !== 'aborted' || this.#transactions[second.by]!.outcome !== 'committed')
         continue;
-      const explanation = `${this.#nameOf(second.by)} appended ${order[place + 1]!} to ${this.#label} after ${order[place]!} of ${this.#nameOf(first.by)}, which was aborted`;
+      const explanation =
+        `${this.#nameOf(second.by)} appended ${order[place + 1]!} to ${this.#label} ` +
+        `after ${order[place]!} from ${this.#nameOf(first.by)}, which was aborted`;
       this.#report('dirty-update', explanation, second.by, first.by);
     }
   }
@@ -243,7 +247,7 @@ class ListKey {
     for (const element of unseen) add(writerOf(last), writerOf(element), WRITE_WRITE, `${element} after ${last!}`);
     const readers = new Set<number>();
     for (const read of reads) {
-      // Later reads of a transaction also show its own appends.
+      // Use only a transaction's first read, since later reads also include its own appends.
       if (readers.has(read.by)) continue;
       readers.add(read.by);
       const seen = this.#withoutOwn(read);
@@ -254,7 +258,7 @@ class ListKey {
     }
   }
 
-  /** The elements without those that the reader itself appended at the end. */
+  /** Returns the elements read, minus any trailing ones that the reader appended itself. */
   #withoutOwn(read: ListRead): readonly string[] {
     let length = read.elements.length;
     while (length > 0 && this.#history.appends.get(read.elements[length - 1]!)?.by === read.by) length -= 1;

@@ -3,8 +3,8 @@
  * - `session`: they ran in this order in the same session
  * - `real-time`: `from` returned before `to` was called
  * - `reads`: `to` read the value of `key` that `from` wrote
- * - `overwritten`: both wrote `key` and are visible to `reader`, which read the value of `to`
- * - `not-yet`: `from` did not see the write of `to` to `key`
+ * - `overwritten`: both wrote `key` and are visible to `reader`, which read the value that `to` wrote
+ * - `not-yet`: `from` did not see the value that `to` wrote to `key`
  * - `conflict`: both wrote `key`, so they must not overlap
  */
 export type EdgeKind = 'session' | 'real-time' | 'reads' | 'overwritten' | 'not-yet' | 'conflict';
@@ -17,7 +17,7 @@ export interface OrderEdge {
   readonly reader?: number;
 }
 
-/** An order with any number of nodes. */
+/** A graph of ordering constraints. Unlike `ClosedOrder`, it scales to any number of nodes. */
 export class OrderGraph {
   readonly #outgoing: OrderEdge[][];
 
@@ -76,10 +76,10 @@ function shortestPath(outgoing: readonly (readonly OrderEdge[])[], from: number,
   return undefined;
 }
 
-/** An order with its transitive closure, for up to a few thousand nodes. */
+/** A graph of ordering constraints that maintains its transitive closure. Suitable for up to a few thousand nodes. */
 export class ClosedOrder {
   readonly count: number;
-  /** The first cycle, once there is one. */
+  /** The first cycle found, if any. */
   cycle: readonly OrderEdge[] | undefined;
   readonly #words: number;
   /** Bit matrix of the closure. Each row has `#words` words. */
@@ -115,7 +115,7 @@ export class ClosedOrder {
     }
   }
 
-  /** Does nothing once there is a cycle. */
+  /** Adds an edge and updates the closure. Does nothing once a cycle has been found. */
   add(edge: OrderEdge): void {
     const { from, to } = edge;
     if (this.cycle !== undefined || this.isBefore(from, to)) return;

@@ -1,7 +1,7 @@
 /**
- * Infers dependencies and anomalies from reads and writes of registers, like Elle's rw-register. Every value is written
- * once, so a read identifies its write. Nil comes before every other version. Optionally, the write of a transaction
- * follows the version that the transaction read.
+ * Infers dependencies and anomalies from register reads and writes, like Elle's rw-register. Every value is written
+ * once, so a read identifies the write it saw. Nil precedes every other version. With `writesFollowReads`, a
+ * transaction's write is also assumed to come after the version it read.
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import { describeValue } from '../history/describe-operation.ts';
@@ -16,13 +16,13 @@ const NIL = 'null';
 /** The versions of a key. Transactions are identified by their index. */
 interface Versions {
   readonly key: unknown;
-  /** By version: the transaction that wrote it. */
+  /** The transaction that wrote each version. */
   readonly anyWriter: Map<string, number>;
-  /** The same for versions that are the last write of their transaction. */
+  /** Like `anyWriter`, but only for each transaction's last write to the key. */
   readonly finalWriter: Map<string, number>;
-  /** By version: transactions that read it before they wrote the key. */
+  /** The transactions that read each version, not counting reads after their own writes to the key. */
   readonly readers: Map<string, number[]>;
-  /** By version: versions that come after it. */
+  /** The known successors of each version. */
   readonly later: Map<string, Set<string>>;
 }
 
@@ -44,7 +44,8 @@ export function inferRegisterVersions(transactions: readonly Transaction[], writ
       const involved = cycle
         .flatMap((version) => versions.anyWriter.get(version) ?? [])
         .map((place) => transactions[place]!);
-      const explanation = `cyclic-versions: the versions of ${describeValue(versions.key)} have a cyclic order: ${[...cycle, cycle[0]!].join(' before ')}.`;
+      const order = [...cycle, cycle[0]!].join(' before ');
+      const explanation = `cyclic-versions: the versions of ${describeValue(versions.key)} form a cycle: ${order}.`;
       anomalies.push({ name: 'cyclic-versions', transactions: [...new Set(involved)], explanation });
     }
   }
@@ -105,11 +106,11 @@ function collectReads(
       anomalies.push({ name, transactions: members, explanation: `${name}: ${read}, ${reason}.` });
     };
     if (known !== undefined && known !== text)
-      report('internal', `but it had ${written.has(keyText) ? 'written' : 'read'} ${known} before`);
+      report('internal', `but it had previously ${written.has(keyText) ? 'written' : 'read'} ${known}`);
     if (text !== NIL) {
       const writer = versions.anyWriter.get(text);
       if (writer === undefined)
-        notes.push(`${read}, which was never written; the value is assumed to be older than the history`);
+        notes.push(`${read}, which was never written; the value is assumed to predate the history`);
       else if (transactions[writer]!.outcome === 'aborted')
         report('G1a', `but ${nameOf(transactions[writer]!)}, which wrote this value, was aborted`, writer);
       else if (writer !== by && !versions.finalWriter.has(text))
@@ -170,13 +171,14 @@ function checkLostUpdate({ key, readers }: Versions, transactions: readonly Tran
     );
     if (updating.length < 2) continue;
     const members = updating.map((place) => transactions[place]!);
-    const explanation = `lost-update: ${members.map(nameOf).join(' and ')} read ${describeValue(key)} = ${version} and then wrote it.`;
+    const names = members.map(nameOf).join(' and ');
+    const explanation = `lost-update: ${names} read ${describeValue(key)} = ${version} and then wrote it.`;
     anomalies.push({ name: 'lost-update', transactions: members, explanation });
   }
 }
 
 function versionCycle(later: ReadonlyMap<string, ReadonlySet<string>>): string[] | undefined {
-  // A version without a later one can't be in a cycle.
+  // A version with no successors can't be in a cycle.
   const versions = [...later.keys()];
   const nodes = new Map(versions.map((version, node) => [version, node]));
   const graph = new OrderGraph(versions.length);

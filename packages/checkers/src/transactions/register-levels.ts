@@ -1,6 +1,6 @@
 /**
- * Decides whether a history of registers without anomalies has a consistency model. The anomalies of
- * `read-write-register.ts` are certain, but a history without them may still violate a model.
+ * Checks whether a register history satisfies a consistency model. This runs when `read-write-register.ts` finds no
+ * forbidden anomalies, because that alone doesn't prove that the model holds.
  */
 import { atomicHistory } from './atomic-history.ts';
 import { CONSISTENCY_MODELS, type ConsistencyModel } from './consistency-models.ts';
@@ -8,7 +8,7 @@ import { isolationLevels, type IsolationLevel, type IsolationWitness, type Level
 import { hasSerialOrder } from './serial-order.ts';
 import { versionText, type Transaction, type TransactionStep } from './transaction.ts';
 
-/** The isolation level that decides a model. The weaker models only forbid anomalies. */
+/** The isolation level to check for each model. Weaker models are defined by their forbidden anomalies alone. */
 const LEVEL_OF: Partial<Readonly<Record<ConsistencyModel, IsolationLevel>>> = {
   'read-atomic': 'read atomic',
   'snapshot-isolation': 'snapshot isolation',
@@ -35,7 +35,7 @@ export function holdsModel(
   const history = atomicHistory(known);
   if (LEVEL_OF[model] === undefined || (history.problems.length === 0 && hasSerialOrder(history)))
     return { holds: 'yes' };
-  // Isolation levels respect sessions, but only the strongest consistency models do.
+  // All isolation levels require session order, but only the strongest consistency models do.
   const withSessions = isolationLevels(known, options);
   const withoutSessions = isolationLevels(
     known.map((transaction, index) => ({ ...transaction, session: index })),
@@ -46,12 +46,13 @@ export function holdsModel(
     if (level === undefined) return undefined;
     const respectsSessions = CONSISTENCY_MODELS.indexOf(asked) > CONSISTENCY_MODELS.indexOf('serializable');
     const verdicts = respectsSessions ? withSessions : withoutSessions;
-    // A history without times has no verdict for strict serializability. The strongest other level then decides.
+    // Strict serializability can't be checked without timestamps, so fall back to the next strongest level.
     return verdicts.find((verdict) => verdict.level === level) ?? verdicts.at(-1);
   };
   const { holds = 'yes', witness, reason = '' } = verdictOn(model) ?? {};
   if (holds === 'yes') return { holds };
-  if (holds === 'unknown') return { holds, reason: `found no anomaly, but could not prove the model: ${reason}` };
+  if (holds === 'unknown')
+    return { holds, reason: `found no anomaly, but could not prove that the model holds: ${reason}` };
   return {
     holds,
     witness: witness!,
@@ -59,7 +60,7 @@ export function holdsModel(
   };
 }
 
-/** Leaves out reads of values that were never written. The history does not tell when the keys had these values. */
+/** Drops reads of values that were never written, since there is no way to know when the keys held those values. */
 function withoutUnwrittenValues(transactions: readonly Transaction[]): Transaction[] {
   const writes = transactions.flatMap(({ steps }) => steps.filter(({ f }) => f === 'w'));
   const written = new Set(writes.map(({ key, value }) => versionText(key, value)));

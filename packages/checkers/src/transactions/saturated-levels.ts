@@ -1,12 +1,12 @@
 /**
- * Decides read committed, read atomic and causal consistency in polynomial time (Biswas and Enea 2019). Each function
- * adds the edges that the reads require to the order of transactions. A cycle is a violation.
+ * Checks read committed, read atomic and causal consistency in polynomial time (Biswas and Enea 2019). Each function
+ * builds a graph of the ordering constraints implied by the reads. A cycle means that the level is violated.
  */
 import { addToGroup } from '../history/group-by.ts';
 import { INITIAL, type AtomicHistory } from './atomic-history.ts';
 import { OrderGraph, type OrderEdge } from './order-graph.ts';
 
-/** The order of sessions and reads, which every level respects. */
+/** Builds the session order and reads-from edges, which every level must respect. */
 function baseGraph({ nodes, sessions }: AtomicHistory): OrderGraph {
   const graph = new OrderGraph(nodes.length);
   for (const session of sessions) {
@@ -36,7 +36,7 @@ export function readCommittedCycle(history: AtomicHistory): OrderEdge[] | undefi
 
 /**
  * A transaction that sees one write of another transaction must see all of its writes. The same applies to earlier
- * transactions of its session.
+ * transactions in its session.
  */
 export function readAtomicCycle(history: AtomicHistory): OrderEdge[] | undefined {
   const { nodes, sessions } = history;
@@ -60,15 +60,13 @@ export function readAtomicCycle(history: AtomicHistory): OrderEdge[] | undefined
   return graph.findCycle();
 }
 
-/**
- * A transaction must see all transactions that happened before it, by the order of sessions and reads, transitively.
- */
+/** A transaction must see every transaction that precedes it through a chain of session and reads-from edges. */
 export function causalCycle(history: AtomicHistory): OrderEdge[] | undefined {
   const { nodes, sessions } = history;
   const base = baseGraph(history).findCycle();
   if (base !== undefined) return base;
   const clocks = vectorClocks(history);
-  /** By session and key: places of the transactions that wrote the key. */
+  /** For each session and key, the positions of the transactions that wrote the key. */
   const writersOf = sessions.map((session) => {
     const places = new Map<string, number[]>();
     for (const [place, node] of session.entries())
@@ -90,7 +88,7 @@ export function causalCycle(history: AtomicHistory): OrderEdge[] | undefined {
   return graph.findCycle();
 }
 
-/** By node: the last place in each session that happened before it, or -1. The base graph must not have a cycle. */
+/** For each node, finds the last position in each session that happened before it, or -1. Requires an acyclic graph. */
 function vectorClocks({ nodes, sessions }: AtomicHistory): Int32Array[] {
   const clocks: Int32Array[] = [];
   clocks[INITIAL] = new Int32Array(sessions.length).fill(-1);
@@ -118,7 +116,7 @@ function vectorClocks({ nodes, sessions }: AtomicHistory): Int32Array[] {
   return clocks;
 }
 
-/** The largest place that is at most `limit`, or -1. The places are in ascending order. */
+/** Returns the largest position that is at most `limit`, or -1. `places` must be in ascending order. */
 function lastUpTo(places: readonly number[] | undefined, limit: number): number {
   if (places === undefined) return -1;
   let low = 0;

@@ -1,11 +1,11 @@
 /**
- * Decides the isolation levels that require a serial order: prefix, snapshot isolation, serializable and strict
+ * Checks the isolation levels that require a serial order: prefix, snapshot isolation, serializable and strict
  * serializable. These problems are NP-complete (Biswas and Enea 2019).
  *
- * 1. Each transaction becomes one unit. At prefix and snapshot isolation, its reads may take effect before its writes,
- *    so it becomes two units.
- * 2. Edges that follow from the reads are added until there are no more. A cycle is a violation.
- * 3. Without a cycle, a search looks for a serial order of the units in which every read sees the last write.
+ * 1. Each transaction becomes one unit. Under prefix consistency and snapshot isolation it becomes two, because its
+ *    reads can take effect before its writes.
+ * 2. The edges implied by the reads are added until a fixed point is reached. A cycle means that the level is violated.
+ * 3. If there is no cycle, a search looks for a serial order of the units in which every read sees the latest write.
  */
 import { addToGroup } from '../history/group-by.ts';
 import { INITIAL, type AtomicHistory } from './atomic-history.ts';
@@ -16,19 +16,19 @@ export type SearchedLevel = 'prefix' | 'snapshot isolation' | 'serializable' | '
 
 export interface LevelOutcome {
   readonly holds: 'yes' | 'no' | 'unknown';
-  /** Edges between nodes of the history. Undefined if the search found the violation. */
+  /** The cycle that proves the violation. Undefined if it took a search to find the violation. */
   readonly cycle?: readonly OrderEdge[] | undefined;
   readonly steps: number;
 }
 
 interface Unit extends Pick<SerialUnit, 'previous' | 'reads' | 'writes'> {
-  /** The node of its transaction. */
+  /** The transaction's node in the history. */
   readonly node: number;
-  /** The unit in which its transaction reads. */
+  /** The index of the transaction's first unit, which contains its reads. */
   readonly start: number;
 }
 
-/** Time and memory grow with the square of the number of units. */
+/** Limits the size of the history, because time and memory grow quadratically. */
 export const MAX_UNITS = 4000;
 const HOLDS = { found: 'yes', none: 'no', 'out-of-steps': 'unknown' } as const;
 
@@ -45,7 +45,7 @@ export function searchLevel(history: AtomicHistory, level: SearchedLevel, maxSte
   const search = new SerialSearch(
     (locksWrites ? withLocks(units, history) : units).map((unit, index) => ({
       ...unit,
-      // The predecessors already include real time, if it counts.
+      // If the level requires real-time order, `predecessors` already enforces it.
       invokedOrder: 0,
       returnedOrder: Infinity,
       predecessors: indexes.filter((other) => order.isBefore(other, index)),
@@ -57,7 +57,7 @@ export function searchLevel(history: AtomicHistory, level: SearchedLevel, maxSte
 
 function unitsOf({ nodes, sessions }: AtomicHistory, mayReadEarlier: boolean): Unit[] {
   const units: Unit[] = [{ node: INITIAL, start: INITIAL, previous: INITIAL, reads: [], writes: [] }];
-  /** By node: the unit with its writes. */
+  /** For each node, the unit that contains its writes. */
   const writing = [INITIAL];
   for (const node of sessions.flat()) {
     const { place, reads, writes } = nodes[node]!;
@@ -71,7 +71,7 @@ function unitsOf({ nodes, sessions }: AtomicHistory, mayReadEarlier: boolean): U
   return units.map((unit) => ({ ...unit, reads: unit.reads.map(({ key, from }) => ({ key, from: writing[from]! })) }));
 }
 
-/** The order of sessions and reads. */
+/** Builds the session order and reads-from edges. */
 function baseOrder(units: readonly Unit[]): ClosedOrder {
   const order = new ClosedOrder(units.length);
   for (const [to, { previous }] of units.entries())
@@ -81,7 +81,7 @@ function baseOrder(units: readonly Unit[]): ClosedOrder {
   return order;
 }
 
-/** Each transaction must be one unit. */
+/** Adds real-time edges. Assumes that each transaction is a single unit. */
 function addRealTime(order: ClosedOrder, units: readonly Unit[], { nodes }: AtomicHistory): void {
   const byNode = units.slice(1).sort((left, right) => left.node - right.node);
   for (const first of byNode) {
@@ -103,7 +103,7 @@ function saturate(order: ClosedOrder, units: readonly Unit[], locksWrites: boole
   });
 }
 
-/** Of two transactions that write the same key, one ends before the other starts. */
+/** Adds edges that prevent transactions that write the same key from overlapping. */
 function separateWriters(order: ClosedOrder, units: readonly Unit[], key: string, writers: readonly number[]): void {
   for (const first of writers) {
     for (const second of writers) {
@@ -114,8 +114,8 @@ function separateWriters(order: ClosedOrder, units: readonly Unit[], key: string
 }
 
 /**
- * Makes the search keep those transactions apart too. A transaction's first unit writes a lock for each of its keys,
- * and its second unit reads the locks. No other transaction can then write them in between.
+ * Stops the search from overlapping transactions that write the same key. A transaction's first unit writes a lock for
+ * each key and its second unit reads those locks, so no other transaction can write them in between.
  */
 function withLocks(units: readonly Unit[], { nodes }: AtomicHistory): Unit[] {
   return units.map((unit, index) => {

@@ -1,6 +1,7 @@
 /**
- * Searches depth-first for a serial order of transactions in which every read sees the last write. The search never
- * overwrites a version that still has readers, so the set of units in the order identifies a dead end.
+ * Searches depth-first for a serial order of transactions in which every read sees the latest write. The search never
+ * overwrites a version that still has readers, so a dead end depends only on which units have been placed, not on their
+ * order.
  */
 import { byInvocation } from '../history/operation.ts';
 import type { SearchOutcome } from '../linearizability/linearization-search.ts';
@@ -10,7 +11,7 @@ import { INITIAL, type AtomicHistory, type OutsideRead } from './atomic-history.
 export interface SerialUnit {
   readonly invokedOrder: number;
   readonly returnedOrder: number;
-  /** The previous unit of the session, or INITIAL. */
+  /** The previous unit in the same session, or INITIAL. */
   readonly previous: number;
   /** Any other units that must come before it. */
   readonly predecessors: readonly number[];
@@ -20,7 +21,7 @@ export interface SerialUnit {
 
 interface Frame {
   readonly unit: number;
-  /** The writer of the version that each of its writes replaced. */
+  /** For each of the unit's writes, the writer of the version that it replaced. */
   readonly overwritten: readonly number[];
 }
 
@@ -28,8 +29,8 @@ const STEPS_PER_TRANSACTION = 200;
 const MAX_DEAD_ENDS = 1_000_000;
 
 /**
- * Whether a short search finds an order that respects real time and sessions. Such an order proves every consistency
- * model, and it is usually found quickly even in a long history.
+ * Whether a short search finds a serial order that respects real time and session order. Such an order satisfies every
+ * consistency model, and can usually be found quickly even in a long history.
  */
 export function hasSerialOrder({ nodes, sessions }: AtomicHistory): boolean {
   const units = nodes.map(({ transaction, session, place, reads, writes }) => ({
@@ -47,13 +48,13 @@ export class SerialSearch {
   /** The number of units that the search has tried. */
   steps = 0;
   readonly #units: readonly SerialUnit[];
-  /** Units that are not in the order yet: a linked list by invocation, anchored at INITIAL. */
+  /** A linked list of the units not yet placed, in invocation order. INITIAL is its sentinel. */
   readonly #next: number[] = [];
   readonly #before: number[] = [];
   readonly #isTaken: boolean[] = [true];
-  /** By key: the writer of the current version. */
+  /** The writer of each key's current version. */
   readonly #writers = new Map<string, number>();
-  /** By writer and key: the number of reads that are not in the order yet. */
+  /** For each writer and key, the number of reads that haven't been placed yet. */
   readonly #unread: Map<string, number>[];
 
   constructor(units: readonly SerialUnit[]) {
@@ -75,7 +76,7 @@ export class SerialSearch {
     let lastTried = INITIAL;
     while (this.#next[INITIAL] !== INITIAL) {
       const candidates = this.#listCandidates();
-      // A unit without writes can't have got in the way of another one, so there's no need to try it later.
+      // A read-only unit can't have blocked another unit, so there's no point in trying it later instead.
       const hasAlternatives = lastTried === INITIAL || this.#units[lastTried]!.writes.length > 0;
       const isDeadEnd = !hasAlternatives || (deadEnds.size > 0 && deadEnds.has(candidates.join()));
       const untried = isDeadEnd ? [] : candidates.slice(candidates.indexOf(lastTried) + 1);
@@ -95,7 +96,9 @@ export class SerialSearch {
     return 'found';
   }
 
-  /** Lists the units that real time and sessions allow next. They determine which units are in the order. */
+  /**
+   * Lists the units that real time and session order allow next. The list also uniquely identifies the search state.
+   */
   #listCandidates(): number[] {
     const candidates: number[] = [];
     let earliestReturn = Infinity;
@@ -108,7 +111,7 @@ export class SerialSearch {
     return candidates;
   }
 
-  /** Whether the unit reads current versions, and overwrites no version with other remaining readers. */
+  /** Whether the unit can go next: it reads current versions and doesn't overwrite any that others still need. */
   #mayFollow({ predecessors, reads, writes }: SerialUnit): boolean {
     this.steps += 1;
     if (reads.some(({ key, from }) => this.#writerOf(key) !== from)) return false;

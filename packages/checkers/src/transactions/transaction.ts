@@ -6,28 +6,28 @@ import type { OperationId } from '../history/operation.ts';
 export interface TransactionStep {
   readonly f: 'r' | 'w' | 'append';
   readonly key: unknown;
-  /** The value written, appended or read. For a read, null is the initial value, and undefined is unknown. */
+  /** The value written, appended or read. For a read, null means the initial value and undefined means unknown. */
   readonly value: unknown;
-  /** The value in the history file, if `value` was replaced by null. For explanations. */
+  /** The value to show in explanations, if the one from the history file was replaced with null. */
   readonly original?: unknown;
 }
 
 export interface Transaction {
-  /** Unique in the history. */
+  /** An ID that is unique within the history. */
   readonly id: OperationId;
-  /** A client that runs one transaction at a time. Its transactions are in the order of the history. */
+  /** Identifies the client, which runs its transactions one at a time, in the order they appear in the history. */
   readonly session: number | string;
   /** If `unknown`, the transaction may have committed, and the results of its reads are unknown. */
   readonly outcome: 'committed' | 'aborted' | 'unknown';
   readonly steps: readonly TransactionStep[];
-  /** Positions of the start and the end in real time. -Infinity and Infinity if the history has no times. */
+  /** The start and end positions in real-time order. -Infinity and Infinity if the history has no timestamps. */
   readonly invokedOrder: number;
   readonly returnedOrder: number;
   /** Line in the history file, for error messages. */
   readonly line?: number;
 }
 
-/** Throws MalformedHistory if a transaction writes in another way, or if a read of a list returns no list. */
+/** Throws MalformedHistory if a transaction uses the wrong kind of write, or if a list read doesn't return a list. */
 export function validateSteps(transactions: readonly Transaction[], write: 'w' | 'append'): void {
   const isValidRead = (value: unknown): boolean =>
     write === 'w' || value === null || value === undefined || Array.isArray(value);
@@ -35,12 +35,12 @@ export function validateSteps(transactions: readonly Transaction[], write: 'w' |
     const wrong = steps.find(({ f, value }) => (f === 'r' ? !isValidRead(value) : f !== write));
     if (wrong === undefined) continue;
     const step = `[${wrong.f} ${describeValue(wrong.key)} ${describeValue(wrong.value)}]`;
-    const expected = write === 'w' ? 'reads and writes of registers' : 'appends, and reads that return a list';
-    throw new MalformedHistory(line, `transaction ${id} has the step ${step}`, expected);
+    const expected = write === 'w' ? 'register reads and writes' : 'appends, and reads that return a list';
+    throw new MalformedHistory(line, `transaction ${id} has the invalid step ${step}`, expected);
   }
 }
 
-/** If a value is written twice, a read doesn't identify its write. Returns the reason for the verdict `unknown`. */
+/** Describes a value that is written twice, if any. Reads of it are ambiguous, so the verdict has to be `unknown`. */
 export function describeRepeatedWrite(transactions: readonly Transaction[]): string | undefined {
   const writers = new Map<string, Transaction>();
   for (const transaction of transactions) {
@@ -52,13 +52,13 @@ export function describeRepeatedWrite(transactions: readonly Transaction[]): str
       writers.set(version, transaction);
       if (other === undefined) continue;
       const both = `${nameOf(other)} and ${nameOf(transaction)} both write ${describeValue(value)}`;
-      return `the check needs values that are written only once, but ${both} to ${describeValue(key)}`;
+      return `this check requires each value to be written only once, but ${both} to ${describeValue(key)}`;
     }
   }
   return undefined;
 }
 
-/** Identifies a value of a key. */
+/** Returns a string that uniquely identifies a key and value. */
 export function versionText(key: unknown, value: unknown): string {
   return `${canonicalText(key)} ${canonicalText(value)}`;
 }
@@ -69,7 +69,7 @@ export function nameOf({ id }: Transaction): string {
 
 const VERBS = { r: 'read', w: 'write', append: 'append' };
 
-/** `T3 (session 1): read x = 2, write y = 1`. */
+/** Formats a transaction as `T3 (session 1): read x = 2, write y = 1`. */
 export function describeTransaction(transaction: Transaction): string {
   const { session, outcome, steps } = transaction;
   const described = steps.map(

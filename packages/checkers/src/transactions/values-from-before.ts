@@ -1,7 +1,7 @@
 /**
- * Replaces reads of values that were never written. As in Elle, such a value existed before the history began. The
- * isolation levels have only one initial value, null, so these reads become reads of null. A key keeps its reads if it
- * has several such values, or also reads of null.
+ * Rewrites reads of values that were never written. As in Elle, such values are assumed to predate the history. The
+ * isolation checks only support null as an initial value, so these reads become reads of null. A key is left alone if
+ * its reads returned more than one unwritten value, counting null.
  */
 import { canonicalText } from '../history/canonical-text.ts';
 import type { Transaction, TransactionStep } from './transaction.ts';
@@ -13,7 +13,7 @@ export function valuesFromBefore(transactions: readonly Transaction[]): readonly
   const read = new Map<string, Set<string>>();
   for (const { steps, outcome } of transactions) {
     for (const { f, key, value } of steps) {
-      // The reads of other transactions have no known result.
+      // Read results are only known for committed transactions.
       if (f === 'r' && outcome !== 'committed') continue;
       const values = f === 'r' ? read : written;
       const text = canonicalText(key);

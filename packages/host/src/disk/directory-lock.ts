@@ -1,9 +1,10 @@
 /**
- * Keeps a second process out of a directory. Node.js has no `flock`, so the lock is a Unix socket in the directory. It
- * accepts connections from all namespaces of the machine, and only while its process lives.
+ * Prevents two processes from using the same directory. Node.js doesn't have `flock`, so the lock is a Unix socket in
+ * the directory. The socket is reachable from every namespace on the machine, and stops accepting connections when its
+ * process dies.
  *
- * Each process listens on a socket of its own, and then tries the others. Of two processes, the later one therefore finds
- * the earlier one. If they start at the same time, both may give up.
+ * Each process listens on its own socket before trying to connect to the others, so a later process always finds an
+ * earlier one. If two start at the same time, both might give up.
  */
 import { hash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
@@ -14,10 +15,10 @@ import path from 'node:path';
 import { SetupError } from '../setup-error.ts';
 
 const SOCKET_NAME = /^lock-[\da-f]{12}$/;
-/** The path of a socket has at most 103 bytes on macOS, and 107 on Linux. */
+/** Socket paths are limited to 103 bytes on macOS and 107 on Linux. */
 const MAX_DIRECTORY_BYTES = 80;
 
-/** Returns a function that unlocks the directory. Throws SetupError. */
+/** Locks a directory and returns a function that unlocks it. Throws SetupError if it can't get the lock. */
 export async function lockDirectory(directory: string): Promise<() => void> {
   const name = `lock-${randomBytes(6).toString('hex')}`;
   const server = net.createServer((socket) => socket.destroy()).unref();
@@ -25,10 +26,10 @@ export async function lockDirectory(directory: string): Promise<() => void> {
     server.close();
     fs.rmSync(path.join(directory, name), { force: true });
   };
-  let reason = 'another process uses it. Stop that process first';
+  let reason = 'another process is using it. Stop that process first';
   try {
     if (process.platform === 'win32') {
-      // Windows has named pipes instead. They end with their process, and a second one fails with EADDRINUSE.
+      // On Windows, use a named pipe. It disappears with its process, and a second listener fails with EADDRINUSE.
       await once(server.listen(`\\\\.\\pipe\\barksim-${hash('sha256', fs.realpathSync(directory))}`), 'listening');
       return unlock;
     }
@@ -52,7 +53,9 @@ async function acquire(server: net.Server, directory: string, name: string): Pro
   return fs.existsSync(path.join(directory, name));
 }
 
-/** The kernel also accepts connections for a paused process. */
+/**
+ * Whether the socket's owner is alive. This works for a paused process too, since the kernel accepts the connection.
+ */
 async function isListening(file: string): Promise<boolean> {
   const socket = net.connect(file);
   try {

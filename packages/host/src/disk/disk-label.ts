@@ -1,4 +1,4 @@
-/** The label of a disk: the file `label.json`, which says whose data the directory has, and in which format. */
+/** Manages `label.json`, which records the node that a data directory belongs to and the format of its data. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { Cluster } from '../cluster-file.ts';
@@ -6,7 +6,7 @@ import { SetupError } from '../setup-error.ts';
 import { lockDirectory } from './directory-lock.ts';
 import { makeDirectory, replaceFile } from './system-calls.ts';
 
-/** Grows when the journal or the files change incompatibly. */
+/** Increment this whenever the on-disk format changes incompatibly. */
 const FORMAT_VERSION = 1;
 const LABEL_FILE = 'label.json';
 
@@ -20,8 +20,8 @@ interface DiskOwner {
 }
 
 /**
- * Locks the directory of a node, and labels it if it has no data. Returns a function that unlocks it. Throws SetupError,
- * and changes nothing, if the label does not fit.
+ * Locks a node's directory, and labels it if it is new. Returns a function that unlocks it. If the existing label
+ * doesn't match, throws SetupError without changing anything.
  */
 export async function claimDisk(owner: DiskOwner): Promise<() => void> {
   const { directory } = owner;
@@ -42,7 +42,7 @@ function labelOf({ cluster, name, layout }: DiskOwner): Record<string, unknown> 
   return { format: FORMAT_VERSION, cluster: cluster.id ?? null, node: name, layout: layout ?? {} };
 }
 
-/** Returns false if the disk has neither a label nor data. */
+/** Throws SetupError if the label is wrong, or if there is data without a label. Returns false for a blank disk. */
 function checkLabel(owner: DiskOwner): boolean {
   const { cluster, name, directory, layout = {} } = owner;
   const refuse = (reason: string): never => {
@@ -52,7 +52,7 @@ function checkLabel(owner: DiskOwner): boolean {
   const otherDisk = `Give ${name} its own disk, or an empty one`;
   if (!fs.existsSync(file)) {
     const hasData = ['journal', 'files'].some((part) => fs.existsSync(path.join(directory, part)));
-    return hasData && refuse(`it has data, but no ${LABEL_FILE}. ${otherDisk}`);
+    return hasData && refuse(`it contains data but no ${LABEL_FILE}. ${otherDisk}`);
   }
   const label = readLabel(file) ?? refuse(`its ${LABEL_FILE} is unreadable. ${otherDisk}`);
   const expectSame = (what: string, found: unknown, expected: unknown, remedy: string): void => {
@@ -60,10 +60,10 @@ function checkLabel(owner: DiskOwner): boolean {
     refuse(`it was formatted with ${what} ${JSON.stringify(found)}: expected ${JSON.stringify(expected)}. ${remedy}`);
   };
   expectSame('the format version', label.format, FORMAT_VERSION, 'Run the release that wrote it');
-  expectSame('the cluster id', label.cluster, cluster.id ?? null, 'Use the disk and the cluster file of one cluster');
+  expectSame('the cluster id', label.cluster, cluster.id ?? null, 'Use the cluster file that matches this disk');
   expectSame('the node name', label.node, name, otherDisk);
   for (const key of Object.keys({ ...label.layout, ...layout }))
-    expectSame(key, label.layout?.[key], layout[key], 'This option cannot change: set it back');
+    expectSame(key, label.layout?.[key], layout[key], 'This option cannot be changed, so restore its old value');
   return true;
 }
 

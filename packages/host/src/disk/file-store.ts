@@ -1,4 +1,4 @@
-/** The files of a node. Each one is a file of the operating system, named `<number>-<name>` in order of creation. */
+/** Stores each of a node's files as a regular file named `<number>-<name>`, numbered in order of creation. */
 import fs from 'node:fs';
 import path from 'node:path';
 import type { File, Typed } from '@barksim/sim-core';
@@ -20,7 +20,7 @@ const FILE_NAME = /^\d{12}-/;
 const MAX_PARALLEL_SYNCS = 64;
 
 export interface FileStoreOwner {
-  /** Runs before the first change of a file since the start of the last sync. */
+  /** Called before a file is modified for the first time since the last sync started. */
   beforeFirstChange(name: string): void;
   onWrite(bytes: number): void;
   onPrefetched(timer: Typed): void;
@@ -44,10 +44,10 @@ export class FileStore {
   readonly #owner: FileStoreOwner;
   readonly #files = new Map<string, StoredFile>();
   #lastNumber = 0;
-  /** Paths that the next sync covers, and those of the sync in progress. They may include the directory. */
+  /** The paths covered by the next sync and by the one in progress. Either set can include the directory itself. */
   #changed = new Set<string>();
   #syncing = new Set<string>();
-  /** Set while the handler of a prefetch runs, so that it does not read the bytes a second time. */
+  /** Holds prefetched bytes while the prefetch's timer handler runs, so that it doesn't have to read them again. */
   #prefetched: Prefetched | undefined;
 
   constructor(directory: string, owner: FileStoreOwner) {
@@ -57,7 +57,7 @@ export class FileStore {
     for (const entry of fs.readdirSync(directory).sort()) {
       if (!FILE_NAME.test(entry)) continue;
       const name = decodeURIComponent(entry.slice(NUMBER_DIGITS + 1));
-      // A power loss may have undone the removal of an earlier file of this name.
+      // A power loss may have undone the removal of an earlier file with the same name.
       this.#remove(name);
       const file = path.join(directory, entry);
       this.#files.set(name, { path: file, length: fs.statSync(file).size, changeCount: 0 });
@@ -112,7 +112,7 @@ export class FileStore {
   }
 
   async #prefetch(name: string, offset: number, length: number, timer: Typed): Promise<void> {
-    // An error shows when the program reads.
+    // Ignore errors here. The program will see them when it reads the file.
     const loaded = await this.#load(name, offset, length).catch(() => undefined);
     if (loaded === undefined) await new Promise(setImmediate);
     this.#prefetched = loaded;
@@ -138,7 +138,7 @@ export class FileStore {
     const length = this.#files.get(name)?.length ?? 0;
     const overlap = Math.min(bytes.length, Math.max(0, length - offset));
     this.#change(name, Math.max(length, offset + bytes.length), (descriptor) => {
-      // The new end comes first: if the disk is full, the old bytes are still unchanged.
+      // Extend the file first, so that the existing bytes are left intact if the disk is full.
       if (overlap < bytes.length) writeAt(descriptor, offset + overlap, [bytes.subarray(overlap)]);
       else if (offset > length) fs.ftruncateSync(descriptor, offset);
       if (overlap > 0) writeAt(descriptor, offset, [bytes.subarray(0, overlap)]);
@@ -181,13 +181,13 @@ export class FileStore {
     this.#owner.onWrite(0);
   }
 
-  /** Makes durable what an earlier process has written to a file. */
+  /** Syncs a file that a previous process may have left with unsynced writes. */
   recover(name: string): void {
     const file = this.#files.get(name);
     if (file !== undefined) syncPathNow(file.path);
   }
 
-  /** One sync at a time. */
+  /** Syncs all modified files. Must not be called while another sync is in progress. */
   async sync(): Promise<void> {
     if (this.#changed.size === 0) return;
     this.#syncing = this.#changed;

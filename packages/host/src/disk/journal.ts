@@ -1,12 +1,13 @@
 /**
- * The journal: a sequence of entries in segment files. All logs and cells of a node share it, so their writes become
- * durable in order, and with one `fdatasync`.
+ * An append-only sequence of entries, stored in segment files. All of a node's logs and cells share one journal, so
+ * their writes become durable in order and with a single `fdatasync`.
  *
- * An entry has a prefix, a head that says what has changed, and a body with the value. Head and body have their own
- * checksums, so a damaged body affects only its value. Positions count bytes from the first entry ever written.
+ * Each entry consists of a prefix, a head that describes the change, and a body that holds the value. The head and body
+ * have separate checksums, so a damaged body affects only that value. Positions are byte offsets from the first entry
+ * ever written.
  *
- * The file `synced` has a position up to which the journal is known to be durable. A bad entry after it is a torn write,
- * and ends the journal. A bad entry before it is corrupt.
+ * The `synced` file records how much of the journal is known to be durable. A bad entry after that position is a torn
+ * write and marks the end of the journal. A bad entry before it is corruption.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -19,7 +20,7 @@ import { makeDirectory, READ_WRITE, readAt, syncDescriptor, syncPath, syncPathNo
 const PREFIX_BYTES = 16;
 const SEGMENT_NAME = /^\d{16}$/;
 
-/** Where the body of an entry is. */
+/** The location of an entry's body. */
 export interface Place {
   /** Position and size of the whole entry. */
   readonly position: number;
@@ -59,12 +60,15 @@ export class Journal<Head> {
     return this.end - this.#segments[0]!.start;
   }
 
-  /** The end of the oldest segment, or undefined if there is no other one. */
+  /** The end of the oldest segment, or undefined if it is the only segment. */
   get oldestSegmentEnd(): number | undefined {
     return this.#segments[1]?.start;
   }
 
-  /** Reads all entries, and removes a torn end. Call this first. Throws SetupError if durable entries are unreadable. */
+  /**
+   * Reads all entries and truncates any torn write. Call this first. Throws SetupError if synced entries are
+   * unreadable.
+   */
   recover(onEntry: (head: Head, place: Place, wasSynced: boolean) => void): void {
     const names = fs.readdirSync(this.#directory).filter((name) => SEGMENT_NAME.test(name));
     const starts = names.length === 0 ? [0] : names.sort().map(Number);
@@ -79,7 +83,7 @@ export class Journal<Head> {
     for (const start of starts) fs.unlinkSync(this.#fileOf(start));
     for (const { start, end, descriptor } of this.#segments.filter((segment) => segment.end >= this.#syncedTo)) {
       fs.ftruncateSync(descriptor, end - start);
-      // After a failed sync, the page cache may have data that it never writes (Rebello et al., ATC 2020).
+      // Rewrite the tail: after a failed sync, cached pages might never reach the disk (Rebello et al., ATC 2020).
       const offset = Math.max(0, this.#syncedTo - start);
       writeAt(descriptor, offset, [readAt(descriptor, offset, end - start - offset)]);
       fs.fdatasyncSync(descriptor);
@@ -92,7 +96,8 @@ export class Journal<Head> {
     const { size } = fs.fstatSync(descriptor);
     for (let offset = 0; offset + PREFIX_BYTES <= size; offset = segment.end - start) {
       const prefix = readAt(descriptor, offset, PREFIX_BYTES);
-      const [headBytes, bodyBytes] = [prefix.readUInt32LE(4), prefix.readUInt32LE(8)];
+      const headBytes = prefix.readUInt32LE(4);
+      const bodyBytes = prefix.readUInt32LE(8);
       const bytes = PREFIX_BYTES + headBytes + bodyBytes;
       if (headBytes === 0 || offset + bytes > size) return;
       const front = readAt(descriptor, offset, PREFIX_BYTES + headBytes);
@@ -105,7 +110,7 @@ export class Journal<Head> {
     }
   }
 
-  /** A failed append changes nothing: the next one overwrites its bytes. */
+  /** Appends an entry. A failed append has no effect, because the next one overwrites its bytes. */
   append(head: Head, body: readonly Uint8Array[] = [], checksum = checksumOf(body)): Place {
     let segment = this.#segments.at(-1)!;
     if (segment.end - segment.start >= this.#segmentBytes) segment = this.#openSegment(segment.end);
@@ -122,7 +127,7 @@ export class Journal<Head> {
     return place;
   }
 
-  /** Appends the body of an entry again. A corrupt body stays corrupt. */
+  /** Copies an entry's body to the end of the journal, keeping its checksum so that corruption is still detected. */
   copy(head: Head, place: Place): Place {
     return this.append(head, [this.#readUnverified(place)], place.checksum);
   }
@@ -150,7 +155,9 @@ export class Journal<Head> {
     syncPathNow(this.#directory);
   }
 
-  /** The mark needs no sync: an older one is still true. */
+  /**
+   * Records that the journal is durable up to `position`. This needs no fsync, since a stale position is still valid.
+   */
   markSynced(position: number): void {
     this.#syncedTo = position;
     const mark = Buffer.allocUnsafe(12);
@@ -159,14 +166,16 @@ export class Journal<Head> {
     writeAt(this.#mark, 0, [mark]);
   }
 
-  /** Ends the newest segment early, so that it can be removed. The new one is durable before it is the only one. */
+  /**
+   * Starts a new segment early so that the current one can be removed. Syncs the directory so that one always exists.
+   */
   startSegment(): void {
     if (this.#segments.at(-1)!.start === this.end) return;
     this.#openSegment(this.end);
     syncPathNow(this.#directory);
   }
 
-  /** Wait for the result before removing the next segment, so that a crash leaves no gap. */
+  /** Deletes the oldest segment. Wait for this to finish before calling it again, or a crash could leave a gap. */
   async removeOldestSegment(): Promise<void> {
     const { descriptor, start } = this.#segments.shift()!;
     fs.closeSync(descriptor);
@@ -194,12 +203,12 @@ export class Journal<Head> {
   }
 }
 
-/** Includes the position, so that an entry is only valid where it was written. */
+/** Checksums the prefix and head along with the position, so that an entry is only valid where it was written. */
 function frontChecksum(front: Buffer, position: number): number {
   return crc32(front.subarray(4), position >>> 0);
 }
 
 function checksumOf(parts: readonly Uint8Array[]): number {
-  // zlib starts again from 0 if it gets a buffer without memory.
+  // Skip empty parts, because zlib resets the checksum to 0 if a buffer has no backing memory.
   return parts.reduce((checksum, part) => (part.length === 0 ? checksum : crc32(part, checksum)), 0);
 }

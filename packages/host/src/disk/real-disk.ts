@@ -1,6 +1,6 @@
 /**
- * The disk of a node, in a directory. Writes go to the page cache at once. Syncs run in the background, one at a time,
- * and each covers all writes before its start (group commit).
+ * Implements a node's disk on top of a directory. Writes go straight to the page cache. Syncs run in the background,
+ * one at a time, and each covers all writes made before it started (group commit).
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -11,15 +11,15 @@ import { withDiskErrors } from './system-calls.ts';
 import { ValueStore, type StoredChange } from './value-store.ts';
 
 const DEFAULT_SEGMENT_BYTES = 16 * 2 ** 20;
-/** Time from a write until the disk looks for garbage by itself. No sync may follow, and the segment may never fill. */
+/** How long after a write to collect garbage, in case no sync follows or the segment never fills up. */
 const SWEEP_DELAY_MILLIS = 5_000;
-/** A smaller journal is not worth a new segment. */
+/** Below this journal size, it isn't worth starting a new segment to collect garbage. */
 const MIN_SWEPT_BYTES = 64 * 2 ** 10;
 
 export interface DiskOwner {
   onPrefetched(timer: Typed): void;
   onSynced(seconds: number, bytes: number): void;
-  /** The disk cannot continue. Open it again to recover. */
+  /** Called when the disk becomes unusable. Reopen it to recover. */
   onFailure(error: unknown): void;
 }
 
@@ -41,7 +41,7 @@ export class RealDisk implements Disk {
   #sweepTimer: NodeJS.Timeout | undefined;
   #isStopped = false;
 
-  /** Recovers from a crash. Everything that the disk then shows is durable. */
+  /** Opens the disk and runs crash recovery. Afterward, everything that can be read is durable. */
   constructor(directory: string, owner: DiskOwner, segmentBytes = DEFAULT_SEGMENT_BYTES) {
     const onWrite = (bytes: number): void => {
       this.#writtenCount += 1;
@@ -90,12 +90,12 @@ export class RealDisk implements Disk {
     return Math.min(bavail * bsize, Number.MAX_SAFE_INTEGER);
   }
 
-  /** Grows with every change of a log or a cell. */
+  /** The journal position, which increases with every change to a log or cell. */
   get position(): number {
     return this.#journal.end;
   }
 
-  /** Whether all writes are durable, and nothing awaits a sync. */
+  /** Whether all writes are durable and no callbacks are waiting for a sync. */
   get isClean(): boolean {
     return this.#durableCount === this.#writtenCount && this.#awaiting.length === 0;
   }
@@ -116,13 +116,13 @@ export class RealDisk implements Disk {
     }
   }
 
-  /** Calls `release` once all earlier writes are durable: in the order of these calls, and never during one. */
+  /** Calls `release` once all earlier writes are durable. Callbacks run in order, and always asynchronously. */
   whenDurable(release: () => void): void {
     this.#awaiting.push({ count: this.#writtenCount, release });
     this.sync();
   }
 
-  /** Does not sync, like the end of a process. */
+  /** Closes the disk without syncing, as if the process had exited. */
   async close(): Promise<void> {
     this.#isStopped = true;
     clearTimeout(this.#sweepTimer);
@@ -133,7 +133,7 @@ export class RealDisk implements Disk {
 
   async #syncUntilDone(): Promise<void> {
     do {
-      // The other events of this turn of the event loop join the group.
+      // Let other writes from this event loop iteration join the group.
       await new Promise(setImmediate);
       if (this.#durableCount < this.#wantedCount && !this.#isStopped) await this.#syncGroup();
       for (let left = this.#awaiting.length; left > 0 && !this.#isStopped; left -= 1) {
@@ -146,7 +146,9 @@ export class RealDisk implements Disk {
   }
 
   async #syncGroup(): Promise<void> {
-    const [count, bytes, position] = [this.#writtenCount, this.unsyncedBytes, this.#journal.end];
+    const count = this.#writtenCount;
+    const bytes = this.unsyncedBytes;
+    const position = this.#journal.end;
     const startedAtMillis = performance.now();
     await Promise.all([this.#journal.sync(), this.#files.sync()]);
     if (this.#isStopped) return;
@@ -164,7 +166,7 @@ export class RealDisk implements Disk {
     this.#sweepTimer ??= setTimeout(() => this.#sweep(), SWEEP_DELAY_MILLIS).unref();
   }
 
-  /** Collects garbage, including that of the newest segment. */
+  /** Collects garbage in all segments, including the newest. */
   #sweep(): void {
     this.#sweepTimer = undefined;
     if (this.#isStopped || !this.#isMostlyGarbage || this.#journal.bytes < MIN_SWEPT_BYTES) return;
@@ -200,7 +202,7 @@ export class RealDisk implements Disk {
     this.#collectGarbage();
   }
 
-  /** A failed sync is not repeated: the second one could report success for lost data. */
+  /** Stops the disk. A failed sync is never retried, because the retry could report success for lost data. */
   #fail(cause: unknown): DiskError {
     const error = Object.assign(new DiskError('EIO', 'sync', 'the disk'), { cause });
     this.#isStopped = true;

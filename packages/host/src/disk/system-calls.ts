@@ -1,11 +1,11 @@
-/** File operations that complete or throw, and their errors as the node contract defines them. */
+/** File operations that handle short reads and writes, and convert errors to those in the node contract. */
 import fs from 'node:fs';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { DiskError, type DiskOperation } from '@barksim/sim-core';
 import { totalBytes } from '../encoding.ts';
 
-/** Opens a file for reads and for writes at any offset, and creates it if necessary. */
+/** Flags to open a file for random-access reads and writes, creating it if necessary. */
 export const READ_WRITE = fs.constants.O_RDWR | fs.constants.O_CREAT;
 
 export function withFile<Result>(file: string, flags: fs.OpenMode, use: (descriptor: number) => Result): Result {
@@ -17,7 +17,7 @@ export function withFile<Result>(file: string, flags: fs.OpenMode, use: (descrip
   }
 }
 
-/** Returns fewer bytes at the end of the file. */
+/** Reads `length` bytes at `offset`, or fewer if the file ends first. */
 export function readAt(descriptor: number, offset: number, length: number): Buffer {
   const bytes = Buffer.allocUnsafe(length);
   let done = 0;
@@ -31,17 +31,17 @@ export function readAt(descriptor: number, offset: number, length: number): Buff
 
 export function writeAt(descriptor: number, offset: number, parts: readonly Uint8Array[]): void {
   const count = fs.writevSync(descriptor, parts, offset);
-  // After a short write, the next one reports the reason.
+  // After a short write, writing the rest either succeeds or throws the underlying error.
   if (count < totalBytes(parts)) writeAt(descriptor, offset + count, [Buffer.concat(parts).subarray(count)]);
 }
 
-/** Windows syncs only files that are open for writing, and no directories (nodejs/node#3879). */
+/** Windows can't sync directories, and only syncs files that are open for writing (nodejs/node#3879). */
 function flagsForSync(file: string): fs.OpenMode | undefined {
   if (process.platform !== 'win32') return 'r';
   return fs.statSync(file).isDirectory() ? undefined : 'r+';
 }
 
-/** Makes a file, or the names in a directory, durable. */
+/** Makes a file's contents or a directory's entries durable. */
 export async function syncPath(file: string): Promise<void> {
   const flags = flagsForSync(file);
   if (flags === undefined) return;
@@ -66,7 +66,7 @@ export function syncPathNow(file: string): void {
 }
 
 /**
- * Creates a directory and its parents durably, for the owner only.
+ * Durably creates a directory and any missing parents. Only the owner can access them.
  *
  * @example
  * import { makeDirectory } from 'barksim/host';
@@ -94,7 +94,7 @@ export function replaceFile(file: string, text: string): void {
   syncPathNow(path.dirname(file));
 }
 
-/** Turns errors of the operating system into a `DiskError`. */
+/** Runs `work`, converting any operating system error to a `DiskError`. */
 export function withDiskErrors<Result>(operation: DiskOperation, subject: string, work: () => Result): Result {
   try {
     return work();

@@ -1,4 +1,4 @@
-/** The logs and cells of a node: their values are in the journal, and an index of them is in memory. */
+/** Stores a node's logs and cells in the journal, and keeps an index of them in memory. */
 import { DiskError, type Cell, type Log } from '@barksim/sim-core';
 import { decode, encode } from '../encoding.ts';
 import type { Journal, Place } from './journal.ts';
@@ -11,10 +11,10 @@ export type StoredChange =
   /** Cells are listed in the order of `createdAt`. */
   | readonly [kind: 'cell', name: string, createdAt: number]
   | readonly [kind: 'no-cell', name: string]
-  /** The file is about to change. If no sync follows, the next process syncs it. */
+  /** Marks a file that is about to change, so that recovery can sync it if this process never does. */
   | readonly [kind: 'file', name: string];
 
-/** Smaller values also stay in memory. */
+/** Entries up to this size are also cached in memory. */
 const MAX_CACHED_BYTES = 2_048;
 
 interface Stored {
@@ -69,7 +69,7 @@ export class ValueStore {
         this.#write(subject, ['record', name, log.last + 1], record);
         return log.last;
       },
-      // Recovery has already written everything again that a failed sync may have lost.
+      // There's nothing to write, because recovery already rewrote everything that a failed sync could have lost.
       rewrite: (index) => void get(index),
       truncateFrom: (index) => {
         if (!(index >= log.first))
@@ -99,7 +99,7 @@ export class ValueStore {
     return changes.sort((left, right) => left[2] - right[2]).map(([, name]) => name);
   }
 
-  /** Updates the index for an entry of the journal. */
+  /** Updates the index to reflect a journal entry. */
   apply(change: StoredChange, place: Place, cached?: unknown): void {
     switch (change[0]) {
       case 'record': {
@@ -123,7 +123,7 @@ export class ValueStore {
     }
   }
 
-  /** Appends everything again that is still needed from the entries before a position. */
+  /** Copies all live entries before `position` to the end of the journal. */
   copyEntriesBefore(position: number): void {
     for (const [name, { first, last }] of this.#indexes)
       this.#onWrite(this.#journal.append(['bounds', name, first, last]).bytes);

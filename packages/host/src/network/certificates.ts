@@ -1,4 +1,4 @@
-/** Creates the certificate authority of a cluster, and the certificates of its nodes. */
+/** Creates a cluster's certificate authority and issues node certificates. */
 import { KeyObject, webcrypto } from 'node:crypto';
 import fs from 'node:fs';
 import net from 'node:net';
@@ -11,12 +11,13 @@ const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 const DAY_MILLIS = 24 * 60 * 60 * 1_000;
 const VALID_DAYS = 3_650;
 
-/** Returns the credentials of a node. HTTPS clients accept them for `hosts`. `role` is the one in the cluster file. */
+/** Issues a node's credentials, which are also valid for HTTPS on `hosts`. `role` must match the cluster file. */
 export type Authority = (name: string, hosts?: readonly string[], role?: string) => Promise<Credentials>;
 
 /**
- * Creates an authority for the TLS certificates of a cluster. With `file`, stores it there, or continues with the one
- * that the file has. Otherwise, its key stays in memory, and nobody can create further certificates later.
+ * Creates a certificate authority for a cluster's TLS certificates. If you pass `file`, the authority is loaded from
+ * that file, or saved there if the file doesn't exist. Otherwise its key exists only in memory, so no more certificates
+ * can be issued once the process exits.
  *
  * @example
  * import { createAuthority } from 'barksim/host';
@@ -25,13 +26,13 @@ export type Authority = (name: string, hosts?: readonly string[], role?: string)
  * const credentials = await certify('server');
  */
 export async function createAuthority(file?: string): Promise<Authority> {
-  // Running nodes do not need this large library.
+  // Import lazily, because this library is large and running nodes don't need it.
   const x509 = await import('@peculiar/x509');
   const isStored = file !== undefined && fs.existsSync(file);
   const pem = isStored ? fs.readFileSync(file, 'utf8') : await newAuthority(x509);
   if (!isStored && file !== undefined) replaceFile(file, pem);
   const { authority, signingKey } = await parseAuthority(x509, pem).catch(() => {
-    throw new SetupError(`cannot read ${file}: expected the certificate and the key of an authority`);
+    throw new SetupError(`cannot read ${file}: expected a CA certificate and its private key`);
   });
   return async (name, hosts = [], role) => {
     const { publicKey, privateKey } = await newKeys();
@@ -79,7 +80,7 @@ async function parseAuthority(
 function termsFromNow(): { signingAlgorithm: typeof ALGORITHM; notBefore: Date; notAfter: Date } {
   return {
     signingAlgorithm: ALGORITHM,
-    // The clocks of other machines may be behind.
+    // Backdate the certificate in case other machines' clocks are behind.
     notBefore: new Date(Date.now() - DAY_MILLIS),
     notAfter: new Date(Date.now() + VALID_DAYS * DAY_MILLIS),
   };

@@ -1,4 +1,4 @@
-/** Frames on a TCP connection: a 32-bit length, and an encoded value. */
+/** Message framing for TCP. Each frame is a 32-bit length followed by an encoded value. */
 import { encode, totalBytes } from '../encoding.ts';
 
 const LENGTH_BYTES = 4;
@@ -10,7 +10,7 @@ export function frameOf(value: unknown): Uint8Array[] {
   return [length, ...parts];
 }
 
-/** Returns a function that takes the bytes of a connection. It throws if a frame is too large. */
+/** Returns a function that splits incoming bytes into frames, and throws if a frame exceeds `maxBytes`. */
 export function frameReader(maxBytes: number, onFrame: (frame: Buffer) => void): (bytes: Buffer) => void {
   let expectsLength = true;
   let wanted = LENGTH_BYTES;
@@ -22,7 +22,7 @@ export function frameReader(maxBytes: number, onFrame: (frame: Buffer) => void):
       const whole = parts.length === 0 ? last : Buffer.concat([...parts, last]);
       parts = [];
       wanted = expectsLength ? whole.readUInt32LE() : LENGTH_BYTES;
-      if (wanted > maxBytes) throw new RangeError(`a frame has ${wanted} bytes: expected at most ${maxBytes}`);
+      if (wanted > maxBytes) throw new RangeError(`a frame is ${wanted} bytes long: expected at most ${maxBytes}`);
       expectsLength = !expectsLength;
       if (expectsLength) onFrame(whole);
     }

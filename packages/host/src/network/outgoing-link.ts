@@ -1,6 +1,6 @@
 /**
- * Sends frames to one node. Connects when there is something to send, and again after a failure. Frames are lost if the
- * node is unreachable or too slow, as the node contract allows. They are never repeated or reordered on a connection.
+ * Sends frames to one node, connecting on demand and reconnecting after failures. Frames are dropped if the node is
+ * unreachable or too slow, which the node contract allows. Within a connection, they are never duplicated or reordered.
  */
 import type net from 'node:net';
 import { totalBytes } from '../encoding.ts';
@@ -9,10 +9,10 @@ import type { Metrics } from '../metrics.ts';
 
 const MIN_BACKOFF_MILLIS = 20;
 const MAX_BACKOFF_MILLIS = 500;
-/** The receiver shows that it is alive at this interval. TCP alone needs minutes to notice a dead machine. */
-export const PULSE_MILLIS = 2_000;
-const MAX_SILENT_PULSES = 5;
-/** Smaller batches are copied into one buffer, which is faster than writing their parts. */
+/** How often the receiver sends a heartbeat. TCP alone takes minutes to notice a dead machine. */
+export const HEARTBEAT_MILLIS = 2_000;
+const MAX_MISSED_HEARTBEATS = 5;
+/** Batches up to this size are copied into one buffer, which is faster than writing each part. */
 const MAX_JOINED_BYTES = 64 * 1_024;
 
 export interface LinkOptions {
@@ -36,7 +36,7 @@ export class OutgoingLink {
     this.#options = options;
   }
 
-  /** The frames of one turn of the event loop leave together. */
+  /** Queues a frame. Frames queued in the same event loop iteration are sent together. */
   send(frame: Uint8Array[]): void {
     if (this.#queuedBytes + (this.#socket?.writableLength ?? 0) > this.#options.maxQueuedBytes)
       return this.#options.metrics.dropped('queue-full');
@@ -78,14 +78,14 @@ export class OutgoingLink {
       this.#flush();
     });
     this.#socket = socket.setNoDelay();
-    let silentPulses = 0;
+    let missedHeartbeats = 0;
     let reason = 'closed by the node';
     const watch = setInterval(() => {
-      silentPulses += 1;
-      if (silentPulses > MAX_SILENT_PULSES) socket.destroy(new Error('the node does not reply'));
-    }, PULSE_MILLIS);
+      missedHeartbeats += 1;
+      if (missedHeartbeats > MAX_MISSED_HEARTBEATS) socket.destroy(new Error('the node is not responding'));
+    }, HEARTBEAT_MILLIS);
     socket.once('data', () => log('info', 'connected', { peer }));
-    socket.on('data', () => (silentPulses = this.#failures = 0));
+    socket.on('data', () => (missedHeartbeats = this.#failures = 0));
     socket.on('error', (error) => (reason = error.message));
     socket.on('close', () => {
       clearInterval(watch);

@@ -1,6 +1,6 @@
 /**
- * Carries values between the nodes of a cluster, on one TCP connection for each direction. The first frame names the
- * sender and its cluster. With TLS, both nodes prove their names and roles by certificates of the cluster's authority.
+ * Sends values between a cluster's nodes, using one TCP connection per direction. The first frame identifies the sender
+ * and its cluster. With TLS, both sides prove their name and role with a certificate signed by the cluster's CA.
  */
 import net from 'node:net';
 import tls from 'node:tls';
@@ -11,13 +11,13 @@ import type { Logger } from '../logger.ts';
 import type { Metrics } from '../metrics.ts';
 import { SetupError } from '../setup-error.ts';
 import { frameOf, frameReader } from './frames.ts';
-import { OutgoingLink, PULSE_MILLIS } from './outgoing-link.ts';
+import { OutgoingLink, HEARTBEAT_MILLIS } from './outgoing-link.ts';
 
 const PROTOCOL = 'barksim/1';
 const HANDSHAKE_MILLIS = 10_000;
 const TLS_OPTIONS = { minVersion: 'TLSv1.3', ciphers: 'TLS_AES_128_GCM_SHA256' } as const;
 
-/** In PEM format. The common name of the certificate is the name of the node. The organizational unit is its role. */
+/** TLS credentials in PEM format. The certificate's CN is the node's name, and its OU is the node's role. */
 export interface Credentials {
   readonly ca: string;
   readonly cert: string;
@@ -62,7 +62,7 @@ export class Transport {
     return listen(this.#server, address);
   }
 
-  /** The known nodes must keep their positions. */
+  /** Updates the cluster membership. Existing nodes must keep their positions in the list. */
   setCluster(cluster: Cluster): void {
     this.#checkAddresses(cluster.nodes.map((node) => node.address));
     this.#options = { ...this.#options, cluster };
@@ -78,7 +78,7 @@ export class Transport {
     log('error', 'message-too-large', { bytes, maxMessageBytes });
   }
 
-  /** While the transport does not read, TCP slows the senders down. */
+  /** Pauses or resumes reading. While reading is paused, TCP backpressure slows the senders down. */
   setPaused(isPaused: boolean): void {
     if (isPaused === this.#isPaused) return;
     this.#isPaused = isPaused;
@@ -128,12 +128,12 @@ export class Transport {
     if (!this.#server.listening) return void socket.destroy();
     const { maxMessageBytes, onValue, metrics, log } = this.#options;
     let from: NodeId | undefined;
-    const pulse = (): void => void socket.write('.');
-    const pulses = setInterval(pulse, PULSE_MILLIS);
+    const sendHeartbeat = (): void => void socket.write('.');
+    const heartbeats = setInterval(sendHeartbeat, HEARTBEAT_MILLIS);
     const read = frameReader(maxMessageBytes, (frame) => {
       if (from !== undefined) return onValue(decode(frame), from);
       from = this.#identify(socket, decode(frame));
-      pulse();
+      sendHeartbeat();
     });
     this.#incoming.add(socket);
     socket.on('data', (bytes: Buffer) => {
@@ -145,16 +145,16 @@ export class Transport {
         socket.destroy();
       }
     });
-    // The sender connects again.
+    // Errors can be ignored, because the sender will reconnect.
     socket.on('error', () => undefined);
     socket.on('close', () => {
-      clearInterval(pulses);
+      clearInterval(heartbeats);
       this.#incoming.delete(socket);
     });
     if (this.#isPaused) socket.pause();
   }
 
-  /** Returns the sender of a greeting. Throws if it is not a node of the cluster. */
+  /** Validates the handshake frame and returns the sender's ID. Throws if the sender isn't in this cluster. */
   #identify(socket: net.Socket, { protocol, clusterId, from, to }: any): NodeId {
     const { cluster, name } = this.#options;
     if (protocol !== PROTOCOL || to !== name)
@@ -170,5 +170,5 @@ export class Transport {
 function mismatchOf({ subject }: tls.PeerCertificate, { name, role }: ClusterNode): Error | undefined {
   if (subject.CN !== name) return new Error(`the certificate is for ${String(subject.CN)}: expected ${name}`);
   if (subject.OU === role) return undefined;
-  return new Error(`the certificate of ${name} has the role ${String(subject.OU)}: expected ${role}`);
+  return new Error(`${name}'s certificate has the role ${String(subject.OU)}: expected ${role}`);
 }
