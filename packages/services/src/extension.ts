@@ -1,4 +1,4 @@
-/** The parts that services add to a scenario, in one object. `defineScenario` and the engine know nothing else of them. */
+/** Everything that services add to a scenario. `defineScenario` and the engine only see services through this. */
 import type { ExtendedScenario, ProfilingSetup, ScenarioExtension } from '@barksim/authoring/internal';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { ServiceFaults } from './faults/targeting/service-faults.ts';
@@ -40,7 +40,7 @@ export function extendScenario(
     new WorkloadTest(scenario, createTester(scenario.test), (plan, { seed }) => steering.needsOf(plan, seed));
   const steps = Object.keys(scenario.test?.functions.workload ?? {});
   const calledGroup = findStore(scenario.options)?.group;
-  // The nodes may depend on the settings, so `check` is the first to see them.
+  // The nodes can depend on the settings, so this map can't be filled until `check` is called.
   const clusterGroups = new Map<string, string[]>();
   const obligations = withMembers(SERVICE_OBLIGATIONS, clusterGroups);
   return {

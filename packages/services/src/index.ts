@@ -4,7 +4,7 @@ export { recordedRequests } from './recorded-requests/recorded-requests.ts';
 export type { RecordingOptions } from './recorded-requests/recording.ts';
 export type { StepContext, WorkloadOptions } from './workload/test-options.ts';
 
-// These modules add to the types of the engine.
+// These modules augment the engine's types.
 import './profile/usual-behavior.ts';
 import './rules/rule-names.ts';
 import './workload/planned-steps.ts';

@@ -1,4 +1,4 @@
-/** The main entry, plus what the servers of barksim need. It may change in any version. */
+/** The main entry point, plus what barksim's servers need. It can change in any version. */
 export * from './index.ts';
 export { hasWritten } from './obligations/steps.ts';
 export { listPlaces, type DeviceHost, type ServerPlace } from './process/device-host.ts';

@@ -1,4 +1,4 @@
-/** Ordinary Node.js programs as nodes of a scenario. */
+/** Runs ordinary Node.js programs as nodes in a scenario. */
 import type { EndRule, ExtendingProgram, RunRules } from '@barksim/authoring/internal';
 import {
   baseDirectoryOf,
@@ -42,49 +42,51 @@ import type { Ready } from './workload/test-options.ts';
 
 export interface ProcessOptions extends ProgramOptions {
   /**
-   * Says when the program is ready for `setup` and `workload`: once this port accepts connections, or once an address
-   * such as `'http://localhost:3000/health'` answers with a status below 400. Default: once the ports are open on which
-   * it listens after ten seconds of a run without faults.
+   * How to tell that the program is ready for `setup` and `workload`: either a port that must accept connections, or a
+   * URL such as `'http://localhost:3000/health'` that must respond with a status below 400. By default, barksim waits
+   * for the ports that the program is listening on ten seconds into a run without faults.
    */
   readonly ready?: number | string;
   /**
-   * The routes whose requests may stay open, such as `['GET /events', 'GET /watch/*']`: streams and long polls. They
-   * need no answer, and a deploy may end them. `*` stands for any text. WebSockets need no entry.
+   * Routes whose requests are meant to stay open, such as streams and long polls: `['GET /events', 'GET /watch/*']`.
+   * These requests don't need a response, and a deploy is allowed to cut them off. `*` is a wildcard. You don't need to
+   * list WebSockets.
    */
   readonly longLived?: readonly string[];
   /**
-   * Other programs on the same host, such as `[nodeProcess('proxy.js')]`. They share `localhost`, the ports, the disk
-   * and all faults with this program. They start before it and end with it. One that fails starts again by itself.
+   * Other programs on the same host, such as `[nodeProcess('proxy.js')]`. Sidecars share `localhost`, the ports, the
+   * disk and all faults with this program. They start before it and stop when it does. A sidecar that fails is
+   * restarted automatically.
    */
   readonly sidecars?: readonly NodeProcess[];
   /**
-   * Which ends of the process are violations. `report-exits`: an error that nothing catches, and an exit code other
-   * than 0. `report`: only the error. `restart`: none. The process starts again in any case. Default: `report-exits`.
+   * Which process exits count as violations. `report-exits`: uncaught errors and nonzero exit codes. `report`: only
+   * uncaught errors. `restart`: neither. The process is restarted in all three cases. Default: `report-exits`.
    */
   readonly onError?: ErrorPolicy;
   /**
-   * The installed packages that count as your code in stories, such as `['@shop/core']`. A call then has its line in
-   * the package, in place of the line that has called the package. The run and its verdict stay the same.
+   * Installed packages that stories should treat as your own code, such as `['@shop/core']`. A story then shows the
+   * source line inside the package, instead of the line that called it. This doesn't affect the run or its result.
    */
   readonly ownPackages?: readonly string[];
 }
 
-/** A process as a group of a scenario. */
+/** A Node.js program that can be used in a scenario's `nodes`. */
 export interface NodeProcess {
   readonly nodeKind: NodeKind<ProcessState>;
   readonly messageTypes: readonly string[];
-  /** Returns the program of a group. Scenarios call this. */
+  /** Creates the node program for a group. Called by the scenario. */
   createProgram(group: string, cluster: ProcessCluster, rules: RunRules): NodeProgram<ProcessState, any, any, unknown>;
   readonly narrator: Narrator;
-  /** Set for the servers of `barksim/servers`, which get no deploys by default. */
+  /** Set for servers from `barksim/servers`, which aren't redeployed by default. */
   readonly isReadyMade?: boolean;
   /** Set by `stub`. */
   readonly isStub?: boolean;
-  /** The option `ready`. */
+  /** The parsed `ready` option. */
   readonly ready?: Ready | undefined;
-  /** The rules that judge the end of each run. */
+  /** The rules that are checked at the end of each run. */
   readonly endRules: readonly EndRule[];
-  /** Adds the workload, the rules and the faults of services to a scenario. Scenarios call this. */
+  /** Adds the workload, and the rules and faults for services, to a scenario. Called by the scenario. */
   readonly extend: ExtendingProgram['extend'];
 }
 
@@ -100,7 +102,7 @@ const OPTIONS = s.object<ProcessOptions>({
   onError: s.oneOf(['report-exits', 'report', 'restart']),
   ownPackages: s.listOf(s.matching(/^(?:@[\w.-]+\/)?\w[\w.-]*$/, PACKAGES), PACKAGES),
 });
-/** Users cannot change a ready-made server, and a stub is not what they test. */
+/** Rules that don't apply to ready-made servers, which users can't change, or to stubs, which aren't under test. */
 const RULES_FOR_OWN_CODE: readonly Rule[] = [
   'process/answers',
   'process/recovers',
@@ -111,18 +113,18 @@ const RULES_FOR_OWN_CODE: readonly Rule[] = [
   'process/stops-gracefully',
 ];
 
-/** A fault may well end a process, or keep a function from returning. */
+/** Rules that only apply without faults, because a fault can stop a process or keep a function from returning. */
 const RULES_WITHOUT_FAULTS: readonly Rule[] = ['process/stays-up', 'process/finishes'];
 
 type CreateOptions = (...args: Parameters<NodeProcess['createProgram']>) => ServiceOptions;
 
-/** Lets a process be the sidecar of another one. */
+/** Remembers each process's options, so that it can be used as a sidecar. */
 const optionsByProcess = new WeakMap<NodeProcess, CreateOptions>();
 
 /**
- * Runs a program file, in TypeScript or JavaScript, as it is: with its packages from `node_modules`, and with simulated
- * clocks, network and disk. `file` is relative to the nearest directory with a `package.json` above the file that calls
- * this. Throws ScenarioError if it does not exist, or if an option is invalid.
+ * Runs an unmodified TypeScript or JavaScript program, including its dependencies in `node_modules`, on a simulated
+ * clock, network and disk. `file` is relative to the calling file's package: the nearest parent directory with a
+ * `package.json`. Throws ScenarioError if the file doesn't exist or an option is invalid.
  *
  * @example
  * import { nodeProcess } from 'barksim';
@@ -134,9 +136,9 @@ export function nodeProcess(file: string | URL, options: ProcessOptions = {}): N
 }
 
 /**
- * Like `nodeProcess`, for a part of the test: a stand-in for a service of another company, or a client. Faults disturb
- * its connections, but they never crash, pause or deploy it, so it keeps its memory. It also takes a server of
- * `barksim/servers`.
+ * Like `nodeProcess`, but for a program that is part of your test, such as a client or a stand-in for a third-party
+ * service. Faults affect a stub's connections, but never crash, pause or redeploy it, so its in-memory state survives.
+ * You can also pass a server from `barksim/servers`.
  *
  * @example
  * import { nodeProcess, stub } from 'barksim';
@@ -148,7 +150,7 @@ export function stub(server: NodeProcess): NodeProcess;
 export function stub(given: string | URL | NodeProcess, options?: ProcessOptions): NodeProcess {
   const isProcess = typeof given === 'object' && given !== null && 'createProgram' in given;
   if (isProcess && options !== undefined)
-    throw new ScenarioError('stub() of a server has no options: expected them in the server', rememberCaller(stub)());
+    throw new ScenarioError('stub(server) does not take options: pass them to the server', rememberCaller(stub)());
   return { ...(isProcess ? given : describeFile(stub, given, options ?? {})), isStub: true };
 }
 
@@ -159,7 +161,7 @@ function describeFile(callee: Function, file: string | URL, options: ProcessOpti
   const createOptions = checkArguments(locate, () => describeProcess(file, options, base));
   const [caller] = filesAmong(listCallers(callee));
   const prepare = (): void => checkArguments(locate, () => prepareProgram(file, options, base, caller));
-  // A build waits until its scenario runs.
+  // Builds are deferred until the scenario runs.
   if (options.build === undefined) prepare();
   const described = Object.assign(createNodeProcess(createOptions, locate), {
     ready: readReady(options.ready),
@@ -171,7 +173,7 @@ function describeFile(callee: Function, file: string | URL, options: ProcessOpti
   return described;
 }
 
-/** Returns the settings of the first node of a group, or undefined unless `nodeProcess` has made the program. */
+/** Returns the options for a group's first node, or undefined if the program didn't come from `nodeProcess`. */
 export function guestOptionsOf(program: NodeProcess, group: string, cluster: ProcessCluster): GuestOptions | undefined {
   return optionsByProcess.get(program)?.(group, cluster, { isOn: () => false, hasDrawnFaults: false }).guest;
 }
@@ -182,7 +184,7 @@ function readReady(ready: ProcessOptions['ready']): NodeProcess['ready'] {
   return { port: Number(port || 80), path: pathname + search };
 }
 
-/** Returns a process of barksim whose program calls a device. It cannot be a sidecar. */
+/** Returns a built-in process whose program calls a device, such as a real server. It can't be a sidecar. */
 export function deviceProcess(
   file: URL,
   given: Pick<ProcessOptions, 'env' | 'onError'>,
@@ -194,7 +196,7 @@ export function deviceProcess(
     (group, cluster, rules) => {
       const options = createOptions(group, cluster, rules);
       const places = listPlaces(group, cluster);
-      // Without `localhost`, the server sees the addresses of its clients, by which reports name them.
+      // Turn off `localhost`, so that the server sees its clients' addresses. Reports use them to identify clients.
       return {
         ...options,
         describeDevice: () => describeDevice(places),
@@ -254,7 +256,7 @@ function describeProcess(file: string | URL, options: ProcessOptions, base: stri
   });
 }
 
-/** Leaves out the nodes that this run does not have, for example because the shrinker has removed them. */
+/** Maps `localhost` ports to node ids. Skips nodes that aren't in this run, such as those the shrinker removed. */
 function idsByPort({ localhost }: RunRules, { names }: ProcessCluster): Map<number, number> | undefined {
   const ids = Object.entries(localhost ?? {}).map(([port, name]) => [Number(port), names.indexOf(name)] as const);
   return localhost && new Map(ids.filter(([, id]) => id >= 0));
@@ -262,6 +264,6 @@ function idsByPort({ localhost }: RunRules, { names }: ProcessCluster): Map<numb
 
 function findSidecars(sidecars: readonly NodeProcess[]): CreateOptions[] {
   if (sidecars.some(({ ready }) => ready !== undefined))
-    throw new ContractError('a sidecar has `ready`: expected it in the main program, which shares its ports');
+    throw new ContractError('a sidecar cannot have `ready`: set it on the main program, which shares its ports');
   return sidecars.map((each) => optionsByProcess.get(each)!);
 }

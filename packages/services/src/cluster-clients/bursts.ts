@@ -1,26 +1,26 @@
 /**
- * Sends requests to all members whenever a fault starts or ends, and again until one of them takes a write. So a cut-off
- * leader gets a write, and later a read of what its successor has stored. A planned fault also gets a burst just before
- * it starts.
+ * Sends a burst of requests to all members whenever a fault starts or ends, and repeats it until a member accepts a
+ * write. That way, a partitioned leader receives a write, and is later asked to read what its successor stored. There
+ * is also a burst just before each planned fault.
  *
- * Bursts use no random numbers, and don't read `plan.faults` during a run. So a run stays the same when the faults of
- * triggers and rounds are written into its plan.
+ * Bursts don't use random numbers or read `plan.faults` during a run, so adding the faults from triggers and rounds to
+ * a run's plan doesn't change the run.
  */
 import { MILLISECOND, type Fault, type Micros, type WorkItem } from '@barksim/sim-core';
 import type { KeyValueClient } from './key-value-client.ts';
 
-/** Well below the usual election timeouts. */
+/** How often to check whether a fault has started or ended. Well below typical election timeouts. */
 const POLL_MICROS: Micros = 50 * MILLISECOND;
 /** The pause before a burst is repeated. It doubles each time. */
 const RETRY = { firstMicros: 200 * MILLISECOND, maxMicros: 800 * MILLISECOND };
-/** Each burst after a fault adds this to the minimum pause before the next, which limits the cost of many faults. */
+/** The minimum pause between bursts grows by this much per burst, which keeps runs with many faults cheap. */
 const SLOWDOWN_MICROS: Micros = 15 * MILLISECOND;
-/** A burst precedes a planned fault by this much, so that its write is in progress or has just been acknowledged. */
+/** How long before a planned fault its burst is sent, so that the write is in flight or was just acknowledged. */
 const LEAD_MICROS: Micros = 20 * MILLISECOND;
-/** Planned faults that are closer than this share the burst before them. */
+/** Planned faults that are closer together than this share one burst. */
 const MIN_GAP_MICROS: Micros = 300 * MILLISECOND;
 
-/** Returns the bursts before the faults that interrupt the work. A call fault has no time: it waits for its call. */
+/** Schedules a burst before each fault during the workload, except call faults, which have no fixed start time. */
 export function planBursts(faults: readonly Fault[], startMicros: Micros, endMicros: Micros): WorkItem[] {
   const timed = faults.filter(({ kind, at }) => kind !== 'call-fault' && at > startMicros && at <= endMicros);
   const bursts: WorkItem[] = [];
@@ -35,14 +35,14 @@ export class Bursts {
   readonly #client: KeyValueClient;
   /** The writes in progress, by member. */
   readonly #writes = new Map<string, Promise<unknown>>();
-  /** The number of fault changes after which a write has succeeded. */
+  /** The value of `countFaultChanges()` when the last successful burst was sent. */
   #servedChanges = 0;
 
   constructor(client: KeyValueClient) {
     this.#client = client;
   }
 
-  /** `planned` comes from `planBursts`. All faults have ended by `endMicros`. */
+  /** Sends bursts before and after faults. `planned` comes from `planBursts`. All faults are over by `endMicros`. */
   async sendAround(planned: readonly WorkItem[], endMicros: Micros): Promise<void> {
     await Promise.all([this.#sendBefore(planned), this.#sendAfter(endMicros)]);
     await Promise.all(this.#writes.values());
@@ -51,7 +51,7 @@ export class Bursts {
   async #sendBefore(planned: readonly WorkItem[]): Promise<void> {
     const { host } = this.#client.cluster;
     for (const { atMicros } of planned) {
-      // The setup may have taken longer.
+      // The setup may have taken longer than planned.
       if (atMicros < host.nowMicros()) continue;
       await host.sleep(atMicros - host.nowMicros());
       this.#send(host.countFaultChanges(), false);
@@ -66,7 +66,7 @@ export class Bursts {
       const changes = host.countFaultChanges();
       const isRetry = changes === last.changes;
       const pauseMicros = Math.max(isRetry ? last.retryMicros : 0, last.count * SLOWDOWN_MICROS);
-      // The last poll comes after all faults have ended, and can't put off its burst.
+      // The last poll happens after all faults are over, so its burst can't be postponed.
       const isDue = host.nowMicros() >= last.atMicros + pauseMicros || host.nowMicros() > endMicros;
       if (changes === this.#servedChanges || !isDue) continue;
       const retryMicros = isRetry ? Math.min(2 * last.retryMicros, RETRY.maxMicros) : RETRY.firstMicros;
@@ -77,7 +77,7 @@ export class Bursts {
 
   #send(changes: number, isRetry: boolean): void {
     const idle = this.#client.cluster.members.filter((member) => !this.#writes.has(member));
-    // A member that takes no writes yet may already serve reads from an incomplete state.
+    // A member that doesn't accept writes yet may already serve reads from an incomplete state.
     if (isRetry) this.#readNewest(idle);
     for (const member of idle) this.#writes.set(member, this.#write(member, changes));
   }

@@ -1,4 +1,4 @@
-/** Connects a ready-made client to the clock and the network of the test process. */
+/** Connects a ready-made client to the test process's clock and network. */
 import { findMachine, NODE_PROCESS, type Guest, type ProcessState } from '@barksim/processes';
 import { describePorts } from '../watch/service-status.ts';
 import { watchedOf } from '../watch/watched-process.ts';
@@ -25,7 +25,7 @@ export function clusterAccessOf(
   };
 }
 
-/** Helps to find out why a cluster serves no request. The guest is the test process. */
+/** Describes a member's ports and last output, to help diagnose a cluster that doesn't serve requests. */
 function describeMember({ probe, options, mask }: Guest, member: string): string {
   const id = options.hostNames.indexOf(member);
   const state = probe.lastStateOf(id) as ProcessState;

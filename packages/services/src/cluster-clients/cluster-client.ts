@@ -1,4 +1,4 @@
-/** Sends requests to the members of a cluster, as code of the test process. It does not know which member leads. */
+/** Sends requests from the test process to the members of a cluster, without knowing which one is the leader. */
 import { MILLISECOND, SECOND, type HistoryWriter, type Micros } from '@barksim/sim-core';
 import { isSuccess } from '@barksim/wire';
 import type { StepContext, TestContext } from '../workload/test-options.ts';
@@ -7,27 +7,27 @@ import type { RequestTemplate } from './request-template.ts';
 
 export const CLIENT_HOST = Symbol('client host');
 
-/** The test process, as a ready-made client needs it. */
+/** What a ready-made client needs from the test process. */
 export interface ClientHost {
   readonly history: HistoryWriter;
-  /** The time of `recoversWithin`. */
+  /** The `recoversWithin` limit. */
   readonly patienceMicros: Micros;
-  /** Whether the rule `reads/fresh` is on. */
+  /** Whether the `reads/fresh` rule is on. */
   readonly expectsFreshReads: boolean;
-  /** Returns the store whose check and bursts the scenario has. */
+  /** Returns the `httpKeyValue` store that the scenario's history check and bursts belong to. */
   findStore(): object | undefined;
   nowMicros(): Micros;
   countFaultChanges(): number;
   send(request: HttpRequest, timeoutMicros: Micros): Promise<HttpResult>;
   sleep(micros: Micros): Promise<void>;
   membersOf(group: string): readonly string[];
-  /** Says where a node listens, and what it has printed last. */
+  /** Describes which ports a node is listening on, and what it last printed. */
   describe(member: string): string;
   /** Ends the run with a usage error. */
   refuse(problem: string): never;
 }
 
-/** The argument that the test process gives to `setup`, the steps and `finalCheck`. */
+/** The argument that the test process passes to `setup`, the steps and `finalCheck`. */
 export interface ClientContext extends TestContext {
   readonly [CLIENT_HOST]: ClientHost;
 }
@@ -39,25 +39,25 @@ export interface ClientSettings {
 }
 
 export interface Reply {
-  /** `missing` says that there is no value, and `silent` is no reply at all. Only `ok` shows that a write has happened. */
+  /** `missing`: the key has no value. `silent`: there was no reply. Only `ok` proves that a write took effect. */
   readonly outcome: 'ok' | 'missing' | 'refused' | 'silent';
-  /** Why the member is silent. */
+  /** Why there was no reply. */
   readonly error?: HttpError;
-  /** The distinct values in its body. */
+  /** The distinct test values found in the response body. */
   readonly values: readonly string[];
-  /** Such as `kv2 answers 503 "not the leader"`. */
+  /** A description for reports, such as `kv2 answers 503 "not the leader"`. */
   readonly text: string;
 }
 
-/** One try of an operation. Each gets a value of its own, because an earlier try may still take effect. */
+/** One attempt at an operation. Each attempt uses a new value, because an earlier one may still take effect. */
 export type Try = (member: string, value: string) => Promise<Reply>;
 
-/** The id of a step, and the number of its try. No parser is needed to find these in a body. */
+/** A value consists of a step id and an attempt number, so it can be found in a body without parsing it. */
 const VALUES = /id\d+x\d+/g;
-/** Stands for a step outside of the workload, whose ids start at 1. */
+/** The step id for writes outside the workload. Real step ids start at 1. */
 const OWN_ID = 'id0';
 const START = { pauseMicros: 500 * MILLISECOND, limitMicros: 60 * SECOND };
-/** A client that finds no leader pauses, so that an election does not use up its steps. */
+/** How long a client pauses if it can't find a leader, so that it doesn't use up its steps during an election. */
 const BACKOFF_MICROS: Micros = 100 * MILLISECOND;
 const SHOWN_BODY_LENGTH = 100;
 
@@ -65,7 +65,7 @@ export class ClusterClient {
   readonly host: ClientHost;
   readonly members: readonly string[];
   readonly #settings: ClientSettings;
-  /** The number of values with `OWN_ID`. */
+  /** The number of values generated with `OWN_ID`. */
   #ownCount = 0;
 
   constructor(host: ClientHost, group: string, settings: ClientSettings) {
@@ -74,7 +74,7 @@ export class ClusterClient {
     this.#settings = settings;
   }
 
-  /** Never rejects. It follows no redirect, because that may turn a write into a read which succeeds. */
+  /** Sends one request, and never rejects. Redirects aren't followed, because they can turn a write into a read. */
   async send(template: RequestTemplate, member: string, key: string, value = ''): Promise<Reply> {
     const { missing, refusal, timeoutMicros } = this.#settings;
     const response = await this.host.send(template.fill(member, key, value), timeoutMicros);
@@ -85,15 +85,17 @@ export class ClusterClient {
     const matches = (pattern: RegExp | undefined): boolean => pattern !== undefined && body.search(pattern) >= 0;
     const values = [...new Set(body.match(VALUES))];
     const isMissing = status === 404 || (!template.hasValue && values.length === 0 && matches(missing));
-    const result = isMissing ? 'missing' : isSuccess(response) ? 'ok' : 'refused';
+    let outcome: Reply['outcome'] = isSuccess(response) ? 'ok' : 'refused';
+    if (isMissing) outcome = 'missing';
+    if (matches(refusal)) outcome = 'refused';
     return {
-      outcome: matches(refusal) ? 'refused' : result,
+      outcome,
       values,
       text: `${member} answers ${status} ${JSON.stringify(body.trim().slice(0, SHOWN_BODY_LENGTH))}`,
     };
   }
 
-  /** Tries the members in turn, until one succeeds. A step starts at any of them, so that it also meets a former leader. */
+  /** Tries each member until one succeeds. Steps start at a random member, so they also reach former leaders. */
   async #tryMembers(call: Try, step?: StepContext, earlierTries = 0): Promise<Reply[]> {
     const { members } = this;
     const first = step?.random.int(0, members.length - 1) ?? 0;
@@ -108,7 +110,7 @@ export class ClusterClient {
 
   /**
    * Runs a step. If no member succeeds, its outcome is unknown. Before the first fault, that would make the run
-   * inconclusive, so the step retries: a healthy cluster may change its leader too.
+   * inconclusive, so the step retries: even a healthy cluster can change leaders.
    */
   step(context: StepContext, call: Try): Promise<void> {
     return context.attempt(async () => {
@@ -127,28 +129,31 @@ export class ClusterClient {
     return this.host.nowMicros() + Math.min(START.limitMicros, this.host.patienceMicros / 2);
   }
 
-  /** Waits for a first success. Without one, the templates or the command are wrong. `what` is such as `a write`. */
+  /** Retries until `call` succeeds, or reports a usage error. `what` describes the call, such as `a write`. */
   async waitFor(what: string, call: Try): Promise<void> {
     const endMicros = this.#deadlineMicros();
     for (;;) {
       const replies = await this.#tryMembers(call);
       if (hasSuccess(replies)) return;
-      if (this.host.nowMicros() >= endMicros)
+      if (this.host.nowMicros() >= endMicros) {
+        const details = this.members.map((member) => `\n  | ${this.host.describe(member)}`).join('');
         this.host.refuse(
-          `${what} never succeeds, even without faults (${describeReplies(replies)}): expected a port and a request that the program serves, and \`args\` with which the nodes form a cluster.${this.members.map((member) => `\n  | ${this.host.describe(member)}`).join('')}`,
+          `${what} never succeeds, even without faults (${describeReplies(replies)}). Check that the program ` +
+            `serves this port and request, and that its \`args\` let the nodes form a cluster.${details}`,
         );
+      }
       await this.host.sleep(START.pauseMicros);
     }
   }
 
-  /** Throws unless each member answers, and one succeeds. A follower may well refuse. */
+  /** Throws unless every member replied and at least one read succeeded. Followers are allowed to refuse reads. */
   expectReads(replies: readonly Reply[]): void {
     const silent = replies.filter(({ outcome }) => outcome === 'silent');
     if (silent.length > 0) throw new Error(describeReplies(silent));
     if (!hasSuccess(replies)) throw new Error(`no member serves a read: ${describeReplies(replies)}`);
   }
 
-  /** Throws unless a member accepts it. */
+  /** Throws unless some member accepts the write. */
   async expectWrite(call: Try): Promise<void> {
     const replies = await this.#tryMembers(call);
     if (!hasSuccess(replies)) throw new Error(`no member accepts a write: ${describeReplies(replies)}`);

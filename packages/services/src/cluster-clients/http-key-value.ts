@@ -10,17 +10,23 @@ import { CLIENT_HOST, ClusterClient, type ClientContext, type ClientHost } from 
 import { KeyValueClient } from './key-value-client.ts';
 import { RequestTemplate } from './request-template.ts';
 
-/** A request is a method, `GROUP:PORT/PATH`, and any body. `{key}` and `{value}` stand for short words. */
+/**
+ * Write each request as a method, `GROUP:PORT/PATH` and an optional body. The `{key}` and `{value}` placeholders are
+ * replaced with short alphanumeric strings.
+ */
 export interface HttpKeyValueOptions {
-  /** Such as `PUT kv:8000/keys/{key} {value}`. A success promises that the value is stored. */
+  /** The write request, such as `PUT kv:8000/keys/{key} {value}`. A 2xx response must mean the value is stored. */
   readonly write: string;
-  /** Such as `GET kv:8000/keys/{key}`. The value may be anywhere in the reply. Status 404 means that there is none. */
+  /**
+   * The read request, such as `GET kv:8000/keys/{key}`. The value can appear anywhere in the response body. Status 404
+   * means that the key doesn't exist.
+   */
   readonly read: string;
-  /** Matches the body of an error that means the same as status 404, such as `/key not found/`. */
+  /** Matches response bodies that mean the key doesn't exist, such as `/key not found/`. */
   readonly missing?: RegExp;
-  /** Matches the body of a reply that is no result despite its status 2xx or 404, such as `/not the leader/`. */
+  /** Matches response bodies that signal a refusal despite a 2xx or 404 status, such as `/not the leader/`. */
   readonly refusal?: RegExp;
-  /** The time after which a client turns to the next member. Default: 2 s. */
+  /** How long a client waits for a response before it tries the next member. Default: 2 s. */
   readonly timeout?: Duration;
 }
 
@@ -29,20 +35,21 @@ interface Store {
   clientOf(context: TestContext): KeyValueClient;
 }
 
-/** A cluster's idle time costs more than its requests, and a fault shows nothing without one. */
+/** The load is high because requests cost less than a cluster's idle time, and faults reveal nothing without them. */
 const LOAD = { clients: 5, steps: 60 };
-/** Few enough that their writes race. */
+/** Keys that all clients write to. There are only two, so that writes race. */
 const SHARED_KEYS = ['key1', 'key2'];
-/** Probability that a read asks for the most recent write, which a stale member is most likely to lack. */
+/** Probability that a read asks for the most recent write, which a stale member is most likely to be missing. */
 const NEWEST_PPM = 600_000;
 
-/** The functions carry their store, so that no other option of the scenario can replace its check. */
+/** Maps each test function to its store. Unlike a `checks` option, this can't be overwritten by the scenario. */
 const storesOfFunctions = new WeakMap<object, Store>();
 
 /**
- * Returns the options of a scenario that writes and reads many keys at all members of a cluster, with a burst around
- * each fault. The history must be linearizable, whatever other `checks` the scenario has. After the faults, the cluster
- * must take a write, each member must answer, and those that serve reads must have every acknowledged write.
+ * Returns scenario options that test a replicated key-value store. Clients write and read many keys on all members of
+ * the cluster, with a burst of requests around each fault. The history is checked for linearizability, in addition to
+ * the scenario's own `checks`. Once the faults are over, the cluster must accept a write, every member must respond,
+ * and members that serve reads must have every acknowledged write.
  *
  * Throws ScenarioError if an option is invalid.
  *
@@ -84,22 +91,22 @@ export function httpKeyValue(options: HttpKeyValueOptions): Required<TestFunctio
   return { ...functions, test: LOAD };
 }
 
-/** Returns undefined if none of the functions comes from `httpKeyValue`. */
+/** Returns the store behind the test functions, or undefined if none of them comes from `httpKeyValue`. */
 export function findStore(functions: TestFunctions): Store | undefined {
   return listFunctions(functions).flatMap((each) => storesOfFunctions.get(each) ?? [])[0];
 }
 
-/** Whether the final check is known to notice a loss of all data: it reads the key that the setup has written. */
+/** Whether the final check is known to detect total data loss, because it reads the key that the setup wrote. */
 export function noticesLoss({ setup, finalCheck }: TestFunctions): boolean {
   return [setup, finalCheck].every((each) => each !== undefined && storesOfFunctions.has(each));
 }
 
-/** Returns the checks that these functions bring along. */
+/** Returns the history checks that `httpKeyValue` adds, if the functions come from it. */
 export function checksOf(functions: TestFunctions): Check[] {
   return findStore(functions) === undefined ? [] : [linearizable(register())];
 }
 
-/** Throws ContractError if a ready-made function calls a group that the scenario lacks. */
+/** Throws ContractError if a ready-made function calls a group that isn't in the scenario. */
 export function bindGroup(functions: TestFunctions, { roster }: Cluster): void {
   const group = findStore(functions)?.group;
   if (group !== undefined) checkName(group, Object.keys(roster.groups), `group '${group}' in \`write\``);
@@ -123,10 +130,10 @@ function readStore(options: HttpKeyValueOptions): Store {
   const { missing, refusal, timeout = '2s' } = options;
   const write = new RequestTemplate('write', options.write);
   const read = new RequestTemplate('read', options.read);
-  if (!write.hasValue) throw new ContractError('`write` sends no value: expected {value} in its path or its body');
-  if (read.hasValue) throw new ContractError('`read` has {value}: expected only {key}');
+  if (!write.hasValue) throw new ContractError('`write` must contain {value} in its path or body');
+  if (read.hasValue) throw new ContractError('`read` must not contain {value}, only {key}');
   if (read.group !== write.group)
-    throw new ContractError(`\`read\` calls ${read.group}: expected ${write.group}, like \`write\``);
+    throw new ContractError(`\`read\` calls ${read.group}, but \`write\` calls ${write.group}: use the same group`);
   const settings = { missing, refusal, timeoutMicros: toMicros(timeout, '`timeout`') };
   const clients = new WeakMap<ClientHost, KeyValueClient>();
   return {
@@ -136,9 +143,10 @@ function readStore(options: HttpKeyValueOptions): Store {
       const store = host.findStore();
       if (store === undefined)
         host.refuse(
-          'all functions of httpKeyValue() are wrapped, so nothing checks its history: expected at least one of them directly in `setup`, `workload` or `finalCheck`',
+          'all functions of httpKeyValue() are wrapped, so nothing checks its history: ' +
+            'use at least one of them directly in `setup`, `workload` or `finalCheck`',
         );
-      if (store !== this) host.refuse('the scenario uses two httpKeyValue() clients: expected only one');
+      if (store !== this) host.refuse('the scenario uses two httpKeyValue() clients, but only one is supported');
       if (!clients.has(host))
         clients.set(host, new KeyValueClient(new ClusterClient(host, write.group, settings), { write, read }));
       return clients.get(host)!;

@@ -9,7 +9,7 @@ export interface HttpRequest {
   readonly port: number;
   readonly path: string;
   readonly body?: { readonly type: string; readonly text: string };
-  /** Only a read may be sent twice. */
+  /** Whether this is a read. Only reads are safe to retry. */
   readonly isRead: boolean;
 }
 
@@ -19,13 +19,13 @@ export type HttpError = string;
 interface HttpResponse {
   readonly status: number;
   readonly body: string;
-  /** Set if the body has no declared end, and the server died during the request. */
+  /** Set if the server died during the request, and the body has neither a length nor chunked encoding. */
   readonly mayBeCutOff?: boolean;
 }
 
 export type HttpResult = HttpResponse | { readonly error: HttpError };
 
-/** As in `fetch`. A Node.js server closes an idle connection a second later. */
+/** The keep-alive timeout, the same as in `fetch`. Node.js servers close idle connections a second later. */
 const IDLE_MILLIS = 4_000;
 const COMPRESSIONS = /\b(gzip|deflate|br|zstd|compress)\b/i;
 
@@ -37,7 +37,7 @@ export class HttpPool {
     this.#guest = guest;
   }
 
-  /** Never rejects, and follows no redirect. */
+  /** Sends a request. Never rejects, and doesn't follow redirects. */
   send(request: HttpRequest, timeoutMicros: Micros): Promise<HttpResult> {
     const process = this.#guest.process as unknown as NodeJS.Process;
     const client = process.getBuiltinModule('node:http');
@@ -72,14 +72,14 @@ export class HttpPool {
       });
     }).then((result) => {
       timers.clearTimeout(timer);
-      // The server may have closed or spoiled the connection after its last response.
+      // The server may have closed or corrupted the connection after its last response.
       const mayBeStale =
         sent.reusedSocket && sent.socket!.destroyed && 'error' in result && result.error !== 'ETIMEDOUT';
       return isRead && mayBeStale ? this.send(request, timeoutMicros) : result;
     });
   }
 
-  /** Returns a function that says whether one of the member's current processes has ended since. */
+  /** Returns a function that checks whether any of the member's processes has exited since this call. */
   #watchProcesses(member: string): () => boolean {
     const { probe, options } = this.#guest;
     const id = options.hostNames.indexOf(member);
@@ -93,7 +93,7 @@ export class HttpPool {
 function resultOf({ statusCode, headers }: http.IncomingMessage, body: string, hasDied: boolean): HttpResult {
   const { 'content-encoding': encoding = 'identity' } = headers;
   if (body !== '' && COMPRESSIONS.test(encoding)) return { error: `unrequested content-encoding ${encoding}` };
-  // Any other body ends with its connection, and a kill closes that too.
+  // Without a known end, the body lasts until the connection closes, which also happens when the server is killed.
   const hasKnownEnd = statusCode === 204 || 'content-length' in headers || 'transfer-encoding' in headers;
   return { status: statusCode!, body, mayBeCutOff: hasDied && !hasKnownEnd };
 }

@@ -1,4 +1,4 @@
-/** The operations of `httpKeyValue` in one run. It records each request in the history. */
+/** Performs the `httpKeyValue` operations for one run, and records each request in the history. */
 import { describeReplies, type ClusterClient, type Reply } from './cluster-client.ts';
 import type { RequestTemplate } from './request-template.ts';
 
@@ -7,7 +7,7 @@ export type Templates = Readonly<Record<'write' | 'read', RequestTemplate>>;
 /** One member's replies, by key. */
 type Replies = ReadonlyMap<string, Reply>;
 
-/** The final reads in progress at each member. More could time out in the queue of a slow leader. */
+/** Maximum concurrent reads per member in the final check. More could time out in a slow leader's queue. */
 const BATCH_SIZE = 2;
 /** A member counts as a follower only if it refuses both the newest and the oldest key. */
 const FOLLOWER_REFUSALS = 2;
@@ -15,13 +15,13 @@ const FOLLOWER_REFUSALS = 2;
 export class KeyValueClient {
   readonly cluster: ClusterClient;
   readonly #templates: Templates;
-  /** The key of each value that has been sent. */
+  /** Maps each value sent so far to its key. */
   readonly #keysOfValues = new Map<string, string>();
   /** The last acknowledged value of each key, oldest first. */
   readonly #acknowledged = new Map<string, string>();
   /** The keys of writes that may have arrived, but got no reply. */
   readonly #unanswered = new Set<string>();
-  /** Members whose final reads have timed out. They get one at a time, because they may serve only one connection. */
+  /** Members whose final reads timed out. They get one read at a time, in case they only serve one connection. */
   readonly #slowMembers = new Set<string>();
 
   constructor(cluster: ClusterClient, templates: Templates) {
@@ -34,7 +34,7 @@ export class KeyValueClient {
     return [...this.#acknowledged.keys()];
   }
 
-  /** By default, the value gets a key of its own, so that no later write can hide its loss. */
+  /** Writes a value. By default it gets its own key, so that a later write can't hide its loss. */
   async write(member: string, value: string, key = keyOf(value)): Promise<Reply> {
     const { history } = this.cluster.host;
     this.#keysOfValues.set(value, key);
@@ -45,14 +45,17 @@ export class KeyValueClient {
       this.#acknowledged.delete(key);
       this.#acknowledged.set(key, value);
     } else {
-      // No error proves that a write has had no effect: a leader may step down after it has passed the write on.
+      // An error never proves that a write had no effect, because a leader can step down after replicating it.
       history.unknown(id, reply.text);
       if (reply.outcome === 'silent' && reply.error !== 'ECONNREFUSED') this.#unanswered.add(key);
     }
     return reply;
   }
 
-  /** A read that finds nothing has succeeded. If reads may be stale, the history gets only impossible results. */
+  /**
+   * Reads a key. A missing key counts as a success. If stale reads are allowed, the history only records a result if
+   * that value was never written to the key.
+   */
   async read(member: string, key: string): Promise<Reply> {
     const { history, expectsFreshReads } = this.cluster.host;
     const id = history.invoke({ f: 'read', key });
@@ -66,7 +69,7 @@ export class KeyValueClient {
     return reply;
   }
 
-  /** Shows that the two templates fit together. Otherwise, each value would seem to be lost. */
+  /** Waits until a value can be written and read back. With mismatched templates, every value would seem lost. */
   async waitUntilServed(): Promise<void> {
     await this.cluster.waitFor('a write', (member, value) => this.write(member, value));
     await this.cluster.waitFor('a read of the written value', async (member) => {
@@ -78,7 +81,7 @@ export class KeyValueClient {
   /** Reads all keys from all members. Throws if the cluster has not recovered yet. */
   async readEverything(): Promise<void> {
     // A new Raft leader may apply older entries only after it has committed one of its own. That write stays out of
-    // `keys` unless it's the only one, or each try of this check would wait for lagging members again.
+    // `keys` unless it's the only one, or each retry of this check would wait for lagging members again.
     await this.cluster.expectWrite(async (member, value) => {
       const reply = await this.write(member, value);
       if (this.#acknowledged.size > 1) this.#acknowledged.delete(keyOf(value));
@@ -93,7 +96,7 @@ export class KeyValueClient {
     for (const key of host.expectsFreshReads ? keys : required) await this.#compare(key, all);
   }
 
-  /** Stops after the first batch that shows a follower, or a member that has not recovered. */
+  /** Reads keys from one member in batches. Stops early if the member is a follower or hasn't recovered. */
   async #readAllAt(member: string, keys: readonly string[]): Promise<Replies> {
     const replies = new Map<string, Reply>();
     const batchSize = this.#slowMembers.has(member) ? 1 : BATCH_SIZE;
@@ -115,7 +118,7 @@ export class KeyValueClient {
     return this.#acknowledged.has(key) && (outcome !== 'ok' || mayLag);
   }
 
-  /** Returns a reply that stands for all. Throws if the member serves only some keys. */
+  /** Returns one reply that represents all of a member's replies. Throws if the member serves only some keys. */
   #summarize(member: string, replies: Replies): Reply {
     const all = [...replies.values()];
     const summary = all.find(({ outcome }) => outcome === 'silent') ?? all.find(({ outcome }) => outcome === 'ok');
@@ -127,7 +130,7 @@ export class KeyValueClient {
     return summary ?? all[0]!;
   }
 
-  /** Throws if the members disagree, unless the history can prove that. */
+  /** Throws if the members disagree on a key. If reads must be fresh, leaves the verdict to the history check. */
   async #compare(key: string, all: readonly Replies[]): Promise<void> {
     const { members, host } = this.cluster;
     const served = all.flatMap((replies) => replies.get(key) ?? []).filter(({ outcome }) => outcome === 'ok');
@@ -138,7 +141,7 @@ export class KeyValueClient {
   }
 }
 
-/** The key differs from its value, because the reply for a missing key may repeat it. */
+/** Derives a key from a value. They must differ, because a "not found" response may echo the key. */
 function keyOf(value: string): string {
   return value.replace('id', 'key');
 }

@@ -14,17 +14,17 @@ export class RequestTemplate {
   readonly #path: string;
   readonly #body: string | undefined;
 
-  /** Throws ContractError if the text is invalid. `option` is its name. */
+  /** Throws ContractError if the template is invalid. `option` is the option name to use in the error. */
   constructor(option: string, text: unknown) {
     const [, method, group, port, path, body] = TEMPLATE.exec(String(text)) ?? [];
     const refuse = (expected: string): never => {
       throw new ContractError(`invalid \`${option}\` ${JSON.stringify(text)}: expected ${expected}`);
     };
     if (method === undefined)
-      refuse(`a method, GROUP:PORT/PATH and any body, such as 'PUT kv:8000/keys/${KEY} ${VALUE}'`);
+      refuse(`a method, GROUP:PORT/PATH and an optional body, such as 'PUT kv:8000/keys/${KEY} ${VALUE}'`);
     if (method === 'HEAD') refuse('a method whose response has a body');
-    if (method === 'GET' && body !== undefined) refuse('no body after GET');
-    if (/\{\w+\}/.test(fillIn(String(text), '', ''))) refuse(`no other placeholders than ${KEY} and ${VALUE}`);
+    if (method === 'GET' && body !== undefined) refuse('a GET request without a body');
+    if (/\{\w+\}/.test(fillIn(String(text), '', ''))) refuse(`only the placeholders ${KEY} and ${VALUE}`);
     if (!String(text).includes(KEY)) refuse(`${KEY} in its path or its body, because the client uses many keys`);
     this.group = group!;
     this.hasValue = String(text).includes(VALUE);
@@ -34,7 +34,7 @@ export class RequestTemplate {
     this.#body = body;
   }
 
-  /** Keys and values need no escapes. */
+  /** Builds a request from the template. The generated keys and values never need escaping. */
   fill(member: string, key: string, value: string): HttpRequest {
     const { pathname, search } = new URL(`http://host${fillIn(this.#path, key, value)}`);
     const request = { method: this.#method, member, port: this.#port, path: pathname + search, isRead: !this.hasValue };

@@ -1,4 +1,4 @@
-/** All obligations that services add to a scenario. */
+/** The obligations that services add to a scenario: what must have been tested for a campaign to pass. */
 import type { Obligations } from '@barksim/sim-core';
 import { finalCheckReads } from './final-check.ts';
 import {
@@ -20,7 +20,7 @@ export const SERVICE_OBLIGATIONS: Obligations = {
     findMissingPorts,
     findUnfinished,
     findUnstarted,
-    // A recorded route knows better why its requests fail.
+    // Recorded routes come first, because they explain failed requests in more detail.
     (report) => [...listRecordedRoutes(report), ...findFailedRequests(report)],
     findStoppedServers,
     listSteps,

@@ -1,4 +1,4 @@
-/** A final check must judge something: it reads from the system, and it fails if the system forgets everything. */
+/** Verifies that the final check is meaningful: it must read from the system, and fail if all data is lost. */
 import {
   isRuleOn,
   MILLISECOND,
@@ -15,29 +15,29 @@ import {
 import { isWriteRoute } from '@barksim/wire';
 import { hasWritten } from './steps.ts';
 
-/** The final check receives data while it runs. */
+/** Requires the final check to receive data from the system at least once. */
 export function finalCheckReads({ checks, finalCheckReads: reads = 0 }: Tested): Obligation[] {
-  // `checks/run` reports a final check that has not run.
+  // If the final check never ran, `checks/run` reports that.
   if ((checks['finalCheck'] ?? 0) === 0) return [];
   const missing =
-    'The final check has never read anything from the system. If it loops over a list, see whether the steps fill that list. ' +
-    'If it makes requests, await them. It needs no request if it only judges what the steps have collected.';
-  return [{ rule: 'checks/read', missing: reads > 0 ? undefined : missing, pending: 'a read of the final check' }];
+    'The final check never read anything from the system. If it loops over a list, make sure that the steps fill ' +
+    "that list. If it makes requests, await them. It doesn't need to read if it only checks what the steps collected.";
+  return [{ rule: 'checks/read', missing: reads > 0 ? undefined : missing, pending: 'a read by the final check' }];
 }
 
-/** The time that the nodes get to start again. A check that has not passed by then has noticed the loss. */
+/** How long the wiped nodes get to restart. A check that hasn't passed by then is assumed to have noticed the loss. */
 const RESTART_MICROS: Micros = 15 * SECOND;
-/** The wiped run may have this many times as many events as the run without faults. */
+/** The event limit for the wiped run, as a multiple of the events in the run without faults. */
 const EVENT_FACTOR = 10;
 
-/** Repeats the run without faults, but wipes all nodes. Returns a warning if all checks of the scenario still pass. */
+/** Repeats the run without faults, but wipes all nodes. Returns a warning if the scenario's checks still pass. */
 export function findBlindChecks(
   { disabledRules }: Scenario,
   report: RunReport,
   runAgain: (options: RunOptions) => RunReport,
 ): RuleFinding[] {
   const rule = 'checks/notice-loss';
-  // Without a read, `checks/read` says more.
+  // If the final check reads nothing, `checks/read` gives a more helpful message.
   if (!isRuleOn(disabledRules, rule) || report.tested.finalCheckReads === undefined) return [];
   if (onlyReads(report)) return [];
   const plan = withWipe(report);
@@ -47,21 +47,23 @@ export function findBlindChecks(
   const isNoticed = violations.some(({ title }) => title === undefined) || tested.checks['finalCheck'] === 0;
   if (isNoticed) return [];
   const seen =
-    'In an extra run, all nodes have lost their memory and their disks, and the final check has still passed. ' +
-    `Compare what the system returns with what it has confirmed, and await each call. A failed check is tried again, so it must not use up its list. If the check rightly holds without data, disable the rule "${rule}"`;
+    "In an extra run, barksim erased every node's memory and disk, and the final check still passed. " +
+    'Compare what the system returns with what it acknowledged, and await each call. ' +
+    'A failed check is retried, so it must not remove items from the list that it checks. ' +
+    `If the check is meant to pass without data, disable the rule "${rule}"`;
   return [
     { rule, subject: 'the final check passes when all data is lost', expected: 'a check fails', seen, isWarning: true },
   ];
 }
 
-/** Such steps leave nothing to lose. A wrong guess costs only the warning. */
+/** Guesses whether the steps only read, so there is no data to lose. A wrong guess only affects the warning. */
 function onlyReads(report: RunReport): boolean {
   const routesOfSteps = Object.values(report.tested.steps ?? {}).map(({ responses = {} }) => Object.keys(responses));
   const isReading = (routes: readonly string[]): boolean => routes.length > 0 && !routes.some(isWriteRoute);
   return routesOfSteps.length > 0 && routesOfSteps.every(isReading) && !hasWritten(report);
 }
 
-/** The steps come before the wipe, so that their assertions do not speak for the final check. */
+/** Adds a wipe of all nodes after the steps, so that only the final check can notice it. */
 function withWipe({ plan, tested }: RunReport): Plan {
   // The last node is the test process.
   const nodes = [...Object.values(tested.nodes).flatMap(Object.keys).keys()].slice(0, -1);

@@ -1,4 +1,7 @@
-/** Each member of a cluster exchanges data with another one. To a client, one that has never joined looks like a follower. */
+/**
+ * Requires every cluster member to exchange data with a peer. Clients can't check this, because a member that never
+ * joined looks like a follower.
+ */
 import type { Cluster } from '@barksim/authoring/internal';
 import type { Guest } from '@barksim/processes';
 import type { NodeId, Obligation, Obligations, Tested } from '@barksim/sim-core';
@@ -6,13 +9,13 @@ import type { NodeId, Obligation, Obligations, Tested } from '@barksim/sim-core'
 declare global {
   namespace Barksim {
     interface Counts {
-      /** The nodes whose data has reached a possible cluster member, by that member. Absent if there are none. */
+      /** For each possible cluster member, the nodes that it received data from. Absent if there are none. */
       readonly senders?: Readonly<Record<string, Readonly<Record<string, number>>>>;
     }
   }
 }
 
-/** Returns the function that gets the sender of all received data. Only a real server has peers in other groups. */
+/** Returns a callback that records who sent data to this node. Only real servers can have peers in other groups. */
 export function watchJoining(guest: Guest): (sender: NodeId) => void {
   const { groups = {}, hostNames, createDevice } = guest.options;
   const peerGroups = Object.values(groups).filter((ids) => createDevice !== undefined || ids.includes(guest.nodeId));
@@ -23,8 +26,8 @@ export function watchJoining(guest: Guest): (sender: NodeId) => void {
 }
 
 /**
- * Returns the groups under test: that of a ready-made client, and all servers if they are black boxes.
- * Each comes with the groups that count as its peers.
+ * Returns the groups under test, each with the groups that count as its peers. A group is under test if a ready-made
+ * client calls it, or if it's a server and all servers are black boxes.
  */
 export function findClusterGroups(cluster: Cluster, calledGroup: string | undefined): [string, string[]][] {
   const servers = cluster.serversByGroup(undefined).flat();
@@ -33,7 +36,7 @@ export function findClusterGroups(cluster: Cluster, calledGroup: string | undefi
   return groups.map((group) => [group, [...new Set([group, ...blackBoxes])]]);
 }
 
-/** The whole campaign counts, because members may first meet after a fault. */
+/** Adds the `process/joins` obligation. It spans the whole campaign, since members may not talk until a fault. */
 export function withMembers(others: Obligations, groups: ReadonlyMap<string, readonly string[]>): Obligations {
   return {
     ...others,
@@ -49,7 +52,7 @@ function findAlone({ nodes, senders = {} }: Tested, group: string, peerGroups: r
   const peers = peerGroups.flatMap((each) => Object.keys(nodes[each] ?? {}));
   const alone = members.filter((name) => !peers.some((peer) => senders[name]?.[peer] ?? senders[peer]?.[name]));
   if (peers.length < 2 || alone.length === 0) return [];
-  const advice = 'Check the arguments with which the members find each other.';
+  const advice = 'Check the arguments that the members use to find each other.';
   const missing = `${alone.join(' and ')} never exchanged data with another member of the cluster. ${advice}`;
   return [{ rule: 'process/joins', subject: group, missing }];
 }

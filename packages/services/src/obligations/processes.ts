@@ -1,4 +1,4 @@
-/** Finds services that do not work even without faults, or that nothing uses. Runs with faults would then test nothing. */
+/** Finds services that are unused, or broken even without faults. Injecting faults into them would test nothing. */
 import {
   activityOfGroups,
   describeOutcomes,
@@ -24,17 +24,19 @@ import { describePorts, type ServiceStatus } from '../watch/service-status.ts';
 import { TEST_NODE } from '../workload/planned-steps.ts';
 import { SERVICE_RULES } from '../rules/rule-names.ts';
 
-/** Outcomes of a request that show that the server works. */
+/** Request outcomes that show that the server is working. */
 const SUCCESSES = ['2xx', '3xx', 'connections'];
-/** A second run is this many times as long, and may have this many times as many events. */
+/** The factor by which a longer run multiplies the original run's duration and event count. */
 const LONGER = 6;
-/** Further events for the second run, because the first one may have had none. */
+/** Extra events allowed in a longer run, in case the original run had none. */
 const SPARE_EVENTS = 10_000;
 
-/** Finds the groups that have done nothing in any seed of a campaign. */
+/** Finds groups that did nothing during the entire campaign. */
 export function findIdleGroups(tested: Tested): Obligation[] {
   return activityOfGroups(tested).flatMap(([group, activity]): Obligation[] => {
-    const missing = `${group} never exchanged data, changed a file or ran a check. Does any node call it, and does its main function run?`;
+    const missing =
+      `${group} never exchanged data, changed a file or ran a check. ` +
+      'Does any node call it, and does its main function run?';
     return isIdleProcess(activity) ? [{ rule: 'process/takes-part', subject: group, missing }] : [];
   });
 }
@@ -70,29 +72,32 @@ function hasOwnChecks({ tested }: RunReport): boolean {
 export function findExitCodes(report: RunReport): Obligation[] {
   return nodesOf(report).flatMap(({ name, group }): Obligation[] => {
     const { exitCode = 0 } = report.processes[name] ?? {};
-    const missing = `${name} still runs, but has set its exit code to ${exitCode}.`;
+    const missing = `${name} is still running, but has set its exit code to ${exitCode}.`;
     return exitCode === 0 ? [] : [{ rule: 'process/stays-up', subject: group, missing, nodes: [name] }];
   });
 }
 
-/** Such a server may work at another port. But its boot never ends, so its syncs take no time. */
+/**
+ * Finds servers that never open their declared port. Such a server might work on another port, but it never counts as
+ * booted, so its fsyncs take no time.
+ */
 export function findMissingPorts(report: RunReport): Obligation[] {
   return nodesOf(report).flatMap(({ name, group }): Obligation[] => {
     const port = (report.processes[name] as ServiceStatus | undefined)?.missingPort;
     if (port === undefined) return [];
-    const remedy = 'Set `port` to the port for clients, and let the program listen on 0.0.0.0.';
-    const missing = `${name} has not listened on port ${port} when the run ends. ${describePorts(report, name)} ${remedy}`;
+    const remedy = 'Set `port` to the port that clients connect to, and make the program listen on 0.0.0.0.';
+    const missing = `${name} never listened on port ${port}. ${describePorts(report, name)} ${remedy}`;
     return [{ rule: 'process/starts', subject: group, missing, nodes: [name] }];
   });
 }
 
-/** Finds clients whose last lines, often their checks, come after the end of the run. An endless loop is no gap. */
+/** Finds clients that are cut off by the end of the run, often before their checks. Ignores endless loops. */
 export function findUnfinished(
   report: RunReport,
   runAgain: (options: RunOptions) => RunReport,
   scenario: Scenario,
 ): Obligation[] {
-  // A run with a workload has waited for its test process. Without one, any node may have that name.
+  // A run with a workload always waits for its test process. Without a workload, the name isn't reserved.
   const tester = report.plan.workload && TEST_NODE;
   const clients = nodesOf(report).filter(({ name, group }) => {
     // The longer run costs as much as ten seeds.
@@ -101,13 +106,13 @@ export function findUnfinished(
     return name !== tester && status?.ports.length === 0 && status.isSupervised !== true;
   });
   if (clients.length === 0 || Object.keys(report.tested.skipped).length > 0) return [];
-  // The scenario's checks only count against a client that is still at its top level.
+  // The scenario's checks only count against a client that is still running its top-level code.
   const skipsChecks = !clients.some(({ name }) => report.processes[name]!.isLoading);
   const longer = findLongerRun(scenario, { ...report, plan: { ...report.plan, skipsChecks } }, runAgain);
   const { violation } = longer;
   return clients.flatMap(({ name, group, actions }): Obligation[] => {
     const { isLoading } = report.processes[name]!;
-    // An assertion that holds leaves no trace. If the scenario has no other check, it may be in the last lines.
+    // A passing assertion leaves no trace. If the scenario has no other checks, the remaining code may contain one.
     const hasWorked = longer.actions[name] !== actions || (isLoading && !hasOwnChecks(report));
     // A check in a timer is a watchdog, which may well fire once the workload is over.
     const isViolated = violation?.nodes.includes(name) === true && (isLoading || isBuiltIn(violation.property));
@@ -116,17 +121,19 @@ export function findUnfinished(
     const later = isViolated
       ? `At ${formatMicros(violation.atMicros)}, it would violate ${violation.property}: ${violation.seen}`
       : 'Its last lines never run';
-    const missing = `${name} has not finished when the run ends at ${formatMicros(report.untilMicros)}. ${later}. Give the scenario a longer \`duration\`.`;
+    const missing =
+      `${name} is still running when the run ends at ${formatMicros(report.untilMicros)}. ${later}. ` +
+      'Give the scenario a longer `duration`.';
     return [{ rule: 'process/finishes', subject: group, missing, nodes: [name] }];
   });
 }
 
-/** How the processes go on after the end of a run. Plain JSON. */
+/** What the processes do when a run is extended. Plain JSON, so that it can be cached. */
 interface LongerRun {
   readonly violation: ReportedViolation | undefined;
-  /** By node name. */
+  /** The number of actions, keyed by node name. */
   readonly actions: Readonly<Record<string, NodeActivity['actions']>>;
-  /** The nodes whose processes still haven't ended. */
+  /** The nodes whose processes still haven't exited. */
   readonly running: readonly string[];
 }
 
@@ -155,8 +162,9 @@ function longerThan({ untilMicros, events }: RunReport): RunOptions {
 }
 
 /**
- * Finds routes that have worked, and then get only server errors, also in a longer run. Runs with faults cannot report them:
- * `process/recovers` judges only those that work without faults. The routes of steps have the obligations of these.
+ * Finds routes that work at first, but then return only server errors, even in a longer run. Runs with faults can't
+ * report them, because `process/recovers` only checks routes that work without faults. Routes that steps call are
+ * skipped, since the step obligations cover them.
  */
 export function findBrokenRoutes(report: RunReport, runAgain: (options: RunOptions) => RunReport): Obligation[] {
   const ofSteps = Object.values(report.tested.steps ?? {}).flatMap(({ responses = {} }) =>
@@ -170,7 +178,9 @@ export function findBrokenRoutes(report: RunReport, runAgain: (options: RunOptio
       if (ofSteps.includes(route)) return [];
       const later = brokenIn((longer ??= runAgain(longerThan(report))), name)[route];
       if (later?.sinceMicros !== sinceMicros || later.count === count) return [];
-      const missing = `${route} stops working without any fault: ${name} answers its last ${count} requests with a server error (status ${later.status ?? 'none'}), and all later ones.`;
+      const missing =
+        `${route} stops working without any fault: ${name} returned a server error ` +
+        `(status ${later.status ?? 'none'}) for its last ${count} requests, and didn't recover in a longer run.`;
       return [{ rule: 'process/recovers', subject: group, missing, nodes: [name] }];
     }),
   );
@@ -187,57 +197,62 @@ export function findUnstarted(report: RunReport): Obligation[] {
       return [{ ...gap, missing, nodes: [server] }];
     }
     if (!isLoading || ports.length > 0 || !isIdleProcess(node)) return [];
-    return [{ ...gap, missing: `${name} never finishes starting: its top-level await does not end.`, nodes: [name] }];
+    return [{ ...gap, missing: `${name} never finishes starting: its top-level await never settles.`, nodes: [name] }];
   });
 }
 
 export function findFailedRequests(report: RunReport): Obligation[] {
   const groups = activityOfGroups(report.tested);
-  // A server may well not answer, as a collector of logs. Then only a check shows that it works.
+  // Some servers, such as log collectors, never respond. Only a user's check can show that they work.
   const successes = hasOwnChecks(report) ? [...SUCCESSES, 'one-way'] : SUCCESSES;
   const succeeds = (outcomes: Counts = {}): boolean => successes.some((outcome) => Object.hasOwn(outcomes, outcome));
   const countSenders = (from: string, to: string): number =>
     nodesOf(report).filter(({ group, requests }) => group === from && requests[to]?.['one-way'] !== undefined).length;
   return groups.flatMap(([group, { requests }]) =>
     Object.entries(requests).flatMap(([target, outcomes]): Obligation[] => {
-      // Such as the loser of a race, which gets status 409.
+      // A 4xx is fine if another client succeeds. For example, the loser of a race may get a 409.
       const isTurnedDown =
         outcomes['4xx'] !== undefined && groups.some(([, other]) => succeeds(other.requests[target]));
       // Some protocols have one connection for each direction.
       const isTwoWay = Math.min(countSenders(group, target), countSenders(target, group)) > Number(group === target);
       if (succeeds(outcomes) || isTurnedDown || isTwoWay) return [];
-      const [server] = namesIn(report, target);
-      const hosts = nodesOf(report).map(({ name }) => name);
-      const others = `The hosts are ${hosts.join(', ')}.`;
-      const hint =
-        group === target && (group === TEST_NODE || namesIn(report, group).length === 1)
-          ? describeSelf(report, group, others)
-          : server === undefined
-            ? others
-            : ((group === TEST_NODE ? describeStatuses(report, target) : undefined) ?? describePorts(report, server));
+      const hint = explainFailedRequests(report, group, target);
       const nodes = [...namesIn(report, target).slice(0, 1), ...namesIn(report, group).slice(0, 1)];
       return [...splitByAddress(target, outcomes)].map(([address, counts]) => {
-        const missing = `No request of ${group} to ${target} succeeds (${describeOutcomes(counts)}). ${hint}`;
+        const missing = `No request from ${group} to ${target} succeeds (${describeOutcomes(counts)}). ${hint}`;
         return { rule: 'requests/succeed', subject: `${group} to ${address}`, missing, nodes };
       });
     }),
   );
 }
 
-/** Returns the first route of the host that a step has requested, with its statuses. */
+/** Returns a hint about why no request from `group` to `target` succeeds. */
+function explainFailedRequests(report: RunReport, group: string, target: string): string {
+  const names = nodesOf(report).map(({ name }) => name);
+  const hosts = `The hosts are ${names.join(', ')}.`;
+  const callsItself = group === target && (group === TEST_NODE || namesIn(report, group).length === 1);
+  if (callsItself) return describeSelf(report, group, hosts);
+  const [server] = namesIn(report, target);
+  if (server === undefined) return hosts;
+  const statuses = group === TEST_NODE ? describeStatuses(report, target) : undefined;
+  return statuses ?? describePorts(report, server);
+}
+
+/** Describes the first route that a step requested on this host, and the status codes it returned. */
 function describeStatuses({ tested }: RunReport, host: string): string | undefined {
   const routes = Object.values(tested.steps ?? {}).flatMap(({ responses = {} }) => Object.entries(responses));
   const [route, statuses] = routes.find(([name]) => name.split(/[ /]/)[1] === host) ?? [];
-  return statuses && `${route} gets status ${Object.keys(statuses).join(', ')}.`;
+  return statuses && `${route} returns status ${Object.keys(statuses).join(', ')}.`;
 }
 
-/** A node that calls itself in vain has mostly kept the `localhost` of a developer's machine. */
+/** Explains a node's failed calls to itself. Usually a `localhost` address is left over from local development. */
 function describeSelf(report: RunReport, group: string, hosts: string): string {
   const ports = group === TEST_NODE ? '' : `${describePorts(report, namesIn(report, group)[0]!)} `;
-  return `${ports}\`localhost\` is ${group === TEST_NODE ? 'the test' : group} itself: use the name of a node, or the option \`localhost\`. ${hosts}`;
+  const self = group === TEST_NODE ? 'the test' : group;
+  return `${ports}\`localhost\` is ${self} itself: use a node name, or set the \`localhost\` option. ${hosts}`;
 }
 
-/** Gives each port that refuses connections its own address, so that disabling the rule for it hides nothing else. */
+/** Splits outcomes by refused port, so that disabling the rule for one port doesn't hide other failures. */
 function splitByAddress(target: string, outcomes: Counts): Map<string, Counts> {
   const byAddress = new Map<string, Counts>();
   for (const [outcome, count] of Object.entries(outcomes)) {
@@ -249,8 +264,8 @@ function splitByAddress(target: string, outcomes: Counts): Map<string, Counts> {
 }
 
 /**
- * Finds servers that have stopped listening, and refuse most requests. Some refusals are normal while a server starts, but
- * not for a workload, which waits for the start.
+ * Finds servers that stopped listening and refused most requests. A few refusals are normal during startup, but the
+ * workload should never see one, because it waits until the servers are ready.
  */
 export function findStoppedServers(report: RunReport): Obligation[] {
   const groups = new Map(activityOfGroups(report.tested));
@@ -264,7 +279,8 @@ export function findStoppedServers(report: RunReport): Obligation[] {
     const refusesWorkload = Object.keys(groups.get(TEST_NODE)?.requests[group] ?? {}).some(isRefusal);
     const listens = nodes.some((name) => report.processes[name]?.ports[0] !== undefined);
     if (nodes.length === 0 || listens || (balance >= 0 && !refusesWorkload)) return [];
-    const missing = `${group} stops serving during the run (${describeOutcomes(outcomes)}). ${describePorts(report, nodes[0]!)}`;
+    const ports = describePorts(report, nodes[0]!);
+    const missing = `${group} stops serving during the run (${describeOutcomes(outcomes)}). ${ports}`;
     return [{ rule: 'process/stays-up', subject: group, missing, nodes }];
   });
 }
@@ -273,12 +289,13 @@ function isRefusal(outcome: string): boolean {
   return refusedPortOf(outcome) !== undefined;
 }
 
-/** The engine itself reports a run in which nothing happens at all. */
+/** Finds a server that no node calls. Runs in which nothing happens at all are reported by the engine instead. */
 export function findUnusedServer(report: RunReport): Obligation[] {
   const nodes = nodesOf(report);
   const server = nodes.find(({ name }) => report.processes[name]?.ports[0] !== undefined);
   const hasRequests = nodes.some(({ requests }) => Object.keys(requests).length > 0);
   if (server === undefined || hasRequests || hasOwnChecks(report) || isEmptyRun(report.tested)) return [];
-  const missing = `${describePorts(report, server.name)} But no node makes a request. Add a client that uses the system.`;
+  const ports = describePorts(report, server.name);
+  const missing = `${ports} But no node makes a request. Add a client that uses the system.`;
   return [{ rule: 'run/has-events', nodes: nodes.map(({ name }) => name), missing }];
 }

@@ -1,4 +1,4 @@
-/** The obligations of the steps of a workload, of its recorded routes, and of its writes. `StepWatch` counts their facts. */
+/** Requires a workload's steps, recorded routes and writes to succeed. `StepWatch` collects the counts used here. */
 import { describeOutcomes, isRuleOn, type Obligation, type RunReport, type Scenario } from '@barksim/sim-core';
 import { isWriteRoute } from '@barksim/wire';
 import { NO_REPLY, TEST_NODE, type StepActivity } from '../workload/planned-steps.ts';
@@ -16,7 +16,7 @@ export function listSteps(report: RunReport, _runAgain: unknown, { disabledRules
       subject: step,
       missing: missing ?? describeStalled(step, activity),
       isIsolated: activity.failing !== undefined,
-      // The output of the test has the errors of its steps, but not their replies.
+      // The test's output shows step errors but not responses, so it can't explain a failing route.
       nodes: activity.failing === undefined ? [TEST_NODE] : [],
     };
     return missing === undefined ? [...listFailingRoutes(step, activity), ofStep] : [ofStep];
@@ -26,7 +26,7 @@ export function listSteps(report: RunReport, _runAgain: unknown, { disabledRules
 function listFailingRoutes(step: string, activity: StepActivity): Obligation[] {
   return Object.entries(activity.failing ?? {}).map(([route, gists]) => {
     const [gist] = Object.keys(gists);
-    const reply = gist === '' ? '' : ` Its last reply has "${gist}".`;
+    const reply = gist === '' ? '' : ` The last response contained "${gist}".`;
     const missing = `The step '${step}' requests ${route}, which never succeeds (${statusesOf(activity, route)}).`;
     return { rule: 'steps/succeed', subject: route, missing: missing + reply, isIsolated: true };
   });
@@ -46,20 +46,20 @@ export function listRecordedRoutes(report: RunReport): Obligation[] {
   });
 }
 
-/** A workload declares that it writes by a database, by a recording, or by a request that writes. */
+/** Requires a successful write if the scenario has a database, a recording or a write request. */
 export function listWrites(report: RunReport): Obligation[] {
   if (report.tested.databases === undefined) return [];
   return [{ rule: 'writes/succeed', missing: hasWritten(report) ? undefined : describeUnwritten(report) }];
 }
 
-/** Whether a step of the seed `no-faults` has changed data. Only without a database, the reply to a write decides. */
+/** Whether a step changed data in the `no-faults` run. If there's no database, a successful write request counts. */
 export function hasWritten({ tested: { steps = {}, databases = {} } }: RunReport): boolean {
   return Object.values(steps).some(({ effects, succeeded = {} }) =>
     Object.keys(databases).length > 0 ? effects?.changes === 1 : Object.keys(succeeded).some(isWriteRoute),
   );
 }
 
-/** Returns the steps that have played a recording in its order. */
+/** Returns the names of the steps that replay a recording in its original order. */
 function recordedNamesIn({ plan }: RunReport): Set<string> {
   return new Set(plan.workload?.steps.flatMap(({ name, request }) => (request === undefined ? [] : [name])));
 }
@@ -67,11 +67,14 @@ function recordedNamesIn({ plan }: RunReport): Set<string> {
 function describeUntested(step: string, activity: StepActivity, { inconclusive }: RunReport): string | undefined {
   const { outcomes = {}, errors = {}, effects, unreplayed } = activity;
   if (unreplayed !== undefined) return Object.keys(unreplayed).join(' ');
-  // The test process has then seen that no fault or crash explains the error.
+  // An inconclusive run means that the test process found no fault or crash to explain the error.
   if (outcomes['unknown'] !== undefined && inconclusive.length > 0)
-    return `The step '${step}' fails without any fault (${describeOutcomes(errors)}). If it may, catch the error in the step.`;
+    return (
+      `The step '${step}' fails without any fault (${describeOutcomes(errors)}). ` +
+      "If that's expected, catch the error in the step."
+    );
   if (outcomes['ok'] === undefined) return `The step '${step}' never succeeds (${describeOutcomes(outcomes)}).`;
-  if (effects?.sends === 0) return `The step '${step}' does nothing: it sends no request, and makes no call.`;
+  if (effects?.sends === 0) return `The step '${step}' does nothing: it never sends a request or makes a call.`;
   return undefined;
 }
 
@@ -80,7 +83,10 @@ function describeStalled(step: string, activity: StepActivity): string | undefin
   const route = Object.keys(activity.stalled ?? {}).find((each) => activity.failing?.[each] === undefined);
   if (route === undefined) return undefined;
   const counts = describeOutcomes(activity.responses![route]!);
-  return `The step '${step}' stops working, although no fault is in effect: ${route} gets no real answer any more, even after a long wait (${counts}). Repair the service, or raise its rate limit in the scenario.`;
+  return (
+    `The step '${step}' stops working, although no fault is in effect: ${route} keeps failing, ` +
+    `even after a long wait (${counts}). Fix the service, or raise its rate limit in the scenario.`
+  );
 }
 
 function describeUnwritten(report: RunReport): string | undefined {

@@ -1,4 +1,4 @@
-/** The obligations of `serialRuns`: each trial runs or is deferred, and each route that writes is compared. */
+/** The obligations for `serialRuns`: every trial must run or be deferred, and every write route must be compared. */
 import type { Counts, Obligation, Obligations, Tested } from '@barksim/sim-core';
 import type { SerialRunCounts } from '../serial-runs/script.ts';
 
@@ -11,16 +11,16 @@ export function withTrials(others: Obligations): Obligations {
 
 function listObligations({ serialRuns = {}, deferredSeeds = 0 }: Tested): Obligation[] {
   const { withoutTrials, problems = {} } = serialRuns;
-  const advice = 'If your service keeps no data, remove the option.';
+  const advice = 'If your service does not store data, remove the option.';
   return [
     {
       rule: 'data/compared',
-      missing: withoutTrials && `\`serialRuns\` has compared no data: ${reasonsOf(withoutTrials)}. ${advice}`,
+      missing: withoutTrials && `\`serialRuns\` did not compare any data: ${reasonsOf(withoutTrials)}. ${advice}`,
     },
     ...Object.keys(problems)
       .sort()
       .map((route): Obligation => {
-        const missing = `\`serialRuns\` has not tested ${route}: ${reasonsOf(problems[route]!)}.`;
+        const missing = `\`serialRuns\` did not test ${route}: ${reasonsOf(problems[route]!)}.`;
         return { rule: 'data/compared', subject: route, missing };
       }),
     ...(withoutTrials === undefined ? [allTrialsRun(serialRuns, deferredSeeds)] : []),
@@ -30,12 +30,12 @@ function listObligations({ serialRuns = {}, deferredSeeds = 0 }: Tested): Obliga
 function allTrialsRun({ planned, tried = 0 }: SerialRunCounts, deferred: number): Obligation {
   const rule = 'trials/run';
   if (planned === undefined)
-    return { rule, missing: 'No trial of `serialRuns` has run. A campaign with `--until` or `--bug` has none.' };
+    return { rule, missing: 'No `serialRuns` trials ran. Campaigns with `--until` or `--bug` skip them.' };
   const all = Object.values(planned).reduce((sum, byNumber) => sum + Number(Object.keys(byNumber)[0]), 0);
   if (tried + deferred >= all) return { rule, missing: undefined };
   return {
     rule,
-    missing: `\`serialRuns\` has run ${tried} of its ${all} trials. Give the campaign more time, workers or shards.`,
+    missing: `\`serialRuns\` ran ${tried} of its ${all} trials. Give the campaign more time, workers or shards.`,
     pending: `${all - tried} of ${all} trials`,
   };
 }

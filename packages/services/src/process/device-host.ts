@@ -1,4 +1,4 @@
-/** The node of a server, as its device sees it. */
+/** The interface through which a device, such as a real server, accesses its node. */
 import {
   addressOfNode,
   HostNames,
@@ -10,7 +10,7 @@ import {
 import type { HistoryWriter, Micros, RandomStream, RuleFinding, RuntimeProbe } from '@barksim/sim-core';
 import { watchedOf } from '../watch/watched-process.ts';
 
-/** The place of a server's node in its scenario. */
+/** A server's identity within its scenario. */
 export interface ServerPlace extends ProcessContext {
   /** The name of the node. */
   readonly name: string;
@@ -27,19 +27,19 @@ export interface DeviceHost {
   readonly probe: RuntimeProbe;
   readonly history: HistoryWriter;
   monotonicMicros(): Micros;
-  /** Since 1970. */
+  /** Returns the node's wall-clock time, in microseconds since the Unix epoch. */
   wallMicros(): number;
   /** Returns the name of the node with this IP address. */
   nameOf(address: string): string | undefined;
   /** Returns the current IP addresses of all nodes, by name. */
   listAddresses(): Record<string, string>;
-  /** Returns the state of the last life of a node. */
+  /** Returns a node's most recent state, even if the node is down. */
   stateOf(name: string): ProcessState;
-  /** Shows a value to checks, like `expose` in a Node.js program. */
+  /** Makes a value available to checks, like `expose` in a Node.js program. */
   expose(name: string, read: () => unknown): void;
-  /** Reports a finding, if its rule is on. `subject` follows the name of the group. */
+  /** Reports a finding if its rule is on. The group name is prepended to `subject`. */
   report(finding: RuleFinding): void;
-  /** Declares that the coming exit is part of a normal start, and not a crash. The node restarts as usual. */
+  /** Marks the next exit as part of normal startup rather than a crash. The node restarts as usual. */
   expectExit(): void;
 }
 
@@ -49,7 +49,7 @@ export function listPlaces(group: string, { names, groups }: ProcessCluster): Se
   return hosts[group]!.map((name, index, peers) => ({ name, index, peers, hosts, addresses }));
 }
 
-/** `places` are those of the node's group. */
+/** Creates the host for a node's device. `places` lists every node in its group. */
 export function hostOf(guest: Guest, places: readonly ServerPlace[], hasKit: boolean): DeviceHost {
   const { clock, random, history } = guest.machine.host;
   return {

@@ -1,4 +1,4 @@
-/** Passes the events of a process on to the rules, to the faults that target calls, and to the tracers. */
+/** Forwards a process's events to the rules, the call faults and the tracers. */
 import {
   currentStack,
   locateCall,
@@ -33,7 +33,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
   const fileCalls = new FileCalls(guest, activity?.files);
   const effects = new ProcessEffects(guest);
   const { requests, resources, callHistory, lastOutput } = watched;
-  // The replication and the heartbeats of a real server are not calls: no rule, targeted fault or story is about them.
+  // A real server's replication traffic and heartbeats aren't calls, so rules, targeted faults and stories ignore them.
   const makesCalls = guest.options.createDevice === undefined;
   return {
     beforeEffect: () => fileCalls.stopIfDue(),
@@ -117,7 +117,7 @@ export function listenTo(guest: Guest, options: RuleOptions): GuestListener {
   };
 }
 
-/** Returns the methods that only a run needs which traces its activity. */
+/** Returns the listener methods that are only needed when a run traces activity. */
 function listenForActivity(guest: Guest, activity: GuestActivity): GuestListener {
   return {
     onEventEnd: () => activity.endEvent(),
@@ -131,12 +131,13 @@ function listenForActivity(guest: Guest, activity: GuestActivity): GuestListener
 }
 
 /**
- * Shows a timer to a profiling run. The result marks it as a timeout. Node.js sets the timeouts of sockets outside of
- * the program's calls. Its own intervals do not matter.
+ * Reports a timer to the profiling run, and returns a callback that marks it as a timeout. Timers set by Node.js itself
+ * are included, because that's how socket timeouts are set, but Node's internal intervals are ignored.
  */
 function watchTimer({ probe }: Guest, timer: Timeout): (() => void) | undefined {
   if (probe.watchTimer === undefined) return undefined;
-  const [{ isInterval, delayMicros }, site] = [timer, locateCall(currentStack())];
+  const { isInterval, delayMicros } = timer;
+  const site = locateCall(currentStack());
   if (site !== undefined) (probe as ProfilingProbe).watchOwnTimer?.(site, timer);
   return site === undefined && isInterval
     ? undefined

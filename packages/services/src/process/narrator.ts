@@ -1,9 +1,9 @@
-/** Names the messages of processes. Their calls and their output are told from the trace. */
+/** Labels the messages that processes send. Stories get calls and output from the trace instead. */
 import type { Datagram, ProcessState, Segment } from '@barksim/processes';
 import { STREAM_PIECES, type Narrator, type SentenceWithGist } from '@barksim/sim-core';
 import { namePacket } from '@barksim/wire';
 
-/** Bytes without control characters that end with the first bytes of a character. */
+/** Matches text that has no control characters and ends partway through a UTF-8 character. */
 const ENDS_INSIDE_CHARACTER = /^[\t\n\r -~\x80-\xF4]*(?:[\xC2-\xF4]|[\xE0-\xF4][\x80-\xBF]|[\xF0-\xF4][\x80-\xBF]{2})$/;
 
 export const processNarrator: Narrator<ProcessState, Segment | Datagram> = {

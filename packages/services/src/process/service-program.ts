@@ -1,4 +1,4 @@
-/** The node program of a service: a process of the runtime, with the rules and the tracers as its listener. */
+/** The node program for a service: a simulated process with the rules and tracers attached. */
 import {
   createProcessProgram,
   findMachine,
@@ -15,13 +15,13 @@ import type { ServiceStatus } from '../watch/service-status.ts';
 import { watchedOf, type RuleOptions } from '../watch/watched-process.ts';
 import { listenTo } from './listener.ts';
 
-/** A program in its place in a scenario. */
+/** The options for one program in a scenario. */
 export interface ServiceOptions {
   readonly guest: GuestOptions;
   readonly rules: RuleOptions;
   /** Other programs on the same machine. */
   readonly sidecars: readonly ServiceOptions[];
-  /** Returns the data that decides how the device behaves, if the process has one. */
+  /** Returns the data that determines how the device behaves, if the process has one. */
   readonly describeDevice?: () => unknown;
   /** Listens to events that neither the rules nor the tracers need. */
   readonly listen?: (

@@ -1,6 +1,6 @@
 /**
- * Measures the election timeout of a cluster of black boxes, whose timers a profiling run cannot see. The busiest
- * member counts as the leader, and loses power. The timeout ends when the others start to talk more among themselves.
+ * Measures the election timeout of a black-box cluster, whose timers a profiling run can't see. Assumes that the
+ * busiest member is the leader, cuts its power, and measures how long it takes for traffic among the others to rise.
  */
 import type { Cluster } from '@barksim/authoring/internal';
 import { MILLISECOND, SECOND, type Micros, type NodeId } from '@barksim/sim-core';
@@ -9,18 +9,18 @@ import { findReplicated, type GroupPath } from './traffic.ts';
 
 const SAMPLE_MICROS: Micros = 2 * SECOND;
 const LONGEST_MICROS: Micros = 10 * SECOND;
-/** Shorter faults would end before TCP retransmits. */
+/** The lower bound for the result. Faults shorter than this would end before TCP retransmits. */
 const SHORTEST_MICROS: Micros = 200 * MILLISECOND;
-/** An election and its heartbeats bring this many messages beyond twice the usual rate. A periodic probe does not. */
+/** How many messages above twice the usual rate indicate an election. A periodic probe sends fewer. */
 const SURPLUS_MESSAGES = 20;
 
-/** Returns the sets of servers that talk to each other, over TCP or UDP. Returns none unless all are black boxes. */
+/** Returns the sets of servers that talk to each other, over TCP or UDP. Empty unless all are black boxes. */
 export function findBlackBoxClusters(contacts: readonly GroupPath[], cluster: Cluster): NodeId[][] {
   const paths = contacts.filter((path) => path.every((group) => cluster.serverGroups?.includes(group)));
   return cluster.hasOnlyBlackBoxes ? findReplicated({ paths }, cluster) : [];
 }
 
-/** Call this last in a profiling run. Returns undefined if the other members show no reaction. */
+/** Crashes the leader, so call this last in a profiling run. Returns undefined if the other members don't react. */
 export function measureElectionTimeout(run: OpenRun, members: readonly NodeId[]): Micros | undefined {
   if (members.length < 3) return undefined;
   const usual: NodeId[][] = [];
@@ -36,7 +36,7 @@ export function measureElectionTimeout(run: OpenRun, members: readonly NodeId[])
   return waitedMicros === undefined ? undefined : Math.max(waitedMicros, SHORTEST_MICROS);
 }
 
-/** Returns the time until the messages among the nodes start to exceed a rate, by a cumulative sum (Page, 1954). */
+/** Returns how long it takes for traffic among the nodes to exceed a rate, detected with CUSUM (Page, 1954). */
 function awaitSurge(run: OpenRun, nodes: readonly NodeId[], messagesPerMicro: number): Micros | undefined {
   const fromMicros = run.nowMicros;
   let startMicros = fromMicros;

@@ -1,10 +1,10 @@
 /**
- * Learns the profile of services from one run without faults: the profiling run.
+ * Learns how the services normally behave from one run without faults, called the profiling run.
  *
  *     servers open their ports → setup → steps → final check → idle time → in a cluster of black boxes, one crash
  *
- * The test process starts as soon as no further port seems to open. If that guess is wrong, the servers run alone to
- * show their ports, and the profiling run starts again.
+ * The test process starts as soon as the servers seem to have opened all their ports. If that guess turns out to be
+ * wrong, the servers are run on their own to find their ports, and the profiling run is repeated.
  */
 import {
   ProfilingRun,
@@ -27,13 +27,16 @@ import { refuseUnmetReady } from './unmet-ready.ts';
 import { findReplicated, learnTraffic, type Traffic } from './traffic.ts';
 import { UsualBehavior, type UsualFields } from './usual-behavior.ts';
 
-/** Plain JSON. With a test, the times of its calls count from the end of the setup, and end with the steps. */
+/**
+ * The result of a profiling run, as plain JSON. If the scenario has a test, call times are relative to the end of the
+ * setup, and calls after the last step are left out.
+ */
 export interface ServiceProfile extends ActivityProfile {
   /** Absent if the scenario has no test. */
   readonly pace?: Pace;
   /** Absent if the scenario has no test, because its runs then have a fixed length. */
   readonly longTimers?: LongTimers;
-  /** Only a cluster of black boxes has it. It is then the only item of `timeouts` and `timers`. */
+  /** The election timeout of a black-box cluster. If set, it's the only entry in `timeouts` and `timers`. */
   readonly electionMicros?: Micros;
   readonly usual: UsualFields;
   /** See `LineKinds.rare`. */
@@ -41,27 +44,27 @@ export interface ServiceProfile extends ActivityProfile {
   readonly traffic: Traffic;
 }
 
-/** How the test goes without faults. */
+/** The timing of the test in a run without faults. */
 export interface Pace extends Pick<Workload, 'ports' | 'unreplayed'> {
   /** When the setup ends. */
   readonly readyMicros: Micros;
-  /** The longest time that each step has taken to succeed. */
+  /** The duration of each step's slowest successful call. */
   readonly stepMicros: Readonly<Record<string, Micros>>;
 }
 
-/** If the scenario has a test, the plan has a workload without ports. The test process is the last node. */
+/** The input to a profiling run. If there's a test, it's the last node, and the plan's workload has no ports yet. */
 export interface ServiceSetup extends ProfilingSetup {
   readonly localhost: Readonly<Record<number, string>>;
   readonly findsIdlePaths: boolean;
   readonly drawsFaults: boolean;
 }
 
-/** The longest time for the steps, beyond the planned end. */
+/** How long the steps are allowed to run past their planned end. */
 const SPARE_MICROS: Micros = 20 * MINUTE;
-/** The profiling run goes on for this long after the final check has started. */
+/** How long the profiling run continues after the final check starts. */
 const CHECK_MICROS: Micros = 4 * SECOND;
 
-/** The scenario must have learned it. */
+/** Returns the scenario's profile, which must already have been learned. */
 export function profileOf(scenario: ExtendedScenario): ServiceProfile {
   return scenario.profile() as ServiceProfile;
 }
@@ -78,12 +81,13 @@ export function learnProfile(setup: ServiceSetup): ServiceProfile {
     const ports = new PortWatch(run, setup);
     run.boot(testerOf(setup.cluster));
     if (!ports.waitUntilSettled()) return { ports: ports.waitUntilKnown() };
-    const [seen, lateMicros] = [ports.current, run.nowMicros - ports.lastOpenedMicros];
+    const seen = ports.current;
+    const lateMicros = run.nowMicros - ports.lastOpenedMicros;
     try {
       run.bootLate(testerOf(setup.cluster));
       if (!ports.stayAsTheyAre()) return {};
     } catch (error) {
-      // The file of the test may connect while it loads. Other errors occur again.
+      // The test file may have connected too early while loading. Any other error will recur in the second attempt.
       if (error instanceof ScenarioError) return {};
       throw error;
     }
@@ -92,7 +96,7 @@ export function learnProfile(setup: ServiceSetup): ServiceProfile {
   return guessed.profile ?? runProfilingWith(setup, guessed.ports ?? findPortsAlone(setup));
 }
 
-/** A port that opens beside a running test may have been opened by it. The test must not wait for such a port. */
+/** Finds the servers' ports without running the test, which must not wait for ports that it causes to open. */
 function findPortsAlone(setup: ServiceSetup): Workload['ports'] {
   return runProfiling(setup, (run) => {
     run.boot(testerOf(setup.cluster));
@@ -114,16 +118,14 @@ function testerOf({ roster }: Cluster): number {
 
 interface FinishedTest {
   readonly pace: Pace;
-  /** The time of the steps in the profiling run. */
+  /** When the steps started and ended in the profiling run. */
   readonly fromMicros: Micros;
   readonly untilMicros: Micros;
-  /**
-   * When the drawn steps start. Other runs lack the calls of a recording in its order, so faults do not target them.
-   */
+  /** When the random steps start. Faults don't target the in-order replay before that, since other runs skip it. */
   readonly replayedMicros: Micros;
 }
 
-/** `lateMicros` is the time by which the test process has started later than in other runs. */
+/** Runs the test to its final check. `lateMicros` is how much later the test process started than in other runs. */
 function finishTest(
   run: ProfilingRun,
   setup: ServiceSetup,
@@ -134,9 +136,9 @@ function finishTest(
   const isReady = (): boolean => progressOf(run.view)?.readyMicros !== undefined;
   const { nodes, deadlines = [] } = setup.scenario.build(setup.plan);
   const { patienceMicros } = nodes.at(-1)!.options as TesterOptions;
-  // As in other runs, a time that the scenario has set is never cut short.
+  // As in other runs, a time limit that the scenario sets explicitly is never cut short.
   const assuredMicros = deadlines.some(({ patience }) => patience?.isBound === true) ? patienceMicros : 0;
-  // If the test hangs, the run without faults gives the verdict.
+  // If the test hangs, just stop waiting. The run without faults will report it.
   const waitFor = (isDone: () => boolean, fromMicros: Micros, untilMicros: Micros): void => {
     let maxWork = Infinity;
     run.runUntil(untilMicros, () => {
@@ -163,7 +165,7 @@ function withElectionTimeout(profile: ServiceProfile, run: ProfilingRun, setup: 
   return { ...profile, electionMicros, timeouts: [electionMicros], timers: [electionMicros] };
 }
 
-/** Calls `direct` with a new run. `conclude` returns what that has shown. */
+/** Starts a profiling run and lets `direct` drive it. `conclude` builds the profile from the run so far. */
 function runProfiling<Result>(
   setup: ServiceSetup,
   direct: (run: ProfilingRun, conclude: (test?: FinishedTest) => ServiceProfile) => Result,
@@ -181,7 +183,7 @@ function runProfiling<Result>(
     return direct(run, (test) => {
       const activity = { ...run.profile(), rareLines: lines.rare };
       const usual = { ...behavior.toPlan(run), ...lines.toPlan() };
-      // The run may go on for the traffic and the long timers, so they come last.
+      // Measuring traffic and long timers can advance the run, so do that last.
       const traffic = learnTraffic(run, setup.cluster, setup.findsIdlePaths);
       if (test === undefined) return withElectionTimeout({ ...activity, usual, traffic }, run, setup);
       const calls = activity.calls.map((call) => ({

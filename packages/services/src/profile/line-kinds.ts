@@ -1,4 +1,6 @@
-/** Learns which kinds of lines black boxes print without faults. Triggers target the rare ones, and stories omit the others. */
+/**
+ * Learns which kinds of log lines black boxes normally print. Triggers target rare lines, and stories omit the rest.
+ */
 import type { Cluster } from '@barksim/authoring/internal';
 import { kindOfLine, shortHash, type Plan } from '@barksim/sim-core';
 import type { ProfilingProbe } from '../watch/service-status.ts';
@@ -7,7 +9,7 @@ const MAX_RARE_COUNT = 10;
 
 interface Uses {
   count: number;
-  /** The nodes of its group that have printed it. */
+  /** The nodes that printed this kind of line. */
   readonly printers: Set<object>;
   readonly groupSize: number;
 }
@@ -20,7 +22,7 @@ export class LineKinds {
     this.#cluster = cluster;
   }
 
-  /** Returns the further methods of the probe of one node. */
+  /** Returns the probe method that collects one node's log lines. */
   watchNode(group: string): Pick<ProfilingProbe, 'watchLine'> {
     const ids = this.#cluster.roster.groups[group]!;
     if (this.#cluster.nodeKinds[ids[0]!]!.isBlackBox !== true) return {};
@@ -36,7 +38,7 @@ export class LineKinds {
     };
   }
 
-  /** Such as `* election won: term=*`. */
+  /** The kinds of lines that are rarely printed, such as `* election won: term=*`. */
   get rare(): string[] {
     return [...this.#uses].flatMap(([kind, uses]) => (isRare(uses) ? kind : []));
   }
@@ -47,7 +49,7 @@ export class LineKinds {
   }
 }
 
-/** A line that all members print belongs to each boot. One that only some print shows a role. */
+/** A line that every member prints is part of normal startup. A line that only some print indicates a role. */
 function isRare({ count, printers, groupSize }: Uses): boolean {
   return count <= MAX_RARE_COUNT && printers.size < groupSize;
 }

@@ -1,15 +1,15 @@
-/** Learns when the long timers of the programs fire. Most runs end before that, so no fault would meet their work. */
+/** Learns when the programs' long timers fire. Most runs end earlier, so faults would never hit the timers' work. */
 import type { LongTimers } from '@barksim/authoring/internal';
 import type { Timeout } from '@barksim/processes';
 import { HOUR, SECOND, type Micros } from '@barksim/sim-core';
 import type { OpenRun } from '@barksim/sim-core/internal';
 
-/** Shorter timers fire during the faults of most runs. */
+/** The shortest delay that counts as long. In most runs, shorter timers fire while faults are active anyway. */
 const SHORTEST_MICROS: Micros = 5 * SECOND;
-/** Includes the timers of an hour. */
+/** The maximum wait, chosen to include hourly timers. */
 const LONGEST_MICROS: Micros = 2 * HOUR;
 const AFFORDABLE_EVENTS = 10_000;
-/** The idle rate of events is measured until one of these limits. */
+/** The idle event rate is sampled until either limit is reached. */
 const SAMPLE = { micros: 20 * SECOND, events: 300 };
 
 export class LongTimerWatch {
@@ -21,8 +21,8 @@ export class LongTimerWatch {
   }
 
   /**
-   * Call this when the test has ended. The run goes on a little. `hasBusyServers`: the work of real servers counts as
-   * events too, because they do more than wake up.
+   * Call this after the test has finished. Advances the run briefly to measure its idle cost. If `hasBusyServers` is
+   * set, work done by real servers counts toward that cost, because they do more than just wake up.
    */
   conclude(run: OpenRun, fromMicros: Micros, hasBusyServers: boolean): LongTimers {
     const { nowMicros, events, extraWork } = run;

@@ -1,4 +1,4 @@
-/** Finds the ports for which a test waits: those on which the servers listen after ten seconds. */
+/** Finds the ports that a test should wait for: the ones that the servers are listening on after ten seconds. */
 import { isDeepStrictEqual } from 'node:util';
 import type { Cluster } from '@barksim/authoring/internal';
 import { FIRST_EPHEMERAL_PORT } from '@barksim/processes';
@@ -9,16 +9,16 @@ import { readyOf } from '../workload/test-options.ts';
 
 type Ports = Workload['ports'];
 
-/** Servers get this time to start. They get the long one if none has. */
+/** How long servers get to start. If no port is open by then, the longer limit applies. */
 const START_MICROS: Micros = 10 * SECOND;
 const LONG_START_MICROS: Micros = 2 * MINUTE;
 const POLL_MICROS: Micros = 10 * MILLISECOND;
-/** The ports count as settled after twice the time that the last one has taken, and this. */
+/** Ports count as settled after twice the time that the last one took to open, plus this margin. */
 const SETTLE_MICROS: Micros = 100 * MILLISECOND;
 
-/** Advances a run, and watches its ports. */
+/** Advances a run while watching for open ports. */
 export class PortWatch {
-  /** When `waitUntilSettled` has last seen a change. */
+  /** When `waitUntilSettled` last saw a change. */
   lastOpenedMicros: Micros = 0;
   readonly #run: OpenRun;
   readonly #cluster: Cluster;
@@ -30,7 +30,7 @@ export class PortWatch {
     this.#localhost = localhost;
   }
 
-  /** The ports on which all nodes of a group listen, by group, and the open ports of `localhost`, by node. */
+  /** The ports that all nodes in a group listen on, keyed by group, plus open `localhost` ports, keyed by node. */
   get current(): Ports {
     const { processes } = this.#run;
     const { groups, names } = this.#cluster.roster;
@@ -46,7 +46,7 @@ export class PortWatch {
     return Object.fromEntries(found);
   }
 
-  /** Guesses when the servers have started. Returns false if they do not seem to within ten seconds. */
+  /** Waits until the servers appear to have started. Returns false if that takes more than ten seconds. */
   waitUntilSettled(): boolean {
     const run = this.#run;
     while (!run.hasFailed && run.nowMicros < START_MICROS) {
@@ -62,7 +62,7 @@ export class PortWatch {
     return false;
   }
 
-  /** Whether all declared ports are open, and one of the user's servers listens. A database alone says little. */
+  /** Whether all declared ports are open and one of the user's servers is listening. A database isn't enough. */
   #haveServers(ports: Ports): boolean {
     const cluster = this.#cluster;
     const own = cluster.serverGroups?.filter((group) => !cluster.readyMadeGroups.includes(group)) ?? [];
@@ -74,14 +74,14 @@ export class PortWatch {
     return listens && Object.keys(cluster.roster.groups).every(isReady);
   }
 
-  /** Continues until ten seconds are over. Returns whether the same ports are open then. */
+  /** Runs to the ten-second mark, and returns whether the open ports are unchanged. */
   stayAsTheyAre(): boolean {
     const before = this.current;
     this.#run.runUntil(START_MICROS);
     return !this.#run.hasFailed && isDeepStrictEqual(this.current, before);
   }
 
-  /** The test process must not be running. */
+  /** Waits for the full startup time and returns the open ports. The test process must not be running. */
   waitUntilKnown(): Ports {
     this.#run.runUntil(START_MICROS);
     if (Object.keys(this.current).length === 0) this.#run.runUntil(LONG_START_MICROS);

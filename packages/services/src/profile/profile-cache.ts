@@ -1,7 +1,7 @@
 /**
- * Keeps the results of runs that every campaign repeats, such as profiles and surveys. A file's name is a digest of
- * everything that those runs get from the scenario. The file lists what the processes read from the real machine, and
- * applies only while that is unchanged.
+ * Caches the results of runs that every campaign repeats, such as profiles and surveys. Each cache file is named after
+ * a hash of everything that those runs get from the scenario. It also lists what the processes read from the real
+ * machine, and is only valid while those inputs are unchanged.
  */
 import fs from 'node:fs';
 import path from 'node:path';
@@ -24,11 +24,11 @@ declare const BARKSIM_BUILD: string | undefined;
 
 /** A program that is completely described by data and by the files that it reads. State machines are not. */
 export interface DescribedProgram {
-  /** Returns JSON, in which `Map` and `RegExp` are allowed too. Functions do not count. */
+  /** Returns the program's cache key: JSON that can also contain `Map` and `RegExp`. Functions are ignored. */
   describeForCache(): unknown;
 }
 
-/** All its fields are a part of the name of the file. */
+/** The cache key. Every field affects the file name. */
 type Setup = Pick<ServiceSetup, 'scenario' | 'plan'> & Partial<Pick<ServiceSetup, 'cluster'>>;
 
 type Kind = 'profile' | 'survey' | 'longer-run';
@@ -49,7 +49,7 @@ export function findProfile(setup: ServiceSetup): ServiceProfile {
   );
 }
 
-/** Returns the cached JSON, or learns it. A cache that cannot be used only costs time. */
+/** Returns the cached value, or calls `learn` on a cache miss. An unusable cache is treated as a miss. */
 export function findCached<Value>(
   kind: Kind,
   setup: Setup,
@@ -61,7 +61,7 @@ export function findCached<Value>(
   const known = withoutGuards(() => readCached<Value>(file));
   if (known !== undefined) return known;
   const [value, inputs] = recordInputs(learn);
-  // The cause of a failure may be outside of the inputs, such as a broken installation. Its file would outlive the repair.
+  // Don't cache failures. The cause may not be in the inputs (a broken install, say), so the entry would outlive a fix.
   if (hasWorked(value))
     withoutGuards(() => storeInCache(file, JSON.stringify({ inputs, digest: digestInputs(inputs), value })));
   return value;
@@ -71,7 +71,7 @@ function hasNoWorkingStep({ plan }: ServiceSetup, { pace }: ServiceProfile): boo
   return (plan.workload?.steps.length ?? 0) > 0 && Object.keys(pace?.stepMicros ?? {}).length === 0;
 }
 
-/** Learns the profile again. Removes a cached one that differs, so that it does not fail later campaigns too. */
+/** Learns the profile again. If the cached profile differs, deletes it so that it can't fail later campaigns. */
 export function relearnProfile(setup: ServiceSetup, known: ServiceProfile): ServiceProfile {
   const profile = learnProfile(setup);
   const file =
@@ -85,7 +85,7 @@ function fileOf(kind: Kind, { scenario, cluster, ...options }: Setup): string | 
   const { nodes, network, disk } = scenario.build(options.plan);
   const programs = nodes.map(({ program }) => (program as Partial<DescribedProgram>).describeForCache?.());
   if (programs.includes(undefined)) return undefined;
-  // The test process finds its functions by the name.
+  // The name is part of the key because the test process uses it to look up its functions.
   const { name, disabledRules, accept, failOnWarnings } = scenario;
   const groups = cluster && [
     cluster.serverGroups,

@@ -3,23 +3,23 @@ import type { Cluster } from '@barksim/authoring/internal';
 import { IDLE_LIMITS, SECOND, type Micros, type NodeFeature, type NodeId } from '@barksim/sim-core';
 import type { OpenRun } from '@barksim/sim-core/internal';
 
-/** The names of the group that opens connections, and of the one that accepts them. */
+/** The group that opens connections, and the group that accepts them. */
 export type GroupPath = readonly [from: string, to: string];
 
 export interface Traffic {
   readonly paths: readonly GroupPath[];
-  /** The paths whose connections a real NAT gateway would forget, because they stay open for minutes without a segment. */
+  /** Paths with connections that sit idle for minutes, long enough for a real NAT gateway to drop them. */
   readonly idlePaths: readonly GroupPath[];
-  /** By group: its own time zone, and those that it has named to `Intl`. Empty if it has never read the date. */
+  /** Each group's own time zone, plus any that it passed to `Intl`. Empty for groups that never read the date. */
   readonly timeZones: Readonly<Record<string, readonly string[]>>;
 }
 
-/** The first one is cheap, and outlasts the idle connections of HTTP. */
+/** How far to extend the run to find idle connections. The first step is cheap, and outlasts HTTP keep-alive. */
 const EXTENSIONS: readonly Micros[] = [15 * SECOND, IDLE_LIMITS.real + 15 * SECOND];
-/** A system that has more events than these after its usual end is not examined. */
+/** The search for idle connections gives up after this many extra events. */
 const SPARE_EVENTS = 20_000;
 
-/** Call this at the end of a run without faults. To find idle paths, the run may go on. */
+/** Call this at the end of a run without faults. It may advance the run to find idle connections. */
 export function learnTraffic(run: OpenRun, cluster: Cluster, findsIdlePaths: boolean): Traffic {
   const { processes, tested } = run;
   const statusesOf = (group: string) => namesIn(group, cluster).flatMap((name) => processes[name] ?? []);
@@ -38,12 +38,15 @@ export function learnTraffic(run: OpenRun, cluster: Cluster, findsIdlePaths: boo
   return { paths, idlePaths, timeZones: Object.fromEntries(zones) };
 }
 
-/** Leaves out servers such as Redis. Their originals send probes or pings, or close idle connections. */
+/** Drops paths that involve ready-made servers such as Redis, which in production ping or close idle connections. */
 export function withoutReadyMade(paths: readonly GroupPath[], { readyMadeGroups }: Cluster): GroupPath[] {
   return paths.filter((path) => !path.some((group) => readyMadeGroups.includes(group)));
 }
 
-/** Returns the sets of ready-made servers that connect to each other, such as a primary, its replicas and their watchers. */
+/**
+ * Returns the sets of ready-made servers that connect to each other, such as a primary, its replicas and their
+ * watchers.
+ */
 export function findReplicated({ paths }: Pick<Traffic, 'paths'>, { readyMadeGroups, roster }: Cluster): NodeId[][] {
   let sets: string[][] = [];
   for (const path of paths.filter((each) => each.every((group) => readyMadeGroups.includes(group)))) {
@@ -53,9 +56,10 @@ export function findReplicated({ paths }: Pick<Traffic, 'paths'>, { readyMadeGro
   return sets.map((groups) => groups.flatMap((group) => roster.groups[group]!)).filter((nodes) => nodes.length > 1);
 }
 
-/** A heartbeat may be rarer than a run is long, so only a longer run shows that there is none. */
+/** Finds paths without a heartbeat. This extends the run, because a heartbeat interval can exceed its length. */
 function findIdlePaths(run: OpenRun, candidates: readonly GroupPath[], cluster: Cluster): GroupPath[] {
-  const [endMicros, maxEvents] = [run.nowMicros, run.events + SPARE_EVENTS];
+  const endMicros = run.nowMicros;
+  const maxEvents = run.events + SPARE_EVENTS;
   const isIdleFor = (leastMicros: Micros) => (path: GroupPath) => {
     const times = idleTimesOn(path, run.processes, cluster);
     return times.length > 0 && times.every((idleMicros) => idleMicros >= leastMicros);

@@ -1,4 +1,4 @@
-/** The behavior of services without faults. The plan keeps it, and the rules compare the end of a run with it. */
+/** How services behave without faults. It's stored in the plan, as a baseline for the end-of-run rules. */
 import type { Plan, RunReport } from '@barksim/sim-core';
 import { listOf, recordOf, text } from '@barksim/sim-core/schema';
 import type { ProfilingProbe } from '../watch/service-status.ts';
@@ -6,9 +6,9 @@ import type { ProfilingProbe } from '../watch/service-status.ts';
 declare global {
   namespace Barksim {
     interface PlanFields {
-      /** By group of processes: the routes that it serves without errors in a run without faults. */
+      /** The routes that each group serves without errors in a run without faults. */
       readonly usualRoutes?: Readonly<Record<string, readonly string[]>>;
-      /** The hashes of the kinds of lines that black boxes print all the time, with spaces between them. */
+      /** Space-separated hashes of the kinds of log lines that black boxes routinely print. */
       readonly usualLines?: string;
     }
   }
@@ -17,27 +17,27 @@ declare global {
 export type UsualFields = Pick<Plan, 'usualRoutes' | 'usualLines'>;
 type RunEnd = Pick<RunReport, 'tested' | 'processes'>;
 
-/** Checks these fields of a plan that comes from a file. */
+/** Validates these fields when a plan is read from a file. */
 export const USUAL_FIELDS = { usualRoutes: recordOf(listOf(text)), usualLines: text };
 
-/** Watches the profiling run. */
+/** Records which routes work during the profiling run. */
 export class UsualBehavior {
-  /** By group, for each of its nodes: the routes that have worked, and whether they have not failed since. */
+  /** One map per node, keyed by group. It holds each route that has worked, and is false if the route failed later. */
   readonly #routes = new Map<string, Map<string, boolean>[]>();
 
-  /** Returns the further methods of the probe of one node. */
+  /** Returns the probe method that records one node's responses. */
   watchNode(group: string): Pick<ProfilingProbe, 'watchAnswer'> {
     const routes = new Map<string, boolean>();
     this.#routes.set(group, [...(this.#routes.get(group) ?? []), routes]);
     return {
       watchAnswer(route, isError) {
-        // A server may fail while it starts.
+        // Ignore errors before the first success, because the server may still be starting.
         if (isError ? routes.has(route) : !routes.has(route)) routes.set(route, !isError);
       },
     };
   }
 
-  /** If only some nodes of a group serve a route, the others may refuse it, as followers do. */
+  /** Returns the routes that work on every node in a group. Others may be refused on purpose, as by followers. */
   toPlan({ tested, processes }: RunEnd): UsualFields {
     const groups = [...this.#routes].flatMap(([group, nodes]) => {
       // A server may stop when its work is done.

@@ -1,27 +1,27 @@
-/** Puts the values of the current run into a recorded request. */
+/** Substitutes values from the current run into a recorded request. */
 import { decodePercents, type HttpReply, type HttpRequest } from './exchange.ts';
 import { chosenPlaceOf, keyOf, type Link, type LinkedExchange } from './link.ts';
 import { cookiesOf, offersOfReply, type Offer } from './offers.ts';
 import { mapSlots } from './slots.ts';
 
-/** The values of the requests that have replayed: by their number, and then by place. */
+/** Values from successfully replayed requests, keyed by request number and then by place (see `Offer`). */
 export type LiveValues = ReadonlyMap<number, ReadonlyMap<string, string>>;
 
 export interface Changes {
-  /** Replacements for values that the request has chosen. */
+  /** Replacements for values that the client made up, such as a new user name. */
   readonly fresh?: ReadonlyMap<string, string>;
-  /** Whether doubtful links count as no links. */
+  /** Whether to ignore links that may be coincidental. */
   readonly ignoresDoubtful?: boolean;
 }
 
-/** A value that the run lacks stays as recorded. */
+/** Returns the request with live values filled in. If there's no live value, the recorded one is kept. */
 export function bind({ request, links }: LinkedExchange, live: LiveValues, changes: Changes = {}): HttpRequest {
   const bound = mapSlots(request, (slot) => {
     const link = links.get(keyOf(slot));
     const isLinked = link !== undefined && !(link.isDoubtful && changes.ignoresDoubtful);
     return (isLinked ? valueOf(link, live) : changes.fresh?.get(slot.value)) ?? slot.value;
   });
-  // Not every server decodes its cookies.
+  // Send cookies exactly as the server encoded them, because not every server decodes them.
   const cookie = bound.headers['cookie']?.replaceAll(
     /([^=; ]+)=([^;]*)/g,
     (_, name, text) => `${latestAt(namePlaceOf(name), live) ?? name}=${latestAt(spellingPlaceOf(text), live) ?? text}`,
@@ -29,7 +29,7 @@ export function bind({ request, links }: LinkedExchange, live: LiveValues, chang
   return cookie === undefined ? bound : { ...bound, headers: { ...bound.headers, cookie } };
 }
 
-/** Returns the entry of `LiveValues` for a request that has replayed. */
+/** Returns the `LiveValues` entry for a successfully replayed request. */
 export function valuesOf(
   { chosen, reply: recorded }: LinkedExchange,
   reply: HttpReply,
@@ -47,11 +47,12 @@ export function valuesOf(
 }
 
 /**
- * Returns the recorded names of cookies by their live names, where the two differ. Names that only one reply has match in
- * their order, if they have the same length.
+ * Maps live cookie names to recorded ones, where they differ. Names that appear in only one of the two responses are
+ * paired up in order, provided that they have the same length.
  */
 function matchGeneratedNames(recorded: HttpReply, live: HttpReply): Map<string, string> {
-  const [recordedNames, liveNames] = [cookieNamesOf(recorded), cookieNamesOf(live)];
+  const recordedNames = cookieNamesOf(recorded);
+  const liveNames = cookieNamesOf(live);
   const missing = recordedNames.filter((name) => !liveNames.includes(name));
   const names = new Map<string, string>();
   for (const name of liveNames.filter((each) => !recordedNames.includes(each))) {
@@ -65,7 +66,7 @@ function cookieNamesOf({ headers }: HttpReply): string[] {
   return cookiesOf(headers).map(([name]) => name);
 }
 
-/** Each reply may renew a cookie or an ETag, so another reply can replace one that was left out. */
+/** Returns a link's live value. Any response can renew a cookie or ETag, so these fall back to the latest one. */
 function valueOf({ from, place }: Link, live: LiveValues): string | undefined {
   return (
     live.get(from)?.get(place) ?? (/^cookie\.|^header\.(?!location)/.test(place) ? latestAt(place, live) : undefined)

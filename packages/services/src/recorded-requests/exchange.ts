@@ -1,21 +1,21 @@
-/** The requests of a recording and their replies, as plain data. */
+/** A recording's requests and responses, as plain data. */
 import type { Micros } from '@barksim/sim-core';
 import { mayBeSuccess } from '@barksim/wire';
 
 export interface HttpRequest {
   readonly method: string;
-  /** The path and the query. */
+  /** The path and query string. */
   readonly target: string;
-  /** The names are in lower case. */
+  /** Header names are lowercase. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
-  /** With `latin1`, the body has one character for each byte. */
+  /** With `latin1`, the body has one character per byte. */
   readonly encoding: 'utf8' | 'latin1';
 }
 
 export interface HttpReply {
   readonly status: number;
-  /** The names are in lower case. `set-cookie` has a line for each cookie. */
+  /** Header names are lowercase. `set-cookie` has one line per cookie. */
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
 }
@@ -28,26 +28,31 @@ export interface Mail {
 }
 
 export interface Exchange {
-  /** The position among all entries of the file, from 1. */
+  /** The 1-based position of this entry in the HAR file. */
   readonly number: number;
   readonly request: HttpRequest;
   readonly reply: HttpReply;
   readonly mails: readonly Mail[];
-  /** The time since the start of the request before. */
+  /** The time since the previous request started. */
   readonly afterMicros: Micros;
 }
+
+const HEADER_SEPARATORS = new Map([
+  ['set-cookie', '\n'],
+  ['cookie', '; '],
+]);
 
 export function collectHeaders(lines: Iterable<readonly [string, string]>): Record<string, string> {
   const headers = new Map<string, string>();
   for (const [given, value] of lines) {
     const name = given.toLowerCase();
-    const separator = name === 'set-cookie' ? '\n' : name === 'cookie' ? '; ' : ', ';
+    const separator = HEADER_SEPARATORS.get(name) ?? ', ';
     headers.set(name, headers.has(name) ? headers.get(name) + separator + value : value);
   }
   return Object.fromEntries(headers);
 }
 
-/** Returns undefined unless the text is an object or a list in JSON. */
+/** Parses a JSON object or array. Returns undefined for anything else. */
 export function parseJson(text: string): object | undefined {
   try {
     return /^\s*[[{]/.test(text) ? JSON.parse(text) : undefined;
@@ -56,15 +61,15 @@ export function parseJson(text: string): object | undefined {
   }
 }
 
-/** Whether two replies to a request have the same outcome. A form may differ only in where it redirects to. */
+/** Whether two responses have the same outcome. For a form, the redirect may be the only sign of failure. */
 export function isSameOutcome(recorded: HttpReply, live: HttpReply): boolean {
   if (!mayBeSuccess(recorded)) return live.status === recorded.status;
   return mayBeSuccess(live) && redirectOf(live) === redirectOf(recorded);
 }
 
-/** Returns the first segment of the path if it is a word. Later ones often have ids. */
+/** Returns the first path segment of a redirect, if it's a word. Later segments often contain ids. */
 function redirectOf({ status, headers }: HttpReply): string | undefined {
-  // A server action of Next.js has a header of its own.
+  // Next.js server actions use their own redirect header.
   const location = headers['x-action-redirect'] ?? (status < 300 ? undefined : headers['location']);
   if (location === undefined) return undefined;
   return /^\/([a-z_-]+)(?:[/?#;]|$)/.exec(withoutOrigins(location))?.[1] ?? '';
@@ -74,7 +79,7 @@ export function withoutOrigins(text: string): string {
   return text.replaceAll(/https?:\/\/[^/\s]+/g, '');
 }
 
-/** Leaves a text with invalid escapes as it is. */
+/** Decodes percent escapes. Returns the string unchanged if any of them is invalid. */
 export function decodePercents(text: string): string {
   try {
     return decodeURIComponent(text);

@@ -1,4 +1,4 @@
-/** Says why a request has not replayed. */
+/** Explains why a recorded request failed to replay. */
 import { isSecretName } from '@barksim/wire';
 import type { LiveValues } from './bind.ts';
 import type { HttpReply } from './exchange.ts';
@@ -7,11 +7,11 @@ import { slotsOf } from './slots.ts';
 import { restoreRequest, STAND_IN, type FindVariable } from './stand-ins.ts';
 
 const SHOWN_LENGTH = 120;
-const MISSING_PREFIX = 'If your tests leave out a prefix of all routes, such as /api, add it to `baseUrl`';
+const MISSING_PREFIX = 'If your tests omit a route prefix, such as /api, add it to `baseUrl`';
 const RATE_LIMIT =
-  'barksim shortens pauses and repeats requests, so raise the rate limit of your service in the scenario';
+  'barksim shortens pauses and repeats requests, so raise the rate limit for your service in the scenario';
 
-/** `mask` gets the whole body, because it would not recognize half a credential. */
+/** Describes an unexpected response. The body is masked before it's truncated, or half a credential could leak. */
 export function explain(
   exchange: LinkedExchange,
   reply: HttpReply,
@@ -23,7 +23,7 @@ export function explain(
     .trim()
     .slice(0, SHOWN_LENGTH);
   const recorded =
-    reply.status === exchange.reply.status ? 'with another outcome' : `instead of ${exchange.reply.status}`;
+    reply.status === exchange.reply.status ? 'with a different outcome' : `instead of ${exchange.reply.status}`;
   const cause =
     (reply.status === 429 ? RATE_LIMIT : undefined) ??
     findMissingValue(exchange, live) ??
@@ -41,10 +41,10 @@ function findMissingValue({ links }: LinkedExchange, live: LiveValues): string |
   const missing = [...links.values()].find(({ from, place }) => live.get(from)?.has(place) !== true);
   if (missing === undefined) return undefined;
   const { from, place } = missing;
-  if (!live.has(from)) return `It needs request ${from}, which has not replayed`;
+  if (!live.has(from)) return `It needs request ${from}, which failed to replay`;
   return isFromMail(missing)
-    ? `It needs a mail of request ${from}, which was not found: check the option \`mails\``
-    : `It needs ${place}, which the reply to request ${from} lacks`;
+    ? `It needs an email sent by request ${from}, which was not found: check the \`mails\` option`
+    : `It needs ${place}, which is missing from the response to request ${from}`;
 }
 
 function findMasked({ request, links }: LinkedExchange): string | undefined {
@@ -52,8 +52,9 @@ function findMasked({ request, links }: LinkedExchange): string | undefined {
   if (masked === undefined) return undefined;
   const [, variable] = STAND_IN.exec(masked.value)!;
   return variable === undefined
-    ? `Its \`${masked.name}\` was masked, because no reply has supplied it. If it is a dummy value, add it to .env.example, and record again`
-    : `Its \`${masked.name}\` was masked, and needs the variable ${variable} in the \`env\` of the service`;
+    ? `Its \`${masked.name}\` was masked, because it didn't come from a response. ` +
+        'If it is a dummy value, add it to .env.example and record again'
+    : `Its \`${masked.name}\` was masked, and needs the variable ${variable} in the service's \`env\``;
 }
 
 function findCredential(exchange: LinkedExchange): string | undefined {
@@ -66,6 +67,7 @@ function findCredential(exchange: LinkedExchange): string | undefined {
   const unlinked = credentials.find((slot) => !links.has(keyOf(slot)));
   return (
     unlinked &&
-    `Its \`${unlinked.name}\` comes from no earlier reply: it may be expired or signed with another secret, or its account may be missing`
+    `Its \`${unlinked.name}\` didn't come from an earlier response: ` +
+      'it may be expired, signed with a different secret, or belong to a missing account'
   );
 }

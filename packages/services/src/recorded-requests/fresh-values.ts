@@ -1,8 +1,8 @@
-/** Guesses which values of a write must be unique, and makes others of the same form. A wrong guess costs a request. */
+/** Guesses which values in a write must be unique, and generates similar ones. A wrong guess costs one request. */
 import type { RandomStream } from '@barksim/sim-core';
 import type { Slot } from './slots.ts';
 
-/** A `key` is an idempotency key. The later a kind is here, the more often it refers to a row that exists. */
+/** Kinds of unique values, from least to most likely to refer to an existing row. `key` is an idempotency key. */
 export type Uniqueness = 'key' | 'account' | 'name' | 'code';
 
 const ALPHABETS = ['123456789', 'abcdef', 'ABCDEF', 'ghijklmnopqrstuvwxyz', 'GHIJKLMNOPQRSTUVWXYZ'];
@@ -20,7 +20,7 @@ export function uniquenessOf({ part, name, value }: Slot): Uniqueness | undefine
     : undefined;
 }
 
-/** Changes the last characters before a domain or an extension. Digits stay digits, and a UUID stays one. */
+/** Randomizes the last few characters before any domain or extension. Numbers and UUIDs remain valid. */
 export function freshValue(value: string, random: RandomStream): string {
   const end = value.search(/@|\.[a-z]+$|$/);
   const stem = value.slice(0, end).padEnd(CHANGED_LENGTH, 'x');

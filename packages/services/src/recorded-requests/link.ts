@@ -1,4 +1,4 @@
-/** Finds the values that each request has taken from an earlier reply, mail or write. */
+/** Finds the values that each recorded request copied from an earlier response, email or write. */
 import { isWriteRoute, mayBeSuccess } from '@barksim/wire';
 import type { Exchange } from './exchange.ts';
 import { uniquenessOf } from './fresh-values.ts';
@@ -9,34 +9,34 @@ import { slotsOf, type Slot } from './slots.ts';
 export interface Link {
   /** The number of the earlier request. */
   readonly from: number;
-  /** The place of an offer, or the result of `chosenPlaceOf`. */
+  /** Where the value came from: the place in an `Offer`, or the result of `chosenPlaceOf`. */
   readonly place: string;
-  /** Set if the values may be equal by chance: a small number whose names do not agree, or an account in a write. */
+  /** Set if the match may be a coincidence: a small number under an unrelated name, or an account in a write. */
   readonly isDoubtful?: true;
 }
 
 export interface LinkedExchange extends Exchange {
   readonly route: string;
-  /** Whether it writes, and has succeeded in the recording. */
+  /** Whether this is a write that succeeded in the recording. */
   readonly hasWritten: boolean;
-  /** By `keyOf` its slot. */
+  /** Where the request's values came from, keyed by `keyOf(slot)`. */
   readonly links: ReadonlyMap<string, Link>;
-  /** The values that this write has made up, such as the address of a new account. */
+  /** The values that the client made up for this write, such as a new account's email address. */
   readonly chosen: readonly Slot[];
-  /** The linked accounts of a write. It may create one that an earlier test has only used. */
+  /** Accounts in this write that also appeared earlier. The write might still be the one that creates them. */
   readonly linkedAccounts: readonly Slot[];
 }
 
 interface Source extends Link {
   readonly route: string;
-  /** For a small number: words that say what it identifies. */
+  /** For a small number, words that describe what it identifies, such as `order`. */
   readonly subject: string;
 }
 
 const SMALL_NUMBER = /^\d{1,5}$/;
 const ID_NAME = /(?:^|[_.-])(?:ids?|pk)$|I[dD]s?$|(?<=[vV]ersion|[nN]umber)$/;
 const WRAPPER = /^(body|data|result|json|items|rows|node|edges|header|location|url)$/;
-/** Such a value is mostly a constant, as `pending` is. */
+/** Matches values that are usually constants, such as `pending`. */
 const WORD = /^(?:[A-Z]?[a-z_]{0,15}|[A-Z_]{1,15}|[\d.-]{1,5})$|\s/;
 
 export function keyOf({ part, name, value }: Slot): string {
@@ -57,18 +57,20 @@ export function link(exchanges: readonly Exchange[]): LinkedExchange[] {
 }
 
 class Linker {
-  /** By value, oldest first. */
+  /** The sources of each value, oldest first. */
   readonly #sources = new Map<string, Source[]>();
-  /** The values of all requests so far. A reply that has one only repeats it. */
+  /** Every value sent so far. A response that contains one of these is only echoing it. */
   readonly #sent = new Set<string>();
-  /** The segments of paths that were no parameters, by `keyOf`. */
+  /** The `keyOf` keys of path segments that are known to be literals rather than parameters. */
   readonly #fixed = new Set<string>();
 
   add(exchange: Exchange): LinkedExchange {
     const { number: from, request, reply, mails } = exchange;
     const route = routeOf(request, (slot) => this.#find(slot, '') !== undefined);
     const hasWritten = isWriteRoute(route) && mayBeSuccess(reply);
-    const [slots, links, chosen] = [slotsOf(request), new Map<string, Source>(), [] as Slot[]];
+    const slots = slotsOf(request);
+    const links = new Map<string, Source>();
+    const chosen = [] as Slot[];
     for (const slot of slots) {
       const source = this.#find(slot, route);
       // Tests that empty their database create the same account again.
@@ -140,7 +142,7 @@ function lastNameOf(route: string): string {
   return /([\w.-]+)[/*]*$/.exec(route)?.[1] ?? '';
 }
 
-/** Singular and plural give the same word. */
+/** Splits a name into word stems, so that singular and plural forms match. */
 function wordsOf(name: string): string[] {
   return (name.match(/[A-Z]?[a-z]+/g) ?? []).map((word) => word.toLowerCase().replace(/(ies|y|s*e?s?)$/, ''));
 }

@@ -1,11 +1,11 @@
-/** Lists the values that later requests can take from a reply or a mail. */
+/** Extracts the values that later requests might copy from a response or an email. */
 import { decodePercents, parseJson, withoutOrigins, type HttpReply, type Mail } from './exchange.ts';
 
-/** A place, such as `body.user.id` or `cookie.session`, and its value. The place is the same in each run. */
+/** A value and the place where it was found, such as `body.user.id`. Places are stable across runs. */
 export type Offer = readonly [place: string, value: string];
 
 const CONSTANT_HEADER = /^(set-cookie|date|vary|connection|keep-alive|content-(?!location)|access-control|cache-)/;
-/** A string without spaces or an integer, with the name of its field if it has one. */
+/** Matches an integer or a string without spaces, along with its field name, if any. */
 const PROP = /(?:\b([A-Za-z_]\w*)"?:)?(?:"([\w+/=.@-]+)"(?!:)|(?<=:)(\d+)(?=[,}]))/g;
 
 export function offersOfReply({ headers, body }: HttpReply): Offer[] {
@@ -20,7 +20,7 @@ export function offersOfReply({ headers, body }: HttpReply): Offer[] {
   ];
 }
 
-/** Returns the cookies that a reply sets, with their escapes. */
+/** Returns the cookies that a response sets, without decoding them. */
 export function cookiesOf(headers: HttpReply['headers']): [name: string, value: string][] {
   return [...(headers['set-cookie'] ?? '').matchAll(/^([^=\n]+)=([^;\n]*)/gm)].map(([, name, value]) => [
     name!,
@@ -28,7 +28,10 @@ export function cookiesOf(headers: HttpReply['headers']): [name: string, value: 
   ]);
 }
 
-/** A mail comes from a template, so a token is always the same word of it. `position` counts the mails of a request. */
+/**
+ * Lists the words in an email. Emails come from templates, so a token is always at the same word index. `position` is
+ * the email's index among those sent by one request.
+ */
 export function offersOfMail({ subject, text, html }: Mail, position: number): Offer[] {
   return Object.entries({ subject, text, html }).flatMap(([part, content]) =>
     inWords(`mail.${position}.${part}`, (content || '').replaceAll(/&#?\w+;/g, ' ')),
@@ -48,7 +51,7 @@ function inData(place: string, data: unknown): Offer[] {
   ];
 }
 
-/** A page has tokens in its forms, and ids in its links. */
+/** Extracts values from a body that isn't JSON. HTML pages have tokens in their forms and ids in their links. */
 function inText(text: string): Offer[] {
   if (!text.includes('<')) return inData('body', text.trim().replace(/^"(.*)"$/, '$1'));
   const fields = (text.match(/<(?:input|meta)\b[^>]*>/g) ?? []).flatMap((tag): Offer[] => {
@@ -62,8 +65,9 @@ function inText(text: string): Offer[] {
 }
 
 /**
- * Frameworks send the data of a page as pieces of JSON: alone, or in the strings of its scripts. The layout differs between
- * runs, so a place counts the distinct values of a field, or those of the same length if they have no name.
+ * Extracts the page data that frameworks send as JSON fragments, either directly or inside script strings. The layout
+ * varies between runs, so a value is identified by its index among the distinct values of its field. Values without a
+ * field name are grouped by length.
  */
 function inProps(type: string, body: string): Offer[] {
   if (!/^text\/(?:html|x-component|x-script|x-turbo)/.test(type)) return [];
@@ -82,7 +86,7 @@ function inProps(type: string, body: string): Offer[] {
   );
 }
 
-/** The segment before a number says what it identifies, as in `/comments/7`. */
+/** Extracts ids from links such as `/comments/7`, naming each after the segment before it. */
 function inNumberedPaths(links: string): Offer[] {
   const counts = new Map<string, number>();
   return Array.from(links.matchAll(/\/([\w-]+)\/(\d+)(?![^/?# ])/g), ([, name = '', id = '']) => {

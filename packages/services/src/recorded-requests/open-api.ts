@@ -1,18 +1,18 @@
-/** Reads the routes of an OpenAPI document, and finds those without requests. */
+/** Reads the routes in an OpenAPI document, and finds the ones that were never requested. */
 import { httpKind } from '@barksim/wire';
 import { parse } from 'yaml';
 import { parseJson, withoutOrigins } from './exchange.ts';
 
 export interface ApiRoutes {
-  /** Such as `DELETE /orders/{id}`. */
+  /** Routes in the form `DELETE /orders/{id}`. */
   readonly routes: readonly string[];
-  /** The paths to which the routes may be relative. */
+  /** The possible base paths of the routes. */
   readonly bases: readonly string[];
 }
 
 const METHODS = ['get', 'post', 'put', 'patch', 'delete'];
 
-/** Takes JSON or YAML. Returns undefined if the text is no such document. */
+/** Parses JSON or YAML. Returns undefined if it isn't an OpenAPI document. */
 export function readOpenApi(text: string): ApiRoutes | undefined {
   try {
     const { paths, basePath = '', servers = [] } = parseJson(text) ?? parse(text, { logLevel: 'error' });
@@ -26,7 +26,7 @@ export function readOpenApi(text: string): ApiRoutes | undefined {
   }
 }
 
-/** `requested` has routes such as `DELETE /orders/*`. A fixed segment wins over a parameter. */
+/** Returns the routes that match nothing in `requested`, such as `DELETE /orders/*`. Literal segments match first. */
 export function findUnexercised({ routes, bases }: ApiRoutes, requested: readonly string[]): string[] {
   const ranked = routes.toSorted((left, right) => left.split('{').length - right.split('{').length);
   const exercised = requested.map((request) =>
@@ -37,6 +37,7 @@ export function findUnexercised({ routes, bases }: ApiRoutes, requested: readonl
 
 function matches(route: string, request: string): boolean {
   const segmentsOf = (text: string): string[] => text.split('/').filter(Boolean);
-  const [expected, seen] = [segmentsOf(httpKind('', route.replaceAll(/\{.*?\}/g, '{}'))), segmentsOf(request)];
+  const expected = segmentsOf(httpKind('', route.replaceAll(/\{.*?\}/g, '{}')));
+  const seen = segmentsOf(request);
   return expected.length === seen.length && expected.every((each, at) => each.includes('{') || each === seen[at]);
 }

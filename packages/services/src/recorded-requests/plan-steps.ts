@@ -6,10 +6,10 @@ import type { RecordedStep } from './recorded-requests.ts';
 
 type RecordedSteps = ReadonlyMap<string, RecordedStep>;
 
-/** A pause lets background work end. A longer one is mostly a person who thinks. */
+/** Short pauses are kept so that background work can finish. Longer ones are usually just a person thinking. */
 const MAX_PAUSE_MICROS: Micros = 2 * SECOND;
 
-/** Returns a step for each recorded request, in their order, and then the drawn steps. */
+/** Returns one step per recorded request, in the original order, followed by the random steps. */
 export function afterRecordings(
   recorded: RecordedSteps,
   drawn: readonly PlannedStep[],
@@ -30,7 +30,7 @@ export function afterRecordings(
   return [...first, ...later].map((step, index) => ({ ...step, number: index + 1 }));
 }
 
-/** Leaves out the recorded steps of which no request succeeds. */
+/** Returns the step names to pick from, omitting recorded steps whose requests all fail. */
 export function namesToDraw(
   names: readonly string[],
   recorded: RecordedSteps,

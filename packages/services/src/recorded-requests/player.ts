@@ -1,4 +1,4 @@
-/** Sends the requests of a recording in one run, and remembers the values of their replies. */
+/** Replays a recording's requests during one run, and remembers the values in the responses. */
 import { MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/sim-core';
 import { mayBeSuccess } from '@barksim/wire';
 import { bind, latestAt, valuesOf, type Changes, type LiveValues } from './bind.ts';
@@ -9,13 +9,13 @@ import { offersOfMail, type Offer } from './offers.ts';
 import type { Recording } from './recording.ts';
 import { restoreRequest, restoreText, type FindVariable } from './stand-ins.ts';
 
-/** The means of the step that is running. */
+/** What the player needs from the current step. */
 export interface Client {
   readonly fetch: typeof fetch;
   readonly sleep: (micros: Micros) => Promise<void>;
   readonly random: RandomStream;
   readonly findVariable: FindVariable;
-  /** Gets the reply to a request that has failed while its simultaneous copy has succeeded. */
+  /** Called with the failed response when a request is sent twice concurrently and only one copy succeeds. */
   readonly onLostRace?: (reply: HttpReply) => void;
 }
 
@@ -37,22 +37,22 @@ interface Tried {
   readonly reply: HttpReply;
 }
 
-/** A refused request is sent again in each of these forms that changes it. */
+/** A rejected request is retried with each of these variants, skipping any that wouldn't change it. */
 const VARIANTS: readonly Variant[] = [false, true].flatMap((ignoresDoubtful): Variant[] => [
   { renews: [], ignoresDoubtful },
   { renews: ['account'], ignoresDoubtful },
   { renews: ['account', 'name'], ignoresDoubtful },
   { renews: ['account', 'name', 'code'], ignoresDoubtful },
 ]);
-/** Probability that a write is sent twice at once, in parts per million. */
+/** Probability that a write is sent twice concurrently, in parts per million. */
 const TWICE_PPM = 250_000;
 const MAIL_PAUSES: readonly Micros[] = [0, 100 * MILLISECOND, SECOND, 4 * SECOND];
 
 export class Player {
   readonly #recording: Recording;
-  /** Steps share these, so that they work on the same rows, and seldom log in. */
+  /** The live values are shared by all steps, so that they work on the same rows and rarely need to log in. */
   #live: Values = new Map();
-  /** By route: the variant that has last worked. */
+  /** The variant that last worked for each route. */
   readonly #variants = new Map<string, Variant>();
   readonly #sent = new Set<LinkedExchange>();
 
@@ -64,14 +64,15 @@ export class Player {
     return this.#live;
   }
 
-  /** Sends only this request. */
+  /** Sends a request without its prerequisites, which an in-order replay has already sent. */
   playInOrder(exchange: LinkedExchange, client: Client): Promise<HttpReply> {
     return this.#play(exchange, this.#live, client);
   }
 
   /**
-   * Sends a request after its missing prerequisites. A logout, a delete or a crash may have made the known values useless. A
-   * second round therefore sends all prerequisites again. Returns the last reply, or undefined if a prerequisite has failed.
+   * Sends any missing prerequisites, and then the request itself. If that fails, it tries once more with all
+   * prerequisites, because a logout, delete or crash may have invalidated the known values. Returns the last response,
+   * or undefined if a prerequisite failed.
    */
   async playAlone(target: LinkedExchange, client: Client, mayOverlap: boolean): Promise<HttpReply | undefined> {
     const { prerequisites } = this.#recording;
@@ -95,7 +96,7 @@ export class Player {
     return playAfter(prerequisites.relatedTo(target), false);
   }
 
-  /** If the request replays, its values replace the old ones in `live`, and those that depended on them are removed. */
+  /** Sends a request. On success, updates its values in `live` and removes any that depended on the old ones. */
   async #play(exchange: LinkedExchange, live: Values, client: Client, copies = 1): Promise<HttpReply> {
     const needsMails = this.#recording.mailSources.has(exchange.number);
     const mailsBefore = needsMails ? (await this.#readMails(client)).length : 0;
@@ -112,7 +113,7 @@ export class Player {
     return reply;
   }
 
-  /** Returns the form that has the recorded outcome, or else the first one. */
+  /** Tries each form of a request until one has the recorded outcome. If none does, returns the first form. */
   async #sendForms(exchange: LinkedExchange, forms: readonly Form[], client: Client, copies: number): Promise<Tried> {
     const failed: Tried[] = [];
     for (const form of forms) {
@@ -124,12 +125,12 @@ export class Player {
       failed.push({ form, reply: replies[0]! });
     }
     const { form, reply } = failed[0]!;
-    // A made-up value may cause a server error. As the last reply of its route, that would violate `process/recovers`.
+    // A made-up value can cause a 5xx. If that were the route's last response, it would violate `process/recovers`.
     const endsWorse = reply.status < 500 && failed.at(-1)!.reply.status >= 500;
     return { form, reply: endsWorse ? await this.#send(form.request, client) : reply };
   }
 
-  /** Returns the distinct forms of a request, in the order in which to try them. */
+  /** Returns the distinct forms of a request, in the order they should be tried. */
   #formsOf(exchange: LinkedExchange, live: LiveValues, { random }: Client): Form[] {
     const { chosen, linkedAccounts, route, reply } = exchange;
     const isRepeated = this.#sent.has(exchange);
@@ -163,7 +164,10 @@ export class Player {
     return { status: response.status, headers: collectHeaders(response.headers), body: await response.text() };
   }
 
-  /** In the end, an older mail will do: a recording gives a late mail to a later request than its cause. */
+  /**
+   * Waits for a request's emails. The last attempt also accepts older emails, because a recording attributes a delayed
+   * email to a later request than the one that sent it.
+   */
   async #awaitMails(
     { mails }: LinkedExchange,
     live: LiveValues,
@@ -180,7 +184,7 @@ export class Player {
     return found.flatMap((mail, position) => (mail === undefined ? [] : offersOfMail(mail, position)));
   }
 
-  /** A request must also be sent while the mail server is down. */
+  /** Fetches all emails. Ignores errors, so that requests are still sent while the mail server is down. */
   async #readMails(client: Client): Promise<Mail[]> {
     const text = client.fetch(this.#recording.options.mails!).then((response) => response.text());
     const mails = parseJson(await text.catch(() => ''));

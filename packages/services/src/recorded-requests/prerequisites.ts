@@ -1,7 +1,7 @@
 /** Finds the earlier requests that a request needs, so that it can run without the rest of its recording. */
 import { isFromMail, type LinkedExchange } from './link.ts';
 
-/** A long chain keeps this many requests at each end: the login, and the latest changes. */
+/** Long chains are trimmed to this many requests at each end, which keeps the login and the latest changes. */
 const CHAIN_END = 8;
 const RELATED_END = 3;
 
@@ -19,7 +19,7 @@ export class Prerequisites {
     return this.#ancestors.get(later)!.has(earlier);
   }
 
-  /** Returns the requests from which values flow into this one, in their order. */
+  /** Returns the requests that this one takes values from, directly or indirectly, in recorded order. */
   linkedTo({ number }: LinkedExchange): LinkedExchange[] {
     return endsOf(
       this.#exchanges.filter((each) => this.dependsOn(number, each.number)),
@@ -27,12 +27,15 @@ export class Prerequisites {
     );
   }
 
-  /** Adds earlier writes with a common source. No value flows from filling a cart to the checkout. */
+  /**
+   * Like `linkedTo`, but adds earlier writes that share a source with the target. For example, a checkout needs the
+   * request that filled the cart, even though it doesn't use any value from it.
+   */
   relatedTo(target: LinkedExchange): LinkedExchange[] {
     const sources = this.#ancestors.get(target.number)!;
     const writes = this.#exchanges.filter(
       ({ number, hasWritten, route, links }) =>
-        // The link in a mail writes with a GET.
+        // Following a link in an email counts as a write, even though it's a GET.
         (hasWritten || [...links.values()].some(isFromMail)) &&
         number < target.number &&
         route !== target.route &&

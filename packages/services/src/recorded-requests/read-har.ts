@@ -1,4 +1,4 @@
-/** Reads the requests to one service from a file in the format HAR 1.2. */
+/** Reads the requests to one service from a HAR 1.2 file. */
 import { ContractError, MILLISECOND } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { collectHeaders, parseJson, type Exchange, type HttpRequest, type Mail } from './exchange.ts';
@@ -10,7 +10,7 @@ interface Content {
   readonly text?: string;
   readonly params?: Pairs;
   readonly encoding?: string;
-  /** The format has `encoding` only for replies. */
+  /** A custom field for requests, because HAR only defines `encoding` for responses. */
   readonly _encoding?: string;
 }
 
@@ -34,14 +34,16 @@ const RESPONSE = s.fields({ status: s.integer(), headers: HEADERS }, { content: 
 const MAILS = s.listOf(s.fields({ to: s.listOf(s.anything) }, {}, s.anything));
 const ENTRY = s.fields({ request: REQUEST, response: RESPONSE }, { _mails: MAILS }, s.anything);
 
-/** Headers of the connection, and those that depend on the client's cache. */
-export const DROPPED_HEADER =
-  /^(:.*|host|connection|keep-alive|upgrade|expect|te|content-length|(transfer|accept|content)-encoding|if-modified-since)$/;
+/** Matches connection-level headers, and headers that depend on the client's cache. */
+export const DROPPED_HEADER = new RegExp(
+  '^(:.*|host|connection|keep-alive|upgrade|expect|te|' +
+    'content-length|(transfer|accept|content)-encoding|if-modified-since)$',
+);
 const ASSET_TYPE = /^(image|font|audio|video)\/|css|javascript|wasm/;
 const ASSET_PATH = /\.(m?js|css|map|ico|png|jpe?g|gif|svg|webp|woff2?)$/;
 const LOOPBACK = /^(localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/;
 
-/** `service` is the address in the simulation. Throws ContractError if the file is invalid, or has no request. */
+/** `service` is the service's URL in the simulation. Throws ContractError if the file is invalid or empty. */
 export function readHar(text: string, file: string, service: URL): Exchange[] {
   const { log } = (parseJson(text.trimStart()) ?? {}) as { log?: { entries?: Entry[]; pages?: unknown } };
   const invalid = (problem: string): Error =>
@@ -51,7 +53,7 @@ export function readHar(text: string, file: string, service: URL): Exchange[] {
   if (problem !== undefined) throw invalid(`has an invalid entry: ${problem}`);
   const complete = log.entries.filter(isCompleteRequest);
   const entries = toService(log.pages === undefined ? complete : complete.filter((each) => !isAsset(each)), service);
-  if (entries.length === 0) throw invalid('has no request to replay: expected at least one with a reply');
+  if (entries.length === 0) throw invalid('has no request to replay: expected at least one with a response');
   const numbers = new Map(log.entries.map((entry, index) => [entry, index + 1]));
   return entries.map((entry, index) => {
     const { status, headers, content } = entry.response;
@@ -76,7 +78,7 @@ function isAsset({ request: { method, url }, response: { content } }: Entry): bo
   return method === 'GET' && (ASSET_TYPE.test(content?.mimeType ?? '') || ASSET_PATH.test(new URL(url).pathname));
 }
 
-/** Keeps the entries of one host. Tests may open another port for each request. */
+/** Keeps only the entries for the service's host. Ports can vary, since tests may open a new one per request. */
 function toService(all: readonly Entry[], service: URL): readonly Entry[] {
   const hostOf = ({ request }: Entry): string => new URL(request.url).hostname.replace(LOOPBACK, service.hostname);
   const preferences: ((entry: Entry) => boolean)[] = [
@@ -95,7 +97,7 @@ function requestOf({ request: { method, url, headers, postData } }: Entry, servi
   const { pathname, search, origin } = new URL(url);
   const encoding = isBase64(postData) ? 'latin1' : 'utf8';
   const kept = headersOf(headers.filter(({ name }) => !DROPPED_HEADER.test(name.toLowerCase())));
-  // A framework refuses a form from another origin. Its server for previews may have had another port.
+  // Frameworks reject cross-origin forms, and the recording may come from a preview server on a different port.
   if (kept['origin'] === origin && LOOPBACK.test(service.hostname)) kept['origin'] = service.origin;
   return {
     method,

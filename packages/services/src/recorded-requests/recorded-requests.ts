@@ -7,7 +7,7 @@ import type { Step, StepContext } from '../workload/test-options.ts';
 import type { LinkedExchange } from './link.ts';
 import { loadRecording, type Recording, type RecordingOptions } from './recording.ts';
 
-/** The requests of one route. */
+/** The recorded requests for one route. */
 export interface RecordedStep {
   readonly recording: Recording;
   readonly exchanges: readonly LinkedExchange[];
@@ -15,22 +15,23 @@ export interface RecordedStep {
 
 export const REPLAY = Symbol('replay');
 
-/** The argument that the test process gives to each step. */
+/** The argument that the test process passes to each step. */
 export interface ReplayContext extends StepContext {
-  /** Gets undefined if the recording is missing. */
+  /** Replays a step. The argument is undefined if the recording file is missing. */
   readonly [REPLAY]: (step: RecordedStep | undefined) => Promise<void>;
 }
 
 const recordedSteps = new WeakMap<Step, RecordedStep>();
-/** By the arguments of `recordedRequests`. Undefined if the file is missing. */
+/** Loaded recordings, keyed by the arguments to `recordedRequests`. The value is undefined for a missing file. */
 const loaded = projectMap<string, Recording | undefined>();
-/** The absolute paths of the rows that `barksim record` may write. Only set while it loads scenarios. */
+/** Absolute paths of the row files that `barksim record` may write. Only set while it's loading scenarios. */
 let awaitedRows: readonly string[] | undefined;
 
 /**
- * Returns a workload with a step for each route of a HAR file, such as one of `barksim record`. Tokens, cookies and ids flow
- * from replies into later requests. `file` is relative to the nearest directory with a `package.json`. Throws ScenarioError
- * if the file or an option is invalid. While the file is missing, the scenario runs, but does not pass.
+ * Returns a workload with one step per route in a HAR file, such as one written by `barksim record`. Tokens, cookies
+ * and ids from responses are carried over into later requests. `file` is relative to the nearest directory with a
+ * `package.json`. Throws ScenarioError if the file or an option is invalid. If the file doesn't exist yet, the scenario
+ * runs but can't pass.
  *
  * @example
  * import { recordedRequests } from 'barksim';
@@ -46,7 +47,7 @@ export function recordedRequests(file: string, options: RecordingOptions): Recor
   return recording === undefined ? awaitingSteps(file) : stepsOf(recording);
 }
 
-/** For `barksim record`. While `load` runs, a database may name one of `rowsFiles` although it is missing. */
+/** Runs `load`, allowing databases to refer to `rowsFiles` that don't exist yet. Used by `barksim record`. */
 export async function allowingMissingRows<Result>(
   rowsFiles: readonly string[],
   load: () => Promise<Result>,
@@ -64,10 +65,10 @@ export function isAwaitedRowsFile(file: string): boolean {
   return awaitedRows?.includes(file) === true;
 }
 
-/** Returns the steps that an earlier call of `recordedRequests` with these arguments has loaded, if there was one. */
+/** Returns the steps loaded by an earlier `recordedRequests` call with the same arguments, if any. */
 export type RecallSteps = (file: string, options: RecordingOptions) => Record<string, Step> | undefined;
 
-/** Call this when a scenario is defined. Another package may use the same relative path later. */
+/** Snapshots the loaded recordings when a scenario is defined, because another package may reuse a path later. */
 export function rememberRecordings(): RecallSteps {
   const known = new Map(loaded);
   return (file, options) => {
@@ -79,13 +80,13 @@ export function rememberRecordings(): RecallSteps {
   };
 }
 
-/** Returns those steps of a workload that `recordedRequests` has made, by name. */
+/** Returns the workload steps that came from `recordedRequests`, keyed by name. */
 export function recordedStepsIn(workload: Readonly<Record<string, Step>> = {}): Map<string, RecordedStep> {
   const entries = Object.entries(workload).filter(([, step]) => recordedSteps.has(step));
   return new Map(entries.map(([name, step]) => [name, recordedSteps.get(step)!]));
 }
 
-/** A step that does nothing keeps a scenario from passing. */
+/** Returns a placeholder step for a missing recording. It does nothing, which keeps the scenario from passing. */
 function awaitingSteps(file: string): Record<string, Step> {
   return { [file]: (context) => (context as ReplayContext)[REPLAY](undefined) };
 }

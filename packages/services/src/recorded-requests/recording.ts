@@ -8,16 +8,21 @@ import { readOpenApi, type ApiRoutes } from './open-api.ts';
 import { Prerequisites } from './prerequisites.ts';
 import { readHar } from './read-har.ts';
 
-/** The options of `recordedRequests`. */
+/** Options for `recordedRequests`. */
 export interface RecordingOptions {
   /**
-   * The address of the service in the simulation, such as `http://service:3000`. Its path precedes each recorded one.
+   * The service's URL in the simulation, such as `http://service:3000`. If it includes a path, that path is prepended
+   * to every recorded path.
    */
   readonly baseUrl: string;
-  /** Where `smtpServer` lists its mails, such as `http://mail:8025/mails`. Tokens then flow from mails too. */
+  /**
+   * The URL where `smtpServer` lists its emails, such as `http://mail:8025/mails`. Set this to carry tokens from emails
+   * into later requests.
+   */
   readonly mails?: string;
   /**
-   * An OpenAPI document: a file, or a path of the service that starts with `/`. The summary lists its unused routes.
+   * An OpenAPI document: either a file, or a URL path on the service (starting with `/`). The summary then lists the
+   * routes that were never requested.
    */
   readonly openApi?: string;
 }
@@ -29,9 +34,9 @@ export interface Recording {
   readonly origin: string;
   readonly exchanges: readonly LinkedExchange[];
   readonly prerequisites: Prerequisites;
-  /** The numbers of the requests whose mails a run reads. */
+  /** The numbers of the requests that send emails needed by later requests. */
   readonly mailSources: ReadonlySet<number>;
-  /** Only if `openApi` is a file. */
+  /** The routes in the OpenAPI document. Only set if `openApi` is a file. */
   readonly api: ApiRoutes | undefined;
 }
 
@@ -57,7 +62,8 @@ export function loadRecording(name: string, options: RecordingOptions, base: str
   const text = readFile(base, name);
   if (text === undefined)
     throw new ContractError(
-      `cannot read the recording ${name}: expected a path relative to ${base}. To write it: barksim record -- npm start`,
+      `cannot read the recording ${name}: expected a path relative to ${base}. ` +
+        'To create it, run: barksim record -- npm start',
     );
   const service = new URL(options.baseUrl);
   const exchanges = link(readHar(text, name, service));
@@ -78,7 +84,8 @@ function loadApi({ openApi }: RecordingOptions, base: string): ApiRoutes | undef
   const api = readOpenApi(readFile(base, openApi) ?? '');
   if (api !== undefined) return api;
   throw new ContractError(
-    `cannot read the OpenAPI document ${openApi}: expected JSON or YAML with \`paths\`, relative to ${base}, or a path of the service such as '/openapi.json'`,
+    `cannot read the OpenAPI document ${openApi}: expected JSON or YAML with \`paths\`, relative to ${base}, ` +
+      "or a path on the service such as '/openapi.json'",
   );
 }
 

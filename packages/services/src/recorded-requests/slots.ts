@@ -1,11 +1,11 @@
-/** Finds the places of a request that can hold a value from elsewhere. All other bytes stay as they are. */
+/** Finds a request's slots: the parts whose values can be substituted. All other bytes are left untouched. */
 import { decodePercents, parseJson, type HttpRequest } from './exchange.ts';
 
 export interface Slot {
   readonly part: 'path' | 'query' | 'header' | 'body';
-  /** The name of the field, header or cookie. In a path, it is the segment before. */
+  /** The name of the field, header or cookie. For a path segment, it's the previous segment. */
   readonly name: string;
-  /** Without the escapes of its place. */
+  /** The decoded value. */
   readonly value: string;
 }
 
@@ -73,7 +73,7 @@ function inEscaped(name: string, text: string, change: Change): string {
   return changed === value ? text : encodeURIComponent(changed);
 }
 
-/** A value may be a document itself, as the input of tRPC or a query of GraphQL. */
+/** Handles values that are themselves documents, such as tRPC input or a GraphQL query. */
 function inValue(name: string, value: string, change: Change): string {
   if (parseJson(value) !== undefined) return inJson(name, value, change);
   if (name !== 'query' || !value.includes('{')) return change(name, value);
@@ -82,7 +82,7 @@ function inValue(name: string, value: string, change: Change): string {
   );
 }
 
-/** Works on the text, because parsing would round long numbers. */
+/** Replaces values directly in the JSON text, because parsing it would round large numbers. */
 function inJson(outerName: string, text: string, change: Change): string {
   let name = outerName;
   return text.replaceAll(JSON_TOKEN, (token, quoted?: string, colon?: string) => {

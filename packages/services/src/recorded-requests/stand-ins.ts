@@ -1,24 +1,24 @@
-/** The texts that `barksim record` writes in place of credentials, and the way back from them. */
+/** The placeholders that `barksim record` writes in place of credentials, and how to restore them on replay. */
 import { createHmac } from 'node:crypto';
 import { parseJson, type HttpRequest } from './exchange.ts';
 import { mapSlots } from './slots.ts';
 
-/** Returns the value that a variable has in the run, if it has one. */
+/** Returns the value of an environment variable in the run, if it's set. */
 export type FindVariable = (name: string) => string | undefined;
 
-/** The first group is the variable, if the stand-in has one. */
+/** Matches a placeholder. The first group captures its environment variable, if any. */
 export const STAND_IN = /masked-(?:credential-\d+|(\w+)-(?:value|signature))/;
 const VALUE = /masked-(\w+)-value/g;
 const SIGNED_TOKEN = /(eyJ[\w-]+)\.([\w-]+)\.masked-(\w+)-signature/g;
 const STRING_OR_STAND_IN = /"[^"\\]*(?:\\.[^"\\]*)*"|[\w.+-]+/g;
 const QUOTED = /"json:([\w.+-]+)"/g;
 
-/** A replay cannot restore such a credential. */
+/** Returns a placeholder for a credential that can't be restored on replay. */
 export function numberedStandIn(number: number): string {
   return `masked-credential-${String(number).padStart(4, '0')}`;
 }
 
-/** For digits in a saved row, whose column may take only numbers. */
+/** Returns a placeholder for digits in a saved row, where the column might only accept numbers. */
 export function numericStandIn(number: number): string {
   return String(99_990_000 + number);
 }
@@ -27,7 +27,7 @@ export function standInForValue(variable: string): string {
   return `masked-${variable}-value`;
 }
 
-/** It replaces the last part of a JSON Web Token that is signed with the value of the variable. */
+/** Returns a placeholder for the signature of a JSON Web Token that was signed with the variable's value. */
 export function standInForSignature(variable: string): string {
   return `masked-${variable}-signature`;
 }
@@ -46,7 +46,7 @@ export function signatureOf(header: string, payload: string, key: string): strin
   return createHmac(`sha${bits}`, key).update(`${header}.${payload}`).digest('base64url');
 }
 
-/** Replaces the stand-ins of the variables that the run has. */
+/** Replaces placeholders with the values of the run's environment variables, where they are set. */
 export function restoreText(text: string, find: FindVariable): string {
   if (!text.includes('masked-')) return text;
   return text
@@ -57,7 +57,7 @@ export function restoreText(text: string, find: FindVariable): string {
     });
 }
 
-/** A value gets the escapes of its slot. Outside of slots, as in plain text, it gets none. */
+/** Restores a request's placeholders. Values are escaped to suit their slot, and left unescaped elsewhere. */
 export function restoreRequest(request: HttpRequest, find: FindVariable): HttpRequest {
   const restore = (text: string): string => restoreText(text, find);
   const unquoted = request.body.replaceAll(QUOTED, (token, standIn: string) => {

@@ -1,4 +1,4 @@
-/** The rule `process/answers`: each request gets a response, and each response ends. */
+/** The `process/answers` rule: every request must get a complete response. */
 import { formatMicros, type Micros } from '@barksim/sim-core';
 import { aboutRequest } from '@barksim/wire';
 import type { IncomingRequest } from '../watch/incoming-requests.ts';
@@ -17,12 +17,14 @@ export function adviseLongLived({ route }: IncomingRequest): string {
 export function checkWait(watched: WatchedProcess, request: IncomingRequest): void {
   const waitedMicros = watched.clock.eventMicros - request.receivedMicros;
   if (waitedMicros < LONG_WAIT_MICROS || request.isLongLived) return;
-  const advice = adviseOnLoop(watched, request) ?? 'Give its calls a timeout: that of fetch is 300 s';
+  const advice = adviseOnLoop(watched, request) ?? 'Give its calls a timeout, because fetch waits 300 s by default';
   watched.report({
     rule: 'process/answers',
     subject: `answers ${request.route} late`,
     expected: 'each HTTP request gets its response within a minute',
-    seen: `${watched.hostName} answers ${request.name} after ${formatMicros(waitedMicros)}. ${advice}. ${adviseLongLived(request)}`,
+    seen:
+      `${watched.hostName} answers ${request.name} after ${formatMicros(waitedMicros)}. ` +
+      `${advice}. ${adviseLongLived(request)}`,
     about: aboutRequest(request.name),
     isWarning: true,
   });
@@ -30,7 +32,7 @@ export function checkWait(watched: WatchedProcess, request: IncomingRequest): vo
 
 export function findUnanswered(watched: WatchedProcess, surroundings: Surroundings): ProcessSuspicion[] {
   return [...watched.requests.unfinished].flatMap((request) => {
-    // It is the start of the request until the response begins.
+    // Until the response begins, `writtenMicros` is the time when the request arrived.
     const waitedMicros = watched.clock.eventMicros - request.writtenMicros;
     if (request.isLongLived || request.served.awaitsBody?.() === true || waitedMicros < IDLE) return [];
     if (!isStillOwed(request, watched, surroundings)) return [];
@@ -41,8 +43,8 @@ export function findUnanswered(watched: WatchedProcess, surroundings: Surroundin
 }
 
 /**
- * A process may drop its work when the client leaves. It still owes a response if the request was open for long after
- * the faults, or if it has answered nobody since such a request.
+ * Whether the process still owes a response. It can abandon a request when the client disconnects, unless the request
+ * stayed open long after the faults ended, or arrived after them and nothing has been answered since.
  */
 function isStillOwed(
   request: IncomingRequest,
@@ -60,7 +62,7 @@ function isStillOwed(
 function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched: WatchedProcess): ProcessSuspicion {
   const { name, route, place, receivedMicros } = request;
   const loop = adviseOnLoop(watched, request);
-  // The current attempt of a loop is not the cause.
+  // In a retry loop, the current attempt isn't the cause, so only consider calls that have been waiting for long.
   const calls = findWaitingCalls(watched).filter(
     ({ call }) => loop === undefined || watched.clock.eventMicros - call.startedAtMicros >= waitedMicros / 2,
   );
@@ -68,23 +70,25 @@ function describeSilence(request: IncomingRequest, waitedMicros: Micros, watched
   const kinds = [...new Set(later.map(({ call }) => call.kind))];
   const waiting =
     later[0] ??
-    // Replies come in order, so a command also waits for the older ones of its connection.
+    // Replies come in order, so a command also waits for earlier commands on its connection.
     calls.find(({ call, socket }) => call.protocol.replies === 'each' && socket.usedMicros >= receivedMicros);
-  const reason =
-    waiting === undefined
-      ? (loop ??
-        `Send a response on every path, also after an error. ${advisePool(watched)}${adviseLongLived(request)}`)
-      : `It waits for ${kinds.length > 1 ? `one of the calls ${kinds.join(', ')}` : `its call ${describeCall(waiting)}`}. ${adviseTimeout(waiting)}`;
+  let reason =
+    loop ??
+    `Send a response on every code path, even after an error. ${advisePool(watched)}${adviseLongLived(request)}`;
+  if (waiting !== undefined) {
+    const awaited = kinds.length > 1 ? `one of the calls ${kinds.join(', ')}` : `its call ${describeCall(waiting)}`;
+    reason = `It is waiting for ${awaited}. ${adviseTimeout(waiting)}`;
+  }
   const seen = `has not answered ${name} for ${formatMicros(waitedMicros)}${at(place)}. ${reason}`;
   const about = [...aboutRequest(name), ...(waiting === undefined ? [] : aboutCall(waiting))];
   const cause = waiting && { rule: CALLS_END.rule, subject: subjectOfWait(waiting) };
   return { subject: `does not answer ${route}`, seen, about, cause, sinceMicros: receivedMicros };
 }
 
-/** A wait for a pool makes no call, so only the open connections hint at it. Returns a sentence, or an empty string. */
+/** Returns advice about pools if any connections are open. That's the only hint, since a pool wait isn't a call. */
 function advisePool({ resources }: WatchedProcess): string {
   if (resources.list('socket').length === 0) return '';
-  return 'If it waits for a connection of a pool, make sure that earlier requests release theirs. ';
+  return 'If it is waiting for a pooled connection, make sure that earlier requests release theirs. ';
 }
 
 function findMissingEnd(request: IncomingRequest, waitedMicros: Micros): ProcessSuspicion | undefined {
@@ -92,8 +96,9 @@ function findMissingEnd(request: IncomingRequest, waitedMicros: Micros): Process
   const waitsForClient = (connection?.connection?.pendingBytes ?? 0) > 0 || request.served.isBlocked?.() === true;
   if (waitsForClient || body.bytes === length) return undefined;
   const seen =
-    `has begun the response to ${name}${at(place)}, and has added nothing for ${formatMicros(waitedMicros)}. ` +
-    `If its source fails, call response.destroy(). pipeline() does this, and pipe() does not. ${adviseLongLived(request)}`;
+    `started responding to ${name}${at(place)}, but has written nothing for ${formatMicros(waitedMicros)}. ` +
+    'If its source fails, call response.destroy(). pipeline() does this, but pipe() does not. ' +
+    adviseLongLived(request);
   return {
     subject: `does not end its response to ${route}`,
     seen,

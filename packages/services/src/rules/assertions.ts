@@ -1,8 +1,8 @@
-/** The rule `process/assertions`: no assertion fails, even if that does not end the process. */
+/** The `process/assertions` rule: reports failed assertions, even if they don't crash the process. */
 import { describeOutput } from '../watch/last-output.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
-/** `isGuessed`: only its text says that it is an assertion. */
+/** Reports a failed assertion. Set `isGuessed` if it was only recognized by its text, which makes it a warning. */
 export function reportAssertion(watched: WatchedProcess, text: string, isGuessed = false): void {
   watched.report({
     rule: 'process/assertions',
@@ -13,7 +13,7 @@ export function reportAssertion(watched: WatchedProcess, text: string, isGuessed
   });
 }
 
-/** Finds a printed assertion, as after `main().catch(console.error)`, or in a route of Express. */
+/** Detects an assertion error that was caught and printed, as by Express or `main().catch(console.error)`. */
 export function checkOutput(watched: WatchedProcess, text: string): void {
   if (/AssertionError( \[\w+\])?: /.test(text)) reportAssertion(watched, text, true);
 }

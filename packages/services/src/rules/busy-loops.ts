@@ -1,11 +1,11 @@
-/** The rule `process/no-busy-loop`: a process waits for an event now and then. */
+/** The `process/no-busy-loop` rule: a process must not spin without ever waiting for an event. */
 import { currentStack, locateCall, locateCaller, type BusyStep } from '@barksim/processes';
 import { inFile } from '../watch/places.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
 const RULE = 'process/no-busy-loop';
 
-/** Ends a busy process, and returns true, unless the rule is off. */
+/** Reports and restarts a spinning process. Returns false, and does nothing, if the rule is off. */
 export function stopBusyProcess(watched: WatchedProcess, step: BusyStep, limit: number): boolean {
   if (!watched.options.isOn(RULE)) return false;
   const place = (step === 'iterations' ? locateCall : locateCaller)(currentStack());

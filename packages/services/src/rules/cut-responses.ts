@@ -1,6 +1,6 @@
 /**
- * The rule `process/no-cut-response`: a process does not pass on an incomplete body as a complete, successful response. It
- * compares the ends of bodies, which may be equal by chance, and so only warns.
+ * The `process/no-cut-response` rule: a process must not forward a truncated body as a complete, successful response.
+ * The rule only warns, because it compares how the bodies end, and they could match by chance.
  */
 import { currentStack, locateCaller } from '@barksim/processes';
 import { aboutRequest } from '@barksim/wire';
@@ -11,20 +11,20 @@ import { at } from '../watch/places.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
 const RULE = 'process/no-cut-response';
-const EXPECTED = 'a body that has arrived incomplete is not sent on as a complete response';
+const EXPECTED = 'a body that arrived truncated is not forwarded as a complete response';
 
-/** Shorter texts may well occur in a response by chance. */
+/** The shortest truncated body to search for. Anything shorter could appear in a response by chance. */
 const SHORTEST_QUOTE_BYTES = 8;
 const QUOTE_BYTES = 32;
-/** Only the newest cuts are compared with each response. */
+/** How many recent truncated bodies to remember and compare with each response. */
 const MAX_CUTS = 16;
-/** The text after the last value of a JSON text or an HTML page. */
+/** Matches the closing quotes, brackets or tags after the last value in a JSON or HTML document. */
 const CLOSING = /^(?:["\]}\s]|<\/\w+>)+$/;
 
 export class CutResponses {
   readonly #watched: WatchedProcess;
   #cuts: { readonly kind: string; readonly body: BodyOutline }[] = [];
-  /** The last complete body, by kind of call. */
+  /** The last complete body for each kind of call. */
   readonly #complete = new Map<string, BodyOutline>();
 
   constructor(watched: WatchedProcess) {
@@ -35,10 +35,10 @@ export class CutResponses {
     if (body !== undefined) this.#complete.set(kind, body);
   }
 
-  /** Call this if a connection ends during a response. */
+  /** Call this when a connection closes partway through a response. */
   noteCut({ kind, status = 0, body, hasLength }: OpenCall): void {
     if (body === undefined || status >= 300) return;
-    // Perhaps only the mark after the last chunk is missing. A program that parses JSON can tell.
+    // The body may only be missing its terminating chunk. A program that parses JSON can tell that it's complete.
     const mayBeWhole = !hasLength && (/[\]}]\s*$/.test(body.tail) || this.#complete.get(kind)?.bytes === body.bytes);
     if (!mayBeWhole) this.#cuts = [...this.#cuts.slice(1 - MAX_CUTS), { kind, body }];
   }
@@ -49,10 +49,11 @@ export class CutResponses {
     if (this.#cuts.length === 0 || status >= 300 || status === 206 || isLongLived || length > body.bytes) return;
     const cut = this.#cuts.find((each) => carries(body, each.body) && !this.#carriesWhole(body, each.kind));
     if (cut === undefined) return;
+    const where = at(locateCaller(currentStack()) ?? place);
     const seen =
-      `${this.#watched.hostName} answers ${name} with status ${status}${at(locateCaller(currentStack()) ?? place)}, and with a body that was cut: ` +
+      `${this.#watched.hostName} answers ${name} with status ${status}${where}, but the body is truncated: ` +
       `the response to its call ${cut.kind} broke off after ${cut.body.bytes} bytes. ` +
-      "Check `complete` of that response or handle its 'error', and then send an error status or call destroy()";
+      "Check that response's `complete` flag or handle its 'error', and then send an error status or call destroy()";
     this.#watched.report({
       rule: RULE,
       subject: `answers ${route} with a cut body`,
@@ -63,14 +64,17 @@ export class CutResponses {
     });
   }
 
-  /** A body that repeats itself ends like a part of it. */
+  /** Whether the response contains the complete body. A repetitive body can end just like a truncated copy. */
   #carriesWhole(sent: BodyOutline, kind: string): boolean {
     const whole = this.#complete.get(kind);
     return whole !== undefined && carries(sent, whole);
   }
 }
 
-/** Whether a body is the cut one, or has it as its last value. The whole data, from a retry or a cache, goes on after it. */
+/**
+ * Whether `sent` is the truncated body, or embeds it as its last value. Complete data from a retry or a cache would
+ * continue past the cut.
+ */
 function carries(sent: BodyOutline, cut: BodyOutline): boolean {
   if (sent.bytes === cut.bytes) return cut.bytes > 1 && sent.tail === cut.tail;
   if (cut.bytes < SHORTEST_QUOTE_BYTES || sent.bytes < cut.bytes) return false;

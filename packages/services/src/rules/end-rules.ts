@@ -1,7 +1,7 @@
 /**
- * The built-in rules that judge processes at the end of a run. While one has a suspicion, the run goes on.
+ * The built-in rules that check processes at the end of a run. The run continues as long as a rule suspects a problem.
  *
- * No timer excuses a suspicion. The run instead waits until the timers of the node have fired, and then looks again.
+ * A pending timer doesn't excuse a problem. Instead, the run waits for the node's timers to fire, then checks again.
  */
 import type { EndRule, RuleFacts } from '@barksim/authoring/internal';
 import { findMachine, type Life, type TcpConnection } from '@barksim/processes';
@@ -18,14 +18,14 @@ import { findLeaks } from './leaks.ts';
 import { CALLS_END, findStuckCalls } from './stuck-calls.ts';
 import { WARNING_MICROS, type FindSuspicions } from './suspicion.ts';
 
-/** The run does not wait for a timer that fires later than this. It would help no client. */
+/** The run doesn't wait for timers that are further away than this, since no client would wait that long. */
 const LONGEST_WAIT_MICROS: Micros = HOUR;
-/** The time that a process gets to act after its timer has fired. */
+/** How long a process gets to react after its timer fires. */
 const REACTION_MICROS: Micros = 2 * SECOND;
-/** Node.js gives up a connection ten seconds after its first keepalive probe. */
+/** Time allowed for keepalive probes. Node.js drops a dead connection ten seconds after the first probe. */
 const PROBING_MICROS: Micros = MINUTE;
 
-/** A stuck call comes first, because it is the cause if a request waits for it. */
+/** Stuck calls are checked first, because they are the root cause of any request that is waiting on them. */
 export const END_RULES: readonly EndRule[] = [
   endRule(CALLS_END.rule, CALLS_END.expected, findStuckCalls),
   endRule('process/answers', 'when all faults are over, each HTTP request gets a complete response', findUnanswered),
@@ -34,9 +34,10 @@ export const END_RULES: readonly EndRule[] = [
   namingLoss(recoveryRule()),
 ];
 
-/** A node that is down has no process to suspect, so this rule also looks at nodes. */
+/** Creates the `process/recovers` rule. It also checks nodes, because a node that is down has no process. */
 function recoveryRule(): EndRule {
-  const [rule, expected] = ['process/recovers', 'when all faults are over, each route works again'] as const;
+  const rule = 'process/recovers';
+  const expected = 'when all faults are over, each route works again';
   const ofProcesses = endRule(rule, expected, findLastingErrors);
   return {
     rule,
@@ -45,8 +46,9 @@ function recoveryRule(): EndRule {
       const lives = livesOf(view, node);
       if (routesToRecover(run)?.[group] === undefined || lives.some(({ tcp }) => tcp.listeningPorts.length > 0))
         return ofProcesses.suspect(group, node, view, run);
-      const state = view.isUp(node) ? 'runs, but listens on no port' : 'is down';
-      const seen = `${view.nameOf(node)} ${state}. It serves requests without faults. Retry a failed start, or exit with an error`;
+      const state = view.isUp(node) ? 'is running, but is not listening on any port' : 'is down';
+      const advice = 'If startup fails, retry it or exit with an error';
+      const seen = `${view.nameOf(node)} ${state}. It serves requests when there are no faults. ${advice}`;
       const aheadMicros = view.monotonicClockOf(node) - view.nowMicros;
       const dueMicros = findDueMicros(lives, run.faultsEndMicros + aheadMicros, run) - aheadMicros;
       return [{ rule, expected, subject: `${group} does not serve again`, seen, node, dueMicros }];
@@ -54,7 +56,7 @@ function recoveryRule(): EndRule {
   };
 }
 
-/** A service that does not fail over has another defect than one that does not recover, and so another title. */
+/** Retitles a rule's findings if a member is lost, because not failing over is a different bug from not recovering. */
 function namingLoss(plain: EndRule): EndRule {
   return {
     ...plain,
@@ -72,7 +74,7 @@ function namingLoss(plain: EndRule): EndRule {
   };
 }
 
-/** Returns sentences about a request that waits while its process retries in a loop, if there is one. */
+/** Describes a request that is stuck behind a retry loop, if there is one. */
 export function findRetryLoop(view: WorldView): string | undefined {
   const lives = Array.from({ length: view.nodeCount }, (_, id) => livesOf(view, id)).flat();
   for (const watched of lives.map(({ guest }) => watchedOf(guest))) {
@@ -104,7 +106,7 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
       const suspicions = lives
         .map(({ guest }) => watchedOf(guest))
         .flatMap((watched) => (watched.options.isOn(rule) ? find(watched, surroundings) : []))
-        // Otherwise, new requests would keep the run going.
+        // Ignore problems that began after the planned end, or new requests would keep the run going forever.
         .filter(({ sinceMicros }) => sinceMicros <= run.durationMicros + aheadMicros);
       return suspicions.map(({ subject, seen, about, cause, sinceMicros, isWarning = false, isUndecided }) => ({
         rule,
@@ -124,9 +126,9 @@ function endRule(rule: Rule, expected: string, find: FindSuspicions): EndRule {
 }
 
 /**
- * Returns when a wait that began at `sinceMicros` counts as endless: after the time to recover, and after each timer
- * that the node has set by then. An interval gets two turns, which a heartbeat needs. All times are on the clock of the
- * node.
+ * Returns the time at which a wait that began at `sinceMicros` counts as endless: once the recovery limit has passed,
+ * and every timer set by then has fired. Intervals get to fire twice, because a heartbeat needs two ticks. All times
+ * use the node's clock.
  */
 function findDueMicros(lives: readonly Life[], sinceMicros: Micros, { limitMicros }: RuleFacts): Micros {
   const usualMicros = sinceMicros + limitMicros;

@@ -1,6 +1,6 @@
 /**
- * The part of the rule `process/retries-subside` that finds a minute of retries without a backoff, while a client
- * waits. Such retries in the background may be meant, as may a long wait with few retries.
+ * The part of `process/retries-subside` that detects a minute of retries without backoff while a client is waiting.
+ * Background retries and long waits with few retries aren't reported, because they may be intentional.
  */
 import { formatMicros, MINUTE, SECOND, type Micros } from '@barksim/sim-core';
 import { aboutRequest } from '@barksim/wire';
@@ -10,14 +10,14 @@ import { at, inFile } from '../watch/places.ts';
 import type { Resource } from '../watch/resources.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
-/** No client is meant to wait this long for a route that is not long-lived. */
+/** No client should have to wait this long, unless the route is long-lived. */
 export const LONG_WAIT_MICROS: Micros = MINUTE;
 
-/** Within `LONG_WAIT_MICROS`. No backoff leaves this many attempts, in all and for each request. */
+/** Limits on failures within `LONG_WAIT_MICROS`, in total and per request. Any backoff would stay below them. */
 const MAX_FAILURES = { inAll: 600, perRequest: 100 };
-/** With this many failures during its wait, a request is taken to wait for them. That only chooses the advice. */
+/** A request that waits through this many failures is assumed to be stuck on them. This only affects the advice. */
 const LOOP_FAILURES = 10;
-/** A loop has ended if it has had no failure for this long. */
+/** A retry loop counts as finished after this long without a failure. */
 const LOOP_PAUSE_MICROS: Micros = 10 * SECOND;
 
 export class EndlessRetries {
@@ -28,7 +28,7 @@ export class EndlessRetries {
     this.#watched = watched;
   }
 
-  /** Call this when an attempt has failed. */
+  /** Call this when an attempt fails. */
   noteFailure({ target, site }: Resource): void {
     const { clock, callHistory, requests, hostName } = this.#watched;
     const failures = callHistory.failuresInARow.get(target)!;
@@ -37,7 +37,7 @@ export class EndlessRetries {
     const fromMicros = clock.eventMicros - LONG_WAIT_MICROS;
     const request = findWaitingRequest(this.#watched);
     if (request === undefined || request.receivedMicros > fromMicros) return;
-    // Each of these requests may have made attempts of its own.
+    // Each of these requests may have made its own attempts.
     const requestCount = requests.unfinished.size + requests.countEndedSince(fromMicros);
     const count = failures.times.filter((time) => time > fromMicros).length;
     if (count < Math.max(MAX_FAILURES.inAll, MAX_FAILURES.perRequest * requestCount)) return;
@@ -46,19 +46,19 @@ export class EndlessRetries {
     this.#watched.report({
       rule: 'process/retries-subside',
       subject: `retries without a backoff while a client waits${inFile(site.place)}`,
-      expected: 'a process limits the retries for which a client waits, or waits longer between them',
+      expected: 'a process limits its retries or backs off while a client is waiting',
       seen: `${hostName} has not answered ${request.name} for ${waited}. ${describeLoop(failures, request)}`,
       about: aboutRequest(request.name),
     });
   }
 }
 
-/** Returns the oldest request whose client waits for the start of a response that is not long-lived. */
+/** Returns the oldest request whose response hasn't started, ignoring long-lived routes. */
 export function findWaitingRequest({ requests }: WatchedProcess): IncomingRequest | undefined {
   return requests.open.find(({ status, isLongLived }) => status === undefined && !isLongLived);
 }
 
-/** Returns sentences about the loop of retries that has gone on while a request has waited, if there is one. */
+/** Describes the retry loop that has been running while a request was waiting, if there is one. */
 export function adviseOnLoop({ callHistory, clock }: WatchedProcess, request: IncomingRequest): string | undefined {
   const loop = [...callHistory.failuresInARow.values()].find(
     (each) => countDuring(request, each) >= LOOP_FAILURES && clock.eventMicros - each.times.at(-1)! < LOOP_PAUSE_MICROS,
@@ -72,9 +72,10 @@ function countDuring({ receivedMicros }: IncomingRequest, { times }: FailuresInA
 
 function describeLoop(failures: FailuresInARow, request: IncomingRequest): string {
   const { socket, failure } = failures;
-  const outcome = failure === 'EOF' ? 'the connection is closed' : `it gets ${failure}`;
+  const outcome = failure === 'EOF' ? 'the connection keeps closing' : `keeps getting ${failure}`;
+  const count = countDuring(request, failures);
   return (
-    `It retries in a loop: it has tried ${socket.target}${at(socket.site.place)} ${countDuring(request, failures)} times since, ` +
-    `and ${outcome} again. Limit the number of retries, and then answer with an error`
+    `It retries in a loop: it has tried ${socket.target}${at(socket.site.place)} ${count} times since, ` +
+    `and ${outcome}. Limit the number of retries, and then respond with an error`
   );
 }

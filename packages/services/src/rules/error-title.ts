@@ -1,14 +1,14 @@
-/** Names an error so that its occurrences in different seeds have the same name. */
+/** Builds a title for an error that stays the same across seeds. */
 import { inspect, stripVTControlCharacters } from 'node:util';
 import { messageOfError } from '@barksim/processes';
 
 const MAX_LENGTH = 100;
-/** A word with a digit, such as `id7` or `10.0.0.2:80`, unless it may be an HTTP status. */
+/** Matches a word containing a digit, such as `id7` or `10.0.0.2:80`, unless it could be an HTTP status code. */
 const ID = /(?<![\w.:-])(?![1-5]\d\d(?![\w-]|[.:]\w))[\w.:-]*\d(?:[\w.:-]*\w)?/g;
 
 /**
- * Returns the name and the first line of the message, such as `Error: connect ECONNREFUSED *`. `mask` hides credentials,
- * which it would not find in the shortened text.
+ * Returns the error's name and the first line of its message, such as `Error: connect ECONNREFUSED *`. Credentials are
+ * masked first, because `mask` might not recognize them after truncation.
  */
 export function titleOfError(error: unknown, mask: (text: string) => string): string {
   const text =

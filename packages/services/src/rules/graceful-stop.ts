@@ -1,4 +1,4 @@
-/** The rule `process/stops-gracefully`: a process that a deploy asks to stop first finishes the requests that it has accepted. */
+/** The `process/stops-gracefully` rule: during a deploy, a process must finish its requests before it exits. */
 import { formatMicros, MILLISECOND, SECOND, type Micros } from '@barksim/sim-core';
 import { aboutRequest } from '@barksim/wire';
 import type { IncomingRequest } from '../watch/incoming-requests.ts';
@@ -7,21 +7,21 @@ import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
 import { adviseLongLived } from './answers.ts';
 
 const RULE = 'process/stops-gracefully';
-const EXPECTED = 'a deploy drops no request that a process has accepted';
+const EXPECTED = 'a deploy does not drop requests that a process has accepted';
 
-/** A process that waits this long before it gives up on a request may have a deadline, as it should. */
+/** A process that waits at least this long before dropping a request may have a deliberate shutdown timeout. */
 const SHORTEST_DEADLINE: Micros = SECOND;
 
 const WITHOUT_HANDLER =
-  'Node.js ends at once on SIGTERM, so most servers start out this way, and lose a few requests in each deploy. ' +
+  'By default, Node.js exits immediately on SIGTERM, so a server loses a few requests on every deploy. ' +
   "To finish them first, add: process.on('SIGTERM', () => server.close(() => process.exit()))";
-const WITH_HANDLER = 'Exit only in the callback of server.close(), and close no connection that has a request';
+const WITH_HANDLER = 'Exit only in the server.close() callback, and do not close connections with active requests';
 
-/** Call this when the main process has ended. Its children and sidecars end with it. */
+/** Call this when the main process exits. Its children and sidecars stop with it. */
 export function checkStop(main: WatchedProcess): void {
   const { uncaught, signal, exitCode, machine } = main.guest;
   const { lives, stopMicros } = machine;
-  // `process/no-crash` or another rule has then reported the end.
+  // In these cases, `process/no-crash` or another rule has already reported the exit.
   const isReported = main.isStoppedByRule || (uncaught !== undefined && main.options.onError !== 'restart');
   if (stopMicros === undefined || isReported) return;
   const waitedMicros = main.clock.eventMicros - stopMicros;
@@ -29,7 +29,7 @@ export function checkStop(main: WatchedProcess): void {
   if (dropped.length === 0) return;
   const [first] = dropped as [IncomingRequest];
   const what = `${first.name}${dropped.length > 1 ? ` and ${dropped.length - 1} more` : ''}${at(first.place)}`;
-  // The process may have a deadline, or have met an error after which `onError` lets it end.
+  // Only warn if the process may have a shutdown timeout, or hit an error that `onError` allows.
   const mayFail = main.options.onError !== 'report-exits' && signal === undefined && exitCode !== 0;
   const isWarning = waitedMicros >= SHORTEST_DEADLINE || mayFail;
   const seen =
@@ -49,7 +49,7 @@ export function checkStop(main: WatchedProcess): void {
 function findDropped({ requests, clock, options }: WatchedProcess, stopMicros: Micros): IncomingRequest[] {
   const now = clock.eventMicros;
   const isAround = (micros: Micros, start: Micros): boolean => micros >= start && micros < start + MILLISECOND;
-  // The process may exit before Node.js has told the response that its client is gone.
+  // The process can exit before Node.js notifies the response that its client is gone.
   const isCutOff = ({ broken, connection }: IncomingRequest): boolean =>
     broken === undefined
       ? connection?.hasPeerEnded !== true

@@ -1,4 +1,4 @@
-/** The part of the rule `process/retries-subside` that warns of a retry timer that is never cleared. */
+/** The part of `process/retries-subside` that warns about retry timers that are never cleared. */
 import { at, inFile } from '../watch/places.ts';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 import type { ProcessSuspicion } from './suspicion.ts';
@@ -14,7 +14,7 @@ export function findLastingRetries({ resources, callHistory }: WatchedProcess): 
     .map(({ site, target, openedMicros }) => ({
       subject: `keeps an interval of a failed call${inFile(site.place)}`,
       seen:
-        `still runs an interval of ${target}${at(site.place)} that it has started when a call failed. ` +
+        `is still running an interval of ${target}${at(site.place)} that it started when a call failed. ` +
         'Clear the earlier interval before you start another one, or retry with setTimeout()',
       sinceMicros: openedMicros,
       isWarning: true,

@@ -1,6 +1,6 @@
 /**
- * The rule `process/no-leak`. Pools and caches hold idle resources too, so the rule never goes by their number. It
- * reports what a failed request has lost, what is still held for a client that has left, and growing write queues.
+ * The `process/no-leak` rule. Pools and caches also hold idle resources, so the rule never relies on counts. It reports
+ * resources left open by failed requests or held for disconnected clients, and growing write queues.
  */
 import { formatMicros } from '@barksim/sim-core';
 import { aboutRequest } from '@barksim/wire';
@@ -29,8 +29,8 @@ function findLostWrites({ requests, clock }: WatchedProcess): ProcessSuspicion[]
     const silentMicros = clock.eventMicros - writtenMicros;
     if (silentMicros > writingMicros) return [];
     const seen =
-      `still writes to the response to ${name}${at(place)}, ${formatMicros(writingMicros)} after its client ` +
-      "has left. Clear its timer or remove its listener in response.on('close')";
+      `is still writing to the response to ${name}${at(place)}, ${formatMicros(writingMicros)} after its client ` +
+      "disconnected. Clear its timer or remove its listener in response.on('close')";
     return {
       subject: `keeps writing to ${route} after its client has left`,
       seen,
@@ -46,11 +46,11 @@ function findDeadSockets(watched: WatchedProcess, { isLost }: Surroundings): Pro
   return resources.list('accepted socket').flatMap((socket) => {
     const { connection, hasPeerEnded, isWebSocket, usedMicros: sinceMicros } = socket;
     if (clock.eventMicros - sinceMicros < IDLE) return [];
-    // TCP itself ends a lost connection that has something to send.
+    // If there is data to send, TCP detects the lost connection and closes it.
     const hasVanished = isWebSocket === true && connection!.isAtRest && isLost(connection!);
     if (hasVanished) {
       const seen =
-        `keeps ${describeResource(socket)} forever: the client has vanished without closing its WebSocket. Send a ` +
+        `keeps ${describeResource(socket)} forever: the client vanished without closing its WebSocket. Send a ` +
         'ping every 30 s and terminate the clients that do not answer, or call socket.setKeepAlive(true, 30_000)';
       return { subject: 'keeps the WebSocket of a vanished client', seen, sinceMicros };
     }

@@ -1,10 +1,10 @@
 /**
- * The part of `process/no-leak` that judges what failed requests leave open.
+ * The part of `process/no-leak` that checks what failed requests leave open.
  *
  * An idle resource may belong to a pool, a cache or a singleton, so it only counts as lost if all of these hold:
  *
  * 1. A failed request was the last to use it (`findLeftover`).
- * 2. No client and no timeout is still going to close it (`listUnclaimed`, `hasLongTimeout`).
+ * 2. It isn't about to be closed by a client or a timeout (`listUnclaimed`, `hasLongTimeout`).
  * 3. Other requests show that the same code doesn't keep such resources (`judgeLeftover`).
  *
  * `test-process/leak-probe.ts` sends those other requests.
@@ -21,18 +21,18 @@ export const ADVICE = {
   file: 'Close it in a `finally`, or connect its stream with pipeline(), which closes it after an error',
   socket: 'Close it in a `finally`, or share one client between all requests',
   'accepted socket': "Call socket.destroy() or socket.end() on 'end'",
-  interval: "Call clearInterval() in a `finally`, or on 'close' of the connection",
+  interval: "Call clearInterval() in a `finally`, or on the connection's 'close' event",
 } as const;
 
 /** A resource that nothing has used since a failed request. */
 export interface Leftover {
   readonly resource: Resource;
   readonly request: IncomingRequest;
-  /** When the request was over. */
+  /** When the request finished. */
   readonly endMicros: Micros;
 }
 
-/** Only `lost` is reported. `suspect` means that the code has since opened another one, so the test keeps looking. */
+/** Only `lost` is reported. `suspect` means that the code has since opened a replacement, so probing continues. */
 export type LeftoverVerdict = 'lost' | 'suspect' | 'kept';
 
 export function findLeftByFailures(watched: WatchedProcess, { isProbing }: Surroundings): ProcessSuspicion[] {
@@ -50,7 +50,7 @@ export function findLeftByFailures(watched: WatchedProcess, { isProbing }: Surro
   });
 }
 
-/** Returns a site's idle resources that belong to no current client. The last one used is first, as in the story. */
+/** Returns a call site's idle resources that no current client owns, most recently used first, as in the story. */
 function listUnclaimed(watched: WatchedProcess, site: Site): Resource[] {
   site.requireStack();
   const arrivals = listClientArrivals(watched);
@@ -61,7 +61,7 @@ function listUnclaimed(watched: WatchedProcess, site: Site): Resource[] {
   const idle = [...site.open].filter((each) => isIdle(each) && !wasOpenedForClient(each));
   // A cache may have a single timeout for all its entries, which it sets with the first one.
   if (idle.length === 0 || hasLongTimeout(watched, idle[0]!)) return [];
-  // A slow call delays the opening, so each earlier client may still own one.
+  // A slow call can delay opening a resource, so each client that arrived earlier may still own one.
   const possibleOwners = arrivals.filter((arrival) => arrival <= idle.at(-1)!.openedMicros);
   if (idle.length <= possibleOwners.length) return [];
   return idle.toSorted((left, right) => right.usedMicros - left.usedMicros);
@@ -76,7 +76,7 @@ function listClientArrivals({ requests, resources }: WatchedProcess): Micros[] {
   return [...open.map(({ receivedMicros }) => receivedMicros), ...others.map(({ openedMicros }) => openedMicros)];
 }
 
-/** Whether a long timeout is pending that was set while the resource was in use. It may be meant to close it. */
+/** Whether a long timeout, set while the resource was in use, is still pending and might close it. */
 function hasLongTimeout({ guest }: WatchedProcess, { openedMicros, usedMicros }: Resource): boolean {
   return guest.timers.list().some(({ isInterval, delayMicros, setAtMicros = 0 }) => {
     const isNear = setAtMicros > openedMicros - IDLE && setAtMicros < usedMicros + IDLE;
@@ -118,7 +118,7 @@ export function judgeLeftover(watched: WatchedProcess, leftover: Leftover): Left
   return successors.some(({ openedMicros }) => openedMicros > endMicros + IDLE) ? 'suspect' : 'kept';
 }
 
-/** Returns the resources that have the same purpose. Any line may make a pool of SQL connections open one more. */
+/** Returns resources with the same purpose. SQL connections match by server, since any query can grow the pool. */
 function findAlike(
   { resources }: WatchedProcess,
   { site, calls }: Resource,
@@ -139,19 +139,19 @@ function findAlike(
 function provesLoss({ requests }: WatchedProcess, other: ClosedResource, leftover: Leftover): boolean {
   const { resource, request, endMicros } = leftover;
   const { site, openedMicros } = resource;
-  // A pool has had to open one more, and has shrunk again. The failed request cannot still have been at work then.
+  // The pool had to open another connection, long after the failed request finished, and later closed it as idle.
   if (other.closing === 'when idle') return site.kind === 'socket' && other.openedMicros >= endMicros + WARNING_MICROS;
   if (other.closing !== 'with its request' || openedMicros < request.receivedMicros) return false;
-  // A client also closes its one connection if a call fails.
+  // Closing after a failure proves nothing, because a client also closes a shared connection when a call fails.
   const hasFailed = requests.failed.some(
     ({ request: { receivedMicros, broken, status } }) =>
       receivedMicros === other.requestMicros && (broken !== undefined || status! >= 500),
   );
   if (hasFailed) return false;
-  // An earlier one may have been the predecessor of a shared one, unless this code never keeps a file.
+  // The leftover might be a shared resource that replaced the earlier one, unless this code never keeps files open.
   if (other.openedMicros <= Math.max(endMicros, openedMicros))
     return site.kind === 'file' && site.closed.every(({ closing }) => closing === 'with its request');
-  // A package starts the intervals of all its clients alike, also of a shared one.
+  // A dependency starts the intervals for all its clients from the same line, including those for a shared client.
   return site.kind !== 'interval' || isOwnCode(site);
 }
 
@@ -166,15 +166,15 @@ export function describeLeftover(watched: WatchedProcess, leftover: Leftover): P
     connection === undefined
       ? `${site.kind}s${inFile(site.place)}`
       : `connections to ${watched.groupOf(connection.endpoints.peer)}`;
-  // The line that has opened a connection of a pool has nothing to do with its loss.
+  // The line that opened a pooled connection has nothing to do with the leak.
   const isPooled = connection !== undefined && !(isOwnCode(site) && resource.openedMicros >= request.receivedMicros);
   const held = isPooled ? `a connection to ${target}` : describeResource(resource);
-  const proof = 'Other requests open their own, which get closed, so it is not kept for reuse. ';
-  const duty = connection === undefined ? 'opened it must close' : 'taken it must release or close';
+  const proof = 'Other requests open and close their own, so it is not being kept for reuse. ';
+  const duty = connection === undefined ? 'opened it must close' : 'acquired it must release or close';
   const advice =
     connection === undefined && isOwnCode(site)
       ? ADVICE[site.kind]
-      : `The code that has ${duty} it after this failure too. If that is a library, try a later version`;
+      : `The code that ${duty} it after this failure too. If that is a library, try a later version`;
   return {
     subject: `leaks ${subject}`,
     seen: `still holds ${held} from the request ${request.name}, which ${describeFailure(leftover)}. ${proof}${advice}`,
@@ -186,5 +186,5 @@ export function describeLeftover(watched: WatchedProcess, leftover: Leftover): P
 function describeFailure({ resource, request: { broken, status, receivedMicros } }: Leftover): string {
   const end = broken === undefined ? `got status ${status}` : 'lost its connection';
   const failed = resource.calls?.findFailure(receivedMicros);
-  return failed === undefined ? end : `${end}. Its call ${failed.kind} had ended with ${failed.outcome}`;
+  return failed === undefined ? end : `${end}. Its call ${failed.kind} failed with ${failed.outcome}`;
 }

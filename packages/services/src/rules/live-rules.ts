@@ -1,4 +1,4 @@
-/** The built-in rules that judge a process while it runs. `end-rules.ts` has those that wait for the end of the run. */
+/** The built-in rules that check a process while it's running. See `end-rules.ts` for the end-of-run rules. */
 import type { LiveRules, WatchedProcess } from '../watch/watched-process.ts';
 import { checkWait } from './answers.ts';
 import { CutResponses } from './cut-responses.ts';

@@ -1,4 +1,4 @@
-/** Decides whether the end of a process is a violation. */
+/** Decides whether a process exit is a violation. */
 import {
   adviseErrorListener,
   emitterOfError,
@@ -13,19 +13,19 @@ import type { WatchedProcess } from '../watch/watched-process.ts';
 import { reportAssertion } from './assertions.ts';
 import { titleOfError } from './error-title.ts';
 
-/** Reports the end of a process, unless the scenario allows it. */
+/** Reports a process exit, unless the scenario allows it. */
 export function checkEnd(watched: WatchedProcess): void {
   const { guest, options } = watched;
   const { uncaught, exitCode, machine } = guest;
   const { child } = guest.options;
-  // The end of a child is for its parent to judge, except for failed assertions. The workers of a cluster are the service.
+  // A child's exit is its parent's concern, unless an assertion failed. Cluster workers count as the service itself.
   if (child !== undefined && (uncaught === undefined || child.member === undefined)) {
     if (uncaught?.thrown instanceof Error && uncaught.thrown.name === 'AssertionError')
       reportAssertion(watched, uncaught.description, true);
     return;
   }
   if (watched.isStoppedByRule || watched.isExitExpected) return;
-  // A process that was asked to stop may end with any code, such as 143.
+  // A process that was asked to stop can exit with any code, such as 143.
   if (uncaught !== undefined || (exitCode !== 0 && machine.stopMicros === undefined)) {
     if (options.onFailure === undefined) reportFailure(watched);
     else options.onFailure(guest);
@@ -35,8 +35,8 @@ export function checkEnd(watched: WatchedProcess): void {
   watched.report({
     rule: 'process/finishes',
     subject: `exits while a call${inFile(pending)} still waits`,
-    expected: 'the functions that a program starts return (disable this rule for a loop in the background)',
-    seen: `${watched.hostName} exits with nothing left to do, but the call at ${pending} still waits`,
+    expected: 'every function that a program starts returns (disable this rule for background loops)',
+    seen: `${watched.hostName} exits with nothing left to do, but the call at ${pending} is still pending`,
   });
 }
 
@@ -46,11 +46,11 @@ function reportFailure(watched: WatchedProcess): void {
   const isAllowed = options.onError === 'restart' || (options.onError === 'report' && uncaught === undefined);
   const isReported = !isAllowed && options.isOn('process/no-crash');
   const policy = uncaught === undefined ? 'report' : 'restart';
-  const advice = probe.isUndisturbed() ? '' : ` (if it is meant to end and start again, set onError: '${policy}')`;
+  const advice = probe.isUndisturbed() ? '' : ` (if it is meant to exit and restart, set onError: '${policy}')`;
   const description = uncaught === undefined ? describeExit(watched) : describeError(uncaught, guest.mask);
   if (isAllowed && uncaught !== undefined) probe.sometimes(ALLOWED_ERROR + description.subject);
   watched.report({
-    // Without faults, no value of `onError` allows an end.
+    // Without faults, a failing process is always a problem, regardless of `onError`.
     rule: isReported ? 'process/no-crash' : 'process/stays-up',
     expected: isReported ? `no error ends the process${advice}` : 'without faults, no error ends the process',
     ...description,
@@ -73,13 +73,13 @@ function describeError(
   const emitter = emitterOfError(thrown);
   if (emitter === undefined)
     return { subject: `throws ${titleOfError(thrown, mask)}${inFile(locateError(stack))}`, seen };
-  // One listener ends all errors of an emitter, whatever their messages, and wherever in its package they arise.
+  // Adding one listener fixes all of an emitter's errors, so they share a title regardless of message or origin.
   return { subject: `has no listener for 'error' of ${emitter}${inFile(locateOwnError(stack))}`, seen };
 }
 
 function describeExit({ guest, lastOutput }: WatchedProcess): Description {
   const { hostName, isLoading, exitCode } = guest;
-  const reason = isLoading && exitCode === UNSETTLED_AWAIT ? ', because its top-level await can never end' : '';
+  const reason = isLoading && exitCode === UNSETTLED_AWAIT ? ', because its top-level await can never settle' : '';
   const subject = `exits with code ${exitCode}`;
   return { subject, seen: `${hostName} ${subject}${reason}; ${lastOutput.describe()}` };
 }

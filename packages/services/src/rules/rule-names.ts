@@ -36,10 +36,10 @@ export const SERVICE_RULES = [
   'writes/succeed',
 ] as const;
 
-/** It cannot be turned off, because a test that hangs has no result. */
+/** This rule can't be turned off, because a test that hangs has no result. */
 export const STEPS_END = 'steps/end';
 
-/** Of each rule that can be violated, also with `failOnWarnings`. */
+/** The severity of each rule that can be violated, including those that only fail with `failOnWarnings`. */
 export const SEVERITY_OF_RULE: Readonly<Partial<Record<Rule, Severity>>> = {
   'data/serializable': 'wrong-data',
   'data/atomic': 'wrong-data',

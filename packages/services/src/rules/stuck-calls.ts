@@ -1,4 +1,4 @@
-/** The rule `process/calls-end`: no call waits forever for a reply. */
+/** The `process/calls-end` rule: a call must not wait forever for a reply. */
 import { formatMicros, type Micros } from '@barksim/sim-core';
 import type { WaitingCallFact } from '@barksim/wire';
 import type { OpenCall } from '../watch/outgoing-calls.ts';
@@ -17,7 +17,7 @@ interface WaitingCall {
   readonly socket: Resource;
 }
 
-/** Returns the oldest open call of each connection. */
+/** Returns the oldest pending call on each connection. */
 export function findWaitingCalls({ resources }: WatchedProcess): WaitingCall[] {
   return resources.list('socket').flatMap((socket) => {
     const [call] = socket.calls!.open;
@@ -25,7 +25,7 @@ export function findWaitingCalls({ resources }: WatchedProcess): WaitingCall[] {
   });
 }
 
-/** Only the line that has opened the connection is known. The story finds the line of a later call. */
+/** Describes a call. Its source line is only known here if it opened the connection; otherwise the story finds it. */
 export function describeCall({ call, socket }: WaitingCall): string {
   return call.hasOpenedConnection ? `${call.kind}${at(socket.site.place)}` : call.kind;
 }
@@ -36,10 +36,10 @@ export function aboutCall({ call }: WaitingCall): WaitingCallFact[] {
 
 export function adviseTimeout({ call: { protocol } }: WaitingCall): string {
   if (protocol.replies === 'status') return 'Give the call a timeout, such as `signal: AbortSignal.timeout(5_000)`';
-  return protocol.timeoutAdvice ?? 'Give the call a timeout that closes the connection, and connect again';
+  return protocol.timeoutAdvice ?? 'Give the call a timeout that closes the connection, and then reconnect';
 }
 
-/** A server that still has the call may hold it on purpose. If it speaks HTTP, `process/answers` judges that. */
+/** Finds calls on dead connections. A live server may hold a call on purpose; `process/answers` covers HTTP. */
 export function findStuckCalls(watched: WatchedProcess, { isLost }: Surroundings): ProcessSuspicion[] {
   return findWaitingCalls(watched).flatMap((waiting) => {
     const connection = waiting.socket.connection!;
@@ -49,28 +49,28 @@ export function findStuckCalls(watched: WatchedProcess, { isLost }: Surroundings
     const found = describeWait(
       watched,
       waiting,
-      `The connection to ${waiting.socket.target} is lost, and no reply can come`,
+      `The connection to ${waiting.socket.target} is lost, so no reply can arrive`,
     );
     return found === undefined ? [] : { ...found, sinceMicros };
   });
 }
 
 /**
- * Call this when TCP gives up a connection, which takes 15 minutes. Otherwise a call would be stuck in a short run, and pass
- * in a longer one.
+ * Call this when TCP times out a connection, which takes 15 minutes. Without this, the same stuck call would fail a
+ * short run but pass a longer one.
  */
 export function reportGivenUp(watched: WatchedProcess, socket: Resource): void {
   const [call] = socket.calls!.open;
-  const found = call && describeWait(watched, { call, socket }, 'Only then TCP has given up the connection');
+  const found = call && describeWait(watched, { call, socket }, 'The wait only ended because TCP timed out');
   if (found !== undefined) watched.report({ ...CALLS_END, ...found, seen: `${watched.hostName} ${found.seen}` });
 }
 
-/** A call waits from its start, or from the last part of its reply. Later writes do not count. */
+/** Returns when a call began waiting: when it was sent, or when the latest part of its reply arrived. */
 function sinceOf({ call, socket }: WaitingCall): Micros {
   return call.status === undefined ? call.startedAtMicros : socket.usedMicros;
 }
 
-/** Returns undefined for a stream, and for a message that needs no reply as far as barksim has seen. */
+/** Describes a stuck call. Returns undefined for streams, and for messages that don't appear to get replies. */
 function describeWait(
   { callHistory, clock }: WatchedProcess,
   waiting: WaitingCall,
@@ -78,9 +78,9 @@ function describeWait(
 ): Omit<ProcessSuspicion, 'sinceMicros'> | undefined {
   const { call } = waiting;
   if (!needsReply(call) && !callHistory.getsReplies(call.kind)) return undefined;
-  // Only HTTP closes the connection or the stream of a call that the program gives up.
+  // Only HTTP clients close the connection or stream when they abandon a call, so other timeouts are a guess.
   const isCertain = needsReply(call) && (call.protocol.replies === 'status' || !callHistory.hasTimedOut(call));
-  // It has given the call up, and has closed the connection as far as it can.
+  // The program abandoned the call and closed its side of the connection.
   if (!isCertain && callHistory.hasTimedOut(call) && waiting.socket.connection!.hasEnded) return undefined;
   const waited = formatMicros(clock.eventMicros - sinceOf(waiting));
   return {
@@ -91,7 +91,7 @@ function describeWait(
   };
 }
 
-/** The client of a database has one timeout for all its calls. With HTTP, each call has its own. */
+/** Returns the finding's title. A database client has one timeout for all calls, but each HTTP call has its own. */
 export function subjectOfWait({ call: { protocol, kind } }: WaitingCall, isCertain = true): string {
   const awaited = protocol.replies === 'each' ? `its ${protocol.name} server` : kind;
   return `${isCertain ? 'waits' : 'may wait'} forever for ${awaited}`;

@@ -1,4 +1,4 @@
-/** What `RULE:SUBJECT` of `rules.disable` names, for the rules of services. */
+/** Interprets the subject in a `RULE:SUBJECT` entry of `rules.disable`, for the service rules. */
 import type { NamedSubject } from '@barksim/authoring/internal';
 import type { Rule } from '@barksim/sim-core';
 
@@ -11,7 +11,7 @@ const WITHOUT_SUBJECT: readonly Rule[] = [
   'trials/run',
 ];
 
-/** Such as `GET shop/users/bob`. A recorded route has no host, and is the name of a step. */
+/** Matches routes such as `GET shop/users/bob`. Recorded routes have no host, and are step names instead. */
 const ROUTE_WITH_HOST = /^[A-Z]+ [^/]+\//;
 
 /** The names that a scenario declares. */

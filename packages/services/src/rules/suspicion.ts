@@ -1,37 +1,37 @@
-/** The findings of the built-in rules at the end of a run. */
+/** Types for the possible problems that built-in rules find at the end of a run. */
 import type { TcpConnection } from '@barksim/processes';
 import { SECOND, type Micros, type Suspicion, type TraceFact } from '@barksim/sim-core';
 import type { WatchedProcess } from '../watch/watched-process.ts';
 
-/** A warning waits this long. It exceeds the usual timeouts of 60 s, and Fastify's 72 s. */
+/** How long a problem must last to get a warning. Longer than the common 60 s timeouts and Fastify's 72 s. */
 export const WARNING_MICROS: Micros = 80 * SECOND;
 
-/** Something that is wrong if it lasts. A timeout of the program may still end it. */
+/** A problem that is only reported if it persists, since one of the program's timeouts might still resolve it. */
 export interface ProcessSuspicion {
-  /** Follows the name of the group in the title. It has no ids, times or line numbers. */
+  /** The part of the title after the group name. It must not contain ids, times or line numbers. */
   readonly subject: string;
-  /** Follows the name of the node: what it does, where, and what to do about it. */
+  /** The part of the message after the node name: what the node is doing, where, and how to fix it. */
   readonly seen: string;
   readonly about?: readonly TraceFact[];
-  /** See `Suspicion.cause`. Its subject follows the name of the group. */
+  /** See `Suspicion.cause`. The group name is prepended to its subject. */
   readonly cause?: Suspicion['cause'];
-  /** On the clock of the node. */
+  /** When the problem began, on the node's clock. */
   readonly sinceMicros: Micros;
-  /** Whether a correct program may do this too. */
+  /** Set if a correct program might also behave this way. */
   readonly isWarning?: boolean;
-  /** Set while its evidence is being collected. It keeps the run going, and is never reported. */
+  /** Set while evidence is still being collected. The suspicion then keeps the run going, but isn't reported. */
   readonly isUndecided?: boolean;
 }
 
 /** Facts about the run outside of the process. */
 export interface Surroundings {
-  /** On the clock of the node. */
+  /** When the faults ended, on the node's clock. */
   readonly faultsEndMicros: Micros;
-  /** The routes of the group that must work again after the faults. */
+  /** The routes that the group must serve again after the faults. */
   readonly usualRoutes: readonly string[];
-  /** Whether the test still sends requests that tell a leak from a pool. */
+  /** Whether the test is still sending requests to distinguish a leak from a pool. */
   readonly isProbing: boolean;
-  /** Whether the other end has the connection no more. */
+  /** Whether the other end no longer knows about the connection. */
   isLost(connection: TcpConnection): boolean;
 }
 

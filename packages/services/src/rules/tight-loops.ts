@@ -1,4 +1,4 @@
-/** The part of the rule `process/retries-subside` that finds retries without a delay. */
+/** The part of `process/retries-subside` that finds retries without a delay. */
 import { formatMicros, MILLISECOND, type Micros } from '@barksim/sim-core';
 import { at, inFile } from '../watch/places.ts';
 import type { Resource } from '../watch/resources.ts';
@@ -7,14 +7,14 @@ import type { WatchedProcess } from '../watch/watched-process.ts';
 const RULE = 'process/retries-subside';
 const EXPECTED = 'a process waits before it repeats a call that keeps failing';
 
-/** A shorter wait does not relieve a server. */
+/** Shorter delays don't count as a pause, because they give the server no relief. */
 const SHORTEST_DELAY: Micros = 5 * MILLISECOND;
-/** More than a limit of retries would allow. */
+/** Higher than any reasonable retry limit. */
 const MAX_ATTEMPTS = 200;
 
-/** The attempts on one server that have each followed the previous outcome at once. */
+/** A series of attempts on one server, each made immediately after the previous one finished. */
 interface Streak {
-  /** Set from an outcome until the next attempt. */
+  /** When the last attempt finished. Cleared when the next one starts. */
   outcomeMicros: Micros | undefined;
   hasFailed: boolean;
   startMicros: Micros;
@@ -44,11 +44,11 @@ export class TightLoops {
     const isAtOnce =
       clock.eventMicros - streak.outcomeMicros < SHORTEST_DELAY && lastCauseMicros < streak.outcomeMicros;
     streak.outcomeMicros = undefined;
-    // A heartbeat that fires within a loop does not end it.
+    // Halve the count rather than resetting it, so that an unrelated heartbeat timer can't hide the loop.
     if (streak.hasFailed) streak.failures = isAtOnce ? streak.failures + 1 : Math.floor(streak.failures / 2);
   }
 
-  /** `failure` says what has gone wrong. */
+  /** Records the result of an attempt. `failure` describes the error, if there was one. */
   noteOutcome({ target, site }: Resource, failure: string | undefined): void {
     const now = this.#watched.clock.eventMicros;
     const streak = this.#streaks.get(target) ?? {
@@ -64,8 +64,9 @@ export class TightLoops {
     if (streak.failures === 0) streak.startMicros = now;
     if (streak.failures < MAX_ATTEMPTS) return;
     const seen =
-      `${this.#watched.hostName} has tried ${target}${at(site.place)} ${MAX_ATTEMPTS} times in ${formatMicros(now - streak.startMicros)} without a pause, ` +
-      `and gets ${failure} again. Wait before each retry, and double the wait each time`;
+      `${this.#watched.hostName} has tried ${target}${at(site.place)} ${MAX_ATTEMPTS} times ` +
+      `in ${formatMicros(now - streak.startMicros)} without a pause, and keeps getting ${failure}. ` +
+      'Wait before each retry, and double the wait each time';
     this.#watched.reportAndRestart({
       rule: RULE,
       subject: `retries without a pause${inFile(site.place)}`,

@@ -1,4 +1,4 @@
-/** Finds sockets to which a process keeps writing, although the peer does not take the data. */
+/** Finds sockets that a process keeps writing to even though the peer isn't keeping up. */
 import { currentStack, locateCaller } from '@barksim/processes';
 import type { Micros } from '@barksim/sim-core';
 import { at, inFile } from '../watch/places.ts';
@@ -11,9 +11,9 @@ const MEBIBYTE = 2 ** 20;
 const USUAL_LIMIT_BYTES = MEBIBYTE;
 const HIGHEST_LIMIT_BYTES = 32 * MEBIBYTE;
 
-/** Call this before each write. Restarts a process with a huge queue, because it may soon fill the real memory. */
+/** Call this before each write. Restarts a process with a huge queue, because it could exhaust the host's memory. */
 export function noteSocketWrite(watched: WatchedProcess, record: Resource, socket: Backlog['socket']): void {
-  // Up to here, the writes of one event may fill the queue, whatever the peer does.
+  // Without backpressure from the peer, a full queue only means that one event wrote a lot.
   if (!socket.writableNeedDrain || record.connection!.pendingBytes === 0) {
     record.backlog = undefined;
     return;
@@ -49,7 +49,7 @@ function isGrowing({ sinceMicros, lastMicros, socket }: Backlog, nowMicros: Micr
 function describeQueue({ backlog, target, site }: Resource): string {
   return (
     `keeps writing to ${target}${at(backlog!.place ?? site.place)}, which reads too slowly: ` +
-    `${Math.floor(backlog!.socket.writableLength / MEBIBYTE)} MiB wait in memory. ` +
+    `${Math.floor(backlog!.socket.writableLength / MEBIBYTE)} MiB queued in memory. ` +
     "When write() returns false, wait for 'drain' or close the connection"
   );
 }

@@ -13,36 +13,36 @@ import type { Subject } from './trial-search.ts';
 
 export interface PlannedTrial {
   readonly subject: Subject;
-  /** Is tried if `subject` gives no result. It runs after all steps that its last request has followed in the survey. */
+  /** The fallback if `subject` gives no result. It runs after every step that preceded its last request. */
   readonly spare: Subject;
-  /** The routes that are not tested if neither gives a result. */
+  /** The routes to report as untested if neither `subject` nor `spare` gives a result. */
   readonly writingRoutes: readonly string[];
   readonly fault?: TrialFault;
 }
 
 export interface TrialGroup {
   readonly trials: readonly PlannedTrial[];
-  /** The first request of several pairs, and all their second ones. */
+  /** Combines several pairs into one run: their common first request, followed by each pair's second request. */
   readonly shared?: Subject;
 }
 
-/** Plain JSON, if it has trials. It has no values of requests or rows. */
+/** The trials to run. If there are any, this is plain JSON and contains no request or row values. */
 export interface Agenda extends Pick<Survey, 'variations' | 'references' | 'unusedIgnores'> {
   /** Pairs come first, then the sampled faults, and then the other faults. */
   readonly groups: readonly TrialGroup[];
   readonly leftOut: ReturnType<Survey['findLeftOut']>;
-  /** Only without trials. */
+  /** The survey's report. Only set if there are no trials. */
   readonly report?: Survey['report'];
 }
 
-/** The trials that the options of a scenario allow. */
+/** Which trials the scenario's options allow. */
 interface Scope {
   readonly hasPairs: boolean;
   readonly faultKinds: readonly TrialFault['kind'][];
   readonly targets: readonly NodeId[];
 }
 
-/** Throws NoResult. */
+/** Returns the cached agenda, or runs a survey to build it. Throws NoResult if there is nothing to try. */
 export function findAgenda(extended: ServiceScenario, stage: Stage): Agenda {
   const { test, faults, clusterFor } = extended;
   const { scenario, base } = stage;
@@ -60,7 +60,7 @@ export function findAgenda(extended: ServiceScenario, stage: Stage): Agenda {
   return findCached('survey', setup, learn, ({ groups }) => groups.length > 0);
 }
 
-/** Returns the nodes that are no servers. */
+/** Returns the stubs: the nodes that aren't servers under test. */
 export function stubsOf({ faultableGroups, serverGroups = [], roster }: Cluster): NodeId[] {
   return faultableGroups.filter((group) => !serverGroups.includes(group)).flatMap((group) => roster.groups[group]!);
 }
@@ -70,14 +70,14 @@ function agendaOf(survey: Survey, { hasPairs, faultKinds, targets }: Scope): Age
   const facts = { variations, references, unusedIgnores, leftOut: survey.findLeftOut() };
   if (!survey.candidates.some(({ writes }) => writes)) {
     if (facts.leftOut.length > 0) return { ...facts, groups: [], report };
-    throw new NoResult('no request of a step over HTTP/1 writes', report);
+    throw new NoResult('no step sends an HTTP/1 request that writes', report);
   }
   const faults = [...chooseFaults(survey), ...choosePowerLosses(survey)].filter(
     ({ fault }) => faultKinds.includes(fault!.kind) && targets.includes(fault!.nodes[0] as NodeId),
   );
   const groups = [...(hasPairs ? groupPairs(survey, choosePairs(survey)) : []), ...groupFaults(faults)];
   if (groups.length === 0)
-    throw new NoResult('`test.clients`, `faults` and `rules` leave no pair and no fault to try', report);
+    throw new NoResult('`test.clients`, `faults` and `rules` leave no pairs or faults to try', report);
   return { ...facts, groups: groups.map((group) => planGroup(survey, group)) };
 }
 

@@ -12,22 +12,22 @@ import {
 import type { Example } from './script.ts';
 import type { Candidate, Survey } from './survey.ts';
 
-/** Later calls of the same kind are mostly a loop. */
+/** How many calls of the same kind to target. Any beyond that usually come from a loop. */
 const MAX_OCCURRENCE = 2;
-/** A request with more writes is held only at this many at each end. */
+/** A request with many writes is only paused at this many of its first and last writes. */
 const HOLDS_PER_END = 3;
-/** The number of pairs in one run. If one of them is suspicious, all run again alone. */
+/** The maximum number of pairs per run. If one looks suspicious, each is rerun separately. */
 const MAX_SHARING = 4;
 /** The number of faults that a campaign without a time budget tries. Each takes seconds in a real application. */
 export const SAMPLED_FAULTS = 8;
 
 export interface Trial {
-  /** In the order of their steps. A single one without a fault races with itself. */
+  /** The requests, in step order. A single request without a fault races against itself. */
   readonly examples: readonly Example[];
-  /** The last requests of the survey that make the same trial. They are tried if `examples` give no result. */
+  /** The last equivalent requests in the survey, used as a fallback if `examples` give no result. */
   readonly spare: readonly Example[];
   readonly fault?: TrialFault;
-  /** Trials with a lower rank find more, and run first. */
+  /** Trials with a lower rank are more likely to find bugs, so they run first. */
   readonly rank: number;
 }
 
@@ -46,7 +46,7 @@ export function groupPairs(survey: Survey, pairs: readonly Trial[]): Trial[][] {
   return groups;
 }
 
-/** Whether the requests of a pair are apart from each other, and from all that the other pair adds to a run. */
+/** Whether a pair's requests are independent of each other, and of everything that the other pair adds to a run. */
 function mayShare(survey: Survey, { examples }: Trial, { examples: others }: Trial): boolean {
   const [first, second] = examples as [Example, Example?];
   if (survey.usesReads || second === undefined || first !== others[0] || others.length < 2) return false;
@@ -56,7 +56,7 @@ function mayShare(survey: Survey, { examples }: Trial, { examples: others }: Tri
   return added.every((step) => examples.every((each) => survey.areApart(each.step, step)));
 }
 
-/** Returns the groups of the sample, and then the rest. The sample has the best ranks, and the requests take turns. */
+/** Groups the sampled faults, followed by the rest. The sample takes the best ranks, round-robin across requests. */
 export function groupFaults(faults: readonly Trial[]): Trial[][] {
   const sample = groupByRequest(faults)
     .flatMap((group) => group.map((trial, round) => ({ trial, round })))
@@ -66,7 +66,7 @@ export function groupFaults(faults: readonly Trial[]): Trial[][] {
   return [sample, faults.filter((trial) => !sample.includes(trial))].flatMap(groupByRequest);
 }
 
-/** Sorts faults by rank, and groups those of one request, because they have the same serial runs. */
+/** Sorts faults by rank and groups them by request, so that they can share their serial runs. */
 function groupByRequest(faults: readonly Trial[]): Trial[][] {
   return [...groupBy(byRank(faults), ({ rank, examples }) => JSON.stringify([rank, examples])).values()];
 }
@@ -75,25 +75,28 @@ function byRank(trials: readonly Trial[]): Trial[] {
   return trials.toSorted((left, right) => left.rank - right.rank);
 }
 
-/** Returns one pair for each two routes and each pattern of equal arguments. */
+/** Returns one pair per combination of two routes and pattern of matching arguments. */
 export function choosePairs(survey: Survey): Trial[] {
   const pairs = new Map<string, Trial>();
   const candidates = survey.candidates.filter(({ writes }) => writes || survey.usesReads);
-  // A request that writes only in some states, as one that fills a cache, must come first: the trial starts in its state.
+  // A trial starts from its first request's state, so a request that only sometimes writes (to fill a cache, say) must
+  // come first.
   const occasional = new Set(survey.candidates.filter(({ writes }) => !writes).map(({ example }) => example.route));
   const isLate = ([first, second = first]: readonly Example[]): boolean =>
     !survey.usesReads && !occasional.has(first!.route) && occasional.has(second!.route);
   for (const [at, one] of candidates.entries())
     for (const other of candidates.slice(at)) {
-      const [first, second] = [one.example, other.example];
+      const first = one.example;
+      const second = other.example;
       const isDependent = one !== other && (first.step === second.step || survey.needs(second.step, first.step));
-      // A recorded step sends another form only because its first one collides with an earlier request.
+      // A recorded step only sends a variant when its first attempt conflicted with an earlier request.
       const mayCollide =
         one !== other && first.route === second.route && second.step.request !== undefined && second.index > 0;
       if (isDependent || mayCollide || !(one.writes || other.writes)) continue;
       const { pattern, rank } = relate(one, other);
       const key = JSON.stringify([[first.route, second.route].sort(), pattern]);
-      const [known, spare] = [pairs.get(key), [...new Set([first, second])]];
+      const known = pairs.get(key);
+      const spare = [...new Set([first, second])];
       const isBetter = known === undefined || (isLate(known.examples) && !isLate(spare));
       pairs.set(key, isBetter ? { examples: spare, spare: known?.examples ?? spare, rank } : { ...known, spare });
     }
@@ -102,9 +105,10 @@ export function choosePairs(survey: Survey): Trial[] {
 
 function relate(one: Candidate, other: Candidate): { pattern: unknown; rank: number } {
   if (one.example.route === other.example.route) {
-    const pattern = one.values.map((value, at) =>
-      other.values[at] === value ? 'same' : other.values.includes(value) ? 'moved' : 'other',
-    );
+    const pattern = one.values.map((value, at) => {
+      if (other.values[at] === value) return 'same';
+      return other.values.includes(value) ? 'moved' : 'other';
+    });
     return { pattern, rank: one === other ? 0 : 1 };
   }
   const sharedIds = one.values.slice(1).filter((value) => /\d/.test(value) && other.values.includes(value)).length;
@@ -113,12 +117,12 @@ function relate(one: Candidate, other: Candidate): { pattern: unknown; rank: num
 }
 
 /**
- * Returns the calls at which a request waits. A held write also holds the later calls on its connection, which both
- * requests may share, as with Redis. So a request is also held at the reply to the read before a write that has no
- * transaction. One without writes is held at its last read.
+ * Returns the calls at which to pause a request. Delaying a write also blocks later calls on the same connection, which
+ * the two requests might share, as with Redis. So for a write outside a transaction, the reply to the preceding read is
+ * a pause point too. A request without writes is paused at its last read.
  */
 export function chooseHolds(calls: readonly TargetedCall[]): (readonly [TargetedCall, 'delay' | 'delay-reply'])[] {
-  // The other request cannot tell how far a mail has got.
+  // Only pause once per email, because the other request can't see how far the SMTP exchange has progressed.
   const mailServers = calls.flatMap(({ kind }) => /^EHLO( to \S+)$/.exec(kind)?.[1] ?? []);
   const continuesMail = (at: number): boolean =>
     mailServers.some((server) => [calls[at - 1], calls[at]].every((call) => call?.kind.endsWith(server)));
@@ -133,7 +137,7 @@ export function chooseHolds(calls: readonly TargetedCall[]): (readonly [Targeted
   return [...writes.map((call) => [call, 'delay'] as const), ...reads.map((call) => [call, 'delay-reply'] as const)];
 }
 
-/** Returns faults at each write of each route, and of the background work after it. */
+/** Returns fault trials for every write that a route makes, including writes in its background work. */
 export function chooseFaults({ candidates }: Survey): Trial[] {
   const faults = new Map<string, Trial>();
   for (const { example, calls } of candidates.filter(({ writes }) => writes)) {
@@ -163,7 +167,10 @@ export function choosePowerLosses({ candidates, usesReads }: Survey): Trial[] {
   return [...losses.values()];
 }
 
-/** A mail or a commit to a file takes many calls. A fault in their middle mostly ends like one at the first. */
+/**
+ * Whether a write is in the middle of a multi-call operation, such as sending an email or committing to a file. A fault
+ * there usually has the same effect as one at the first call.
+ */
 function isWithinDialog(writes: readonly TargetedCall[], at: number): boolean {
   const [before, own, after] = [writes[at - 1], writes[at], writes[at + 1]].map((call) => {
     if (call === undefined || call.isCommit !== undefined) return undefined;
@@ -172,7 +179,7 @@ function isWithinDialog(writes: readonly TargetedCall[], at: number): boolean {
   return own !== undefined && before === own && after === own;
 }
 
-/** Inside a transaction, a lost reply and a kill end like a failure. */
+/** Returns the faults to try on a call. Inside a transaction, a lost reply or a kill is equivalent to a failure. */
 function actionsFor({ medium, isCommit }: TargetedCall): TrialCallFault['action'][] {
   if (medium === 'file') return ['fail', 'kill'];
   return isCommit === false ? ['fail'] : ['fail', 'lose-reply', 'kill'];

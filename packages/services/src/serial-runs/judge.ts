@@ -20,7 +20,7 @@ interface Comparison {
 
 type Verdict = Pick<RuleFinding, 'subject' | 'seen' | 'isWarning'>;
 
-/** Returns the orders that may explain these replies, the likeliest first. Only an accepted request must be in each. */
+/** Returns the serial orders that could explain these replies, likeliest first. Each includes all accepted requests. */
 export function ordersFor(replies: readonly Reply[]): number[][] {
   const orders = [replies, replies.toReversed(), ...replies.map((reply) => [reply]), []]
     .filter((order) => replies.every((reply) => !reply.isAccepted || order.includes(reply)))
@@ -36,7 +36,7 @@ export function isRefusal({ status }: Reply): boolean {
   return status >= 400 && status < 500;
 }
 
-/** Returns the comparisons with those serial runs that the replies allow, the closest first. */
+/** Compares an outcome with each serial run that is consistent with its replies, closest match first. */
 export function compareWithSerial({ replies, state }: Outcome, all: readonly Outcome[], noise: Noise): Comparison[] {
   return ordersFor(replies)
     .flatMap((order) => findOrder(all, order) ?? [])
@@ -44,7 +44,7 @@ export function compareWithSerial({ replies, state }: Outcome, all: readonly Out
     .sort((left, right) => left.difference.rows.length - right.difference.rows.length);
 }
 
-/** Returns undefined if a serial run explains the outcome. */
+/** Returns a finding, or undefined if a serial run explains the outcome. */
 export function judge(
   sending: Sending,
   outcome: Outcome,
@@ -91,7 +91,7 @@ function judgeRace(
     ];
     return violationOf(name, lines, closest.difference, noise);
   }
-  const seen = `This happens if ${expected.how} (${statuses}). The data is right.`;
+  const seen = `This happens if ${expected.how} (${statuses}). The data is correct.`;
   if (hasError(outcome) && !expected.serial.some(hasError))
     return { subject: `${name}: one fails`, seen, isWarning: true };
   const alike = comparisons.filter((each) => isSame(each) && countAccepted(each.serial) >= countAccepted(outcome));
@@ -105,7 +105,7 @@ function judgeRace(
   };
 }
 
-/** Returns no lines if the accepted requests get the same bodies as in the serial run. */
+/** Describes how the accepted requests' response bodies differ from the serial run. Empty if they match. */
 function describeBodies({ bodies }: Outcome, serial: Outcome, noise: Noise): string[] {
   if (bodies === undefined || serial.bodies === undefined) return [];
   const { tables, rows } = compareSnapshots(bodies, serial.bodies, withEchoes(noise, serial.bodies, serial.state));
@@ -131,15 +131,16 @@ function judgeFault(
       isWarning: true,
     };
   }
-  // HTTP promises no write for the success of a read, so a service may well give up filling its cache.
+  // A successful read doesn't promise any write, so a service is free to skip filling its cache.
   if (replies[0]!.isAccepted && !isWriteRoute(route!)) {
     if (serial.some((each) => compareSnapshots(state, each.state, noise).rows.length === 0)) return undefined;
     const seen = `${how}. The request leaves ${describeDifference(closest.difference).join('; ')}.`;
     return { subject: `${route} is answered after a fault, but half applied`, seen, isWarning: true };
   }
-  // No run without faults takes this path, so nothing says what it should leave.
+  // Runs without faults never take this path, so there's no way to know what data it should leave.
   if (isRefusal(replies[0]!)) {
-    const seen = `${how}. The request gets ${statusesOf(outcome)}, and leaves ${describeDifference(closest.difference).join('; ')}.`;
+    const changes = describeDifference(closest.difference).join('; ');
+    const seen = `${how}. The request gets ${statusesOf(outcome)}, and leaves ${changes}.`;
     return { subject: `${route} is refused after a fault, but changes data`, seen, isWarning: true };
   }
   const lines = [
@@ -152,15 +153,16 @@ function judgeFault(
   return violationOf(`${route} with a fault`, lines, closest.difference, noise);
 }
 
-/** Returns no lines unless the request is half applied. */
+/** Lists what the first attempt wrote and what it left out. Empty unless the request was partially applied. */
 function describeFirstTry(seen: Snapshot | undefined, serial: readonly Outcome[], noise: Noise): string[] {
-  const [before, complete] = [findOrder(serial, [])?.state, findOrder(serial, [0])?.state];
+  const before = findOrder(serial, [])?.state;
+  const complete = findOrder(serial, [0])?.state;
   if (seen === undefined || before === undefined || complete === undefined) return [];
   const { made, missing } = describePartialWrite({ before, seen, complete }, noise);
   return made.length === 0 || missing.length === 0 ? [] : [...labeled('written', made), ...labeled('missing', missing)];
 }
 
-/** The title has the tables, so that one bug of a route does not hide the next. */
+/** Builds a violation. Its title includes the tables, so that one bug in a route doesn't hide another. */
 function violationOf(name: string, lines: readonly string[], difference: Difference, { ignore }: Noise): Verdict {
   return {
     subject: `${name} (${difference.tables.join(', ')})`,
@@ -188,7 +190,7 @@ function statusesOf({ replies }: Outcome): string {
   return replies.map(describeStatus).join(', ');
 }
 
-/** GraphQL refuses a request with status 200. */
+/** Describes a reply's status. The code alone isn't enough, because GraphQL reports errors with status 200. */
 function describeStatus({ status, isAccepted }: Reply): string {
   if (status === 0) return 'no reply';
   return isAccepted || status >= 400 ? String(status) : `${status} with errors`;

@@ -1,6 +1,6 @@
 /**
- * Reads the HTTP/1 requests that the test process writes, with any client library, and can keep one from leaving. A trial
- * thus gets a request with the tokens and ids of its own run, and sends it when it likes.
+ * Intercepts the HTTP/1 requests that the test process sends with any client library, and can hold them back. This lets
+ * a trial capture a request with the current run's tokens and ids, and send it at a time of its choosing.
  */
 import type https from 'node:https';
 import type { IncomingMessage } from 'node:http';
@@ -13,7 +13,7 @@ import { DROPPED_HEADER } from '../recorded-requests/read-har.ts';
 import { watchedOf } from '../watch/watched-process.ts';
 import type { Example } from './script.ts';
 
-/** Marks the requests that always pass. */
+/** Marks requests sent by the trial itself, which are never held back. */
 const OWN_HEADER = 'x-barksim-trial';
 
 type Position = Pick<Example, 'method' | 'index'>;
@@ -26,19 +26,19 @@ export interface WrittenRequest extends Position {
 }
 
 export class RequestGate {
-  /** The complete requests of steps, oldest first. */
+  /** The complete requests that steps have written, oldest first. */
   readonly written: WrittenRequest[] = [];
-  /** Is called when a step starts to write a request. */
+  /** Called when a step starts writing a request. */
   onBegin: ((http: HttpState) => void) | undefined;
   readonly #guest: Guest;
   readonly #readers = new WeakMap<TcpConnection, MessageReader>();
   readonly #withTls = new WeakSet<TcpConnection>();
-  /** The methods of the requests of the current step. */
+  /** The HTTP methods of the current step's requests so far. */
   #methods: string[] = [];
   #wanted: (Position & { readonly resolve: (caught: WrittenRequest) => void }) | undefined;
   #isClosed = false;
 
-  /** Requests to `stubs` pass unseen. */
+  /** Requests to `stubs` aren't intercepted. */
   constructor(guest: Guest, stubs: readonly NodeId[]) {
     this.#guest = guest;
     watchedOf(guest).onWrite = (connection, bytes, readings) =>
@@ -52,7 +52,7 @@ export class RequestGate {
     this.#isClosed = false;
   }
 
-  /** Keeps all further requests of steps from leaving, such as retries. */
+  /** Holds back all further requests from steps, such as retries. */
   close(): void {
     this.#isClosed = true;
   }
@@ -63,7 +63,7 @@ export class RequestGate {
     return new Promise((resolve) => (this.#wanted = { method, index, resolve }));
   }
 
-  /** If the host is a group, `instance` selects its node. A lock in one process must not hide a race. */
+  /** Sends a captured request. In a group, `instance` picks the node, so that in-process locks can't hide a race. */
   async send({ origin, request, http }: WrittenRequest, instance = 0): Promise<Omit<HttpReply, 'headers'>> {
     const { method, target, headers, body, encoding } = request;
     const { protocol, hostname } = new URL(origin);
@@ -84,7 +84,7 @@ export class RequestGate {
         ...(body !== '' && { 'content-length': bytes.length }),
       },
       agent: false,
-      // The client of the step has already accepted the certificate.
+      // The step's client has already accepted the certificate.
       rejectUnauthorized: false,
     });
     const response = await new Promise<IncomingMessage>((resolve, reject) =>
@@ -124,7 +124,8 @@ export class RequestGate {
 }
 
 function readRequest(onComplete: (request: HttpRequest) => void): MessageReader {
-  let [head, body] = ['', ''];
+  let head = '';
+  let body = '';
   return new MessageReader('request', {
     onHead(_status, text) {
       head = text;

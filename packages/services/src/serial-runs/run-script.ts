@@ -1,4 +1,4 @@
-/** Runs a script as an ordinary plan, and watches its result and the calls of the services. */
+/** Runs a script as an ordinary plan, and records its result and the services' calls. */
 import { forward } from '@barksim/authoring/internal';
 import {
   MILLISECOND,
@@ -31,12 +31,12 @@ import { learnTimes, OTHER_DATE_MILLIS } from './snapshots/times.ts';
 
 export const DOWN_MICROS: Micros = 500 * MILLISECOND;
 
-/** What all scripts of a scenario share. */
+/** The context shared by all of a scenario's scripts. */
 export interface Stage {
   readonly scenario: Scenario;
-  /** Has the settings and the ports. */
+  /** The plan that provides the settings and ports. */
   readonly base: Plan;
-  /** The nodes of each group of the user's services. */
+  /** The user's services, as one list of nodes per group. */
   readonly services: readonly (readonly NodeId[])[];
   readonly startDateMillis: number;
   readonly ignore: readonly string[];
@@ -44,7 +44,7 @@ export interface Stage {
 }
 
 export interface SeenCall extends Pick<Call, 'kind' | 'medium'> {
-  /** The group of the caller. */
+  /** The nodes in the caller's group. */
   readonly nodes: readonly NodeId[];
   readonly atMicros: Micros;
   readonly isRead: boolean;
@@ -66,10 +66,12 @@ export interface ScriptRun extends ScriptResult {
   readonly calls: readonly SeenCall[];
 }
 
-/** By the mode of a trial. Random seed data is the same in all races, but a restart may renew it. */
+/**
+ * The varying fields for each kind of trial. Random seed data is the same in all races, but a restart can change it.
+ */
 export type Variations = Readonly<Record<'race' | 'fault', Variation>>;
 
-/** Says why a trial cannot compare anything. */
+/** Thrown when a trial can't compare anything. The message says why. */
 export class NoResult extends Error {
   readonly report: RunReport;
   /** See `ScriptProblem`. */
@@ -91,7 +93,7 @@ export function orNoResult<Result>(work: () => Result): Result | NoResult {
   }
 }
 
-/** `earlier` is a serial run with the same prefix. A fault needs its times. */
+/** Builds the plan for a script. `earlier` is a serial run with the same prefix, and is used to time the fault. */
 export function planOf(
   { base, startDateMillis }: Stage,
   script: Script,
@@ -118,10 +120,10 @@ function faultOf(fault: TrialFault, { startMicros, firstMicros }: ScriptResult, 
   return { ...fault, at, until: at + DOWN_MICROS };
 }
 
-/** Throws NoResult if the script does not end, or if a check of the scenario fails. */
+/** Runs a script. Throws NoResult if it doesn't finish, or if one of the scenario's checks fails. */
 export function runScript({ scenario, services, run }: Stage, plan: Plan): ScriptRun {
   const calls: SeenCall[] = [];
-  let result = { reason: 'the steps do not end' } as ScriptResult | ScriptProblem;
+  let result = { reason: 'the steps never finish' } as ScriptResult | ScriptProblem;
   const watch = (node: NodeSpec, id: NodeId): NodeSpec => {
     const nodes = services.find((group) => group.includes(id));
     const program = withWrappedHost(node.program, ({ probe, clock }) => {
@@ -150,8 +152,9 @@ export function runScript({ scenario, services, run }: Stage, plan: Plan): Scrip
 }
 
 /**
- * Returns the fields that differ in variant 1 of a run. Returns none if other requests succeed there, as with a token that
- * has expired by its date. All that they write would count as generated.
+ * Returns the fields that differ in variant 1 of a run. Returns nothing if a different set of requests succeeds there,
+ * for example because a token has expired by the variant's date. Otherwise, everything that those requests write would
+ * look generated.
  */
 export function findVariations(run: ScriptRun, runVariant: () => ScriptRun): Variations {
   const successesOf = ({ surveyed, replies }: ScriptRun): string =>
@@ -170,13 +173,13 @@ export function findVariations(run: ScriptRun, runVariant: () => ScriptRun): Var
   };
 }
 
-/** Returns what does not count in a comparison with this run. */
+/** Returns the differences to ignore when comparing with this run. */
 export function noiseOf({ startDateMillis, ignore }: Stage, { endMicros }: ScriptResult, variation: Variation): Noise {
   const span = { fromMillis: startDateMillis, untilMillis: startDateMillis + Math.ceil(endMicros / MILLISECOND) };
   return { ...variation, span, ignore };
 }
 
-/** Counts the calls as a fault does that starts at `fromMicros`. */
+/** Returns the calls in a time range, numbered the way a fault starting at `fromMicros` would count them. */
 export function callsBetween({ calls }: ScriptRun, fromMicros: Micros, untilMicros: Micros): TargetedCall[] {
   const counts = new Map<string, number>();
   return calls
@@ -188,7 +191,7 @@ export function callsBetween({ calls }: ScriptRun, fromMicros: Micros, untilMicr
     });
 }
 
-/** A guess, which only chooses the calls that trials target. */
+/** Guesses whether a call writes. The guess only affects which calls the trials target. */
 export function mayWrite({ kind, isRead, isCommit }: SeenCall): boolean {
   const isOfSession = isCommit === false && /^(BEGIN|START|COMMIT|ROLLBACK|SET|SHOW)\b/.test(kind);
   return !isRead && !isOfSession && !/^(PREPARE|login)\b/.test(kind);

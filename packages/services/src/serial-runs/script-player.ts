@@ -1,4 +1,4 @@
-/** Carries out a script, as code of the test process. */
+/** Executes a script inside the test process. */
 import type { Guest } from '@barksim/processes';
 import { MILLISECOND, MINUTE, SECOND, type Micros, type NodeId, type Rule } from '@barksim/sim-core';
 import { isWriteRoute, mayBeSuccess, outcomeOfReply, type HttpState } from '@barksim/wire';
@@ -29,17 +29,17 @@ import { cellOfText, type Row, type Snapshot } from './snapshots/snapshot.ts';
 
 const STEP_LIMIT_MICROS: Micros = MINUTE;
 const PAUSE_MICROS: Micros = 200 * MILLISECOND;
-/** A node that cannot be read gets this many further tries, one per second. */
+/** How many times to retry reading a node's data, once per second. */
 const READ_RETRIES = 20;
 const MAX_READS = 16;
-/** At its end, a survey waits at most this long to see what changes without a request. */
+/** The maximum time that a survey idles at the end, to see which data changes without any request. */
 const MAX_IDLE_MICROS: Micros = MINUTE;
 
-/** A script, with what the scenario adds to it. Plain data. */
+/** A script plus the relevant scenario options, as plain data. */
 export interface ScriptOptions extends Script {
   readonly ignore: readonly string[];
   readonly stubs: readonly NodeId[];
-  /** The rules of serial runs that are on. */
+  /** The serial-run rules that are enabled. */
   readonly rules: readonly Rule[];
 }
 
@@ -48,7 +48,7 @@ export interface ScriptedTesterOptions extends TesterOptions {
   readonly script?: ScriptOptions;
 }
 
-/** Never rejects. */
+/** Runs a step, ignoring any error. */
 type CallStep = (step: PlannedStep) => Promise<void>;
 
 /** Ends a script without a result. */
@@ -97,7 +97,7 @@ export class ScriptPlayer {
   async #survey(): Promise<ScriptResult> {
     const { prefix, variant } = this.#script;
     const surveyed: SurveyedRequest[] = [];
-    // The calls that a service makes after its start must not count as those of the first request.
+    // Let the services settle, so that their startup calls aren't attributed to the first request.
     await sleep(this.#guest, SETTLE_MICROS);
     const initial = await this.#readNodes();
     let state = initial;
@@ -122,7 +122,7 @@ export class ScriptPlayer {
     return { ...result, afterIdling: await this.#readNodes() };
   }
 
-  /** Reads the data between the requests of a step, and after it. `earlier` is the data before the step. */
+  /** Runs a step, taking snapshots between its requests and afterward. `earlier` is the data before the step. */
   async #surveyStep(step: PlannedStep, earlier: Snapshot): Promise<SurveyedRequest[]> {
     const starts = new Map<HttpState, Snapshot>();
     this.#gate.onBegin = (http) => void starts.set(http, starts.size === 0 ? earlier : this.#read());
@@ -136,14 +136,15 @@ export class ScriptPlayer {
       return state && Object.keys(state.unreadable).length === 0 ? state : undefined;
     };
     return written.map(({ http: { status = 0 }, ...request }, at) => {
-      const [before = earlier, after = settled] = [dataAt(written[at]), dataAt(written[at + 1])];
+      const before = dataAt(written[at]) ?? earlier;
+      const after = dataAt(written[at + 1]) ?? settled;
       return { ...request, step, status, isAccepted: status > 0 && mayBeSuccess({ status }), before, after, settled };
     });
   }
 
   async #try(sending: Sending): Promise<ScriptResult> {
     const { mode, order, waitMicros, leadMicros = waitMicros } = sending;
-    // All modes read it, because the queries are a part of the run.
+    // Take this snapshot in every mode, because its queries affect the run.
     const initial = this.#read();
     const { requests, reads } = await this.#prepare(sending);
     const startMicros = Math.ceil((this.#nowMicros + SETTLE_MICROS) / SECOND) * SECOND;
@@ -159,7 +160,8 @@ export class ScriptPlayer {
         .send(requests[example]!, requests.length > 1 ? Math.min(example, 1) : at)
         .catch(() => undefined);
       if (reply !== undefined) {
-        const [{ route, writingStatus }, { status }] = [sending.examples[example]!, reply];
+        const { route, writingStatus } = sending.examples[example]!;
+        const { status } = reply;
         replies[at] = {
           example,
           status,
@@ -179,7 +181,7 @@ export class ScriptPlayer {
     void sendAll(first);
     await until(leadMicros);
     const retries = mode === 'fault' && !replies.some((reply) => reply.isAccepted || isRefusal(reply));
-    // Reads may change what later ones get.
+    // Skip this snapshot if state is observed through read requests, because they could affect later ones.
     const beforeRetry = retries && sending.reads === undefined ? await this.#readNodes() : undefined;
     if (mode !== 'fault' || retries) void sendAll(second);
     await until(2 * waitMicros);
@@ -203,7 +205,7 @@ export class ScriptPlayer {
     };
   }
 
-  /** Runs the prefix, and then the steps of the examples up to their requests. */
+  /** Runs the prefix, then runs each example's step until its request is captured. */
   async #prepare({ examples, reads }: Sending): Promise<Record<'requests' | 'reads', WrittenRequest[]>> {
     for (const step of this.#script.prefix) await this.#runStep(step);
     const requests: WrittenRequest[] = [];
@@ -261,7 +263,7 @@ export class ScriptPlayer {
     return reads.length === 0 ? state : { ...state, nodes: { ...state.nodes, replies } };
   }
 
-  /** Does not mask. Runs learn different credentials, and a verdict must not depend on that. */
+  /** Takes an unmasked snapshot. Runs discover different credentials, so masking could change the verdict. */
   async #readNodes(): Promise<Snapshot> {
     for (let retries = 0; ; retries += 1) {
       const state = this.#read();

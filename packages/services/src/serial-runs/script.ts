@@ -1,6 +1,6 @@
 /**
- * The part of a plan that the test process carries out in place of the workload. A script selects the requests of steps.
- * It has none of their text, so a failure file cannot choose what a real server gets.
+ * A script is the part of a plan that the test process executes instead of the workload. It only selects requests that
+ * steps send, and doesn't contain them, so a failure file can't control what a real server receives.
  */
 import { SECOND, type Counts, type Micros, type RuntimeProbe } from '@barksim/sim-core';
 import { anything, count, fields, listOf, recordOf, text, trueOrFalse } from '@barksim/sim-core/schema';
@@ -10,53 +10,53 @@ import type { Noise } from './snapshots/compare.ts';
 import type { SecretCell } from './snapshots/secret-cells.ts';
 import type { Snapshot } from './snapshots/snapshot.ts';
 
-/** The background work of a request gets this much time. */
+/** How long to wait for a request's background work. */
 export const SETTLE_MICROS: Micros = 3 * SECOND;
-/** A difference counts only if it lasts with this wait. A lease or a sweeper may repair it. */
+/** A difference only counts if it persists for this long, because a lease or a cleanup job might repair it. */
 export const CONFIRM_MICROS: Micros = 64 * SECOND;
 
 /** The name of the node in `Outcome.bodies`. */
 export const BODIES = 'reply';
 
-/** One request of a step. */
+/** Identifies one request sent by a step. */
 export interface Example {
   readonly step: PlannedStep;
   readonly method: string;
-  /** The number of earlier requests of the step with this method. */
+  /** How many requests with this method the step sends before this one. */
   readonly index: number;
   readonly route: string;
-  /** Set if the request changes data although its reply is no success, as a failed login that is counted. */
+  /** The error status, if the request changes data despite failing, like a failed login that is counted. */
   readonly writingStatus?: number;
 }
 
 export interface Script {
-  /** With 1, sequences have other values. */
+  /** Variant 1 uses a different seed, date and id sequences, which reveals the generated fields. */
   readonly variant: 0 | 1;
   readonly shiftsIds: boolean;
   /** These steps run first, one after another. */
   readonly prefix: readonly PlannedStep[];
-  /** Without it, the run is a survey of the prefix. */
+  /** The requests to send after the prefix. If absent, the run is a survey of the prefix. */
   readonly sending?: Sending;
-  /** Without it, the run does not judge its outcome. */
+  /** The serial outcomes to compare with. If absent, the run doesn't check its outcome. */
   readonly expected?: Expectation;
-  /** The counts of the search that has found this script. The run adds them to its own. */
+  /** Statistics from the search that found this script. The run adds them to its own. */
   readonly counts?: SerialRunCounts;
 }
 
 export interface Sending {
-  /** `fault` sends the second request only if the first has no result. */
+  /** In `fault` mode, the second request is a retry, sent only if the first was neither accepted nor refused. */
   readonly mode: 'serial' | 'race' | 'fault';
   readonly examples: readonly Example[];
   /**
-   * Positions in `examples`. If pairs share a run, there are more than two, and all but 0 take the place of one request.
-   * They follow each other, unless `leadMicros` is 0.
+   * Indexes into `examples`. There are more than two when pairs share a run. In that case, all examples except 0 act as
+   * one side of the race, and are sent one after another unless `leadMicros` is 0.
    */
   readonly order: readonly number[];
   /** The second request starts after this time, and the state is read after twice this time. */
   readonly waitMicros: Micros;
   /** In a race, the second request starts after this time instead. */
   readonly leadMicros?: Micros;
-  /** Set if the replies to reads count as state: to these, and to those of the prefix. */
+  /** If set, the responses to these reads, and to the reads in the prefix, count as part of the state. */
   readonly reads?: readonly Example[];
 }
 
@@ -67,11 +67,11 @@ export function sidesOf(order: readonly number[]): [first: number[], second: num
 }
 
 export interface Reply {
-  /** The position in `examples`. */
+  /** An index into `examples`. */
   readonly example: number;
-  /** 0 without a complete reply. */
+  /** The HTTP status code, or 0 if there was no complete response. */
   readonly status: number;
-  /** Whether the reply says that the request is applied: a success, or the `writingStatus` if that is a refusal. */
+  /** Whether the response means that the request was applied: a success, or a refusal that matches `writingStatus`. */
   readonly isAccepted: boolean;
 }
 
@@ -79,7 +79,7 @@ export interface Outcome {
   readonly replies: readonly Reply[];
   readonly state: Snapshot;
   readonly beforeRetry?: Snapshot;
-  /** The bodies of the accepted replies, as the node `BODIES`. */
+  /** The successful response bodies, stored under the pseudo-node `BODIES`. */
   readonly bodies?: Snapshot;
 }
 
@@ -87,82 +87,82 @@ export function snapshotsOf({ state, beforeRetry, bodies }: Outcome): Snapshot[]
   return [state, beforeRetry, bodies].filter((each) => each !== undefined);
 }
 
-/** Returns what a plan keeps of a serial run, with each snapshot replaced. */
+/** Returns the parts of a serial run that are stored in a plan, with `replace` applied to each snapshot. */
 export function mapSnapshots({ replies, state, bodies }: Outcome, replace: (each: Snapshot) => Snapshot): Outcome {
   return { replies, state: replace(state), ...(bodies && { bodies: replace(bodies) }) };
 }
 
 export interface Expectation extends Omit<Noise, 'ignore'> {
-  /** In a plan, their credentials are masked. */
+  /** The outcomes of the serial runs. In a plan, credentials in them are masked. */
   readonly serial: readonly Outcome[];
-  /** As in `ScriptResult`. */
+  /** See `ScriptResult.routes`. */
   readonly routes?: readonly string[];
-  /** Describes the schedule or the fault, for the report. Without serial runs, says why there are none. */
+  /** Describes the schedule or fault for the report. If there are no serial runs, explains why instead. */
   readonly how: string;
 }
 
-/** A request that a step has sent in a survey. */
+/** A request that a step sent during a survey. */
 export interface SurveyedRequest extends Pick<Example, 'step' | 'method' | 'index'> {
   readonly origin: string;
   readonly request: HttpRequest;
-  /** 0 without a reply. */
+  /** The HTTP status code, or 0 if there was no response. */
   readonly status: number;
   readonly isAccepted: boolean;
   readonly atMicros: Micros;
-  /** The data at its start. */
+  /** The data when the request started. */
   readonly before: Snapshot;
-  /** The data at the start of the next request of its step, or else `settled`. */
+  /** The data when the step's next request started, or `settled` if there wasn't one. */
   readonly after: Snapshot;
-  /** The data after its step and the background work. */
+  /** The data after the step and its background work finished. */
   readonly settled: Snapshot;
 }
 
 /** Says why a script has no result. */
 export interface ScriptProblem {
   readonly reason: string;
-  /** The example whose step has not sent it. */
+  /** The example that its step failed to send. */
   readonly unsent?: Example;
 }
 
-/** What the test process has seen. */
+/** What the test process observed while executing a script. */
 export interface ScriptResult extends Outcome {
   readonly surveyed: readonly SurveyedRequest[];
-  /** When the first request after the prefix has started, and how long it has taken. */
+  /** When the first request after the prefix started, and how long it took. */
   readonly startMicros: Micros;
   readonly firstMicros: Micros;
-  /** When that request has ended. In a shared run, `firstMicros` also covers those that follow it. */
+  /** When the first request finished. In a shared run, `firstMicros` also covers the requests that follow it. */
   readonly firstReplyMicros?: Micros | undefined;
   /** When the last snapshot was read. */
   readonly endMicros: Micros;
-  /** The routes that the steps of the examples have really sent. */
+  /** The routes that the examples' steps actually requested. */
   readonly routes: readonly string[];
-  /** The data before the prefix. Only for a survey and a serial run. */
+  /** The data before the prefix. Only set for surveys and serial runs. */
   readonly initial?: Snapshot;
-  /** The data a while after `state`, without further requests. Only for a survey. */
+  /** The data after an idle period following `state`. Only set for surveys. */
   readonly afterIdling?: Snapshot;
-  /** Only for a serial run. */
+  /** The values that contain credentials. Only set for serial runs. */
   readonly secrets?: readonly SecretCell[];
 }
 
 export interface ScriptProbe extends RuntimeProbe {
-  /** Only set while a trial looks for a failing run. */
+  /** Only set while a trial is searching for a failing run. */
   watchScript?(result: ScriptResult | ScriptProblem): void;
 }
 
-/** Facts are keys, so that the counts of seeds add up. */
+/** Statistics about trials. Non-additive facts are stored as keys, so that counts can be summed across seeds. */
 export interface SerialRunCounts {
-  /** By kind (`pairs`, `faults`), and then by the number of all such trials. */
+  /** The number of planned trials of each kind, stored as a key: `{ pairs: { 12: 1 } }` means 12 pairs. */
   readonly planned?: Readonly<Record<string, Counts>>;
   readonly tried?: number;
-  /** The trials that have compared data, by kind. */
+  /** The trials that compared data, by kind. */
   readonly compared?: Counts;
   /** The pairs whose second request is only sent after the reply to the first. */
   readonly dependent?: number;
-  /** The generated fields that are no references. */
+  /** The generated fields that aren't keys or foreign keys. */
   readonly generated?: Counts;
   /** The entries of `ignore` that match nothing in the survey. */
   readonly unusedIgnores?: Counts;
-  /** By route, the reasons why it is not tested. */
+  /** The reasons why each untested route wasn't tested. */
   readonly problems?: Readonly<Record<string, Counts>>;
   /** The reason why there are no trials. */
   readonly withoutTrials?: Counts;
@@ -171,11 +171,11 @@ export interface SerialRunCounts {
 declare global {
   namespace Barksim {
     interface PlanFields {
-      /** Only for a run of the option `serialRuns`. */
+      /** Only set in runs started by the `serialRuns` option. */
       readonly script?: Script;
     }
     interface Counts {
-      /** Only for a trial. */
+      /** Only set for trials. */
       readonly serialRuns?: SerialRunCounts;
     }
   }
@@ -192,7 +192,7 @@ const outcome = fields(
   { bodies: snapshot },
 );
 
-/** Checks a `Script` that comes from a file. */
+/** Validates a `Script` read from a file. */
 export const SCRIPT = fields(
   { variant: count, shiftsIds: trueOrFalse, prefix: listOf(PLANNED_STEP) },
   {

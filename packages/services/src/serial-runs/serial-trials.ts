@@ -1,7 +1,8 @@
 /**
- * The option `serialRuns`: checks a service against its own serial runs, as Line-Up does (Burckhardt et al., PLDI 2010).
+ * The `serialRuns` option: checks a service against its own serial runs, as Line-Up does (Burckhardt et al., PLDI
+ * 2010).
  *
- *     survey → ranked trials → for each: schedules and serial runs → one plan that judges its own outcome
+ *     survey → ranked trials → for each: schedules and serial runs → one plan that checks its own outcome
  */
 import { DEFAULT_START_MILLIS } from '@barksim/processes';
 import {
@@ -34,24 +35,24 @@ interface TrialResult extends SerialRunCounts {
   readonly report: RunReport;
 }
 
-/** The seed `trial-7` runs the plan that its trial has found. After the last trial, the numbers start over. */
+/** Provides seeds such as `trial-7`, each of which runs the plan found by that trial. The numbers wrap around. */
 export class SerialTrials implements NamedSeeds {
   readonly first = 'trial-0';
   readonly #extended: ServiceScenario;
   readonly #serialRuns = new Map<string, ScriptRun>();
-  /** The group that has last tried to share its runs. It has no result if its pairs must run alone. */
+  /** The last group that tried a shared run. `result` is undefined if its pairs must run separately. */
   #shared: { readonly group: TrialGroup; readonly result: TrialResult | undefined } | undefined;
   #base: Plan | undefined;
   #agenda: Agenda | NoResult | undefined;
 
-  /** The scenario must have the option. */
+  /** The scenario must have `serialRuns` enabled. */
   constructor(extended: ServiceScenario) {
     this.#extended = extended;
   }
 
   list(scenario: Scenario, run: RunPlan): NamedGroup[] {
     const agenda = this.#agendaOf(this.#stageOf(scenario, run));
-    // Without trials, the survey says why.
+    // If there are no trials, run one seed anyway to report why.
     if (agenda instanceof NoResult || agenda.groups.length === 0) return [{ seeds: [this.first], turn: 'before' }];
     let next = 0;
     let faults = 0;
@@ -74,7 +75,10 @@ export class SerialTrials implements NamedSeeds {
   renew(scenario: Scenario, plan: Plan): Plan {
     const { prefix, shiftsIds, sending, expected } = plan.script ?? {};
     if (sending === undefined || sending.mode === 'serial' || sending.examples.length > 2) return plan;
-    const { generated, times, span, how } = expected ?? { ...NO_NOISE, how: 'the schedule is that of the file' };
+    const { generated, times, span, how } = expected ?? {
+      ...NO_NOISE,
+      how: 'the schedule comes from the failure file',
+    };
     const { examples, reads, ...timing } = sending;
     const subject = { prefix: prefix!, shiftsIds: shiftsIds!, examples, ...(reads && { reads }) };
     const search = new TrialSearch(this.#stageOf(scenario, runPlan), subject, { generated, times });
@@ -97,7 +101,7 @@ export class SerialTrials implements NamedSeeds {
     const planned = { pairs: { [all.length - faults]: 1 }, faults: { [faults]: 1 } };
     const leftOut = Object.fromEntries(
       agenda.leftOut
-        // One waiver covers all routes that only touch a session or a rate limit.
+        // Disabling the rule for a table, such as sessions or rate limits, covers all routes that only touch it.
         .filter(([, names]) => names.some((name) => isRuleOn(stage.scenario.disabledRules, 'data/compared', name)))
         .map(([route, names]) => [route, { [describeLeftOut(names)]: 1 }]),
     );
@@ -147,7 +151,7 @@ export class SerialTrials implements NamedSeeds {
   }
 }
 
-/** Returns the result for each pair of the group, or undefined if they must run alone. */
+/** Races a group's pairs in shared runs. Returns their common result, or undefined if they must run separately. */
 function tryTogether(stage: Stage, agenda: Agenda, { shared }: TrialGroup): TrialResult | undefined {
   if (shared === undefined) return undefined;
   const search = new TrialSearch(stage, shared, agenda.variations.race);

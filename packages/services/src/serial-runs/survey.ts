@@ -26,14 +26,14 @@ import { footprintOf, overlap, type Footprint } from './snapshots/footprint.ts';
 
 const MAX_LATER_READS = 8;
 
-/** A request that has succeeded, or has changed data. */
+/** A request that succeeded or changed data. */
 export interface Candidate extends Effect {
   readonly example: Example;
   readonly writes: boolean;
   readonly footprint: Footprint;
-  /** Its host, its caller and its arguments. */
+  /** The request's origin, followed by the values in its path, query, headers and body. */
   readonly values: readonly string[];
-  /** With those of the background work after it. */
+  /** The calls that the service made for this request, including background work. */
   readonly calls: readonly TargetedCall[];
 }
 
@@ -44,13 +44,13 @@ export class Survey {
   readonly references: readonly string[];
   readonly unusedIgnores: readonly string[];
   readonly shiftsIds: boolean;
-  /** Whether the replies to reads count as state, because no request changes a database. */
+  /** Whether responses to reads stand in for the state. This is the case if no request changes a database. */
   readonly usesReads: boolean;
   readonly report: ScriptRun['report'];
   readonly #steps: readonly PlannedStep[];
   readonly #recorded: ReadonlyMap<string, RecordedStep>;
 
-  /** `stubs` has the names of groups. Throws NoResult. */
+  /** Runs the survey. `stubs` lists group names. Throws NoResult if the steps can't be run. */
   constructor(stage: Stage, recorded: ReadonlyMap<string, RecordedStep>, stubs: readonly string[]) {
     this.#recorded = recorded;
     this.#steps = stage.base.workload!.steps.filter(
@@ -65,14 +65,14 @@ export class Survey {
     this.shiftsIds = shifted !== undefined;
     this.variations = findVariations(run, () => play(1, this.shiftsIds));
     this.references = findReferences(run.state, this.variations.fault.generated);
-    // Times have the tolerance of the longest trial, which waits after each of its two requests.
+    // Compare timestamps with the tolerance of the longest trial, which waits after each of its two requests.
     const noise = noiseOf(stage, { ...run, endMicros: run.endMicros + 2 * CONFIRM_MICROS }, this.variations.race);
     const restless = listChanges(run.state, run.afterIdling!);
     const effects = run.surveyed.map((each) => effectOfRequest(each, noise, restless));
     this.usesReads = effects.every(({ tables }) =>
       tables.every((table) => stubs.some((name) => table.startsWith(`${name}.`))),
     );
-    // The survey has no replies among its tables.
+    // An `ignore` entry might refer to responses, which the survey's snapshots don't include.
     this.unusedIgnores = this.usesReads ? [] : unusedIgnores([run.state], stage.ignore);
     this.candidates = run.surveyed.flatMap(
       ({ step, method, index, origin, request, status, isAccepted, atMicros, before, settled }, at) => {
@@ -80,7 +80,7 @@ export class Survey {
         if (!isAccepted && tables.length + leftOut.length === 0) return [];
         const route = this.#exchangeOf(step)?.route ?? routeOf(request);
         const untilMicros = Math.min(run.surveyed[at + 1]?.atMicros ?? Infinity, atMicros + SETTLE_MICROS);
-        // Only the trials of such a request can tell its effect.
+        // The survey can't see this request's effect. Only its trials can.
         const mayWriteUnseen = this.usesReads && isAccepted && isWriteRoute(route);
         return {
           example: { step, method, index, route, ...(!isAccepted && { writingStatus: status }) },
@@ -95,7 +95,7 @@ export class Survey {
     );
   }
 
-  /** Returns the changes of each route whose requests change only what the comparison leaves out. */
+  /** Returns the routes that only change data that the comparison ignores, along with the names of that data. */
   findLeftOut(): [route: string, names: string[]][] {
     return [...groupBy(this.candidates, ({ example }) => example.route)].flatMap(([route, all]) => {
       const names = [...new Set(all.flatMap(({ leftOut }) => leftOut))];
@@ -124,7 +124,7 @@ export class Survey {
     return !left!.some((first) => right!.some((second) => collide(first, second)));
   }
 
-  /** Returns the other steps that may write before the example `until`, and those from which values flow. */
+  /** Returns the steps to run before the examples: possible writes before `until`, and steps that supply values. */
   prefixOf(examples: readonly Example[], until: Example): PlannedStep[] {
     const writing = this.#steps.filter(
       (step) =>
@@ -136,7 +136,7 @@ export class Survey {
     return this.#steps.filter((step) => writing.includes(step) || wanted.some((later) => this.needs(later, step)));
   }
 
-  /** Returns distinct reads with which steps start, and whose values the prefix gives. */
+  /** Returns the distinct reads that come first in their step and only need values from the prefix. */
   readsAfter(prefix: readonly PlannedStep[]): Example[] {
     const reads = this.candidates.filter(
       ({ example: { step, route, index } }, at) =>
@@ -162,7 +162,7 @@ export class Survey {
   }
 }
 
-/** If a step goes on at once, the background work of its write comes after its next request has started. */
+/** Returns a request's effect, allowing for background work that finishes after the step's next request starts. */
 function effectOfRequest(surveyed: SurveyedRequest, noise: Noise, restless: readonly string[]): Effect {
   const { before, after, settled, isAccepted, request } = surveyed;
   const own = effectOf(before, after, noise, restless);
@@ -170,7 +170,7 @@ function effectOfRequest(surveyed: SurveyedRequest, noise: Noise, restless: read
   return mayComeLater ? effectOf(before, settled, noise, restless) : own;
 }
 
-/** Steps that have ids as constants fail, or change nothing, once sequences have other values. */
+/** Returns the run with shifted ids, unless it achieves less than `plain`, as happens when steps hard-code ids. */
 function unlessWorse(play: () => ScriptRun, plain: ScriptRun, ignore: readonly string[]): ScriptRun | undefined {
   const progressOf = ({ surveyed }: ScriptRun): number =>
     surveyed.reduce(

@@ -32,7 +32,7 @@ const HOLD_MICROS: Micros = 400 * MILLISECOND;
 const RECOVER_MICROS: Micros = 8 * SECOND;
 const MAX_CACHED_RUNS = 64;
 
-/** What all runs of a trial share. */
+/** The prefix and requests shared by all runs in a trial. */
 export type Subject = Pick<Script, 'prefix' | 'shiftsIds'> & Pick<Sending, 'examples' | 'reads'>;
 
 export interface Schedule
@@ -46,15 +46,15 @@ interface Attempt {
   readonly finding: RuleFinding | undefined;
 }
 
-/** The methods throw NoResult. */
+/** Searches one trial for a failing run. Its methods throw NoResult if nothing can be compared. */
 export class TrialSearch {
-  /** Grows if a serial run shows further fields that vary. */
+  /** The fields known to vary. Serial runs can add to it. */
   variation: Variation;
   readonly #stage: Stage;
   readonly #subject: Subject;
   readonly #cache: Map<string, ScriptRun>;
 
-  /** `cache` keeps serial runs for other trials. */
+  /** `cache` lets trials share their serial runs. */
   constructor(stage: Stage, subject: Subject, variation: Variation, cache = new Map<string, ScriptRun>()) {
     this.#stage = stage;
     this.#subject = subject;
@@ -62,7 +62,7 @@ export class TrialSearch {
     this.#cache = cache;
   }
 
-  /** Holds each request before each of its writes while the other runs. Then starts both at once. */
+  /** Pauses each request before each of its writes while the other one runs, then tries starting both together. */
   race(): RunReport {
     const order = [0, this.#subject.examples.length - 1];
     const orders = order[1] === 0 ? [order] : [order, order.toReversed()];
@@ -74,18 +74,19 @@ export class TrialSearch {
       ...orders.flatMap((each) => this.#holdsOf(each, waitMicros)),
       { mode: 'race', order, waitMicros, leadMicros: 0, how: 'both start at the same time' },
     ]);
-    // The search may have found out that the effect is generated.
+    // Check again, because the search may have learned that the only changed fields are generated.
     if (report.violations.length === 0) this.#checkEffect(order, waitMicros);
     return report;
   }
 
   /**
-   * Races the first request with all others. Returns undefined unless all are accepted, and all orders and schedules have
-   * the same outcome. So a finding always comes from the runs of a single pair.
+   * Races the first request against all the others. Returns undefined unless every request is accepted and every order
+   * and schedule has the same outcome, so findings only ever come from testing a single pair.
    */
   raceTogether(): RunReport | undefined {
-    const [order, waitMicros] = [[...this.#subject.examples.keys()], SETTLE_MICROS];
-    // Each request is held when it comes first, because another one may spare it a write.
+    const order = [...this.#subject.examples.keys()];
+    const waitMicros = SETTLE_MICROS;
+    // Give each request a turn at going first, because an earlier request might make one of its writes unnecessary.
     const others = order.slice(1);
     const reversed = others.map((lead) => [lead, ...others.filter((each) => each !== lead), 0]);
     const atOnce: Schedule = { mode: 'race', order, waitMicros, leadMicros: 0, how: '' };
@@ -120,12 +121,12 @@ export class TrialSearch {
     const report = this.#moveFault(schedule, this.#search([schedule]));
     if (report.violations.length > 0) return report;
     if (fault.kind === 'call-fault' && report.affectedCalls.length === 0)
-      throw new NoResult(`it does not make the call ${fault.call} again, and no other write`, report);
+      throw new NoResult(`it does not make the call ${fault.call} again, or any other write`, report);
     this.#checkEffect([0], RECOVER_MICROS);
     return report;
   }
 
-  /** Runs a schedule from a file. The code may make other calls now, so its pass alone says little. */
+  /** Replays a failure file's schedule. If it passes, tries others too, since the code's calls may have changed. */
   repeat(schedule: Schedule, routes: readonly string[] = []): RunReport {
     const recorded = this.#search([schedule]);
     if (recorded.violations.length > 0) return recorded;
@@ -137,7 +138,7 @@ export class TrialSearch {
     return recorded;
   }
 
-  /** If the call of a fault is not made, tries the fault at each write that the request makes instead. */
+  /** If the targeted call never happens, tries the fault on each write that the request does make. */
   #moveFault({ fault, ...schedule }: Schedule, recorded: RunReport): RunReport {
     if (recorded.violations.length > 0) return recorded;
     const run = this.#checkEffect([0], schedule.waitMicros);
@@ -152,15 +153,15 @@ export class TrialSearch {
     return schedules.length === 0 ? recorded : this.#search(schedules);
   }
 
-  /** Returns the serial run. Requests without a visible effect would pass empty. */
+  /** Returns the serial run. Throws if the requests have no visible effect, since the trial would pass vacuously. */
   #checkEffect(order: readonly number[], waitMicros: Micros): ScriptRun {
     const run = this.#serial(order, waitMicros);
     const { examples, reads } = this.#subject;
     const routes = [...new Set(examples.map(({ route }) => route))].join(' and ');
-    if (
-      !run.replies.some(({ isAccepted, example, status }) => isAccepted || status === examples[example]!.writingStatus)
-    )
-      throw new NoResult(`${routes} cannot be repeated`, run.report);
+    const hasApplied = run.replies.some(
+      ({ isAccepted, example, status }) => isAccepted || status === examples[example]!.writingStatus,
+    );
+    if (!hasApplied) throw new NoResult(`${routes} cannot be repeated`, run.report);
     if (reads === undefined) return run;
     const { tables, leftOut } = effectOf(
       this.#serial([], waitMicros).state,
@@ -172,7 +173,7 @@ export class TrialSearch {
     return run;
   }
 
-  /** Holds the first request of the order. Each hold lasts `extraMicros` longer than a single other request needs. */
+  /** Returns schedules that pause the first request long enough for one other request, plus `extraMicros`. */
   #holdsOf(order: readonly number[], waitMicros: Micros, extraMicros: Micros = 0): Schedule[] {
     const run = this.#serial(order, waitMicros);
     const { startMicros, firstMicros, firstReplyMicros = Infinity } = run;
@@ -187,7 +188,7 @@ export class TrialSearch {
     }));
   }
 
-  /** Returns the run with the gravest result: wrong data, another violation, a remark about the data, another one, or none. */
+  /** Returns the most serious result, in this order: wrong data, other violations, data warnings, other remarks. */
   #search(schedules: readonly Schedule[]): RunReport {
     const attempts: Attempt[] = [];
     for (const schedule of schedules) {
@@ -196,7 +197,7 @@ export class TrialSearch {
       const attempt = mayHeal ? this.#attempt({ ...schedule, waitMicros: CONFIRM_MICROS }) : first;
       attempts.push(attempt);
       if (!hasWrongData(attempt)) continue;
-      // An accepted finding must not hide that of a later schedule.
+      // An accepted finding must not hide a finding from a later schedule.
       const report = this.#reportOf(attempt);
       if (report.violations.length > 0) return report;
     }
@@ -223,7 +224,8 @@ export class TrialSearch {
   #attempt(schedule: Schedule): Attempt {
     const { waitMicros, how } = schedule;
     const { ignore } = this.#stage;
-    const [script, run] = [this.#scriptOf(schedule), this.#run(schedule)];
+    const script = this.#scriptOf(schedule);
+    const run = this.#run(schedule);
     const serial: ScriptRun[] = [];
     const find = (): RuleFinding | undefined =>
       judge(script.sending!, run, { ...noiseOf(this.#stage, run, this.variation), serial, how }, ignore);
@@ -279,7 +281,7 @@ function describeFault(fault: TrialFault, calls: ScriptRun['calls']): string {
   return describeCallFault({ type: 'call-fault', action, kind, medium, durationMicros, awaits: kind });
 }
 
-/** The report of a fault also needs the state without the request. */
+/** Returns the serial orders to compare with. A fault's report also needs the state without the request. */
 function ordersToRun({ mode }: Schedule, { replies }: ScriptRun): number[][] {
   const orders = ordersFor(replies);
   return mode === 'fault' ? [[0], [], ...orders.filter(({ length }) => length > 1)] : orders;
@@ -289,7 +291,10 @@ function hasWrongData({ finding }: Attempt): boolean {
   return finding !== undefined && finding.isWarning !== true;
 }
 
-/** Machines with different files `.env` mask different words. A mask keeps the length, and is longer than a parameter. */
+/**
+ * Compares routes while ignoring masked parts, because machines with different `.env` files mask different words. A
+ * mask preserves the length, and is longer than a parameter's single `*`.
+ */
 function isSameRoute(left: string, right: string): boolean {
   const covers = (masked: string, route: string): boolean =>
     masked.replaceAll(/\*{2,}/g, (stars, at: number) => route.slice(at, at + stars.length)) === route;

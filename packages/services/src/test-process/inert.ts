@@ -1,13 +1,13 @@
-/** Stand-ins for barksim and the test runner, for a test file that runs again as a simulated process. */
+/** No-op replacements for barksim and the test runner, used when a test file is reloaded as a simulated process. */
 
 interface InertOptions {
   /** Members that are not inert. */
   readonly members?: Readonly<Record<string, unknown>>;
-  /** Runs for each call of the object, or of an inert member. */
+  /** Called whenever the object or one of its inert members is called. */
   readonly onCall?: (args: any[]) => void;
 }
 
-/** Returns an object that accepts any use, such as `vi.mock()`. Its members, and the results of calls, are the object again. */
+/** Returns an object that accepts any use, such as `vi.mock()`. Every property and call yields the object itself. */
 export function createInert({ members = {}, onCall }: InertOptions = {}): object {
   const call = (args: unknown[]): object => {
     onCall?.(args);

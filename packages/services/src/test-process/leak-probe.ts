@@ -1,6 +1,6 @@
 /**
- * Runs steps again after the final check, if a failed request has left something open. A pool or a singleton uses it
- * again or closes it. Code that has lost it opens another one. `rules/left-by-failures.ts` judges the result.
+ * Reruns steps after the final check if a failed request left a resource open. A pool or singleton will reuse or close
+ * the resource, whereas code that leaked it will open another. `rules/left-by-failures.ts` evaluates the result.
  */
 import { asHarness, type Guest } from '@barksim/processes';
 import { SECOND, type Micros } from '@barksim/sim-core';
@@ -11,17 +11,19 @@ import { IDLE } from '../watch/resources.ts';
 import { watchedOf, type WatchedProcess } from '../watch/watched-process.ts';
 import { sleep } from '../watch/waiting.ts';
 
-/** The first look is after the planned end, so a run without a suspicion has no further event. */
+/**
+ * The polling interval. The first poll is after the planned end, so runs with no suspected leak get no extra events.
+ */
 const LOOK_MICROS: Micros = 5 * SECOND;
-/** The pools of pg, Sequelize and Knex close an idle connection within this time. */
+/** The pg, Sequelize and Knex pools close an idle connection within this time. */
 const SHRINK_MICROS: Micros = 35 * SECOND;
 
 export interface ProbeHost {
   /** The names of the steps that have run. */
   readonly steps: readonly string[];
-  /** Ignores the outcome. */
+  /** Reruns a step and ignores its outcome. */
   runAgain(step: string): Promise<unknown>;
-  /** The rule keeps the run going while this is true. */
+  /** While this is set, the leak rule keeps the run going. */
   setProbing(isProbing: boolean): void;
 }
 
@@ -49,7 +51,7 @@ export class LeakProbe {
     await this.#waitWhile(mayShrink, SHRINK_MICROS);
     await this.#runSteps();
     if (this.#findOpen(['suspect']).length > 0) {
-      // The failed request may still have needed it. After this wait, each usual timeout has ended its work.
+      // The failed request may still have been using the resource, so wait until all common timeouts have expired.
       await this.#waitWhile(() => true, WARNING_MICROS);
       await this.#runSteps();
       await this.#waitWhile(mayShrink, WARNING_MICROS);
@@ -76,7 +78,7 @@ export class LeakProbe {
     for (const step of this.#host.steps) {
       if (this.#findOpen().length === 0) return;
       await this.#host.runAgain(step);
-      // A resource that is closed meanwhile belongs to this step.
+      // Pause, so that any resource closed in the meantime can be attributed to this step.
       await sleep(this.#tester, IDLE);
     }
   }
@@ -94,7 +96,7 @@ function listQuestions(tester: Guest): Question[] {
     );
 }
 
-/** A pool needs a timer to shrink. The intervals of Node.js itself close none of its connections. */
+/** Whether a pool might still close the connection. That takes a timer other than Node's internal intervals. */
 function mayShrink({ watched: { guest, resources }, leftover }: Question): boolean {
   const hasTimer = guest.timers
     .list()

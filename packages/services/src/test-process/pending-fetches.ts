@@ -1,8 +1,8 @@
-/** Notices a forgotten `await`: a function returns while a request or the read of a body that it has started goes on. */
+/** Detects a missing `await`: a function returns while a request or body read that it started is still pending. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 
 interface Pending {
-  /** Such as `fetch(http://shop/orders)`. */
+  /** A description such as `fetch(http://shop/orders)`. */
   readonly call: string;
   readonly signal?: AbortSignal | null | undefined;
 }
@@ -10,10 +10,10 @@ interface Pending {
 const BODY_READS = ['arrayBuffer', 'blob', 'bytes', 'formData', 'json', 'text'] as const;
 
 export class PendingFetches {
-  /** Tells the calls of the function from those of other code, such as a poller that a step has started. */
+  /** Distinguishes the watched function's calls from other code's, such as a poller that a step started. */
   readonly #ofCaller = new AsyncLocalStorage<Set<Pending>>();
 
-  /** Returns the result of `work`, and a call that it has neither waited for nor aborted. */
+  /** Runs `work`, and returns its result along with a call that it neither awaited nor aborted, if any. */
   async watch(work: () => unknown): Promise<{ readonly result: unknown; readonly unawaited: string | undefined }> {
     const pending = new Set<Pending>();
     const result = await this.#ofCaller.run(pending, work);
@@ -35,7 +35,7 @@ export class PendingFetches {
     );
   }
 
-  /** The same for a request that doesn't use `fetch`. Its caller gets the returned promise. */
+  /** Like `add`, for requests that don't use `fetch`. Pass the returned promise on to the caller. */
   track<Result>(result: Promise<Result>, call: string): Promise<Result> {
     const pending = this.#ofCaller.getStore();
     const request = { call };
@@ -43,7 +43,7 @@ export class PendingFetches {
     return result.finally(() => pending?.delete(request));
   }
 
-  /** Before Node.js 24, a storage that is not disabled slows down every later promise. */
+  /** Disables the AsyncLocalStorage. Before Node.js 24, leaving it enabled slows down every later promise. */
   dispose(): void {
     this.#ofCaller.disable();
   }

@@ -1,17 +1,17 @@
-/** Describes what a step or the final check has thrown or returned. */
+/** Describes what a step or the final check threw or returned. */
 import { inspect, stripVTControlCharacters } from 'node:util';
 import { partsOfError, type Guest } from '@barksim/processes';
 import { readCheckResult, textAt, type PlacedNote, type SourcePlace } from '@barksim/sim-core';
 import { shortenMessage } from './shorten-message.ts';
 import type { UnknownOutcomes } from './unknown-outcomes.ts';
 
-/** An error, or what a final check has returned. */
+/** A thrown error, or a failure returned by the final check. */
 export interface Problem {
   readonly text: string;
   readonly place?: SourcePlace | undefined;
 }
 
-/** Names the place in the first line, because the others are a diff. */
+/** Adds the source location to the first line, because any remaining lines are a diff. */
 export function describeProblem({ text, place }: Problem): string {
   return text.replace(/.*/, (first) => textAt(first, place));
 }
@@ -27,19 +27,22 @@ export function problemOf(error: unknown, { project }: Guest): Problem {
   return { text: `${error.name}: ${shortenMessage(stripVTControlCharacters(message))}`, place };
 }
 
-/** Only the advice depends on the error. To wrap an assertion would hide the bug. */
+/** Returns the `expected` text for a step that threw. Never suggests wrapping an assertion, which would hide a bug. */
 export function expectationFor(error: unknown, isUndisturbed: boolean, unknown: UnknownOutcomes): string {
-  if (error instanceof Error && error.name === 'AssertionError') return 'the assertions of the step hold';
+  if (error instanceof Error && error.name === 'AssertionError') return "the step's assertions hold";
   if (isUndisturbed) return 'without faults, the step does not throw';
   if (unknown.isCauseOf(error))
     return (
-      'the step does not throw. A fault may cause the error in `cause`, but this one wraps it. ' +
-      'Throw that one again, or put attempt(() => …) around the call that throws this one'
+      'the step does not throw. This error wraps one that a fault can cause. ' +
+      'Rethrow its `cause`, or put attempt(() => …) around the call that wraps it'
     );
-  return 'the step does not throw. If a fault may make a call fail, wrap it: attempt(() => client.call())';
+  return 'the step does not throw. If a fault can make a call fail, wrap it: attempt(() => client.call())';
 }
 
-/** The result of `expect()` or of a last request says nothing. That of `Promise.all()` may have a `false`. */
+/**
+ * Interprets a final check's return value. Objects, such as a response or the result of `expect()`, are ignored, but an
+ * array from `Promise.all()` fails if it contains `false`.
+ */
 export function readFinalResult(result: unknown): string | undefined {
   if (Array.isArray(result)) return result.includes(false) ? 'it returns a list that contains false' : undefined;
   return result === undefined || (typeof result === 'object' && result !== null)

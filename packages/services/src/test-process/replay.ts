@@ -1,4 +1,4 @@
-/** Runs the steps of `recordedRequests` in the test process, and reports the requests that do not replay. */
+/** Runs `recordedRequests` steps in the test process, and reports requests that fail to replay. */
 import { findMachine, type Guest, type ProcessState } from '@barksim/processes';
 import { isSuccess, mayBeSuccess, servedRouteOf } from '@barksim/wire';
 import { isSameOutcome, type HttpReply } from '../recorded-requests/exchange.ts';
@@ -12,8 +12,8 @@ import type { PlannedStep } from '../workload/planned-steps.ts';
 import type { TesterOptions } from '../workload/test-contract.ts';
 import type { StepContext } from '../workload/test-options.ts';
 
-/** Ends a step whose request has not succeeded. */
-export const REFUSED = new Error('the recorded request has not succeeded');
+/** Thrown to end a step whose request failed. */
+export const REFUSED = new Error('the recorded request did not succeed');
 
 const ONLY_REDIRECTS = 'redirects as in the recording, but changes no data that barksim can see';
 const IS_REFUSED = 'is refused, as in the recording';
@@ -30,13 +30,13 @@ export class Replay {
   readonly #options: TesterOptions;
   readonly #host: ReplayHost;
   readonly #players = new Map<Recording, Player>();
-  /** The variables that have been found, by host and name. Their process may be down later. */
+  /** Environment variables found so far, keyed by origin and name. Cached because their process may go down. */
   readonly #variables = new Map<string, string>();
-  /** By step, and then by reason: the numbers of the requests that have not replayed in their order. */
+  /** The numbers of the requests that failed during the in-order replay, keyed by step and then by reason. */
   readonly #problems: Reasons = new Map();
-  /** The same for those that have replayed, but are no success. */
+  /** Like `#problems`, for requests that matched the recording but don't count as a success. */
   readonly #refusals: Reasons = new Map();
-  /** The steps of which a request has succeeded in its order. */
+  /** The steps with at least one successful request during the in-order replay. */
   readonly #succeeded = new Set<string>();
 
   constructor(guest: Guest, options: TesterOptions, host: ReplayHost) {
@@ -53,7 +53,7 @@ export class Replay {
 
   async runStep(step: RecordedStep | undefined, { name, request }: PlannedStep, context: StepContext): Promise<void> {
     if (step === undefined) {
-      const reason = `The recording ${name} does not exist. To write it: barksim record -- npm start`;
+      const reason = `The recording ${name} does not exist. To create it, run: barksim record -- npm start`;
       return this.#guest.probe.count({ steps: { [name]: { unreplayed: { [reason]: 1 } } } });
     }
     const { recording, exchanges } = step;
@@ -82,7 +82,7 @@ export class Replay {
     if (!reply || !isSameOutcome(exchange.reply, reply)) throw REFUSED;
   }
 
-  /** Call this after the steps of the run without faults. `requested` has the kinds of the calls that have succeeded. */
+  /** Call this after the steps in the run without faults. `requested` lists the routes that succeeded. */
   async report(requested: readonly string[]): Promise<void> {
     for (const name of new Set([...this.#problems.keys(), ...this.#refusals.keys()])) {
       const problems = describeReasons(this.#problems, name);
@@ -108,7 +108,7 @@ export class Replay {
     if (problem !== undefined || !mayBeSuccess(reply)) throw REFUSED;
   }
 
-  /** Looks at the service of the recording, and then at all nodes, because the service may be behind a proxy. */
+  /** Looks up an environment variable on the recording's host, then on all nodes, in case that host is a proxy. */
   #findVariable({ origin }: Recording, name: string): string | undefined {
     const { options, probe } = this.#guest;
     const key = `${origin} ${name}`;
@@ -122,7 +122,7 @@ export class Replay {
     return value;
   }
 
-  /** Returns why the request does not replay, or undefined. */
+  /** Replays a request. Returns the reason if it fails. */
   async #try(exchange: LinkedExchange, player: Player, client: Client): Promise<string | undefined> {
     const { status } = exchange.reply;
     if (status >= 500) return `is not sent, because it has status ${status} in the recording`;
@@ -144,8 +144,8 @@ export class Replay {
     const api = readOpenApi(text);
     if (api === undefined)
       this.#warn(
-        `${openApi} is no OpenAPI document`,
-        `Its status is ${response!.status}. The option \`openApi\` needs JSON or YAML with \`paths\`.`,
+        `${openApi} is not an OpenAPI document`,
+        `Its status is ${response!.status}. The \`openApi\` option needs JSON or YAML with \`paths\`.`,
       );
     return api;
   }
@@ -154,12 +154,12 @@ export class Replay {
     return `fails with ${this.#guest.mask(String((error as Error).cause ?? error))}`;
   }
 
-  /** Warns before the first fault. The service may have broken down or have a race, or the request may work only once. */
+  /** Warns if a repeat fails before any fault. It could be a bug or a race, or the request might only work once. */
   #warnOfRepeat(name: string, { number }: LinkedExchange, problem: string, how = 'again'): void {
     if (this.#guest.probe.isUndisturbed() && this.#options.mustSucceed.includes(name))
       this.#warn(
         `${name} fails when it is sent ${how}`,
-        `Request ${number} has replayed, but ${problem} when it is sent ${how}.`,
+        `Request ${number} replayed once, but ${problem} when it is sent ${how}.`,
       );
   }
 

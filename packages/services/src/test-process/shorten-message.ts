@@ -2,11 +2,11 @@
 
 const MAX_LINES = 16;
 const MAX_LINE_LENGTH = 160;
-/** Characters that are shown on each side of the first difference between two long lines. */
+/** How many characters to show on each side of the first difference between two long lines. */
 const CONTEXT = 24;
 
 /**
- * Keeps the lines of a diff, and joins those of any other message. Shows long lines of a diff around their first
+ * Joins a message into one line, unless it's a diff. Long lines in a diff are trimmed to the area around their first
  * difference.
  */
 export function shortenMessage(message: string): string {

@@ -1,10 +1,10 @@
 /**
- * Watches what the steps achieve in the seed `no-faults`. They do not overlap there, so all that happens until the next
- * step starts belongs to the last one.
+ * Tracks what each step accomplishes in the `no-faults` run. Steps don't overlap in that run, so everything that
+ * happens is attributed to the most recent step.
  *
- * A request succeeds if its reply is a success, or if it redirects and has changed data. A refusal never succeeds,
- * because a log or a rate limiter changes data then too. For the same reason, a redirect must change more than all
- * reads and refusals do.
+ * A request succeeds if it gets a successful response, or if it gets a redirect and changes data. A refused request
+ * never counts, even if it changes data, because logs and rate limiters record refusals too. For the same reason, a
+ * redirect must change something beyond what every read and refusal changes.
  */
 import type { Guest } from '@barksim/processes';
 import type { Tested } from '@barksim/sim-core';
@@ -24,12 +24,13 @@ interface Turn {
   readonly step: string;
   readonly requests: Call[];
   readonly effectsBefore: number;
-  /** Undefined if a change would tell nothing new. */
+  /** The data before the step. Undefined if a snapshot wouldn't reveal anything new. */
   readonly dataBefore: StoredData | undefined;
 }
 
 /**
- * Counts in every seed, because some requests follow only a fault. A single run can't tell a typo from missing data.
+ * Records which routes exist. This runs for every seed, because some requests only happen after a fault, and a single
+ * run can't distinguish a typo from missing data.
  */
 export function countRoutes(responses: readonly { route: string; status: number }[]): NonNullable<Tested['routes']> {
   const routes: Record<string, number> = {};
@@ -46,7 +47,7 @@ export class StepWatch {
   readonly #recorded: ReadonlySet<string>;
   readonly #turns: Turn[] = [];
   #current: Turn | undefined = undefined;
-  /** The newest request, with the data before it. Only set if its changes may prove or disprove a success. */
+  /** The latest request and the data before it. Only set if its changes could decide whether a route works. */
   #unproven: { readonly request: Call; readonly dataBefore: StoredData } | undefined = undefined;
   /** The tables and files that redirects have changed, by route. */
   readonly #redirectChanges = new Map<string, string[]>();
@@ -59,7 +60,7 @@ export class StepWatch {
   /** The steps that have changed a file, sent a mail, or written to a stub. */
   readonly #otherWriters = new Set<string>();
 
-  /** Call this before the setup, which may open the connections of the steps. */
+  /** Call this before the setup, which may open connections that the steps use. */
   constructor(guest: Guest, options: TesterOptions) {
     this.#guest = guest;
     this.#options = options;
@@ -76,19 +77,19 @@ export class StepWatch {
     this.#turns.push(this.#current);
   }
 
-  /** Whether a redirect of the running step has changed data. */
+  /** Whether a redirected request in the current step changed data. */
   hasStored(): boolean {
     this.#settleRequest();
     return this.#current?.requests.some(({ kind }) => this.#stores(kind)) === true;
   }
 
-  /** Returns the steps that further calls may still prove. */
+  /** Returns the steps that aren't working yet, but might if they are retried. */
   listUnproven(): string[] {
     this.#settleRequest();
     return this.#options.mustSucceed.filter((step) => this.#failingOf(step).length + this.#stalledOf(step).length > 0);
   }
 
-  /** Counts the results for the obligations. */
+  /** Records the counts that the obligations check. */
   finish(): void {
     const data = this.#endTurn();
     const { probe, mask } = this.#guest;
@@ -119,7 +120,7 @@ export class StepWatch {
     this.#warnIfOnlyRedirects();
   }
 
-  /** A redirect to a login may also change data, such as a session. The values of the form are seldom in that data. */
+  /** Warns if all writes redirect and none of their values are stored, as when they redirect to a login page. */
   #warnIfOnlyRedirects(): void {
     const writes = this.#options.mustWrite
       .flatMap((step) => this.#requestsOf(step))
@@ -131,15 +132,17 @@ export class StepWatch {
     this.#guest.probe.report({
       rule: 'writes/succeed',
       subject: 'each write is redirected',
-      expected: 'a write stores what it has sent',
-      seen: `${writes[0]!.kind} and all other writes get a redirect, and change only ${changed.join(', ')}. If that is a session or a log, the steps may not be logged in. Otherwise, accept this warning`,
+      expected: 'a write stores the data that it sends',
+      seen:
+        `${writes[0]!.kind} and all other writes get a redirect, and change only ${changed.join(', ')}. ` +
+        'If that is a session or a log, the steps may not be logged in. Otherwise, accept this warning',
       isWarning: true,
     });
   }
 
   /**
-   * Only the user knows whether the request is a search, or its data is in memory. A recording has shown its real
-   * reply.
+   * Warns about a write that changes no data. It's only a warning, because the request might be a search, or its data
+   * might live in memory. Recorded steps are skipped, since the recording shows their expected response.
    */
   #warnIfNothingStored(step: string, route: string | undefined): void {
     if (route === undefined || this.#recorded.has(step) || !this.#options.mustWrite.includes(step)) return;
@@ -148,12 +151,14 @@ export class StepWatch {
       rule: 'writes/succeed',
       subject: `the step ${step} changes no data`,
       expected: 'a write changes data',
-      seen: `${route} gets a reply without an error, but no data changes. If the step only reads, or its data is in memory, add 'writes/succeed:${step}' to \`rules.disable\``,
+      seen:
+        `${route} succeeds, but no data changes. If the step only reads, or its data is in memory, ` +
+        `add 'writes/succeed:${step}' to \`rules.disable\``,
       isWarning: true,
     });
   }
 
-  /** Returns the data, if it has read it. */
+  /** Finishes the current step. Returns the new snapshot, if one was taken. */
   #endTurn(): StoredData | undefined {
     this.#settleRequest();
     const turn = this.#current;
@@ -178,7 +183,7 @@ export class StepWatch {
     if (isInDoubt) this.#unproven = { request, dataBefore: readData(this.#guest) };
   }
 
-  /** Runs before the next request, so that the page behind a redirect does not count. */
+  /** Records what the last request changed. Runs before the next request, so a redirect's target isn't included. */
   #settleRequest(): void {
     const { request, dataBefore } = this.#unproven ?? {};
     this.#unproven = undefined;
@@ -204,18 +209,21 @@ export class StepWatch {
     return http!.outcome === 'success' || (http!.outcome === 'redirect' && this.#stores(kind));
   }
 
-  /** Whether any step has succeeded on the route. Another one may then check a refusal. */
+  /** Whether any step has succeeded on the route. If so, other steps are free to test that it refuses requests. */
   #works(route: string): boolean {
     return this.#turns.some(({ requests }) => requests.some((each) => each.kind === route && this.#isSuccess(each)));
   }
 
-  /** Returns the routes of the step that never work. */
+  /** Returns the step's routes that never work. */
   #failingOf(step: string): string[] {
     if (this.#recorded.has(step)) return [];
     return [...new Set(this.#requestsOf(step).map(({ kind }) => kind))].filter((route) => !this.#works(route));
   }
 
-  /** Returns the routes on which the step has last got no decision. A recorded write may fail when it is repeated. */
+  /**
+   * Returns the step's routes whose latest response was neither a success, a redirect nor a refusal. A 5xx is tolerated
+   * in a recorded step, because a recorded write can fail when it's repeated.
+   */
   #stalledOf(step: string): string[] {
     if (!this.#options.canRecover) return [];
     const isDecided = ({ http }: Call): boolean =>
@@ -229,7 +237,7 @@ export class StepWatch {
     return [...stalled];
   }
 
-  /** Returns such as `404` or `200 with errors`. */
+  /** Returns a description such as `404` or `200 with errors`. */
   #describe(request: Call): string {
     const { status = 0, outcome } = request.http!;
     if (outcome === undefined) return NO_REPLY;
@@ -243,7 +251,7 @@ export class StepWatch {
     return !this.#recorded.has(step) && (isNew || this.#requestsOf(step).some(({ kind }) => isWriteRoute(kind)));
   }
 
-  /** Returns the requests of each call of the step. */
+  /** Returns the step's requests, with one list per invocation. */
   #callsOf(step: string): Call[][] {
     return this.#turns.filter((turn) => turn.step === step).map(({ requests }) => requests);
   }

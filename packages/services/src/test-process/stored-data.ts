@@ -1,4 +1,4 @@
-/** Tells whether the data of the other nodes changes: databases, files, mails, and the calls that stubs have got. */
+/** Detects changes to the other nodes' data: databases, files, emails and requests received by stubs. */
 import type { Guest } from '@barksim/processes';
 import { changedTables } from '../serial-runs/snapshots/compare.ts';
 import { listFields, listRows } from '../serial-runs/snapshots/fields.ts';
@@ -7,16 +7,16 @@ import type { Snapshot } from '../serial-runs/snapshots/snapshot.ts';
 import { effectsOf } from '../watch/effects.ts';
 import { watchedOf } from '../watch/watched-process.ts';
 
-/** Shorter strings are equal by chance. */
+/** Strings shorter than this could match by chance. */
 const SHORTEST_VALUE = 3;
 
 export interface StoredData {
   readonly snapshot: Snapshot;
-  /** By node and path. */
+  /** The number of changes to each file, keyed by `node:path`. */
   readonly fileChanges: ReadonlyMap<string, number>;
 }
 
-/** Call `prepareSnapshots` first. */
+/** Reads the other nodes' data. Call `prepareSnapshots` first. */
 export function readData(tester: Guest): StoredData {
   const fileChanges = listMachines(tester).flatMap(([node, machine]) =>
     [...(machine ? effectsOf(machine).fileChanges : [])].map(([path, count]) => [`${node}:${path}`, count] as const),
@@ -30,7 +30,7 @@ export function changesBetween(before: StoredData, after: StoredData): string[] 
   return [...changedTables(before.snapshot, after.snapshot), ...files];
 }
 
-/** Whether a table has a string that is also in one of these forms or JSON texts. */
+/** Whether any string stored in a table also appears in one of these form or JSON bodies. */
 export function hasValueOf(bodies: readonly string[], { snapshot }: StoredData): boolean {
   const sent = bodies.flatMap((body) => [body, ...new URLSearchParams(body).values()]).join('\n');
   return listRows(snapshot)
@@ -38,7 +38,7 @@ export function hasValueOf(bodies: readonly string[], { snapshot }: StoredData):
     .some(({ cell }) => typeof cell === 'string' && cell.length >= SHORTEST_VALUE && sent.includes(cell));
 }
 
-/** Returns the groups whose real server or SQLite has a table, a collection or a key. */
+/** Returns the groups with a real server or SQLite database that holds at least one table, collection or key. */
 export function listDatabases(tester: Guest, { snapshot }: StoredData): string[] {
   const groups = listMachines(tester).flatMap(([, machine]) => {
     if (machine === undefined) return [];

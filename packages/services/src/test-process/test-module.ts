@@ -1,9 +1,9 @@
 /**
- * Gets the functions of a scenario inside the test process, by evaluating their `*.sim.*` module again. The copies outside
- * would keep their variables between runs, and their clients would use the real network.
+ * Loads a scenario's functions into the test process by evaluating their `*.sim.*` module again. The original functions
+ * can't be used, because their variables would persist between runs and their clients would use the real network.
  *
- * barksim is inert there. Only units of time, the checkers of histories and ready-made workloads work, and
- * `defineScenario` hands over its options.
+ * Inside the test process, most barksim exports are no-ops. Only the time units, history checkers and ready-made
+ * workloads work, and `defineScenario` just captures its options.
  */
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -15,19 +15,20 @@ import type { RecallSteps } from '../recorded-requests/recorded-requests.ts';
 import type { TestDefinition, TestFunctions } from '../workload/test-options.ts';
 import { createInert } from './inert.ts';
 
-/** The entries of barksim, and the packages behind them. `barksim/inside` works as usual. */
+/** Matches barksim's entry points and packages, except `barksim/inside`, which works as usual. */
 const BARKSIM = /^@?barksim(?:$|\/(?!(?:processes\/)?inside$))/;
 const TIME = { DAY, formatMicros, HOUR, MICROSECOND, MILLISECOND, MINUTE, SECOND };
 
-/** Starts the errors about the module. */
+/** The prefix for errors about reloading the module. */
 export const RUNS_AGAIN = 'the file runs again inside the simulation, to get `setup`, `workload` and `finalCheck`';
 
-/** Returns the `*.sim.*` module whose evaluation has defined the scenario. Throws ContractError if there is none. */
+/** Returns the `*.sim.*` module that defined the scenario. Throws ContractError if there is none. */
 export function findTestModule({ callers }: TestDefinition): string {
   const file = filesAmong(callers).findLast((each) => /\.sim\.\w+$/.test(path.basename(each)));
   if (file !== undefined) return file;
   throw new ContractError(
-    'a scenario with `setup`, `workload` or `finalCheck` needs a module of its own: expected it as an export of a file such as sim/shop.sim.ts, which your test imports',
+    'a scenario with `setup`, `workload` or `finalCheck` needs its own module: ' +
+      'export it from a file such as sim/shop.sim.ts, and import that file in your test',
   );
 }
 
@@ -46,7 +47,7 @@ export class TestModule {
       if (options.name === definition.scenario) this.#found.push(options);
       return this.#barksim;
     };
-    // A later scenario of the module may have a recording that was not loaded yet.
+    // A scenario further down in the module may use a recording that hasn't been loaded yet.
     const recordedRequests = (...args: Parameters<RecallSteps>): object => {
       onCall();
       return recall(...args) ?? {};
@@ -54,9 +55,7 @@ export class TestModule {
     // A step that calls an inert function would test nothing.
     const onCall = (): void => {
       if (this.#isLoaded)
-        refuse(
-          'barksim does nothing inside `setup`, `workload` and `finalCheck`: expected functions of barksim/inside',
-        );
+        refuse('barksim does nothing inside `setup`, `workload` and `finalCheck`: import from barksim/inside instead');
     };
     this.#barksim = createInert({
       members: { ...TIME, ...checkers, defineScenario, httpKeyValue, recordedRequests },
@@ -67,18 +66,17 @@ export class TestModule {
   readonly substitute = (specifier: string): object | undefined =>
     BARKSIM.test(specifier) ? this.#barksim : undefined;
 
-  /** Call this when the module is loaded. */
+  /** Returns the scenario's functions. Call this after the module has loaded. */
   findFunctions(): TestFunctions {
     this.#isLoaded = true;
     const { scenario, functions } = this.#definition;
     const [found, ...others] = this.#found;
     if (others.length > 0)
-      this.#refuse(
-        `${RUNS_AGAIN}, and defines '${scenario}' more than once: expected a different name for each scenario`,
-      );
+      this.#refuse(`${RUNS_AGAIN}, and defines '${scenario}' more than once: give each scenario a different name`);
     if (found !== undefined && isDeepStrictEqual(namesIn(found), namesIn(functions))) return found;
     return this.#refuse(
-      `${RUNS_AGAIN}, but does not define '${scenario}' with the same functions there: expected a scenario that the file defines while it loads. If it depends on environment variables, pass them in its option \`test.env\``,
+      `${RUNS_AGAIN}, but does not define '${scenario}' with the same functions there. ` +
+        'Define the scenario while the file loads. If it depends on environment variables, pass them in `test.env`',
     );
   }
 }

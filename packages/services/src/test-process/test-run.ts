@@ -1,9 +1,9 @@
 /**
- * Runs the setup, the steps and the final check of one run, as code of the test process. A step has three outcomes:
+ * Runs the setup, steps and final check inside the test process. A step has three possible outcomes:
  *
  * - `ok`: it returns.
  * - `unknown`: it throws an error that `UnknownOutcomes` has seen.
- * - A violation: it throws anything else, or never ends.
+ * - A violation: it throws anything else, or never finishes.
  */
 import { adviseErrorListener, createInside, type Guest } from '@barksim/processes';
 import {
@@ -39,12 +39,12 @@ import { countRoutes, StepWatch } from './step-watch.ts';
 import type { UnknownOutcomes } from './unknown-outcomes.ts';
 import { sleep, waitAtMost } from '../watch/waiting.ts';
 
-/** The pause before a check is tried again: at least this, and a share of the time so far. */
+/** The pause before a check is retried is a fraction of the time spent so far, but no less than this. */
 const MIN_RETRY_MICROS: Micros = 250 * MILLISECOND;
 const RETRY_DIVISOR = 3;
-/** A short time limit gets at least this many tries. */
+/** Pauses are shortened so that this many attempts fit within the time limit. */
 const MIN_TRIES = 20;
-/** A try that takes longer stays in progress beside the next one. */
+/** If an attempt takes longer than this, the next one starts alongside it. */
 const TRY_LIMIT_MICROS: Micros = MINUTE;
 const SETUP_LIMIT_MICROS: Micros = 10 * MINUTE;
 const FAILOVER_LIMIT_MICROS: Micros = 2 * MINUTE;
@@ -56,7 +56,8 @@ type Steps = NonNullable<TestFunctions['workload']>;
 const HANGING_CHECK = { problem: 'the final check has not returned', isCheckHanging: true };
 
 const MISSING_AWAIT =
-  'expected `await` before it, and `for … of` instead of every() or forEach() with an async function. If requests race on purpose, abort the losers';
+  'add `await`, and use `for … of` instead of every() or forEach() with an async function. ' +
+  'If requests race on purpose, abort the losers';
 
 export class TestRun {
   readonly pendingFetches = new PendingFetches();
@@ -68,11 +69,11 @@ export class TestRun {
   readonly #replay: Replay;
   /** All HTTP responses that the process has received. */
   readonly #responses: { readonly route: string; readonly status: number; readonly atMicros: Micros }[] = [];
-  /** The steps that got a server error when they last ran, or have thrown. */
+  /** The steps that threw or got a server error the last time they ran. */
   readonly #failing = new Set<string>();
   #functions: TestFunctions = {};
   #watch: StepWatch | undefined = undefined;
-  /** The number of the last step, also of those that the plan does not have. */
+  /** The highest step number so far, including reruns that aren't in the plan. */
   #lastNumber: number;
   /** See `Workload.isSelfPaced`. */
   #delayMicros: Micros = 0;
@@ -99,7 +100,7 @@ export class TestRun {
         patienceMicros: options.patienceMicros,
         expectsFreshReads: options.expectsFreshReads,
         findStore: () => findStore(this.#functions),
-        ...clusterAccessOf(guest, (result) => this.pendingFetches.track(result, 'a request of httpKeyValue()')),
+        ...clusterAccessOf(guest, (result) => this.pendingFetches.track(result, 'an httpKeyValue() request')),
       },
     };
   }
@@ -134,13 +135,11 @@ export class TestRun {
     if (this.#watch !== undefined) await this.#repeatUnproven(this.#watch, workload);
     if (this.#progress.replayedMicros !== undefined && (this.#watch !== undefined || this.#options.isSelfPaced))
       await this.#replay.report(this.#responses.filter(mayBeSuccess).map(({ route }) => route));
-    // A check that uses up its list would pass on a retry. After this try, it also passes after the wipe.
-    if (this.#options.isWiped)
-      await waitAtMost(
-        this.#guest,
-        this.#try(() => finalCheck!(this.#context)),
-        TRY_LIMIT_MICROS,
-      );
+    // Run the check before the wipe too. A faulty check that consumes its list will then pass after the wipe.
+    if (this.#options.isWiped) {
+      const tried = this.#try(() => finalCheck!(this.#context));
+      await waitAtMost(guest, tried, TRY_LIMIT_MICROS);
+    }
     await sleep(this.#guest, faultsEndMicros + this.#delayMicros - this.#nowMicros);
     this.#watch?.finish();
     guest.probe.count({ routes: countRoutes(guest.mask(this.#responses)) });
@@ -148,12 +147,12 @@ export class TestRun {
     this.#update({ checkingSinceMicros: this.#nowMicros, ...(finalCheck ? HANGING_CHECK : { problem: null }) });
     if (finalCheck !== undefined) await this.#checkUntilPassed(() => finalCheck(this.#context));
     if (this.#progress.problem !== null) return;
-    // A profiling run judges nothing, and further steps would change its profile.
+    // A profiling run doesn't check for leaks, and extra steps would distort its profile.
     if (!this.#options.isSelfPaced) void this.#probeLeaks(workload);
     if (this.#options.repeatsFailedSteps) await this.#repeat(workload);
   }
 
-  /** A script leaves out steps and takes their requests away, so their errors mean nothing. */
+  /** Creates the script's player. Step errors are ignored, because scripts skip steps and intercept requests. */
   #createPlayer(workload: Steps): ScriptPlayer | undefined {
     const { script } = this.#options;
     if (script === undefined) return undefined;
@@ -161,7 +160,7 @@ export class TestRun {
   }
 
   async #waitUntilReady(url: string): Promise<void> {
-    const waiting = `the test waits for ${url} (the option \`ready\`)`;
+    const waiting = `the test is waiting for ${url} (the \`ready\` option)`;
     const sinceMicros = this.#nowMicros;
     for (;;) {
       this.#update({ isWaitingForReady: true, problem: `${waiting}, which does not answer` });
@@ -169,7 +168,7 @@ export class TestRun {
       await response?.arrayBuffer().catch(() => {});
       if (response !== undefined && mayBeSuccess({ status: response.status }))
         return this.#update({ isWaitingForReady: false, problem: 'the setup has not finished' });
-      if (response !== undefined) this.#update({ problem: `${waiting}, which has status ${response.status}` });
+      if (response !== undefined) this.#update({ problem: `${waiting}, which returns status ${response.status}` });
       await sleep(this.#guest, pauseAfter(this.#nowMicros - sinceMicros));
     }
   }
@@ -191,7 +190,7 @@ export class TestRun {
       await sleep(this.#guest, planned.atMicros + this.#delayMicros - this.#nowMicros);
       const startMicros = this.#nowMicros;
       if (!(await waitAtMost(this.#guest, this.#runStep(planned, workload), stepLimitMicros)))
-        this.#guest.note(() => `client ${client} does not wait for ${planned.name} any longer (${idOfStep(planned)})`);
+        this.#guest.note(() => `client ${client} stops waiting for ${planned.name} (${idOfStep(planned)})`);
       this.#delayBy(this.#nowMicros - startMicros);
     }
   }
@@ -204,7 +203,7 @@ export class TestRun {
     return [new Bursts(store.clientOf(this.#context)).sendAround(bursts, faultsEndMicros)];
   }
 
-  /** A rate limit may end, and a refusal may be due to chance. So these steps run again, until the patience is over. */
+  /** Retries unsuccessful steps until the time limit, since a rate limit may expire or a refusal may be a fluke. */
   async #repeatUnproven(watch: StepWatch, workload: Steps): Promise<void> {
     const { patienceMicros, stepLimitMicros } = this.#options;
     const sinceMicros = this.#nowMicros;
@@ -226,8 +225,10 @@ export class TestRun {
   }
 
   async #runStep(planned: PlannedStep, workload: Steps): Promise<void> {
-    const [{ name, client }, id] = [planned, idOfStep(planned)];
-    const [startMicros, responsesBefore] = [this.#nowMicros, this.#responses.length];
+    const { name, client } = planned;
+    const id = idOfStep(planned);
+    const startMicros = this.#nowMicros;
+    const responsesBefore = this.#responses.length;
     const { probe } = this.#guest;
     this.#guest.note(() => `client ${client} starts ${name} (${id})`);
     this.#update({ openSteps: [...this.#progress.openSteps, { name, id }] });
@@ -263,15 +264,15 @@ export class TestRun {
       probe.report({
         rule: 'steps/succeed',
         subject: `the step ${name} ends as unknown after status ${last.status}`,
-        expected: 'attempt() excuses only what a fault has caused',
-        seen: `${last.route} gets status ${last.status}, and attempt() excuses ${this.#describe(error)}. If that is a bug, catch the error inside of attempt(), and check the status outside`,
+        expected: 'attempt() only excuses errors caused by faults',
+        seen:
+          `${last.route} gets status ${last.status}, and attempt() excuses ${this.#describe(error)}. ` +
+          'If that is a bug, catch the error inside attempt(), and check the status outside',
         isWarning: true,
       });
     if (!probe.isUndisturbed()) return;
-    probe.giveUp(
-      'steps/succeed',
-      `the step '${name}' fails before any fault: ${this.#describe(error)}. If it may, catch the error in the step`,
-    );
+    const advice = "If that's expected, catch the error in the step";
+    probe.giveUp('steps/succeed', `the step '${name}' fails before any fault: ${this.#describe(error)}. ${advice}`);
   }
 
   /** Calls a step, and notes whether it is failing. */
@@ -308,14 +309,14 @@ export class TestRun {
     this.#guest.probe.report({
       rule: 'steps/succeed',
       subject: `the step ${step} returns false`,
-      expected: 'a step that checks something throws',
-      seen: 'Only a throw fails a step. If this is a check, use assert.ok(…). Otherwise, return nothing',
+      expected: 'a step reports a failed check by throwing',
+      seen: 'A step only fails if it throws. If this is a check, use assert.ok(…). Otherwise, return nothing',
       isWarning: true,
     });
   }
 
   /**
-   * Runs the failing steps again until they work, so that `process/recovers` has responses to judge. Their errors are
+   * Runs the failing steps again until they work, so that `process/recovers` has responses to check. Their errors are
    * only warnings, because the final check may have closed their clients.
    */
   async #repeat(workload: Steps): Promise<void> {
@@ -356,17 +357,17 @@ export class TestRun {
   }
 
   async #isUnknown(error: unknown): Promise<boolean> {
-    // `fetch` reports the error of a body in the next tick.
+    // `fetch` doesn't report a body error until the next tick.
     await new Promise((resolve) => process.nextTick(resolve));
     return this.#unknown.has(error);
   }
 
-  /** A former primary would pass the check with writes that it is about to lose. */
+  /** Waits out a failover. Otherwise, the old primary could pass the check with writes that it's about to lose. */
   async #waitForFailover(): Promise<void> {
     const endMicros = this.#nowMicros + FAILOVER_LIMIT_MICROS;
     do {
       if (this.#nowMicros >= endMicros)
-        return this.#guest.probe.giveUp('finalCheck', 'a failover has not ended two minutes after the faults');
+        return this.#guest.probe.giveUp('finalCheck', 'a failover is still in progress two minutes after the faults');
       await sleep(this.#guest, MIN_RETRY_MICROS);
     } while (isFailingOver(this.#guest));
   }
@@ -389,16 +390,17 @@ export class TestRun {
     }
   }
 
-  /** Returns what is wrong, or null. */
+  /** Runs the final check once. Returns the problem, or null if it passes. */
   async #try(finalCheck: () => unknown): Promise<Problem | null> {
     const { machine, probe } = this.#guest;
     const inputsBefore = machine.inputCount;
-    let [result, unawaited]: [unknown?, (string | undefined)?] = [];
+    let result: unknown;
+    let unawaited: string | undefined;
     try {
       if (this.#options.watchesAwaits) ({ result, unawaited } = await this.pendingFetches.watch(finalCheck));
       else result = await finalCheck();
     } catch (error) {
-      // No time heals a misspelled name.
+      // Retrying won't fix a misspelled name.
       if (error instanceof ReferenceError) this.#fail('finalCheck', 'the final check passes', this.#describe(error));
       return problemOf(error, this.#guest);
     }
@@ -409,7 +411,7 @@ export class TestRun {
     } catch (error) {
       return this.#refuse((error as ScenarioError).problem);
     }
-    // A try that fails may leave requests behind, as `Promise.all` does.
+    // Only complain if the check passed. A failed attempt can leave requests pending, as with `Promise.all`.
     if (unawaited === undefined) return null;
     return this.#refuse(`finalCheck returns while ${unawaited} is in progress: ${MISSING_AWAIT}`);
   }

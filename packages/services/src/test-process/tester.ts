@@ -1,4 +1,4 @@
-/** The test process: the node that runs `setup`, `workload` and `finalCheck` of a scenario. */
+/** The test process: the node that runs a scenario's `setup`, `workload` and `finalCheck`. */
 import { AssertionError } from 'node:assert';
 import type { PlacedProgram } from '@barksim/authoring/protocols';
 import { currentGuest, currentStack, locateCaller, MESSAGE_TYPES, type Guest } from '@barksim/processes';
@@ -20,7 +20,7 @@ type DescribeProcess = (
 ) => (...args: Parameters<PlacedProgram['createProgram']>) => ServiceOptions;
 
 const HIDDEN_REMEDY =
-  'Use only files that git keeps, or add it to the `visibleFiles` of a process and create it in CI too';
+  "Use only files that git doesn't ignore, or add this one to a process's `visibleFiles` and create it in CI too";
 
 export function createTester(definition: TestDefinition, describeProcess: DescribeProcess): PlacedProgram {
   const createOptions = describeProcess(findTestModule(definition), definition.env);
@@ -52,7 +52,7 @@ function createProgram(
   };
 }
 
-/** Returns the options with which the process loads the module of the scenario, and then starts the test. */
+/** Returns options that make the process load the scenario's module and then start the test. */
 function optionsOfLife(
   options: ServiceOptions,
   definition: TestDefinition,
@@ -67,16 +67,16 @@ function optionsOfLife(
   const module = new TestModule(definition, recall, refuse);
   const unknown = new UnknownOutcomes();
   let run: TestRun | undefined;
-  // Once the test runs, it reports its own errors.
+  // Once the test is running, it reports its own errors.
   const onFailure = ({ uncaught, exitCode, project }: Guest): void => {
     if (run !== undefined) return;
     const end = uncaught?.description ?? `exit code ${exitCode}`;
     const hidden = project.refusedFiles.join(', ');
     const advice =
       hidden === ''
-        ? ': expected a file that only defines things while it loads'
+        ? '. The file should only define things while it loads'
         : `. It can't see ${hidden} (not in git). ${HIDDEN_REMEDY}`;
-    throw new ScenarioError(`${RUNS_AGAIN}, but ends there with ${end}${advice}`, definition.locate());
+    throw new ScenarioError(`${RUNS_AGAIN}, but fails there with ${end}${advice}`, definition.locate());
   };
   return {
     ...options,
@@ -84,7 +84,7 @@ function optionsOfLife(
     rules: { ...options.rules, isEssential: true, onFailure },
     listen: (guest) => ({
       onAttemptFailed(error) {
-        // A failed assertion is a verdict, wherever it stands.
+        // A failed assertion always fails the test, even inside `attempt`.
         if (!(error instanceof AssertionError)) unknown.add(error);
       },
       onFetchSent: (...sent) => run?.pendingFetches.add(...sent),
@@ -101,14 +101,16 @@ function optionsOfLife(
   };
 }
 
-/** The module has seen these files when it defined the scenario. A library may read them without any effect on it. */
+/** Warns about files that the module can only read outside the simulation. A library's read may be harmless. */
 function warnOfHiddenFiles({ project, probe }: Guest): void {
   for (const file of project.refusedFiles)
     probe.report({
       rule: 'process/no-refused-call',
       subject: `the scenario file reads ${file}, which is not in git`,
-      expected: 'a scenario is the same in each checkout',
-      seen: `barksim refuses this only inside the simulation. The scenario's options are computed outside, where the read succeeds, so a fresh checkout may get another verdict. ${HIDDEN_REMEDY}`,
+      expected: 'a scenario is the same in every checkout',
+      seen:
+        "barksim only blocks this read inside the simulation. The scenario's options are computed outside, " +
+        `where the read succeeds, so a fresh checkout may get a different result. ${HIDDEN_REMEDY}`,
       isWarning: true,
     });
 }

@@ -1,8 +1,8 @@
 /**
- * The options `setup`, `workload` and `finalCheck`. They add the test process to the cluster, and decide the times of a
- * run:
+ * Implements the `setup`, `workload` and `finalCheck` options, which add the test process to the cluster and determine
+ * a run's timeline:
  *
- *     servers listen → setup → steps and faults → final check, again until it passes → end
+ *     servers listen → setup → steps and faults → final check, retried until it passes → end
  */
 import { moveFaults, type Cluster, type RuleFacts, type Driver } from '@barksim/authoring/internal';
 import { lastFaultEndMicros, type PlacedProgram } from '@barksim/authoring/protocols';
@@ -45,28 +45,28 @@ import { TEST_NODE, type Workload } from '../workload/planned-steps.ts';
 import { progressOf, type TesterOptions, type TestProgress } from '../workload/test-contract.ts';
 import { readyOf, type Ready, type ServiceScenario } from '../workload/test-options.ts';
 
-/** The times in which a run sends no steps. */
+/** The idle periods in a workload. */
 interface Waits {
-  /** Faults go on for this long after the last step, while the system still works on it. */
+  /** How long faults continue after the last step, since the system may still be processing it. */
   readonly tailMicros: Micros;
-  /** The longest pause between two steps of a run that draws no faults. Default: as in other runs. */
+  /** The longest pause between steps in a run without random faults. Defaults to the same as in other runs. */
   readonly calmPauseMicros?: Micros;
 }
 
 const USUAL_WAITS: Waits = { tailMicros: 2 * SECOND };
 /** Because of its heartbeats, an idle cluster of black boxes costs almost as much as a busy one. */
 const CLUSTER_WAITS: Waits = { tailMicros: 200 * MILLISECOND, calmPauseMicros: 100 * MILLISECOND };
-/** The length of the faults if there are no steps. The nodes then have work of their own. */
+/** How long faults last if there are no steps, in which case the nodes generate their own work. */
 const WITHOUT_STEPS_MICROS: Micros = 6 * SECOND;
-/** The run goes on for at least this long after the faults, because a node may still fail while it catches up. */
+/** The minimum time that a run continues after the faults, because a node can still fail while catching up. */
 const QUIET_MICROS: Micros = 4 * SECOND;
-/** The run looks at the final check this soon, so that further tries do not fill the story of a failure. */
+/** How soon the final check's result is first examined. It's short so that retries don't clutter a failure's story. */
 const FIRST_TRY_MICROS: Micros = 200 * MILLISECOND;
 const MIN_STEP_LIMIT_MICROS: Micros = 10 * SECOND;
-/** Other seeds may need longer than the one from which times are learned. */
+/** A safety factor for learned times, because other seeds can be slower than the profiling run. */
 const MARGIN = 2;
 
-/** The ports and times of a workload, which follow from the profile. */
+/** A workload's ports and timing, derived from the profile. */
 interface Timing
   extends
     Pick<Workload, 'ports' | 'stepLimitMicros' | 'unreplayed'>,
@@ -77,10 +77,10 @@ const NO_WORKLOAD: Workload = { ports: {}, stepLimitMicros: MINUTE, steps: [] };
 
 type OpenStep = TestProgress['openSteps'][number];
 
-/** Returns what the faults of a run need from its workload. */
+/** Returns what a run's faults require of its workload. */
 type FindNeeds = (plan: Plan, streams: RandomStreams) => FaultNeeds;
 
-/** The other built-in rules are about the system. */
+/** The built-in rules that apply to the test process. The rest only apply to the system under test. */
 const RULES_OF_TESTER: readonly Rule[] = ['process/no-crash', 'process/no-busy-loop', 'process/assertions'];
 
 export class WorkloadTest implements Driver {
@@ -169,7 +169,7 @@ export class WorkloadTest implements Driver {
     return workEndOf(plan) + QUIET_MICROS;
   }
 
-  /** Short waits need a final check, which keeps the run going until the cluster has recovered. */
+  /** Chooses the idle periods. Short ones require a final check, which extends the run until the cluster recovers. */
   #waitsOf(plan: Plan): Waits {
     const cluster = this.#scenario.clusterFor(plan);
     const isCluster = cluster.hasOnlyBlackBoxes && cluster.serversByGroup(undefined).flat().length > 1;
@@ -232,11 +232,11 @@ export class WorkloadTest implements Driver {
     };
   }
 
-  /** A failure file may be older than the name of a step. Without that step, its bug would seem to be fixed. */
+  /** Rejects unknown steps. If a failure file's step was renamed, skipping it would make the bug look fixed. */
   #bindSteps({ workload, script }: Plan): void {
     const { examples = [], reads = [] } = script?.sending ?? {};
     const sent = [...examples, ...reads].map(({ step }) => step);
-    const remedy = '; give a renamed step its new name in the file, or delete the entries of a removed one';
+    const remedy = '; if you renamed the step, rename it in the file too, and if you removed it, delete its entries';
     for (const { name } of [...(workload?.steps ?? []), ...(script?.prefix ?? []), ...sent])
       checkName(name, this.#shape.names, `step '${name}' in the plan`, remedy);
   }
@@ -273,7 +273,7 @@ export class WorkloadTest implements Driver {
         const step = findHanging(progress);
         return step && subjectOf(step);
       }),
-      // A step that waits has not settled on a result. The timeouts of `fetch` may still end it.
+      // Never give up early on a pending step, because a `fetch` timeout might still end it.
       patience: { ...patience, isExhausted: () => false },
       property: 'the workload ends',
       expected: 'the test starts, and each of its steps returns or throws',
@@ -281,8 +281,9 @@ export class WorkloadTest implements Driver {
         const progress = progressOf(view);
         if (progress === undefined)
           return servers.length === 0
-            ? 'the test has not started: its file does not finish loading'
-            : `the test waits for ${servers.join(', ')} to accept connections. Does the node start, and is \`ready\` its port?`;
+            ? 'the test has not started: its file never finishes loading'
+            : `the test is waiting for ${servers.join(', ')} to accept connections. ` +
+                'Does the node start, and is `ready` set to its port?';
         if (progress.checkingSinceMicros === undefined) return progress.problem!;
         const step = findHanging(progress);
         if (step === undefined) return undefined;
@@ -302,17 +303,17 @@ export class WorkloadTest implements Driver {
   }
 }
 
-/** Returns when the faults have ended, and the last step is due. */
+/** Returns the end of the faults or the start of the last step, whichever is later. */
 function workEndOf({ faultsEndMicros = 0, workload = NO_WORKLOAD }: Plan): Micros {
   return Math.max(faultsEndMicros, workload.steps.at(-1)?.atMicros ?? 0);
 }
 
-/** Delays all faults by the same time, if one would start too early. They keep their order and their lengths. */
+/** Shifts all faults by the same amount so that none starts before `startMicros`. */
 function startingFrom(startMicros: Micros, faults: readonly Fault[]): Fault[] {
   return moveFaults(faults, Math.max(0, ...faults.map(({ at }) => startMicros - at)));
 }
 
-/** No fault starts in the setup. Faults may break the connections of the test process, but never stop or slow it. */
+/** Blocks faults during the setup. Later, faults can break the test's connections, but never stop or slow it. */
 function sparesTester(view: WorldView, fault: Fault): boolean {
   if (progressOf(view)?.readyMicros === undefined) return false;
   if (!targetsOf(fault).includes(view.nodeCount - 1)) return true;

@@ -1,14 +1,14 @@
-/** Number of bytes that are kept from each end. */
+/** Number of bytes to keep from each end of a body. */
 const KEPT_BYTES = 128;
 
-/** The length, the start and the end of a body. They are enough to recognize it. */
+/** A body's length and its first and last bytes, which are enough to recognize it. */
 export class BodyOutline {
   bytes = 0;
-  /** One character for each byte. */
+  /** The first bytes, with one character per byte. */
   head = '';
   tail = '';
 
-  /** `encoding` applies to a text. */
+  /** Appends a chunk. `encoding` only applies to strings. */
   add(chunk: string | Uint8Array, encoding: 'latin1' | 'utf8'): void {
     const read = (start: number, end?: number): string =>
       (typeof chunk === 'string'

@@ -1,4 +1,4 @@
-/** Records the outgoing calls of a process for the built-in rules. */
+/** Records a process's outgoing calls for the built-in rules. */
 import type { Timeout } from '@barksim/processes';
 import { MILLISECOND, type Micros, type NodeId } from '@barksim/sim-core';
 import { outcomeOfReply } from '@barksim/wire';
@@ -7,31 +7,31 @@ import { IDLE, type Resource } from './resources.ts';
 import type { WatchedProcess } from './watched-process.ts';
 
 const SHORTEST_TIMEOUT: Micros = 100 * MILLISECOND;
-/** A timeout is set at most this long before or after its call is written. */
+/** A timer counts as a call's timeout if it was set within this long of the call being sent. */
 const NEAR: Micros = 50 * MILLISECOND;
 
-/** The latest failed attempts on one server, with no good reply between them. */
+/** The latest series of consecutive failed attempts on one server. */
 export interface FailuresInARow {
-  /** Oldest first. */
+  /** When each attempt failed, oldest first. */
   readonly times: Micros[];
-  /** The connection of the last one, and what has gone wrong. */
+  /** The last attempt's connection and error. */
   readonly socket: Resource;
   readonly failure: string;
-  /** Whether a good reply has followed. */
+  /** Whether a successful reply has ended the series. */
   isOver: boolean;
 }
 
 export class CallHistory {
-  /** Gets each complete HTTP response. */
+  /** Called for each complete HTTP response. */
   onResponse: ((route: string, status: number) => void) | undefined = undefined;
-  /** By server. */
+  /** Keyed by server name. */
   readonly failuresInARow = new Map<string, FailuresInARow>();
   readonly #watched: WatchedProcess;
-  /** How often each kind of call has got a complete reply at once. */
+  /** How many times each kind of call has promptly received a complete reply. */
   readonly #promptReplies = new Map<string, number>();
   readonly #failureTimes: Micros[] = [];
   readonly #expiredTimerStarts: Micros[] = [];
-  /** By group: the last node that the process has turned to, and when it has opened connections to it since then. */
+  /** The node that the process last used in each group, and its connection attempts since switching to that node. */
   readonly #lastPeers = new Map<string, { readonly peer: NodeId; readonly attemptTimes: Micros[] }>();
 
   constructor(watched: WatchedProcess) {
@@ -47,7 +47,7 @@ export class CallHistory {
     return (this.#promptReplies.get(kind) ?? 0) > 1;
   }
 
-  /** Whether a timer has fired that the process has set together with this call. The program may have given up then. */
+  /** Whether a timer that was set along with this call has fired, which suggests that the program gave up on it. */
   hasTimedOut({ startedAtMicros }: OpenCall): boolean {
     return this.#expiredTimerStarts.some((setAtMicros) => Math.abs(setAtMicros - startedAtMicros) <= NEAR);
   }
@@ -56,9 +56,7 @@ export class CallHistory {
     return this.#failureTimes.some((each) => Math.abs(each - micros) <= MILLISECOND);
   }
 
-  /**
-   * Counts the connections that the process has opened to a node, since this time and its last use of the node's peers.
-   */
+  /** Counts connection attempts to a node since `sinceMicros`, or since the process last used one of its peers. */
   countLoneAttempts(peer: NodeId, sinceMicros: Micros): number {
     const last = this.#lastPeers.get(this.#watched.groupOf(peer));
     return last?.peer === peer ? last.attemptTimes.filter((micros) => micros >= sinceMicros).length : 0;
@@ -87,7 +85,7 @@ export class CallHistory {
     else this.#noteSuccess(socket);
   }
 
-  /** Call this when a connection fails, when the server closes it, or when the process gives it up. */
+  /** Call this when a connection fails, when the server closes it, or when the process abandons it. */
   noteBreak(socket: Resource, code: string): void {
     const { calls, connection, hasPeerEnded, usedMicros } = socket;
     const [call] = calls!.open;

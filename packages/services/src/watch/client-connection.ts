@@ -1,6 +1,6 @@
 /**
- * Reads a connection that a process has opened, as the process sees it after all faults. The bytes pass one reader,
- * whose calls go to the records of the rules and to the tracer.
+ * Parses an outgoing connection as the process sees it, with any faults already applied. The bytes are parsed once, and
+ * the resulting calls go to both the rules and the tracer.
  */
 import type { ConnectionError, TcpConnection } from '@barksim/processes';
 import { refusalAt, type Call } from '@barksim/sim-core';
@@ -13,7 +13,7 @@ import type { WatchedProcess } from './watched-process.ts';
 
 export class ClientConnection {
   readonly connection: TcpConnection;
-  /** Set only while the run traces its calls. */
+  /** Only set if the run is tracing calls. */
   readonly tracer: ConnectionTracer | undefined;
   readonly #calls: OutgoingCalls;
   readonly #reader: ConnectionReader;
@@ -21,7 +21,8 @@ export class ClientConnection {
   readonly #record: Resource;
 
   constructor(watched: WatchedProcess, activity: GuestActivity | undefined, record: Resource) {
-    const [{ guest, callHistory, rules }, connection] = [watched, record.connection!];
+    const { guest, callHistory, rules } = watched;
+    const connection = record.connection!;
     const { peer } = connection.endpoints;
     const server = watched.groupOf(peer);
     this.connection = connection;
@@ -39,12 +40,12 @@ export class ClientConnection {
     rules.onAttempt(record);
   }
 
-  /** Undefined until one side has sent data. */
+  /** The detected protocol. Undefined until either side has sent data. */
   get protocol(): Protocol | undefined {
     return this.#reader.protocol;
   }
 
-  /** Reads a write of the process. Calls `onCall` for each call that is about to leave the machine. */
+  /** Parses data that the process wrote. Calls `onCall` for each call that is about to leave the machine. */
   noteSent(bytes: string, onCall: (call: Call) => void): void {
     const watched = this.#watched;
     const readings = this.#reader.fromClient(bytes);
@@ -75,7 +76,7 @@ export class ClientConnection {
     this.tracer?.onReceived(readings, bytes.length);
   }
 
-  /** Ends the open calls. `cause` is a code such as `ECONNRESET`, or `CLOSED` or `GIVEN_UP` of `wire`. */
+  /** Ends the pending calls. `cause` is an error code such as `ECONNRESET`, or `CLOSED` or `GIVEN_UP` from `wire`. */
   noteEnd(cause: string): void {
     const readings = this.#reader.end(cause);
     for (const reading of readings) this.#calls.onEnd(reading);
@@ -99,7 +100,7 @@ export class ClientConnection {
     this.#watched.rules.onGivenUp(this.#record);
   }
 
-  /** The values in a statement are noted before its bytes are sent. */
+  /** Registers secrets for masking. For a statement, this happens before its bytes are sent. */
   #noteSecrets(readings: readonly Reading[]): void {
     for (const { events } of readings)
       for (const event of events) if (event.type === 'secret') this.#watched.guest.probe.noteSecret(event.value);

@@ -1,10 +1,10 @@
-/** Counts what the processes and threads of a machine have done that outlasts them. */
+/** Counts the lasting side effects of a machine's processes and threads. */
 import type { FileCall, Guest } from '@barksim/processes';
 
 export interface Effects {
-  /** New connections, writes to a connection, and datagrams. */
+  /** The number of new connections, socket writes and datagrams. */
   sends: number;
-  /** By path. */
+  /** The number of changes to each file, keyed by path. */
   readonly fileChanges: Map<string, number>;
 }
 

@@ -1,4 +1,4 @@
-/** Follows the HTTP/1 and HTTP/2 requests that a process has accepted, and its responses. */
+/** Tracks a process's incoming HTTP/1 and HTTP/2 requests, and its responses. */
 import { currentStack, locateCaller, type ResponseListener, type ServedRequest } from '@barksim/processes';
 import { ContractError, type Micros } from '@barksim/sim-core';
 import { httpKind } from '@barksim/wire';
@@ -7,35 +7,35 @@ import type { Resource } from './resources.ts';
 import type { ErrorsInARow, ProfilingProbe } from './service-status.ts';
 import type { WatchedProcess } from './watched-process.ts';
 
-/** Whether a server says that it is broken. Other statuses from 500 on, such as 501 and 507, refuse a request. */
+/** Whether a status code means that the server is broken. Other 5xx codes, such as 501 and 507, are refusals. */
 export function isServerError(status: number): boolean {
   return status === 500 || (status >= 502 && status <= 504);
 }
 
 export class IncomingRequest {
-  /** Such as `GET /orders/7`. */
+  /** The method and path, such as `GET /orders/7`. */
   readonly name: string;
-  /** The same for all requests that differ only in ids and queries. */
+  /** The name without ids or query string, such as `GET /orders/*`. */
   readonly route: string;
   readonly receivedMicros: Micros;
   readonly connection: Resource | undefined;
   readonly served: ServedRequest;
-  /** Whether the scenario says that the response may stay open for as long as its client likes. */
+  /** Whether the `longLived` option allows the response to stay open indefinitely. */
   readonly isLongLived: boolean;
   /** Undefined until the response begins. */
   status: number | undefined = undefined;
-  /** From the header `Content-Length`. */
+  /** The response's `Content-Length` header. */
   length: number | undefined = undefined;
   readonly body = new BodyOutline();
-  /** When the process last added to the response. */
+  /** When the process last wrote to the response. */
   writtenMicros: Micros;
-  /** Set if the connection or the stream has closed before the end of the response. */
+  /** Set if the connection or stream closed before the response was complete. */
   broken: { readonly atMicros: Micros; readonly isByClient: boolean } | undefined = undefined;
-  /** Number of writes after that. */
+  /** Number of writes after the connection or stream closed. */
   lostWrites = 0;
-  /** When the process has ended the response, also if its client had left. */
+  /** When the process ended the response, even if the client had already disconnected. */
   endedMicros: Micros | undefined = undefined;
-  /** The line that has written a part of the response. */
+  /** The source line that wrote part of the response. */
   place: string | undefined = undefined;
 
   constructor(served: ServedRequest, isLongLived: boolean, connection: Resource | undefined, nowMicros: Micros) {
@@ -48,10 +48,10 @@ export class IncomingRequest {
   }
 }
 
-/** Returns the pattern for a route of the option `longLived`, such as `GET /watch/*`. It matches with any query. */
+/** Converts a `longLived` route such as `GET /watch/*` to a pattern, which ignores the query string. */
 export function patternOfRoute(route: string): RegExp {
   if (route.includes('/:'))
-    throw new ContractError(`invalid route '${route}' in longLived: expected * in place of a parameter`);
+    throw new ContractError(`invalid route '${route}' in longLived: use * instead of a parameter`);
   const parts = route.split('*').map((part) => part.replaceAll(/[^\w ]/g, String.raw`\$&`));
   return new RegExp(`^${parts.join('[^?]*')}(?:\\?|$)`);
 }
@@ -59,13 +59,13 @@ export function patternOfRoute(route: string): RegExp {
 export class IncomingRequests {
   /** The requests whose response has not ended, oldest first. Their clients may have left. */
   readonly unfinished = new Set<IncomingRequest>();
-  /** The requests that have got an error status, or no complete response. */
+  /** The requests that got an error status or no complete response. */
   readonly failed: { readonly request: IncomingRequest; readonly atMicros: Micros }[] = [];
-  /** By route. */
+  /** Keyed by route. */
   readonly errorsInARow = new Map<string, ErrorsInARow>();
   lastReceivedMicros: Micros = -1;
   lastAnswerMicros: Micros = -1;
-  /** When a response has last ended or broken. */
+  /** When a response last ended or was cut off. */
   lastEndedMicros: Micros = -1;
   readonly #watched: WatchedProcess;
   /** The routes that have had a response without a server error. */
@@ -80,12 +80,12 @@ export class IncomingRequests {
     return this.#watched.clock.eventMicros;
   }
 
-  /** The unfinished requests whose clients still wait. */
+  /** The unfinished requests whose clients are still waiting. */
   get open(): IncomingRequest[] {
     return [...this.unfinished].filter(({ broken }) => broken === undefined);
   }
 
-  /** The routes that have worked before, and now get server errors. */
+  /** The routes that used to work, but now return server errors. */
   get brokenRoutes(): [route: string, errors: ErrorsInARow][] {
     return [...this.errorsInARow].filter(([route]) => this.#workedRoutes.has(route));
   }
@@ -121,7 +121,8 @@ export class IncomingRequests {
   }
 
   #noteStatus(route: string, status: number | undefined): void {
-    const [isError, lastMicros] = [status === undefined || isServerError(status), this.#nowMicros];
+    const isError = status === undefined || isServerError(status);
+    const lastMicros = this.#nowMicros;
     if (isError) {
       const { sinceMicros = lastMicros, count = 0 } = this.errorsInARow.get(route) ?? {};
       this.errorsInARow.set(route, { sinceMicros, lastMicros, count: count + 1, status });

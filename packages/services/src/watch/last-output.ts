@@ -1,4 +1,4 @@
-/** The end of what a process has printed. It usually says why the process has exited. */
+/** Keeps a process's most recent output, which usually explains why it exited. */
 import { inOneLine } from '@barksim/processes';
 
 const KEPT_WRITES = 3;
@@ -18,9 +18,9 @@ export function describeOutput(text: string): string {
 export class LastOutput {
   readonly #keptWrites: number;
   readonly #writes: string[] = [];
-  /** The latest cause of a crash, and the first writes after it. */
+  /** The latest crash message, and the first few writes after it. */
   #crash: string[] = [];
-  /** Includes the cause. */
+  /** Number of writes since the crash message, including the message itself. */
   #writesSinceCrash = Infinity;
 
   constructor(keptWrites: number = KEPT_WRITES) {
@@ -45,7 +45,7 @@ export class LastOutput {
     return [...this.#crash.slice(0, earlierCount), ...gap, ...this.#writes];
   }
 
-  /** Returns one line. */
+  /** Summarizes the output on one line. */
   describe(): string {
     const lines = this.list().map(describeOutput);
     return lines.length === 0 ? 'it has printed nothing' : `its last output: ${lines.join(' | ')}`;

@@ -1,31 +1,31 @@
 /**
- * Follows which calls of a connection wait for a reply, and counts them by outcome.
+ * Tracks which calls on a connection are waiting for a reply, and counts them by outcome.
  *
- * Without a status of HTTP, the calls that are written together count as one, and any bytes from the server end the wait.
- * A client may never ask for the rest, as with a cursor. Such a connection counts as one request, which is one-way until
- * the server sends any bytes.
+ * For protocols other than HTTP, calls written together count as one, and any data from the server ends the wait,
+ * because the client might never ask for the rest (as with a cursor). The whole connection then counts as one request,
+ * which is considered one-way until the server sends something.
  */
 import type { Call as TargetedCall, Micros } from '@barksim/sim-core';
 import type { Call, CallEvent, Protocol, Reading, ShownReply } from '@barksim/wire';
 import { BodyOutline } from './body-outline.ts';
 
-/** A failed call is often followed by one or two that clean up. */
+/** How many recent replies to keep. A failed call is often followed by one or two cleanup calls. */
 const KEPT_REPLIES = 3;
 
 type Settle = (outcome: string) => void;
 
-/** A call whose reply is not complete. On a multiplexed connection, a call ends with the head of its response. */
+/** A call that is waiting for a complete reply. On a multiplexed connection, the response headers are enough. */
 export interface OpenCall {
   readonly kind: string;
   readonly protocol: Protocol;
-  /** On the monotonic clock of the caller. */
+  /** When the call started, on the caller's monotonic clock. */
   readonly startedAtMicros: Micros;
-  /** Whether it is the first request of an HTTP/1 connection, which a client opens for that request. */
+  /** Whether this is the first request on an HTTP/1 connection, which means that the connection was opened for it. */
   readonly hasOpenedConnection: boolean;
-  /** Set once the head of an HTTP response has arrived. */
+  /** Set once the HTTP response headers have arrived. */
   status?: number;
   hasLength?: boolean;
-  /** The part of its body that has arrived. */
+  /** The part of the response body that has arrived. */
   body?: BodyOutline;
 }
 
@@ -34,7 +34,7 @@ interface CountedCall extends OpenCall {
   readonly settle: Settle;
 }
 
-/** The process, as the calls of a connection need it. */
+/** What `OutgoingCalls` needs from the calling process. */
 export interface Caller {
   now(): Micros;
   countRequest(): Settle;
@@ -42,38 +42,38 @@ export interface Caller {
 }
 
 export class OutgoingCalls {
-  /** Of all calls so far. */
+  /** The kinds of calls made so far. */
   readonly kinds = new Set<string>();
-  /** The last call that was no rollback. */
+  /** The last call that wasn't a rollback. */
   lastWork: Call | undefined = undefined;
   readonly #lastReplies: { readonly call: Call; readonly describe: () => ShownReply; readonly atMicros: Micros }[] = [];
   readonly #caller: Caller;
   /** Oldest first. */
   readonly #open: CountedCall[] = [];
   #isUsed = false;
-  /** Whether the server has sent data on a connection that is one request. */
+  /** Whether the server has sent data on a non-HTTP connection. */
   #isAnswered = false;
   /** The first request, if it was counted before its bytes were written. */
   #awaitsConnection: Settle | undefined = undefined;
-  /** Counts the outcome of a connection that is one request. */
+  /** Records the outcome of a non-HTTP connection, which counts as a single request. */
   #settleConnection: Settle | undefined = undefined;
 
   constructor(caller: Caller) {
     this.#caller = caller;
   }
 
-  /** Oldest first. Without a status of HTTP, only the first call since the last reply. */
+  /** The pending calls, oldest first. For non-HTTP protocols, just the first call since the last reply. */
   get open(): readonly OpenCall[] {
     return this.#open;
   }
 
-  /** Returns the first of the last few calls that has got an error since this time. */
+  /** Returns the earliest of the recent calls that failed at or after `sinceMicros`. */
   findFailure(sinceMicros: Micros): { readonly kind: string; readonly outcome: string } | undefined {
     const failed = this.#lastReplies.find(({ atMicros, describe }) => atMicros >= sinceMicros && describe().isFailed);
     return failed && { kind: failed.call.kind, outcome: failed.describe().outcome };
   }
 
-  /** Whether one side has sent data. */
+  /** Whether either side has sent data. */
   get isUsed(): boolean {
     return this.#isUsed;
   }
@@ -84,7 +84,7 @@ export class OutgoingCalls {
     return settle;
   }
 
-  /** Counts the request of a client that writes only to an open connection, such as `fetch`. It may never open. */
+  /** Counts a request early, because clients such as `fetch` write nothing if the connection never opens. */
   onConnectUnanswered(): void {
     if (!this.#isUsed) this.#awaitsConnection ??= this.#caller.countRequest();
   }
@@ -154,7 +154,7 @@ export class OutgoingCalls {
     this.#complete(0);
   }
 
-  /** The end of a connection may complete a response. All other calls stay open, for the rules that look at the break. */
+  /** Handles the connection closing, which can complete a response. Other calls stay pending for the rules to see. */
   onEnd({ protocol, events }: Reading): void {
     for (const event of events) {
       if (event.type === 'refusal') this.#settleConnection?.(`login fails with ${event.reason}`);
@@ -170,7 +170,7 @@ export class OutgoingCalls {
     if (event.type === 'cancel') this.#open.splice(at, 1);
     else if (event.type === 'reply') this.#complete(at);
     else if (event.type === 'reply-head') this.#onHead(open, at);
-    // Only a body with a marked end can be incomplete.
+    // A body that simply ends with the connection can't be recognized as incomplete.
     else if (event.type === 'reply-body' && !http!.endsWithConnection)
       (open.body ??= new BodyOutline()).add(event.bytes, 'latin1');
   }

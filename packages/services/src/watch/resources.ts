@@ -1,4 +1,4 @@
-/** Follows the files, sockets and intervals of a process: which line has opened them, and when they were last used. */
+/** Tracks a process's files, sockets and intervals: which line opened them, and when they were last used. */
 import {
   identifyCaller,
   placeInStack,
@@ -12,20 +12,20 @@ import { isUpgradeResponse } from '@barksim/wire';
 import type { OutgoingCalls } from './outgoing-calls.ts';
 import type { WatchedProcess } from './watched-process.ts';
 
-/** A resource is idle after this time without use. */
+/** A resource counts as idle once it has been unused for this long. */
 export const IDLE: Micros = SECOND;
 
-/** `socket` is a connection that the process has opened, `accepted socket` one that a client has opened. */
+/** `socket` is an outgoing connection, and `accepted socket` is an incoming one. */
 export type ResourceKind = 'file' | 'socket' | 'accepted socket' | 'interval';
 
-/** The resources that one chain of calls has opened. For sockets, there is one site for each server. */
+/** The resources opened from one call stack. Outgoing connections have a separate site per server. */
 export class Site {
   readonly kind: ResourceKind;
-  /** Such as `2:5432`. Empty unless the process has opened a connection. */
+  /** The server's node id and port, such as `2:5432`. Empty except for outgoing connections. */
   readonly server: string;
-  /** Oldest first. */
+  /** The resources that are still open, oldest first. */
   readonly open = new Set<Resource>();
-  /** Those that the program has closed without an error. */
+  /** The resources that the program closed cleanly. */
   readonly closed: ClosedResource[] = [];
   readonly #source: SourcePlace | undefined;
   readonly #shortcuts: Shortcuts;
@@ -42,14 +42,14 @@ export class Site {
     return this.#source;
   }
 
-  /** The same as text, such as `src/server.ts:12`. */
+  /** The source location as a string, such as `src/server.ts:12`. */
   get place(): string | undefined {
     return this.source && `${this.source.file}:${this.source.line}`;
   }
 
   /**
-   * Call this before relying on which resources share this site. A run that skips stack traces can't tell chains of
-   * calls apart, and is then repeated with them.
+   * Call this before relying on which resources share this site. If the run has been skipping stack traces, it can't
+   * tell call sites apart, so it's repeated with stack traces enabled.
    */
   requireStack(): void {
     this.#shortcuts.need(this.kind === 'accepted socket' ? 'socket-stack' : `${this.kind}-stack`);
@@ -57,13 +57,13 @@ export class Site {
 }
 
 export interface ClosedResource extends Pick<Resource, 'openedMicros' | 'requestMicros'> {
-  /** `otherwise`: another request may have closed it. */
+  /** When the resource was closed. `otherwise` means that a different request may have closed it. */
   readonly closing: 'with its request' | 'when idle' | 'otherwise';
-  /** Only of a connection that the process has opened. */
+  /** The kinds of calls that it carried. Only set for outgoing connections. */
   readonly callKinds: ReadonlySet<string> | undefined;
 }
 
-/** The writes to a socket since the socket has asked it to wait for `drain`. */
+/** Tracks writes made to a socket after it asked the writer to wait for `drain`. */
 export interface Backlog {
   readonly sinceMicros: Micros;
   readonly place: string | undefined;
@@ -76,22 +76,22 @@ export interface Resource {
   /** The path of a file, the peer of a socket, or the delay of an interval. */
   readonly target: string;
   readonly openedMicros: Micros;
-  /** When the newest request arrived that was in progress at its opening. */
+  /** The arrival time of the newest request that was in progress when the resource was opened. */
   readonly requestMicros: Micros | undefined;
   usedMicros: Micros;
 
-  // Only of sockets.
+  // The remaining fields only apply to sockets.
   connection?: TcpConnection;
-  /** Only of a connection that the process has opened. */
+  /** Only set for outgoing connections. */
   calls?: OutgoingCalls;
-  /** When its data has last led to a successful response. */
+  /** When data from this connection last led to a successful response. */
   answeredMicros?: Micros;
   backlog?: Backlog | undefined;
   /** Whether the process has sent data since it last received some. */
   awaitsReply?: boolean;
   /** Whether the peer has closed or reset the connection. */
   hasPeerEnded?: boolean;
-  /** Whether it has carried a complete HTTP response. */
+  /** Whether the connection has carried a complete HTTP response. */
   hasAnswered?: boolean;
   isWebSocket?: boolean;
 }
@@ -115,7 +115,7 @@ export class Resources {
     return [...this.#sites.values()];
   }
 
-  /** The connection that has caused the current event. */
+  /** The connection that caused the current event. */
   get activeConnection(): Resource | undefined {
     return this.#lastInput?.atMicros === this.#nowMicros ? this.#lastInput.connection : undefined;
   }
@@ -144,7 +144,7 @@ export class Resources {
     this.#intervals.set(timer, this.open(this.siteOf('interval', stack), `${timer.delayMicros / 1_000} ms`));
   }
 
-  /** Returns undefined for a timeout, and for an interval of Node.js itself. */
+  /** Returns an interval's resource. Returns undefined for timeouts and for Node's internal intervals. */
   findInterval(timer: Timeout): Resource | undefined {
     return timer.isInterval ? this.#intervals.get(timer) : undefined;
   }
@@ -158,7 +158,7 @@ export class Resources {
     };
   }
 
-  /** Call this before the process learns that a connection has opened, or that data has arrived on it. */
+  /** Call this before the process is notified that a connection has opened, or that data has arrived on it. */
   noteInput(connection: Resource): void {
     connection.usedMicros = this.#nowMicros;
     connection.awaitsReply = false;

@@ -1,4 +1,4 @@
-/** Waits in virtual time, on the clock of the test process. */
+/** Waits in virtual time, on the test process's clock. */
 import { Timeout, type Guest } from '@barksim/processes';
 import { MILLISECOND, type Micros } from '@barksim/sim-core';
 
@@ -6,10 +6,10 @@ export async function sleep(guest: Guest, micros: Micros): Promise<void> {
   if (micros > 0) await waitAtMost(guest, new Promise(() => {}), micros);
 }
 
-/** Returns whether the work has ended in time. */
+/** Waits for `work` with a timeout, and returns whether it finished in time. */
 export function waitAtMost({ timers }: Guest, work: Promise<unknown>, micros: Micros): Promise<boolean> {
   return new Promise((resolve) => {
-    // `setTimer` would let a profiling run take it for a timeout of the system.
+    // Avoid `setTimer`, or a profiling run would mistake this for a timeout in the system under test.
     const timer = new Timeout(timers, () => resolve(false), Math.ceil(micros / MILLISECOND), false);
     timers.arm(timer);
     void work.then(() => {

@@ -1,4 +1,4 @@
-/** One life of a process or a thread: what it has done and what it holds. The built-in rules read this, and report to it. */
+/** Records what a process or thread does and holds until it exits. The built-in rules read this and report to it. */
 import { LONG_PATIENCE_MICROS } from '@barksim/authoring/internal';
 import type { Guest, TcpConnection, WriteQueue } from '@barksim/processes';
 import { MINUTE, type Micros, type NodeId, type Rule, type RuleFinding } from '@barksim/sim-core';
@@ -10,42 +10,42 @@ import type { OpenCall } from './outgoing-calls.ts';
 import { Resources, type Resource } from './resources.ts';
 
 /**
- * Which ends of a process are violations. `report-exits`: an error that nothing catches, and an exit code other than 0.
- * `report`: only the error. `restart`: none. The process starts again after other ends than exit code 0.
+ * Which process exits count as violations. `report-exits`: uncaught errors and nonzero exit codes. `report`: only
+ * uncaught errors. `restart`: neither. The process is restarted unless it exits with code 0.
  */
 export type ErrorPolicy = 'report-exits' | 'report' | 'restart';
 
-/** How the rules treat a program, with its children and threads. */
+/** How the rules treat a program, including its child processes and threads. */
 export interface RuleOptions {
   readonly isOn: (rule: Rule) => boolean;
   readonly onError: ErrorPolicy;
-  /** Match the requests that may stay open, such as `GET /events?since=7`. */
+  /** Patterns for requests that are allowed to stay open, such as `GET /events?since=7`. */
   readonly longLived: readonly RegExp[];
-  /** The nodes that retry their requests as a part of their protocol, such as the other members of a Raft. */
+  /** Nodes whose protocol retries failed requests, such as the other members of a Raft cluster. */
   readonly retryingPeers?: readonly NodeId[] | undefined;
-  /** The installed packages whose lines stories name. No rule reads it. */
+  /** Installed packages whose source lines appear in stories. The rules ignore this. */
   readonly ownPackages?: readonly string[] | undefined;
-  /** Whether the program is a server of barksim. Reports do not tell how it works inside. */
+  /** Whether the program is one of barksim's ready-made servers, whose internals are left out of reports. */
   readonly isReadyMade?: boolean;
-  /** Whether the requests that the program gets count as data in a snapshot. */
+  /** Whether the program is a stub. The requests that a stub receives count as data in snapshots. */
   readonly isStub?: boolean;
-  /** Whether the run cannot go on if the process starts again. */
+  /** Set if the run can't continue once the process restarts. */
   readonly isEssential?: boolean;
-  /** Runs in place of the rules when the process has failed. */
+  /** Called instead of the rules when the process fails. */
   readonly onFailure?: (guest: Guest) => void;
 }
 
-/** The rules that judge a process while it runs. Each method runs when the records have noted its event. */
+/** The rules that check a process while it's running. Each method is called after its event has been recorded. */
 export interface LiveRules {
   onTimerFired(delayMicros: Micros): void;
-  /** The process opens a connection, or writes a call to it. */
+  /** Called when the process opens a connection or sends a call. */
   onAttempt(socket: Resource): void;
-  /** An attempt has ended. `failure` says what has gone wrong, if anything. */
+  /** Called when an attempt finishes. `failure` describes the error, if there was one. */
   onOutcome(socket: Resource, failure: string | undefined): void;
   onReply(call: OpenCall): void;
-  /** The connection has ended before the reply was complete. */
+  /** Called when the connection closes before the reply is complete. */
   onCallBroken(call: OpenCall): void;
-  /** TCP has given up a connection that the process still holds. */
+  /** Called when TCP times out a connection that the process still holds. */
   onGivenUp(socket: Resource): void;
   onSocketWrite(socket: Resource, queue: WriteQueue): void;
   onResponseHead(request: IncomingRequest): void;
@@ -66,18 +66,18 @@ export class WatchedProcess {
   readonly resources = new Resources(this);
   readonly callHistory = new CallHistory(this);
   readonly rules: LiveRules;
-  /** The threads of a process share it, because a logger may print in a worker. */
+  /** Shared by all of a process's threads, because a logger may print from a worker. */
   readonly lastOutput: LastOutput;
   /** Whether a rule has ended the process. */
   isStoppedByRule = false;
   /** See `DeviceHost.expectExit`. */
   isExitExpected = false;
-  /** The longest delay of its timers so far, up to the default time to recover. */
+  /** The longest timer delay so far, ignoring any that exceed the default recovery limit. */
   longestTimerMicros = 0;
-  /** Gets each write to a connection that the process has opened, before it is sent. Returns a call that it keeps. */
+  /** Called before each write to an outgoing connection. If it holds back a call, it returns that call. */
   onWrite: ((connection: TcpConnection, bytes: string, readings: readonly Reading[]) => Call | undefined) | undefined =
     undefined;
-  /** Gets each request of HTTP on the connections that the process opens from now on. They keep their bodies. */
+  /** Called for each HTTP request on connections opened after this is set. Those connections retain bodies. */
   onRequest: ((request: Call) => void) | undefined = undefined;
 
   constructor(guest: Guest, options: RuleOptions, createRules: (watched: WatchedProcess) => LiveRules) {
@@ -93,7 +93,7 @@ export class WatchedProcess {
     return this.guest.hostName;
   }
 
-  /** Whether an end of the process now means that the program cannot even start. Every check would then fail. */
+  /** Whether exiting now would mean that the program can't even start, which would make every check fail. */
   get failsAtStart(): boolean {
     const { probe, machine, clock } = this.guest;
     return probe.isUndisturbed() && !machine.hasListened && clock.eventMicros - clock.bootMicros < MINUTE;
@@ -103,21 +103,21 @@ export class WatchedProcess {
     if (delayMicros <= LONG_PATIENCE_MICROS) this.longestTimerMicros = Math.max(this.longestTimerMicros, delayMicros);
   }
 
-  /** Returns the group of a node, or else its name. */
+  /** Returns a node's group, falling back to its name. */
   groupOf(node: number): string {
     const { groups = {}, hostNames } = this.guest.options;
     return Object.keys(groups).find((name) => groups[name]!.includes(node)) ?? hostNames[node]!;
   }
 
-  /** Reports a finding, if its rule is on. `subject` follows the name of the group. */
+  /** Reports a finding if its rule is on. The group name is prepended to `subject`. */
   report(finding: RuleFinding): void {
     if (!this.options.isOn(finding.rule)) return;
     this.guest.probe.report({ ...finding, subject: `${this.groupOf(this.guest.nodeId)} ${finding.subject}` });
   }
 
   /**
-   * The same for a process that would make the run very slow, or fill the memory. It starts again, as after a crash. Each
-   * occurrence takes processor time, so the second one ends the run.
+   * Reports a finding and restarts the process, as after a crash. Used for processes that would otherwise stall the run
+   * or exhaust memory. Each occurrence costs CPU time, so the second one ends the run.
    */
   reportAndRestart(finding: RuleFinding): void {
     if (this.guest.isDead || !this.options.isOn(finding.rule)) return;

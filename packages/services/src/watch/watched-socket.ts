@@ -1,4 +1,4 @@
-/** Keeps the record of one connection of a process up to date. */
+/** Keeps a connection's `Resource` record up to date. */
 import type { SocketListener, TcpConnection, WriteQueue } from '@barksim/processes';
 import { effectsOf } from './effects.ts';
 import type { Resource, Site } from './resources.ts';
@@ -6,7 +6,7 @@ import type { WatchedProcess } from './watched-process.ts';
 
 export class WatchedSocket implements SocketListener {
   readonly record: Resource;
-  /** Set only while the run traces its activity. */
+  /** Only set if the run is tracing activity. */
   tracer: Partial<SocketListener> | undefined = undefined;
   readonly #watched: WatchedProcess;
 
@@ -16,7 +16,7 @@ export class WatchedSocket implements SocketListener {
     this.record.connection = connection;
   }
 
-  /** Whether the process has opened the connection, and the server has not ended it. */
+  /** Whether this is an outgoing connection that the server hasn't closed. */
   get #isCalling(): boolean {
     return this.record.site.kind === 'socket' && this.record.hasPeerEnded !== true;
   }
@@ -50,7 +50,7 @@ export class WatchedSocket implements SocketListener {
   onClose(): void {
     this.tracer?.onClose?.();
     const { resources, callHistory } = this.#watched;
-    // A process that closes a connection when data arrives has read all that it wants.
+    // Closing a connection in response to incoming data isn't a failure, because the process has read all it wants.
     if (this.#isCalling && resources.activeConnection === undefined) callHistory.noteBreak(this.record, 'no reply');
     resources.close(this.record);
   }

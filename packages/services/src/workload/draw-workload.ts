@@ -1,4 +1,4 @@
-/** Draws which steps of a workload run, when, and for which client. */
+/** Randomly chooses which workload steps run, when, and on which client. */
 import { MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/sim-core';
 import type { PlannedStep } from './planned-steps.ts';
 
@@ -6,23 +6,23 @@ export interface WorkloadShape {
   readonly names: readonly string[];
   readonly maxClients: number;
   readonly maxSteps: number;
-  /** Undefined for the default. */
+  /** The longest pause between steps, or undefined to use the default. */
   readonly maxPauseMicros: Micros | undefined;
   readonly startMicros: Micros;
-  /** The time that each step takes without faults, if it is known. */
+  /** How long each step takes without faults, if known. */
   readonly stepMicros: Readonly<Record<string, Micros>>;
 }
 
-/** The faults of a run, as far as its workload depends on them. */
+/** What a run's faults require of its workload. */
 export interface FaultNeeds {
-  /** Many faults last about as long as one of these. */
+  /** The system's timeouts. Many faults last about as long as one of them. */
   readonly timeouts: readonly Micros[];
   /**
-   * `long` has the longest pauses, so that a fault can last. `busy` has all clients, all steps and short pauses. `spread` has
-   * all clients and all steps, over about `minMicros`.
+   * `long` uses the longest pauses, to leave room for long faults. `busy` uses the maximum number of clients and steps,
+   * with short pauses. `spread` also uses the maximum, but spreads the steps over about `minMicros`.
    */
   readonly load: 'usual' | 'long' | 'busy' | 'spread';
-  /** Longer pauses than the default stretch the steps to about this time at most. */
+  /** The approximate limit on the workload's length when pauses are stretched beyond the default. */
   readonly affordableMicros?: Micros;
   /** The faults last at least this long, even if the steps end earlier. */
   readonly minMicros?: Micros;
@@ -33,18 +33,18 @@ export interface FaultNeeds {
 const DEFAULT_PAUSE_MICROS: Micros = SECOND;
 const BUSY_PAUSE_MICROS: Micros = 400 * MILLISECOND;
 const MAX_PAUSE_MICROS: Micros = 15 * SECOND;
-/** Probability that the pauses of a run follow a timeout, in parts per million. */
+/** Probability that a run's pauses are stretched to match a timeout, in parts per million. */
 const STRETCHED_PPM = 250_000;
-/** Probability that a step starts while the one before is in progress. */
+/** Probability that a step starts while the previous one is in progress. */
 const OVERLAP_PPM = 400_000;
-/** Probability that such a step is the same as the one before. Most races are between two calls of the same code. */
+/** Probability that an overlapping step repeats the previous one. Most races are between calls to the same code. */
 const SAME_STEP_PPM = 500_000;
-/** Each run prefers some steps. */
+/** Each step gets one of these weights at random, so that every run favors different steps. */
 const WEIGHTS = [1, 1, 2, 4];
 
 /**
- * `needs` is undefined for the run without faults. That run starts and ends with each step once, in their order.
- * Its steps do not overlap, so each response belongs to one of them.
+ * Plans a run's steps. `needs` is undefined for the run without faults, which starts and ends by running every step
+ * once, in order. Steps don't overlap in that run, so each response can be attributed to one step.
  */
 export function drawSteps(random: RandomStream, shape: WorkloadShape, needs?: FaultNeeds): PlannedStep[] {
   const { names, maxClients, maxSteps, stepMicros } = shape;
@@ -67,7 +67,8 @@ export function drawSteps(random: RandomStream, shape: WorkloadShape, needs?: Fa
 
   required.forEach(addAlone);
   for (let left = drawCount(Math.ceil(maxSteps / 2), maxSteps) - 2 * required.length; left > 0; left -= 1) {
-    const [before, name] = [steps.at(-1), random.pick(weighted)];
+    const before = steps.at(-1);
+    const name = random.pick(weighted);
     if (before === undefined || clientCount === 1 || !random.chance(OVERLAP_PPM)) addAlone(name);
     else {
       const afterMicros = random.pick([0, random.int(0, 2 * MILLISECOND), random.int(0, lengthOfLast())]);
@@ -78,7 +79,7 @@ export function drawSteps(random: RandomStream, shape: WorkloadShape, needs?: Fa
   return steps;
 }
 
-/** The faults of a run end with its workload. A fault can outlast a long timeout only if the workload does. */
+/** Picks the longest pause. Faults end with the workload, so it must be stretched for them to outlast a timeout. */
 function drawMaxPause(random: RandomStream, needs: FaultNeeds | undefined): Micros {
   const { timeouts = [], load = 'usual' } = needs ?? {};
   if (load !== 'usual') return load === 'long' ? MAX_PAUSE_MICROS : BUSY_PAUSE_MICROS;
@@ -86,7 +87,7 @@ function drawMaxPause(random: RandomStream, needs: FaultNeeds | undefined): Micr
   return Math.min(Math.max(random.pick(timeouts), DEFAULT_PAUSE_MICROS), MAX_PAUSE_MICROS);
 }
 
-/** Fits the longest pause to the time that all pauses should take. The mean pause is a quarter of the longest. */
+/** Adjusts the longest pause to fit the workload's target length. The mean pause is a quarter of the longest. */
 function fitMaxPause(drawnMicros: Micros, pauseCount: number, needs: FaultNeeds | undefined): Micros {
   const { load, minMicros = 0, affordableMicros = Infinity } = needs ?? {};
   const toFill = (totalMicros: Micros): Micros => Math.ceil((4 * totalMicros) / pauseCount);

@@ -1,4 +1,4 @@
-/** Tells the shrinker how a workload's steps and bursts become simpler. */
+/** The ways in which the shrinker can simplify a workload's steps and bursts. */
 import type { PlannedWork, WorkItem } from '@barksim/sim-core';
 import { TEST_NODE, type PlannedStep } from './planned-steps.ts';
 
@@ -16,8 +16,8 @@ export const STEPS: PlannedWork = {
   sizesOf: (items) => [items.length, clientsOf(items).length],
 
   /**
-   * Removes all steps of one name at once, such as the reads. They may see the bug first, and violate another property. The
-   * faults that only keep them from it could otherwise not be removed.
+   * Removes all steps with the same name together, such as every read. Those steps might hit the bug first and violate
+   * a different property, so until they're gone, the shrinker can't remove faults that merely keep them from doing so.
    */
   *removeSorts(all) {
     let items = all;
@@ -27,7 +27,7 @@ export const STEPS: PlannedWork = {
     }
   },
 
-  /** Gives all steps to one client, or else to two. */
+  /** Tries assigning all steps to one client, and then to two. */
   *simplify(items) {
     const clients = clientsOf(items);
     for (const count of [1, 2]) {

@@ -1,94 +1,91 @@
-/** The part of a plan that the test process carries out. */
+/** The part of a plan that the test process executes. */
 import type { Counts, Micros, WorkItem } from '@barksim/sim-core';
 import { anything, count, fields, listOf, recordOf, text, trueOrFalse } from '@barksim/sim-core/schema';
 
-/** The node that runs the setup, the workload and the final check of a scenario. */
+/** The node that runs a scenario's setup, workload and final check. */
 export const TEST_NODE = 'test';
 
-/** The work of the test process in a run. */
+/** What the test process does during a run. */
 export interface Workload {
   /** The ports that must accept connections before the setup, by group or node. */
   readonly ports: Readonly<Record<string, readonly number[]>>;
-  /** A client waits this long for a step. It then goes on, and the step stays in progress. */
+  /** How long a client waits for a step before moving on. The step itself keeps running. */
   readonly stepLimitMicros: Micros;
-  /** In the order of their times. */
+  /** The steps, in chronological order. */
   readonly steps: readonly PlannedStep[];
-  /** When `httpKeyValue` writes to all members, just before a planned fault. In the order of their times. */
+  /** The times when `httpKeyValue` writes to all members, just before each planned fault, in chronological order. */
   readonly bursts?: readonly WorkItem[];
-  /** Only with a lasting outage: the places of the long timers that fire too late for it. The run counts them. */
+  /** In a run with a long outage, the source locations of timers that fire too late to be affected by it. */
   readonly unreachedTimers?: readonly string[];
-  /** By step: the numbers of the recorded requests that fail even without faults. The step does not pick them. */
+  /** For each step, the numbers of the recorded requests that fail even without faults. The step skips them. */
   readonly unreplayed?: Readonly<Record<string, readonly number[]>>;
-  /** Whether a step of a recording may send its write twice at once. */
+  /** Whether a recorded step is allowed to send two copies of a write concurrently. */
   readonly overlapsRequests?: true;
-  /**
-   * Only for the profiling run: all times are delayed by as long as the start, the setup and the earlier steps have
-   * taken.
-   */
+  /** Set in the profiling run, where each step is delayed by the time spent on startup, setup and earlier steps. */
   readonly isSelfPaced?: true;
-  /** Only for the run that wipes all nodes. Its faults start whatever the limits of the scenario are. */
+  /** Set in the run that wipes all nodes, which ignores the scenario's limits on faults. */
   readonly isWiped?: true;
 }
 
-/** A call of a step. It does not depend on the other calls, so the shrinker can remove them. */
+/** One invocation of a step. Invocations are independent, so the shrinker can remove any of them. */
 export interface PlannedStep {
   readonly name: string;
-  /** Unique in the run. */
+  /** A number that is unique within the run. */
   readonly number: number;
-  /** Counted from 1. A client runs one step at a time. */
+  /** The client's number, starting at 1. A client runs one step at a time. */
   readonly client: number;
-  /** The step starts later if its client is still busy. */
+  /** The planned start time. The step starts later if its client is still busy. */
   readonly atMicros: Micros;
-  /** Gives the random numbers of the step. */
+  /** The seed for the step's `random` argument. */
   readonly seed: number;
-  /** Only while a recording plays in its order: the number of the one request that the step sends. */
+  /** The number of the recorded request to send. Only set during a recording's in-order replay. */
   readonly request?: number;
 }
 
-/** Returns the argument `id` of a step. */
+/** Returns a step's `id` argument. */
 export function idOfStep({ number }: PlannedStep): string {
   return `id${number}`;
 }
 
-/** The calls of one step. */
+/** Statistics for all invocations of one step. */
 export interface StepActivity {
-  /** `ok`, `unknown`, `skipped` if there was nothing to pick, or `refused` if a recorded request has not succeeded. */
+  /** Counts of `ok`, `unknown`, `skipped` (nothing to pick) and `refused` (a recorded request failed). */
   readonly outcomes?: Counts;
-  /** The errors that have ended it as `unknown`, without their ids. */
+  /** The errors behind the `unknown` outcomes, with ids removed. */
   readonly errors?: Counts;
 
-  // Only the seed `no-faults` has the other fields.
+  // The remaining fields are only set in the `no-faults` run.
 
-  /** The statuses that it has got, by route, such as `GET shop/orders/*`. */
+  /** The status codes that the step received, keyed by a route such as `GET shop/orders/*`. */
   readonly responses?: Readonly<Record<string, Counts>>;
-  /** Each is 1 if the step has ever sent anything, or has changed data, and else 0. */
+  /** Whether the step ever sent anything, and whether it ever changed data, as 1 or 0. */
   readonly effects?: { readonly sends: number; readonly changes: number };
-  /** The routes on which it has succeeded. */
+  /** The routes that the step called successfully. */
   readonly succeeded?: Counts;
-  /** Its routes that never work, each with the start of `HttpState.gist` of its last reply. */
+  /** The step's routes that never work, each with an excerpt of its last response (`HttpState.gist`). */
   readonly failing?: Readonly<Record<string, Counts>>;
-  /** The routes that have stopped giving it a real answer. */
+  /** The routes that ended up only returning server errors, rate limits or similar responses. */
   readonly stalled?: Counts;
-  /** Only for a recorded route of which no request succeeds: a sentence for each reason. */
+  /** For a recorded route whose requests all fail, one sentence per reason. */
   readonly unreplayed?: Counts;
 }
 
 declare global {
   namespace Barksim {
     interface PlanFields {
-      /** Only for a scenario with `setup`, `workload` or `finalCheck`. */
+      /** Only set for a scenario with `setup`, `workload` or `finalCheck`. */
       readonly workload?: Workload;
     }
     interface Counts {
-      /** Number of tries of the final check in which the test has read something. Absent if there are none. */
+      /** Number of final check attempts that read something. Absent if there were none. */
       readonly finalCheckReads?: number;
-      /** The steps of the workload, by name. Absent if none has run. */
+      /** Statistics for each workload step, keyed by name. Absent if no step ran. */
       readonly steps?: Readonly<Record<string, StepActivity>>;
-      /** For each route that the setup or a step requests: the number of runs in which the server knew it. May be 0. */
+      /** For each route that the setup or a step requests, the number of runs in which the server recognized it. */
       readonly routes?: Readonly<Record<string, number>>;
-      /** Only in the run without faults, if `writes/succeed` applies to a step: the groups that have a database. */
+      /** The groups that have a database. Only set in the run without faults, if `writes/succeed` is on. */
       readonly databases?: Readonly<Record<string, number>>;
-      /** Only in the run without faults: the routes of the option `openApi` on which no request has succeeded. */
+      /** The `openApi` routes that had no successful request. Only set in the run without faults. */
       readonly unexercised?: Readonly<Record<string, number>>;
     }
   }
@@ -99,7 +96,7 @@ export const PLANNED_STEP = fields(
   { request: count },
 );
 
-/** Checks a `Workload` that comes from a file. */
+/** Validates a `Workload` read from a file. */
 export const PLANNED_WORKLOAD = fields(
   { ports: anything, stepLimitMicros: count, steps: listOf(PLANNED_STEP) },
   {
@@ -110,5 +107,5 @@ export const PLANNED_WORKLOAD = fields(
   },
 );
 
-/** Stands in `StepActivity.responses` for a request without a status. */
+/** Used in `StepActivity.responses` in place of a status code when there was no response. */
 export const NO_REPLY = 'no reply';

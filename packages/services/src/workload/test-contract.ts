@@ -2,54 +2,54 @@
 import type { Micros, Plan, WorldView } from '@barksim/sim-core';
 import type { Workload } from './planned-steps.ts';
 
-/** The options that the test process gets at its start. Plain data. */
+/** The options passed to the test process when it starts, as plain data. */
 export interface TesterOptions extends Pick<Plan, 'settings'>, Omit<Workload, 'ports'> {
-  /** Such as `queue:3000`. */
+  /** The addresses that must accept connections before the test starts, such as `queue:3000`. */
   readonly servers: readonly string[];
-  /** The addresses that must answer with a success or a redirect before the setup. */
+  /** The URLs that must return a success or a redirect before the setup starts. */
   readonly healthChecks: readonly string[];
-  /** The steps to which the rule `steps/succeed` applies. */
+  /** The steps that the `steps/succeed` rule applies to. */
   readonly mustSucceed: readonly string[];
-  /** The steps to which the rule `writes/succeed` applies. */
+  /** The steps that the `writes/succeed` rule applies to. */
   readonly mustWrite: readonly string[];
-  /** Whether the rule `reads/fresh` is on. */
+  /** Whether the `reads/fresh` rule is on. */
   readonly expectsFreshReads: boolean;
-  /** Whether to watch what each step achieves. Steps do not overlap in such a run. */
+  /** Whether to track each step's effects. If so, steps don't overlap. */
   readonly watchesSteps: boolean;
   /** Whether to look for a forgotten `await` in the final check. */
   readonly watchesAwaits: boolean;
   readonly faultsEndMicros: Micros;
-  /** False if a fault of the plan has no end or damages data, so that a route may rightly keep failing. */
+  /** False if a planned fault is permanent or corrupts data, in which case a route is allowed to keep failing. */
   readonly canRecover: boolean;
-  /** The time within which the final check must pass. */
+  /** How long the final check has to pass. */
   readonly patienceMicros: Micros;
-  /** Whether the rule `process/recovers` needs requests after the workload. */
+  /** Whether to rerun failed steps after the workload, so that `process/recovers` has responses to check. */
   readonly repeatsFailedSteps: boolean;
 }
 
-/** How far the test process has come. It exposes this as `progress`. */
+/** How far the test has progressed. The test process exposes this as `progress`. */
 export interface TestProgress extends Pick<Workload, 'unreplayed'> {
-  /** Whether an address of the option `ready` has not answered yet. */
+  /** Whether the test is still waiting for a `ready` URL. */
   readonly isWaitingForReady?: boolean;
   /** When the setup ended. */
   readonly readyMicros?: Micros;
-  /** When the recordings had played in their order. */
+  /** When the in-order replay of the recordings finished. */
   readonly replayedMicros?: Micros;
   /** When the final check started. */
   readonly checkingSinceMicros?: Micros;
-  /** The longest time that each step has taken to succeed. */
+  /** The duration of each step's slowest successful call. */
   readonly stepMicros: Readonly<Record<string, Micros>>;
-  /** The steps that have started and not ended, oldest first. */
+  /** The steps in progress, oldest first. */
   readonly openSteps: readonly { readonly name: string; readonly id: string }[];
-  /** Says why the test has not passed yet. Null once it has. */
+  /** Why the test hasn't passed yet, or null once it has. */
   readonly problem: string | null;
-  /** Whether the problem is that a try of the final check has not returned. */
+  /** Whether the problem is that the final check has not returned. */
   readonly isCheckHanging?: boolean;
-  /** Whether `LeakProbe` is at work. */
+  /** Whether `LeakProbe` is running. */
   readonly isProbing?: boolean;
 }
 
-/** Returns undefined until the test process has started. It is the last node. */
+/** Returns the progress of the test process, which is the last node, or undefined if it hasn't started. */
 export function progressOf(view: WorldView): TestProgress | undefined {
   return view.stateOf(view.nodeCount - 1)?.exposed.progress;
 }

@@ -18,106 +18,106 @@ declare global {
   }
 }
 
-/** The further options of `defineScenario` for a scenario with a `nodeProcess`. */
+/** Additional `defineScenario` options for scenarios that include a `nodeProcess`. */
 export interface WorkloadOptions<Settings = any> extends TestFunctions<Settings> {
-  /** The size of the `workload`, and the environment of the process `test`, which runs it. */
+  /** Sets the size of the `workload`, and the environment of the `test` process that runs it. */
   readonly test?: TestOptions;
   /**
-   * Finds wrong data without a written check. Two requests of the `workload` at once, or one with a fault, must leave
-   * the data of some run of them one after another. `ignore` names tables and columns, such as `jobs.attempts`.
-   * Default: false.
+   * Finds incorrect data without you having to write a check. barksim sends `workload` requests in concurrent pairs, or
+   * singly with a fault, and requires the resulting data to match some serial run of the same requests. `ignore` lists
+   * tables and columns to leave out of the comparison, such as `jobs.attempts`. Default: false.
    */
   readonly serialRuns?: boolean | { readonly ignore?: readonly string[] };
 }
 
 /**
- * The functions of a test. They run in the simulated process `test`, which evaluates the `*.sim.*` module of the
- * scenario again in each run. They share the variables of that module with each other, but not with the code outside of
- * the simulation.
+ * The functions that make up a test. They run in a simulated process named `test`, which reloads the scenario's
+ * `*.sim.*` module for every run. The functions share that module's variables with each other, but not with code
+ * outside the simulation.
  */
 export interface TestFunctions<Settings = any> {
-  /** Runs once the servers listen, before any fault. It must succeed. */
+  /** Runs once the servers are listening, before any faults start. It must succeed. */
   readonly setup?: (context: TestContext<Settings>) => unknown;
   /**
-   * The steps of the clients, by name. The seed decides which steps run, when, and for which client. A step that throws
-   * is a violation, unless the error is a network error of `fetch` or comes from `attempt`. So is a step that never
-   * ends.
+   * The steps that clients perform, keyed by name. The seed determines which steps run, when, and on which client. It's
+   * a violation if a step never finishes, or if it throws anything other than a `fetch` network error or an error from
+   * `attempt`.
    */
   readonly workload?: Readonly<Record<string, Step<Settings>>>;
   /**
-   * Runs when faults and workload are over. If it throws, returns false or hangs, it is tried again for
-   * `recoversWithin`.
+   * Runs after the faults and the workload are over. If it throws, returns false or hangs, it's retried until
+   * `recoversWithin` has elapsed.
    */
   readonly finalCheck?: (context: TestContext<Settings>) => CheckResult | object | void;
 }
 
-/** The option `test`: the size of the `workload`, and the environment of the process that runs it. */
+/** The `test` option: the size of the `workload`, and the environment of the process that runs it. */
 export interface TestOptions {
   /** The maximum number of concurrent clients. With 1, steps never overlap, unless one hangs. Default: 3. */
   readonly clients?: number;
   /** The maximum number of steps in a run. A run has at least half as many. Default: 30. */
   readonly steps?: number;
-  /** The longest pause between two steps. Default: 1 s; in some runs longer, to outlast the timeouts of the system. */
+  /** The longest pause between two steps. Default: 1 s, or longer in some runs so that timeouts can expire. */
   readonly pause?: Duration;
   /**
-   * The environment variables of `setup`, `workload` and `finalCheck`, such as `{ BUG: process.env.BUG }`. Their module
-   * sees no others inside the simulation.
+   * Environment variables for `setup`, `workload` and `finalCheck`, such as `{ BUG: process.env.BUG }`. Inside the
+   * simulation, your module doesn't inherit any others.
    */
   readonly env?: Readonly<Record<string, string | undefined>>;
 }
 
-/** A step of a workload. Its result is awaited, and then ignored. */
+/** A workload step. Its return value is awaited, but otherwise ignored. */
 export type Step<Settings = any> = (context: StepContext<Settings>) => unknown;
 
 /**
- * Makes a call that a fault may cause to fail, and returns its result. A rejection is passed on. If it ends a step, the
- * outcome of the step is unknown, which is not a violation. Keep assertions outside of `call`.
+ * Wraps a call that might fail because of a fault, and returns its result. Errors are rethrown. If such an error ends a
+ * step, the step's outcome is unknown, which isn't a violation. Keep assertions outside `call`.
  */
 export type Attempt = <Result>(call: () => Result) => Promise<Awaited<Result>>;
 
-/** The argument of `setup` and `finalCheck`. */
+/** The argument passed to `setup` and `finalCheck`. */
 export interface TestContext<Settings = any> {
-  /** The result of the option `settings`. */
+  /** The value produced by the scenario's `settings` option. */
   readonly settings: Settings;
-  /** Wraps a call of any client other than `fetch`, such as `attempt(() => redis.get(id))`. */
+  /** Wraps a call made with any client other than `fetch`, as in `attempt(() => redis.get(id))`. */
   readonly attempt: Attempt;
 }
 
-/** The argument of a step. It stays the same when the shrinker removes other steps. */
+/** The argument passed to a step. It doesn't change when the shrinker removes other steps. */
 export interface StepContext<Settings = any> extends TestContext<Settings> {
-  /** Unique in the run, such as `id7`. If a violation names it, its story tells the step. */
+  /** An id that is unique within the run, such as `id7`. If a violation mentions it, the story shows this step. */
   readonly id: string;
-  /** The random numbers of this call. `pick` of an empty list skips the step. */
+  /** Random numbers for this call. Calling `pick` on an empty list skips the step. */
   readonly random: RandomStream;
-  /** The client that runs the step, counted from 1. A client runs one step at a time. */
+  /** The number of the client running this step, starting at 1. A client runs one step at a time. */
   readonly client: number;
 }
 
-/** The checked options. They let the test process find the functions again. */
+/** The validated test options, plus what the test process needs to reload the functions. */
 export interface TestDefinition {
   readonly scenario: string;
   readonly functions: TestFunctions;
   readonly maxClients: number;
   readonly maxSteps: number;
-  /** Undefined for the default. */
+  /** The longest pause between steps, or undefined to use the default. */
   readonly maxPauseMicros: Micros | undefined;
   /** Undefined if the option is off. */
   readonly serialRuns: { readonly ignore: readonly string[] } | undefined;
-  /** The option `test.env`. */
+  /** The `test.env` option. */
   readonly env: Readonly<Record<string, string>>;
-  /** The modules on the stack of the call of `defineScenario`, innermost first. */
+  /** The modules on the stack when `defineScenario` was called, innermost first. */
   readonly callers: readonly string[];
-  /** Returns the file and line of that call. */
+  /** Returns the file and line of the `defineScenario` call. */
   readonly locate: () => string | undefined;
 }
 
 /** A scenario with processes. */
 export interface ServiceScenario extends ExtendedScenario {
-  /** Undefined without `setup`, `workload` and `finalCheck`. */
+  /** Undefined if the scenario has no `setup`, `workload` or `finalCheck`. */
   readonly test: TestDefinition | undefined;
 }
 
-/** A port that accepts connections, and the path at which it answers with a status below 400. */
+/** A port that must accept connections, and optionally a path that must return a status below 400. */
 export interface Ready {
   readonly port: number;
   readonly path?: string;
@@ -148,7 +148,7 @@ const OPTIONS: s.Entries<WorkloadOptions> = {
   ),
 };
 
-/** Returns undefined if the scenario has none of the functions. Throws ContractError if an option is invalid. */
+/** Validates the test options, or throws ContractError. Returns undefined if there are no test functions. */
 export function readTestDefinition({ options, locate }: ExtendedScenario): TestDefinition | undefined {
   checkAddedOptions(options, OPTIONS);
   checkAccepted(options);
@@ -158,7 +158,7 @@ export function readTestDefinition({ options, locate }: ExtendedScenario): TestD
   if ((setup ?? workload ?? finalCheck) === undefined) {
     if (env === undefined) return undefined;
     throw new ContractError(
-      '`test.env` is for `setup`, `workload` and `finalCheck`: expected `env` in nodeProcess() for a program',
+      '`test.env` is for `setup`, `workload` and `finalCheck`: for a program, pass `env` to nodeProcess()',
     );
   }
   return {
@@ -177,12 +177,12 @@ export function readTestDefinition({ options, locate }: ExtendedScenario): TestD
 function checkWorkload({ workload, test = {} }: Options): void {
   const size = (['clients', 'steps', 'pause'] as const).find((option) => test[option] !== undefined);
   if (workload === undefined && size !== undefined)
-    throw new ContractError(`\`test.${size}\` has no effect: expected a \`workload\``);
+    throw new ContractError(`\`test.${size}\` has no effect without a \`workload\``);
 }
 
 function readSerialRuns({ serialRuns = false, workload }: Options): TestDefinition['serialRuns'] {
   if (serialRuns === false) return undefined;
-  if (workload === undefined) throw new ContractError('`serialRuns` has no requests to send: expected a `workload`');
+  if (workload === undefined) throw new ContractError('`serialRuns` has no requests to send: add a `workload`');
   return { ignore: serialRuns === true ? [] : (serialRuns.ignore ?? []) };
 }
 
@@ -192,22 +192,24 @@ function checkAccepted({ rules: { accept = {} } = {} }: Options): void {
   );
   if (broad !== undefined)
     throw new ContractError(
-      `\`rules.accept\` has '${broad}', which would hide every error there: expected the known error to be handled in the function`,
+      `\`rules.accept\` has '${broad}', which would hide every error there: ` +
+        'handle the known error in the function instead',
     );
 }
 
-/** Returns what the test waits for before its `setup`, if the program of the group says so. */
+/** Returns a group's `ready` option, if it has one. */
 export function readyOf({ programs }: Cluster, group: string): Ready | undefined {
   return (programs[group] as { readonly ready?: Ready }).ready;
 }
 
-/** Throws ContractError if a program has an option for the test, which the scenario lacks. */
+/** For a scenario without a test, throws ContractError if a program sets `ready`, which would have no effect. */
 export function checkNeedsNoTest(cluster: Cluster): void {
   const own = Object.keys(cluster.programs).filter((group) => !cluster.readyMadeGroups.includes(group));
   const group = own.find((each) => readyOf(cluster, each) !== undefined);
   if (group !== undefined)
     throw new ContractError(
-      `${group} has \`ready\`, for which only \`setup\` and \`workload\` wait: expected \`waitFor\` in the programs that call it`,
+      `${group} has \`ready\`, but only \`setup\` and \`workload\` wait for that: ` +
+        'set `waitFor` on the programs that call it',
     );
 }
 
@@ -217,13 +219,16 @@ export function checkSuitsTest({ options, faultOptions }: ExtendedScenario, { ph
   const [fixed] = Object.entries(times).find(([, value]) => value !== undefined) ?? [];
   if (fixed !== undefined)
     throw new ContractError(
-      `a run with \`setup\`, \`workload\` or \`finalCheck\` ends by itself, and has no ${fixed}: expected \`test.steps\` for a longer workload, or \`recoversWithin\` for a time limit`,
+      `a run with \`setup\`, \`workload\` or \`finalCheck\` ends automatically, so it cannot use ${fixed}: ` +
+        'set `test.steps` for a longer workload, or `recoversWithin` for a time limit',
     );
-  // Such a check would pass with its own copy of a variable of the workload, which never changes.
+  // A check outside the simulation would see its own copy of the workload's variables, which never changes.
   const outside = checkers.find(({ condition }) => condition !== undefined)?.condition!.maker;
   if (outside !== undefined)
     throw new ContractError(
-      `${outside} in \`checks\` runs outside of the simulation, and cannot see the variables of \`workload\`: expected the check in \`finalCheck\`, in a step, or as always() of barksim/inside in a program; observer() can watch the nodes`,
+      `${outside} in \`checks\` runs outside of the simulation, so it cannot see the workload's variables. ` +
+        'Move the check into `finalCheck` or a step, call always() from barksim/inside in a program, ' +
+        'or watch the nodes with observer()',
     );
 }
 

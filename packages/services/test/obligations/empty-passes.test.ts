@@ -33,7 +33,8 @@ const ask = (url = 'http://server/'): string =>
   `await new Promise((end) => http.get('${url}', { signal: AbortSignal.timeout(500) }, (reply) => reply.resume()).on('error', () => {}).on('close', end));`;
 const forever = (text: string): string => `for (;;) { ${text} await sleep(1000); }`;
 
-const [server, client] = [run(serve()), run(forever(ask()))];
+const server = run(serve());
+const client = run(forever(ask()));
 const withServer = (text: string, options?: ProcessOptions): object => ({
   nodes: { server: run(text, options), client },
 });

@@ -69,7 +69,8 @@ const FLOWS: Record<string, (n: number) => object[]> = {
 
 describe('links', () => {
   it.for(Object.entries(FLOWS))('carry %s', ([, entriesOf]) => {
-    const [recorded, live] = [read(har(entriesOf(1))), read(har(entriesOf(7)))];
+    const recorded = read(har(entriesOf(1)));
+    const live = read(har(entriesOf(7)));
     const values = new Map(recorded.map((each, at) => [each.number, valuesOf(each, live[at]!.reply)]));
     expect(recorded.map((each) => bind(each, values))).toEqual(live.map(({ request }) => request));
   });

@@ -140,7 +140,8 @@ describe('a recording', () => {
   });
 
   it('refuses unreadable files and invalid options', () => {
-    const [file, baseUrl] = [`${folder}/visits.har`, 'http://shop'];
+    const file = `${folder}/visits.har`;
+    const baseUrl = 'http://shop';
     expect(() => recordedRequests('.', { baseUrl })).toThrow('cannot read the recording .');
     expect(() => recordedRequests(file, { baseUrl: 'shop:80' })).toThrow(
       '`baseUrl` of recordedRequests() is "shop:80"; expected an address without a query',

@@ -30,7 +30,8 @@ it('names the line in a package, and stops at the same iteration in each run', S
     import spin from 'spin';
     const state = { count: 0 };
     spin(state);`;
-  const [first, second] = [await runPrograms({ main }, { files }), await runPrograms({ main }, { files })];
+  const first = await runPrograms({ main }, { files });
+  const second = await runPrograms({ main }, { files });
   expect(first.report.violations[0]!.seen).toMatch(/spin\/index\.js:2$/);
   expect(second.report.fingerprint).toBe(first.report.fingerprint);
 });

@@ -23,7 +23,8 @@ it('requests overlap if they write one row, or if one deletes a row that the oth
   const change = (before: Tables, after: Tables) =>
     footprintOf({ nodes: { db: before }, unreadable: {} }, { nodes: { db: after }, unreadable: {} }, []);
   const users = [{ id: 7, name: 'ann' }];
-  const [rename, remove] = [change({ users }, { users: [{ id: 7, name: 'bob' }] }), change({ users }, {})];
+  const rename = change({ users }, { users: [{ id: 7, name: 'bob' }] });
+  const remove = change({ users }, {});
   const post = change({ users }, { users, posts: [{ id: 1, author: 7 }] });
   expect([overlap(rename, remove), overlap(post, remove), overlap(post, rename)]).toEqual([true, true, false]);
 });

@@ -79,7 +79,8 @@ it('takes equal times for no reference', () => {
 });
 
 it('proposes the entries of ignore that remove a difference', () => {
-  const [seen, expected] = [{ jobs: [{ data: { tries: 2 } }], log: [{ n: 1 }] }, { jobs: [{ data: { tries: 1 } }] }];
+  const seen = { jobs: [{ data: { tries: 2 } }], log: [{ n: 1 }] };
+  const expected = { jobs: [{ data: { tries: 1 } }] };
   expect(proposeIgnore(compareSnapshots(db(seen), db(expected), NO_NOISE))).toBe(
     "serialRuns: { ignore: ['jobs.data.tries', 'log'] }",
   );
@@ -90,11 +91,9 @@ it('proposes the entries of ignore that remove a difference', () => {
 
 it('lists what a request has written and what is missing, without secrets', () => {
   const users = [{ name: 'ann', password: 'hunter22' }];
-  const [before, seen, complete] = [
-    db({ seats: [{ free: 2 }] }),
-    db({ users, seats: [{ free: 2 }] }),
-    db({ users, seats: [{ free: 1 }] }),
-  ];
+  const before = db({ seats: [{ free: 2 }] });
+  const seen = db({ users, seats: [{ free: 2 }] });
+  const complete = db({ users, seats: [{ free: 1 }] });
   expect(describePartialWrite({ before, seen, complete }, NO_NOISE)).toEqual({
     made: ["a new row in db.users (name 'ann', password ***)"],
     missing: ['db.seats: free from 2 to 1'],

@@ -3,7 +3,8 @@ import { compareSnapshots, NO_NOISE } from '../../src/serial-runs/snapshots/comp
 import type { Cell, Snapshot } from '../../src/serial-runs/snapshots/snapshot.ts';
 import { learnTimes, OTHER_DATE_MILLIS } from '../../src/serial-runs/snapshots/times.ts';
 
-const [MINUTE, DAY] = [60_000, 86_400_000];
+const MINUTE = 60_000;
+const DAY = 86_400_000;
 const NOW = Date.parse('2030-05-05T10:04:10.123Z');
 const iso = (millis: number) => new Date(millis).toISOString();
 const db = (...cells: Cell[]): Snapshot => ({ nodes: { db: { t: cells.map((at) => ({ at })) } }, unreadable: {} });

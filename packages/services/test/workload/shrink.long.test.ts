@@ -16,7 +16,8 @@ import {
 } from '@barksim/sim-core';
 import * as scenarios from '../fixtures/workload/store.sim.ts';
 
-const [STORE, TEST] = [0, 1];
+const STORE = 0;
+const TEST = 1;
 const FAULTS_END_MICROS = 20 * SECOND;
 
 const pause = (seconds: number): Fault => ({

@@ -16,39 +16,39 @@ import { mergeCloseTimes, millisOf, type Span } from './times.ts';
 
 /** The fields whose values differ between two runs of the same requests. */
 export interface Variation {
-  /** Their values come from the seed or from a sequence. A field that is in both lists is generated. */
+  /** Fields whose values are random or come from a sequence. This list takes precedence over `times`. */
   readonly generated: readonly string[];
-  /** Their values follow the clock. */
+  /** Fields whose values come from the clock. */
   readonly times: readonly string[];
 }
 
 export interface Noise extends Variation {
-  /** Two times may differ by its length. */
+  /** The run's time span. Timestamps that differ by less than its length count as equal. */
   readonly span: Span;
-  /** The nodes, tables and fields that do not count. `*` stands for any text. */
+  /** The nodes, tables and fields to ignore. `*` is a wildcard. */
   readonly ignore: readonly string[];
 }
 
 export const NO_NOISE: Noise = { generated: [], times: [], span: { fromMillis: 0, untilMillis: 0 }, ignore: [] };
 
 export interface ChangedField {
-  /** Without the table. */
+  /** The field name, without the table prefix. */
   readonly name: string;
   readonly seen: Cell;
   readonly expected: Cell;
 }
 
 export interface RowDifference extends TableRow {
-  /** `reference`: the row is right by itself, but shares its generated values with the wrong rows. */
+  /** `reference` means that the row itself is correct, but its ids link it to the wrong rows. */
   readonly kind: 'extra' | 'missing' | 'changed' | 'reference';
   /** Empty if the row is extra or missing. */
   readonly fields: readonly ChangedField[];
-  /** The columns that tell a reader little. */
+  /** The row's generated and timestamp columns, which aren't helpful in a report. */
   readonly generated: readonly string[];
 }
 
 export interface Difference {
-  /** Sorted. */
+  /** The names of the tables that differ, in sorted order. */
   readonly tables: readonly string[];
   /** Empty if the snapshots are the same. */
   readonly rows: readonly RowDifference[];
@@ -60,21 +60,22 @@ interface NamedRow extends TableRow {
   readonly text: string;
 }
 
-/** The number of references across which rows are told apart. */
+/** How many levels of references to follow when distinguishing rows. */
 const NAMING_ROUNDS = 2;
-/** Times and short values are equal by chance, so they refer to nothing. A short id of an SQL table has a `#`. */
+/** Timestamps and short values can match by chance, so they aren't references. Short SQL ids are marked with `#`. */
 const TIME = /\b\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d|^[12]\d{9}(?:\d{3}){0,2}(?:\.\d+)?$/;
 const SHORT = /^[^#]{0,5}$/;
-/** Pairing takes quadratic time. */
+/** Limits how many rows are paired up, because pairing takes quadratic time. */
 const MAX_PAIRED_ROWS = 200;
 
-/** Returns the fields that differ between two runs of the same requests, with other seeds, dates and ids. */
+/** Returns the fields that differ between two runs of the same requests, with different seeds, dates and ids. */
 export function learnVarying(one: Snapshot, other: Snapshot): string[] {
-  const [left, right] = [valuesByField(one), valuesByField(other)];
+  const left = valuesByField(one);
+  const right = valuesByField(other);
   return [...left.keys()].filter((field) => right.has(field) && left.get(field) !== right.get(field)).sort();
 }
 
-/** An object counts by its keys, so one with generated keys is generated as a whole. */
+/** Summarizes each field's values. Objects are compared by their keys, so generated keys mark the whole object. */
 function valuesByField(snapshot: Snapshot): Map<string, string> {
   const groups = groupBy(listRows(snapshot).flatMap(listFields), ({ field }) => field);
   return new Map(
@@ -90,7 +91,7 @@ export function changedTables(before: Snapshot, after: Snapshot, ignore: readonl
   return [...compareSnapshots(after, before, { ...NO_NOISE, ignore }).tables];
 }
 
-/** Returns the entries of `ignore` that match nothing. The columns of an empty table are unknown. */
+/** Returns the `ignore` entries that match nothing. Note that the columns of an empty table are unknown. */
 export function unusedIgnores(snapshots: readonly Snapshot[], ignore: readonly string[]): string[] {
   const fields = snapshots
     .flatMap((snapshot) => listRows(snapshot))
@@ -100,11 +101,12 @@ export function unusedIgnores(snapshots: readonly Snapshot[], ignore: readonly s
   return ignore.filter((entry) => !names.some((name) => patternOfIgnore(entry).test(name)));
 }
 
-/** A generated value counts only by whether it is null, and by the rows that share it. */
+/** Compares two snapshots. For a generated value, all that matters is whether it's null and which rows share it. */
 export function compareSnapshots(seen: Snapshot, expected: Snapshot, noise: Noise): Difference {
   const generated = new Set(noise.generated);
   const quiet = new Set([...generated, ...noise.times]);
-  const [seenRows, expectedRows] = [listRows(seen, noise.ignore), listRows(expected, noise.ignore)];
+  const seenRows = listRows(seen, noise.ignore);
+  const expectedRows = listRows(expected, noise.ignore);
   const mergeTime = mergeCloseTimes([...seenRows, ...expectedRows], noise.times, noise.span);
   const name = (all: readonly TableRow[], names = new Map<string, string>()): NamedRow[] =>
     nameRows(all, (cell, field) => {
@@ -112,10 +114,12 @@ export function compareSnapshots(seen: Snapshot, expected: Snapshot, noise: Nois
       return generated.has(field) ? (names.get(idOf(cell)) ?? '*') : mergeTime(cell, field);
     });
   const refine = (named: NamedRow[]): NamedRow[] => name(named, nameReferences(named, generated));
-  let [left, right] = [name(seenRows), name(expectedRows)];
+  let left = name(seenRows);
+  let right = name(expectedRows);
   let rows = findDifferences(left, right, quiet);
   for (let round = 0; round < NAMING_ROUNDS && rows.length === 0; round += 1) {
-    [left, right] = [refine(left), refine(right)];
+    left = refine(left);
+    right = refine(right);
     rows = findDifferences(left, right, quiet).flatMap((each) =>
       each.kind === 'missing' ? [] : { ...each, kind: 'reference' },
     );
@@ -142,7 +146,7 @@ export function findReferences(snapshot: Snapshot, generated: readonly string[])
   return [...new Set(shared.flatMap(([, uses]) => uses.map(({ field }) => field)))];
 }
 
-/** Adds the fields of replies that have a generated value of the data, or a time of the run. That spares a run to learn them. */
+/** Adds response fields that echo a generated value or a current timestamp, which saves a run to learn them. */
 export function withEchoes(noise: Noise, bodies: Snapshot, state: Snapshot): Noise {
   const { generated, times, span } = noise;
   const stored = listRows(state).flatMap(listFields);
@@ -158,7 +162,7 @@ export function withEchoes(noise: Noise, bodies: Snapshot, state: Snapshot): Noi
   };
 }
 
-/** Returns each generated value that is in several fields, with its uses. */
+/** Returns each generated value that appears in several fields, with its uses. */
 function listSharedIds<Each extends TableRow>(
   rows: readonly Each[],
   generated: ReadonlySet<string>,
@@ -171,7 +175,7 @@ function listSharedIds<Each extends TableRow>(
   );
 }
 
-/** Names each shared id after the rows that have it. */
+/** Names each shared id after the rows that contain it. */
 function nameReferences(rows: readonly NamedRow[], generated: ReadonlySet<string>): Map<string, string> {
   return new Map(
     listSharedIds(rows, generated).map(([id, uses]) => {
@@ -186,7 +190,8 @@ function findDifferences(
   expected: readonly NamedRow[],
   generated: ReadonlySet<string>,
 ): RowDifference[] {
-  const [extra, missing] = [new Set(subtract(seen, expected)), new Set(subtract(expected, seen))];
+  const extra = new Set(subtract(seen, expected));
+  const missing = new Set(subtract(expected, seen));
   const create = (
     kind: RowDifference['kind'],
     { table, row }: TableRow,
@@ -234,9 +239,11 @@ type Version = Pick<NamedRow, 'row' | 'named'>;
 
 function changedFields(left: Version, right: Version, prefix = ''): ChangedField[] {
   return Object.keys({ ...left.named, ...right.named }).flatMap((key) => {
-    const [one, other] = [left.named[key], right.named[key]];
+    const one = left.named[key];
+    const other = right.named[key];
     if (unorderedText(one) === unorderedText(other)) return [];
-    const [seen, expected] = [left.row[key] ?? null, right.row[key] ?? null];
+    const seen = left.row[key] ?? null;
+    const expected = right.row[key] ?? null;
     if (!isRecord(one) || !isRecord(other)) return { name: prefix + key, seen, expected };
     return changedFields({ row: seen as Row, named: one }, { row: expected as Row, named: other }, `${prefix}${key}.`);
   });

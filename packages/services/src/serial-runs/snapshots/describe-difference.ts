@@ -1,4 +1,4 @@
-/** Writes the difference of snapshots for a report. */
+/** Formats the difference between two snapshots for a report. */
 import { isSecretName, maskText } from '@barksim/wire';
 import { compareSnapshots, type Difference, type Noise, type RowDifference } from './compare.ts';
 import type { Cell, Snapshot } from './snapshot.ts';
@@ -8,15 +8,19 @@ const MAX_COLUMNS = 5;
 const MAX_VALUE_LENGTH = 80;
 const MASKED = '***';
 
-/** Returns a line for each row. */
+/** Returns one line per differing row. */
 export function describeDifference({ rows }: Difference): string[] {
   return listSome(rows, (each) => {
-    const [{ kind, fields }, row] = [each, describeRow(each)];
+    const { kind, fields } = each;
+    const row = describeRow(each);
     if (kind === 'extra') return `an extra row in ${row}`;
     if (kind === 'missing') return `a missing row in ${row}`;
     if (kind === 'reference')
       return `${row}: linked to other rows by ${fields.map(({ name }) => name).join(', ') || 'its ids'}`;
-    return `${row}: ${fields.map(({ name, seen, expected }) => `${name} is ${show(name, seen)} instead of ${show(name, expected)}`).join(', ')}`;
+    const changes = fields.map(
+      ({ name, seen, expected }) => `${name} is ${show(name, seen)} instead of ${show(name, expected)}`,
+    );
+    return `${row}: ${changes.join(', ')}`;
   });
 }
 
@@ -40,7 +44,7 @@ export function namesOf({ rows }: Difference): string[] {
   return [...new Set(names)].sort();
 }
 
-/** Returns the option with which the difference does not count. It keeps the entries of `ignored`. */
+/** Suggests a `serialRuns` option that ignores the difference, in addition to the entries in `ignored`. */
 export function proposeIgnore(difference: Difference, ignored: readonly string[] = []): string {
   const names = namesOf(difference).map((name) => name.slice(name.indexOf('.') + 1));
   const entries = new Set([...ignored, ...names.sort()]);
@@ -48,11 +52,15 @@ export function proposeIgnore(difference: Difference, ignored: readonly string[]
 }
 
 function describeChange(change: RowDifference): string {
-  const [{ kind, fields }, row] = [change, describeRow(change)];
+  const { kind, fields } = change;
+  const row = describeRow(change);
   if (kind === 'extra') return `a new row in ${row}`;
   if (kind === 'missing') return `the removal of a row from ${row}`;
   if (kind === 'reference') return `${row}: a link to other rows`;
-  return `${row}: ${fields.map(({ name, seen, expected }) => `${name} from ${show(name, expected)} to ${show(name, seen)}`).join(', ')}`;
+  const changes = fields.map(
+    ({ name, seen, expected }) => `${name} from ${show(name, expected)} to ${show(name, seen)}`,
+  );
+  return `${row}: ${changes.join(', ')}`;
 }
 
 function listSome(rows: readonly RowDifference[], describe: (row: RowDifference) => string): string[] {
@@ -60,7 +68,7 @@ function listSome(rows: readonly RowDifference[], describe: (row: RowDifference)
   return rows.length > MAX_LINES ? [...lines, `and ${rows.length - MAX_LINES} more`] : lines;
 }
 
-/** Returns such as `db.users (name 'Ada')`. Generated columns appear only if the row has no others. */
+/** Returns a label such as `db.users (name 'Ada')`. Generated columns appear only if the row has no others. */
 function describeRow({ table, row, fields, generated }: RowDifference): string {
   const same = Object.keys(row).filter(
     (key) => row[key] !== null && !fields.some(({ name }) => `${name}.`.startsWith(`${key}.`)),
@@ -71,7 +79,7 @@ function describeRow({ table, row, fields, generated }: RowDifference): string {
   return columns.length === 0 ? table : `${table} (${columns.join(', ')})`;
 }
 
-/** Masks first, because a credential is only recognized while it is whole. */
+/** Formats a value. It's masked before it's truncated, because a partial credential wouldn't be recognized. */
 function show(name: string, cell: Cell): string {
   if (cell !== null && name.split('.').some(isSecretName)) return MASKED;
   const whole = maskText(

@@ -1,4 +1,4 @@
-/** Decides what a request has done to the data, and whether a comparison would show its loss. */
+/** Determines how a request changed the data, and whether a comparison would notice if that change were lost. */
 import { compareSnapshots, NO_NOISE, type Noise } from './compare.ts';
 import { namesOf } from './describe-difference.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -6,13 +6,13 @@ import type { Snapshot } from './snapshot.ts';
 export interface Effect {
   /** The changed tables, without the ignored ones. */
   readonly tables: readonly string[];
-  /** The changed fields and tables, if the comparison leaves out all of them. Otherwise empty. */
+  /** If the comparison ignores every change, the fields and tables that changed. Otherwise empty. */
   readonly leftOut: readonly string[];
 }
 
 /**
- * `restless` names what also changes without a request, such as a heartbeat. Such a change only counts if the comparison
- * shows it.
+ * Returns the effect of a request. `restless` lists data that changes even without requests, such as a heartbeat.
+ * Changes to that data only count if the comparison would detect them.
  */
 export function effectOf(before: Snapshot, after: Snapshot, noise: Noise, restless: readonly string[] = []): Effect {
   const { tables } = compareSnapshots(after, before, { ...NO_NOISE, ignore: [...noise.ignore, ...restless] });
@@ -21,7 +21,7 @@ export function effectOf(before: Snapshot, after: Snapshot, noise: Noise, restle
   return { tables, leftOut: listChanges(before, after, restless) };
 }
 
-/** Returns all fields and tables that have changed. A row that has only expired is no change. */
+/** Returns all fields and tables that changed. A row expiring doesn't count as a change. */
 export function listChanges(before: Snapshot, after: Snapshot, ignore: readonly string[] = []): string[] {
   const noise = { ...NO_NOISE, ignore };
   const expiringOf = ({ expiring = {} }: Snapshot): Snapshot => ({ nodes: expiring, unreadable: {} });
@@ -31,5 +31,8 @@ export function listChanges(before: Snapshot, after: Snapshot, ignore: readonly 
 }
 
 export function describeLeftOut(names: readonly string[]): string {
-  return `it changes only ${names.join(', ')}. The comparison leaves out what is generated, expires, is in \`ignore\`, or moves by less than a few minutes, so a lost change cannot show`;
+  return (
+    `it changes only ${names.join(', ')}. The comparison skips data that is generated, expires, ` +
+    'is listed in `ignore`, or shifts by less than a few minutes, so it would not notice a lost change'
+  );
 }

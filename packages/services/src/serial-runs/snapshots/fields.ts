@@ -1,6 +1,6 @@
 /**
- * Names the parts of a snapshot: a table is `db.users`, and a field is `db.users.address.city`. The elements of an array
- * have the name of the array.
+ * Names the parts of a snapshot, such as the table `db.users` or the field `db.users.address.city`. Array elements
+ * share their array's name.
  */
 import type { Cell, Row, Snapshot } from './snapshot.ts';
 
@@ -31,13 +31,13 @@ export function listRows(snapshot: Snapshot, ignore: readonly string[] = []): Ta
     .flatMap(([table, rows]) => rows.map((row) => ({ table, row: mapFields({ table, row }, keep) })));
 }
 
-/** Returns the pattern for the names that an entry of `ignore` covers. The entry may leave out the node. */
+/** Converts an `ignore` entry to a pattern for table and field names. The node prefix is optional. */
 export function patternOfIgnore(entry: string): RegExp {
   const parts = entry.split('*').map((part) => part.replaceAll(/[^\w ]/g, String.raw`\$&`));
   return new RegExp(`^(?:[^.]+\\.)?${parts.join('.*')}(?:\\.|$)`);
 }
 
-/** Replaces each object and value in a row, the outer ones first. Undefined removes it. */
+/** Maps every object and value in a row, outermost first. Returning undefined removes the field. */
 export function mapFields({ table, row }: TableRow, replace: (cell: Cell, field: string) => Cell | undefined): Row {
   const mapCell = (cell: Cell, field: string): Cell | undefined => {
     const replaced = replace(cell, field);
@@ -58,7 +58,7 @@ export function listFields(row: TableRow): { readonly field: string; readonly ce
   return fields;
 }
 
-/** Returns the same text for cells that differ only in the order of keys and elements. */
+/** Serializes a cell in a way that doesn't depend on the order of its keys or elements. */
 export function unorderedText(cell: Cell | undefined): string {
   if (typeof cell !== 'object' || cell === null) return JSON.stringify(cell) ?? '';
   if (isList(cell)) return `[${cell.map(unorderedText).sort().join()}]`;

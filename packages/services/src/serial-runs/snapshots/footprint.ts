@@ -1,4 +1,4 @@
-/** Guesses whether two requests touch different data. The guess only chooses the pairs that try to share their runs. */
+/** Guesses whether two requests touch different data. The guess only affects which pairs try to share runs. */
 import { listRows, type TableRow } from './fields.ts';
 import type { Snapshot } from './snapshot.ts';
 
@@ -11,8 +11,10 @@ export interface Footprint {
 }
 
 export function footprintOf(before: Snapshot, after: Snapshot, ignore: readonly string[]): Footprint {
-  const [earlier, later] = [listRows(before, ignore), listRows(after, ignore)];
-  const [removed, added] = [without(earlier, later, JSON.stringify), without(later, earlier, JSON.stringify)];
+  const earlier = listRows(before, ignore);
+  const later = listRows(after, ignore);
+  const removed = without(earlier, later, JSON.stringify);
+  const added = without(later, earlier, JSON.stringify);
   const written = [...removed, ...added];
   return {
     rows: written.map(nameOf),
@@ -21,7 +23,7 @@ export function footprintOf(before: Snapshot, after: Snapshot, ignore: readonly 
   };
 }
 
-/** Whether both write one row, or one deletes a row to which the other refers. */
+/** Whether both write the same row, or one deletes a row that the other refers to. */
 export function overlap(one: Footprint, other: Footprint): boolean {
   const share = (left: readonly string[], right: readonly string[]): boolean =>
     without(left, right, String).length < left.length;

@@ -1,6 +1,6 @@
 /**
- * Reads the data of all nodes, as code of the test process. A real server has its `DataSource` as its device. The mail server has it
- * as `process[Symbol.for('barksim.data')]`.
+ * Reads every node's data from within the test process. For a real server, the `DataSource` is its device. The mail
+ * server exposes one as `process[Symbol.for('barksim.data')]`.
  */
 import { asHarness, findMachine, type Guest, type Machine, type ProcessState } from '@barksim/processes';
 import { watchedOf } from '../../watch/watched-process.ts';
@@ -11,13 +11,13 @@ import { stubCalls, StubCalls } from './stub-calls.ts';
 
 interface Reading {
   readonly variant: IdVariant;
-  /** The nodes that have had data in this run. Others may be down. */
+  /** The nodes that have held data during this run. It doesn't matter if any other node is down. */
   readonly withData: Set<string>;
 }
 
 const readings = new WeakMap<Guest, Reading>();
 
-/** Call this once, when the servers are ready. Stubs keep their calls from now on. */
+/** Call this once, when the servers are ready. From then on, stubs record the requests they receive. */
 export function prepareSnapshots(
   tester: Guest,
   { variant, shiftsIds = true }: { readonly variant: IdVariant; readonly shiftsIds?: boolean },
@@ -33,22 +33,22 @@ export function prepareSnapshots(
   }
 }
 
-/** Takes no virtual time. The queries are a part of the run, and so of the recordings of real servers. */
+/** Takes a snapshot in zero virtual time. Its queries are part of the run, so they appear in server recordings. */
 export function readSnapshot(tester: Guest): Snapshot {
   const { variant, withData } = readings.get(tester)!;
-  const [nodes, unreadable]: [Record<string, Tables>, Record<string, string>] = [{}, {}];
+  const nodes: Record<string, Tables> = {};
+  const unreadable: Record<string, string> = {};
   for (const [name, machine] of listMachines(tester)) {
     const found = machine && readMachine(tester, machine, variant);
     if (found !== undefined) withData.add(name);
     const group = watchedOf(tester).groupOf(tester.options.hostNames.indexOf(name));
     if (typeof found === 'object') nodes[group] = joinTables(nodes[group], withParsedJson(found));
-    else if (withData.has(name))
-      unreadable[name] = found ?? (machine ? 'it has restarted without its data' : 'it is down');
+    else if (withData.has(name)) unreadable[name] = found ?? (machine ? 'it restarted without its data' : 'it is down');
   }
   return { nodes, unreadable };
 }
 
-/** Returns a snapshot with `expiring`. */
+/** Like `readSnapshot`, but also reads data that expires. */
 export function readWithExpiring(tester: Guest): Snapshot {
   const expiring: Record<string, Tables> = {};
   for (const [, machine] of listMachines(tester)) {
@@ -73,7 +73,7 @@ export function isFailingOver(tester: Guest): boolean {
   );
 }
 
-/** It does not count which instance of a group has a row. */
+/** Merges the tables of a group's instances, because it doesn't matter which instance holds a row. */
 function joinTables(earlier: Tables | undefined, added: Tables): Tables {
   const tables = new Map(Object.entries(earlier ?? {}));
   for (const [name, rows] of Object.entries(added)) tables.set(name, [...(tables.get(name) ?? []), ...rows]);
@@ -99,7 +99,7 @@ function findSource({ main: { guest } }: Machine): DataSource | undefined {
   return Reflect.get(guest.process, Symbol.for('barksim.data')) ?? stubCalls.get(guest.machine);
 }
 
-/** Returns the other nodes. One that is down has no machine. */
+/** Returns every node except the caller's. The machine is undefined if the node is down. */
 export function listMachines({
   options,
   probe,

@@ -1,6 +1,6 @@
 /**
- * Masks the credentials in the snapshots of a failure file. A masked cell keeps a short checksum, so that a run can tell
- * whether it has the same value.
+ * Masks the credentials in the snapshots of a failure file. A masked cell keeps a short checksum, so that a run can
+ * tell whether it has the same value.
  */
 import { createHash } from 'node:crypto';
 import { isSecretColumn, isSecretName } from '@barksim/wire';
@@ -10,10 +10,10 @@ import type { Cell, Snapshot } from './snapshot.ts';
 const MASKED = '(masked)';
 const CHECKSUM_LENGTH = 8;
 
-/** A value with a credential, and its masked form. */
+/** A value that contains a credential, and its masked form. */
 export type SecretCell = readonly [value: string, masked: string];
 
-/** `mask` is that of the run which has left the snapshot. */
+/** Finds the values that contain credentials. `mask` must come from the run that produced the snapshot. */
 export function findSecretCells(snapshot: Snapshot, mask: (texts: string[]) => string[]): SecretCell[] {
   const texts = listTexts(snapshot);
   const masked = mask(texts.map(({ field, text }) => (isSecret(field, text) ? '*'.repeat(text.length) : text)));
@@ -26,7 +26,7 @@ export function maskCells(snapshot: Snapshot, secrets: ReadonlyMap<string, strin
   );
 }
 
-/** Restores the values that one of `known` has. Each other one becomes a text that equals only itself. */
+/** Restores masked values that appear in `known`. Any others become strings that only match themselves. */
 export function restoreCells(snapshot: Snapshot, known: readonly Snapshot[]): Snapshot {
   const values = new Map(known.flatMap(listTexts).map(({ text }) => [checksumOf(text), text]));
   return mapCells(snapshot, (cell) => {
@@ -35,7 +35,7 @@ export function restoreCells(snapshot: Snapshot, known: readonly Snapshot[]): Sn
   });
 }
 
-/** A column such as `token_expires_at` has a secret name, but a time or a flag as its value. */
+/** Checks the value as well as the name, because a column such as `token_expires_at` only sounds secret. */
 function isSecret(field: string, text: string): boolean {
   const name = field.slice(field.lastIndexOf('.') + 1);
   return (

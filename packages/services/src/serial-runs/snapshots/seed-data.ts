@@ -1,9 +1,9 @@
-/** Tells the random values of seed data from those that requests generate. */
+/** Distinguishes random values in a database's seed data from values that requests generate. */
 import { learnVarying } from './compare.ts';
 import { unorderedText, listFields, listRows } from './fields.ts';
 import type { Snapshot } from './snapshot.ts';
 
-/** The data before and after the requests of a run. */
+/** The data before and after a run's requests. */
 interface Change {
   readonly initial?: Snapshot;
   readonly state: Snapshot;

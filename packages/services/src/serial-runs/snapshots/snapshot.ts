@@ -1,37 +1,37 @@
-/** The data of all nodes at one moment of a run, as JSON. */
+/** A snapshot holds every node's data at one point in a run, as JSON. */
 
 export type Cell = null | boolean | number | string | readonly Cell[] | { readonly [key: string]: Cell };
 export type Row = Readonly<Record<string, Cell>>;
-/** The order of rows does not count. A missing table is the same as an empty one. */
+/** Rows keyed by table name. Row order doesn't matter, and a missing table is the same as an empty one. */
 export type Tables = Readonly<Record<string, readonly Row[]>>;
 
 export interface Snapshot {
-  /** By group. Only the nodes that keep data. */
+  /** The tables of each group that stores data. */
   readonly nodes: Readonly<Record<string, Tables>>;
-  /** The data that expires, by group. It depends on timing, so runs are not compared by it. Only a survey reads it. */
+  /** Each group's expiring data. It depends on timing, so it's left out of comparisons. Only surveys read it. */
   readonly expiring?: Snapshot['nodes'];
-  /** The reason for each node whose data is unknown. A snapshot with such a node cannot be compared. */
+  /** Nodes whose data couldn't be read, each with the reason. If there are any, the snapshot can't be compared. */
   readonly unreadable: Readonly<Record<string, string>>;
 }
 
-/** Selects the ids that databases give to new rows. The two variants have no such id in common. */
+/** Selects the range of ids that databases assign to new rows. The two ranges don't overlap. */
 export type IdVariant = 0 | 1;
 
-/** A server that keeps data. */
+/** A server that stores data. */
 export interface DataSource {
-  /** Returns the committed data, or the reason why it cannot be read now. JSON may stay text. */
+  /** Returns the committed data, or the reason why it can't be read right now. JSON values can be left unparsed. */
   readTables(variant: IdVariant): Tables | string;
-  /** The same for the data that `readTables` leaves out because it expires. */
+  /** Returns the expiring data, which `readTables` leaves out. */
   readExpiring?(): Tables | string;
-  /** Gives each sequence its own range, so that an id names one row. */
+  /** Gives each sequence its own range, so that every id identifies exactly one row. */
   shiftIds?(variant: IdVariant): void;
-  /** One of two requests at once has got a 5xx. The server reports the causes that it knows. */
+  /** Called when one of two concurrent requests got a 5xx, so that the server can report any cause it knows of. */
   noteFailedRace?(): void;
-  /** Whether it knows of a failover that has not ended. The final check waits for its end. */
+  /** Whether the server knows of a failover in progress. The final check waits for it to finish. */
   isFailingOver?(): boolean;
 }
 
-/** Returns the object or the array that a text has as JSON, or else the text. */
+/** Parses a string that holds a JSON object or array. Any other string is returned unchanged. */
 export function cellOfText(text: string): Cell {
   if (!/^\s*[[{]/.test(text)) return text;
   try {

@@ -1,6 +1,6 @@
 /**
- * Reads the SQLite databases of a machine. A rowid has no sequence that could be shifted, so it is read as `users#7`,
- * and so is each declared foreign key that refers to it.
+ * Reads a machine's SQLite databases. Rowids don't come from a sequence that could be shifted, so they are made unique
+ * by tagging them with their table, as in `users#7`. Declared foreign keys are tagged the same way.
  */
 import path from 'node:path/posix';
 import {
@@ -14,7 +14,8 @@ import {
 import { toText } from '../../watch/activity/sqlite-tracer.ts';
 import type { Cell, IdVariant, Row, Tables } from './snapshot.ts';
 
-const TABLES = `select name from pragma_table_list where schema = 'main' and type = 'table' and name not glob 'sqlite_*'`;
+const TABLES =
+  "select name from pragma_table_list where schema = 'main' and type = 'table' and name not glob 'sqlite_*'";
 const ROWID_COLUMNS = `
   with tables as (${TABLES}), rowids as (
     select t.name as owner, c.name from tables t, pragma_table_info(t.name) c where c.pk > 0
@@ -23,7 +24,7 @@ const ROWID_COLUMNS = `
   where r.owner = k."table" collate nocase and coalesce(k."to", r.name) = r.name collate nocase
   union all select owner, name, owner from rowids`;
 
-/** Returns undefined if the machine has no database, and the reason if one cannot be read. */
+/** Returns the tables, or the reason why they can't be read, or undefined if the machine has no database. */
 export function readSqlite(reader: Guest, machine: Machine, variant: IdVariant): Tables | string | undefined {
   const copies = copyDatabases(machine, machine.main.guest.project);
   if (typeof copies === 'string') return copies;

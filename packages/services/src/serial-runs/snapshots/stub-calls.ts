@@ -1,4 +1,4 @@
-/** The HTTP requests that a stub has got, as a table for each route. */
+/** The HTTP requests that a stub received, as one table per route. */
 import type { IncomingMessage } from 'node:http';
 import type { Guest } from '@barksim/processes';
 import { graphQlOperation, isWrite, mayBeSuccess } from '@barksim/wire';
@@ -6,13 +6,13 @@ import type { IncomingRequest } from '../../watch/incoming-requests.ts';
 import { unorderedText } from './fields.ts';
 import { cellOfText, type Cell, type DataSource, type Row, type Tables } from './snapshot.ts';
 
-/** Only has the stubs of runs that read snapshots. */
+/** The recorded requests for each stub. Only filled in runs that take snapshots. */
 export const stubCalls: WeakMap<Guest['machine'], StubCalls> = new WeakMap();
 
 export class StubCalls implements DataSource {
   readonly #calls: { readonly request: IncomingRequest; readonly chunks: Buffer[] }[] = [];
 
-  /** Call this before the body arrives. The headers and the body of HTTP/2 are unknown. */
+  /** Call this before the body arrives. Headers and bodies aren't available for HTTP/2. */
   add(request: IncomingRequest): void {
     const { message } = request.served;
     this.#calls.push({ request, chunks: message === undefined ? [] : collectBody(message) });
@@ -39,7 +39,7 @@ export class StubCalls implements DataSource {
   }
 }
 
-/** Returns a list that grows. A listener for `data` would start the stream before the program reads it. */
+/** Returns an array that fills as the body arrives. A `data` listener would start the stream too early. */
 function collectBody(message: IncomingMessage): Buffer[] {
   const chunks: Buffer[] = [];
   const push = message.push.bind(message);
@@ -47,7 +47,7 @@ function collectBody(message: IncomingMessage): Buffer[] {
     if (chunk !== null) chunks.push(Buffer.from(chunk));
     return push(chunk, encoding);
   };
-  // Node.js skips the rest of an unread body after the response, so the row would depend on the sizes of packets.
+  // Node.js skips the rest of an unread body after the response, so the row would depend on packet sizes.
   Object.assign(message, { _dump: () => message.resume() });
   return chunks;
 }

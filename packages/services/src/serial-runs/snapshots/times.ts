@@ -1,4 +1,6 @@
-/** Compares the times in snapshots. Two runs of the same requests read the clock at other moments, but within the run. */
+/**
+ * Compares timestamps in snapshots, allowing for two runs of the same requests to read the clock at different times.
+ */
 import { groupBy } from '@barksim/checkers/internal';
 import { listFields, listRows, unorderedText, type TableRow } from './fields.ts';
 import type { Cell, Snapshot } from './snapshot.ts';
@@ -7,27 +9,27 @@ const SECOND_MILLIS = 1000;
 const MINUTE_MILLIS = 60 * SECOND_MILLIS;
 const HOUR_MILLIS = 60 * MINUTE_MILLIS;
 const DAY_MILLIS = 24 * HOUR_MILLIS;
-/** The days and hours of nearly all time zones start at a multiple of this. */
+/** Nearly all time zone offsets are a multiple of this. */
 const ZONE_STEP_MILLIS = HOUR_MILLIS / 2;
 
 /** The runs of variant 1 start later by a day, an hour, a minute and a second. */
 export const OTHER_DATE_MILLIS: number = DAY_MILLIS + HOUR_MILLIS + MINUTE_MILLIS + SECOND_MILLIS + 1;
-/** The two variants have other latencies, and a value may be rounded to seconds. */
+/** Tolerance for the two variants' different latencies, and for values rounded to seconds. */
 const VARIANT_SLACK_MILLIS = 2 * SECOND_MILLIS;
 
 const DATE = /^(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(?:Z|([+-]\d\d):?(\d\d)?)?)?$/;
-/** As from `toUTCString` and `toString`. */
+/** Matches the output of `toUTCString` and `toString`. */
 const WRITTEN_DATE = /^\w{3},? [\w ]{6} \d{4} [\d:]{8} GMT/;
 /** Seconds, milliseconds, microseconds or nanoseconds since 1970. */
 const EPOCH = /^(\d{9,20})(?:\.\d+)?$/;
 
-/** The dates at which a run has started and has read its data. */
+/** The dates when a run started and when it took its snapshot. */
 export interface Span {
   readonly fromMillis: number;
   readonly untilMillis: number;
 }
 
-/** Returns undefined if the cell is no time. A date without a zone counts as UTC. */
+/** Parses a timestamp, or returns undefined if the cell isn't one. Dates without a time zone are treated as UTC. */
 export function millisOf(cell: Cell): number | undefined {
   const text = typeof cell === 'object' ? '' : String(cell);
   const [, digits] = EPOCH.exec(text) ?? [];
@@ -38,17 +40,19 @@ export function millisOf(cell: Cell): number | undefined {
   return Number.isNaN(millis) ? undefined : millis;
 }
 
-/** Returns the fields whose values are later in variant 1 by as much as its clock. A time with a random part is not. */
+/** Returns the fields whose values shift along with variant 1's clock. This excludes times with random jitter. */
 export function learnTimes(one: Snapshot, other: Snapshot): string[] {
-  const [left, right] = [cellsByField(listRows(one)), cellsByField(listRows(other))];
+  const left = cellsByField(listRows(one));
+  const right = cellsByField(listRows(other));
   return [...left].flatMap(([field, cells]) => {
-    const [early, late] = [timesOnlyIn(cells, right.get(field)), timesOnlyIn(right.get(field) ?? [], cells)];
+    const early = timesOnlyIn(cells, right.get(field));
+    const late = timesOnlyIn(right.get(field) ?? [], cells);
     const followsClock = early.length === late.length && early.every((millis, at) => isShift(late[at]! - millis));
     return early.length > 0 && followsClock ? field : [];
   });
 }
 
-/** Returns the sorted times of the cells that `others` lack, with NaN for a cell that is no time. */
+/** Returns the sorted timestamps of cells that aren't in `others`, with NaN for cells that aren't timestamps. */
 function timesOnlyIn(cells: readonly Cell[], others: readonly Cell[] = []): number[] {
   const unmatched = groupBy(others, unorderedText);
   return cells
@@ -63,7 +67,7 @@ function isShift(millis: number): boolean {
   return error <= VARIANT_SLACK_MILLIS || isRounded;
 }
 
-/** Returns a function that replaces close times of a field by the earliest of them. It keeps all other cells. */
+/** Returns a function that maps nearby timestamps in a field to the earliest one, and leaves other cells alone. */
 export function mergeCloseTimes(
   rows: readonly TableRow[],
   fields: readonly string[],
@@ -81,7 +85,7 @@ export function mergeCloseTimes(
   return (cell, field) => earliest.get(field)?.get(millisOf(cell) ?? NaN) ?? cell;
 }
 
-/** A time that is rounded, as to days, jumps by a whole unit if the run crosses the start of one. */
+/** Whether two times count as equal. A rounded time jumps a whole unit if the run crosses midnight, for example. */
 function areClose(earlier: number, later: number, { fromMillis, untilMillis }: Span): boolean {
   const gap = later - earlier;
   if (gap <= untilMillis - fromMillis + SECOND_MILLIS) return true;

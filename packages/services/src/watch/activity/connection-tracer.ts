@@ -1,4 +1,4 @@
-/** Traces the calls on a connection that a process has opened, as the process sees them after all faults. */
+/** Traces the calls on an outgoing connection as the process sees them, with any faults already applied. */
 import zlib from 'node:zlib';
 import type { TcpConnection } from '@barksim/processes';
 import type { Call, CallEvent, ConnectionStep, Protocol, Reading } from '@barksim/wire';
@@ -12,7 +12,7 @@ export class ConnectionTracer implements Delivery {
   readonly #activity: GuestActivity;
   readonly #target: string;
   readonly #connection: TcpConnection;
-  /** Of the code that has opened the connection. */
+  /** The context of the code that opened the connection. */
   readonly #context: Context = currentContext();
   #hasCalls = false;
   #sentBytes = 0;
@@ -20,10 +20,10 @@ export class ConnectionTracer implements Delivery {
   #receivedBytes = 0;
   /** The number of bytes that the server had written when the latest call arrived. */
   #replyOffset = 0;
-  /** The calls that have not arrived, with the position of the write in which they start. */
+  /** The calls that haven't reached the server yet, each with the byte offset of the write that started it. */
   readonly #inFlight: { readonly call: TracedCall; readonly offset: number }[] = [];
   readonly #unhandled: { readonly id: string; readonly title: string }[] = [];
-  /** The calls that start in the last write. */
+  /** The calls started by the latest write. */
   #newest: { readonly call: TracedCall; readonly kind: string }[] = [];
   readonly #records = new WeakMap<Call, TracedCall>();
 
@@ -55,7 +55,7 @@ export class ConnectionTracer implements Delivery {
   }
 
   onBreak(cause: string): void {
-    // The peer's end follows that of the process.
+    // If the process closed its side first, the peer's EOF is just part of a normal close.
     if (cause === 'EOF' && this.#connection.hasEnded) this.onClose();
     else this.#note({ id: this.#id, type: 'end', cause });
   }
@@ -85,20 +85,21 @@ export class ConnectionTracer implements Delivery {
     for (const { protocol, events } of readings) for (const event of events) this.#onEvent(event, protocol!);
   }
 
-  /** Call this if no call has been written. A request of `fetch` or `node:http` shows the failure itself. */
+  /** Traces a connection that failed before any call. `fetch` and `node:http` requests trace their own failures. */
   onConnectFailed(code: string, port: string): void {
     if (this.#activity.awaitsConnection) return;
-    const [title, kind] = [`connect to port ${port}`, `connect to ${this.#server}`];
+    const title = `connect to port ${port}`;
+    const kind = `connect to ${this.#server}`;
     const start = { ...UNKNOWN_PROTOCOL, target: this.#target, title, kind, request: { body: '' } } as const;
     this.#activity.start(start, this.#context).end(code, true);
   }
 
-  /** Returns the call of the last write that a fault for this kind targets. */
+  /** Returns the call in the latest write that a fault on this kind of call would hit. */
   findNewest(kind: string): TracedCall | undefined {
     return (this.#newest.find((each) => each.kind === kind) ?? this.#newest[0])?.call;
   }
 
-  /** Ends a call that a trial takes from its step. That its client gives up later means nothing. */
+  /** Ends a call that a trial intercepted, so that its client's eventual timeout isn't traced. */
   withdraw(call: Call): void {
     this.#records.get(call)?.update({ isWithdrawn: true });
     this.#records.get(call)?.end('not sent: the trial sends it later', false);
@@ -137,7 +138,7 @@ export class ConnectionTracer implements Delivery {
       case 'reply':
       case 'cancel':
       case 'break':
-        // A reply to a one-way message has not been awaited.
+        // No code is awaiting the reply to a one-way message.
         if (event.type === 'reply' && protocol.replies !== 'unknown') this.#activity.noteAnswered(record);
         return record.endWith(event.describe());
       default:
@@ -161,18 +162,19 @@ export class ConnectionTracer implements Delivery {
         target: this.#target,
       });
     this.#records.set(call, record);
-    // A request of HTTP/1 opens a connection if there is none, so a client need not replace a lost one.
+    // HTTP/1 clients open connections on demand, so they aren't expected to replace a lost one.
     const type = protocol.replies !== 'status' || protocol.isMultiplexed === true ? 'call' : 'request';
     this.#note({ id: this.#id, type, call: record.id });
     this.#inFlight.push({ call: record, offset: this.#sentBytes });
     this.#newest.push({ call: record, kind });
     if (http !== undefined) this.#unhandled.push({ id: record.id, title });
-    // A later reply replaces this end.
+    // If a reply does arrive, it overrides this outcome.
     if (protocol.replies === 'unknown') record.endSilently('sent');
   }
 
   #notePushed(protocol: Protocol, text: string): void {
-    const [title, kind] = [`receives ${text}`, `message from ${this.#server}`];
+    const title = `receives ${text}`;
+    const kind = `message from ${this.#server}`;
     const call = this.#activity.start(
       { ...traitsOf(protocol), target: this.#target, title, kind, request: { body: '' }, isPushed: true },
       {},
@@ -182,7 +184,7 @@ export class ConnectionTracer implements Delivery {
   }
 }
 
-/** Also reads the start of a body. Returns undefined if the bytes are not what the header says. */
+/** Decompresses a body, even a partial one. Returns undefined if the bytes don't match the encoding. */
 export function decompress(body: string, encoding: string): Uint8Array | undefined {
   const { Z_SYNC_FLUSH, BROTLI_OPERATION_FLUSH } = zlib.constants;
   const bytes = Buffer.from(body, 'latin1');
@@ -190,7 +192,7 @@ export function decompress(body: string, encoding: string): Uint8Array | undefin
     if (encoding === 'br') return zlib.brotliDecompressSync(bytes, { finishFlush: BROTLI_OPERATION_FLUSH });
     if (encoding === 'gzip' || encoding === 'deflate') return zlib.unzipSync(bytes, { finishFlush: Z_SYNC_FLUSH });
   } catch {
-    // The body is shown as it is.
+    // Fall back to showing the raw body.
   }
   return undefined;
 }

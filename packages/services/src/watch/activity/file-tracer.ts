@@ -1,4 +1,4 @@
-/** Traces the system calls that read or change the files of a process. */
+/** Traces the system calls that read or change a process's files. */
 import path from 'node:path/posix';
 import { fileKind, keptContent, MAX_KEPT_BYTES, shownBytes, type CallContent } from '@barksim/wire';
 import { WORKING_DIRECTORY, type FileCall, type FileListener } from '@barksim/processes';
@@ -6,9 +6,9 @@ import type { GuestActivity } from './guest-activity.ts';
 import { currentContext, type Context } from './origins.ts';
 import type { TracedCall } from './traced-call.ts';
 
-/** Other calls, such as `open`, are only recorded if they fail. */
+/** System calls that are always traced. Others, such as `open`, are only traced if they fail or return data. */
 const CHANGING: ReadonlySet<string> = new Set(['write', 'ftruncate', 'fsync', 'rename', 'link', 'unlink', 'rmdir']);
-/** Programs expect these to fail when they look for a file. */
+/** System calls whose failures aren't traced, because programs use them to look for files. */
 const SEARCHING = /^(?:l?stat|access|realpath|readlink|mkdir|scandir|close)$/;
 const NOT_DATA = /^\/(?:dev|proc|sys)\/|(?:^|\/)node_modules\//;
 
@@ -20,7 +20,7 @@ const contentOf = (bytes: Uint8Array): CallContent =>
 
 export class FileTracer implements FileListener {
   readonly #activity: GuestActivity;
-  /** That of the function of `fs` that is running. Undefined for calls of barksim, such as those of its loader. */
+  /** The context of the running `fs` function. Undefined for barksim's own calls, such as the module loader's. */
   #context: Context | undefined = undefined;
   /** The running system call. */
   #current: { readonly call: FileCall; recorded: TracedCall | undefined } | undefined = undefined;
@@ -29,7 +29,7 @@ export class FileTracer implements FileListener {
     this.#activity = activity;
   }
 
-  /** Call this when the program calls a function of `fs`. Returns a `body` that records its system calls, also later. */
+  /** Wraps the body of an `fs` function so that its system calls are traced, even if it runs later. */
   follow(body: () => unknown): () => unknown {
     const context = currentContext();
     return () => {
@@ -48,7 +48,7 @@ export class FileTracer implements FileListener {
     };
   }
 
-  /** One function of `fs` may make several system calls. */
+  /** Starts tracing a system call, and completes the previous one, since an `fs` function can make several. */
   begin(call: FileCall, written?: Uint8Array): void {
     this.#complete();
     if (this.#context === undefined || NOT_DATA.test(call.path)) return;
@@ -61,7 +61,7 @@ export class FileTracer implements FileListener {
   }
 
   onRead(bytes: Uint8Array, offset: number): void {
-    // Programs read until they get nothing.
+    // Skip the empty read that signals the end of the file.
     if (this.#current === undefined || (bytes.length === 0 && offset > 0)) return;
     this.#start(this.#current.call).end(`${bytes.length} bytes`, false, contentOf(bytes));
   }
@@ -72,14 +72,14 @@ export class FileTracer implements FileListener {
     recorded?.end(isShort ? `only ${length} of ${call!.bytes} bytes` : `${length} bytes`, isShort);
   }
 
-  /** Keeps the running call open. Call the result at its end. */
+  /** Keeps the current call open, and returns a callback that ends it. */
   onPostponed(): (isFailed: boolean) => void {
     const recorded = this.#current?.recorded;
     this.#current = undefined;
     return (isFailed) => (isFailed ? recorded?.end('EIO', true) : recorded?.endSilently('done'));
   }
 
-  /** Returns the call that a fault targets now. */
+  /** Returns the call in progress, so that a fault can be attached to it. */
   findRunning(): TracedCall | undefined {
     if (this.#current !== undefined) this.#current.recorded ??= this.#start(this.#current.call);
     return this.#current?.recorded;
@@ -100,7 +100,7 @@ export class FileTracer implements FileListener {
       file,
     } as const;
     const { isCertain, isOnStack, origin } = this.#context!;
-    // An asynchronous call runs in a later event than its function, so a line that has a promise now has waited for it.
+    // An async call runs in a later event than its `fs` function, so a line with a pending promise must be awaiting it.
     const isItsOwn = isCertain === true || isOnStack === true || (origin?.pendingPromises ?? 0) > 0;
     const call = this.#activity.start(start, isItsOwn ? { origin, isCertain: true } : {});
     call.arrive();

@@ -1,4 +1,4 @@
-/** Traces the calls and the output of a process, as the process sees them. Only exists while a run traces its activity. */
+/** Traces a process's calls and output from its own point of view. Only used in runs that trace activity. */
 import {
   currentCalls,
   placeOfCall,
@@ -37,26 +37,26 @@ import { placesOf, TracedCall, UNKNOWN_PROTOCOL } from './traced-call.ts';
 
 type Side = 'client' | 'server';
 
-/** The facts that the server of a connection can learn about its calls. */
+/** Lets the server side of a connection update the client's trace. */
 export interface Delivery {
-  /** The server has received `length` more bytes. It has written `writtenBytes` so far. */
+  /** Records that the server received `length` more bytes. `writtenBytes` is the total that it has written. */
   noteArrival(length: number, writtenBytes: number): void;
   /** Returns the id of the oldest HTTP request with this title that the server has not begun to handle. */
   takeRequest(title: string): string | undefined;
   noteProcessEnd(side: Side): void;
 }
 
-/** Shared by the processes of a run. */
+/** Tracing state shared by all processes in a run. */
 interface SharedRecords {
   callCount: number;
   sqliteTransactionCount: number;
-  /** By the id of the connection. */
+  /** Keyed by connection id. */
   readonly deliveries: Map<number, Delivery>;
 }
 
 const sharedByRun = new WeakMap<ActivityTrace, SharedRecords>();
 
-/** An HTTP request that the program has asked for, and that is not written yet. */
+/** An HTTP request that the program has started, but that hasn't been written to a connection yet. */
 interface Announcement {
   readonly call: TracedCall;
   readonly title: string;
@@ -71,28 +71,28 @@ export class GuestActivity {
   readonly trace: ActivityTrace;
   readonly node: NodeId;
   readonly files = new FileTracer(this);
-  /** The user's line that has set each timer. */
+  /** The line of user code that set each timer. */
   readonly timerPlaces = new WeakMap<Timeout, SourcePlace | undefined>();
   /** All connections that the process has opened or accepted. */
   readonly connections: { readonly id: number; readonly side: Side }[] = [];
-  /** Oldest first. Only the test process has steps. */
+  /** The steps in progress, oldest first. Only the test process has any. */
   readonly openSteps = new Set<OpenStep>();
   readonly #watched: WatchedProcess;
   readonly #guest: Guest;
   readonly #shared: SharedRecords;
   #stopFollowing: (() => void) | undefined = followOrigins();
   #announcements: Announcement[] = [];
-  /** The first call of `process.exit`. */
+  /** The first call to `process.exit`. */
   #exitCall: ExitCause | undefined;
 
-  // Of the current event.
+  // The remaining fields are reset after each event.
   /** The calls whose origin is not certain. */
   #candidates: { readonly call: TracedCall; readonly origin: Origin }[] = [];
-  /** The calls that have got their replies. */
+  /** The calls that received replies. */
   #answered: TracedCall[] = [];
-  /** The origins of the promises that these replies have settled. */
+  /** The origins of the promises that these replies settled. */
   #woken: Origin[] = [];
-  /** The lines that have run for a request. */
+  /** The source lines that ran while handling a request. */
   #handling: Origin[] = [];
 
   constructor(watched: WatchedProcess, trace: ActivityTrace) {
@@ -123,7 +123,7 @@ export class GuestActivity {
     return (this.#shared.sqliteTransactionCount += 1);
   }
 
-  /** Whether an HTTP request waits for a connection. */
+  /** Whether an HTTP request is waiting for a connection. */
   get awaitsConnection(): boolean {
     return this.#announcements.length > 0;
   }
@@ -147,7 +147,7 @@ export class GuestActivity {
     this.#stopFollowing = undefined;
   }
 
-  /** `context` is that of the code that makes the call. */
+  /** Starts tracing a call. `context` identifies the code that makes it. */
   start(start: Omit<CallStart, 'id'> & CallPlaces, context: Context = currentContext()): TracedCall {
     this.#shared.callCount += 1;
     const call = new TracedCall(this, `c${this.#shared.callCount}`, start);
@@ -173,18 +173,21 @@ export class GuestActivity {
     this.#handling.push(origin);
   }
 
-  /** Takes a line for the origin of a call if it still waits after the call has started, or if the reply has woken it. */
+  /** Confirms a source line as a call's origin if the line is still waiting, or if the call's reply woke it up. */
   endEvent(): void {
     for (const { call, origin } of this.#candidates) if (origin.pendingPromises > 0) call.setOrigin(origin);
     const woken = this.#answered.length === 1 ? [...new Set(this.#woken)] : this.#woken;
     if (woken.length === this.#answered.length)
       for (const [at, call] of this.#answered.entries()) if (!call.hasOrigin) call.setOrigin(woken[at]!);
     this.#recordHandlers();
-    [this.#candidates, this.#answered, this.#woken, this.#handling] = [[], [], [], []];
+    this.#candidates = [];
+    this.#answered = [];
+    this.#woken = [];
+    this.#handling = [];
     endEventOfOrigins();
   }
 
-  /** A handler has reached the deepest of its lines that still wait, or else the deepest one that has run. */
+  /** Records how far each request handler got: its deepest waiting line, or else the deepest line that ran. */
   #recordHandlers(): void {
     const waits = ({ pendingPromises }: Origin): number => Number(pendingPromises > 0);
     const ranked = this.#handling.toSorted((a, b) => waits(a) - waits(b) || a.calls.length - b.calls.length);
@@ -206,9 +209,10 @@ export class GuestActivity {
     enterTimer(timer, calls);
   }
 
-  /** Starts an HTTP request before it has a connection. */
+  /** Starts tracing an HTTP request before it has a connection. */
   announce(method: string, host: string, path: string): ClientRequestListener {
-    const [title, target] = [`${method} ${path}`, withoutPort(host)];
+    const title = `${method} ${path}`;
+    const target = withoutPort(host);
     const start = {
       protocol: 'http',
       replies: 'status',
@@ -237,7 +241,7 @@ export class GuestActivity {
     return this.announce(method, host, pathname + search);
   }
 
-  /** Returns the call of a request that is being written, if it was announced. */
+  /** Returns the traced call for a request that is now being written, if it was announced earlier. */
   takeAnnounced(title: string, host: string): TracedCall | undefined {
     const at = this.#announcements.findIndex(
       (each) => each.title.toUpperCase() === title.toUpperCase() && each.host === withoutPort(host),
@@ -252,7 +256,7 @@ export class GuestActivity {
     enterRequest(id === undefined ? undefined : { id, record: request });
   }
 
-  /** Call this before a step of the workload, and the result after it. */
+  /** Marks the start of a workload step, and returns a callback that marks its end. */
   beginStep(title: string): () => void {
     const step = { title, origins: [] };
     this.openSteps.add(step);
@@ -261,7 +265,8 @@ export class GuestActivity {
   }
 
   noteDatagram(to: NodeId, bytes: string): void {
-    const [target, body] = [this.trace.nameOf(to), shownBytes(bytes)];
+    const target = this.trace.nameOf(to);
+    const body = shownBytes(bytes);
     const kind = textKind(target, bytes);
     const title = `UDP ${body}`;
     this.start({ ...UNKNOWN_PROTOCOL, target, title, kind, request: { body }, isDatagram: true }).endSilently('sent');
@@ -272,7 +277,7 @@ export class GuestActivity {
     this.#exitCall ??= { reason: 'it calls process.exit', ...(place && { place }) };
   }
 
-  /** Traces the end of the main process, unless a deploy has asked for it. */
+  /** Traces the main process's exit, unless a deploy requested it. */
   noteExit(): void {
     const { exitCode, uncaught, machine } = this.#guest;
     if (machine.stopMicros !== undefined) return;
@@ -298,7 +303,10 @@ export class GuestActivity {
   }
 }
 
-/** The error only has the place at which it was made, such as a pool. The handler is missing where the work has begun. */
+/**
+ * Explains an unhandled rejection by where the work began, because that's where the handler is missing. The error's own
+ * stack only shows where it was created, such as inside a pool.
+ */
 function explainRejection(promise: Promise<unknown>): ExitCause {
   const { request, timer: set } = triggerOf(promise);
   const creator = creatorOf(promise);
@@ -318,7 +326,7 @@ function explainRejection(promise: Promise<unknown>): ExitCause {
   };
 }
 
-/** Names why a request of `fetch` or `node:http` has failed, such as `ECONNREFUSED`. */
+/** Returns why a `fetch` or `node:http` request failed, such as `ECONNREFUSED`. */
 function outcomeOfError(error: unknown): string {
   const { name, code, cause } = Object(error) as { name?: unknown; code?: unknown; cause?: unknown };
   if (name === 'AbortError' || name === 'TimeoutError') return GIVEN_UP;

@@ -1,6 +1,4 @@
-/**
- * Describes what a process still holds: its connections, timers, files and steps. Stories tell it at a hang or a leak.
- */
+/** Describes a process's open connections, timers, files and steps. Stories show them for a hang or a leak. */
 import { groupBy } from '@barksim/checkers/internal';
 import type { Guest, Machine, Timeout } from '@barksim/processes';
 import {
@@ -20,16 +18,16 @@ import { placesOf } from './traced-call.ts';
 
 const ORDER: readonly Holding['kind'][] = ['lost connection', 'timer', 'file', 'connection'];
 
-/** One timer, connection or file. Items with the same noun and detail are told together. */
+/** One timer, connection or file. Items with the same noun and detail are listed together. */
 interface Item {
   readonly kind: Holding['kind'];
   readonly noun: 'timer' | 'interval' | 'connection' | 'file';
-  /** Such as ` to db (src/pool.ts:4)`. */
+  /** The text after the noun, such as ` to db (src/pool.ts:4)`. */
   readonly detail: string;
   readonly place?: SourcePlace | undefined;
-  /** Such as `idle for 70s`. May be empty. */
+  /** A status such as `idle for 70s`, or an empty string. */
   readonly state: string;
-  /** The id of a connection that the process has opened. */
+  /** The connection id. Only set for outgoing connections. */
   readonly id?: number;
 }
 
@@ -55,7 +53,7 @@ export function listHoldings(
   return [...held, ...lives.flatMap(({ guest }) => describeOldestStep(guest) ?? [])];
 }
 
-/** Returns undefined if no step is open, or if its line is unknown. */
+/** Describes where the oldest pending step is waiting. Returns undefined if there is none, or its line is unknown. */
 function describeOldestStep(guest: Guest): Holding | undefined {
   const [step] = findActivity(guest)?.openSteps ?? [];
   const [place] = placesOf(step?.origins.findLast(({ pendingPromises }) => pendingPromises > 0)?.calls ?? []);
@@ -74,7 +72,7 @@ function describeGroup(items: readonly Item[]): Holding {
   };
 }
 
-/** Returns undefined for the intervals of Node.js itself. */
+/** Describes a timer. Returns undefined for Node's internal intervals. */
 function describeTimer(guest: Guest, timer: Timeout, nowMicros: Micros): Item | undefined {
   const { isInterval, delayMicros, deadline } = timer;
   const resource = watchedOf(guest).resources.findInterval(timer);
@@ -93,7 +91,7 @@ function describeTimer(guest: Guest, timer: Timeout, nowMicros: Micros): Item | 
   return {
     kind: 'timer',
     noun: 'timer',
-    detail: place === undefined ? ' of Node.js or a package' : textAt('', place),
+    detail: place === undefined ? ' set by Node.js or a package' : textAt('', place),
     place,
     state,
   };
@@ -107,7 +105,7 @@ function describeResource(
   const state = nowMicros - usedMicros < IDLE ? '' : `idle for ${roughly(nowMicros - usedMicros)}`;
   if (site.kind === 'file')
     return { kind: 'file', noun: 'file', detail: textAt(` ${target}`, site.source), place: site.source, state };
-  // The place of an accepted connection is only the line that listens.
+  // For an accepted connection, the source line would just be the `listen` call.
   const place = site.kind === 'socket' ? site.source : undefined;
   const peer = textAt(` ${site.kind === 'socket' ? 'to' : 'from'} ${target}`, place);
   const detail = isLost ? `${peer} whose other end is gone` : peer;

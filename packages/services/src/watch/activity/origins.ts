@@ -1,9 +1,10 @@
 /**
- * Finds the line of the user's code from which the running code follows, also after promises, ticks and timers. This takes a
- * stack trace for each of them, so it only runs while a run traces its activity, in the events for which the trace wants it.
+ * Finds the line of user code that the running code originated from, across promises, ticks and timers. That takes a
+ * stack trace for each of them, so it's only done in runs that trace activity, and only for events that the trace asks
+ * for.
  *
- * Pools and queues run the call of one line in the context of another. An origin is therefore only certain by itself if
- * no package and no stream has had control since that line. `guest-activity.ts` looks for evidence in the other cases.
+ * Pools and queues can run one line's call in another line's context, so an origin is only certain if no dependency or
+ * stream has had control since that line. In other cases, `guest-activity.ts` looks for more evidence.
  */
 import { createHook, executionAsyncId, executionAsyncResource } from 'node:async_hooks';
 import { promiseHooks } from 'node:v8';
@@ -20,15 +21,15 @@ import {
 import type { IncomingRequest } from '../incoming-requests.ts';
 import type { GuestActivity } from './guest-activity.ts';
 
-/** The hooks of promises are global, so they look up the process that is running. */
+/** Lets the promise hooks, which are global, find the tracer for the running process. */
 export const activities: WeakMap<Guest, GuestActivity> = new WeakMap();
 
-/** Returns undefined unless the run traces its activity. */
+/** Returns a process's tracer, or undefined if the run isn't tracing activity. */
 export function findActivity(guest: Guest | null): GuestActivity | undefined {
   return guest === null ? undefined : activities.get(guest);
 }
 
-/** A request that a process handles. */
+/** A request that a process is handling. */
 export interface HandledRequest {
   readonly id: string;
   readonly record: IncomingRequest;
@@ -39,25 +40,25 @@ export interface Origin {
   /** The line, and then its callers in the user's code. */
   readonly calls: readonly NodeJS.CallSite[];
   readonly request: HandledRequest | undefined;
-  /** Number of promises that were created during it, and are not settled. */
+  /** The number of promises created by this execution that haven't settled yet. */
   pendingPromises: number;
 }
 
-/** A step of the workload that has not ended. */
+/** A workload step that is in progress. */
 export interface OpenStep {
-  /** Such as `pay (id7)`. */
+  /** The step's name and id, such as `pay (id7)`. */
   readonly title: string;
-  /** The lines that have run for it and may still wait, in order. */
+  /** The source lines that the step has run and that may still be waiting, in order. */
   origins: readonly Origin[];
 }
 
 export interface SetTimer {
   readonly timer: Timeout;
-  /** The innermost line that has set it, also if that is in a package. */
+  /** The innermost line that set the timer, even if it's in a dependency. */
   readonly call: NodeJS.CallSite;
 }
 
-/** The trigger of the running work. A request may have set the timer. */
+/** What started the running work. Both fields are set if a request set the timer. */
 export interface Trigger {
   readonly request?: HandledRequest | undefined;
   readonly timer?: SetTimer | undefined;
@@ -68,27 +69,27 @@ export interface Context {
   readonly request?: HandledRequest | undefined;
   readonly step?: OpenStep | undefined;
   readonly trigger?: Trigger | undefined;
-  /** The `eventCount` at which the context was made. Missing for a timer, whose callback always has its trigger. */
+  /** The `eventCount` when the context was created. Not set for timers, whose trigger never expires. */
   readonly event?: number | undefined;
-  /** Whether the line is on the stack. */
+  /** Whether the origin's line is on the stack. */
   readonly isOnStack?: boolean;
   /** Whether only Node.js has had control since the line, and none of its streams has queued a write. */
   readonly isCertain?: boolean;
 }
 
-/** Later promises and callbacks of an event get no origin. The stack traces of a busy loop would take minutes. */
+/** Caps the stack traces per event, because tracing a busy loop would take minutes. Later work gets no origin. */
 const MAX_TRACES_PER_EVENT = 50_000;
 
 const contexts = new WeakMap<object, Context>();
-/** The origins that count a promise as pending. */
+/** Maps each pending promise to the origin that counts it. */
 const creators = new WeakMap<object, Origin>();
 /** Number of events that have ended. */
 let eventCount = 0;
-/** Number of promises and callbacks of the running event. */
+/** Number of promises and callbacks created during the current event. */
 let resourceCount = 0;
-/** The async resource of the timer that was set last. */
+/** The async resource of the most recently set timer. */
 let newestTimeout: object | undefined;
-/** The origins of the running callback, by their place. */
+/** The origins in the running callback, keyed by call stack. */
 let running = { id: -1, origins: new Map<string, Origin>() };
 
 function ownerOf(call: NodeJS.CallSite): ReturnType<typeof ownerOfCall> {
@@ -101,7 +102,8 @@ function inheritedContext(): Context {
 
 export function currentContext(calls: readonly NodeJS.CallSite[] = currentCalls()): Context {
   const inherited = inheritedContext();
-  let [hasPackage, hasStream] = [false, false];
+  let hasPackage = false;
+  let hasStream = false;
   for (const call of calls) {
     if (call.isAsync()) break;
     const owner = ownerOf(call);
@@ -120,7 +122,7 @@ export function currentContext(calls: readonly NodeJS.CallSite[] = currentCalls(
   return { ...inherited, isOnStack: false, isCertain: inherited.isCertain === true && !hasPackage && !hasStream };
 }
 
-/** Leaves out each `new Promise` whose executor is among them. */
+/** Returns the stack frames in user code, except `new Promise` calls whose executor is already included. */
 function usersCalls(calls: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
   const isOfUser = (at: number): boolean => at >= 0 && ownerOf(calls[at]!) === 'user';
   return calls.filter((_, at) => isOfUser(at) && !(isOfUser(at - 2) && calls[at - 1]!.getFunctionName() === 'Promise'));
@@ -128,7 +130,7 @@ function usersCalls(calls: readonly NodeJS.CallSite[]): NodeJS.CallSite[] {
 
 function originAt(calls: readonly NodeJS.CallSite[], request: HandledRequest | undefined): Origin {
   if (running.id !== executionAsyncId()) forgetRunningOrigins();
-  // A deep stack has no room for the callers that await it.
+  // Leave async frames out of the key, because they get cut off when the stack is deep.
   const key = `${calls
     .filter((call) => !call.isAsync())
     .map((call) => `${call.getFileName()}:${lineOfCall(call)}`)
@@ -143,7 +145,7 @@ function originAt(calls: readonly NodeJS.CallSite[], request: HandledRequest | u
   return origin;
 }
 
-/** Call this after each event, because all events start in the same callback of Node.js. */
+/** Call this after each event, because all events start in the same Node.js callback. */
 export function endEventOfOrigins(): void {
   eventCount += 1;
   resourceCount = 0;
@@ -154,20 +156,20 @@ function forgetRunningOrigins(): void {
   running = { id: executionAsyncId(), origins: new Map() };
 }
 
-/** Says that the running callback, and all that follows from it, handles this request. */
+/** Attributes the running callback, and all async work that it starts, to this request. */
 export function enterRequest(request: HandledRequest | undefined): void {
   const resource = executionAsyncResource();
-  // Any other resource is the one in which the whole run executes.
+  // A resource without a context is the one that the whole run executes in, so leave it alone.
   if (contexts.has(resource)) contexts.set(resource, { request, trigger: { request }, event: eventCount });
 }
 
-/** Says that the rest of the running callback, and all that follows from it, belongs to this step. */
+/** Attributes the rest of the running callback, and all async work that it starts, to this step. */
 export function enterStep(step: OpenStep): void {
   const resource = executionAsyncResource();
   if (contexts.has(resource)) contexts.set(resource, { ...inheritedContext(), step });
 }
 
-/** Says that the callback of the timer that was set last, and all that follows from it, is the work of this timer. */
+/** Attributes the callback of the timer that was just set, and all async work that it starts, to that timer. */
 export function enterTimer(timer: Timeout, calls: readonly NodeJS.CallSite[]): void {
   const call = calls.find((each) => ownerOf(each) !== undefined);
   if (newestTimeout !== undefined && call !== undefined) {
@@ -178,8 +180,8 @@ export function enterTimer(timer: Timeout, calls: readonly NodeJS.CallSite[]): v
 }
 
 /**
- * A trigger lasts for one event, or until its request is finished. Later, the same context may handle other work, such as
- * the messages of a connection that the request has opened.
+ * Returns a context's trigger unless it has expired. A trigger lasts for one event, or until its request finishes,
+ * because the context may later handle unrelated work, such as messages on a connection that the request opened.
  */
 function runningTrigger({ trigger, event = eventCount }: Context, activity: GuestActivity): Trigger | undefined {
   const isRunning =
@@ -187,20 +189,20 @@ function runningTrigger({ trigger, event = eventCount }: Context, activity: Gues
   return isRunning ? trigger : undefined;
 }
 
-/** Returns the trigger of the code that has created a promise or another async resource. */
+/** Returns the trigger of the code that created a promise or another async resource. */
 export function triggerOf(resource: object): Trigger {
   return contexts.get(resource)?.trigger ?? {};
 }
 
-/** Returns the line of the user's code that has got a promise from a call, if it is known. */
+/** Returns the line of user code whose call returned this promise, if known. */
 export function creatorOf(promise: Promise<unknown>): NodeJS.CallSite | undefined {
   const { origin, isOnStack } = contexts.get(promise) ?? {};
   return isOnStack === true ? origin!.calls[0] : undefined;
 }
 
 /**
- * An async function creates its promise in its first line. A query that it returns starts in the context of that promise,
- * and so belongs to the line that has called the function.
+ * Drops the frame of the async function that is creating its own promise. A lazy query returned by that function starts
+ * in the promise's context, so it should be attributed to the caller, not to the function's first line.
  */
 function withoutEntry(calls: readonly NodeJS.CallSite[]): readonly NodeJS.CallSite[] {
   const creator = calls.findLastIndex((call) => isOfPromiseHooks(call.getFileName() ?? '')) + 1;
@@ -237,7 +239,7 @@ function onSettled(promise: Promise<unknown>): void {
 let followers = 0;
 let stopWatching: Function | undefined;
 
-/** Follows the contexts until the result is called. */
+/** Starts tracking async contexts, and returns a function that stops it. */
 export function followOrigins(): () => void {
   followers += 1;
   if (followers === 1) {

@@ -1,4 +1,4 @@
-/** Traces the statements on a connection to SQLite, in the same form as those on the network. */
+/** Traces the statements on a SQLite connection, in the same format as SQL sent over the network. */
 import path from 'node:path/posix';
 import {
   describeSqlReply,
@@ -26,7 +26,7 @@ export class SqliteTracer implements DatabaseListener {
   readonly #guest: Guest;
   readonly #activity: GuestActivity;
   readonly #connection: SqliteDatabase;
-  /** The name of the file, without its folder. */
+  /** The database's file name, without its directory. */
   readonly #target: string;
   /** The number of the last explicit transaction. */
   #transaction = 0;
@@ -38,14 +38,14 @@ export class SqliteTracer implements DatabaseListener {
     this.#target = name === '' || name === ':memory:' ? 'SQLite' : path.basename(name);
   }
 
-  /** Starts the call for one execution of a statement. */
+  /** Starts tracing one execution of a statement. */
   onExecute(statement: SqliteStatement, values: readonly SqliteValue[]): ExecutionListener {
     const text = withNumberedParameters(statement.sql, statement.parameters);
     const sent = new SqlStatement(text, Array.from(values, toText));
     this.#noteSecrets(secretsOfStatement(sent));
     const { name, verb } = sent.kind;
     const start = { kind: `${name} to ${this.#target}`, ...describeSqlRequest(sent) };
-    // No queue lies between the user's line and SQLite if that line is on the stack.
+    // If the user's line is on the stack, there can't be a queue between it and SQLite.
     const context = currentContext();
     const isCertain = context.isCertain === true || context.isOnStack === true;
     const call = this.#activity.start(
@@ -88,7 +88,7 @@ export class SqliteTracer implements DatabaseListener {
   }
 }
 
-/** A parameter that the program has not bound is null. */
+/** Converts a SQLite value to text. Unbound parameters become null. */
 export function toText(value: SqliteValue | undefined): SqlText {
   if (value === undefined || value === null) return null;
   return typeof value === 'object' ? `\\x${Buffer.from(value).toString('hex')}` : String(value);

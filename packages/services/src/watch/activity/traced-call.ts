@@ -1,4 +1,4 @@
-/** A call in the trace of a run's activity. */
+/** One call in a run's activity trace. */
 import type { CallPlaces, SourcePlace } from '@barksim/sim-core';
 import { placeOfCall } from '@barksim/processes';
 import {
@@ -28,9 +28,9 @@ export function traitsOf({ name, replies, isSql }: Protocol): Traits {
   return { protocol: name, replies, ...(isSql && { isSql }) };
 }
 
-/** Returns the line of an origin, and then its nearest callers. */
+/** Returns an origin's source line, followed by its nearest callers. */
 export function placesOf(calls: Origin['calls']): SourcePlace[] {
-  // A line with a callback is on the stack twice.
+  // Remove duplicates, because a line with an inline callback is on the stack twice.
   const places = new Map(calls.map(placeOfCall).map((each) => [`${each.file}:${each.line}`, each]));
   return [...places.values()].slice(0, 1 + MAX_CALLERS);
 }
@@ -40,7 +40,7 @@ export class TracedCall {
   hasOrigin = false;
   hasEnded = false;
   readonly #activity: GuestActivity;
-  /** The requests that the process was handling at the start. A timer may outlive the request that has set it. */
+  /** The requests in progress when the call started. Needed because a timer can outlive the request that set it. */
   readonly #unfinished: readonly IncomingRequest[];
 
   constructor(activity: GuestActivity, id: string, { title, request, ...start }: Omit<CallStart, 'id'> & CallPlaces) {
@@ -63,7 +63,7 @@ export class TracedCall {
     });
   }
 
-  /** Notes that a body has grown. `read` is called at most once, however many pieces follow. */
+  /** Notes that a body has grown. `read` is called at most once, no matter how many chunks follow. */
   updateBodies(read: () => CallBodies): void {
     this.update({
       readBodies: () => {
@@ -115,7 +115,7 @@ export class TracedCall {
     return head === undefined ? content : { head: this.#cut(head, MAX_CONTENT_LENGTH), ...content };
   }
 
-  /** Masks first, because a credential is only recognized while it is whole. */
+  /** Truncates a string. It's masked first, because a partial credential wouldn't be recognized. */
   #cut(text: string, length: number): string {
     return text.length <= length ? text : `${this.#activity.mask(text.slice(0, MAX_KEPT_BYTES)).slice(0, length)}…`;
   }
