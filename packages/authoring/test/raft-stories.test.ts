@@ -10,8 +10,8 @@ const viewOf = (role: RaftView['role'], terms: number[], commitIndex: number): R
   commitIndex,
 });
 
-/** Returns the sentences about a follower that handles a message of the leader, whose log has the terms 1, 2 and 2. */
-function tell(before: RaftView, after: RaftView): string[] {
+/** Narrates a follower handling a message from a leader whose log has terms 1, 2 and 2. */
+function narrate(before: RaftView, after: RaftView): string[] {
   const narrator = raftKit({ group: 'n', view: (state) => state })(() => undefined).kit!.narrate([0, 1], {
     message: ({ text }) => text,
   });
@@ -24,25 +24,27 @@ function tell(before: RaftView, after: RaftView): string[] {
 }
 
 const CONFLICT =
-  'although entry 2 has term 1 in its log, and term 2 in that of leader n1; the last message from n1 was a heartbeat';
+  "although entry 2 has term 1 in its log, but term 2 in leader n1's; the last message from n1 was a heartbeat";
 
 it('says when a follower commits an entry that its leader does not have', () => {
-  expect(tell(viewOf('follower', [1, 1], 1), viewOf('follower', [1, 1], 2))).toEqual([
+  expect(narrate(viewOf('follower', [1, 1], 1), viewOf('follower', [1, 1], 2))).toEqual([
     `n2 commits entry 2 of term 1, ${CONFLICT}`,
   ]);
 });
 
 it('says when a follower appends after an entry that its leader does not have', () => {
-  expect(tell(viewOf('follower', [1, 1], 1), viewOf('follower', [1, 1, 2], 1))).toEqual([
+  expect(narrate(viewOf('follower', [1, 1], 1), viewOf('follower', [1, 1, 2], 1))).toEqual([
     `n2 appends entry 3 of term 2 from n1, ${CONFLICT}`,
   ]);
 });
 
 it('adds nothing if the follower agrees with its leader', () => {
-  expect(tell(viewOf('follower', [1, 2], 1), viewOf('follower', [1, 2], 2))).toEqual(['n2 commits entry 2 of term 2']);
+  expect(narrate(viewOf('follower', [1, 2], 1), viewOf('follower', [1, 2], 2))).toEqual([
+    'n2 commits entry 2 of term 2',
+  ]);
 });
 
-it('restarts no node by default if the nodes store nothing', () => {
+it('does not restart diskless nodes by default', () => {
   const scenario = defineScenario({
     name: 'in-memory',
     nodes: { n: [3, program({ start: () => viewOf('follower', [], 0) })] },

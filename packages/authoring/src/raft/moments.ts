@@ -1,10 +1,10 @@
-/** The moments of a Raft node at which a fault is most likely to show a bug. */
+/** Defines Raft's moments: the state changes at which a fault is most likely to expose a bug. */
 import { watchChanges, type Moments, type MomentWatcher } from '@barksim/sim-core';
 import type { TriggerOptions } from '../random-faults/draw-triggers.ts';
 import { lastIndexOf } from './narration/words.ts';
 import type { RaftView } from './views.ts';
 
-/** Each function creates a watcher of views. */
+/** For each moment, a function that creates a watcher for one node's views. */
 const WATCHERS: Readonly<Record<string, () => (view: RaftView) => unknown>> = {
   'raft/candidate': () => whenInTerm(({ role }) => role === 'candidate'),
   'raft/voted': () => whenInTerm(({ role, votedFor }) => role === 'follower' && (votedFor ?? -1) !== -1),
@@ -35,7 +35,7 @@ const WATCHERS: Readonly<Record<string, () => (view: RaftView) => unknown>> = {
 };
 
 /**
- * The moments of `raftKit`, for `drawTriggers`.
+ * The Raft state changes that can trigger a fault, such as winning an election. Pass these to `drawTriggers`.
  *
  * @example
  * import { MILLISECOND } from 'barksim';
@@ -60,7 +60,7 @@ export const raftMoments: Pick<TriggerOptions, 'moments' | 'progress'> = {
   progress: ['raft/commit'],
 };
 
-/** `view` returns undefined until a node has read its storage. */
+/** Adapts the watchers to node states. `view` returns undefined until a node has read its storage. */
 export function raftMomentsOf(view: (state: unknown) => RaftView | undefined): Moments {
   const ofStates = (watcher: (view: RaftView) => unknown): MomentWatcher => {
     return (state) => {
@@ -71,7 +71,7 @@ export function raftMomentsOf(view: (state: unknown) => RaftView | undefined): M
   return Object.fromEntries(Object.entries(WATCHERS).map(([name, create]) => [name, () => ofStates(create())]));
 }
 
-/** Occurs when the condition starts to hold, or holds in a new term. */
+/** Fires when the condition becomes true, or is still true in a new term. */
 function whenInTerm(holds: (view: RaftView) => boolean): MomentWatcher {
   return watchChanges(
     (view: RaftView) => (holds(view) ? view.term : undefined),

@@ -1,4 +1,4 @@
-/** Describes a Raft node's events in the terms of the paper, by comparing its views before and after each one. */
+/** Describes a node's events in the Raft paper's vocabulary, by comparing its views before and after each one. */
 import type { NarratedEvent, Narrator, NodeId } from '@barksim/sim-core';
 import { describeElection } from './narration/elections.ts';
 import { describeReplication } from './narration/replication.ts';
@@ -7,7 +7,7 @@ import { describeMessage, describeNode } from './narration/words.ts';
 import { isSegment, MessageDescriber, type Sent } from './packets.ts';
 import type { KitOptions, RaftView } from './views.ts';
 
-/** `own` is the program's narrator, such as the one for processes. Its sentences are kept. */
+/** Creates a narrator that adds Raft sentences to the output of `own`, the program's own narrator. */
 export function raftNarrator(kit: KitOptions, servers: readonly NodeId[], own: Narrator = {}): Narrator {
   const { story = {} } = kit;
   const viewOf = (state: unknown): RaftView | undefined => (state === undefined ? undefined : kit.view(state));
@@ -19,7 +19,7 @@ export function raftNarrator(kit: KitOptions, servers: readonly NodeId[], own: N
     return story.message?.(message) ?? usual ?? message.type;
   }
 
-  /** Notes each term's leader, vote requests, and the last message on each link that has a name. */
+  /** Records each term's leader, the vote requests, and the last recognized message on each link. */
   function remember({ node, header, memory }: NarratedEvent, view: RaftView): void {
     if (view.role === 'leader') memory.set(`leader of term ${view.term}`, node);
     if (header.kind !== 'message') return;

@@ -1,11 +1,11 @@
-/** Finds the messages of Raft in the datagrams and TCP segments that processes send. */
+/** Extracts Raft messages from the datagrams and TCP segments that processes send. */
 import type { NarratedEvent } from '@barksim/sim-core';
 import { Framer, JsonSplitter, PayloadReader, type Payload, type Splitter } from '@barksim/wire';
 import { isSameData } from './same-data.ts';
 import { findInvalidField, type ViewReader } from './view-reader.ts';
 import type { RaftKitOptions, RaftMessageView, RaftPacket } from './views.ts';
 
-/** A datagram or a segment. Its bytes are a string with one character for each. */
+/** A datagram or TCP segment. `bytes` holds one character per byte. */
 export interface Sent {
   readonly type: string;
   readonly bytes?: string;
@@ -16,19 +16,19 @@ export interface Sent {
 
 export interface FoundMessage {
   readonly message: RaftMessageView;
-  /** The request that it replies to, if the protocol tells. */
+  /** The request that it replies to, if the protocol identifies one. */
   readonly request: RaftMessageView | undefined;
 }
 
 interface Connection {
   readonly reader: PayloadReader;
-  /** By sender: the number of the next new segment. */
+  /** The next sequence number expected from each side. */
   readonly next: { client: number; server: number };
 }
 
 type PacketViews = Pick<ViewReader, 'nameOf' | 'frameLength' | 'messages' | 'refuse'>;
 
-/** Processes have no checkpoints, so this state is not saved. */
+/** Reassembles messages from packets. Its state isn't saved, because processes don't support checkpoints. */
 export class PacketReader {
   readonly #reader: PacketViews;
   readonly #createSplitter: () => Splitter;
@@ -39,7 +39,7 @@ export class PacketReader {
   constructor({ frameLength }: RaftKitOptions, reader: PacketViews) {
     this.#reader = reader;
     const refuse = (): never =>
-      reader.refuse('a connection between the nodes has neither HTTP nor JSON: expected the option `frameLength`');
+      reader.refuse('a connection between the nodes carries neither HTTP nor JSON: set the `frameLength` option');
     this.#createSplitter = () =>
       frameLength === undefined ? new JsonSplitter(refuse) : new Framer((bytes) => reader.frameLength(toBuffer(bytes)));
   }
@@ -54,10 +54,10 @@ export class PacketReader {
     return this.#readSegment(from, to, sent).flatMap((payload) => {
       const request = payload.request && this.#requests.get(payload.request);
       const packet = { ...toPacket(payload, route), request: request?.packet };
-      // An error page is not from the Raft.
+      // An HTTP error page isn't a Raft message.
       if (packet.status! >= 400 && packet.json === undefined) return [];
       const messages = this.#reader.messages(packet);
-      // In a batch, nothing says which request a reply belongs to.
+      // In a batch, we can't tell which request a reply belongs to.
       const isSingle = messages.length === 1;
       this.#requests.set(payload, { packet, message: isSingle ? messages[0] : undefined });
       return messages.map((message) => ({ message, request: isSingle ? request?.message : undefined }));
@@ -71,7 +71,7 @@ export class PacketReader {
     if (!this.#connections.has(key))
       this.#connections.set(key, { reader: new PayloadReader(this.#createSplitter), next: { client: 0, server: 0 } });
     const { reader, next } = this.#connections.get(key)!;
-    // TCP sends lost segments again.
+    // Skip retransmissions.
     if (sent.sequence! < next[side]) return [];
     next[side] = sent.sequence! + 1;
     const payloads = reader.read(side, sent.bytes!);
@@ -79,7 +79,7 @@ export class PacketReader {
   }
 }
 
-/** Whether the message is a segment of TCP. */
+/** Whether the message is a TCP segment. */
 export function isSegment(sent: Sent | undefined): boolean {
   return sent?.connection !== undefined && (sent.to === 'client' || sent.to === 'server');
 }
@@ -89,10 +89,10 @@ export function isPacket(sent: Sent): boolean {
   return isSegment(sent) || (sent.type === 'udp' && typeof sent.bytes === 'string');
 }
 
-/** Describes messages for stories and pages. A reply may need its request, so this follows the narrated events. */
+/** Describes messages for stories and pages. It tracks events, because decoding a reply can require its request. */
 export class MessageDescriber {
   readonly #kit: RaftKitOptions;
-  /** By content, because each execution of a run has its own objects. Undefined if the content is ambiguous. */
+  /** Keyed by packet content, because re-executing a run creates new objects. Undefined if the content is ambiguous. */
   #views = new Map<string, RaftMessageView | undefined>();
 
   constructor(kit: RaftKitOptions) {
@@ -115,7 +115,7 @@ export class MessageDescriber {
 
   describe(sent: Sent): RaftMessageView | undefined {
     if (!isPacket(sent)) return [this.#kit.message!(sent)].flat()[0];
-    // A packet from before the narrated events is read by itself.
+    // A packet sent before the story starts has to be decoded without context.
     return this.#views.get(JSON.stringify(sent)) ?? firstMessage(lenientReader(this.#kit, ['']), 0, 0, sent);
   }
 }
@@ -139,7 +139,7 @@ function firstMessage(reader: PacketReader, from: number, to: number, sent: Sent
   return orNone(() => reader.read(from, to, sent))[0]?.message;
 }
 
-/** A narration may start inside a connection, or after a request. The observer reports real errors. */
+/** Ignores decoding errors, because a story can start in mid-connection. The observer reports the real ones. */
 function orNone<Item>(read: () => Item[]): Item[] {
   try {
     return read();
@@ -164,7 +164,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** Processes run only in Node.js, while this package also runs in browsers. */
+/** Avoids importing Buffer, because this package also runs in browsers. Processes only ever run in Node.js. */
 function toBuffer(bytes: string): Uint8Array {
   return (globalThis as any).Buffer.from(bytes, 'latin1');
 }

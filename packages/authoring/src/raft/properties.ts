@@ -1,13 +1,13 @@
-/** The properties of the kit. Paragraphs (§) and figures are those of the extended Raft paper. */
+/** The kit's properties. Section (§) and figure numbers refer to the extended Raft paper. */
 import type { Harm } from '@barksim/sim-core';
 import type { RaftKitOptions, RaftView } from './views.ts';
 
-/** A field of the view, or an option of the kit. */
+/** A view field or a kit option. */
 export type Source = keyof RaftView | keyof RaftKitOptions;
 
 interface PropertyDefinition {
   readonly expected: string;
-  /** It is checked if the kit has all of these. */
+  /** The property is only checked if all of these are provided. */
   readonly needs: readonly Source[];
 }
 
@@ -26,7 +26,7 @@ const DEFINITIONS = {
 
   'raft/monotone-term': { expected: 'the term of a running node never decreases (§5.1)', needs: [] },
   'raft/later-term-adopted': {
-    expected: 'a node that receives a later term from a member moves to it, unless a candidate asks (§5.1)',
+    expected: 'a node that receives a later term from a member adopts it, except from a vote request (§5.1)',
     needs: ['message'],
   },
   'raft/role-transitions': {
@@ -35,7 +35,7 @@ const DEFINITIONS = {
   },
   'raft/follows-leader': { expected: 'a node follows only the leader of its term (§5.1)', needs: ['leader'] },
   'raft/waits-for-leader': {
-    expected: 'a follower that has just heard from its leader starts no election (§5.2)',
+    expected: 'a follower that has just heard from its leader does not start an election (§5.2)',
     needs: ['message', 'electionTimeout'],
   },
   'raft/elected-by-quorum': {
@@ -49,7 +49,7 @@ const DEFINITIONS = {
     needs: ['votedFor', 'log'],
   },
   'raft/grants-vote': {
-    expected: 'a node with a free vote grants it to an up-to-date candidate, and grants it again if asked (figure 2)',
+    expected: 'a node grants its unused vote to an up-to-date candidate, and again if asked twice (figure 2)',
     needs: ['votedFor', 'message'],
   },
 
@@ -58,15 +58,15 @@ const DEFINITIONS = {
     needs: ['log'],
   },
   'raft/entries-from-leader': {
-    expected: 'the leader of its term is the first to hold an entry (§5.3)',
+    expected: 'every entry originates from the leader of its term (§5.3)',
     needs: ['log'],
   },
   'raft/previous-entry': {
-    expected: 'AppendEntries names a previous entry that its leader has (§5.3)',
+    expected: 'AppendEntries refers to a previous entry that the leader holds (§5.3)',
     needs: ['log', 'message'],
   },
   'raft/match-index': {
-    expected: 'a match index follows the entries that the follower has acknowledged (§5.3)',
+    expected: 'a match index reflects the entries that the follower has acknowledged (§5.3)',
     needs: ['log', 'matchIndex'],
   },
   'raft/index-order': {
@@ -102,7 +102,7 @@ const DEFINITIONS = {
   },
   'raft/restores-disk': { expected: 'a node restarts with the term and vote on its disk (figure 2)', needs: ['disk'] },
   'raft/losses-have-cause': {
-    expected: 'a node claims to have lost data only after a fault of its disk',
+    expected: 'a node claims to have lost data only after a disk fault',
     needs: ['hasLostData'],
   },
 
@@ -112,13 +112,13 @@ const DEFINITIONS = {
   },
 } as const satisfies Record<string, PropertyDefinition>;
 
-/** The name of a property of `raftKit`. docs/reference/raft-kit.md defines them. */
+/** The name of a property that `raftKit` checks. See docs/reference/raft-kit.md for the definitions. */
 export type RaftProperty = keyof typeof DEFINITIONS;
 
 export const PROPERTIES: Readonly<Record<RaftProperty, PropertyDefinition>> = DEFINITIONS;
 export const PROPERTY_NAMES = Object.keys(PROPERTIES) as RaftProperty[];
 
-/** The properties that late and skipped views cannot break. The others compare what several nodes show at one time. */
+/** The properties that can be checked with late or skipped views. The rest compare nodes at the same instant. */
 export const SOUND_WITH_LAG: ReadonlySet<RaftProperty> = new Set([
   'raft/election-safety',
   'raft/leader-append-only',
@@ -139,7 +139,8 @@ export const SOUND_WITH_LAG: ReadonlySet<RaftProperty> = new Set([
 ] as const);
 
 /**
- * All other properties are rules. Even a leader that lacks a committed entry may be replaced before it overwrites it.
+ * The properties whose violation counts as harm. The rest are rules: even a leader that is missing a committed entry
+ * might be replaced before it overwrites anything.
  */
 export const HARMS_OF_RAFT = {
   'raft/election-safety': 'two-leaders',

@@ -2,7 +2,7 @@
 
 export const MAX_SERVERS = 30;
 
-/** The position of no node. */
+/** The position that means "no node". */
 export const NOBODY = -1;
 
 export interface Members {

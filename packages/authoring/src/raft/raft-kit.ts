@@ -1,4 +1,4 @@
-/** Builds the kit for an implementation of Raft. */
+/** Builds the kit for a Raft implementation. */
 import { checkArguments, checkName, ContractError, rememberCaller } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { defineCheck, type Check } from '../checks/check.ts';
@@ -15,7 +15,7 @@ import { electionTimeoutOf, listSituations } from './situations.ts';
 import { withKitSpelling } from './spellings.ts';
 import type { KitOptions, RaftDiskView, RaftKitOptions, RaftView } from './views.ts';
 
-/** A smaller number is likely meant as milliseconds. */
+/** A smaller number was probably meant as milliseconds rather than microseconds. */
 const MIN_NUMERIC_TIMEOUT = 20_000;
 
 const DISK = s.object<RaftDiskView>(
@@ -45,13 +45,13 @@ const OPTIONS = s.object<RaftKitOptions>(
 
 /** A cluster gets at least this many election timeouts to recover. */
 const RECOVERY_TIMEOUTS = 100;
-/** After those, a cluster that has had this many events is stuck. Only a quiet one may be waiting for a long timer. */
+/** After that, this many events mean the cluster is stuck. A quieter one might just be waiting for a long timer. */
 const RECOVERY_EVENTS = 30_000;
 
 /**
- * Returns the checks for any implementation of Raft. The scenario then checks the safety
- * properties of the Raft paper, durability and recovery. Its faults target leaders, and its stories speak of terms,
- * votes and entries. Faults can name the roles `leader`, `best-follower` and `worst-follower`.
+ * Checks any Raft implementation for durability, recovery and the Raft paper's safety properties. It also adds faults
+ * that target the leader, and makes stories describe terms, votes and entries. Your own faults can target the `leader`,
+ * `best-follower` and `worst-follower` roles.
  *
  * @example
  * import { defineScenario, nodeProcess } from 'barksim';
@@ -160,7 +160,7 @@ function isVotingFollower({ role, members }: RaftView, { id, name }: NodeView): 
   return role !== 'leader' && (voters.includes(id) || voters.includes(name));
 }
 
-/** Returns the role of the running node with the highest score. Of equal nodes, it is the first. */
+/** Returns a role that selects the running node with the highest score. Ties go to the first node. */
 function findBest(
   kit: KitOptions,
   applies: (view: RaftView, node: NodeView) => boolean,

@@ -1,4 +1,4 @@
-/** After each event, compares the view of the node with its previous one, and runs the checks of what has changed. */
+/** After each event, compares the node's view with its previous one and checks whatever changed. */
 import type { Micros, NodeId, Observer, Reporter, WorldView } from '@barksim/sim-core';
 import type { KitRun } from '../checks/kit.ts';
 import {
@@ -32,10 +32,10 @@ export class RaftObserver implements Observer {
   readonly #firstId: NodeId;
   readonly #count: number;
   readonly #seesMessages: boolean;
-  /** Null if faults never end. */
+  /** When the faults end, or null if they never do. */
   readonly #faultsEndMicros: Micros | null;
   readonly #hasElectionTimeout: boolean;
-  /** Of the messages of the current event. */
+  /** The claims and replies sent during the current event. */
   #claims: Claim[] = [];
   #replies: Reply[] = [];
   /** Set if the nodes are processes whose messages the kit reads. */
@@ -86,7 +86,7 @@ export class RaftObserver implements Observer {
     }
   }
 
-  /** The state may be inconsistent, so it has no view. */
+  /** An interrupted handler can leave the state inconsistent, so its view isn't read. */
   afterAbort(id: NodeId): void {
     const node = id - this.#firstId;
     if (node >= 0 && node < this.#count) this.#loseSight(node);
@@ -115,8 +115,8 @@ export class RaftObserver implements Observer {
   }
 
   /**
-   * Most events only append entries, or advance indexes. The view is never passed on here, so that V8 need not allocate
-   * it.
+   * The fast path, since most events only append entries or advance indexes. It never passes the view to another
+   * function, so that V8 can avoid allocating it.
    */
   #follow(node: number): void {
     const run = this.#run;
@@ -154,14 +154,14 @@ export class RaftObserver implements Observer {
       const isUnchanged = matchIndex[from] === before && (nextIndex?.[from] ?? 0) > before;
       if (!isUnchanged) checkMatchIndex(run, node, from, matchIndex, nextIndex);
     }
-    // Most events need no look at their message.
+    // For most events, there's no need to decode the message.
     const mayReact = term < run.memory.sentTerm || isCampaigning(known) || this.#hasElectionTimeout;
     if (!mayReact || !this.#seesMessages) return;
     this.#followMembers(node, view.members);
     checkReceived(run, node, from, term);
   }
 
-  /** Runs if the node has no view, or had none. */
+  /** Handles a view that appears or disappears. */
   #followSight(node: number): void {
     const view = this.#run.reader.view(node);
     if (view !== undefined) this.#followBoot(node, view);
@@ -173,7 +173,7 @@ export class RaftObserver implements Observer {
     if (hasLostData === true) checkLoss(this.#run, node);
   }
 
-  /** The configuration of a follower is read only when a check needs it. */
+  /** Records the node's configuration. For a follower, this only happens when a check needs it. */
   #followMembers(node: number, shown: RaftView['members']): void {
     const known = this.#run.memory.nodes[node]!;
     const members = this.#run.reader.members(node, shown, known.members);
@@ -184,7 +184,7 @@ export class RaftObserver implements Observer {
     known.matchIndex.fill(0);
   }
 
-  /** Follows any change, such as a new role, or a log that has lost entries at either end. */
+  /** The slow path, which handles any change, such as a new role or a truncated or compacted log. */
   #followChange(node: number, hasNewRole: boolean): void {
     const run = this.#run;
     const { memory, reader } = run;
@@ -202,20 +202,21 @@ export class RaftObserver implements Observer {
     if (isElected) {
       known.matchIndex = memory.nodes.map(() => 0);
       checkElection(run, node, known.term === term && role !== 'follower' ? members : known.members);
-      // Followers need not have them.
+      // Followers might not have match indexes, so the first view isn't enough to tell.
       if (view.matchIndex !== undefined) memory.shown.add('matchIndex');
       checkMatchIndexes(run, node, view);
     }
     if (log !== undefined) checkIndexOrder(run, node, known, commitIndex!, lastApplied, snapshotIndex);
     if (log !== undefined && commitIndex! > known.commitIndex!) {
-      const lead =
-        role === 'leader' && known.term === term ? 'stays' : role === 'leader' || isElected ? 'partly' : 'never';
+      let lead: 'stays' | 'partly' | 'never' = 'never';
+      if (role === 'leader' && known.term === term) lead = 'stays';
+      else if (role === 'leader' || isElected) lead = 'partly';
       followNewCommit(run, node, log, commitIndex!, lead, role === 'follower' ? known.members : members);
     }
     this.#endChange(known, commitIndex, lastApplied);
   }
 
-  /** A printed view without `log` would count as an empty log, and so as a loss. */
+  /** Rejects printed views that only sometimes include `log`, because a missing log would look like data loss. */
   #checkHasLog(node: number, { log }: RaftView): void {
     const { viewsLag, memory, reader } = this.#run;
     if (!viewsLag || memory.shown.has('log') === (log !== undefined)) return;
@@ -242,17 +243,17 @@ export class RaftObserver implements Observer {
     checkRestart(this.#run, node);
   }
 
-  /** The option `electionTimeout`, or else the time until the first election. Infinity if there has been none. */
+  /** The `electionTimeout` option, or else the time until the first election. Infinity if there hasn't been one. */
   get electionMicros(): Micros {
     const { kit, memory } = this.#run;
     return kit.electionMicros ?? Math.max(memory.firstElectionMicros ?? Infinity, PAPER_ELECTION_MICROS);
   }
 
-  /** Returns undefined if the cluster has recovered, or if the faults have left none that can. */
+  /** Describes a cluster that failed to recover. Returns undefined if it recovered, or if recovery is impossible. */
   describeNoRecovery(): string | undefined {
     const run = this.#run;
     if (run.memory.hasRecovered) return undefined;
-    if (run.memory.shown.size === 0 || run.viewsLag) this.#refuseBlindness();
+    if (run.memory.shown.size === 0 || run.viewsLag) this.#requireViews();
     if (!run.checks('raft/recovery')) return undefined;
     for (const [node, { isKnown }] of run.memory.nodes.entries())
       if (isKnown && run.isUp(node)) this.#followMembers(node, run.reader.view(node)?.members);
@@ -261,20 +262,20 @@ export class RaftObserver implements Observer {
     return run.memory.hasRecovered ? undefined : describeNodes(run);
   }
 
-  /** Nodes that have run undisturbed must have had a view. */
-  #refuseBlindness(): void {
+  /** Throws if the nodes ran without faults but never produced a view. */
+  #requireViews(): void {
     const { world, reader } = this.#run;
     // A Linux program may need several boots to join its cluster.
     const hasRun = (node: number): boolean =>
       this.#run.isUp(node) && (this.#run.viewsLag || world.bootCountOf(this.#firstId + node) === 1);
     if (world.startedFaults.length > 0 || !this.#run.memory.nodes.every((_known, node) => hasRun(node))) return;
     if (!this.#run.viewsLag)
-      reader.refuse('`view` has returned undefined for every node during the whole run: expected { term, role, … }');
+      reader.refuse('`view` returned undefined for every node during the whole run: expected { term, role, … }');
     const silent = this.#run.memory.nodes.flatMap(({ isKnown }, node) => (isKnown ? [] : reader.nameOf(node)));
     if (silent.length === 0) return;
     reader.refuse(
-      `${silent.join(', ')} never printed a Raft state: expected lines such as barksim-raft {"term":1,"role":"leader"} ` +
-        'on stdout or stderr, without buffering, or the option `raftView` of linuxServer()',
+      `${silent.join(', ')} never printed a Raft state: print unbuffered lines such as ` +
+        'barksim-raft {"term":1,"role":"leader"} to stdout or stderr, or pass `raftView` to linuxServer()',
     );
   }
 
@@ -283,12 +284,10 @@ export class RaftObserver implements Observer {
     const { memory, world, reader } = this.#run;
     const hasWorked = memory.electionCount > 0 && world.startedFaults.length === 0;
     if (hasWorked && reader.hasReadMessage && memory.sentTerm === 0)
-      reader.refuse(
-        '`message` has returned nothing during the whole run: expected { type, term, … } for Raft messages',
-      );
+      reader.refuse('`message` returned nothing during the whole run: expected { type, term, … } for Raft messages');
   }
 
-  /** A property of logs counts for each commit, and any other for each election. */
+  /** Log properties count as checked once per commit, and the others once per election. */
   countChecks(): Readonly<Record<string, number>> {
     const { kit, memory, reader } = this.#run;
     const isGiven = (source: Source): boolean =>
@@ -315,13 +314,13 @@ export class RaftObserver implements Observer {
   }
 }
 
-/** The delivery of a message to a process proves nothing. Only a reply shows that it has handled a request. */
+/** Whether the property can be checked for processes, where only a reply proves that a request was handled. */
 function isShownByProcesses(name: RaftProperty, { seesRequests }: Memory): boolean {
   if (name === 'raft/later-term-adopted' || name === 'raft/grants-vote') return seesRequests;
   return name !== 'raft/waits-for-leader';
 }
 
-/** For an exhaustive search, which has states and no past. Checks each state as if all nodes had just booted. */
+/** The observer for exhaustive search, which has no history. Checks each state as if all nodes had just booted. */
 export function observeStates(kit: KitDefinition, world: WorldView, report: Reporter, options: KitRun): Observer {
   const run = new WatchedRun(kit, world, report, options);
   const nodes = [...options.servers.keys()];
@@ -331,13 +330,13 @@ export function observeStates(kit: KitDefinition, world: WorldView, report: Repo
       run.memory = run.newMemory();
       run.memory.unseenTerm = Infinity;
       const views = nodes.map((node) => (run.isUp(node) ? run.reader.view(node) : undefined));
-      // The earliest term that knows of a commit says which leaders must hold the entry.
+      // Sort by term, because the earliest term that knows of a commit determines which leaders must hold the entry.
       const shown = nodes.filter((node) => views[node] !== undefined).sort((a, b) => views[a]!.term - views[b]!.term);
       if (isFirstState) for (const node of shown) run.reader.checkShape(node, views[node]!);
       isFirstState = false;
       const leaders = shown.filter((node) => learnNode(run, node, views[node]!));
       for (const leader of leaders) checkCompleteness(run, leader);
-      // A state does not say which configuration has committed an entry, unless there is only one.
+      // We can only tell which configuration committed an entry if the membership is fixed.
       const { everybody } = run.reader;
       const isFixed = run.memory.nodes.every(({ members }) => members === everybody);
       if (kit.disk !== 'none' && isFixed) run.memory.committers = everybody;
@@ -348,7 +347,7 @@ export function observeStates(kit: KitDefinition, world: WorldView, report: Repo
   };
 }
 
-/** Checks a view without an earlier one. Returns whether the node is leader. */
+/** Checks and records a view when there's no earlier one to compare it with. Returns whether the node is leader. */
 function learnNode(run: WatchedRun, node: number, view: RaftView): boolean {
   const { reader, memory } = run;
   const known = memory.nodes[node]!;

@@ -1,4 +1,4 @@
-/** Turns the view of a node into its row in the page's grid of logs. Never runs while fuzzing. */
+/** Turns a node's view into a row of the page's log grid. Never runs while fuzzing. */
 import type { DurableView, Narrator, Replica, ReplicaLog } from '@barksim/sim-core';
 import type { RaftDiskView, KitOptions, RaftNode, RaftView } from './views.ts';
 
@@ -32,7 +32,8 @@ function readLog(
   const lastIndex = firstIndex + log.length - 1;
   const spans: [term: number | null, lastIndex: number][] = [];
   for (let index = firstIndex; index <= lastIndex; index += 1) {
-    const [term, span] = [termAt(index), spans.at(-1)];
+    const term = termAt(index);
+    const span = spans.at(-1);
     if (span?.[0] === term) span[1] = index;
     else spans.push([term, index]);
   }
@@ -44,11 +45,12 @@ function readLog(
 }
 
 /**
- * Returns the last index for which the condition holds, or `first - 1`. It bisects, because each question may parse a
- * file. A disk that has an entry also has the earlier ones (§5.3).
+ * Returns the last index that satisfies the condition, or `first - 1`. It uses binary search, because each call may
+ * parse a file. That works because a disk that holds an entry also holds the earlier ones (§5.3).
  */
 function findLast(first: number, last: number, holds: (index: number) => boolean): number {
-  let [low, high] = [first - 1, last];
+  let low = first - 1;
+  let high = last;
   for (let middle = last; low < high; middle = Math.ceil((low + high) / 2)) {
     if (holds(middle)) low = middle;
     else high = middle - 1;

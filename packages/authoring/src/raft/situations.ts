@@ -1,4 +1,4 @@
-/** Faults that together cause a situation in which Raft is known to go wrong. None of them names a message. */
+/** Fault combinations that are known to expose Raft bugs. None of them depends on an implementation's message types. */
 import {
   CRASH_POINTS,
   MILLISECOND,
@@ -20,7 +20,7 @@ interface Drawing extends KitCluster {
 }
 
 interface RaftSituation extends Omit<Situation<KitCluster>, 'draw'> {
-  /** Whether nodes crash. Those without a disk do not. */
+  /** Whether it crashes nodes, which rules it out for nodes without a disk. */
   readonly restarts: boolean;
   readonly draw: (drawing: Drawing) => Fault[];
 }
@@ -53,12 +53,12 @@ const SITUATIONS: readonly RaftSituation[] = [
   },
 ];
 
-/** `electionMicros` is undefined if the user has not given it. */
+/** Binds the situations to a cluster. If `electionMicros` is undefined, it's guessed from the nodes' timeouts. */
 export function listSituations(
   cluster: KitCluster,
   electionMicros: Micros | undefined,
   mayRestart: boolean,
-): Situation<undefined>[] {
+): Situation<unknown>[] {
   if (cluster.servers.length < 2) return [];
   const timeoutMicros = electionTimeoutOf(cluster, electionMicros);
   return SITUATIONS.filter(({ restarts }) => mayRestart || !restarts).map((situation) => ({
@@ -69,13 +69,13 @@ export function listSituations(
   }));
 }
 
-/** Returns the time to which the lengths of faults are scaled. */
+/** Returns the election timeout that fault durations are scaled to. */
 export function electionTimeoutOf(
   { timeouts, endMicros }: Pick<KitCluster, 'timeouts' | 'endMicros'>,
   electionMicros: Micros | undefined,
 ): Micros {
   const given = Math.min(electionMicros ?? guessTimeout(timeouts, endMicros), Math.floor(endMicros / 4));
-  // Some situations have a fault for each timeout.
+  // Some situations add a fault per timeout, so a tiny timeout would create too many.
   return Math.max(given, MILLISECOND);
 }
 
@@ -85,7 +85,7 @@ function drawWindow({ random, timeoutMicros, endMicros }: Drawing, least: number
   return { at, until: Math.min(at + random.int(least * timeoutMicros, most * timeoutMicros), endMicros) };
 }
 
-/** Delayed messages block an ordered link. They must not do so long after the end of all faults. */
+/** Caps a delay, so that delayed messages don't block an ordered link long after the faults have ended. */
 function limitDelay({ endMicros }: Drawing, delayMicros: Micros, until: Micros): Micros {
   return Math.min(delayMicros, endMicros - until + Math.floor(endMicros / 8));
 }
@@ -100,7 +100,7 @@ function drawDeafLeader(drawing: Drawing): Fault[] {
   return [{ kind: 'one-way-partition', from: drawing.servers, to: ['leader'], ...drawWindow(drawing, 1, 6) }];
 }
 
-/** The others elect a new leader. The old one does not learn it: it receives only copies of earlier messages. */
+/** The others elect a new leader, but the old one doesn't find out, because it only receives replayed messages. */
 function drawOldMessages(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros, endMicros } = drawing;
   const length = Math.min(random.int(4, 8) * timeoutMicros, Math.floor(endMicros / 2));
@@ -110,13 +110,13 @@ function drawOldMessages(drawing: Drawing): Fault[] {
   const shuffled = { ppm: 700_000, afterMicros: Math.floor(length / 2), spreadMicros: length };
   return [
     { kind: 'replay', ...random.pick([inOrder, shuffled]), from: servers, to: servers, at: at - length, until: at },
-    // Messages in flight would not pass a partition.
+    // A partition would drop the replayed messages too, so delay the new ones instead.
     { kind: 'slow-link', extraMicros: length, from: servers, to: ['leader'], at, until },
     { kind: 'one-way-partition', from: ['leader'], to: servers, at, until },
   ];
 }
 
-/** Elections fail again and again, and no new entry makes the logs differ or helps to commit earlier ones. */
+/** Elections keep failing while clients are idle, so no new entries set the logs apart or help commit older ones. */
 function drawIdleAndLossy(drawing: Drawing): Fault[] {
   const { random, servers, clients, timeoutMicros } = drawing;
   const { at, until } = drawWindow(drawing, 6, 16);
@@ -148,7 +148,7 @@ function drawQuickRestarts(drawing: Drawing): Fault[] {
   });
 }
 
-/** The leader is cut off. The election is slow enough for copies of its requests and votes to arrive before it ends. */
+/** The leader is cut off, and the election is slow enough for duplicate requests and votes to arrive during it. */
 function drawRepeatedVotes(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros } = drawing;
   const window = drawWindow(drawing, 4, 8);
@@ -183,7 +183,7 @@ function drawLateRequests(drawing: Drawing): Fault[] {
   ];
 }
 
-/** The acks of a follower are lost, and it restarts. The leader sends it entries and snapshots that it already has. */
+/** A follower restarts while its acks are being lost, so the leader resends entries and snapshots it already has. */
 function drawUnheardFollower(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros } = drawing;
   const nodes = [random.pick(servers)];
@@ -194,7 +194,7 @@ function drawUnheardFollower(drawing: Drawing): Fault[] {
   return [{ kind: 'one-way-partition', from: nodes, to: servers, at, until }, ...crashes];
 }
 
-/** A follower misses entries, and the leader restarts. The next leader gets the replies of that follower very late. */
+/** A follower misses entries, and the leader restarts. That follower's replies reach the next leader very late. */
 function drawSlowFollower(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros } = drawing;
   const nodes = [random.pick(servers)];
@@ -220,7 +220,7 @@ function drawSlowDisk(drawing: Drawing): Fault[] {
   ];
 }
 
-/** The leader is cut off for a while, and all syncs are slow. Requests of rivals and of the old leader arrive during them. */
+/** The leader is briefly cut off, so requests from it and from rival candidates arrive during slow syncs. */
 function drawOverlaps(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros } = drawing;
   const { at, until } = drawWindow(drawing, 4, 10);
@@ -238,7 +238,7 @@ function drawOverlaps(drawing: Drawing): Fault[] {
 }
 
 /**
- * The leader is cut off. The power fails during the election, or when the old leader has returned and repairs its log.
+ * The leader is cut off. The power fails during the election, or while the old leader is repairing its log afterward.
  * Renames and truncations reach the disk before the data.
  */
 function drawTornFiles(drawing: Drawing): Fault[] {
@@ -269,7 +269,7 @@ function drawLostMinority(drawing: Drawing): Fault[] {
   ];
 }
 
-/** A follower falls behind, and crashes while it handles the entries or the snapshot that it has missed. */
+/** A follower falls behind, then crashes while handling the entries or snapshot that it missed. */
 function drawCrashInCatchUp(drawing: Drawing): Fault[] {
   const { random, servers, timeoutMicros, endMicros } = drawing;
   const nodes = [random.pick(servers)];

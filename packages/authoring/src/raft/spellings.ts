@@ -1,18 +1,18 @@
-/** Translates an implementation's own ids and names of roles. The log is passed on as it is. */
+/** Translates an implementation's own node ids and role names. The log is passed through unchanged. */
 import type { KitOptions, RaftNode, RaftView } from './views.ts';
 
-/** Returns options whose `view` and `disk` use the kit's words. Without `ids` and `roles`, nothing is wrapped. */
+/** Wraps `view` and `disk` to return the kit's node and role names, if the `ids` or `roles` option is set. */
 export function withKitSpelling(options: KitOptions): KitOptions {
   const { view, disk, ids, roles } = options;
   if (ids === undefined && roles === undefined) return options;
   const roleOf = new Map(Object.entries(roles ?? {}).flatMap(([role, own]) => [own].flat().map((one) => [one, role])));
   const names = new Map(Object.entries(ids ?? {}).map(([name, id]) => [String(id), name]));
-  // An unknown id becomes a string, so that it is refused instead of being taken for one of barksim's.
+  // An unknown id becomes a string, so that it's rejected rather than mistaken for one of barksim's ids.
   const nameOf = (id: RaftNode | null | undefined): any =>
     id === undefined ? id : (names.get(String(id)) ?? (!id || id === -1 ? null : String(id)));
   const listOf = (byId: any): any => {
     if (Array.isArray(byId) && byId.length > names.size)
-      throw new RangeError('an array of indexes is longer than the group: expected an object or a Map by id');
+      throw new RangeError('an array of indexes is longer than the group: expected an object or a Map keyed by id');
     if (typeof byId !== 'object' || byId === null || Array.isArray(byId)) return byId;
     return Object.values(ids!).map((id) => (typeof byId.get === 'function' ? byId.get(id) : byId[id]));
   };

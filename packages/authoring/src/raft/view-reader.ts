@@ -1,4 +1,4 @@
-/** Calls the functions of the user. Throws ScenarioError, with the name of the field, if a result is invalid. */
+/** Calls the user's functions. If a result is invalid, throws a ScenarioError that identifies the field. */
 import {
   checkArguments,
   checkName,
@@ -10,9 +10,9 @@ import {
 import { MAX_SERVERS, NOBODY, type Members } from './quorums.ts';
 import type { RaftDiskView, KitOptions, RaftMessageView, RaftNode, RaftPacket, RaftView } from './views.ts';
 
-/** The options of a kit, and where they are written. */
+/** A kit's options, and their source location. */
 export interface KitDefinition extends KitOptions {
-  /** The option `electionTimeout`. */
+  /** The `electionTimeout` option. */
   readonly electionMicros: number | undefined;
   readonly locate: () => string | undefined;
 }
@@ -42,7 +42,7 @@ const ROLES: readonly RaftView['role'][] = ['follower', 'pre-candidate', 'candid
 
 type OnUnreadable = (node: number, problem: string) => void;
 
-/** Nodes are positions in the group. */
+/** Reads views, messages and disks. Nodes are identified by their position in the group. */
 export class ViewReader {
   readonly count: number;
   readonly firstId: number;
@@ -54,10 +54,10 @@ export class ViewReader {
   readonly #world: WorldView;
   readonly #names: readonly string[];
   readonly #onUnreadable: OnUnreadable;
-  /** The last argument of `message`, for errors. */
+  /** The last argument passed to `message`, for error messages. */
   #lastMessage: unknown;
 
-  /** `onUnreadable` runs if a function of `disk` throws after a fault. */
+  /** `onUnreadable` is called if a `disk` function throws after a fault. */
   constructor(kit: KitDefinition, world: WorldView, servers: readonly number[], onUnreadable: OnUnreadable) {
     this.#onUnreadable = onUnreadable;
     this.#kit = kit;
@@ -75,7 +75,7 @@ export class ViewReader {
       this.refuse(`\`ids\` has ${named.join(', ')}: expected ${this.#names.join(', ')}, in this order`);
   }
 
-  /** Whether the option `message` has been called. */
+  /** Whether the user's `message` function has been called. */
   get hasReadMessage(): boolean {
     return this.#kit.message !== undefined && this.#lastMessage !== undefined;
   }
@@ -84,23 +84,23 @@ export class ViewReader {
     return this.#names[node] ?? 'nobody';
   }
 
-  /** The result is not validated, because most events change nothing. */
+  /** Returns a node's view without validating it, because most events don't change it. */
   view(node: number): RaftView | undefined {
     const state = this.#world.stateOf(this.firstId + node);
     try {
       return this.#kit.view(state) ?? undefined;
     } catch (error) {
-      return this.#refuseThrown(`\`view\` of ${this.nameOf(node)}`, error);
+      return this.#refuseThrown(`\`view\` for ${this.nameOf(node)}`, error);
     }
   }
 
   /** Validates which fields a view has. */
   checkShape(node: number, view: RaftView): void {
-    const owner = `the view of ${this.nameOf(node)}`;
+    const owner = `${this.nameOf(node)}'s view`;
     if (typeof view !== 'object') this.refuse(`${owner} is ${show(view)}: expected an object such as { term, role }`);
     for (const field of Object.keys(view).filter((each) => !Object.hasOwn(FIELDS, each)))
       checkArguments(this.#kit.locate, () => checkName(field, Object.keys(FIELDS), `field '${field}' in ${owner}`));
-    // A field that is there but undefined is probably misspelled at its source. It would turn checks off.
+    // A field that is present but undefined is probably a typo, and would silently turn checks off.
     if (view.log === undefined && ('log' in view || 'commitIndex' in view))
       this.#refuseField(node, 'log', view.log, 'an array');
     if (view.log !== undefined && this.#disk !== undefined && this.#disk.termAt === undefined)
@@ -111,19 +111,19 @@ export class ViewReader {
 
   checkRole(node: number, view: RaftView): void {
     const { term, role } = view;
-    if (!isAtLeast(term, 0)) this.#refuseField(node, 'term', term, 'an integer from 0');
+    if (!isAtLeast(term, 0)) this.#refuseField(node, 'term', term, 'an integer >= 0');
     if (!ROLES.includes(role))
-      this.#refuseField(node, 'role', role, `one of '${ROLES.join("', '")}', or the option \`roles\``);
+      this.#refuseField(node, 'role', role, `one of '${ROLES.join("', '")}', or the \`roles\` option`);
     if (role === 'leader' && view.votedFor === undefined && 'votedFor' in view)
-      this.#refuseField(node, 'votedFor', undefined, 'the vote of this leader, or null');
+      this.#refuseField(node, 'votedFor', undefined, "this leader's vote, or null");
   }
 
   checkIndexes(node: number, { log, firstIndex = 1, commitIndex, lastApplied = 0, snapshotIndex = 0 }: RaftView): void {
     if (log === undefined) return;
     if (!Array.isArray(log)) this.#refuseField(node, 'log', log, 'an array');
-    if (!isAtLeast(firstIndex, 0)) this.#refuseField(node, 'firstIndex', firstIndex, 'an integer from 0');
+    if (!isAtLeast(firstIndex, 0)) this.#refuseField(node, 'firstIndex', firstIndex, 'an integer >= 0');
     if (!isAtLeast(commitIndex, firstIndex === 1 ? 0 : -1))
-      this.#refuseField(node, 'commitIndex', commitIndex, 'an integer from 0, or from -1 with `firstIndex: 0`');
+      this.#refuseField(node, 'commitIndex', commitIndex, 'an integer >= 0, or >= -1 with `firstIndex: 0`');
     if (!isAtLeast(lastApplied, -1)) this.#refuseField(node, 'lastApplied', lastApplied, 'an integer');
     if (!isAtLeast(snapshotIndex, -1)) this.#refuseField(node, 'snapshotIndex', snapshotIndex, 'an integer');
   }
@@ -131,15 +131,14 @@ export class ViewReader {
   /** Returns the match index or next index that the leader has for the peer. */
   progress(leader: number, field: 'matchIndex' | 'nextIndex', list: RaftView['matchIndex'], peer: number) {
     if (list === undefined) return undefined;
-    if (!Array.isArray(list))
-      this.#refuseField(leader, field, list, 'a list in the order of the group, or the option `ids`');
+    if (!Array.isArray(list)) this.#refuseField(leader, field, list, 'an array in group order, or the `ids` option');
     const index: number | undefined = list[peer] ?? undefined;
     if (index !== undefined && !isAtLeast(index, -1))
       this.#refuseField(leader, `${field}[${peer}]`, index, 'an integer');
     return index;
   }
 
-  /** Returns the position of the node that a field names, or `NOBODY`. */
+  /** Returns the position of the node that a field refers to, or `NOBODY`. */
   position(node: number, field: string, named: RaftNode | null | undefined): number {
     if (named === null || named === undefined || named === -1) return NOBODY;
     const position = typeof named === 'number' ? named - this.firstId : this.#names.indexOf(named);
@@ -152,11 +151,11 @@ export class ViewReader {
       node,
       field,
       named,
-      `one of the names ${this.#names.join(', ')}, ${ids}, or null; declare other ids with the option \`ids\``,
+      `one of the names ${this.#names.join(', ')}, ${ids}, or null; declare other ids with the \`ids\` option`,
     );
   }
 
-  /** Returns `previous` if the configuration is the same. */
+  /** Converts a configuration to bit sets. Returns `previous` if it hasn't changed. */
   members(node: number, members: RaftView['members'], previous: Members): Members {
     if (members === undefined) return this.everybody;
     if (members?.voters === undefined) this.#refuseField(node, 'members', members, '{ voters, outgoing, learners }');
@@ -175,7 +174,7 @@ export class ViewReader {
     return set;
   }
 
-  /** Returns `NO_TERM` for a hole in the log. */
+  /** Returns an entry's term, or `NO_TERM` for a hole in the log. */
   termOf(node: number, entry: any): number {
     if (entry === undefined || entry === null) return NO_TERM;
     const { termOf } = this.#kit;
@@ -185,8 +184,8 @@ export class ViewReader {
 
   #refuseEntry(node: number, entry: unknown, term: unknown): never {
     return this.#refuseValue(
-      `the \`log\` of ${this.nameOf(node)} has an entry whose term is ${show(term)}: expected an integer in ` +
-        `\`entry.term\`, or from the option \`termOf\`; the entry is ${show(entry)}`,
+      `${this.nameOf(node)}'s \`log\` has an entry whose term is ${show(term)}: expected an integer in ` +
+        `\`entry.term\`, or from the \`termOf\` option; the entry is ${show(entry)}`,
     );
   }
 
@@ -195,7 +194,7 @@ export class ViewReader {
     return contentOf === undefined ? entry : this.#call('`contentOf`', contentOf, entry);
   }
 
-  /** Returns the messages in a packet of a process. */
+  /** Returns the Raft messages in a packet sent by a process. */
   messages(packet: RaftPacket): RaftMessageView[] {
     const views = [this.uncheckedMessage(packet)].flat().flatMap((view) => view ?? []);
     for (const view of views) this.checkMessage(view, findInvalidField(view));
@@ -213,16 +212,15 @@ export class ViewReader {
     try {
       return (this.#kit.message?.(message) ?? undefined) as RaftMessageView | undefined;
     } catch (error) {
-      return this.#refuseMessage(`\`message\` has thrown ${String(error)}`);
+      return this.#refuseMessage(`\`message\` threw ${String(error)}`);
     }
   }
 
   /** Throws if the last result of `message` has an invalid field. */
   checkMessage(view: RaftMessageView, invalidField: string | undefined): void {
     if (invalidField === undefined) return;
-    this.#refuseMessage(
-      `invalid \`${invalidField}\` in the result of \`message\`, ${show(view)}: expected a RaftMessageView, or undefined`,
-    );
+    const problem = `invalid \`${invalidField}\` in the result of \`message\`, ${show(view)}`;
+    this.#refuseMessage(`${problem}: expected a RaftMessageView or undefined`);
   }
 
   #refuseMessage(problem: string): never {
@@ -232,20 +230,20 @@ export class ViewReader {
   frameLength(bytes: Uint8Array): number | undefined {
     const length = this.#call('`frameLength`', this.#kit.frameLength!, bytes);
     if (length === undefined || isAtLeast(length, 1)) return length;
-    return this.refuse(`\`frameLength\` has returned ${show(length)}: expected an integer from 1, or undefined`);
+    return this.refuse(`\`frameLength\` returned ${show(length)}: expected a positive integer or undefined`);
   }
 
-  /** Requires `hasDisk`. */
+  /** Returns the term and vote on the node's disk. Requires `hasDisk`. */
   storedState(node: number): { readonly term: number; readonly vote: number } {
     const stored = this.#readDisk(node, '`disk.hardState`', (disk) => this.#disk!.hardState(disk));
     if (stored === undefined || stored === null) return { term: 0, vote: NOBODY };
-    if (!isAtLeast(stored.term, 0)) this.#refuseField(node, 'disk.hardState().term', stored.term, 'an integer from 0');
+    if (!isAtLeast(stored.term, 0)) this.#refuseField(node, 'disk.hardState().term', stored.term, 'an integer >= 0');
     if (stored.votedFor === undefined)
       this.#refuseField(node, 'disk.hardState().votedFor', undefined, 'a node or null');
     return { term: stored.term, vote: this.position(node, 'disk.hardState().votedFor', stored.votedFor) };
   }
 
-  /** Requires `hasDisk`. Returns `NO_TERM` if the disk has no such entry. */
+  /** Returns a stored entry's term, or `NO_TERM` if it isn't on the disk. Requires `hasDisk`. */
   storedTermAt(node: number, index: number): number {
     let term: number;
     try {
@@ -257,7 +255,7 @@ export class ViewReader {
     return isAtLeast(term, NO_TERM) ? term : this.#refuseField(node, 'disk.termAt()', term, 'a term or undefined');
   }
 
-  /** Requires `hasDisk`. Whether the stored snapshot covers the index. */
+  /** Whether the stored snapshot covers the index. Requires `hasDisk`. */
   isInStoredSnapshot(node: number, index: number): boolean {
     const last = this.#readDisk(node, '`disk.snapshotIndex`', (disk) => this.#disk!.snapshotIndex?.(disk)) ?? -1;
     if (!isAtLeast(last, -1)) this.#refuseField(node, 'disk.snapshotIndex()', last, 'an index or undefined');
@@ -273,12 +271,12 @@ export class ViewReader {
     }
   }
 
-  /** The functions read the disk as the node would. If a fault makes them throw, it could not restart either. */
+  /** The `disk` functions read as the node would, so if a fault makes them throw, the node couldn't restart either. */
   #failToRead(node: number, name: string, error: unknown): void {
     const isReported =
       this.#world.startedFaults.length > 0 && this.#kit.except?.includes('raft/restores-disk') !== true;
     if (!isReported) this.#refuseThrown(name, error);
-    this.#onUnreadable(node, `${name} has thrown ${String(error)}`);
+    this.#onUnreadable(node, `${name} threw ${String(error)}`);
   }
 
   #call<Input, Result>(name: string, read: (input: Input) => Result, input: Input): Result {
@@ -290,11 +288,11 @@ export class ViewReader {
   }
 
   #refuseThrown(name: string, error: unknown): never {
-    return this.#refuseValue(`${name} has thrown ${String(error)}`);
+    return this.#refuseValue(`${name} threw ${String(error)}`);
   }
 
   #refuseField(node: number, field: string, value: unknown, expected: string): never {
-    return this.#refuseValue(`\`${field}\` of ${this.nameOf(node)} is ${show(value)}: expected ${expected}`);
+    return this.#refuseValue(`${this.nameOf(node)}'s \`${field}\` is ${show(value)}: expected ${expected}`);
   }
 
   #refuseValue(problem: string): never {
@@ -342,13 +340,13 @@ function showMessage(message: unknown): string {
   const { from, to, path, status, bytes, json, memory } = message as RaftPacket;
   const isPacket = memory instanceof Map;
   if (!isPacket) return show(message);
-  const call = path === undefined ? '' : `, a ${status === undefined ? 'request' : 'reply'} of ${path}`;
+  const call = path === undefined ? '' : `, a ${status === undefined ? 'request to' : 'response from'} ${path}`;
   return `${show(json ?? String(bytes))} from ${from} to ${to}${call}`;
 }
 
 const MAX_SHOWN = 120;
 
-/** Returns a value as short text. */
+/** Formats a value as a short string. */
 export function show(value: unknown): string {
   const text = JSON.stringify(value, (_key, part) => (typeof part === 'bigint' ? `${part}n` : part)) ?? 'undefined';
   if (typeof value === 'number') return String(value);

@@ -1,16 +1,16 @@
-/** The views that describe an implementation of Raft to the kit. Names follow figure 2 of the Raft paper. */
+/** The types that describe a Raft implementation to the kit. Names follow figure 2 of the Raft paper. */
 import type { DurableView, NarratedEvent, Narrator, NodeId } from '@barksim/sim-core';
 import type { Duration } from '../duration.ts';
 import type { RaftProperty } from './properties.ts';
 
-/** The options of `raftKit`. The kit checks more for each one that is given. */
+/** Options for `raftKit`. The more of them you provide, the more the kit can check. */
 export interface RaftKitOptions<State = any, Entry = any, Message = any> {
-  /** The group of the Raft nodes. */
+  /** The name of the node group that runs Raft. */
   readonly group: string;
   /**
-   * Returns the Raft state of a node, or undefined until the node has read its storage. Runs after every event, so it
-   * should not copy the log. Default: `state.exposed.raft`, which a Node.js program sets with `expose('raft', …)`, and
-   * a Linux program by printing `barksim-raft {…}`.
+   * Returns a node's Raft state, or undefined until the node has read its storage. It runs after every event, so avoid
+   * copying the log. Default: `state.exposed.raft`, which a Node.js program sets with `expose('raft', …)` and a Linux
+   * program sets by printing `barksim-raft {…}`.
    */
   readonly view?: (state: State) => RaftView<Entry> | undefined;
   /** Returns the term of a log entry. Default: `entry.term`. */
@@ -18,36 +18,36 @@ export interface RaftKitOptions<State = any, Entry = any, Message = any> {
   /** Returns the part of a log entry that must be equal on all nodes. Default: the whole entry. */
   readonly contentOf?: (entry: Entry) => unknown;
   /**
-   * Reads what a power loss would leave, so that a missing sync shows without a crash. `none`: the nodes store nothing.
-   * They then do not crash by default, and the kit does not check what a restarted node remembers.
+   * Reads the data that would survive a power loss, so that the kit can detect a missing sync without a crash. Use
+   * `none` if the nodes don't store anything: the kit then won't crash them by default, or check what they remember.
    */
   readonly disk?: RaftDiskView | 'none';
-  /** The implementation's own id of each node, in the order of the group, such as `{ n1: 1, n2: 2, n3: 3 }`. */
+  /** Your implementation's id for each node, in group order, such as `{ n1: 1, n2: 2, n3: 3 }`. */
   readonly ids?: Readonly<Record<string, string | number>>;
-  /** The implementation's own value for each role, or a list of them, such as `{ leader: 'LEADER', … }`. */
+  /** Your implementation's value (or list of values) for each role, such as `{ leader: 'LEADER', … }`. */
   readonly roles?: Readonly<Partial<Record<RaftView['role'], unknown>>>;
   /**
-   * Cuts a TCP connection that has neither HTTP nor JSON. Gets a Buffer, and returns the length of its first message with
-   * the framing, or undefined if that is not known yet.
+   * Splits a TCP stream that is neither HTTP nor JSON into messages. Receives a Buffer and returns the length of the
+   * first message, including its framing, or undefined if more bytes are needed.
    */
   readonly frameLength?: (bytes: any) => number | undefined;
   /**
-   * Describes a message between Raft nodes. Returns undefined for other messages, and for pre-votes. The message of a
-   * process is a `RaftPacket`. If it has several messages, return a list.
+   * Describes a message between Raft nodes. Return undefined for pre-votes and non-Raft messages. For processes, the
+   * argument is a `RaftPacket`, and you can return an array if it contains several messages.
    */
   readonly message?: (message: Message) => RaftMessageView | readonly (RaftMessageView | undefined)[] | undefined;
-  /** Returns what a story adds to the role and log of a node, such as the state of its machine. */
+  /** Returns extra details for stories to show after a node's role and log, such as its application state. */
   readonly describe?: (state: State) => string;
   /** Adds what the kit can't see to its stories, such as the command in an entry. */
   readonly story?: RaftStory<State, Entry, Message>;
   /** The shortest election timeout. The kit's faults last a few times as long. Default: guessed from the timers. */
   readonly electionTimeout?: Duration;
   /**
-   * Also checks rules of figure 2 that safety does not need: a node stores its term before any message, and a match
-   * index neither decreases nor reaches the next index. Default: false.
+   * Also checks the rules in figure 2 that aren't needed for safety: a node stores its term before sending any message,
+   * and a match index never decreases or reaches the next index. Default: false.
    */
   readonly followsFigure2?: boolean;
-  /** Properties that the implementation does not promise, such as `raft/commits-own-term`. */
+  /** Properties to skip because your implementation doesn't guarantee them, such as `raft/commits-own-term`. */
   readonly except?: readonly RaftProperty[];
 }
 
@@ -62,42 +62,42 @@ export interface RaftStory<State, Entry, Message> extends Pick<Narrator<State, M
 /** The options, with the default `view` filled in. */
 export type KitOptions = RaftKitOptions & Required<Pick<RaftKitOptions, 'view'>>;
 
-/** The name of a node, such as `n1`, or its id. */
+/** A node's name, such as `n1`, or its id. */
 export type RaftNode = string | NodeId;
 
-/** The Raft state of a node. Leave out what the implementation does not have. */
+/** A node's Raft state. Leave out any fields that your implementation doesn't have. */
 export interface RaftView<Entry = any> {
   readonly term: number;
   /** A learner is a follower. A pre-candidate asks for pre-votes, and is still in its old term. */
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
-  /** The vote in `term`. Null or -1 for none. */
+  /** The node it voted for in `term`. Null or -1 if it hasn't voted. */
   readonly votedFor?: RaftNode | null | undefined;
   /** The leader of `term`, as far as the node knows. Null or -1 for none. */
   readonly leader?: RaftNode | null | undefined;
   /**
-   * The log, or its end. A process should expose only its uncommitted entries and some before them, because exposed
-   * values are copied. The kit remembers the others.
+   * The log, or just its tail. Exposed values are copied, so a process should only expose its uncommitted entries and a
+   * few before them. The kit remembers the rest.
    */
   readonly log?: readonly Entry[] | undefined;
-  /** The index of `log[0]`, also if the log is empty. Default: 1. It is 0 if the implementation counts from 0. */
+  /** The index of `log[0]`, even if the log is empty. Default: 1. Use 0 for a zero-based log. */
   readonly firstIndex?: number | undefined;
-  /** The index of the last committed entry, or one less than the first index of all. Required with `log`. */
+  /** The index of the last committed entry. Starts at 0, or at -1 in a zero-based log. Required with `log`. */
   readonly commitIndex?: number | undefined;
   /** The index of the last entry that the state machine has applied. */
   readonly lastApplied?: number | undefined;
-  /** The last index that the node's snapshot covers, or 0. Leave it out if `log` is only the end of the log. */
+  /** The last index that the node's snapshot covers, or 0. Leave it out if `log` is only the log's tail. */
   readonly snapshotIndex?: number | undefined;
-  /** Of a leader: a list in the order of the group. Ignored in other roles. */
+  /** A leader's match index for each node, in group order. Ignored in other roles. */
   readonly matchIndex?: readonly (number | undefined)[] | undefined;
   /** Like `matchIndex`. Checked only with `followsFigure2`. */
   readonly nextIndex?: readonly (number | undefined)[] | undefined;
   /** The configuration that the node uses for its quorums. Default: all nodes of the group are voters. */
   readonly members?: RaftMembers | undefined;
-  /** Whether the node knows that its disk has lost data. The kit then excuses the loss, after a fault of that disk. */
+  /** Whether the node has detected data loss on its disk. The kit allows the loss if that disk had a fault. */
   readonly hasLostData?: boolean | undefined;
 }
 
-/** A configuration (dissertation, chapter 4). It may have more fields. */
+/** A cluster configuration (Raft dissertation, chapter 4). Extra fields are ignored. */
 export interface RaftMembers {
   readonly voters: readonly RaftNode[];
   /** The old voters of a joint configuration. */
@@ -105,7 +105,7 @@ export interface RaftMembers {
   readonly learners?: readonly RaftNode[] | undefined;
 }
 
-/** Reads the durable data of a node. The functions run often, and also for nodes that are down. */
+/** Reads a node's durable data. These functions are called often, even for nodes that are down. */
 export interface RaftDiskView {
   /** Returns the stored term and vote, or undefined if there are none yet. */
   hardState(disk: DurableView): { readonly term: number; readonly votedFor: RaftNode | null } | undefined;
@@ -118,24 +118,24 @@ export interface RaftDiskView {
 /** A whole message that one process sends to another, without its framing. */
 export interface RaftPacket {
   readonly type: 'udp' | 'tcp' | 'http' | 'grpc' | 'websocket';
-  /** The names of the nodes. */
+  /** The sender's node name. `to` is the receiver's. */
   readonly from: string;
   readonly to: string;
-  /** A Buffer. */
+  /** The message body, as a Buffer. */
   readonly bytes: any;
   /** The parsed bytes, if they are a JSON object or array. */
   readonly json: any;
-  /** Of HTTP and gRPC, such as `/raft.Raft/RequestVote`. A reply has that of its request. */
+  /** The HTTP or gRPC path, such as `/raft.Raft/RequestVote`. A response has the same path as its request. */
   readonly path?: string;
-  /** Of a reply of HTTP or gRPC. */
+  /** The status code of an HTTP or gRPC response. */
   readonly status?: number;
-  /** Of such a reply, unless its call streams several requests. */
+  /** The request that an HTTP or gRPC response belongs to, unless the call streams several requests. */
   readonly request?: RaftPacket | undefined;
-  /** Lasts for one run, and is the same for all nodes. It can keep requests until their replies. */
+  /** Scratch space that all nodes share for one run. Use it to remember requests until their replies arrive. */
   readonly memory: Map<any, any>;
 }
 
-/** A message between Raft nodes. It may have more fields. */
+/** A message between Raft nodes. Extra fields are ignored. */
 export type RaftMessageView =
   | {
       readonly type: 'request-vote';
@@ -150,7 +150,7 @@ export type RaftMessageView =
       readonly prevLogIndex: number;
       readonly prevLogTerm: number;
     }
-  /** Also the reply to a snapshot. On success, the sender acknowledges all entries up to `matchIndex`. Null if unknown. */
+  /** Also used for snapshot replies. On success, it acknowledges all entries up to `matchIndex` (null if unknown). */
   | {
       readonly type: 'append-reply';
       readonly term: number;

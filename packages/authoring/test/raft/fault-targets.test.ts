@@ -8,7 +8,7 @@ import { electionTimeoutOf, listSituations } from '../../src/raft/situations.ts'
 import { pickSituations } from '../../src/random-faults/situations.ts';
 import { entries } from './scripted-cluster.ts';
 
-it('each step in the life of a node has its moments', () => {
+it('each state change fires the matching moments', () => {
   const steps: [change: Partial<RaftView>, moments: string][] = [
     [{}, ''],
     [{ term: 1, votedFor: 1 }, 'raft/voted'],
@@ -40,7 +40,7 @@ it.each([
   ['leader', 'new leader'],
   ['best-follower', 'long log'],
   ['worst-follower', 'short log'],
-])('the role %s goes to the node "%s"', (role, expected) => {
+])('the %s role selects the node "%s"', (role, expected) => {
   const states: Record<string, RaftView | undefined> = {
     booting: undefined,
     down: { term: 9, role: 'leader' },
@@ -101,13 +101,13 @@ describe('with an election timeout of 1 s', () => {
     expect(draw([name])).toBe(faults);
   });
 
-  it('repeated restarts end with the faults', () => {
+  it('repeated restarts stop when the fault period ends', () => {
     expect(draw(['unheard-follower'], { endMicros: 4 * SECOND })).toBe(
       'one-way-partition 1..4, crash 2..2.000001, crash 3..3.000001',
     );
   });
 
-  it('a situation that needs a working cluster displaces the others', () => {
+  it('a situation that needs a working cluster excludes the others', () => {
     expect(draw(['isolated-leader', 'old-messages'])).toBe(draw(['old-messages']));
   });
 
@@ -117,7 +117,7 @@ describe('with an election timeout of 1 s', () => {
     ['torn-files', { hasProcesses: false }],
     ['lost-minority', { servers: [0, 1] }],
     ['lost-minority', { mayLoseServers: false }],
-  ])('%s does not suit a cluster with %j', (name, changes) => {
+  ])('%s is skipped for a cluster with %j', (name, changes) => {
     expect(draw([name], changes)).toBe('');
   });
 
@@ -128,7 +128,7 @@ describe('with an election timeout of 1 s', () => {
   it.each([
     [2 * SECOND, SECOND / 2],
     [MILLISECOND, MILLISECOND],
-  ])('faults that end at %i µs are scaled to %i µs instead', (endMicros, expected) => {
+  ])('if faults end at %i µs, the timeout is clamped to %i µs', (endMicros, expected) => {
     expect(electionTimeoutOf({ ...CLUSTER, endMicros }, SECOND)).toBe(expected);
   });
 });

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { PacketReader } from '../../src/raft/packets.ts';
 import { ViewReader, type KitDefinition } from '../../src/raft/view-reader.ts';
 
-it('a packet may have several messages', () => {
+it('a packet can contain several messages', () => {
   const kit = { group: 'n', view: () => undefined, message: ({ json }: any) => json } as unknown as KitDefinition;
   const reader = new ViewReader(kit, { nameOf: String } as unknown as WorldView, [0, 1], () => {});
   const bytes = JSON.stringify([{ type: 'other', term: 1 }, null, { type: 'other', term: 2 }]);

@@ -100,7 +100,7 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
   ['raft/monotone-term', 'a term decreases', () => cluster().change(0, { term: 2 }).change(0, { term: 1 })],
   [
     'raft/monotone-term',
-    'a restart reads no term',
+    'a node restarts without a term',
     () => cluster().change(0, { term: 2 }).restart(0, { term: undefined! }),
   ],
   [
@@ -147,7 +147,7 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
         .stand(1, 2),
   ],
   ['raft/elected-by-quorum', 'nobody has voted', () => cluster().elect(0, 1, [])],
-  ['raft/elected-by-quorum', 'the votes are not on a disk', () => unsynced(cluster(WITH_DISK)).elect(0, 1)],
+  ['raft/elected-by-quorum', 'the votes are not on disk', () => unsynced(cluster(WITH_DISK)).elect(0, 1)],
   ['raft/elected-by-quorum', 'a restart forgets a vote', () => cluster().elect(0, 1).restart(1, { votedFor: null })],
   [
     'raft/elected-by-quorum',
@@ -161,16 +161,20 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
   ],
   ['raft/vote-once', 'a vote changes', () => cluster().elect(0, 1).change(1, { votedFor: null })],
   ['raft/vote-once', 'two votes are sent', () => cluster(MESSAGES).send(1, 0, vote(1)).send(1, 2, vote(1))],
-  ['raft/votes-for-candidate', 'a vote stays in a later term', () => cluster().elect(0, 1).change(1, { term: 2 })],
+  [
+    'raft/votes-for-candidate',
+    'a vote carries over to a later term',
+    () => cluster().elect(0, 1).change(1, { term: 2 }),
+  ],
   [
     'raft/election-restriction',
-    'a voter has compacted its whole log in its commit',
+    'a voter compacted its whole log when it committed',
     () => cluster().replicate().change(0, { log: [], firstIndex: 3, commitIndex: 2 }).elect(2, 2, [0]),
   ],
   ['raft/election-restriction', 'a shorter log gets a vote', () => cluster().replicate().elect(2, 2, [1])],
   [
     'raft/grants-vote',
-    'an equal log gets no vote',
+    'a candidate with an equal log is refused',
     () => cluster(MESSAGES).stand(0, 1).send(0, 1, request(1)).receive(1, 0, request(1), { term: 1 }),
   ],
   ['raft/grants-vote', 'a vote is not repeated', () => refusesAgain(voted())],
@@ -225,11 +229,15 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
         .change(0, { log: entries(1), firstIndex: 2, snapshotIndex: 0 }),
   ],
   ['raft/monotone-commit', 'a commit index decreases', () => cluster().commit().change(0, { commitIndex: 1 })],
-  ['raft/commits-own-term', 'as in figure 8', () => cluster().replicate().elect(0, 2).change(0, { commitIndex: 2 })],
-  ['raft/commit-follows-leader', 'a follower is first', () => cluster().replicate().change(1, { commitIndex: 1 })],
+  [
+    'raft/commits-own-term',
+    'a leader commits an old entry, as in figure 8',
+    () => cluster().replicate().elect(0, 2).change(0, { commitIndex: 2 }),
+  ],
+  ['raft/commit-follows-leader', 'a follower commits first', () => cluster().replicate().change(1, { commitIndex: 1 })],
   [
     'raft/committed-on-quorum',
-    'a leader commits alone, and compacts at once',
+    'a leader commits alone and compacts immediately',
     () =>
       cluster()
         .elect(0, 1)
@@ -246,7 +254,7 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
   ],
   [
     'raft/committed-on-quorum',
-    'a learner counts',
+    'a learner is counted toward the quorum',
     () =>
       cluster({}, { ...WITHOUT_VOTES, members: { voters: [0, 1], learners: [2] } })
         .elect(0, 1)
@@ -256,7 +264,7 @@ const VIOLATIONS: readonly (readonly [RaftProperty, string, () => ScriptedCluste
   ],
   [
     'raft/committed-on-quorum',
-    'it is on no disk',
+    'it is not on any disk',
     () =>
       unsynced(cluster(WITH_DISK).elect(0, 1))
         .change(0, { log: entries(1) })
@@ -356,7 +364,7 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
       ),
   ],
   [
-    'a candidate that asks for votes while it stores its term',
+    'a candidate that asks for votes while storing its term',
     () => unsynced(cluster(WITH_ALL)).stand(0, 1).send(0, 1, request(1)).restart(0, { term: 0 }),
   ],
   [
@@ -380,7 +388,7 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
   ],
   ['elections without a log', () => ended(cluster({}, {}).elect(0, 1, [1, 2]))],
   [
-    'a log that counts from 0',
+    'a zero-based log',
     () => cluster({}, FROM_ZERO).replicate().change(0, { commitIndex: 1 }).change(1, { commitIndex: 0 }),
   ],
   [
@@ -388,7 +396,7 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
     () => cluster({}, { term: 1, log: entries(1), commitIndex: 1 }).elect(0, 2),
   ],
   [
-    'copies of entries with other fields',
+    'copies of entries that differ in irrelevant fields',
     () =>
       cluster({ contentOf: () => null })
         .replicate()
@@ -399,7 +407,7 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
     () => cluster().commit().change(2, { term: 1, firstIndex: 3, snapshotIndex: 2, commitIndex: 2 }),
   ],
   [
-    'only the end of a log',
+    'a view with only the tail of the log',
     () =>
       cluster()
         .commit()
@@ -412,7 +420,7 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
     () => cluster({ disk: 'none' }).commit().restart(1, { term: 0, votedFor: null, log: [] }),
   ],
   [
-    'a loss that a fault has caused',
+    'a loss caused by a fault',
     () => wiped(cluster().commit()).restart(1, { term: 0, votedFor: null, log: [], hasLostData: true }),
   ],
   [
@@ -421,11 +429,11 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
   ],
   ['a candidacy that ends within one event', () => cluster().elect(0, 1).change(2, { term: 1, votedFor: 2 })],
   [
-    'a vote in a term that its candidate has passed within one event',
+    'a vote in a term that its candidate entered and left within one event',
     () => cluster().change(0, { term: 2 }).change(1, { term: 1, votedFor: 0 }),
   ],
   [
-    'a leader that steps down in the event of its election',
+    'a leader that is elected and steps down in one event',
     () =>
       cluster().stand(0, 1).change(0, { term: 2, role: 'follower', votedFor: null }).change(1, { term: 1, leader: 0 }),
   ],
@@ -467,9 +475,9 @@ const CORRECT: readonly (readonly [string, () => ScriptedCluster])[] = [
     'a voter that refuses a late copy of a request after the election',
     () => refusesAgain(voted().change(0, { role: 'leader' })),
   ],
-  ['no recovery without a quorum', () => ended(afterAbort(afterAbort(cluster(), 0), 1))],
+  ['a failure to recover without a quorum', () => ended(afterAbort(afterAbort(cluster(), 0), 1))],
   [
-    'an old leader that replaces an entry which a later one has committed elsewhere',
+    'an old leader that replaces an entry that a later leader committed elsewhere',
     () =>
       cluster({}, WITHOUT_VOTES, 5)
         .elect(0, 1, [1, 2])
@@ -490,11 +498,16 @@ it.each(CORRECT)('the kit accepts %s', (_what, play) => {
   expect(play().violations).toEqual([]);
 });
 
-it('an event reads as many entries of a long log as of a short one', () => {
+it('the number of entries read per event does not depend on the log length', () => {
   const countReads = (length: number): number => {
     let reads = 0;
     const log = entries(...Array<number>(length).fill(1));
-    const counted = new Proxy(log, { get: (target, key) => ((reads += 1), Reflect.get(target, key)) });
+    const counted = new Proxy(log, {
+      get(target, key) {
+        reads += 1;
+        return Reflect.get(target, key);
+      },
+    });
     const scripted = cluster().elect(0, 1).change(0, { log: counted }).change(1, { log: counted });
     scripted.change(0, { commitIndex: length }).change(1, { commitIndex: length });
     reads = 0;
@@ -511,30 +524,30 @@ it('an event reads as many entries of a long log as of a short one', () => {
 });
 
 it.each<[string, Partial<RaftKitOptions>, object]>([
-  ["unknown field 'comitIndex' in the view of n1; did you mean commitIndex?", {}, { comitIndex: 0 }],
-  ['`term` of n1 is "1": expected an integer', {}, { term: '1' }],
-  ['`role` of n1 is "Leader": expected one of', {}, { role: 'Leader' }],
-  ['`votedFor` of n1 is "10.0.0.1": expected one of the names n1, n2, n3', {}, { votedFor: '10.0.0.1' }],
-  ['`commitIndex` of n1 is undefined', {}, { log: [] }],
+  ["unknown field 'comitIndex' in n1's view; did you mean commitIndex?", {}, { comitIndex: 0 }],
+  ['n1\'s `term` is "1": expected an integer', {}, { term: '1' }],
+  ['n1\'s `role` is "Leader": expected one of', {}, { role: 'Leader' }],
+  ['n1\'s `votedFor` is "10.0.0.1": expected one of the names n1, n2, n3', {}, { votedFor: '10.0.0.1' }],
+  ["n1's `commitIndex` is undefined", {}, { log: [] }],
   [
-    '`commitIndex` of n1 is -1: expected an integer from 0, or from -1 with `firstIndex: 0`',
+    "n1's `commitIndex` is -1: expected an integer >= 0, or >= -1 with `firstIndex: 0`",
     {},
     { log: [], commitIndex: -1 },
   ],
-  ['`log` of n1 is undefined', {}, { log: undefined, commitIndex: undefined }],
-  ['`votedFor` of n1 is undefined', {}, { role: 'leader', votedFor: undefined }],
-  ['`log` of n1 is {}: expected an array', {}, { log: {}, commitIndex: 0 }],
-  ['or from the option `termOf`', {}, { log: [{ Term: 1 }], commitIndex: 0 }],
+  ["n1's `log` is undefined", {}, { log: undefined, commitIndex: undefined }],
+  ["n1's `votedFor` is undefined", {}, { role: 'leader', votedFor: undefined }],
+  ["n1's `log` is {}: expected an array", {}, { log: {}, commitIndex: 0 }],
+  ['or from the `termOf` option', {}, { log: [{ Term: 1 }], commitIndex: 0 }],
   ['`ids` has n2, n1, n3: expected n1, n2, n3, in this order', { ids: { n2: 2, n1: 1, n3: 3 } }, {}],
-  ['`members.voters` of n1 is 7', {}, { members: { voters: [7] } }],
-  ['`view` of n1 has thrown TypeError', { view: (state) => state.raft.view }, {}],
+  ["n1's `members.voters` is 7", {}, { members: { voters: [7] } }],
+  ['`view` for n1 threw TypeError', { view: (state) => state.raft.view }, {}],
   ['`disk` has no `termAt`', { disk: { hardState: () => undefined } }, { log: [], commitIndex: 0 }],
   ["unknown property 'raft/election'", { except: ['raft/election' as RaftProperty] }, {}],
-])('a mistake gets the error: %s', (message, options, view) => {
+])('reports a usage error: %s', (message, options, view) => {
   expect(() => cluster(options, view)).toThrow(message);
 });
 
-it('a message without a field gets an error that names it', () => {
+it('the error for an incomplete message says which field is missing', () => {
   const reply = { type: 'append-reply', term: 1, success: true } as RaftMessageView;
   expect(() => cluster(MESSAGES).send(0, 1, reply)).toThrow('invalid `matchIndex` in the result of `message`');
 });
@@ -547,16 +560,16 @@ it('an error about the result of `message` shows the message', () => {
 
 it('a `message` that never returns anything is an error', () => {
   const silent = cluster({ message: () => undefined }).elect(0, 1);
-  expect(() => ended(silent.send(1, 0, vote(1)))).toThrow('`message` has returned nothing');
+  expect(() => ended(silent.send(1, 0, vote(1)))).toThrow('`message` returned nothing');
 });
 
-it('ids from 1 that are not declared get an error in the first election', () => {
+it('undeclared one-based ids cause an error in the first election', () => {
   expect(() => cluster().change(0, { term: 1, role: 'candidate', votedFor: 1 })).toThrow(
     'n1 starts an election with a vote for id 1, which stands for n2',
   );
 });
 
-it('a candidate that keeps an earlier vote is a violation, and no mistake of ids', () => {
+it('a candidate that keeps an earlier vote is a violation, not an error in `ids`', () => {
   const { violations } = cluster().elect(0, 1).change(1, { term: 2, role: 'candidate' });
   expect(violations).toEqual(['raft/votes-for-candidate']);
 });
@@ -570,24 +583,24 @@ it('properties count as unchecked until a leader is elected, or commits', () => 
   expect(counts(cluster({}, {}))).not.toHaveProperty(['raft/log-matching']);
 });
 
-it('a disk that cannot be read after a fault is a violation, and before one a mistake', () => {
+it('an unreadable disk is a usage error before the first fault, and a violation after it', () => {
   const scripted = cluster({
     disk: { hardState: (disk) => ({ term: disk.readCell('all').term, votedFor: null }), termAt: () => undefined },
   });
   scripted.disks[0] = undefined as never;
-  expect(() => scripted.restart(0)).toThrow('`disk.hardState` has thrown TypeError');
+  expect(() => scripted.restart(0)).toThrow('`disk.hardState` threw TypeError');
   scripted.world.startedFaults.push({ kind: 'crash', nodes: [0], at: 0, until: 1 });
   expect(scripted.restart(0).violations[0]).toBe('raft/restores-disk');
 });
 
-it('a busy cluster is stuck after 100 election timeouts, and a quiet one gets all its time', () => {
+it('a busy cluster counts as stuck after 100 election timeouts, but a quiet one gets the full time limit', () => {
   const scripted = cluster({ electionTimeout: '1s' });
   const isStuck = (seconds: number, events: number) =>
     scripted.recovery.patience!.isExhausted!(scripted.world as never, seconds * 1e6, events);
   expect([isStuck(100, 30_000), isStuck(99, 1e6), isStuck(300, 29_999)]).toEqual([true, false, false]);
 });
 
-it('a leader must keep an entry that it has stored and committed, even if a quorum holds it without it', () => {
+it('a leader must keep an entry that it stored and committed, even if a quorum of other nodes holds it', () => {
   const scripted = cluster(WITH_DISK)
     .commit()
     .change(2, { term: 1, log: entries(1, 1) });
@@ -605,13 +618,13 @@ describe('with printed views, which may be late', () => {
     expect(printing().change(1, FOLLOWS).change(0, LEADS).violations).toEqual([]);
   });
 
-  it('a quorum is missing only if its nodes have restarted since', () => {
+  it('a missing quorum is only reported once its nodes have restarted', () => {
     const cluster = printing().change(0, LEADS).restart(1);
     expect(cluster.violations).toEqual([]);
     expect(cluster.restart(2).violations).toEqual(['raft/elected-by-quorum', 'raft/committed-on-quorum']);
   });
 
-  it('a vote is judged only if the log has stayed the same', () => {
+  it('a vote is only checked if the log is unchanged', () => {
     const vote = (log: ReturnType<typeof entries>) =>
       printing().change(1, FOLLOWS).stand(2, 2).change(1, { term: 2, votedFor: 2, log });
     expect(vote(entries(1)).violations).toEqual(['raft/election-restriction']);
@@ -623,18 +636,18 @@ describe('with printed views, which may be late', () => {
     expect(violations).toEqual(['raft/leader-completeness']);
   });
 
-  it('numbers need the option ids', () => {
-    expect(() => printing({}).change(0, LEADS)).toThrow('the option `ids`');
+  it('numeric ids require the `ids` option', () => {
+    expect(() => printing({}).change(0, LEADS)).toThrow('the `ids` option');
   });
 
-  it('each node must print in a run without faults', () => {
+  it('each node must print its state in a run without faults', () => {
     const cluster = printing({ view: (view: { term: number }) => (view.term > 0 ? view : undefined) }).change(0, {
       term: 1,
     });
     expect(() => cluster.recovery.check(cluster.world as never)).toThrow('n2, n3 never printed');
   });
 
-  it('a property that is off does not count as checked', () => {
+  it('a disabled property does not count as checked', () => {
     expect(printing().change(0, LEADS).observer.countChecks!()).not.toHaveProperty('raft/role-transitions');
   });
 });

@@ -26,17 +26,17 @@ function faultsOf(scenario: Scenario) {
   return Array.from({ length: 20 }, (_, seed) => learnAndDraw(scenario, `${seed}`).faults).flat();
 }
 
-it('the option `kit` checks the group', () => {
+it('the kit checks the nodes in its group', () => {
   const scenario = scenarioWith([], { except: ['raft/elected-by-quorum'] });
   expect(runSeed(scenario, '1').violations[0]).toMatchObject({ property: 'raft/election-safety' });
 });
 
-it('an election timeout that looks like milliseconds needs its unit', () => {
+it('an election timeout that looks like milliseconds needs a unit', () => {
   expect(() => scenarioWith([], { electionTimeout: 300 })).toThrow("expected a unit, as in '300ms'");
   expect(() => scenarioWith([], { electionTimeout: 300_000 })).not.toThrow();
 });
 
-it('counts the check of match indexes, although only leaders have them', () => {
+it('counts match indexes as checked, even though only leaders have them', () => {
   const view: RaftKitOptions['view'] = (state) => ({
     ...state,
     log: [],
@@ -47,17 +47,17 @@ it('counts the check of match indexes, although only leaders have them', () => {
   expect(Object.keys(runSeed(scenario, '1').tested.checks)).toContain('raft/match-index');
 });
 
-it('a group that the scenario lacks is an error', () => {
+it('an unknown group is an error', () => {
   expect(() => scenarioWith([], { group: 'server' })).toThrow("unknown group 'server' in the kit");
 });
 
-it('the faults of the kit cut the leader off from the servers, and use only kinds that the scenario names', () => {
+it('the kit cuts the leader off from the other servers, and only uses fault kinds that the scenario lists', () => {
   const faults = faultsOf(scenarioWith(['partition']));
   expect(new Set(faults.map(({ kind }) => kind))).toEqual(new Set(['partition']));
   expect(faults).toContainEqual(expect.objectContaining({ groups: [['leader'], [0, 1, 2]] }));
 });
 
-it('nodes that store nothing get no restarts from the kit', () => {
+it('the kit does not restart diskless nodes', () => {
   const countRestarts = (kit: Partial<RaftKitOptions>) =>
     faultsOf(scenarioWith(['crash'], kit)).filter((fault) => fault.kind === 'crash' && fault.until === fault.at + 1)
       .length;
@@ -65,7 +65,7 @@ it('nodes that store nothing get no restarts from the kit', () => {
   expect(countRestarts({ disk: 'none' })).toBe(0);
 });
 
-it('a minority stays down only if no other check may wait for it', () => {
+it('a minority stays down only if no other check might be waiting for it', () => {
   const losesNodes = (scenario: Scenario) =>
     Array.from({ length: 60 }, (_, seed) => learnAndDraw(scenario, `${seed}`).faults)
       .flat()
@@ -77,18 +77,16 @@ it('a minority stays down only if no other check may wait for it', () => {
 });
 
 it('a view that never returns anything is an error', () => {
-  expect(() => runSeed(scenarioWith([], { view: () => undefined }), '1')).toThrow(
-    'has returned undefined for every node',
-  );
+  expect(() => runSeed(scenarioWith([], { view: () => undefined }), '1')).toThrow('returned undefined for every node');
 });
 
-it('a segment of TCP has the name of the message with which it starts', () => {
+it('a TCP segment is named after its first message', () => {
   const kit = raftKit({ group: 'n', view: (state) => state, message: ({ json }) => json })(() => undefined).kit!;
   const segment = { type: 'data', connection: 1, to: 'server', bytes: '{"type":"vote","term":2,"granted":true}\n' };
   expect(kit.narrate([0, 1]).message!(segment)).toBe('vote of term 2');
 });
 
-it('stories speak of terms, votes and entries', () => {
+it('stories describe terms, votes and entries', () => {
   const narrator = raftKit({ group: 'n', view: (state) => state })(() => undefined).kit!.narrate([0, 1]);
   const before: RaftView = { term: 1, role: 'leader', votedFor: 0, log: entries(1, 1, 1), commitIndex: 1 };
   const after: RaftView = { term: 2, role: 'follower', votedFor: 1, log: entries(1, 2), commitIndex: 2 };
@@ -111,7 +109,7 @@ it('stories speak of terms, votes and entries', () => {
   expect(narrator.node!(after, [])).toBe('follower of term 2, with a log up to entry 2 of term 2 and commit index 2');
 });
 
-it('a run does not list the recovery among its checks if `except` has it', () => {
+it('a run does not list recovery as checked if it is in `except`', () => {
   const { checks } = runSeed(scenarioWith([], { except: ['raft/recovery'] }), '1').tested;
   expect(Object.keys(checks)).not.toContain('raft/recovery');
 });

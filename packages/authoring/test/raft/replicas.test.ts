@@ -1,4 +1,4 @@
-/** A node's row in the page's grid of logs. */
+/** A node's row in the page's log grid. */
 import type { DurableView } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import type { RaftKitOptions, RaftView } from '../../src/entries/raft.ts';
@@ -13,7 +13,7 @@ function rowOf(view: RaftView | undefined, disk: RaftKitOptions['disk'] = 'none'
   return read(view, durable as unknown as DurableView, ['n1', 'n2']);
 }
 
-it('a row has only what the view has', () => {
+it('a row only contains the fields that the view provides', () => {
   expect(rowOf(undefined)).toBeUndefined();
   expect(rowOf(FOLLOWER)).toStrictEqual(FOLLOWER);
 });
@@ -23,7 +23,7 @@ it.each([
   ['n2', 'n2'],
   [-1, null],
   [null, null],
-])('the vote %j is shown as %j, beside the stored one', (votedFor, vote) => {
+])('the vote %j is shown as %j, next to the stored vote', (votedFor, vote) => {
   expect(rowOf({ ...FOLLOWER, votedFor }, DISK)).toEqual({ ...FOLLOWER, vote, stored: { term: 2, vote: 'n1' } });
 });
 

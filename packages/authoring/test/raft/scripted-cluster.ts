@@ -1,4 +1,4 @@
-/** Three Raft nodes whose views, disks and messages a test sets, under the observer of a kit. */
+/** Three Raft nodes observed by the kit. Tests set their views, disks and messages directly. */
 import type { Deadline, Fault, Observer, WorldView } from '@barksim/sim-core';
 import type { CheckedRun } from '../../src/checks/check.ts';
 import { raftKit, type RaftKitOptions, type RaftMessageView, type RaftView } from '../../src/entries/raft.ts';
@@ -47,7 +47,7 @@ export class ScriptedCluster {
   };
   readonly observer: Observer;
   readonly recovery: Deadline;
-  /** Whether a change of a view reaches the disk at once. */
+  /** Whether changes to a view reach the disk immediately. */
   syncs = true;
   readonly #boots: number[];
 
@@ -84,7 +84,7 @@ export class ScriptedCluster {
     for (const node of servers) this.restart(node, first);
   }
 
-  /** An event changes the view of a node. */
+  /** Simulates an event that changes a node's view. */
   change(node: number, change: Partial<RaftView<Entry>>): this {
     this.#set(node, change);
     this.observer.afterEvent(node);
@@ -136,7 +136,7 @@ export class ScriptedCluster {
     return this.elect(0, 1).change(0, { log }).change(1, { log });
   }
 
-  /** The same, and n1 has committed them. */
+  /** Like `replicate`, but n1 also commits the entries. */
   commit(): this {
     return this.replicate().change(0, { commitIndex: 2 });
   }

@@ -1,4 +1,4 @@
-/** Draws a whole run from the seed: cluster, network, disks, clocks, workload and faults. Made for large campaigns. */
+/** The scenario for large campaigns. Each seed picks its own cluster, network, disks, clocks, workload and faults. */
 import { defineScenario, liveness, type Check, type Scenario } from '@barksim/authoring';
 import {
   drawsTriggers,
@@ -23,14 +23,14 @@ import { SITUATIONS } from './swarm/draw-situations.ts';
 import { withRevealingClients, withTriggers } from './swarm/draw-triggers.ts';
 
 /**
- * Probability that a run is drawn like one of another scenario. Stale reads and deadlocks of a bare majority need a
- * workload, timeouts and faults that rarely coincide when each is drawn independently.
+ * How often a run borrows its plan from another scenario, in parts per million. Stale reads and bare-majority deadlocks
+ * need a combination of workload, timeouts and faults that independent draws rarely produce.
  */
 const LEASE_READS_PPM = 120_000;
 const BARE_MAJORITY_PPM = 50_000;
 
 interface SwarmSettings extends RaftSettings {
-  /** The other scenario, if the run is drawn like one of its runs. */
+  /** The scenario that this run borrows its plan from, if any. */
   readonly focus?: 'lease-reads' | 'bare-majority';
 }
 
@@ -60,7 +60,7 @@ function withFocus(focus: NonNullable<SwarmSettings['focus']>, { settings, fault
   return { settings: { ...settings, focus }, faults };
 }
 
-/** The core of a liveness phase is a majority of all servers, which may not be a quorum after a membership change. */
+/** Returns the liveness check. It's off if the membership changes, since the healed majority might not be a quorum. */
 function phaseOf(settings: SwarmSettings): Check {
   const mayHavePhase = settings.focus === undefined && settings.operators.length === 0;
   return liveness({ ...raftLiveness(settings), ppm: mayHavePhase ? PHASE_PPM : 0 });
@@ -70,13 +70,13 @@ export const raftSwarm: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/swarm',
   description:
-    'cluster, timeouts, network, disks, workload and faults drawn from the seed\n' +
-    'Two to seven servers and one to five clients. Each kind of fault is on or off for the whole run, and then has ' +
-    'its own intensity. Many faults last about as long as an election timeout, and many affect the leader. In a ' +
-    'quarter of the runs, faults fire on what happens, such as an election or the first commit of a term. Faults ' +
-    'end four seconds before the run does: until then every client must receive replies, and every node must catch ' +
-    'up. In some runs a majority is healed permanently instead, and must make progress while other faults stay. One ' +
-    'run in six is drawn like a run of raft/lease-reads or raft/bare-majority.',
+    'each seed picks its own cluster, timeouts, network, disks, workload and faults\n' +
+    'Runs have two to seven servers and one to five clients. Each run enables a random set of fault kinds, each at ' +
+    'its own intensity. Many faults last about one election timeout, and many target the leader. In a quarter of ' +
+    "the runs, faults are triggered by events such as an election or a term's first commit. The last four seconds " +
+    'are fault-free, and by the end every client must get replies and every node must catch up. Some runs instead ' +
+    'heal only a majority, which must make progress while the other faults continue. One run in six borrows its ' +
+    'plan from raft/lease-reads or raft/bare-majority.',
   rules: {
     expectedCoverage: [
       ...SWARM_FAULT_KINDS.map((kind) => `fault/${kind}`),

@@ -1,4 +1,4 @@
-/** Checks the commit index (§5.3, §5.4.2). The log of the node is already known. */
+/** Checks a node's commit index (§5.3, §5.4.2), once its log has been recorded. */
 import { committedAt, findEntry, moveToHead, removeRowsBelow } from './entry-table.ts';
 import { holds, termAt, type KnownNode } from './known-node.ts';
 import { hasSameContent } from './log-checks.ts';
@@ -7,12 +7,12 @@ import { NO_TERM, show } from '../view-reader.ts';
 import type { RaftView } from '../views.ts';
 import type { WatchedRun } from './watched-run.ts';
 
-/** Number of commits after which the table drops the rows that no node needs. */
+/** How many commits pass between cleanups, which drop the entry table rows that are no longer needed. */
 const COMMITS_PER_CLEANUP = 256;
-/** The table keeps no rows for a node whose log ends this many entries before the start of another log. */
+/** Cleanups ignore a node whose log ends more than this many entries before another node's log starts. */
 const FAR_BEHIND = 1_000;
 
-/** Runs before the known indexes change. */
+/** Checks that the indexes are in order and haven't decreased. Call it before recording the new ones. */
 export function checkIndexOrder(
   run: WatchedRun,
   node: number,
@@ -24,7 +24,7 @@ export function checkIndexOrder(
   const applied = lastApplied ?? commitIndex;
   if (known.isKnown && (commitIndex < known.commitIndex! || applied < known.lastApplied!))
     reportStepBack(run, node, commitIndex, applied);
-  // A snapshot index of 0 may stand for no snapshot.
+  // A snapshot index of 0 can mean that there is no snapshot.
   const fitsSnapshot =
     snapshotIndex === undefined ||
     (known.firstIndex - 1 <= Math.max(snapshotIndex, 0) && (snapshotIndex <= applied || snapshotIndex === 0));
@@ -38,7 +38,7 @@ function reportStepBack(run: WatchedRun, node: number, commitIndex: number, last
     commitIndex < known.commitIndex!
       ? ['commit', known.commitIndex, commitIndex]
       : ['applied', known.lastApplied, lastApplied];
-  run.violation('raft/monotone-commit', `the ${what} index of ${run.name(node)} goes from ${from} to ${to}`, [node]);
+  run.violation('raft/monotone-commit', `${run.name(node)}'s ${what} index drops from ${from} to ${to}`, [node]);
 }
 
 function reportIndexes(run: WatchedRun, node: number, { commitIndex, lastApplied, snapshotIndex }: Partial<RaftView>) {
@@ -50,8 +50,8 @@ function reportIndexes(run: WatchedRun, node: number, { commitIndex, lastApplied
 }
 
 /**
- * Runs when the commit index of a node has grown. `lead` says whether the node was the leader of its term during the
- * event. `before` is its configuration before the event.
+ * Checks and records an increase in a node's commit index. `lead` says whether the node was leader for all, part or
+ * none of the event. `before` is its configuration before the event.
  */
 export function followNewCommit(
   run: WatchedRun,
@@ -70,8 +70,8 @@ export function followNewCommit(
 }
 
 /**
- * Runs before the known log changes, for a node that has been leader during the whole event. It may have committed entries
- * and compacted them at once. A follower may instead have replaced its entries by a snapshot.
+ * Records entries that a leader committed and compacted within one event. Call it before recording the new log, and
+ * only if the node was leader throughout, because a follower's entries might have been replaced by a snapshot instead.
  */
 export function followCompactedCommit(run: WatchedRun, leader: number, view: RaftView, before: Members): void {
   const { entries, nodes } = run.memory;
@@ -105,7 +105,7 @@ export function followCommit(run: WatchedRun, node: number, log: readonly unknow
   memory.committers = undefined;
 }
 
-/** Runs for the first node that commits an entry. */
+/** Records the first commit of an entry. */
 function recordCommit(run: WatchedRun, node: number, index: number, entry: unknown): void {
   const { memory } = run;
   const known = memory.nodes[node]!;
@@ -116,7 +116,7 @@ function recordCommit(run: WatchedRun, node: number, index: number, entry: unkno
   same.committedBy = node;
   same.committedInTerm = known.term;
   same.committedInEvent = run.world.eventCount;
-  // Initial entries, such as a sentinel, do not show that the cluster commits.
+  // Initial entries, such as a sentinel, don't prove that the cluster can commit.
   if (!known.isKnown) return;
   memory.commitCount += 1;
   if (memory.commitCount % COMMITS_PER_CLEANUP === 0) cleanUp(run);
@@ -132,7 +132,8 @@ function compareCommitted(run: WatchedRun, node: number, index: number, entry: u
     `${term === committed.term ? show(reader.contentOf(each)) : 'an entry'} of term ${eachTerm}`;
   const own = term === NO_TERM ? 'nothing' : describe(entry, term);
   const other = describe(committed.entry, committed.term);
-  const seen = `${run.name(node)} commits ${own} as entry ${index}, where ${run.name(committed.committedBy)} has committed ${other}`;
+  const committer = run.name(committed.committedBy);
+  const seen = `${run.name(node)} commits ${own} as entry ${index}, where ${committer} has committed ${other}`;
   run.violation(
     'raft/state-machine-safety',
     seen,
@@ -142,15 +143,16 @@ function compareCommitted(run: WatchedRun, node: number, index: number, entry: u
   );
 }
 
-/** Runs before `followCommit`, for a node that is the first to commit, and has not been leader during the event. */
+/** Reports a follower that commits an entry before any leader does. Call it before `followCommit`. */
 function checkFollowerCommit(run: WatchedRun, node: number, commitIndex: number): void {
   const { entries, ledTerm, unseenTerm, nodes } = run.memory;
   if (ledTerm < 0 || nodes[node]!.term <= unseenTerm) return;
-  const seen = `${run.name(node)} commits entry ${commitIndex}, but no leader has committed more than ${entries.lastCommitted}`;
+  const commit = `${run.name(node)} commits entry ${commitIndex}`;
+  const seen = `${commit}, but no leader has committed beyond entry ${entries.lastCommitted}`;
   run.violation('raft/commit-follows-leader', seen, [node], 0, run.entry(commitIndex, node));
 }
 
-/** Runs for a node that has been the leader of its term during the whole event. */
+/** Checks that the new commit index points to an entry from the leader's own term. */
 function checkOwnTerm(run: WatchedRun, node: number, commitIndex: number): void {
   const known = run.memory.nodes[node]!;
   const term = termAt(known, commitIndex);
@@ -160,8 +162,8 @@ function checkOwnTerm(run: WatchedRun, node: number, commitIndex: number): void 
 }
 
 /**
- * Checks the last committed entry, which the leader has just committed. `before` is its configuration before the event.
- * The view does not say whether the commit or the change of the configuration came first, so either may be the quorum.
+ * Checks that a quorum holds the entry that the leader just committed. If the configuration changed in the same event,
+ * we can't tell which came first, so a quorum of either the old one (`before`) or the new one is accepted.
  */
 function checkNewCommit(run: WatchedRun, leader: number, before: Members): void {
   const { memory } = run;
@@ -182,7 +184,7 @@ function checkNewCommit(run: WatchedRun, leader: number, before: Members): void 
   checkCommitKept(run);
 }
 
-/** Checks that a quorum holds the last committed entry: on the disk, if the kit can read it. */
+/** Checks that a quorum holds the last committed entry. Looks at the disks if the kit can read them. */
 export function checkCommitKept(run: WatchedRun): void {
   const { entries, committers } = run.memory;
   const committed = committedAt(entries, entries.lastCommitted);
@@ -190,8 +192,8 @@ export function checkCommitKept(run: WatchedRun): void {
   const holders = findHolders(run, committers);
   if (isQuorum(holders, committers)) return;
   const seen =
-    `${run.name(committed.committedBy)} has committed entry ${entries.lastCommitted} of term ${committed.term}, which ` +
-    `is ${run.reader.hasDisk ? 'on the disks' : 'in the logs'} of only ${countIn(holders, committers)}`;
+    `${run.name(committed.committedBy)} has committed entry ${entries.lastCommitted} of term ${committed.term}, ` +
+    `which is ${run.reader.hasDisk ? 'on the disks' : 'in the logs'} of only ${countIn(holders, committers)}`;
   run.violation(
     'raft/committed-on-quorum',
     seen,
@@ -201,7 +203,7 @@ export function checkCommitKept(run: WatchedRun): void {
   );
 }
 
-/** Returns the nodes that hold the last committed entry, or may have held it until a fault of their disk. */
+/** Returns the nodes that hold the last committed entry, or that might have lost it to a disk fault. */
 function findHolders(run: WatchedRun, members: Members): number {
   const { entries } = run.memory;
   const index = entries.lastCommitted;

@@ -7,18 +7,18 @@ import { NO_TERM } from '../view-reader.ts';
 import type { RaftView } from '../views.ts';
 import type { WatchedRun } from './watched-run.ts';
 
-/** Follows a change of term, role, vote or leader. Returns whether the node has become leader. */
+/** Checks and records a change of term, role, vote or leader. Returns whether the node became leader. */
 export function followRole(run: WatchedRun, node: number, view: RaftView): boolean {
   const known = run.memory.nodes[node]!;
   const { term, role } = view;
   run.reader.checkRole(node, view);
-  // A Linux program doesn't know barksim's ids, so a number can only be its own.
+  // A Linux program doesn't know barksim's node ids, so a number must be one of the program's own ids.
   if (run.viewsLag && typeof view.votedFor === 'number' && view.votedFor !== -1)
-    run.reader.refuse(`\`votedFor\` of ${run.name(node)} is a number: expected a node's name, or the option \`ids\``);
+    run.reader.refuse(`${run.name(node)}'s \`votedFor\` is a number: expected a node's name, or the \`ids\` option`);
   const vote = run.reader.position(node, 'votedFor', view.votedFor);
   const isSameTerm = known.isKnown && term === known.term;
   const isElected = role === 'leader' && !(isSameTerm && known.role === 'leader');
-  // A node may stand and give up between two views. Its vote for itself remains.
+  // A node can start and abandon an election between two views, leaving only its vote for itself.
   if (role === 'candidate' || role === 'leader' || vote === node) run.knownTerm(term).candidates |= 1 << node;
   if (role !== 'follower') run.memory.firstElectionMicros ??= run.world.nowMicros;
   if (term > known.term + 1) known.termJumps.push([known.term, term]);
@@ -49,19 +49,22 @@ function checkTransition(run: WatchedRun, node: number, { term, role }: RaftView
     const seen = `${name} changes its vote in term ${term} from ${run.name(before.vote)} to ${run.name(vote)}`;
     run.violation('raft/vote-once', seen, [node, before.vote, vote]);
   }
-  // A node that has stored its vote for itself may stand and win between two views, unless votes are events.
-  const mayHaveStood = before.vote === node && (run.hasProcesses || isQuorum(1 << node, before.members));
-  if (role === 'leader' && before.role !== 'candidate' && before.role !== 'leader' && !mayHaveStood)
+  // A process or a sole voter that already voted for itself can start and win an election between two views.
+  const mayHaveWon = before.vote === node && (run.hasProcesses || isQuorum(1 << node, before.members));
+  if (role === 'leader' && before.role !== 'candidate' && before.role !== 'leader' && !mayHaveWon)
     run.violation('raft/role-transitions', `${name} changes from ${before.role} to leader in term ${term}`, [node]);
 }
 
-/** Runs when a follower starts an election. A message may ask it to. A quarter of the timeout leaves room for ticks. */
+/**
+ * Checks that a follower waited before starting an election, unless a message prompted it. Only a quarter of the
+ * timeout is required, to allow for coarse timer ticks.
+ */
 function checkSilence(run: WatchedRun, node: number): void {
   const { heardAtMicros } = run.memory.nodes[node]!;
   if (heardAtMicros === undefined || run.world.handledFrom >= 0) return;
   const silenceMicros = run.clockOf(node) - heardAtMicros;
   if (silenceMicros >= run.kit.electionMicros! / 4) return;
-  const seen = `${run.name(node)} starts an election ${formatMicros(silenceMicros)} after AppendEntries of its leader`;
+  const seen = `${run.name(node)} starts an election ${formatMicros(silenceMicros)} after hearing from its leader`;
   run.violation('raft/waits-for-leader', seen, [node]);
 }
 
@@ -73,20 +76,22 @@ function checkNewVote(run: WatchedRun, voter: number, candidate: number, view: R
   const voting = `${run.name(voter)} votes for ${run.name(candidate)} in term ${term}`;
   if (!has(run.knownTerm(term).candidates, candidate) && !isUnseen()) {
     if (view.role === 'candidate' && !run.viewsLag) checkIds(run, voter, candidate);
-    run.violation('raft/votes-for-candidate', `${voting}, in which ${run.name(candidate)} never was a candidate`, [
+    run.violation('raft/votes-for-candidate', `${voting}, in which ${run.name(candidate)} was never a candidate`, [
       voter,
       candidate,
     ]);
   }
-  const [own, other] = [nodes[voter]!, nodes[candidate]!];
-  // The log of a candidate does not change during its election.
+  const own = nodes[voter]!;
+  const other = nodes[candidate]!;
+  // A candidate's log doesn't change during its election.
   if (!other.isKnown || other.role !== 'candidate' || other.term !== term || voter === candidate) return;
-  const [ownEnd, otherEnd] = [endOfLog(run, own), endOfLog(run, other)];
+  const ownEnd = endOfLog(run, own);
+  const otherEnd = endOfLog(run, other);
   if (ownEnd === undefined || otherEnd === undefined || isUpToDate(otherEnd, ownEnd)) return;
   // The voter may have replaced entries in this event, before it voted.
   const newEnd = { lastLogIndex: firstIndex + log.length - 1, lastLogTerm: run.reader.termOf(voter, log.at(-1)) };
   if (log.length > 0 && isUpToDate(otherEnd, newEnd)) return;
-  // Between two printed views, it may also have got new entries after its vote.
+  // With printed views, it may also have received new entries since it voted.
   const hasSameEnd = newEnd.lastLogIndex === ownEnd.lastLogIndex && newEnd.lastLogTerm === ownEnd.lastLogTerm;
   if (run.viewsLag && !hasSameEnd) return;
   const seen = `${voting}, whose log ends with ${describeEnd(otherEnd)}; its own ends with ${describeEnd(ownEnd)}`;
@@ -95,8 +100,8 @@ function checkNewVote(run: WatchedRun, voter: number, candidate: number, view: R
 }
 
 /**
- * Runs if a candidate votes for another node. If that node has never asked for a vote, the candidate can only mean
- * itself, and the kit has mistaken its id.
+ * Detects a missing or wrong `ids` option when a candidate appears to vote for another node. If that node has never
+ * requested a vote, the candidate must mean itself, and the kit has misread its id.
  */
 function checkIds(run: WatchedRun, candidate: number, named: number): void {
   const { nodes, terms } = run.memory;
@@ -104,7 +109,7 @@ function checkIds(run: WatchedRun, candidate: number, named: number): void {
   const id = run.kit.ids?.[run.name(named)] ?? run.reader.firstId + named;
   run.reader.refuse(
     `${run.name(candidate)} starts an election with a vote for id ${id}, which stands for ${run.name(named)}: ` +
-      "expected its own id; set the option `ids` to the implementation's id of each node",
+      "expected its own id; use the `ids` option to declare your implementation's node ids",
   );
 }
 
@@ -113,7 +118,7 @@ interface LogEnd {
   readonly lastLogTerm: number;
 }
 
-/** Returns undefined if no view has shown the last entry. */
+/** Returns the last entry's index and term, or undefined if no view has included that entry. */
 function endOfLog(run: WatchedRun, known: KnownNode): LogEnd | undefined {
   const { lastIndex, firstIndex } = known;
   if (lastIndex < firstIndex && lastIndex <= 0) return { lastLogIndex: lastIndex, lastLogTerm: 0 };
@@ -127,7 +132,7 @@ function isUpToDate(one: LogEnd, other: LogEnd): boolean {
   return one.lastLogIndex >= other.lastLogIndex;
 }
 
-/** Whether a candidate with this end of its log is known to be at least as up-to-date as the voter. */
+/** Whether the candidate's log is known to be at least as up-to-date as the voter's. */
 export function isEligible(run: WatchedRun, candidate: LogEnd, voter: KnownNode): boolean {
   const own = endOfLog(run, voter);
   return own !== undefined && voter.commitIndex !== undefined && isUpToDate(candidate, own);
@@ -154,11 +159,12 @@ function checkFollowedLeader(run: WatchedRun, node: number, view: RaftView): voi
   const { leader, unseenLeaders } = run.knownTerm(view.term);
   const isUnseen = view.term <= run.memory.unseenTerm || has(unseenLeaders, followed);
   if (leader === followed || (leader === NOBODY && isUnseen)) return;
-  const seen = `${run.name(node)} follows ${run.name(followed)} in term ${view.term}, whose leader is ${run.name(leader)}`;
+  const following = `${run.name(node)} follows ${run.name(followed)} in term ${view.term}`;
+  const seen = `${following}, whose leader is ${run.name(leader)}`;
   run.violation('raft/follows-leader', seen, [node, followed]);
 }
 
-/** Checks a new leader, whose log is already known. `electors` is the configuration that it had as a candidate. */
+/** Checks a new leader, once its log has been recorded. `electors` is the configuration it had as a candidate. */
 export function checkElection(run: WatchedRun, node: number, electors: Members): void {
   const { memory } = run;
   const { term } = memory.nodes[node]!;
@@ -176,12 +182,13 @@ export function checkElection(run: WatchedRun, node: number, electors: Members):
 }
 
 /**
- * Checks that a quorum has its vote for the leader of the term, or a later term: on the disk, if the kit can read it.
+ * Checks that a quorum still remembers voting for the term's leader, or has moved to a later term. Looks at the disks
+ * if the kit can read them.
  */
 export function checkVotesKept(run: WatchedRun, term: number, electors: Members): void {
   const { leader, electedInEvent } = run.knownTerm(term);
   const { reader } = run;
-  // A single voter promises nothing to others.
+  // A sole voter hasn't promised anything to another node.
   if (isQuorum(1 << leader, electors)) return;
   const certain = run.nodesWhere((known, node) => {
     if (known.hasEverLostData) return true;
@@ -195,11 +202,15 @@ export function checkVotesKept(run: WatchedRun, term: number, electors: Members)
   const keepers = run.withExcused(certain, electors);
   if (isQuorum(keepers, electors)) return;
   const where = reader.hasDisk ? 'on the disks' : 'in the states';
-  const seen = `${run.name(leader)} was elected in term ${term}, but its votes are ${where} of only ${countIn(keepers, electors)}`;
+  const election = `${run.name(leader)} was elected in term ${term}`;
+  const seen = `${election}, but its votes are ${where} of only ${countIn(keepers, electors)}`;
   run.violation('raft/elected-by-quorum', seen, [leader], electedInEvent);
 }
 
-/** The last of these entries stands for all, because of Log Matching. A late leader may lack commits of later terms. */
+/**
+ * Checks that a leader holds the entries committed in earlier terms. By Log Matching, it's enough to check the last
+ * one. A leader whose votes arrived late is allowed to miss commits from later terms.
+ */
 export function checkCompleteness(run: WatchedRun, node: number): void {
   const { nodes, entries } = run.memory;
   const leader = nodes[node]!;

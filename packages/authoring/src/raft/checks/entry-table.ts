@@ -1,6 +1,6 @@
 /**
- * All log entries that any node has held. The checks compare a log with this table, instead of with all other logs. An
- * index has no row if no view has shown it.
+ * Every log entry that any node has held. The checks compare each log with this table rather than with all the other
+ * logs. An index only gets a row once it appears in a view.
  */
 
 export interface KnownEntry {
@@ -10,9 +10,9 @@ export interface KnownEntry {
   termBefore: number;
   /** The first node that held it. */
   holder: number;
-  /** An entry with the same index and another term. */
+  /** The next entry with the same index but a different term. */
   next: KnownEntry | undefined;
-  /** The first node that committed it, or `NOBODY`. Then the term of that node, and the event. */
+  /** The first node that committed it, or `NOBODY`. The next two fields say when. */
   committedBy: number;
   committedInTerm: number;
   committedInEvent: number;
@@ -23,7 +23,7 @@ export interface EntryTable {
   first: number;
   /** Each row is a linked list. A committed entry is at its head. */
   rows: (KnownEntry | undefined)[];
-  /** -1 if nothing is committed. */
+  /** The highest committed index, or -1 if nothing is committed. */
   lastCommitted: number;
 }
 
@@ -50,7 +50,7 @@ export function findCommittedBy(table: EntryTable, term: number, from: number, t
   return -1;
 }
 
-/** The index must not be below the first row. */
+/** Adds an entry to its row. `index` must be at least `table.first`. */
 export function addEntry(table: EntryTable, index: number, known: KnownEntry): void {
   const { rows, first } = table;
   while (rows.length < index - first) rows.push(undefined);
@@ -63,7 +63,7 @@ export function addEntry(table: EntryTable, index: number, known: KnownEntry): v
   }
 }
 
-/** Moves an entry of the row to its head. */
+/** Moves an entry to the head of its row. */
 export function moveToHead(table: EntryTable, index: number, known: KnownEntry): void {
   const head = rowAt(table, index)!;
   if (head === known) return;
@@ -75,7 +75,7 @@ export function moveToHead(table: EntryTable, index: number, known: KnownEntry):
 }
 
 export function removeRowsBelow(table: EntryTable, index: number): void {
-  // Copying the rest must not cost more than adding the removed rows did.
+  // Wait until half the rows can go, which amortizes the cost of copying the rest.
   if ((index - table.first) * 2 <= table.rows.length) return;
   table.rows = table.rows.slice(index - table.first);
   table.first = index;

@@ -1,6 +1,6 @@
 /**
- * A mistake in `disk`, `ids` or `view` can look exactly like a bug of the Raft. These facts let the reader of a violation
- * tell them apart. They never change a verdict.
+ * A mistake in the `disk`, `ids` or `view` option can look exactly like a Raft bug. These hints are appended to a
+ * violation to help the reader tell the two apart. They never change a verdict.
  */
 import type { RaftProperty } from '../properties.ts';
 import { NO_TERM } from '../view-reader.ts';
@@ -8,7 +8,7 @@ import type { WatchedRun } from './watched-run.ts';
 
 const MAX_FILES = 6;
 
-/** The function of `disk` on which a property relies. */
+/** The `disk` function that each property relies on. */
 const DISK_READERS: Partial<Record<RaftProperty, 'hardState' | 'termAt'>> = {
   'raft/durable-term': 'hardState',
   'raft/durable-vote': 'hardState',
@@ -17,13 +17,13 @@ const DISK_READERS: Partial<Record<RaftProperty, 'hardState' | 'termAt'>> = {
   'raft/committed-on-quorum': 'termAt',
 };
 
-/** Returns clauses for a violation whose first node is `node`. */
+/** Returns the hints for a violation. `node` is the first node involved in it. */
 export function listGlueFacts(run: WatchedRun, property: RaftProperty, node: number): string[] {
   const facts = [describeUnreadDisk(run, property, node), describeMissingOwnVote(run), describeEmptyRestart(run)];
   return facts.filter((fact) => fact !== undefined);
 }
 
-/** Shows a wrong path or format. */
+/** Hints at a wrong path or file format in the `disk` option. */
 function describeUnreadDisk(run: WatchedRun, property: RaftProperty, node: number): string | undefined {
   const { reader, world, memory } = run;
   const read = DISK_READERS[property];
@@ -40,7 +40,7 @@ function describeUnreadDisk(run: WatchedRun, property: RaftProperty, node: numbe
   return `\`disk.${read}\` finds no ${missing} on the disk of ${run.name(node)}, which has ${listed.join(', ')}`;
 }
 
-/** Shows ids from 0 that were declared as ids from 1. A vote for 0 then reads as no vote. */
+/** Hints at zero-based ids that were declared as one-based, which makes a vote for 0 look like no vote. */
 function describeMissingOwnVote(run: WatchedRun): string | undefined {
   const { ids } = run.kit;
   const node = run.memory.nodes.findIndex(({ role, votedFor }) => role === 'candidate' && votedFor === null);
@@ -49,7 +49,7 @@ function describeMissingOwnVote(run: WatchedRun): string | undefined {
   return `${name} is a candidate, but its \`votedFor\` is not ${ids[name]}, which \`ids\` gives as its own id`;
 }
 
-/** Shows a view that a process exposes before it has read its storage. */
+/** Hints at a process that exposes its view before it has read its storage. */
 function describeEmptyRestart(run: WatchedRun): string | undefined {
   const { nodes } = run.memory;
   const node = nodes.findIndex(({ firstViewInEvent }) => firstViewInEvent === run.world.eventCount);

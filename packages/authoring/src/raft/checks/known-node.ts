@@ -1,21 +1,21 @@
-/** The kit's record of a node: its last view, and the promises in its messages. */
+/** The kit's record of a node: its last view, and what it has promised in its messages. */
 import { NOBODY, type Members } from '../quorums.ts';
 import { NO_TERM } from '../view-reader.ts';
 import type { RaftView } from '../views.ts';
 
 export interface KnownNode {
-  /** False from a boot until its first view, and after a handler was interrupted. The view is then out of date. */
+  /** Whether this record is current. False between a boot and the first view, and after an interrupted handler. */
   isKnown: boolean;
-  /** The event of its last boot. */
+  /** The event in which the node last booted. */
   bootInEvent: number;
-  /** The event of its first view since its last boot. */
+  /** The event that produced its first view after that boot. */
   firstViewInEvent: number;
   term: number;
   role: RaftView['role'];
-  /** These two are as in the view. */
+  /** `votedFor` and `leader` are copied from the view unchanged. */
   votedFor: RaftView['votedFor'];
   leader: RaftView['leader'];
-  /** The position of `votedFor`. */
+  /** `votedFor` as a position in the group. */
   vote: number;
   firstIndex: number;
   lastIndex: number;
@@ -25,30 +25,30 @@ export interface KnownNode {
   commitIndex: number | undefined;
   lastApplied: number | undefined;
   members: Members;
-  /** Of a leader: the match indexes that were checked. */
+  /** For a leader, the match indexes as they were last checked. */
   matchIndex: number[];
   hasLostData: boolean;
   hasEverLostData: boolean;
-  /** Pairs of terms in consecutive views. The node may have been a candidate in the terms between them. */
+  /** Jumps in the term between consecutive views. The node may have been a candidate in the skipped terms. */
   termJumps: [number, number][];
-  /** Of a candidate: the nodes whose votes it has received. */
+  /** For a candidate, the set of nodes whose votes it has received. */
   receivedVotes: number;
-  /** When it last received AppendEntries of its term, by its own clock. Undefined after a boot. */
+  /** When it last received AppendEntries for its current term, by its own clock. Undefined after a boot. */
   heardAtMicros: number | undefined;
 
-  /** The latest term that its messages require it to keep, and the vote that it has sent in that term. */
+  /** The latest term that it must remember because of messages it sent, and the vote it sent in that term. */
   sentTerm: number;
   sentVote: number;
-  /** The latest term in which it has acknowledged entries, and the highest index. */
+  /** The latest term in which it acknowledged entries, and the highest index it acknowledged in that term. */
   ackedTerm: number;
   ackedIndex: number;
   /** The latest term in which it has sent an ack without an index. */
   vagueAckTerm: number;
-  /** Like `ackedIndex`, but a loss of data resets it, and a removal of entries in a later term lowers it. */
+  /** Like `ackedIndex`, but reset by data loss, and lowered when entries are removed in a later term. */
   promisedIndex: number;
   /** The last index that it has committed as leader while its own disk held the entry. */
   ownCommitIndex: number;
-  /** The event of its last ack, and `promisedIndex` before that event. */
+  /** The event in which it last sent an ack, and the value of `promisedIndex` before that event. */
   ackedInEvent: number;
   promisedBeforeEvent: number;
 }
@@ -88,12 +88,12 @@ export function newKnownNode(members: Members): KnownNode {
   };
 }
 
-/** Returns `NO_TERM` outside of the entries in the view. */
+/** Returns an entry's term, or `NO_TERM` if the view doesn't include that index. */
 export function termAt({ terms, firstIndex, lastIndex }: KnownNode, index: number): number {
   return index >= firstIndex && index <= lastIndex ? terms[index - firstIndex]! : NO_TERM;
 }
 
-/** Entries before those in the view count as held. */
+/** Whether the node holds the entry. It's assumed to hold everything before its view's first index. */
 export function holds(node: KnownNode, index: number, term: number): boolean {
   return index < node.firstIndex || termAt(node, index) === term;
 }

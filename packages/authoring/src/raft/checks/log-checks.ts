@@ -1,8 +1,8 @@
 /**
- * Checks changes of logs (figure 3; §5.3, §5.4).
+ * Checks changes to logs (figure 3; §5.3, §5.4).
  *
- * Reads a log from its end, back to the first entry whose term has not changed. Log Matching follows by induction: each
- * entry, and the term before it, equal the first known entry with the same index and term.
+ * A log is read backward until an entry's term is unchanged. Each new entry, and the term preceding it, must match the
+ * first entry seen with the same index and term. Log Matching follows by induction.
  */
 import { addEntry, committedAt, findEntry, type KnownEntry } from './entry-table.ts';
 import { termAt, type KnownNode } from './known-node.ts';
@@ -12,12 +12,12 @@ import { NO_TERM, show } from '../view-reader.ts';
 import type { RaftView } from '../views.ts';
 import type { WatchedRun } from './watched-run.ts';
 
-/** Stands for the log of a view that has none. */
+/** A placeholder for views without a log. */
 export const NO_LOG: readonly unknown[] = [];
 
 /**
- * Whether the log still has all known entries. A truncated log may have got as many new ones, so the last entry is
- * compared too.
+ * Whether the log still contains all the recorded entries. A truncated log can grow back to the same length, so this
+ * also compares the last entry.
  */
 export function continuesLog(known: KnownNode, log: readonly unknown[], firstIndex: number): boolean {
   const { length } = known.terms;
@@ -26,14 +26,14 @@ export function continuesLog(known: KnownNode, log: readonly unknown[], firstInd
   );
 }
 
-/** The node before the event. */
+/** The node's state before the event. */
 interface Before {
   readonly term: number;
-  /** Whether it has been the leader of this term during the whole event. */
+  /** Whether it remained this term's leader throughout the event. */
   readonly keepsLead: boolean;
 }
 
-/** Follows any change of a log. The term and role of the node are already known. Returns whether it has removed entries. */
+/** Checks and records a changed log, once the term and role are recorded. Returns whether entries were removed. */
 export function followLog(run: WatchedRun, node: number, view: RaftView, before: Before): boolean {
   const known = run.memory.nodes[node]!;
   const { log = NO_LOG, firstIndex: first = 1 } = view;
@@ -62,13 +62,13 @@ export function followLog(run: WatchedRun, node: number, view: RaftView, before:
   known.lastIndex = last;
   known.lastEntry = log.length === 0 ? undefined : log[log.length - 1];
   followNewEntries(run, node, known, log);
-  // A snapshot has replaced the start of the log. The rest must continue the committed entries (§7).
+  // A snapshot replaced the start of the log, so the rest must follow on from the committed entries (§7).
   const base = hasSkipped && last >= first ? committedAt(run.memory.entries, first - 1) : undefined;
   if (base !== undefined && run.memory.shown.has('snapshotIndex')) checkEntry(run, node, first, log[0], base.term);
   return isTruncated;
 }
 
-/** Follows the entries behind the known ones. */
+/** Checks and records newly appended entries. */
 export function followNewEntries(run: WatchedRun, node: number, known: KnownNode, log: readonly unknown[]): void {
   const { terms, firstIndex } = known;
   for (let at = terms.length; at < log.length; at += 1) {
@@ -78,7 +78,7 @@ export function followNewEntries(run: WatchedRun, node: number, known: KnownNode
   }
 }
 
-/** Runs before the known log changes. */
+/** Checks that the node was allowed to remove the entries starting at `from`. Call it before recording the new log. */
 function checkTruncation(run: WatchedRun, node: number, from: number, before: Before): void {
   const { nodes, entries } = run.memory;
   const known = nodes[node]!;
@@ -86,17 +86,17 @@ function checkTruncation(run: WatchedRun, node: number, from: number, before: Be
   if (before.keepsLead)
     run.violation('raft/leader-append-only', `${removal} while it leads term ${known.term}`, [node]);
   const committed = committedAt(entries, from);
-  // The leader of a term before the commit may lack the entry (figure 8).
-  // A process may have removed it first, and then moved to a later term in the same event.
+  // A leader from a term before the commit may legitimately overwrite the entry (figure 8). A process can remove the
+  // entry and then move to a later term within one event, so use its earlier term.
   const term = run.hasProcesses ? before.term : known.term;
   if (committed?.term === termAt(known, from) && committed.committedInTerm <= term) {
     const seen = `${removal} of term ${committed.term}, which ${run.name(committed.committedBy)} has committed`;
     run.violation('raft/committed-entries-stay', seen, [node], committed.committedInEvent, run.entry(from, node));
   }
-  // An ack of this event may have come after the removal.
+  // An ack sent during this event may have come after the removal.
   const promised = known.ackedInEvent === run.world.eventCount ? known.promisedBeforeEvent : known.promisedIndex;
   if (known.ackedTerm === known.term && from <= promised) {
-    const seen = `${removal}, although it has acknowledged entry ${promised} in this term ${known.term}`;
+    const seen = `${removal}, although it acknowledged entry ${promised} in its current term, ${known.term}`;
     run.violation('raft/durable-ack', seen, [node]);
   }
   // The removal stays valid if a crash takes the node back to the term of its ack.
@@ -112,7 +112,7 @@ function checkEntry(run: WatchedRun, node: number, index: number, entry: unknown
     reportHole(run, node, index);
     return term;
   }
-  // A crash may come between storing entries and storing their term, so a node may boot with such entries.
+  // A node can crash between storing entries and storing their term, so it may boot with entries from a later term.
   if (term < termBefore || (term > known.term && known.isKnown)) reportOrder(run, node, index, term, termBefore);
   const same = findEntry(entries, index, term);
   if (same !== undefined) {
@@ -134,7 +134,8 @@ function checkEntry(run: WatchedRun, node: number, index: number, entry: unknown
 }
 
 function reportHole(run: WatchedRun, node: number, index: number): void {
-  const seen = `the log of ${run.name(node)} ends at entry ${run.memory.nodes[node]!.lastIndex}, but has no entry ${index}`;
+  const { lastIndex } = run.memory.nodes[node]!;
+  const seen = `${run.name(node)}'s log ends at entry ${lastIndex}, but has no entry ${index}`;
   run.violation('raft/log-matching', seen, [node]);
 }
 
@@ -150,7 +151,8 @@ function compareEntry(run: WatchedRun, node: number, index: number, same: KnownE
   const [own, other] = isSamePast
     ? [`is ${show(run.reader.contentOf(entry))}`, show(run.reader.contentOf(same.entry))]
     : [`follows an entry of term ${before}`, `one of term ${same.termBefore}`];
-  const seen = `entry ${index} of term ${same.term} ${own} at ${run.name(node)}, and ${other} at ${run.name(same.holder)}`;
+  const difference = `${own} at ${run.name(node)}, and ${other} at ${run.name(same.holder)}`;
+  const seen = `entry ${index} of term ${same.term} ${difference}`;
   run.violation('raft/log-matching', seen, [node, same.holder], 0, run.entry(isSamePast ? index : index - 1));
 }
 
@@ -162,16 +164,16 @@ function mayShowLater(leader: KnownNode, index: number, term: number): boolean {
   return index > leader.lastIndex || leader.term > term;
 }
 
-/** Runs for an entry that no node has held before, unless the leader of its term has it. */
+/** Checks an entry that first appears on a node that isn't currently leading the entry's term. */
 function checkOrigin(run: WatchedRun, node: number, index: number, term: number): void {
   const { ledTerm, unseenTerm } = run.memory;
   const { leader, unseenLeaders } = run.knownTerm(term);
   if (leader === NOBODY && unseenLeaders !== 0) return;
-  // A process may send an entry while it stores it, and show it only afterwards.
+  // A process can send an entry while still storing it, and only add it to its view afterward.
   if (leader !== NOBODY && run.hasProcesses && mayShowLater(run.memory.nodes[leader]!, index, term)) return;
   // Some implementations start with entries, such as their first configuration.
   if (ledTerm < 0 || term <= unseenTerm || leader === node) return;
-  // The view of the leader may have started after this entry.
+  // The leader's view may start after this entry.
   if (leader !== NOBODY && index < run.memory.nodes[leader]!.firstIndex) return;
   const reason = leader === NOBODY ? 'that term has no leader' : `its leader ${run.name(leader)} never had it`;
   const seen = `${run.name(node)} has entry ${index} of term ${term}, but ${reason}`;

@@ -1,4 +1,4 @@
-/** Checks the match indexes of a leader (§5.3). */
+/** Checks a leader's match indexes (§5.3). */
 import { describeEntryAt, holds, termAt } from './known-node.ts';
 import { NO_TERM } from '../view-reader.ts';
 import type { RaftView } from '../views.ts';
@@ -19,15 +19,15 @@ export function checkMatchIndex(
   const { reader, memory } = run;
   const known = memory.nodes[leader]!;
   const before = known.matchIndex[peer]!;
-  // 0 stands for no entry, also in most logs that count from 0.
+  // 0 means that nothing matches yet, even in most zero-based logs.
   const match = Math.max(reader.progress(leader, 'matchIndex', matchIndex, peer) ?? 0, 0);
   const next = reader.progress(leader, 'nextIndex', nextIndex, peer) ?? match + 1;
   if (peer === leader || (match === before && (next > match || match === 0))) return;
   known.matchIndex[peer] = match;
   const problem = findProblem(run, leader, peer, before, next);
   if (problem === undefined) return;
-  const seen = `${run.name(leader)} has match index ${match} for ${run.name(peer)} in term ${known.term}, but ${problem}`;
-  run.violation('raft/match-index', seen, [leader, peer]);
+  const claim = `${run.name(leader)} has match index ${match} for ${run.name(peer)} in term ${known.term}`;
+  run.violation('raft/match-index', `${claim}, but ${problem}`, [leader, peer]);
 }
 
 function findProblem(run: WatchedRun, leader: number, peer: number, before: number, next: number): string | undefined {

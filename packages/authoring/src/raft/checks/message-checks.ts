@@ -1,8 +1,8 @@
 /**
  * Checks the messages that a node sends (figure 2).
  *
- * The handler of a sender is still running, so its last view may be out of date. A claim that this view does not
- * confirm is checked after the event.
+ * The sender's handler is still running, so its last view may be out of date. Any claim that this view doesn't confirm
+ * is checked again after the event.
  */
 import { isEligible } from './election-checks.ts';
 import { committedAt } from './entry-table.ts';
@@ -14,18 +14,18 @@ import { findInvalidField, findInvalidInAppend, findInvalidInReply, NO_TERM, typ
 import type { RaftMessageView } from '../views.ts';
 import type { WatchedRun } from './watched-run.ts';
 
-/** A message says that its sender holds an entry. */
+/** A message's claim that its sender holds an entry. */
 export interface Claim {
   readonly property: RaftProperty;
   readonly from: number;
   readonly to: number;
-  /** The term of the message. */
+  /** The message's term. */
   readonly term: number;
   readonly index: number;
   readonly entryTerm: number;
 }
 
-/** Validates the message too. Returns the claim that is left to check. */
+/** Validates and checks an outgoing message. Returns a claim if one has to be checked after the event. */
 export function checkSent(run: WatchedRun, from: number, to: number, message: RaftMessageView): Claim | undefined {
   const { type } = message;
   if (type === 'append-entries') return checkAppendEntries(run, from, to, message);
@@ -56,7 +56,10 @@ function checkAppendReply(run: WatchedRun, from: number, to: number, message: Me
   return undefined;
 }
 
-/** Returns the sender. `isPromise`: whether the receiver relies on the sender never returning to an earlier term. */
+/**
+ * Records a message's term, and returns the sender. `isPromise` says whether the receiver relies on the sender never
+ * going back to an earlier term.
+ */
 function followSentTerm(run: WatchedRun, from: number, term: number, isPromise: boolean): KnownNode {
   const known = run.memory.nodes[from]!;
   if (term > known.sentTerm) checkSentTerm(run, from, term, isPromise);
@@ -81,14 +84,10 @@ function checkVote(run: WatchedRun, voter: number, candidate: number, term: numb
   const { sentVotes } = run.knownTerm(term);
   memory.seesVotes = true;
   if (!isGranted) return has(sentVotes[candidate]!, voter) ? checkRepeatedVote(run, voter, candidate, term) : undefined;
-  const voting = `${run.name(voter)} sends ${run.name(candidate)} its vote of term ${term}`;
+  const voting = `${run.name(voter)} sends ${run.name(candidate)} its vote for term ${term}`;
   const other = sentVotes.findIndex((voters, each) => each !== candidate && has(voters, voter));
   if (other >= 0)
-    run.violation('raft/vote-once', `${voting}, which it has sent ${run.name(other)} before`, [
-      voter,
-      candidate,
-      other,
-    ]);
+    run.violation('raft/vote-once', `${voting}, but already sent it to ${run.name(other)}`, [voter, candidate, other]);
   sentVotes[candidate]! |= 1 << voter;
   if (term === known.sentTerm) known.sentVote = candidate;
   if (!reader.hasDisk) return;
@@ -99,7 +98,7 @@ function checkVote(run: WatchedRun, voter: number, candidate: number, term: numb
   run.violation('raft/durable-vote', seen, [voter, candidate]);
 }
 
-/** Runs when a voter refuses the candidate that has its vote. It may be replying to a request of an earlier term. */
+/** Checks a voter that refuses the candidate it voted for. That's fine if the request is from an earlier term. */
 function checkRepeatedVote(run: WatchedRun, voter: number, candidate: number, term: number): void {
   const request = senderOfEvent(run) === candidate ? run.reader.message(run.world.handled) : undefined;
   if (request?.type !== 'request-vote' || request.term !== term || term <= run.memory.unseenTerm) return;
@@ -109,7 +108,7 @@ function checkRepeatedVote(run: WatchedRun, voter: number, candidate: number, te
   // A node that hears from a leader may refuse every candidate (dissertation 4.2.3).
   const showsNoLeader = known.leader !== undefined && run.reader.position(voter, 'leader', known.leader) === NOBODY;
   if (leader !== NOBODY && !showsNoLeader) return;
-  const seen = `${run.name(voter)} has voted for ${run.name(candidate)} in term ${term}, and refuses when it asks again`;
+  const seen = `${run.name(voter)} voted for ${run.name(candidate)} in term ${term}, but refuses when asked again`;
   run.violation('raft/grants-vote', seen, [voter, candidate]);
 }
 
@@ -134,20 +133,20 @@ function checkAck(run: WatchedRun, from: number, to: number, term: number, index
   return undefined;
 }
 
-/** Runs if the disk lacks an entry that the node acknowledges. `stored` is the term that it has at this index. */
+/** Checks an ack for an entry that isn't on the node's disk. `stored` is the term on disk at that index. */
 function checkMissingEntry(run: WatchedRun, { property, from, to, term, index, entryTerm }: Claim, stored: number) {
   const { reader } = run;
   const known = run.memory.nodes[from]!;
-  // In a later term, the follower may have replaced the entry since.
+  // A follower that has moved to a later term may have replaced the entry by now.
   if (reader.isInStoredSnapshot(from, index) || known.term > term || reader.storedState(from).term > term) return;
   if (stored === NO_TERM && run.hadSilentDiskFault(from)) return;
   const problem =
-    stored === NO_TERM ? 'no such entry' : `one of term ${stored}, and the leader one of term ${entryTerm}`;
-  const seen = `${run.name(from)} acknowledges entry ${index} to ${run.name(to)} in term ${term}, but its disk has ${problem}`;
-  run.violation(property, seen, [from, to], 0, run.entry(index, from));
+    stored === NO_TERM ? 'no such entry' : `one of term ${stored}, while the leader's is of term ${entryTerm}`;
+  const ack = `${run.name(from)} acknowledges entry ${index} to ${run.name(to)} in term ${term}`;
+  run.violation(property, `${ack}, but its disk has ${problem}`, [from, to], 0, run.entry(index, from));
 }
 
-/** Runs after the event in which the message was sent. */
+/** Compares a claim with the sender's view, after the event that sent the message. */
 export function checkClaim(run: WatchedRun, { property, from, to, term, index, entryTerm }: Claim): void {
   const known = run.memory.nodes[from]!;
   if (!known.isKnown || known.term !== term || known.commitIndex === undefined) return;

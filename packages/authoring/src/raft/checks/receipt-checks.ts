@@ -1,6 +1,6 @@
 /**
- * Checks how a state machine reacts to the message that an event delivers (figure 2). Its new view is already known. A
- * process may handle the message later or never, so `reply-checks.ts` judges it by its replies.
+ * Checks how a state machine reacts to a message (figure 2), once its new view has been recorded. A process might
+ * handle a message later or not at all, so `reply-checks.ts` checks its replies instead.
  */
 import { describeEnd, isEligible } from './election-checks.ts';
 import { isCampaigning } from './known-node.ts';
@@ -14,28 +14,28 @@ export function senderOfEvent({ world, reader }: WatchedRun): number {
   return from >= 0 && from < reader.count ? from : NOBODY;
 }
 
-/** `termBefore` is the term of the node before the event. */
+/** Checks the node's reaction to the delivered message. `termBefore` is its term before the event. */
 export function checkReceived(run: WatchedRun, node: number, from: number, termBefore: number): void {
   const known = run.memory.nodes[node]!;
   const message = known.hasLostData ? undefined : run.reader.message(run.world.handled);
   if (message === undefined || message.term < known.term || !has(allOf(known.members), from)) return;
   if (message.term === known.term && known.term !== termBefore && known.vote === node && known.role === 'follower') {
-    const seen = `${run.name(node)} learns of term ${known.term} from ${run.name(from)}, and has a vote for itself in it`;
+    const seen = `${run.name(node)} learns of term ${known.term} from ${run.name(from)}, but votes for itself in it`;
     run.violation('raft/votes-for-candidate', seen, [node, from]);
   }
   if (message.type === 'request-vote') {
-    // A node may ignore candidates (dissertation 4.2.3). If it adopts the term, it has not done so.
+    // A node may ignore a candidate (dissertation 4.2.3), but adopting its term shows that it handled the request.
     if (message.term === known.term && known.term !== termBefore) checkVoteGranted(run, node, from, message);
   } else if (message.term > known.term) {
-    const seen = `${run.name(node)} receives term ${message.term} from ${run.name(from)}, and stays in term ${known.term}`;
-    run.violation('raft/later-term-adopted', seen, [node, from]);
+    const receipt = `${run.name(node)} receives term ${message.term} from ${run.name(from)}`;
+    run.violation('raft/later-term-adopted', `${receipt}, but stays in term ${known.term}`, [node, from]);
   } else if (message.type === 'vote') {
     if (message.granted && known.role === 'candidate') countVote(run, node, from);
   } else if (message.type === 'append-entries') {
     if (run.kit.electionMicros !== undefined) known.heardAtMicros = run.clockOf(node);
     if (!isCampaigning(known)) return;
-    const seen = `${run.name(node)} receives AppendEntries of its term ${known.term} from ${run.name(from)}, and stays ${known.role}`;
-    run.violation('raft/role-transitions', seen, [node, from]);
+    const receipt = `${run.name(node)} receives AppendEntries for its term ${known.term} from ${run.name(from)}`;
+    run.violation('raft/role-transitions', `${receipt}, but remains a ${known.role}`, [node, from]);
   }
 }
 
@@ -44,17 +44,21 @@ type VoteRequest = MessageOf<'request-vote'>;
 export function checkVoteGranted(run: WatchedRun, voter: number, candidate: number, request: VoteRequest): void {
   const known = run.memory.nodes[voter]!;
   const isFree = known.votedFor !== undefined && known.vote === NOBODY;
-  if (!isFree || !has(known.members.voters | known.members.outgoing, candidate) || !isEligible(run, request, known))
-    return;
-  const seen = `${run.name(voter)} does not vote for ${run.name(candidate)} in term ${request.term}, whose log ends with ${describeEnd(request)}`;
-  run.violation('raft/grants-vote', seen, [voter, candidate]);
+  const isMember = has(known.members.voters | known.members.outgoing, candidate);
+  if (!isFree || !isMember || !isEligible(run, request, known)) return;
+  const refusal = `${run.name(voter)} does not vote for ${run.name(candidate)} in term ${request.term}`;
+  run.violation('raft/grants-vote', `${refusal}, whose log ends with ${describeEnd(request)}`, [voter, candidate]);
 }
 
-/** Requires that the candidate has sent its own vote as a message. Otherwise it may be waiting for a sync. */
+/**
+ * Reports a candidate that has a quorum but doesn't become leader. This only applies if it sent its own vote as a
+ * message, because otherwise it could still be waiting for a sync.
+ */
 function countVote(run: WatchedRun, candidate: number, voter: number): void {
   const known = run.memory.nodes[candidate]!;
   known.receivedVotes |= 1 << voter;
   if (!isQuorum(known.receivedVotes, known.members) || !has(known.receivedVotes, candidate)) return;
-  const seen = `${run.name(candidate)} has the votes of ${countIn(known.receivedVotes, known.members)} in term ${known.term}, and stays candidate`;
+  const voters = countIn(known.receivedVotes, known.members);
+  const seen = `${run.name(candidate)} has the votes of ${voters} in term ${known.term}, but remains a candidate`;
   run.violation('raft/role-transitions', seen, [candidate]);
 }

@@ -1,13 +1,13 @@
 /**
- * Checks that the cluster recovers from its faults. One moment of agreement is enough: under load, some follower lags
- * at any fixed time.
+ * Checks that the cluster recovers after the faults. The nodes only need to agree once, at any time, because under load
+ * there is usually some follower lagging behind.
  */
 import { findFaultDefinition, type Micros } from '@barksim/sim-core';
 import type { KnownNode } from './known-node.ts';
 import { allOf, has, isQuorum } from '../quorums.ts';
 import type { WatchedRun } from './watched-run.ts';
 
-/** Runs after the changes of nodes, once the faults have ended. */
+/** Records whether the cluster has recovered. Called whenever a node changes after the faults have ended. */
 export function followRecovery(run: WatchedRun): void {
   const { memory } = run;
   memory.recoveryIndex ??= memory.entries.lastCommitted;
@@ -24,7 +24,7 @@ function isHealthy(run: WatchedRun, node: number): boolean {
 
 function hasAllMembers(run: WatchedRun, leader: KnownNode): boolean {
   const { nodes, recoveryIndex } = run.memory;
-  // A new leader may learn what is committed only with the next request of a client (§8).
+  // A new leader might not learn what is committed until the next client request (§8).
   const goal = Math.min(recoveryIndex!, leader.commitIndex ?? -1);
   return nodes.every((known, node) => {
     if (!has(allOf(leader.members), node) || !run.isUp(node) || known.hasLostData) return true;
@@ -33,7 +33,7 @@ function hasAllMembers(run: WatchedRun, leader: KnownNode): boolean {
   });
 }
 
-/** Whether the faults have left a quorum of the configuration of each running node, and a network. */
+/** Whether recovery is possible: only crashes are permanent, and each running node's configuration has a quorum up. */
 export function canRecover(run: WatchedRun): boolean {
   const isCutOff = run.world.startedFaults.some((fault) => {
     const { family, isMomentary = false } = findFaultDefinition(fault.kind) ?? {};
@@ -41,7 +41,7 @@ export function canRecover(run: WatchedRun): boolean {
     return isEndless && (family !== 'processes' || fault.kind === 'pause');
   });
   const usable = run.nodesWhere((known, node) => run.isUp(node) && !known.hasLostData);
-  // A node that waits to be added may have no configuration.
+  // A node that is waiting to be added might not have a configuration yet.
   const hasQuorum = ({ members }: KnownNode): boolean => members.voters === 0 || isQuorum(usable, members);
   return !isCutOff && run.memory.nodes.every((known, node) => !run.isUp(node) || hasQuorum(known));
 }

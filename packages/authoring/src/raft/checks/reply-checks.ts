@@ -1,6 +1,6 @@
 /**
- * Checks the messages of processes. A process may queue a request, and its state may move on before the reply leaves.
- * Only the reply shows that it has handled the request.
+ * Checks the messages that processes send. A process can queue a request, and its state can change again before the
+ * reply goes out, so only the reply proves that the request was handled.
  */
 import { checkSent, type Claim } from './message-checks.ts';
 import type { FoundMessage } from '../packets.ts';
@@ -13,10 +13,10 @@ export interface Reply extends FoundMessage {
   readonly to: number;
 }
 
-/** Like `checkSent`. A refusal promises nothing, so it may have a term that the process is still storing. */
+/** Like `checkSent`, but skips refusals. They promise nothing, so they may carry a term that isn't stored yet. */
 export function checkPromise(run: WatchedRun, { from, to, message, request }: Reply): Claim | undefined {
   if (message.type === 'other' || isRefusal(message)) return undefined;
-  // A reply may have the term to which its sender has moved since. Its promise is for the term of the request.
+  // The sender may have moved to a later term before replying, but its promise applies to the request's term.
   const term = Math.min(message.term, request?.term ?? Infinity);
   return checkSent(run, from, to, { ...message, term });
 }
@@ -25,7 +25,7 @@ function isRefusal(message: Reply['message']): boolean {
   return (message.type === 'vote' && !message.granted) || (message.type === 'append-reply' && !message.success);
 }
 
-/** Runs after the event in which the reply was sent. */
+/** Compares a reply with its request and the sender's view, after the event that sent it. */
 export function checkReply(run: WatchedRun, { from, to, message, request }: Reply): void {
   const { nodes, unseenTerm } = run.memory;
   const known = nodes[from]!;
@@ -34,11 +34,11 @@ export function checkReply(run: WatchedRun, { from, to, message, request }: Repl
   run.memory.seesRequests = true;
   // A busy node may refuse a request without handling it.
   if (request.type === 'append-entries' && !isRefusal(message) && message.term < term && known.term < term) {
-    const seen = `${run.name(from)} accepts AppendEntries of term ${term} from ${run.name(to)}, and stays in term ${known.term}`;
-    run.violation('raft/later-term-adopted', seen, [from, to]);
+    const acceptance = `${run.name(from)} accepts AppendEntries for term ${term} from ${run.name(to)}`;
+    run.violation('raft/later-term-adopted', `${acceptance}, but stays in term ${known.term}`, [from, to]);
   }
   if (request.type !== 'request-vote' || !isRefusal(message) || message.term !== term || known.term !== term) return;
-  // If no other node has reached the term, the voter has adopted it from this candidate, and has no other to vote for.
+  // If no other node has reached this term, the voter learned it from this candidate and has nobody else to vote for.
   const others = run.nodesWhere(
     (other, node) => node !== from && node !== to && (!other.isKnown || other.term >= term),
   );

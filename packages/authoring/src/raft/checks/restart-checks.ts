@@ -1,4 +1,4 @@
-/** Checks what a node remembers after a boot (figure 2, "persistent state"). Its first view is already known. */
+/** Checks what a node remembers after a boot (figure 2, "persistent state"), once its first view has been recorded. */
 import { checkCommitKept } from './commit-checks.ts';
 import { checkVotesKept } from './election-checks.ts';
 import { committedAt, findCommittedBy } from './entry-table.ts';
@@ -13,7 +13,7 @@ export function checkRestart(run: WatchedRun, node: number): void {
   const known = memory.nodes[node]!;
   known.firstViewInEvent = run.world.eventCount;
   if (run.kit.disk === 'none') {
-    // The node cannot keep any promise. A second vote and the five safety properties show whether that does harm.
+    // Without a disk, a node can't keep its promises. We still check for double votes and the five safety properties.
     forgive(run, node);
   } else if (!known.hasLostData) {
     checkTermAndVote(run, node);
@@ -24,14 +24,17 @@ export function checkRestart(run: WatchedRun, node: number): void {
   }
 }
 
-/** The view of this node was valid before, so the fault is the node's. Runs before the view is validated. */
+/**
+ * Reports an invalid term after a restart. The view was valid earlier, so this is a bug in the node rather than in
+ * `view`. Call it before validating the view.
+ */
 export function hasUnreadableTerm(run: WatchedRun, node: number, { term }: RaftView): boolean {
   if (Number.isInteger(term) || run.memory.nodes[node]!.term === 0) return false;
   run.violation('raft/monotone-term', `${run.name(node)} restarts in term ${show(term)}`, [node]);
   return true;
 }
 
-/** Runs when a node starts to claim that it has lost data. Without this check, a node could excuse itself. */
+/** Checks that a node only reports data loss after a disk fault. Otherwise `hasLostData` could excuse any bug. */
 export function checkLoss(run: WatchedRun, node: number): void {
   forgive(run, node);
   if (run.hadDiskFault(node)) return;
@@ -52,15 +55,16 @@ function checkTermAndVote(run: WatchedRun, node: number): void {
   const hasForgotten = (earlier: number): boolean => votedFor !== undefined && earlier !== NOBODY && earlier !== vote;
   if (term < sentTerm) run.violation('raft/durable-term', `${restart}, but has sent term ${sentTerm}`, [node]);
   if (term === sentTerm && hasForgotten(sentVote))
-    run.violation('raft/durable-vote', `${restart} without the vote that it has sent ${run.name(sentVote)}`, [node]);
+    run.violation('raft/durable-vote', `${restart} without the vote it sent to ${run.name(sentVote)}`, [node]);
   if (!run.reader.hasDisk) return;
   const stored = run.reader.storedState(node);
   if (term > stored.term || (term === stored.term && !hasForgotten(stored.vote)) || run.hadDiskFault(node)) return;
-  const seen = `${restart} with a vote for ${run.name(vote)}, but its disk has term ${stored.term} and a vote for ${run.name(stored.vote)}`;
+  const onDisk = `term ${stored.term} and a vote for ${run.name(stored.vote)}`;
+  const seen = `${restart} with a vote for ${run.name(vote)}, but its disk has ${onDisk}`;
   run.violation('raft/restores-disk', seen, [node]);
 }
 
-/** The leader of a later term may have replaced acknowledged entries, unless they were committed. */
+/** Checks that acknowledged entries survive a restart. A later leader may have replaced the uncommitted ones. */
 function checkAcknowledged(run: WatchedRun, node: number): void {
   const { nodes, entries } = run.memory;
   const known = nodes[node]!;
@@ -69,20 +73,22 @@ function checkAcknowledged(run: WatchedRun, node: number): void {
   const index = findCommittedBy(entries, ackedTerm, known.firstIndex, promisedIndex);
   const committed = committedAt(entries, index);
   if (committed !== undefined && !holds(known, index, committed.term)) {
-    const seen = `${run.name(node)} restarts without entry ${index}, which it has acknowledged: ${describeEntryAt(known, index)}`;
+    const loss = `${run.name(node)} restarts without entry ${index}, which it acknowledged`;
+    const seen = `${loss}: ${describeEntryAt(known, index)}`;
     run.violation('raft/committed-entries-stay', seen, [node], committed.committedInEvent);
   }
   if (ackedTerm !== known.term || promisedIndex <= known.lastIndex) return;
-  const seen = `${run.name(node)} restarts without entry ${promisedIndex}, which it has acknowledged in term ${ackedTerm}`;
+  const seen = `${run.name(node)} restarts without entry ${promisedIndex}, which it acknowledged in term ${ackedTerm}`;
   run.violation('raft/durable-ack', seen, [node]);
 }
 
-/** A leader sends itself no ack, but its own copy is a part of the quorum too. */
+/** Checks that a former leader kept what it committed. It never acks its own copy, but counts it toward the quorum. */
 function checkOwnCommit(run: WatchedRun, node: number): void {
   const known = run.memory.nodes[node]!;
   const index = known.ownCommitIndex;
   const committed = committedAt(run.memory.entries, index);
   if (committed === undefined || holds(known, index, committed.term) || run.hadDiskFault(node)) return;
-  const seen = `${run.name(node)} restarts without entry ${index}, which it has stored and committed: ${describeEntryAt(known, index)}`;
+  const loss = `${run.name(node)} restarts without entry ${index}, which it stored and committed`;
+  const seen = `${loss}: ${describeEntryAt(known, index)}`;
   run.violation('raft/committed-entries-stay', seen, [node], committed.committedInEvent);
 }

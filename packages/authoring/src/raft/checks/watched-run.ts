@@ -1,4 +1,4 @@
-/** The memory and the reporter that all checks of a run share. A node is its position in the group. */
+/** The state and reporter that a run's Raft checks share. Nodes are identified by their position in the group. */
 import {
   findFaultDefinition,
   targetsOf,
@@ -19,52 +19,52 @@ import { ViewReader, type KitDefinition } from '../view-reader.ts';
 interface KnownTerm {
   leader: number;
   electedInEvent: number;
-  /** The set of its candidates. */
+  /** The set of candidates in this term. */
   candidates: number;
-  /** The set of nodes that may have won it and stepped down between two views. */
+  /** The set of nodes that may have won the election and stepped down between two views. */
   unseenLeaders: number;
-  /** By candidate: the set of nodes that have sent it their vote. */
+  /** For each candidate, the set of nodes that sent it their vote. */
   sentVotes: number[];
 }
 
-/** Plain data, which checkpoints save. */
+/** Everything the checks remember. It's plain data so that checkpoints can save it. */
 export interface Memory {
   readonly nodes: KnownNode[];
   readonly terms: Map<number, KnownTerm>;
   readonly entries: EntryTable;
-  /** The fields that views have shown. */
+  /** The fields that have appeared in any view. */
   readonly shown: Set<Source>;
   /** The latest term with a leader, or -1, and the configuration that elected it. */
   ledTerm: number;
   electors: Members;
   /** The configuration that committed the last committed entry, if the kit has seen it. */
   committers: Members | undefined;
-  /** The latest term of any message. */
+  /** The highest term in any message so far. */
   sentTerm: number;
-  /** Whether `message` has described a vote, or an ack. Only then does a missing one mean anything. */
+  /** Whether `message` has ever returned a vote or an ack, respectively. Until then, a missing one proves nothing. */
   seesVotes: boolean;
   seesAcks: boolean;
   /** Whether a process has sent a reply whose request is known. */
   seesRequests: boolean;
-  /** Up to this term, an interrupted handler may have done what no view has shown. */
+  /** Up to this term, an interrupted handler may have done things that never appeared in a view. */
   unseenTerm: number;
   /** When a view first had a role other than follower. */
   firstElectionMicros: number | undefined;
-  /** The last committed index when the faults ended. Undefined before. */
+  /** The last committed index when the faults ended. Undefined until then. */
   recoveryIndex: number | undefined;
   hasRecovered: boolean;
   electionCount: number;
   commitCount: number;
 }
 
-/** These lose no durable data, but a node cannot tell their effect from damage. */
+/** Faults that don't lose durable data, but that look like disk damage to a node. */
 const LIKE_DAMAGE: readonly string[] = ['torn-write', 'reordered-writes', 'misdirected-read'] satisfies FaultKind[];
 
 function damagesDisk(fault: AnyFault): boolean {
   return findFaultDefinition(fault.kind)?.damagesDurable?.(fault) === true;
 }
 
-/** If only metadata survives, no log has a gap. */
+/** Excludes faults in which only metadata survives, because they can't leave a gap in a log. */
 function isLikeDamage(fault: AnyFault): boolean {
   return LIKE_DAMAGE.includes(fault.kind) && !('survivors' in fault && fault.survivors === 'metadata');
 }
@@ -86,12 +86,12 @@ export class WatchedRun {
     this.reader = new ViewReader(kit, world, servers, (node, problem) =>
       this.violation(
         'raft/restores-disk',
-        `what a power loss would leave on the disk of ${this.name(node)} cannot be read: ${problem}`,
+        `${this.name(node)}'s disk would be unreadable after a power loss: ${problem}`,
         [node],
       ),
     );
     if (viewsLag && (this.reader.hasDisk || kit.message !== undefined))
-      this.reader.refuse('`disk` and `message` do not work with Linux programs: expected only their printed lines');
+      this.reader.refuse('`disk` and `message` do not work with Linux programs: the kit only reads their output');
     this.#report = report;
     this.memory = this.newMemory();
   }
@@ -136,8 +136,8 @@ export class WatchedRun {
   }
 
   /**
-   * Whether the node's view includes every vote and ack that it gave before this event. A printed view does so only
-   * if the node has booted since, and if the quorum is not from a configuration that was never printed.
+   * Whether the node's view reflects every vote and ack that it sent before the given event. A printed view can lag, so
+   * it only qualifies if the node has rebooted since then and the membership is fixed.
    */
   showsPromises({ isKnown, bootInEvent }: KnownNode, eventIndex: number): boolean {
     return isKnown && (!this.viewsLag || (bootInEvent > eventIndex && !this.memory.shown.has('members')));
@@ -161,18 +161,18 @@ export class WatchedRun {
     return this.memory.nodes.reduce((set, known, node) => (condition(known, node) ? set | (1 << node) : set), 0);
   }
 
-  /** Adds the nodes whose disks have had a fault to a set that was read from the disks, unless it is a quorum already. */
+  /** If the set isn't a quorum, adds the nodes that had a disk fault, because their disks can't be trusted. */
   withExcused(set: number, members: Members): number {
     if (!this.reader.hasDisk || isQuorum(set, members)) return set;
     return set | this.nodesWhere((_known, node) => this.hadDiskFault(node));
   }
 
-  /** Whether a fault may have taken data from the disk. Missing data then proves nothing. Slow. */
+  /** Whether a fault may have destroyed data on the node's disk, so that missing data proves nothing. Slow. */
   hadDiskFault(node: number): boolean {
     return this.#hadFault(node, (fault) => isLikeDamage(fault) || damagesDisk(fault));
   }
 
-  /** Whether a fault may have taken data that the node had reason to believe durable. Slow. */
+  /** Whether a fault may have destroyed data that the node was told was durable. Slow. */
   hadSilentDiskFault(node: number): boolean {
     return this.#hadFault(node, (fault) => fault.kind !== 'sync-fails' && damagesDisk(fault));
   }
@@ -182,12 +182,12 @@ export class WatchedRun {
     return this.world.startedFaults.some((fault) => counts(fault) && targetsOf(fault).includes(id));
   }
 
-  /** Returns the fact about an entry of a node, or about an index in all logs. */
+  /** Returns a reference to an entry in one node's log, or in all logs if `node` is omitted. */
   entry(index: number, node?: number): EntryFact {
     return { type: 'entry', index, ...(node !== undefined && { node: this.name(node) }) };
   }
 
-  /** `evidence` is the other event of a conflict. The page marks the entries in `about`. */
+  /** Reports a violation. `evidence` is the earlier, conflicting event. The page highlights the entries in `about`. */
   violation(property: RaftProperty, seen: string, nodes: readonly number[], evidence = 0, ...about: EntryFact[]): void {
     if (!this.checks(property)) return;
     const ids = [...new Set(nodes)].filter((node) => node !== NOBODY).map((node) => this.reader.firstId + node);

@@ -36,7 +36,7 @@ function describeRole(step: Step): void {
     const leader = votes ? `leader of term ${term} with ${votes}${describeOddVote(step)}` : describeNode(kit, after);
     step.say(3, `becomes ${leader}`);
   } else if (enters(step, 'candidate')) {
-    // It ranks with its votes, which matter more if the kit can compare the logs in them.
+    // Give it the same importance as the votes, which matter more when the kit can compare the logs.
     step.say(kit.message ? 3 : 2, `starts an election in term ${term}${explainElection(step)}`);
   } else if (enters(step, 'pre-candidate')) {
     step.say(2, `asks for pre-votes for term ${term + 1}${explainElection(step)}`);
@@ -46,7 +46,7 @@ function describeRole(step: Step): void {
   }
 }
 
-/** Returns undefined unless the narrator has seen the whole election. */
+/** Describes a candidate's vote count. Returns undefined unless the narrator saw the whole election. */
 function countVotes(step: Step, term: number): string | undefined {
   const { node, memory } = step.event;
   const voters = memory.get(`votes for ${node} in term ${term}`);
@@ -94,7 +94,7 @@ function describeVote(step: Step): void {
     step.say(2, `${refusal}; it has voted for ${vote === event.node ? 'itself' : vote}`);
 }
 
-/** Names the two logs that a voter compares (§5.4.1). A process may vote long after the request was delivered. */
+/** Describes the two logs that a voter compares (§5.4.1). A process may vote long after the request arrived. */
 function compareLogs({ kit, event, before, after }: Step, candidate: string): string {
   const request = event.memory.get(`request of ${candidate} in term ${after.term}`);
   if (request === undefined) return '';

@@ -53,7 +53,7 @@ function describeAppendEntries({ kit, event, received }: Step): string | undefin
   return isAtStart ? `${name} at the start of the log` : `${name} after entry ${prevLogIndex} of term ${prevLogTerm}`;
 }
 
-/** Names the terms or entries that a follower compares (§5.3). */
+/** Explains a rejected AppendEntries by showing the terms or entries that the follower compared (§5.3). */
 function describeRejection(step: Step): void {
   const { event, after, received, from } = step;
   if (received?.type !== 'append-entries') return;
@@ -118,7 +118,7 @@ function describeCommit(step: Step): void {
   step.say(2, `${commits}, held by ${step.countAmongVoters(holders, 'voters')}${doubts}`);
 }
 
-/** Returns a clause about the first of these entries in which the node contradicts its leader, if there is one. */
+/** Returns a clause describing the first entry in the range that differs from the leader's, if any. */
 function compareWithLeader(step: Step, first: number, last: number): string {
   const { kit, after } = step;
   const { node, memory, stateOf } = step.event;
@@ -129,7 +129,7 @@ function compareWithLeader(step: Step, first: number, last: number): string {
     const own = termAt(kit, after, index);
     const other = termAt(kit, leaderView, index);
     if (own === undefined || other === undefined || own === other) continue;
-    const conflict = `entry ${index} has term ${own} in its log, and term ${other} in that of leader ${leader}`;
+    const conflict = `entry ${index} has term ${own} in its log, but term ${other} in leader ${leader}'s`;
     return `, although ${conflict}${describeLastMessage(step, leader)}`;
   }
   return '';

@@ -28,7 +28,7 @@ export class Step {
     this.received = header.kind === 'message' ? this.#read(header.data as Sent, this.from) : undefined;
   }
 
-  /** Adds a sentence. The text follows the node's name. */
+  /** Adds a sentence that consists of the node's name followed by `text`. */
   say(importance: Sentence['importance'], text: string): void {
     this.sentences.push({ text: `${this.event.node} ${text}`, importance });
   }

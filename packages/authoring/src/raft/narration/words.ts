@@ -1,4 +1,4 @@
-/** Reads the log in a view, and names entries, nodes and messages. */
+/** Reads a view's log, and describes entries, nodes and messages. */
 import type { KitOptions, RaftMessageView, RaftView } from '../views.ts';
 
 export function firstIndexOf({ firstIndex = 1 }: RaftView): number {

@@ -1,14 +1,14 @@
 /**
- * Draws the faults of a swarm run, and limits how many disks they may damage. These are left out:
+ * Draws a swarm run's faults, and limits how many disks they can damage. Some faults are excluded or restricted:
  *
- * - `rollback-disk`, `sync-lies`: Raft does not tolerate them. One node that forgets a vote or an acknowledged entry
- *   can cause the loss of a committed entry, even in a cluster of three.
- * - `misdirected-write`: the cell that should have been written keeps its previous value, which has a valid checksum.
- * - `reordered-writes`, `sync-fails`: only drawn if nodes wait for durable snapshots before they compact the log, and
- *   if the membership does not change. Otherwise Raft relies on writes becoming durable in order. These faults may
- *   leave a gap in the log, and the node then takes no part in elections until its log is repaired. They affect only a
- *   minority.
- * - Message corruption that evades the checksum.
+ * - `rollback-disk` and `sync-lies` are excluded because Raft doesn't tolerate them. A committed entry can be lost if
+ *   just one node forgets a vote or an acknowledged entry.
+ * - `misdirected-write` is excluded because it's undetectable: the intended cell keeps its old value and a valid
+ *   checksum. The same goes for message corruption that evades the checksum.
+ * - `reordered-writes` and `sync-fails` are only drawn if the membership is fixed and nodes wait for a snapshot to be
+ *   durable before compacting the log. In other runs, Raft relies on writes becoming durable in order. These faults are
+ *   limited to a minority, because they can leave a gap in a node's log, which keeps it out of elections until the log
+ *   is repaired.
  */
 import { MILLISECOND, type Fault } from '@barksim/authoring';
 import {
@@ -33,13 +33,13 @@ const EXCEPTIONS: SwarmExceptions = {
   'misdirected-read': { draw: drawMisdirectedCells },
 };
 
-/** For servers without a limited capacity. */
+/** Excludes the faults that only affect servers with limited capacity. */
 const WITHOUT_LOAD: SwarmExceptions = { 'slow-service': false, 'lost-workers': false };
 
-/** For clusters that need durable writes to keep their order. */
+/** Exceptions for clusters that rely on writes becoming durable in order. */
 const ORDERED_DISKS: SwarmExceptions = { 'reordered-writes': false, 'sync-fails': false };
 
-/** For all other clusters. A disk reorders writes until all faults end. */
+/** Exceptions for clusters that tolerate reordered writes. Once reordering starts, it lasts until all faults end. */
 const UNORDERED_DISKS: SwarmExceptions = {
   'reordered-writes': {
     frequency: 'often',
@@ -50,7 +50,7 @@ const UNORDERED_DISKS: SwarmExceptions = {
 
 export const SWARM_FAULT_KINDS = drawnKinds(EXCEPTIONS);
 
-/** Five of seven role-based targets are the leader. */
+/** The roles that faults target, weighted toward the leader. */
 const ROLES = ['leader', 'leader', 'leader', 'leader', 'leader', 'best-follower', 'worst-follower'];
 
 export function drawFaults(streams: RandomStreams, settings: RaftSettings): Fault[] {
@@ -71,7 +71,7 @@ export function drawFaults(streams: RandomStreams, settings: RaftSettings): Faul
   });
 }
 
-/** Draws the fault for a server in the first minority. All other disks keep writes in order during the whole run. */
+/** Restricts a fault to a fixed minority of the servers, so that the other disks always keep their writes in order. */
 function onUnorderedDisk(draw: DrawFaults): DrawFaults {
   return (drawing, drawDefault) => {
     const { random, cluster } = drawing;
@@ -84,11 +84,11 @@ function onUnorderedDisk(draw: DrawFaults): DrawFaults {
 /**
  * Limits how many servers may have a damaged disk in one run. A node that loses its disk never returns to the cluster.
  *
- * - Usually a minority of the voters may be damaged. If nodes wait for durable snapshots, it is the minority whose writes
- *   may also be reordered.
- * - If the membership changes, one server may be damaged. It may be the only voter left, and the progress deadlines do
- *   not apply then (`deadlines.ts`).
- * - If the first configuration has two voters, none may be damaged: the other voter could not commit anything.
+ * - Usually a minority of the voters can be damaged. If nodes wait for durable snapshots, this is the same minority
+ *   whose writes can be reordered.
+ * - If the membership changes, one server can be damaged. If it ends up as the only voter, the progress deadlines don't
+ *   apply (see `deadlines.ts`).
+ * - If the cluster starts with two voters, no server can be damaged, because the remaining voter couldn't commit.
  */
 export function raftBudget(settings: RaftSettings): FaultBudget {
   const servers = serversOf(settings);
@@ -106,7 +106,7 @@ function serversOf({ raft }: RaftSettings): number[] {
   return Array.from({ length: raft.clusterSize }, (_, node) => node);
 }
 
-/** Corrupts a cell, or an entry of the log. Nodes detect both at boot, so a node with a corrupt entry also crashes. */
+/** Corrupts a cell or a log entry. A corrupt entry is paired with a crash, because nodes only read the log at boot. */
 function drawRotInCellOrLog(drawing: FaultDrawing, drawDefault: Parameters<DrawFaults>[1]): readonly Fault[] {
   const { random, cluster, at, until } = drawing;
   if (random.chance(400_000)) return drawDefault(drawing).map((fault) => ({ ...fault, cellPrefix: 'raft/' }) as Fault);
@@ -126,7 +126,7 @@ function drawRotInCellOrLog(drawing: FaultDrawing, drawDefault: Parameters<DrawF
   ];
 }
 
-/** Also crashes the node, because cells are read at boot. */
+/** Misdirects a node's cell reads, and crashes the node because it only reads cells at boot. */
 function drawMisdirectedCells({ random, cluster, at, until }: FaultDrawing): readonly Fault[] {
   const nodes = [random.pick(cluster.servers)];
   const prefix = random.pick([HARD_STATE_CELL, SNAPSHOT_CELL, IDENTITY_CELL]);

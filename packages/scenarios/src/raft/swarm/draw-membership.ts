@@ -1,8 +1,8 @@
 /**
- * Draws membership changes in 45 % of the swarm runs. One or two operators add, remove, replace and demote nodes, the
- * leader included, one at a time or several at once through joint consensus.
+ * Adds membership changes to 45% of swarm runs. One or two operators add, remove, replace and demote nodes (including
+ * the leader), either one at a time or several at once through joint consensus.
  *
- * Partitions cut through some of the changes. Two leaders may then each know a different change (Ongaro 2015).
+ * Some changes are interrupted by a partition, which can leave two leaders with different configurations (Ongaro 2015).
  */
 import type { OperatorTask, TaskAim } from '@barksim/barkfs-nodes/raft';
 import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/authoring';
@@ -15,13 +15,13 @@ const LAST_TASK_MICROS: Micros = FAULTS_END_MICROS - SECOND;
 
 export interface DrawnMembership {
   readonly settings: RaftSettings;
-  /** Faults at the times of the changes. */
+  /** Faults timed to coincide with the changes. */
   readonly faults: readonly Fault[];
 }
 
 export function drawMembership(random: RandomStream, settings: RaftSettings): DrawnMembership {
   if (!random.chance(450_000)) return { settings, faults: [] };
-  // Often four voters: in an even split, each side may have a majority of the configuration that it knows.
+  // Favor four voters, because after an even split each side can have a majority of its own configuration.
   const voters = random.pick([2, 3, 4, 4, 4, 5, 5]);
   const spareCount = random.pick([0, 1, 2, 2]);
   const clusterSize = voters + spareCount;
@@ -46,7 +46,7 @@ export function drawMembership(random: RandomStream, settings: RaftSettings): Dr
 function drawTasks(random: RandomStream, clusterSize: number): OperatorTask[] {
   const tasks: OperatorTask[] = [];
   const count = random.int(1, 5);
-  // With short pauses, replies to messages from before a change arrive after it.
+  // Short pauses let replies that were sent before a change arrive after it.
   const longestPauseMicros = random.pick([20, 300, 1_500]) * MILLISECOND;
   let atMicros = random.int(FIRST_TASK_MICROS, LAST_TASK_MICROS);
   for (let i = 0; i < count && atMicros < LAST_TASK_MICROS; i += 1) {
@@ -62,7 +62,7 @@ function drawTasks(random: RandomStream, clusterSize: number): OperatorTask[] {
 
 type MembershipChange = Pick<OperatorTask, 'aims' | 'joint' | 'autoLeave'>;
 
-/** Adds the node that was just removed. Its replies from before the removal may still be in flight. */
+/** Re-adds the node that was just removed, while its earlier replies may still be in flight. */
 function drawReturn(random: RandomStream, node: number): MembershipChange {
   return { aims: [{ kind: random.pick(['add-voter', 'add-learner']), node }], joint: false, autoLeave: true };
 }
@@ -84,7 +84,7 @@ function drawChange(random: RandomStream, clusterSize: number): MembershipChange
   }
   const aims: TaskAim[] = [];
   if (share < 87) {
-    // Remove all voters but one: the joint configuration needs a large majority and a single node.
+    // Remove all voters but one, so that the joint quorum needs both the old majority and that one node.
     const last = random.int(0, clusterSize - 1);
     for (let other = 0; other < clusterSize; other += 1) if (other !== last) aims.push({ kind: 'remove', node: other });
     return { aims, joint: true, autoLeave };
@@ -96,8 +96,8 @@ function drawChange(random: RandomStream, clusterSize: number): MembershipChange
 }
 
 /**
- * Prevents the node that a task changes from learning about the change in time. Either its messages are slow in both
- * directions, or it does not hear the leader, which then crashes.
+ * Keeps the affected node from learning about a membership change in time. Either its links are slow in both
+ * directions, or it stops hearing from the leader, which then crashes.
  */
 function drawChangedNodeFaults(random: RandomStream, task: OperatorTask): Fault[] {
   const { node } = task.aims[0]!;
@@ -118,8 +118,8 @@ function drawChangedNodeFaults(random: RandomStream, task: OperatorTask): Fault[
 }
 
 /**
- * Cuts off the leader from the other servers: alone, with the best follower, or with a random group. Clients and
- * operators reach both sides.
+ * Partitions the leader from the other servers, either alone, with its best follower, or with a random group. Clients
+ * and operators can still reach both sides.
  */
 function drawLeaderPartition(random: RandomStream, task: OperatorTask, clusterSize: number): Fault {
   const servers = Array.from({ length: clusterSize }, (_, node) => node);

@@ -1,8 +1,8 @@
 /**
- * Draws the settings of a swarm run: cluster, timeouts, network, disks and workload. Each setting is drawn
- * independently, so that unusual combinations occur (swarm testing: Groce et al., ISSTA 2012).
+ * Draws a swarm run's cluster, timeout, network, disk and workload settings. Most are drawn independently, which
+ * produces unusual combinations (swarm testing: Groce et al., ISSTA 2012).
  *
- * The broadcast time stays well below the election timeout (§5.6). Otherwise Raft does not guarantee progress.
+ * The broadcast time stays well below the election timeout, because Raft needs that to make progress (§5.6).
  */
 import { DEFAULT_RAFT_OPTIONS, PLAIN_CLIENT, type RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { MICROSECOND, MILLISECOND, SECOND, type RandomStream } from '@barksim/authoring';
@@ -41,7 +41,7 @@ const DISKS: readonly DiskOptions[] = [
 
 type DrawStep = (random: RandomStream, settings: RaftSettings) => RaftSettings;
 
-/** Each step changes some settings, and draws from its own random stream. */
+/** The steps that refine the initial settings. Each has its own random stream. */
 const STEPS: readonly (readonly [stream: string, draw: DrawStep])[] = [
   ['plan/storage', drawStorage],
   ['plan/elections', drawElections],
@@ -59,7 +59,7 @@ export function drawSettings(streams: RandomStreams): RaftSettings {
 
 function drawCluster(random: RandomStream): RaftSettings {
   const raft = drawRaftOptions(random);
-  // A client has one operation in progress. Only several clients leave several entries on an isolated leader.
+  // Each client sends one operation at a time, so it takes several clients to pile up entries on an isolated leader.
   const clientCount = random.pick([1, 3, 4, 4, 5, 5]);
   return {
     raft,
@@ -120,7 +120,7 @@ function drawClocks(random: RandomStream, nodeCount: number): NodeClockOptions[]
   }));
 }
 
-/** Log, snapshot and chunk sizes. Often very small, so that compaction, snapshot transfers and elections coincide. */
+/** Draws log and snapshot chunk sizes. They're often tiny, so that compactions and transfers overlap with elections. */
 function drawStorage(random: RandomStream, settings: RaftSettings): RaftSettings {
   const isTiny = random.chance(450_000);
   const tinySnapshotAfter = random.int(1, 6);
@@ -146,7 +146,7 @@ const CONTENDING_CLIENT = {
   retryMaxMicros: 100 * MILLISECOND,
 };
 
-/** Election and read options, and clients that read and transfer leadership. */
+/** Draws the election and read options, and how often clients send direct reads or request a leadership transfer. */
 function drawElections(random: RandomStream, settings: RaftSettings): RaftSettings {
   const preVote = random.chance(500_000);
   const checkQuorum = random.chance(500_000);
@@ -157,7 +157,7 @@ function drawElections(random: RandomStream, settings: RaftSettings): RaftSettin
     ...(random.chance(300_000) ? CONTENDING_CLIENT : {}),
     directReadPpm: random.pick([0, 500_000, 1_000_000]),
     anyServerPpm: random.pick([0, 300_000, 1_000_000]),
-    // Low, because a leader accepts no operations during a transfer.
+    // Keep transfers rare, because a leader doesn't accept operations during one.
     transferPpm: random.pick([0, 10_000, 40_000]),
     giveUpAfterTries: random.pick([0, 0, 3, 12]),
   };
@@ -165,27 +165,27 @@ function drawElections(random: RandomStream, settings: RaftSettings): RaftSettin
   return { ...settings, client, raft: { ...settings.raft, preVote, checkQuorum, readMode, followerReads } };
 }
 
-/** A replication window of at most this many entries drains slowly, so the leader queues few entries. */
+/** Replication windows up to these sizes (in entries) drain slowly, so the leader's queue has to be shorter. */
 const NARROW_WINDOW = 2;
 const MEDIUM_WINDOW = 8;
 const MEDIUM_QUEUE = 200;
 
-/** Limits for entries and messages in flight and for uncommitted entries, and when the log is compacted. */
+/** Draws the flow control limits, and whether log compaction waits for the snapshot to be durable. */
 function drawFlow(random: RandomStream, settings: RaftSettings): RaftSettings {
   const { raft, clientCount } = settings;
   const maxInflightMessages = random.pick([0, 0, 0, 1, 2, 8]);
-  // Room for one operation of each client and its retry. With less, a client could starve.
+  // Leave room for one operation and one retry per client, or a client could starve.
   const shortQueue = Math.max(4, 2 * clientCount);
-  const drawn = random.pick([raft.maxUncommittedEntries, raft.maxUncommittedEntries, shortQueue]);
+  let maxUncommittedEntries = random.pick([raft.maxUncommittedEntries, raft.maxUncommittedEntries, shortQueue]);
   // Retries would fill a long queue faster than a narrow window drains it.
   const window = replicationWindow(raft, maxInflightMessages);
-  const maxUncommittedEntries =
-    window <= NARROW_WINDOW ? shortQueue : window <= MEDIUM_WINDOW ? Math.min(drawn, MEDIUM_QUEUE) : drawn;
+  if (window <= NARROW_WINDOW) maxUncommittedEntries = shortQueue;
+  else if (window <= MEDIUM_WINDOW) maxUncommittedEntries = Math.min(maxUncommittedEntries, MEDIUM_QUEUE);
   const awaitsDurableSnapshots = random.chance(500_000);
   return { ...settings, raft: { ...raft, maxInflightMessages, maxUncommittedEntries, awaitsDurableSnapshots } };
 }
 
-/** Maximum number of entries in flight to one follower. `maxInflightMessages` 0 means no limit on messages. */
+/** Returns how many entries can be in flight to one follower. A `maxInflightMessages` of 0 means unlimited. */
 function replicationWindow(
   { maxEntriesPerMessage, maxInflightEntries }: RaftOptions,
   maxInflightMessages: number,
@@ -194,10 +194,7 @@ function replicationWindow(
   return Math.min(maxInflightEntries, maxInflightMessages * maxEntriesPerMessage);
 }
 
-/**
- * Limits client sessions in 45 % of the runs, so tightly that active sessions are evicted or time out (dissertation
- * 6.3).
- */
+/** In 45% of runs, sets limits so tight that active client sessions are evicted or time out (dissertation 6.3). */
 function drawSessions(random: RandomStream, settings: RaftSettings): RaftSettings {
   if (!random.chance(450_000)) return settings;
   const sessionLimit = random.int(1, settings.clientCount + 1);
@@ -209,9 +206,7 @@ function drawSessions(random: RandomStream, settings: RaftSettings): RaftSetting
   };
 }
 
-/**
- * Limits the workers and queues of the servers in a quarter of the runs. Without faults, the capacity is sufficient.
- */
+/** Limits the servers' workers and queues in a quarter of the runs. It still takes a fault to overload them. */
 function drawCapacity(random: RandomStream, settings: RaftSettings): RaftSettings {
   if (!random.chance(250_000)) return settings;
   const capacity: CapacityOptions = {
@@ -224,8 +219,8 @@ function drawCapacity(random: RandomStream, settings: RaftSettings): RaftSetting
 }
 
 /**
- * Snapshots of a hundred chunks and more. Only on fast links, so that followers still catch up. A FIFO link that
- * duplicates messages is slow: the messages behind a late duplicate wait for it.
+ * Sometimes splits snapshots into a hundred or more chunks, but only on fast links, so that followers can still catch
+ * up. A FIFO link with duplication doesn't count as fast, because a late duplicate holds up the messages behind it.
  */
 function drawManyChunks(random: RandomStream, settings: RaftSettings): RaftSettings {
   const { delay, fifo = false, duplicatePpm = 0 } = settings.network.defaults;

@@ -1,4 +1,4 @@
-/** Runs in which faults fire on what happens, with clients and operators that let the harm show. */
+/** Draws runs with event-triggered faults, and adjusts their clients and operators to make any harm visible. */
 import { MILLISECOND, SECOND, type Micros, type RandomStream } from '@barksim/authoring';
 import { drawTriggers, type DrawPurpose, type Plan } from '@barksim/authoring/protocols';
 import { raftMoments } from '@barksim/authoring/raft';
@@ -6,13 +6,13 @@ import type { OperatorTask } from '@barksim/barkfs-nodes/raft';
 import { FAULTS_END_MICROS, RUN_MICROS, type RaftSettings } from '../settings.ts';
 import { FIRST_TASK_MICROS } from './draw-membership.ts';
 
-/** Changes a drawn plan. Half of the runs lose their other faults, which often spoil what triggers set up. */
+/** Adds triggers to a plan. Half the time it also drops the timed faults, which often interfere with triggers. */
 export function withTriggers(
   random: RandomStream,
   plan: Plan<RaftSettings>,
   { onlyHarm }: DrawPurpose,
 ): Plan<RaftSettings> {
-  // Harm shows within a second after the faults. Only the checks of progress need longer.
+  // Harm shows up within a second of the last fault. Only the progress checks need a longer quiet period.
   const quietFromMicros = onlyHarm ? RUN_MICROS - SECOND : FAULTS_END_MICROS;
   const timed = { ...plan.settings, quietFromMicros };
   const settings = random.chance(600_000) ? withRivalOperators(random, timed, quietFromMicros - SECOND) : timed;
@@ -22,13 +22,13 @@ export function withTriggers(
   return { settings, faults: random.chance(500_000) ? plan.faults : [], triggers };
 }
 
-/** Changes the clients of a run that gets triggers. */
+/** Adjusts the workload for a run with triggers, usually making it lighter and more likely to reveal a lost write. */
 export function withRevealingClients(random: RandomStream, settings: RaftSettings): RaftSettings {
   const light = random.chance(800_000) ? withLessWork(random, settings) : settings;
   return random.chance(700_000) ? withoutOverwrites(light) : light;
 }
 
-/** The faults follow elections, and not operations. With fewer of those, the same number of events has more faults. */
+/** Reduces the cluster size and load. Triggers mostly follow elections, so this yields more faults per event. */
 function withLessWork(random: RandomStream, { raft, client, clientCount, ...settings }: RaftSettings): RaftSettings {
   return {
     ...settings,
@@ -38,14 +38,14 @@ function withLessWork(random: RandomStream, { raft, client, clientCount, ...sett
   };
 }
 
-/** Each `get` and `cas` shows the value before it, so no later operation hides a lost write. */
+/** Replaces `put` with `cas`. Every operation then observes the previous value, so none can hide a lost write. */
 function withoutOverwrites({ client, ...settings }: RaftSettings): RaftSettings {
   return { ...settings, client: { ...client, putPpm: 0, casPpm: Math.min(client.putPpm + client.casPpm, 700_000) } };
 }
 
 /**
- * All operators work at once, and until the faults end. Each removes a node and adds it again, over and over, so each
- * new leader gets a change as soon as it is elected.
+ * Makes all operators work concurrently until `lastMicros`. Each one repeatedly removes and re-adds a node, so every
+ * new leader receives a membership change as soon as it's elected.
  */
 function withRivalOperators(random: RandomStream, settings: RaftSettings, lastMicros: Micros): RaftSettings {
   const patienceMicros = random.pick([300, 600]) * MILLISECOND;
