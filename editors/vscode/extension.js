@@ -1,4 +1,4 @@
-/** Starts `barksim debug --dap` of the user's project, and adds the steps that VS Code has no buttons for. */
+/** Starts `barksim debug --dap` from the user's project, and adds step commands that VS Code doesn't provide. */
 const fs = require('node:fs');
 const path = require('node:path');
 const vscode = require('vscode');
@@ -47,28 +47,28 @@ function configurationOf({ fsPath }) {
   return { type: 'barksim', request: 'launch', name: path.basename(fsPath, '.json'), target: fsPath };
 }
 
-/** Without a `launch.json`, F5 passes an empty configuration. */
+/** Defaults to the open failure file, because F5 passes an empty configuration if there is no `launch.json`. */
 function resolveDebugConfiguration(_folder, configuration) {
   if (configuration.request !== undefined) return configuration;
   const document = vscode.window.activeTextEditor?.document;
   if (isFailure(document)) return configurationOf(document.uri);
-  throw new Error('Open a failure file of barksim first, such as one in sim/failures.');
+  throw new Error('Open a barksim failure file first. You can usually find them in sim/failures.');
 }
 
-/** Starts Node.js without npx in between, so that stopping the session ends the process that runs. */
+/** Starts Node.js directly rather than through npx, so that stopping the session kills the adapter itself. */
 function createDebugAdapterDescriptor({ workspaceFolder, configuration: { target = '' } }) {
   const start = path.isAbsolute(target) ? path.dirname(target) : (workspaceFolder?.uri.fsPath ?? process.cwd());
   const cwd = findFolderWith('package.json', start) ?? workspaceFolder?.uri.fsPath ?? start;
   const installed = findFolderWith(PROGRAM, cwd);
   if (installed === undefined) throw new Error(`barksim is not installed in ${cwd}. Run npm install there.`);
-  // For the plain command `node`, VS Code would use its own runtime instead of the user's.
+  // If the command were just `node`, VS Code would use its own runtime instead of the user's.
   const [command, ...args] = process.platform === 'win32' ? ['node.exe'] : ['/usr/bin/env', 'node'];
   return new vscode.DebugAdapterExecutable(command, [...args, path.join(installed, PROGRAM), 'debug', '--dap'], {
     cwd,
   });
 }
 
-/** Returns the folder itself, or the nearest one above it. */
+/** Returns the nearest folder that contains `file`, searching upward from `folder`. */
 function findFolderWith(file, folder) {
   if (fs.existsSync(path.join(folder, file))) return folder;
   return path.dirname(folder) === folder ? undefined : findFolderWith(file, path.dirname(folder));

@@ -3,7 +3,7 @@ import type { Failure, Micros, Plan, ReportedViolation, RunOptions, Scenario, St
 import { WorldSource } from '@barksim/sim-core/internal';
 import { nameRun } from './report/run-name.ts';
 
-/** The modules with which a thread loads the scenario of a run. */
+/** The modules that a worker thread needs to load a run's scenario. */
 export interface LineSource {
   /** URL of the program that calls `serveLines`. */
   readonly threadUrl: string;
@@ -14,23 +14,23 @@ export interface LineSource {
 export interface DebugTarget {
   readonly scenario: Scenario;
   readonly seed: string;
-  /** The name of the run, if it does not follow from the seed and the bug. */
+  /** The run's display name. By default, it is derived from the seed and the bug. */
   readonly name?: string;
-  /** A known bug of the scenario to plant. */
+  /** The name of a known bug to turn on. */
   readonly bug?: string;
-  /** The plan of a failure file. By default, the seed determines the plan. */
+  /** The plan from a failure file. By default, the seed determines the plan. */
   readonly plan?: Plan;
   /** When to end the run. Default: the scenario's duration. */
   readonly untilMicros?: Micros;
-  /** The violation in the failure file. The session prints a warning if the run has another one. */
+  /** The violation in the failure file. The session prints a warning if the run's violation is different. */
   readonly savedViolation?: ReportedViolation;
-  /** The story, if this command has already told it. The one in a failure file may be outdated. */
+  /** The story, if this command has already built it. The story in a failure file can be out of date. */
   readonly story?: Story | undefined;
-  /** The source files that were modified after the failure file. The session names them. */
+  /** The source files modified since the failure was saved, which the session warns about. */
   readonly changedSources?: readonly string[];
-  /** Set if the shrinker made the run from another one. */
+  /** Set if the run was produced by shrinking another run. */
   readonly foundIn?: NonNullable<Failure['foundIn']>;
-  /** Without it, the run has no steps by line. */
+  /** Required for stepping line by line. */
   readonly lineSource?: LineSource;
 }
 

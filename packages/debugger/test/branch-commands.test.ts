@@ -11,13 +11,13 @@ const scenario = relayScenario(25);
 const target: DebugTarget = { scenario, seed: '7' };
 
 describe('branch', () => {
-  it('says in one line what would have happened', async () => {
+  it('summarizes what would have happened in one line', async () => {
     const dropped = await answerTo(target, 'next rumor', 'branch drop');
     expect(dropped).toMatch(/^drop-\d+ {2}without n\d's rumor to n\d: /);
     expect(await answerTo(target, 'branch without partition')).toMatch(/^without-partition-1 {2}without the fault /);
   });
 
-  it('leaves out the drops of a shrunk failure, and keeps its other interventions', async () => {
+  it("removes a shrunk failure's drops but keeps its other interventions", async () => {
     const interventions = [
       { on: 'n1>n2 rumor #1', action: 'drop' },
       { on: 'n2>n3 rumor #1', action: 'drop' },
@@ -45,7 +45,7 @@ describe('branch', () => {
 });
 
 describe('a branch', () => {
-  it('is listed, and compared with the run and with other branches', async () => {
+  it('can be listed, and compared with the run or another branch', async () => {
     const commands = ['goto 30', 'branch crash n1', 'branch crash n2'];
     expect((await answerTo(target, ...commands, 'branches')).split('\n')).toHaveLength(2);
     const [left, right] = (await answerTo(target, ...commands, 'compare crash-n1-30')).split('\n');
@@ -56,7 +56,7 @@ describe('a branch', () => {
     );
   });
 
-  it('is saved as a failure file', async () => {
+  it('can be saved as a failure file', async () => {
     const file = join(buildFolder('branches'), 'saved.json');
     rmSync(file, { force: true });
     const commands = ['next rumor', 'branch delay 1ms'];

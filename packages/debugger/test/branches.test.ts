@@ -29,14 +29,14 @@ function isEqual(left: unknown, right: unknown): boolean {
 }
 
 describe('a branch', () => {
-  it('is the run without one message', () => {
+  it('can drop a message', () => {
     const branch = runBranch(timeline, { action: 'drop', event: rumor });
     expect(branch.firstDifference).toBe(rumor);
     expect(branch.sentence).toMatch(/^without n\d's rumor to n\d: /);
     expect(payloadsOf(eventsOf({ action: 'drop', event: rumor }), rumor)).toEqual([]);
   });
 
-  it('is the run with a message that arrives later, or twice', () => {
+  it('can delay or duplicate a message', () => {
     const { atMicros } = timeline.eventAt(rumor);
     const [delayed, ...others] = payloadsOf(
       eventsOf({ action: 'delay', event: rumor, delayMicros: SECOND / 10 }),
@@ -47,7 +47,7 @@ describe('a branch', () => {
     expect(payloadsOf(eventsOf({ action: 'duplicate', event: rumor }), rumor)).toHaveLength(2);
   });
 
-  it('is the run with a timer that fires earlier, later or never', () => {
+  it('can fire a timer early, late or never', () => {
     const { atMicros, header } = timeline.eventAt(timer);
     const nextTimer = (change: BranchChange): number | undefined =>
       eventsOf(change).find(
@@ -58,7 +58,7 @@ describe('a branch', () => {
     expect(runBranch(timeline, { action: 'fire', event: timer }).firstDifference).toBeLessThan(timer);
   });
 
-  it('is the run with a crash, or without a fault', () => {
+  it('can add a crash or remove a fault', () => {
     const crashed = eventsOf({ action: 'crash', event: 5, node: 2, durationMicros: SECOND / 10 });
     expect(crashed.find(({ header }) => header.kind === 'fault')).toMatchObject({
       atMicros: timeline.eventAt(5).atMicros + 1,
@@ -69,18 +69,18 @@ describe('a branch', () => {
     expect(faults(eventsOf({ action: 'without', fault: 0 }))).toEqual(['partition']);
   });
 
-  it('is the run with other random numbers from an event on', () => {
+  it('can use different random numbers after an event', () => {
     const branch = runBranch(timeline, { action: 'reseed', event: rumor, seed: 'other' });
     expect(branch.firstDifference).toBeGreaterThan(rumor);
     expect(branch.firstDifference).toBeLessThan(rumor + 20);
   });
 
-  it('has a plan that gives the same run again', () => {
+  it('can be reproduced from its plan', () => {
     const { plan, untilMicros, violation } = runBranch(timeline, { action: 'drop', event: rumor }).timeline;
     expect(runSeed(scenario, '7', { plan, untilMicros }).violations).toEqual([violation]);
   });
 
-  it('says what it cannot change', () => {
+  it('rejects changes that do not apply', () => {
     const problem = (change: BranchChange): string => {
       try {
         return runBranch(timeline, change).sentence;

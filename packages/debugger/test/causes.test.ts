@@ -6,7 +6,7 @@ import { relayScenario } from './support/relay-scenario.ts';
 const target: DebugTarget = { scenario: relayScenario(Infinity), seed: '4' };
 
 describe('why', () => {
-  it('shows the event that sent the message, and those that wrote the state that the handler read', async () => {
+  it('shows the events that sent the message and wrote the state that the handler read', async () => {
     expect(await answerTo(target, 'goto 357', 'why')).toBe(
       [
         "#357  1.950535s  n1 <- n2  rumor  { text: 'n2-20' }",
@@ -21,7 +21,7 @@ describe('why', () => {
     );
   });
 
-  it('explains any event of the run', async () => {
+  it('works for any event in the run', async () => {
     expect(await answerTo(target, 'why 357')).toBe(await answerTo(target, 'goto 357', 'why'));
     expect(await answerTo(target, 'why start')).toBe('#0  start: the nodes boot');
     expect(await answerTo(target, 'why 99999')).toMatch(/^error: invalid event 99999: expected 0 to \d+$/);

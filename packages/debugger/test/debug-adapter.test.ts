@@ -18,7 +18,7 @@ async function launched(target: DebugTarget = failing): Promise<Editor> {
 }
 
 describe('the debug adapter', () => {
-  it('talks to an editor as in the golden file', async () => {
+  it('matches the golden transcript of an editor session', async () => {
     const editor = await launched();
     await editor.event('capabilities');
     await editor.request('setExceptionBreakpoints', { filters: ['violation'] });
@@ -71,7 +71,7 @@ describe('the debug adapter', () => {
     expect(await editor.event('stopped')).toMatchObject({ description: 'end of the run' });
   });
 
-  it('goes to the event of a line or of a frame', async () => {
+  it('jumps to the event for a line or frame', async () => {
     const editor = await launched();
     const { targets } = await editor.request('gotoTargets', { source: { sourceReference: 1 }, line: 33 });
     await editor.request('goto', { threadId: 1, targetId: targets[0].id });

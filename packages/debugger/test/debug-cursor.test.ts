@@ -5,7 +5,7 @@ import { relayScenario } from './support/relay-scenario.ts';
 
 const scenario = relayScenario(25);
 
-/** Checkpoints and windows that are smaller and larger than the run. */
+/** Checkpoint intervals and window sizes, both smaller and larger than the run. */
 const SIZES = [
   { checkpointEvery: 1, windowSize: 1 },
   { checkpointEvery: 10, windowSize: 16 },
@@ -17,13 +17,13 @@ function everyEvent(timeline: Timeline): TimelineEvent[] {
 }
 
 describe('a cursor', () => {
-  it('shows the same events for every size of windows and checkpoints', () => {
+  it('shows the same events for any window size and checkpoint interval', () => {
     const expected = everyEvent(new Timeline(scenario, '7'));
     expect(expected.map(({ header }) => header.i)).toEqual(expected.map((_, index) => index));
     for (const sizes of SIZES) expect(everyEvent(new Timeline(scenario, '7', sizes))).toEqual(expected);
   });
 
-  it('finds the same events for every size of windows and checkpoints', () => {
+  it('finds the same events for any window size and checkpoint interval', () => {
     const expected = new DebugCursor(new Timeline(scenario, '7'));
     for (const sizes of SIZES) {
       const cursor = new DebugCursor(new Timeline(scenario, '7', sizes));
@@ -38,7 +38,7 @@ describe('a cursor', () => {
     }
   });
 
-  it('shows states that match the changes of each event', () => {
+  it("shows states that match each event's changes", () => {
     const cursor = new DebugCursor(new Timeline(scenario, '7', { checkpointEvery: 50 }));
     for (let position = 1; position <= cursor.end; position += 7) {
       cursor.moveTo(position);
@@ -50,7 +50,7 @@ describe('a cursor', () => {
     }
   });
 
-  it('stops at the ends of the run', () => {
+  it('stops at the start and end of the run', () => {
     const cursor = new DebugCursor(new Timeline(scenario, '7'));
     cursor.moveTo(-5);
     expect(cursor.position).toBe(0);

@@ -3,7 +3,7 @@ import type { Fault, NodeProgram, Scenario } from '@barksim/sim-core';
 import { QUIET_LINK } from '@barksim/sim-core';
 import { answerTo } from './support/debug-script.ts';
 
-/** Has a log, a cell and a file. Every 10 milliseconds, it writes to the log and the file, and reads the log. */
+/** A node with a log, a cell and a file. Every 10 ms, it writes to the log and the file, and reads the log. */
 const keeper: NodeProgram<object, never, { readonly type: 'tick' }, object> = {
   kind: 'keeper',
   messageTypes: [],
@@ -66,7 +66,7 @@ describe('disk', () => {
     ).toContain("    1  'first'  (ECORRUPT on read: bit-rot@5000)");
   });
 
-  it('shows writes that a successful sync has lost', async () => {
+  it('shows writes that were lost despite a successful sync', async () => {
     const lied = target({ kind: 'sync-lies', at: 0, nodes: [0] });
     expect(await answerTo(lied, 'next sync', 'disk n1')).toContain(
       'n1: 3 writes are not durable (3 of them after a sync that reported success)',

@@ -18,7 +18,7 @@ function exportAs(format: ExportFormat, isComplete: boolean, scenario: Scenario 
   return exportFailure(scenario, failure!, { format, isComplete });
 }
 
-/** Renames the nodes, and changes what the violation says. */
+/** Renames the nodes and replaces the violation's message. */
 function relayWith(names: readonly string[], seen: string): Scenario {
   const relay = relayScenario(12);
   const build: Scenario['build'] = (plan) => {
@@ -53,7 +53,7 @@ async function parseMermaid(text: string): Promise<MermaidMessage[]> {
 }
 
 describe('JSON lines', () => {
-  it.each(MODES)('have the events of $what, and then the violation', ({ isComplete }) => {
+  it.each(MODES)('contain the events of $what, followed by the violation', ({ isComplete }) => {
     const events = exportAs('jsonl', isComplete)
       .trimEnd()
       .split('\n')
@@ -77,14 +77,14 @@ describe('a Mermaid diagram', () => {
     expect(messages).toContainEqual(expect.objectContaining({ from: 'n1', to: 'n3', message: 'rumor' }));
   });
 
-  it('shows any name and text', async () => {
+  it('escapes special characters in names and text', async () => {
     const text = exportAs('mermaid', false, AWKWARD);
     expect(text).toContain('participant node1 as end');
     await expect(parseMermaid(text)).resolves.not.toEqual([]);
   });
 });
 
-describe('an SVG picture', () => {
+describe('an SVG image', () => {
   it.each(MODES)('of $what is valid XML with all sentences', ({ isComplete }) => {
     const picture = exportAs('svg', isComplete);
     expect(XMLValidator.validate(picture)).toBe(true);
@@ -93,7 +93,7 @@ describe('an SVG picture', () => {
     expect(texts).toContain('seen: 13 rumors');
   });
 
-  it('shows any name and text', () => {
+  it('escapes special characters in names and text', () => {
     const { svg } = new XMLParser({ processEntities: true }).parse(exportAs('svg', false, AWKWARD));
     expect(svg.text).toContain('seen: a; b # c <d> & "e" %%');
   });
@@ -110,26 +110,29 @@ interface TraceEvent {
   readonly id: string | number;
 }
 
-describe('a trace for Perfetto', () => {
-  it.each(MODES)("of $what has its nodes, events and arrows in Chromium's trace engine", async ({ isComplete }) => {
-    const { traceEvents } = JSON.parse(exportAs('perfetto', isComplete));
-    const count = (phase: string): number => traceEvents.filter(({ ph }: TraceEvent) => ph === phase).length;
-    const model = TraceModel.Model.createWithAllHandlers();
-    await model.parse(traceEvents);
-    const { Renderer, Flows } = model.parsedTrace()!.data;
-    const threads = [...Renderer.processes.values()].flatMap((process) => [...process.threads.values()]);
-    expect(threads.map(({ name }) => name)).toEqual(expect.arrayContaining(['n1', 'n2', 'n3']));
-    expect(threads.flatMap(({ entries }) => entries).filter(({ ph }) => ph === 'X')).toHaveLength(count('X'));
-    expect(count('s')).toBeGreaterThan(0);
-    expect(Flows.flows.filter((ends) => ends.length === 2)).toHaveLength(count('s'));
-  });
+describe('a Perfetto trace', () => {
+  it.each(MODES)(
+    "of $what loads in Chromium's trace engine with its nodes, events and arrows",
+    async ({ isComplete }) => {
+      const { traceEvents } = JSON.parse(exportAs('perfetto', isComplete));
+      const count = (phase: string): number => traceEvents.filter(({ ph }: TraceEvent) => ph === phase).length;
+      const model = TraceModel.Model.createWithAllHandlers();
+      await model.parse(traceEvents);
+      const { Renderer, Flows } = model.parsedTrace()!.data;
+      const threads = [...Renderer.processes.values()].flatMap((process) => [...process.threads.values()]);
+      expect(threads.map(({ name }) => name)).toEqual(expect.arrayContaining(['n1', 'n2', 'n3']));
+      expect(threads.flatMap(({ entries }) => entries).filter(({ ph }) => ph === 'X')).toHaveLength(count('X'));
+      expect(count('s')).toBeGreaterThan(0);
+      expect(Flows.flows.filter((ends) => ends.length === 2)).toHaveLength(count('s'));
+    },
+  );
 
-  it.each(MODES)('of $what keeps the rules of the trace event format', ({ isComplete }) => {
+  it.each(MODES)('of $what conforms to the trace event format', ({ isComplete }) => {
     const { traceEvents } = JSON.parse(exportAs('perfetto', isComplete)) as { traceEvents: TraceEvent[] };
     const ofPhase = (...phases: string[]): TraceEvent[] => traceEvents.filter(({ ph }) => phases.includes(ph));
     expect(ofPhase('M', 'X', 's', 'f', 'b', 'e', 'i')).toEqual(traceEvents);
 
-    // Slices of a thread do not overlap.
+    // Slices on the same thread do not overlap.
     const slices = ofPhase('X').sort((a, b) => a.ts - b.ts);
     for (const [position, { tid, ts, dur }] of slices.entries()) {
       const next = slices.slice(position + 1).find((slice) => slice.tid === tid);
@@ -148,7 +151,7 @@ describe('a trace for Perfetto', () => {
   });
 });
 
-describe('a log for ShiViz', () => {
+describe('a ShiViz log', () => {
   it.each(MODES)('of $what has vector clocks that ShiViz accepts', ({ isComplete }) => {
     const [expression, delimiter, ...lines] = exportAs('shiviz', isComplete).trimEnd().split('\n');
     expect(delimiter).toBe('');
@@ -160,7 +163,7 @@ describe('a log for ShiViz', () => {
     for (const { host, clock } of events) {
       counts[host] = (counts[host] ?? 0) + 1;
       expect(clock[host]).toBe(counts[host]);
-      // An event knows only events before it.
+      // An event's clock refers only to earlier events.
       for (const [other, count] of Object.entries(clock)) expect(count).toBeLessThanOrEqual(counts[other] ?? 0);
     }
     expect(events.some(({ clock }) => Object.keys(clock).length > 1)).toBe(true);

@@ -4,7 +4,7 @@ import { cut, wrap } from '../src/screen/fit.ts';
 const red = (text: string): string => `\u001B[31m${text}\u001B[39m`;
 
 describe('text on the screen', () => {
-  it('is cut by what can be seen', () => {
+  it('is truncated by its visible width', () => {
     expect(cut('12345678', 8)).toBe('12345678');
     expect(cut('123456789', 8)).toBe('1234567…');
     expect(cut(red('12345678'), 8)).toBe(red('12345678'));

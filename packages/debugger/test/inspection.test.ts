@@ -7,7 +7,7 @@ import { relayProgram, relayScenario } from './support/relay-scenario.ts';
 const target: DebugTarget = { scenario: relayScenario(25), seed: '7' };
 
 describe('state', () => {
-  it('shows the state of a node, with Maps and Sets', async () => {
+  it("shows a node's state, including Maps and Sets", async () => {
     expect(await answerTo(target, 'goto 12', 'state n3')).toBe(
       [
         'n3: {',
@@ -25,7 +25,7 @@ describe('state', () => {
     expect(await answerTo(target, 'goto 12', 'state n3 heardFrom.1')).toBe('n3 heardFrom[1]: 1');
   });
 
-  it('shows the node of the current event by default', async () => {
+  it("defaults to the current event's node", async () => {
     expect(await answerTo(target, 'goto 12', 'state')).toMatch(/^n3: /);
   });
 
@@ -57,7 +57,7 @@ describe('changed', () => {
     expect(await answerTo(target, 'goto 12', 'changed')).toBe('n3 changed:\n  asked  new: 1');
   });
 
-  it('tells if the handler threw', async () => {
+  it('reports that the handler threw', async () => {
     const program = { ...relayProgram, onMessage: () => expect.unreachable() };
     const build: Scenario['build'] = (...args) => {
       const spec = target.scenario.build(...args);
@@ -67,7 +67,7 @@ describe('changed', () => {
     expect(await answerTo(throwing, 'violation', 'changed')).toMatch(/^The handler threw/);
   });
 
-  it('tells if an event ran no handler', async () => {
+  it('reports that an event did not run a handler', async () => {
     expect(await answerTo(target, 'next partition', 'changed')).toBe('This event ran no handler.');
   });
 });
@@ -98,20 +98,20 @@ describe('the other commands', () => {
     expect(await answerTo(target, 'disk n1')).toBe('n1: all durable\n  log rumors  empty, durable: none');
   });
 
-  it('show the offset and drift of clocks', async () => {
+  it("show each clock's offset and drift", async () => {
     expect(await answerTo(target, 'goto 12', 'clocks')).toContain(
       'n3  wall 0.111596s  (+0.010020s)  monotonic 0.101596s  drifts 200 ppm',
     );
   });
 
-  it('show the status of faults, and the names of their nodes', async () => {
+  it("show each fault's status and node names", async () => {
     const answer = await answerTo(target, 'next crash', 'faults');
     expect(answer).toMatch(/active +crash +at 0\.450000s, on n2 until 0\.650000s/);
     expect(answer).toMatch(/to come +partition +at 0\.900000s, between \{n1\}, \{n3\} until 1\.100000s/);
     expect(await answerTo(target, 'next heal', 'faults')).toMatch(/over +crash/);
   });
 
-  it('show lost and delayed messages, the faults of triggers, and any number of faults', async () => {
+  it('show dropped and delayed messages, triggered faults, and long fault lists', async () => {
     const plan: Plan = {
       settings: {},
       faults: [{ kind: 'call-fault', at: 1_500_000, until: 1_600_000, nodes: [2], action: 'delay', durationMicros: 9 }],
@@ -134,7 +134,7 @@ describe('the other commands', () => {
     expect(answer).toMatch(/to come +delay +n1>n2 rumor #70/);
   });
 
-  it('show the operations of clients', async () => {
+  it('show client operations', async () => {
     expect(await answerTo(target, 'goto 12', 'history 1')).toBe(
       ['3 operations so far, 0 open', "  3  n1  { f: 'tell', text: 'n1-0' }  ok  1  0.100000s .. 0.100000s"].join('\n'),
     );

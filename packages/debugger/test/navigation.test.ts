@@ -25,7 +25,7 @@ describe('step and back', () => {
     }
   });
 
-  it('stop at the ends of the run', async () => {
+  it('stop at the start and end of the run', async () => {
     expect(await answerTo(target, 'back')).toBe('This is the start of the run.');
     expect(await answerTo(target, 'goto end', 'step')).toBe('This is the last event of the run.');
     expect(await arrival('step 100000')).toBe(263);
@@ -87,7 +87,7 @@ describe('goto and violation', () => {
 });
 
 describe('next and previous', () => {
-  it('find an event of a node, kind or type', async () => {
+  it('find an event by node, kind or type', async () => {
     expect(await answerTo(target, 'goto 50', 'next n2')).toMatch(/^#\d+ {2}\S+ {2}n2/);
     expect(await answerTo(target, 'goto 50', 'next sync')).toContain('sync ends');
     expect(await answerTo(target, 'goto 50', 'next thanks')).toMatch(/<- n\d {2}thanks/);
@@ -100,7 +100,7 @@ describe('next and previous', () => {
     expect(await answerTo(target, 'goto 50', 'next n3 thanks')).toMatch(/^#\d+ {2}\S+ {2}n3 <- n\d {2}thanks/);
   });
 
-  it('find the faults of a node', async () => {
+  it('find the faults that target a node', async () => {
     expect(await answerTo(target, 'goto 87', 'next n2')).toContain('heal crash');
     expect(await answerTo(target, 'next partition', 'previous n1 fault')).toContain('No earlier event');
   });
@@ -110,7 +110,7 @@ describe('next and previous', () => {
     expect(await answerTo(target, 'goto end', 'next sync', 'where')).toContain('Event 263 of 263');
   });
 
-  it('refuse unknown words, missing words and two nodes', async () => {
+  it('reject unknown words, missing words and multiple nodes', async () => {
     expect(await answerTo(target, 'next n4')).toBe(
       "error: unknown node, kind or type 'n4'; did you mean n1 or n2 or n3?",
     );

@@ -29,7 +29,7 @@ async function firstEventOf(target: DebugTarget): Promise<number> {
   return Number(/^\((\d+)\) quit/m.exec(transcript)![1]);
 }
 
-describe('a failure opens at the focus of its story, and names the other read of a race', () => {
+describe("a failure opens at its story's focus and mentions the other read in a race", () => {
   const target = withFocus({ focus, rival });
   const reason = `The report says to look here first. To go to the violation at event ${violation}, `;
   const otherRead = `The other read of this race is event 21 on n1, at ${file}:${line}.`;
@@ -71,7 +71,7 @@ it('a story without a focus opens at the violation', async () => {
   expect(await firstEventOf(withFocus({}))).toBe(violation);
 });
 
-it('the story of a failure file is told again', async () => {
+it('rebuilds the story instead of using the one in the failure file', async () => {
   const target = targetOfFailure(scenario, { ...failure, story: { lines: [], nodes: [], focus } });
   expect(await firstEventOf(target)).toBe(withStory(scenario, failure).story!.focus!.eventIndex);
 });

@@ -1,10 +1,10 @@
-/** The command `query` finds its database. `servers/test/postgres/failure.long.test.ts` queries a real one. */
+/** Tests how `query` picks a database. `servers/test/postgres/failure.long.test.ts` queries a real one. */
 import { looksLikeSql } from '@barksim/wire';
 import { expect, it } from 'vitest';
 import type { CommandContext } from '../src/session/command.ts';
 import { query } from '../src/session/commands/query.ts';
 
-/** Each database replies with its name and the text that it has got. */
+/** Each database replies with its name and the query that it received. */
 function ask(databases: Readonly<Record<string, string>>, text: string): unknown {
   const nodes = Object.entries(databases).map(([name, language]) => {
     const isQuery = (asked: string): boolean => looksLikeSql(asked) === (language === 'sql');
@@ -20,14 +20,14 @@ it.each([
   ['set search_path = shop; table account', 'db: set search_path = shop; table account'],
   ['GET user:1', 'cache: GET user:1'],
   ['cache select 1', 'cache: select 1'],
-])('sends %s to the database of its language, unless it names one', (text, reply) => {
+])('routes %s by its query language, unless a node is given', (text, reply) => {
   expect(ask({ cache: 'redis', db: 'sql' }, text)).toEqual([reply]);
 });
 
-it('sends any text to the only database', () => {
+it('sends every query to the database if there is only one', () => {
   expect(ask({ db: 'sql' }, 'call report()')).toEqual(['db: call report()']);
 });
 
-it('asks for the node if two have the language', () => {
+it('asks for a node if two databases use the same language', () => {
   expect(() => ask({ cache: 'redis', db1: 'sql', db2: 'sql' }, 'select 1')).toThrow('one of the nodes db1, db2 before');
 });

@@ -16,7 +16,7 @@ describe('paths', () => {
     expect(parsePath('log.3.term')).toEqual(['log', 3, 'term']);
   });
 
-  it('lead through Maps, but not to inherited properties', () => {
+  it('resolve Map keys, but not inherited properties', () => {
     const state = {
       byClient: new Map<unknown, unknown>([
         [1, 'one'],
@@ -45,20 +45,20 @@ describe('changes', () => {
     ]);
   });
 
-  it('of a value show the old and the new value', () => {
+  it('to a value show the old and new values', () => {
     expect(describeOne({ term: 2 }, { op: 'replace', path: ['term'], value: 3 })).toEqual([
       { path: 'term', before: '2', after: '3' },
     ]);
   });
 
-  it('of a Map show the removed value', () => {
+  it('to a Map show the removed value', () => {
     const before = { seen: new Map([['c1', 4]]) };
     expect(describeOne(before, { op: 'remove', path: ['seen', 'c1'] })).toEqual([
       { path: 'seen.c1', before: '4', after: undefined },
     ]);
   });
 
-  it('of a truncated array show each removed entry', () => {
+  it('that truncate an array show each removed entry', () => {
     const before = { log: ['a', 'b', 'c'] };
     expect(describeOne(before, { op: 'replace', path: ['log', 'length'], value: 1 })).toEqual([
       { path: 'log[1]', before: "'b'", after: undefined },
@@ -66,7 +66,7 @@ describe('changes', () => {
     ]);
   });
 
-  it('of an insertion into an array have no old value', () => {
+  it('that insert into an array have no old value', () => {
     expect(describeOne({ log: ['a', 'b'] }, { op: 'add', path: ['log', 0], value: 'z' })).toEqual([
       { path: 'log[0]', before: undefined, after: "'z'" },
     ]);
@@ -74,7 +74,7 @@ describe('changes', () => {
 });
 
 describe('values on one line', () => {
-  it('are cut if they are too long', () => {
+  it('are truncated if they are too long', () => {
     const text = inOneLine(
       Array.from({ length: 50 }, (_, index) => index),
       30,
@@ -83,7 +83,7 @@ describe('values on one line', () => {
     expect(text.endsWith('…')).toBe(true);
   });
 
-  it('do not include the type of a message', () => {
+  it("omit a message's type", () => {
     expect(payloadInOneLine({ type: 'vote', term: 3 }, 80)).toBe('{ term: 3 }');
     expect(payloadInOneLine({ type: 'tick' }, 80)).toBe('');
   });

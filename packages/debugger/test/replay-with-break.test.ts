@@ -24,7 +24,7 @@ describe('replayWithBreak', () => {
 
   beforeAll(() => compile([here('support/relay-scenario.ts')], folder));
 
-  /** Attaches a debugger, and runs to the first stop. */
+  /** Attaches a debugger and runs to the first stop. */
   async function breakAt(event: number, userFile = 'relay-scenario.js'): Promise<Observation> {
     const program = join(folder, `break-at-${event}.mjs`);
     const debuggerUrl = pathToFileURL(here('../dist/index.js')).href;
@@ -41,7 +41,7 @@ describe('replayWithBreak', () => {
     return JSON.parse(stdout) as Observation;
   }
 
-  it('waits for a debugger, and stops in the TypeScript source of the handler', SLOW, async () => {
+  it("waits for a debugger and stops in the handler's TypeScript source", SLOW, async () => {
     const { stopped, status, output } = await breakAt(12);
     expect(stopped).toMatchObject({ name: 'onMessage', source: expect.stringMatching(/support\/relay-scenario\.ts$/) });
     expect(output).toMatch(/^Stopping in event 12, on n3, at [\d.]+s\.$/m);
@@ -51,17 +51,17 @@ describe('replayWithBreak', () => {
     expect(status).toBe(0);
   });
 
-  it('stops in the handler if no code is that of the user', SLOW, async () => {
+  it('stops in the handler if there is no user code', SLOW, async () => {
     expect((await breakAt(12, 'other.js')).stopped.name).toBe('onMessage');
   });
 
-  it('goes on to the next event that runs code, and says so', SLOW, async () => {
+  it('skips to the next event that runs code, and says so', SLOW, async () => {
     const { stopped, output } = await breakAt(10);
     expect(stopped.source).toMatch(/relay-scenario\.ts$/);
     expect(output).toMatch(/^Event 10 runs none of your code\.\nStopping in event 1[12], /m);
   });
 
-  it('has the same result as a run without a break', SLOW, async () => {
+  it('produces the same result as an uninterrupted run', SLOW, async () => {
     const { stopped, output } = await breakAt(102);
     const { events, fingerprint } = runSeed(scenario, '7');
     expect(stopped.name).toBe('start');

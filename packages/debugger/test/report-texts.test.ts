@@ -19,7 +19,7 @@ it.each<[object, string]>([
   expect(describeLostWrites([{ name: 'a', ...write } as LostWrite])).toBe(`loses writes that were not synced: ${text}`);
 });
 
-it('every file with lost writes is named once', () => {
+it('lists each file with lost writes once', () => {
   expect(describeLostWrites('abacad'.split('').map((name) => ({ type: 'write', name, bytes: 4 })))).toContain(
     ': 12 bytes of a in 3 writes; 4 bytes of b; 4 bytes of c; 4 bytes of d',
   );

@@ -7,8 +7,8 @@ import { relayScenario } from './support/relay-scenario.ts';
 const model = new RunModel(new Timeline(relayScenario(19), '0'));
 const { events, phases } = buildOverview(model, () => undefined).run;
 
-describe('the overview of a run', () => {
-  it('has the same sentences, causes and losses as the events of the terminal and the exports', () => {
+describe("a run's overview", () => {
+  it('has the same sentences, causes and losses as the terminal and the exports', () => {
     expect(events).toHaveLength(model.timeline.totalEvents + 1);
     for (const { story: _story, ...event } of events) {
       const { header: _header, lines: _lines, ...single } = model.eventAt(event.index);
@@ -23,12 +23,12 @@ describe('the overview of a run', () => {
     expect(later?.losses).toMatchObject([{ from: 'n1', to: 'n3' }]);
   });
 
-  it('says when a node is down', () => {
+  it('shows when a node is down', () => {
     expect(phases[1]!.map(({ kind }) => kind)).toEqual(['up', 'down', 'up']);
   });
 });
 
-it('finds the same reasons for all events at once as for each one', () => {
+it('finds the same reasons in a batch as for individual events', () => {
   const oneByOne = Array.from({ length: model.timeline.totalEvents + 1 }, (_, index) => model.findReasons(index));
   expect(oneByOne.flatMap(({ writes }) => writes)).not.toEqual([]);
   expect(model.findReasonsFrom(0)).toEqual(oneByOne);

@@ -12,7 +12,7 @@ const failing: ScreenRun = { target: { scenario: relayScenario(12), seed: '4' },
 const passing: ScreenRun = { target: { scenario: relayScenario(Infinity), seed: '4' }, description: 'relay, no limit' };
 
 describe('the screen', () => {
-  it('looks as in the golden file', async () => {
+  it('matches the golden file', async () => {
     const terminal = new EmulatedTerminal([failing, passing], 80, 24);
     const screens: string[] = [];
     const record = async (...keys: readonly string[]): Promise<void> => {
@@ -37,7 +37,7 @@ describe('the screen', () => {
     await expect(screens.join('\n')).toMatchFileSnapshot(GOLDEN);
   });
 
-  it('uses the whole terminal after a resize, and never more', async () => {
+  it('fills the terminal after a resize without overflowing', async () => {
     const terminal = new EmulatedTerminal([failing], 80, 24);
     for (const [columns, rows] of [
       [200, 50],
@@ -52,7 +52,7 @@ describe('the screen', () => {
     }
   });
 
-  it('says the same with colors', async () => {
+  it('shows the same text with colors enabled', async () => {
     const [plain, colored] = [false, true].map((hasColor) => new EmulatedTerminal([failing], 80, 24, hasColor));
     expect(await colored!.lines()).toEqual(await plain!.lines());
   });
@@ -65,14 +65,14 @@ describe('the screen', () => {
     expect(lines).toContainEqual(expect.stringMatching(/^ {2}step \[n\] \(s\) +go forward/));
   });
 
-  it('shows the event to which a command goes', async () => {
+  it('shows the event that a command moves to', async () => {
     const terminal = new EmulatedTerminal([failing], 80, 24);
     await terminal.press(':', 'goto 33', 'enter');
     expect(await terminal.lines()).toContainEqual(expect.stringMatching(/^› ?#33 /));
   });
 });
 
-describe('the terminal is as before', () => {
+describe('the terminal is restored', () => {
   it.each([['q'], ['ctrl-c'], [':', 'quit', 'enter']])('after %s', async (...keys) => {
     const terminal = new EmulatedTerminal([failing], 80, 24);
     expect(terminal.isRaw).toBe(true);

@@ -12,17 +12,17 @@ import { aboutQuery } from '@barksim/wire';
 import { faultInWords } from '../src/model/describe-event.ts';
 import type { RunCall } from '../src/model/run-activity.ts';
 import { inWords } from '../src/model/run-event.ts';
-import { tellFault } from '../src/story/sentences/tell-lives.ts';
+import { faultSentence } from '../src/story/sentences/outage-lines.ts';
 import { excerpt } from '../src/story/facts/excerpts.ts';
 import type { CallFact, Fact, Moment } from '../src/story/facts/facts.ts';
 import { findFirstDifference } from '../src/story/remarks/first-difference.ts';
 import { composeStory, type FailedRun, type ComposedStory } from '../src/story/compose-story.ts';
-import { tellLife } from '../src/story/sentences/tell-lives.ts';
+import { lifeSentence } from '../src/story/sentences/outage-lines.ts';
 
 /** Events are 30 ms apart. */
 const at = (eventIndex: number): Moment => ({ eventIndex, atMicros: eventIndex * 30_000, order: eventIndex });
 
-/** A call of `worker` to `queue`. Without a reply, it still waits. */
+/** Returns a call from `worker` to `queue`. If no reply is given, the call is still waiting. */
 function call(start: number, title: string, reply?: string, end = start + 1): CallFact {
   const ended =
     reply === undefined
@@ -65,7 +65,7 @@ const fault = (index: number, kind: 'pause' | 'kill', seconds = 1): Fact => ({
 const others = (first: number): Fact[] =>
   Array.from({ length: 30 }, (_, n) => call(first + 2 * n, `GET /users/${first + n}`, ''));
 
-function tell(seen: string, facts: readonly Fact[], run: Partial<FailedRun> = {}): ComposedStory {
+function render(seen: string, facts: readonly Fact[], run: Partial<FailedRun> = {}): ComposedStory {
   return composeStory({
     facts: facts.toSorted((a, b) => a.at.order - b.at.order),
     violation: violationWith(seen),
@@ -83,18 +83,18 @@ function violationWith(seen: string, ...about: TraceFact[]): ReportedViolation {
   return { property: 'p', expected: 'e', seen, nodes: [], about, ...at(1000) };
 }
 
-function storyOf(...args: Parameters<typeof tell>): string[] {
-  return tell(...args).lines.map((line) => `#${line.eventIndex} ${inWords(line)}`);
+function storyOf(...args: Parameters<typeof render>): string[] {
+  return render(...args).lines.map((line) => `#${line.eventIndex} ${inWords(line)}`);
 }
 
-/** A call of `queue` to `store` for the request that starts at `parent`. Its line is its start. */
+/** Returns a call from `queue` to `store` for the request that starts at `parent`. Its line number is its start. */
 function inner(parent: number, start: number, title: string, reply = ''): CallFact {
   const fact = call(start, title, reply);
   const place = { file: 'queue.js', line: start };
   return { ...fact, node: 'queue', call: { ...fact.call, node: 'queue', target: 'store', parent: `${parent}`, place } };
 }
 
-/** A statement of a transaction of `queue`. It touches the row of its `id = N`. */
+/** Returns a statement in one of `queue`'s transactions. `id = N` in the SQL selects the row that it touches. */
 function statement(index: number, transaction: number, sql: string): Fact {
   const [, table] = /(?:from|update) (\w+)/.exec(sql) ?? [];
   const known = [...sql.matchAll(/id = (\d)/g)].map(([, id]) => ({ column: 'id', values: [id!] }));
@@ -114,7 +114,7 @@ function statement(index: number, transaction: number, sql: string): Fact {
 }
 
 describe('the chain of causes', () => {
-  it('leads from a reply to its read, to the last write of that key, and to the request of that write', () => {
+  it('leads from a reply to its read, the last write to that key, and the request behind that write', () => {
     const facts = [
       call(1, 'POST /rename', '', 5),
       inner(1, 2, 'PUT /names/ann'),
@@ -129,14 +129,14 @@ describe('the chain of causes', () => {
     expect(story).not.toMatch(/bob|other|users/);
   });
 
-  it('keeps the nearest causes of a long chain', () => {
+  it('keeps the nearest causes in a long chain', () => {
     const writes = Array.from({ length: 100 }, (_, n) => call(2 * n + 1, `PUT /jobs/job1/step${n}`, ''));
     const story = storyOf('job1 is wrong', writes);
     expect(story.length).toBeLessThan(25);
     expect(story.at(-1)).toContain('step99');
   });
 
-  it('has the output of the nodes that the violation names', () => {
+  it('includes output from the nodes that the violation mentions', () => {
     const elected = (index: number, node: string): Fact => ({ kind: 'output', at: at(index), node, text: 'elected' });
     const nodeNames = ['app1', 'app2', 'app3'];
     const facts = [...nodeNames.map((node, n) => elected(n + 1, node)), call(999, 'PUT /ping', '')];
@@ -144,13 +144,13 @@ describe('the chain of causes', () => {
     expect(story.filter((line) => line.includes('elected'))).toEqual(['#2 app2: elected', '#3 app3: elected']);
   });
 
-  it('has the last writers of a checked table, if the violation leads to nothing else', () => {
+  it('falls back to the last writes to a checked table', () => {
     const facts = [statement(1, 1, 'update account where id = 1'), statement(2, 2, 'update job where id = 1')];
     const violation = violationWith('a row', aboutQuery('select * from account'));
     expect(storyOf('', facts, { violation })).toEqual(['#1 db: transaction 1 of queue: update account where id = 1']);
   });
 
-  it('has of a long transaction its start, its end, and each statement on a checked table once', () => {
+  it('reduces a long transaction to its start, its end, and distinct statements on checked tables', () => {
     const reads = [1, 1, 2].map((id) => `select * from account where id = ${id}`);
     const sqls = ['begin', ...Array<string>(12).fill('select * from cart'), ...reads, 'update account', 'commit'];
     const violation = violationWith('a row', aboutQuery('select * from account'));
@@ -172,8 +172,8 @@ describe('the focus', () => {
 
   it('of a race is its later read, and the story marks both reads', () => {
     const facts = [...redeem(1, 10, 30), ...redeem(2, 20, 40)];
-    expect(tell('gift7 is used twice', facts)).toMatchObject({ focus: focusAt(20), rival: focusAt(10) });
-    const marked = tell('gift7 is used twice', facts).lines.filter(({ isMarked }) => isMarked);
+    expect(render('gift7 is used twice', facts)).toMatchObject({ focus: focusAt(20), rival: focusAt(10) });
+    const marked = render('gift7 is used twice', facts).lines.filter(({ isMarked }) => isMarked);
     expect(marked.map(({ eventIndex }) => eventIndex)).toEqual([10, 20]);
     expect(storyOf('gift7 is used twice', facts).filter((line) => line.includes('stale read'))).toEqual([
       expect.stringMatching(/^#10 .*GET \/coupons.*misses the write at #40/),
@@ -182,27 +182,27 @@ describe('the focus', () => {
   });
 
   it('has no rival if one request reads after the other has written', () => {
-    expect(tell('gift7 is used twice', [...redeem(1, 10, 15), ...redeem(2, 20, 40)]).rival).toBeUndefined();
+    expect(render('gift7 is used twice', [...redeem(1, 10, 15), ...redeem(2, 20, 40)]).rival).toBeUndefined();
   });
 
-  it('is the call that has failed, and not a later one', () => {
+  it('is the failed call rather than a later one', () => {
     const sent = inner(1, 2, 'PUT /events/job1');
     const failed = { ...sent, call: { ...sent.call, end: { ...at(3), outcome: 'ECONNRESET', isFailed: true } } };
     const facts = [call(1, 'POST /jobs/job1', '', 9), failed, inner(1, 5, 'PUT /jobs/job1')];
-    expect(tell('job1 has no event', facts).focus).toEqual(focusAt(2));
+    expect(render('job1 has no event', facts).focus).toEqual(focusAt(2));
   });
 
-  it('is never in the node of the checks', () => {
-    expect(tell('job1', [inner(0, 2, 'PUT /jobs/job1')], { tester: 'queue' }).focus).toBeUndefined();
+  it('is never on the node that runs the checks', () => {
+    expect(render('job1', [inner(0, 2, 'PUT /jobs/job1')], { tester: 'queue' }).focus).toBeUndefined();
   });
 
-  it('comes with overlap lines that name no read of unwritten data', () => {
+  it('has overlap lines that omit reads of data that nothing writes', () => {
     const withLateRead = (start: number, read: number): Fact[] => [
       ...redeem(start, read, read + 20),
       inner(start, read + 2, 'GET /domains/shop'),
     ];
     const violation = violationWith('differs', { type: 'race', startMicros: 0 } as TraceFact);
-    const { overlap } = tell('', [...withLateRead(1, 10), ...withLateRead(2, 20)], { violation, tester: 'worker' });
+    const { overlap } = render('', [...withLateRead(1, 10), ...withLateRead(2, 20)], { violation, tester: 'worker' });
     expect(overlap!.slice(0, 2)).toEqual([
       'the first: GET /coupons/* (queue.js:10)',
       'the second: GET /coupons/* (queue.js:20)',
@@ -210,14 +210,14 @@ describe('the focus', () => {
   });
 });
 
-it('never cuts a reply before the end of its error', () => {
+it('never truncates a reply in the middle of its error', () => {
   const error = '"error":{"code":500,"err_code":10012,"description":"consumer requires a deliver policy"}';
   const reply = `MSG _INBOX.${'X'.repeat(80)} 1 180\r\n{"type":"consumer_create_response",${error},"more":1}`;
   expect(excerpt(reply, 100)).toMatch(/^MSG _INBOX\.X+…/);
   expect(excerpt(reply, 100)).toContain(`${error}…`);
 });
 
-it('follows an identifier of the violation, and the identifiers that it leads to', () => {
+it('follows an identifier in the violation, and any identifiers that it leads to', () => {
   const facts = [
     call(1, 'POST /leases', '{"id":"job1","token":"t77"}'),
     call(3, 'PUT /renewals/t77', 'late'),
@@ -229,7 +229,7 @@ it('follows an identifier of the violation, and the identifiers that it leads to
   ]);
 });
 
-it('tells the read on which a request bases its write, although it has no identifier', () => {
+it('shows the read that a write was based on, even if it contains no identifier', () => {
   const sql = (start: number, title: string, isRead = false): Fact[] => {
     const fact = call(start, title, '');
     const sentAs = { ...fact.call, isSql: true, isRead, node: 'queue', target: 'db', parent: '1' } as const;
@@ -253,14 +253,14 @@ it('tells the read on which a request bases its write, although it has no identi
   expect(storyOf('job1 is leased twice', facts)).toContain('#3 db: queue: select holder from lease');
 });
 
-it('tells a statement as a call if its database tells none itself', () => {
+it('shows a statement as a call if the database does not report statements', () => {
   const fact = call(1, "delete from jobs where id = 'job1'", '');
   expect(storyOf('job1 is lost', [{ ...fact, call: { ...fact.call, isSql: true } }, ...others(100)])[0]).toMatch(
     /^#1 worker calls queue: delete from jobs/,
   );
 });
 
-it('tells a JSON log line by its message', () => {
+it('shows only the message of a JSON log line', () => {
   expect(readLogRecord('{"level":30,"time":1,"pid":2,"id":7,"msg":"done"}')).toEqual({
     text: 'done {"id":7}',
     isRoutine: true,
@@ -269,46 +269,46 @@ it('tells a JSON log line by its message', () => {
   expect(readLogRecord('{"id":7}')).toBeUndefined();
 });
 
-it('says that a reply lacks an identifier, unless the reply is empty', () => {
+it('points out an identifier that is missing from a reply, unless the reply is empty', () => {
   const lastLine = (reply: string): string | undefined =>
     storyOf('job1', [call(1, 'PUT /jobs/job1', ''), call(999, 'GET /jobs', reply)]).at(-1);
   expect(lastLine('["job2"]')).toMatch(/\[the reply does not contain job1\]$/);
   expect(lastLine('{}')).toMatch(/200 \{\}$/);
 });
 
-it('does not say so if the calls have the identifier only in an encoding', () => {
+it('does not report a missing identifier if calls only contain it in encoded form', () => {
   const step = { kind: 'output', at: at(1), node: 'worker', text: 'puts job1' } as Fact;
   expect(storyOf('job1', [step, call(999, 'GET /jobs', `["${btoa('job1')}"]`)]).at(-1)).toMatch(/"\]$/);
 });
 
-it('takes a missing number for a lost item only in a list', () => {
+it('treats a missing number as a lost item only in a list', () => {
   const lastLine = (reply: string): string | undefined =>
     storyOf('expected 100', [call(1, 'PUT /points/100', ''), call(999, 'GET /points', reply)]).at(-1);
   expect(lastLine('[200]')).toMatch(/does not contain 100\]$/);
   expect(lastLine('{"points":200}')).toMatch(/\{"points":200\}$/);
 });
 
-it('tells a deploy as its start, because the signal comes later', () => {
+it('describes a deploy as beginning, because the signal is sent later', () => {
   expect(faultInWords({ kind: 'deploy', nodes: [0], at: 0, graceMicros: 2_651_006 }, ['shop'])).toContain(
     'a deploy of shop begins; SIGTERM will follow, SIGKILL 2.651s after it',
   );
 });
 
-it('never cuts a line number', () => {
+it('never truncates a line number', () => {
   const place = { file: 'parser.js', line: 306 };
   const output: Fact = { kind: 'output', at: at(1), node: 'queue', text: 'long '.repeat(60), place };
   expect(storyOf('wrong', [output])[0]).toMatch(/… \(parser.js:306\)$/);
   expect(excerpt('at parser.js:306 and more', 14)).toBe('at parser.js:306…');
 });
 
-it('tells polling in one line', () => {
+it('collapses polling into one line', () => {
   const polls = Array.from({ length: 40 }, (_, n) => call(2 * n + 1, 'GET /jobs/job1', 'leased'));
   expect(storyOf('job1 is not done', polls)).toEqual([
     '#79 worker calls queue: GET /jobs/job1 -> 200 leased [also 39 times before, since 0.030000s]',
   ]);
 });
 
-it('tells a reply apart from its request if a fault lies between them', () => {
+it('shows a request and its reply separately if a fault happens between them', () => {
   expect(storyOf('job1', [call(1, 'GET /jobs/job1', 'done', 11), fault(5, 'pause')])).toEqual([
     '#1 worker calls queue: GET /jobs/job1',
     '#5 Fault: queue pauses until 1.000000s',
@@ -316,13 +316,13 @@ it('tells a reply apart from its request if a fault lies between them', () => {
   ]);
 });
 
-it('tells the call that still waits', () => {
+it('shows a call that is still waiting', () => {
   expect(storyOf('nothing happens', [call(1, 'GET /rates'), ...others(100)])[0]).toBe(
     '#1 worker calls queue: GET /rates -> no reply: still waits after 29.97s',
   );
 });
 
-it('folds the repeated faults of a shrunk run, and only counts the unrelated ones of another run', () => {
+it('collapses repeated faults in a shrunk run, and only counts unrelated faults in other runs', () => {
   const faults = [1, 2, 3, 4, 5, 6].map((n) => fault(n, 'pause', n));
   const facts = [...faults, ...others(100)];
   expect(storyOf('wrong', facts).filter((line) => line.includes('Fault'))).toEqual([
@@ -334,7 +334,7 @@ it('folds the repeated faults of a shrunk run, and only counts the unrelated one
   ]);
 });
 
-it('tells an outage that has begun before the related call that it blocks', () => {
+it('shows an outage that began before the call that it blocks', () => {
   const sent = call(20, 'PUT /jobs/job1', '');
   const end = { ...at(21), outcome: 'ECONNREFUSED', isFailed: true };
   const refused = { ...sent, arrival: undefined, call: { ...sent.call, end } };
@@ -344,7 +344,7 @@ it('tells an outage that has begun before the related call that it blocks', () =
   ]);
 });
 
-it('names the first call that the run without faults has, and this one lacks', () => {
+it('reports the first call that only the fault-free run makes', () => {
   const count = call(1, 'INCR hits', '1');
   const expire = call(4, 'EXPIRE hits', '1');
   expect(storyOf('wrong', [count, fault(3, 'kill')], { healthyCalls: [count.call, expire.call] }).at(-1)).toMatch(
@@ -354,7 +354,7 @@ it('names the first call that the run without faults has, and this one lacks', (
 
 const uuid = (last: number): string => `018bcfe5-6800-7abc-8def-00000000000${last}`;
 
-it('shortens UUIDs of the same minute to different texts', () => {
+it('keeps UUIDs from the same minute distinct when shortening them', () => {
   expect(excerpt(`${uuid(1)} ${uuid(2)}`, 80)).toBe('018bcfe5…0001 018bcfe5…0002');
 });
 
@@ -364,7 +364,7 @@ it.each([
   [uuid(3), uuid(4), false],
   [uuid(1), uuid(2), true],
   ['100', '200', true],
-])('takes %s in place of %s for the first difference: %s', (usual, other, isDifference) => {
+])('treats %s versus %s as the first difference: %s', (usual, other, isDifference) => {
   const list = call(1, 'GET /jobs', `${uuid(1)} ${uuid(2)}`);
   const callsWith = (value: string): CallFact[] => [call(5, 'POST /leases', value), call(7, `PUT /log/${value}`, '')];
   const healthy = [list, ...callsWith(usual)].map((fact) => fact.call);
@@ -375,12 +375,12 @@ it.each([
 it('shows where a file differs after a crash', () => {
   const before = `${'old\n'.repeat(50)}{"id":"job1"}\n`;
   const files = [{ path: 'log', before, after: before.slice(0, -6) }];
-  expect(tellLife({ node: 'queue', change: { type: 'lost-write', files } }).text).toMatch(
+  expect(lifeSentence({ node: 'queue', change: { type: 'lost-write', files } }).text).toMatch(
     /log had `….*\{"id":"job1"\}\\n`, and now has `….*\{"id":"j`$/,
   );
 });
 
-it('never tells a slow reply before a call that started earlier', () => {
+it('never shows a slow reply before a call that started earlier', () => {
   for (let seed = 0; seed < 100; seed += 1) {
     const random = new SeededStreams(String(seed)).stream('calls');
     const calls = Array.from({ length: 8 }, (_, n) =>
@@ -409,12 +409,12 @@ it.each<[Fault, string]>([
     { kind: 'write-errors', nodes: [1], ppm: 25_000, at: 0 },
     'Fault write-errors on queue: some writes fail with EIO and change nothing [probability for each write: 2.5 %]',
   ],
-])('tells a fault in words and units, without its defaults', (told, text) => {
+])('describes a fault with units, omitting default values', (told, text) => {
   const fault = { type: 'planned', plan: told, definition: findFaultDefinition(told.kind) };
-  expect(inWords(tellFault({ fault, targets: [] } as never, ['worker', 'queue']))).toBe(text);
+  expect(inWords(faultSentence({ fault, targets: [] } as never, ['worker', 'queue']))).toBe(text);
 });
 
-it('tells the last output of a node that refuses the last call, however many faults the story has', () => {
+it('shows the last output of a node that refused the final call, regardless of the fault count', () => {
   const last = call(999, 'GET /jobs', '');
   const refused = { ...last, call: { ...last.call, end: { ...at(1000), outcome: 'ECONNREFUSED', isFailed: true } } };
   const faults = Array.from({ length: 12 }, (_, n) => fault(n + 1, 'pause', n + 1));

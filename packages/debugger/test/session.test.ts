@@ -8,11 +8,11 @@ import { answerTo, runScript } from './support/debug-script.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
 const target: DebugTarget = { scenario: relayScenario(25), seed: '7' };
-/** It opens at its start. */
+/** A run without a violation, so the debugger opens at its start. */
 const passing: DebugTarget = { scenario: relayScenario(Infinity), seed: '7' };
 
 describe('a script', () => {
-  it('prints a transcript of commands and answers', async () => {
+  it('prints a transcript of commands and their output', async () => {
     const { transcript, status } = await runScript(passing, ['goto 12', 'state n3 asked', 'quit', 'never reached']);
     expect(transcript).toBe(
       [
@@ -31,7 +31,7 @@ describe('a script', () => {
     expect(status).toBe(0);
   });
 
-  it('may have empty lines and comments, and needs no quit', async () => {
+  it('can contain empty lines and comments, and does not need to quit', async () => {
     const { status, transcript } = await runScript(passing, ['', '# a comment', 'step  # and another']);
     expect(status).toBe(0);
     expect(transcript).toMatch(/#1 /);
@@ -72,7 +72,7 @@ describe('a session on a terminal', () => {
     return await shown;
   }
 
-  it('repeats the last command on an empty line, but only a navigation command', async () => {
+  it('repeats the last command on an empty line only if it was a navigation command', async () => {
     const shown = await type('step\n\n\nwhere\n\nquit\n');
     expect(shown).toMatch(/#3 /);
     expect(shown).not.toMatch(/#4 /);
@@ -100,7 +100,7 @@ describe('help', () => {
     const branches = 'branch branches compare save';
     expect(names.join(' ')).toBe(`${navigation} ${lines} ${inspection} ${branches} help quit`);
     const answers = await Promise.all(names.map((name) => answerTo(target, `help ${name}`)));
-    // This scenario has no file, and so no lines. The tests in `lines` step by line.
+    // This scenario doesn't come from a file, so it can't be stepped by line. The tests in `lines` cover that.
     const isAboutLines = (example: string): boolean =>
       lines.split(' ').includes(example.replace(/^back /, '').split(' ')[0]!);
     const examples = answers
@@ -116,7 +116,7 @@ describe('help', () => {
     expect(status).toBe(0);
   });
 
-  it('lists the nodes and types of the run for next', async () => {
+  it("lists the run's nodes and types under help next", async () => {
     const answer = await answerTo(target, 'help next');
     expect(answer).toContain('nodes: n1, n2, n3');
     expect(answer).toMatch(/types: rumor, thanks, tell, .*partition/);
@@ -136,7 +136,7 @@ describe('an invalid command', () => {
     ['goto soon', "error: invalid destination 'soon': expected an event number, a time such as 12.5s, start or end"],
     ['list -1', "error: invalid number of events '-1': expected an integer >= 0"],
     ['where now', "error: unexpected word 'now'; usage: where"],
-  ])('gets an error: %s', async (command, answer) => {
+  ])('prints an error: %s', async (command, answer) => {
     expect(await answerTo(target, command)).toBe(answer);
   });
 });
@@ -144,7 +144,7 @@ describe('an invalid command', () => {
 describe('a failure file', () => {
   const failure = failureOf(target.scenario, runSeed(target.scenario, '7'))!;
 
-  it('is debugged as the same run', async () => {
+  it('reproduces the same run in the debugger', async () => {
     const { transcript } = await runScript(targetOfFailure(target.scenario, failure), ['violation']);
     expect(transcript).toContain(') violation\n#263');
     expect(transcript).not.toContain('differs from the failure file');
@@ -155,7 +155,7 @@ describe('a failure file', () => {
     expect(await answerTo(targetOfFailure(target.scenario, edited), 'faults')).toBe('This run has no faults.');
   });
 
-  it('gets a warning if the run has another violation', async () => {
+  it('triggers a warning if the run has a different violation', async () => {
     const changed = { ...failure, violation: { ...failure.violation, eventIndex: 200 } };
     const { transcript } = await runScript(targetOfFailure(target.scenario, changed), []);
     expect(transcript).toContain('This run differs from the failure file: the file has relay/modest at event 200.');

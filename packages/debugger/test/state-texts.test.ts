@@ -16,7 +16,7 @@ const NODES = {
 type Step = readonly [fields: object, from?: string];
 
 /** Returns what `boss` does in the last step. */
-function tell(first: object, steps: readonly Step[], more: Partial<Handling> = {}): string {
+function render(first: object, steps: readonly Step[], more: Partial<Handling> = {}): string {
   let state = first;
   const events = steps.map(([fields, from], i): ReplayedEvent => {
     const before = state;
@@ -35,50 +35,50 @@ it('rare changes come first, and a tick field is hidden unless the story follows
   const first = { silence: 0, term: 0, role: 'a' };
   const steps = [1, 2, 3, 4, 5].map((count): Step => [{ silence: count, term: count }]);
   steps.push([{ silence: 0, term: 6, role: 'b' }]);
-  expect(tell(first, steps)).toBe('role "a" → "b", term 5 → 6');
-  expect(tell(first, steps, { followed: [['silence']] })).toContain('silence 5 → 0');
+  expect(render(first, steps)).toBe('role "a" → "b", term 5 → 6');
+  expect(render(first, steps, { followed: [['silence']] })).toContain('silence 5 → 0');
 });
 
-it('keys that are always the sender, and lists of members, get names', () => {
-  expect(tell({ offsets: {} }, [[{ offsets: { 2: 1 } }, 'n2']])).toBe('offsets[n2] is 1');
-  expect(tell({ isr: [1, 2, 3, 4, 5] }, [[{ isr: [2, 3] }]])).toBe('isr [n1, n2, n3, n4, n5] → [n2, n3]');
+it('shows node names for keys that always match the sender, and for membership lists', () => {
+  expect(render({ offsets: {} }, [[{ offsets: { 2: 1 } }, 'n2']])).toBe('offsets[n2] is 1');
+  expect(render({ isr: [1, 2, 3, 4, 5] }, [[{ isr: [2, 3] }]])).toBe('isr [n1, n2, n3, n4, n5] → [n2, n3]');
 });
 
-it('a term that equals the sender by chance stays a number, and so does an id of another numbering', () => {
+it('leaves unrelated ids, and terms that happen to match the sender, as numbers', () => {
   const steps = [1, 2, 3].map((term): Step => [{ term }, `n${term}`]);
-  expect(tell({ term: 0 }, steps)).toBe('term 2 → 3');
-  expect(tell({}, steps.toReversed())).toBe('term 2 → 1');
-  expect(tell({ leader: null }, [[{ leader: 1 }, 'n2']])).toBe('leader null → 1');
+  expect(render({ term: 0 }, steps)).toBe('term 2 → 3');
+  expect(render({}, steps.toReversed())).toBe('term 2 → 1');
+  expect(render({ leader: null }, [[{ leader: 1 }, 'n2']])).toBe('leader null → 1');
 });
 
-it('a field of any name gets names if it has equaled the sender too often for chance, unless it counts', () => {
+it('shows node names for any non-counter field that matches the sender too often to be chance', () => {
   const stepsFrom = (...ids: number[]): Step[] => ids.map((last) => [{ last }, `n${last}`]);
-  expect(tell({}, stepsFrom(3, 1, 5, 2, 4))).toBe('last n2 → n4');
-  expect(tell({}, stepsFrom(5, 2, 4))).toBe('last 2 → 4');
-  expect(tell({}, stepsFrom(5, 4, 3, 2, 1))).toBe('last 2 → 1');
-  expect(tell({}, [[{ last: 2 }], ...stepsFrom(3, 1, 5, 2, 4)])).toBe('last 2 → 4');
+  expect(render({}, stepsFrom(3, 1, 5, 2, 4))).toBe('last n2 → n4');
+  expect(render({}, stepsFrom(5, 2, 4))).toBe('last 2 → 4');
+  expect(render({}, stepsFrom(5, 4, 3, 2, 1))).toBe('last 2 → 1');
+  expect(render({}, [[{ last: 2 }], ...stepsFrom(3, 1, 5, 2, 4)])).toBe('last 2 → 4');
 });
 
-it('a Set of voters gets names if each new one is the sender', () => {
+it('shows node names in a Set of voters if each new member is the sender', () => {
   const steps = [[2], [2, 1]].map((ids): Step => [{ voters: new Set(ids) }, `n${ids.at(-1)}`]);
-  expect(tell({ voters: new Set() }, steps)).toBe('voters [n2] → [n2, n1]');
+  expect(render({ voters: new Set() }, steps)).toBe('voters [n2] → [n2, n1]');
 });
 
-it('a list of any name gets names if it only ever gains senders', () => {
+it('shows node names in any list that only ever gains senders', () => {
   const first: Step = [{ heard: [1] }, 'n1'];
-  expect(tell({ heard: [] }, [first, [{ heard: [1, 2] }, 'n2']])).toBe('heard [n1] → [n1, n2]');
-  expect(tell({ heard: [] }, [first, [{ heard: [1, 2] }, 'n3']])).toBe('heard [1] → [1, 2]');
+  expect(render({ heard: [] }, [first, [{ heard: [1, 2] }, 'n2']])).toBe('heard [n1] → [n1, n2]');
+  expect(render({ heard: [] }, [first, [{ heard: [1, 2] }, 'n3']])).toBe('heard [1] → [1, 2]');
 });
 
-it('a shift of a long array is one change', () => {
+it('shifting a long array counts as one change', () => {
   const queue = Array.from({ length: 500 }, (_, id) => ({ id }));
-  expect(tell({ queue }, [[{ queue: structuredClone(queue.slice(1)) }]])).toBe('queue loses {id: 0} at index 0');
+  expect(render({ queue }, [[{ queue: structuredClone(queue.slice(1)) }]])).toBe('queue loses {id: 0} at index 0');
 });
 
-it('the unchanged fields of a record, and the middle of a long path, are left out', () => {
-  expect(tell({ at: { x: 0, y: 0, z: 0 } }, [[{ at: { x: 1, y: 1, z: 0 } }]])).toBe('at.x 0 → 1, at.y 0 → 1');
+it("omits a record's unchanged fields and the middle of a long path", () => {
+  expect(render({ at: { x: 0, y: 0, z: 0 } }, [[{ at: { x: 1, y: 1, z: 0 } }]])).toBe('at.x 0 → 1, at.y 0 → 1');
   const nest = (end: number): object => Array.from({ length: 60 }).reduce<object>((a) => ({ a }), { end });
-  expect(tell(nest(0), [[nest(1)]])).toBe('a.a.a.a…a.a.a.end 0 → 1');
+  expect(render(nest(0), [[nest(1)]])).toBe('a.a.a.a…a.a.a.end 0 → 1');
 });
 
 it("a Map's key may be an object", () => {
@@ -88,13 +88,13 @@ it("a Map's key may be an object", () => {
 it('a change inside an item shows the part that differs', () => {
   const open = { phase: 'commit', waits: [] };
   const closed = { phase: 'abort', waits: [], isDone: true };
-  expect(tell({ jobs: {} }, [[{ jobs: { 1: open } }], [{ jobs: { 1: closed } }]])).toContain(
+  expect(render({ jobs: {} }, [[{ jobs: { 1: open } }], [{ jobs: { 1: closed } }]])).toContain(
     'jobs[1].phase "commit" → "abort"',
   );
 });
 
-it('strings that only move up in a list are no change', () => {
-  expect(tell({ members: ['a', 'b', 'c'] }, [[{ members: ['a', 'c'] }]])).toBe('members loses "b"');
+it('strings that only move up in a list do not count as changed', () => {
+  expect(render({ members: ['a', 'b', 'c'] }, [[{ members: ['a', 'c'] }]])).toBe('members loses "b"');
 });
 
 it('a JSON datagram reads like a message, with short UUIDs', () => {
@@ -102,8 +102,8 @@ it('a JSON datagram reads like a message, with short UUIDs', () => {
   expect(describeText(data)).toBe('store {id: "12345678…abcd"}');
 });
 
-it('a truncation and an append are one change, also among exposed values', () => {
-  expect(tell({ exposed: { log: 'abcdefg'.split('') } }, [[{ exposed: { log: 'abcdex'.split('') } }]])).toBe(
+it('a truncation and an append count as one change, even in exposed values', () => {
+  expect(render({ exposed: { log: 'abcdefg'.split('') } }, [[{ exposed: { log: 'abcdex'.split('') } }]])).toBe(
     'log loses ["f", "g"] from index 5 and gains "x" at index 5',
   );
 });
@@ -113,27 +113,27 @@ it.each([
   [1, 'after'],
 ])('a message that leaves %i events after a write is sent %s a sync', (i, word) => {
   const sent = [{ i, atMicros: 0, kind: 'send', to: 'n1', data: { type: 'ack' } }];
-  expect(tell({}, [[{}]], { sent, diskWrites: new Set(['boss cell vote']) })).toBe(
+  expect(render({}, [[{}]], { sent, diskWrites: new Set(['boss cell vote']) })).toBe(
     `writes vote to disk; ${word} a sync, sends ack to n1`,
   );
 });
 
-it('a long value loses whole items and fields, but not its key and value', () => {
+it('shortens a long value by dropping whole items and fields, but keeps its key and value', () => {
   const entry = { epoch: 1, request: { type: 'put', key: 'x', value: 7 } };
   expect(describeValue([entry, entry, entry], { width: 5 })).toBe('[2 more, {request: put {key: "x", value: 7}, …}]');
 });
 
-it('a cyclic value has an end', () => {
+it('handles cyclic values', () => {
   const list: unknown[] = [];
   list.push(list);
   expect(describeValue(list)).toBe('[[[[[[…]]]]]]');
 });
 
-it('a cut splits no number and no short string', () => {
+it('truncation never splits a number or short string', () => {
   expect(cutAtBorders('{"total":12345,"name":"a b c","more":1}', 11, 25)).toBe('…12345,"name":"a b c"…');
 });
 
-it('large exposed values leave out whole items, and keep the wanted one', () => {
+it('shortens large exposed values by dropping whole items, but keeps the wanted item', () => {
   const jobs = Array.from({ length: 100 }, (_, id) => ({ id: `job${id}` }));
   const texts = new StateTexts(NODES, new StateFields(NAMES, { events: [], firstStates: new Map() }));
   expect(texts.describeState('boss', { exposed: { done: jobs.slice(60), jobs } }, ['job50'])).toMatch(

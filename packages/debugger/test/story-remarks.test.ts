@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { TimelineEvent, TraceLine } from '@barksim/sim-core';
 import { MessageFates } from '../src/model/message-fates.ts';
 import { describeSilence } from '../src/story/remarks/describe-silence.ts';
-import { describeReply } from '../src/story/sentences/tell-calls.ts';
+import { describeReply } from '../src/story/sentences/call-lines.ts';
 
 const first = { type: 'first' };
 const second = { type: 'second' };
@@ -27,8 +27,8 @@ function fatesOf(events: readonly TimelineEvent[]): MessageFates {
   return fates;
 }
 
-describe('remarks of a story', () => {
-  it('name messages that arrive after a later one, or twice', () => {
+describe('story remarks', () => {
+  it('point out messages that arrive out of order or twice', () => {
     const fates = fatesOf([
       event(1, { node: 'a' }, [send(first)]),
       event(2, { node: 'a' }, [send(second)]),
@@ -43,7 +43,7 @@ describe('remarks of a story', () => {
     ]);
   });
 
-  it('find the messages of an event that are lost later', () => {
+  it('find the messages that an event sent and that were lost later', () => {
     const events = [
       event(1, { node: 'a' }, [send(first), send(second)]),
       event(2, { node: 'b' }, [{ kind: 'drop', from: 'a', to: 'b', data: { message: second, reason: 'loss' } }]),
@@ -51,7 +51,7 @@ describe('remarks of a story', () => {
     expect(fatesOf(events).lostIn(1)).toMatchObject([{ type: 'second' }]);
   });
 
-  it('say who gets messages without sending any back, and who is silent', () => {
+  it('report nodes that never reply and nodes that are silent', () => {
     const requests = [4, 5, 6].map((index) => event(index, arrival(first)));
     const events = [event(1, { node: 'b' }, [{ from: 'b', to: 'a', data: second }]), ...requests];
     expect(describeSilence(events, ['a', 'b'], { eventIndex: 9, atMicros: 20_000 })).toMatchObject([
@@ -61,7 +61,7 @@ describe('remarks of a story', () => {
   });
 });
 
-it('gives the size of a binary reply once', () => {
+it("shows a binary reply's size only once", () => {
   const end = { outcome: '20 bytes', reply: { body: '(20 bytes, not text)' } };
   expect(describeReply({ end } as never, [])).toBe('(20 bytes, not text)');
 });

@@ -3,10 +3,10 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { failureOf, runSeed, type AnyProgram, type Narrator, type Scenario, type SourcePlace } from '@barksim/sim-core';
 import { PlainNarrator } from '../src/model/plain-narrator.ts';
 import { storyInLines } from '../src/report/story-text.ts';
-import { withStory } from '../src/story/tell-story.ts';
+import { withStory } from '../src/story/build-story.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
-/** Fails soon after a partition has lost rumors. */
+/** Fails soon after a partition drops some rumors. */
 const relay = relayScenario(19);
 
 function storyOf(scenario: Scenario): string[] {
@@ -88,8 +88,8 @@ function narratedBy(narrator: Narrator, scenario = relay): Scenario {
   return { ...scenario, build };
 }
 
-describe('the story of a failure', () => {
-  it('tells operations, faults and lost values of a system that it does not know', () => {
+describe("a failure's story", () => {
+  it('shows operations, faults and lost values for an unknown system', () => {
     expect(storyOf(forgetful)).toEqual([
       '#1 client starts write 7',
       '#2 server handles write {value: 7} from client: value 0 → 7; sends answer {value: 7} to client',
@@ -106,12 +106,12 @@ describe('the story of a failure', () => {
     ]);
   });
 
-  it('points at the handler that wrote what a restart has lost, and not at the innocent read', () => {
+  it('points to the handler whose write was lost in a restart, rather than to the read', () => {
     const { focus } = withStory(forgetful, failureOf(forgetful, runSeed(forgetful, '0'))!).story!;
     expect(focus).toEqual({ eventIndex: 2, node: 'server', handler: 'write' });
   });
 
-  it('names the line at which a handler throws', () => {
+  it('points to the line where a handler threw', () => {
     const program: AnyProgram = { ...client, onTimer: (state) => void state.missing.field };
     const build: Scenario['build'] = (plan) => ({
       ...forgetful.build(plan),
@@ -124,7 +124,7 @@ describe('the story of a failure', () => {
     expect(lineAt(focus!.place!)).toContain('state.missing.field');
   });
 
-  it('leaves out a node that the check has not read, even if the violation names no node', () => {
+  it('omits a node that the check did not read, even if the violation lists no nodes', () => {
     const build: Scenario['build'] = (plan) => ({
       ...forgetful.build(plan),
       nodes: [...forgetful.build(plan).nodes, { name: 'bystander', program: bystander, options: {} }],
@@ -137,7 +137,7 @@ describe('the story of a failure', () => {
     expect(storyOf({ ...forgetful, build }).join()).toMatch(/^(?!.*bystander).*value 0 → 7/);
   });
 
-  it('tells which messages were lost', () => {
+  it('shows which messages were lost', () => {
     const narrator: Narrator = {
       event: ({ node, lines }) =>
         lines.some(({ kind }) => kind === 'drop') ? [{ text: `${node} tries in vain`, importance: 3 }] : [],
@@ -147,7 +147,7 @@ describe('the story of a failure', () => {
     );
   });
 
-  it('uses the words of a narrator', () => {
+  it("uses the narrator's wording", () => {
     const narrator: Narrator<{ rumors: string[] }> = {
       event: ({ node, before, after }) =>
         after.rumors.length > before.rumors.length
@@ -160,7 +160,7 @@ describe('the story of a failure', () => {
     expect(story).toContain('n2: knows 20 rumors');
   });
 
-  it('leaves out the events of importance 0, unless they have an operation', () => {
+  it('omits events with importance 0, unless they involve an operation', () => {
     const narrator: Narrator = {
       event: ({ node, hasBooted }) => (hasBooted ? [] : [{ text: `${node} is busy`, importance: 0 }]),
     };
@@ -185,7 +185,7 @@ describe('the story of a failure', () => {
     [{ event: () => ['counts'] }, /event\(\) .* returns \["counts"\]. It must return an array of { text, importance }/],
     [{ node: () => 7 }, /node\(\) for n\d returns 7. It must return a string/],
     [{ message: () => 7 }, /message\(\) for n\d returns 7/],
-  ])('says once why the narrator %o fails, and has the plain lines', (narrator, problem) => {
+  ])('reports the error in narrator %o once, and falls back to generic lines', (narrator, problem) => {
     const story = storyOf(narratedBy(narrator));
     expect(story.filter((line) => line.includes('narrator'))).toEqual([expect.stringMatching(problem)]);
     expect(story).toContainEqual(expect.stringContaining('#198 n2 handles rumor'));
@@ -193,7 +193,7 @@ describe('the story of a failure', () => {
 });
 
 describe('the story of a state machine without a narrator', () => {
-  /** Its nodes record no operations and note nothing, so the story has to choose among changes of their states. */
+  /** The nodes record no operations or notes, so the story has to choose among their state changes. */
   const quiet: Scenario = {
     ...relay,
     build(plan) {
@@ -237,8 +237,8 @@ describe('the story of a state machine without a narrator', () => {
   });
 });
 
-describe('the chain of a story', () => {
-  /** The client writes once, and pings 500 times before it reads. `store` is the mistake. */
+describe("a story's causal chain", () => {
+  /** The client writes once, then pings 500 times before it reads. The bug is in `store`. */
   function storyAfterPings(store: Pick<AnyProgram, 'start' | 'onMessage'>): string[] {
     const messageTypes = [...server.messageTypes, 'ping'];
     const pinger: AnyProgram = {
@@ -265,7 +265,7 @@ describe('the chain of a story', () => {
     });
   }
 
-  it('leads through a value of a Map to its writer, a thousand events earlier', () => {
+  it('traces a Map value to its writer a thousand events earlier', () => {
     const story = storyAfterPings({
       start: () => ({ values: new Map(), pings: 0 }),
       onMessage(state, { type, value }, from, host) {
@@ -279,7 +279,7 @@ describe('the chain of a story', () => {
     );
   });
 
-  it('leads through a cell on the disk to its writer', () => {
+  it('traces a disk cell to its writer', () => {
     const story = storyAfterPings({
       start: () => ({ pings: 0 }),
       onMessage(state, { type, value }, from, host) {
@@ -291,7 +291,7 @@ describe('the chain of a story', () => {
     expect(story).toContainEqual(expect.stringContaining('#2 server handles write {value: 7}'));
   });
 
-  it('says so if copies of a state behave differently from the state itself', () => {
+  it('reports when a copy of a state behaves differently from the original', () => {
     const story = storyAfterPings({
       start: () => ({ jobs: [], current: null }),
       onMessage(state, { type, value = 0 }, from, host) {
@@ -305,7 +305,7 @@ describe('the chain of a story', () => {
     ]);
   });
 
-  it('tells what differs between a log and its shorter copy, and nothing that is equal', () => {
+  it('shows only the differences between a log and its shorter copy', () => {
     const story = storyAfterPings({
       start: () => ({ log: [0, 1, 7].map((id) => ({ entry: { request: { id } } })) }),
       onMessage(state, { type }, from, host) {
@@ -320,7 +320,7 @@ describe('the chain of a story', () => {
   });
 });
 
-it('names the line at which the first boot throws', () => {
+it('points to the line where the initial boot threw', () => {
   const boot = (): never => {
     throw new Error('no settings');
   };

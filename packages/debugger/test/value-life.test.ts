@@ -1,7 +1,7 @@
-/** The story of a wrong read shows what became of the write that it has missed. */
+/** Tests that the story for a bad read shows what happened to the write that it missed. */
 import { describe, expect, it } from 'vitest';
 import { failureOf, runSeed, type AnyProgram, type Fault, type Scenario } from '@barksim/sim-core';
-import { withStory } from '../src/story/tell-story.ts';
+import { withStory } from '../src/story/build-story.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
 const relay = relayScenario(19);
@@ -25,7 +25,7 @@ const client: AnyProgram = {
   },
 };
 
-/** Keeps its value in memory. `retried` is a value that it writes once more, 50 ms later. */
+/** A server that keeps its value in memory. It writes the `retried` value again 50 ms later. */
 function server(retried?: string): AnyProgram {
   return {
     kind: 'server',
@@ -75,8 +75,8 @@ function storyOf(program: AnyProgram, faults: Fault[]): string[] {
   return lines.map(({ text, isMarked }) => (isMarked ? `> ${text}` : text));
 }
 
-describe('the life of a value', () => {
-  it('has its confirmation, its loss and the fault behind that, and marks the step that has not saved it', () => {
+describe('following a value', () => {
+  it('shows its confirmation, its loss and the fault, and marks the step that failed to persist it', () => {
     expect(storyOf(server(), [{ kind: 'crash', nodes: [0], at: 100_000, until: 110_000 }])).toMatchInlineSnapshot(`
       [
         "server handles write {value: "v1"} from client: value null → "v1"; sends answer {value: null} to client",
@@ -90,7 +90,7 @@ describe('the life of a value', () => {
     `);
   });
 
-  it('shows the loss of an applied value, although the node still has a copy elsewhere', () => {
+  it('shows the loss of an applied value, even if the node still has a copy elsewhere', () => {
     const plain = server();
     const forgetful: AnyProgram = {
       ...plain,
@@ -106,7 +106,7 @@ describe('the life of a value', () => {
     expect(storyOf(forgetful, []).join('\n')).toContain('server handles its timer retry: value');
   });
 
-  it('marks the restart, and not the write, if the value had reached the disk', () => {
+  it('marks the restart rather than the write if the value had reached the disk', () => {
     const plain = server();
     const saving: AnyProgram = {
       ...plain,
@@ -122,7 +122,7 @@ describe('the life of a value', () => {
     expect(story.find((line) => line.startsWith('>'))).toContain('server restarts');
   });
 
-  it('marks the step in which an older value comes back', () => {
+  it('marks the step that restores an older value', () => {
     expect(storyOf(server('v1'), [])).toMatchInlineSnapshot(`
       [
         "server handles write {value: "v1"} from client: value null → "v1"; sends answer {value: null} to client [stores "v1"]",

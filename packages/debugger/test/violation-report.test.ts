@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { failureOf, runSeed } from '@barksim/sim-core';
 import { describeFailure } from '../src/report/violation-report.ts';
-import { withStory } from '../src/story/tell-story.ts';
+import { withStory } from '../src/story/build-story.ts';
 import { relayScenario } from './support/relay-scenario.ts';
 
 const scenario = relayScenario(19);
 const options = { lastEvents: 60 };
 const failure = failureOf(scenario, runSeed(scenario, '0', options), options)!;
 
-describe('the report of a violation', () => {
+describe('a violation report', () => {
   it('shows the violation, the last events and the command that reproduces it', () => {
     expect(describeFailure(failure, 'barksim replay relay.json', { width: 80, events: 3 })).toMatchInlineSnapshot(`
       "Violation relay/modest
@@ -33,7 +33,7 @@ describe('the report of a violation', () => {
     `);
   });
 
-  it('counts and tells the messages that the shrinker has dropped', () => {
+  it('counts and lists the messages that the shrinker dropped', () => {
     const plan = { settings: {}, faults: [], interventions: [{ on: 'n1>n2 *', action: 'drop' } as const] };
     const found = failureOf(scenario, runSeed(scenario, '0', { plan }))!;
     const report = describeFailure(withStory(scenario, { ...found, foundIn: { events: 900 } }), undefined);

@@ -4,7 +4,7 @@ import { shownState, type World } from '@barksim/sim-core/internal';
 import type { NodeIds } from '../model/node-ids.ts';
 import type { FieldTable } from '../model/run-fields.ts';
 import type { EventReasons, RunModel } from '../model/run-model.ts';
-import { isWorthTelling } from '../rendering/short-texts.ts';
+import { isWorthShowing } from '../rendering/short-texts.ts';
 import { describeChange, type ChangeLine } from '../rendering/changes.ts';
 import { PLAIN } from '../rendering/palette.ts';
 import { listPaths, type Mask } from '../rendering/paths.ts';
@@ -63,7 +63,7 @@ export function detailsOf(
   const { header, change } = model.timeline.eventAt(index);
   return mask({
     index,
-    changes: change === undefined ? [] : describeChange(change, mask, ids).filter(({ path }) => isWorthTelling(path)),
+    changes: change === undefined ? [] : describeChange(change, mask, ids).filter(({ path }) => isWorthShowing(path)),
     reasons: listReasons(reasons),
     payload: toPlainJson(header.data),
     ...ofNodes,

@@ -1,7 +1,7 @@
 /** Exports a failing run for other tools, and for issues and READMEs. */
 import type { Failure, Scenario } from '@barksim/sim-core';
 import { modelForStory } from '../story/origin-budget.ts';
-import { tellStory } from '../story/tell-story.ts';
+import { buildStory } from '../story/build-story.ts';
 import type { ExportedRun } from './exported-run.ts';
 import { toJsonLines } from './json-lines.ts';
 import { toMermaid } from './mermaid.ts';
@@ -33,7 +33,7 @@ export interface ExportOptions {
 /** Returns the contents of the exported file. */
 export function exportFailure(scenario: Scenario, failure: Failure, { format, isComplete }: ExportOptions): string {
   const options = { ...failure, ...(isComplete === true && { maxEvents: MAX_EXPORTED_EVENTS }) };
-  const { narration, chosenEvents } = tellStory(modelForStory(scenario, failure), options);
+  const { narration, chosenEvents } = buildStory(modelForStory(scenario, failure), options);
   const allEvents = narration.describeEvents();
   return FORMATS[format]({ failure, events: isComplete === true ? allEvents : chosenEvents(), allEvents });
 }

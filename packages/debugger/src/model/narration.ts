@@ -57,7 +57,7 @@ export class Narration {
     this.#states = new Map(firstStates);
     this.ending = ending;
     this.events = events;
-    this.sentences = events.flatMap((event) => this.#tell(event));
+    this.sentences = events.flatMap((event) => this.#narrate(event));
     this.#byEvent = groupByEvent(this.sentences);
   }
 
@@ -88,7 +88,7 @@ export class Narration {
     return sentences.length > 0 && sentences.every(({ isNarrated, importance }) => isNarrated && importance === 0);
   }
 
-  #tell(event: ReplayedEvent): NodeSentence[] {
+  #narrate(event: ReplayedEvent): NodeSentence[] {
     const { index: eventIndex, atMicros } = event;
     const nodes = this.#nodes;
     const stateOf = (name: string): unknown => this.#states.get(name);
@@ -113,21 +113,21 @@ export class Narration {
         ...(this.#calls.get(eventIndex) ?? []).filter((sentence) => sentence.node === node),
         ...this.#plain.get(node)!.event({ ...narrated, lines }),
       ].map(masked);
-      sentences.push(...this.#tellExposed(event, change));
+      sentences.push(...this.#narrateExposed(event, change));
       if (sentences.length === 0 && this.#isUnnarrated(node)) {
         const sent = lines.filter(({ kind, from, to }) => kind === 'send' && from === node && to !== node);
-        sentences.push(...this.#tellHandling({ change, header: event.header, sent }));
+        sentences.push(...this.#narrateHandling({ change, header: event.header, sent }));
       }
       const lost = nodes.listSent(node, losses);
       const lostGist = gistOfSent(nodes, node, losses);
       // A message held for a sync is sent in an otherwise silent event. Report its loss once, even across a restart.
       const isLastChange = change === event.changes.findLast((each) => each.node === node);
-      const tellsOnlyLoss = lost !== '' && sentences.length === 0 && isLastChange;
-      if (tellsOnlyLoss)
+      const showsOnlyLoss = lost !== '' && sentences.length === 0 && isLastChange;
+      if (showsOnlyLoss)
         sentences.push(masked({ text: `${node} sends ${lost}`, gist: lostGist, importance: 1, isPlain: true }));
       // Arrival order doesn't matter to a process, because it always reads a stream's segments in order.
       const arrival = nodes.narratorOf(node).piece === undefined ? this.fates.describeArrival(eventIndex) : '';
-      const loss = tellsOnlyLoss ? 'lost' : `lost: ${lost}`;
+      const loss = showsOnlyLoss ? 'lost' : `lost: ${lost}`;
       const remarks = [...(arrival === '' ? [] : [arrival]), ...(lost === '' ? [] : [loss])];
       return sentences.map((sentence, place) =>
         Object.assign(sentence, {
@@ -146,10 +146,10 @@ export class Narration {
     return this.#unnarrated.has(node) || (this.#nodes.narratorProblems.has(node) && this.#nodes.isStateMachine(node));
   }
 
-  #tellHandling(handling: Handling): PlainSentence[] {
+  #narrateHandling(handling: Handling): PlainSentence[] {
     const { change, header, sent = [] } = handling;
     const { node, hasBooted } = change;
-    const hasChanged = this.texts.toldDifferences(change).length > 0;
+    const hasChanged = this.texts.shownDifferences(change).length > 0;
     if (!hasBooted && !hasChanged && sent.length === 0) return [];
     let text: string | undefined;
     const describe = (): string => (text ??= this.ending.mask(this.texts.describeHandling(handling)));
@@ -173,7 +173,7 @@ export class Narration {
     return [sentence];
   }
 
-  #tellExposed(event: ReplayedEvent, change: NodeChange): PlainSentence[] {
+  #narrateExposed(event: ReplayedEvent, change: NodeChange): PlainSentence[] {
     const { node } = change;
     const known = this.#exposed.get(node);
     if (known === undefined || differencesOf(change).length === 0) return [];
@@ -182,7 +182,7 @@ export class Narration {
     // A value that is first exposed at boot hasn't changed.
     const before = header === undefined ? { ...after, ...known } : known;
     this.#exposed.set(node, after);
-    return this.#tellHandling({
+    return this.#narrateHandling({
       change: { node, hasBooted: false, before, after },
       header,
       isResumed: header !== event.header,

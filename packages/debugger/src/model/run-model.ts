@@ -73,12 +73,12 @@ const MAX_ORIGINS = 8;
 export const LATER_EVENTS = 1_000;
 
 /** The parts of a failure that determine its story. */
-export interface ToldFailure extends Pick<Failure, 'seed' | 'plan' | 'violation' | 'foundIn'> {
+export interface StoryFailure extends Pick<Failure, 'seed' | 'plan' | 'violation' | 'foundIn'> {
   readonly options: Pick<Failure['options'], 'bug' | 'untilMicros'>;
 }
 
 /** Replays a failure up to its violation, even if it was detected later. A failed final check runs on to retry. */
-export function timelineOfFailure(scenario: Scenario, failure: ToldFailure, listener?: ActivityListener): Timeline {
+export function timelineOfFailure(scenario: Scenario, failure: StoryFailure, listener?: ActivityListener): Timeline {
   const {
     seed,
     plan,
@@ -150,15 +150,15 @@ export class RunModel {
     const { scenario, plan, untilMicros } = this.timeline;
     const { property, atMicros } = this.violation!;
     const hasLaterTries = property === 'finalCheck';
-    const goesOn = hasLaterTries || allowsOvertime(scenario, plan, atMicros);
+    const continues = hasLaterTries || allowsOvertime(scenario, plan, atMicros);
     const hasSameEnd = hasLaterTries || untilMicros === atMicros;
-    if (goesOn && !hasSameEnd) return undefined;
-    const cut = goesOn ? undefined : collector.atViolation;
+    if (continues && !hasSameEnd) return undefined;
+    const cut = continues ? undefined : collector.atViolation;
     if ((cut ?? collector).originCount > maxOrigins) return undefined;
     const part = new RunModel(this.timeline, this.violation);
     part.#recording = this.#recording;
     part.#activity = cut?.activity ?? this.#activity;
-    if (!goesOn) part.endMicros = atMicros;
+    if (!continues) part.endMicros = atMicros;
     return part;
   }
 

@@ -95,7 +95,7 @@ export interface FaultSpan {
 /** Maximum number of events in an overview. Longer runs keep only their last events. */
 const MAX_EVENTS = 200_000;
 /** How many of the last events to narrate. 5,000 take about a second. Without a story, any event might matter. */
-const MAX_TOLD = { withStory: 5_000, withoutStory: 50_000 };
+const MAX_NARRATED = { withStory: 5_000, withoutStory: 50_000 };
 /** If a run has fewer turning points than this, less important sentences are shown too. */
 const MIN_TURNING_POINTS = 5;
 
@@ -120,7 +120,7 @@ export function buildOverview(
   const story = getStory();
   const fates = new MessageFates();
   const operations = followOperations(model);
-  const narration = tellEnd(model, story === undefined ? MAX_TOLD.withoutStory : MAX_TOLD.withStory);
+  const narration = narrateEnd(model, story === undefined ? MAX_NARRATED.withoutStory : MAX_NARRATED.withStory);
   const sentences = narration?.sentences ?? [];
   const narrated = groupByEvent(sentences);
   const chosen = groupByEvent(story ?? chooseTurningPoints(sentences));
@@ -283,7 +283,7 @@ function orNull<Value>(read: () => Value | undefined): Value | null {
   }
 }
 
-function tellEnd(model: RunModel, count: number): Narration | undefined {
+function narrateEnd(model: RunModel, count: number): Narration | undefined {
   const { totalEvents } = model.timeline;
   try {
     return model.narrate(totalEvents - count, totalEvents);

@@ -5,7 +5,7 @@
 import type { StatePath } from '@barksim/sim-core/internal';
 import { NodeIds } from './node-ids.ts';
 import type { NodeChange, ReplayedEvent, ReplayedRun } from './replayed-events.ts';
-import { changesBetween, isWorthTelling, type ValueDifference } from '../rendering/short-texts.ts';
+import { changesBetween, isWorthShowing, type ValueDifference } from '../rendering/short-texts.ts';
 
 export interface StateField {
   /** Relative to `ownState`. Each property of a record with fixed keys is its own field, such as `metadata.epoch`. */
@@ -103,7 +103,7 @@ export class StateFields {
       .map(({ isTimer, differences }) => ({ isTimer, differences: differences.filter(isInside) }));
     const field = { path, changeCount: steps.length };
     const name = String(path.at(-1));
-    if (!isWorthTelling(name) || (!this.#messageFields.has(name) && measuresTime(steps, all)))
+    if (!isWorthShowing(name) || (!this.#messageFields.has(name) && measuresTime(steps, all)))
       return { ...field, kind: 'tick' };
     if (steps.length === 0) return { ...field, kind: 'constant' };
     if (growsAtEnd(path, steps) && !this.ids.areIn(path)) return { ...field, kind: 'log' };

@@ -14,7 +14,7 @@ import {
 } from '../rendering/short-values.ts';
 import type { Ending, NodeChange } from './replayed-events.ts';
 import { listMessages, type RunNodes } from './run-nodes.ts';
-import { isSameValue, isWorthTelling, type ValueDifference } from '../rendering/short-texts.ts';
+import { isSameValue, isWorthShowing, type ValueDifference } from '../rendering/short-texts.ts';
 import { differencesOf, ownState, startsWith, type StateFields } from './state-fields.ts';
 import { overlaps, valueAt } from './value-history.ts';
 
@@ -106,15 +106,15 @@ export class StateTexts {
   }
 
   /** Returns the differences worth showing. Omits timer ids, and tick fields that aren't in `followed`. */
-  toldDifferences(change: NodeChange, followed: readonly StatePath[] = []): ValueDifference[] {
+  shownDifferences(change: NodeChange, followed: readonly StatePath[] = []): ValueDifference[] {
     return differencesOf(change)
-      .filter(({ path }) => isWorthTelling(String(path.at(-1))))
+      .filter(({ path }) => isWorthShowing(String(path.at(-1))))
       .filter(({ path }) => this.#fields.at(change.node, path)?.kind !== 'tick' || isAmong(path, followed));
   }
 
   /** Returns a handler's changes, with the most rarely changed fields first. */
   #changesOf(change: NodeChange, followed: readonly StatePath[]): ValueDifference[] {
-    const shown = this.toldDifferences(change, followed);
+    const shown = this.shownDifferences(change, followed);
     const wholes = new Map<string, ValueDifference>();
     for (const difference of shown) {
       if (wholes.has(String(difference.path.slice(0, -1)))) continue;

@@ -10,7 +10,7 @@ export function isTurningPoint({ importance }: NodeSentence): boolean {
 }
 
 /** Replays the whole run and returns its turning points. Throws if a narrator fails. */
-export function tellTurningPoints(model: RunModel): NodeSentence[] {
+export function findTurningPoints(model: RunModel): NodeSentence[] {
   const { totalEvents } = model.timeline;
   const found: NodeSentence[] = [];
   for (let first = 1; first <= totalEvents; first += WINDOW_SIZE) {

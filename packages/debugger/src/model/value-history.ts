@@ -2,7 +2,7 @@
 import { groupByWriter, lookUp, type StatePath, type StateWrite } from '@barksim/sim-core/internal';
 import { listIn } from './message-fates.ts';
 import type { NodeChange, ReplayedEvent } from './replayed-events.ts';
-import { isSameValue, isWorthTelling } from '../rendering/short-texts.ts';
+import { isSameValue, isWorthShowing } from '../rendering/short-texts.ts';
 
 /** The events that changed a value, in order. `parts` caches the same for its children, and is filled lazily. */
 interface Changes {
@@ -83,5 +83,5 @@ export function overlaps(one: StatePath, other: StatePath): boolean {
 /** Returns the top-level state fields that an event's handler changed, in alphabetical order. */
 export function changedFields({ change }: ReplayedEvent): string[] {
   const fields = new Set(change?.patches.map(({ path }) => String(path[0])));
-  return [...fields].filter(isWorthTelling).sort();
+  return [...fields].filter(isWorthShowing).sort();
 }

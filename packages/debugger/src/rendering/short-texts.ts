@@ -99,7 +99,7 @@ function hasSameParts(one: unknown, other: unknown, compared: Compared<boolean>)
 }
 
 /** Whether a change is worth showing. Timer ids change constantly and mean nothing to a reader. */
-export function isWorthTelling(path: string): boolean {
+export function isWorthShowing(path: string): boolean {
   return !/timer$/i.test(path);
 }
 

@@ -22,7 +22,7 @@ const MAX_DEPTH = 5;
 const SMALL_SIZE = 5;
 const MAX_REPEATED_LENGTH = 24;
 /** The fields that say what an operation is about. */
-const TELLING_KEYS: readonly unknown[] = ['key', 'value'];
+const KEY_FIELDS: readonly unknown[] = ['key', 'value'];
 /** Matches a short quoted string, a word, a number or a source location. */
 const TOKEN = /(?<!\w)"[^"]{0,40}"(?!\w)|[\w…-]+(?:[.:][\w-]+)*/g;
 const MAX_TOKEN_LENGTH = 42;
@@ -60,20 +60,20 @@ function listParts(parts: readonly Part[], hidesKeys: boolean, options: ValueOpt
   const isNumbered = typeof parts[0]?.[0] === 'number';
   const rankOf = ([key, value]: Part): number => {
     if (isObject(value)) return 2;
-    return TELLING_KEYS.includes(key) ? 0 : 1;
+    return KEY_FIELDS.includes(key) ? 0 : 1;
   };
   const found = findWanted(parts, wanted, hidesKeys);
   const end = found === undefined ? parts.length : parts.indexOf(found) + 1;
   const preferred = isNumbered
     ? [...parts.slice(0, end).reverse(), ...parts.slice(end)]
     : parts.toSorted((a, b) => rankOf(a) - rankOf(b));
-  const main = preferred.find((part) => isNumbered || (isObject(part[1]) && isTelling(part, depth))) ?? preferred[0];
+  const main = preferred.find((part) => isNumbered || (isObject(part[1]) && hasKeyField(part, depth))) ?? preferred[0];
   const isFlat = isSmall(parts);
   const texts = new Map<Part, string>();
   let room = width;
   for (const part of preferred) {
     const [key, value] = part;
-    const isKept = isFlat || part === (found ?? main) || TELLING_KEYS.includes(key);
+    const isKept = isFlat || part === (found ?? main) || KEY_FIELDS.includes(key);
     if (room <= 0 && !isKept) continue;
     const label = hidesKeys ? '' : `${ids?.nameOfKey(path, key) ?? describeKey(key, depth + 1)}: `;
     // Only the parts that must be kept are shortened to fit. The others are omitted if they are too long.
@@ -116,9 +116,9 @@ export function isSmall(parts: readonly Part[]): boolean {
   return parts.length <= SMALL_SIZE && !parts.some(([, value]) => isObject(value));
 }
 
-function isTelling([key, value]: Part, depth: number): boolean {
-  if (TELLING_KEYS.includes(key)) return true;
-  return depth < MAX_DEPTH && partsOf(value).some((part) => isTelling(part, depth + 1));
+function hasKeyField([key, value]: Part, depth: number): boolean {
+  if (KEY_FIELDS.includes(key)) return true;
+  return depth < MAX_DEPTH && partsOf(value).some((part) => hasKeyField(part, depth + 1));
 }
 
 export function isObject(value: unknown): value is object {

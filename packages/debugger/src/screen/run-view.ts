@@ -15,7 +15,7 @@ import type { CommandAnswer, DebugSession } from '../session/debug-session.ts';
 import { openAtFocus } from '../session/open-at-focus.ts';
 import { openSession } from '../session/open-session.ts';
 import { storyModelOf } from '../story/origin-budget.ts';
-import { tellStory } from '../story/tell-story.ts';
+import { buildStory } from '../story/build-story.ts';
 import type { DebugTarget } from '../target.ts';
 import { CallList } from './call-list.ts';
 import { CommandPrompt } from './command-prompt.ts';
@@ -121,7 +121,7 @@ export class RunView {
     this.#all = { count: cursor.end + 1, at: (row) => model.eventAt(row), rowOf: (event) => event };
     let builtStory: Story | undefined;
     if (violation !== undefined) {
-      const { story, chosenEvents } = tellStory(storyModelOf(model, target), target);
+      const { story, chosenEvents } = buildStory(storyModelOf(model, target), target);
       const events = chosenEvents();
       builtStory = story;
       const rowOf = (event: number): number =>

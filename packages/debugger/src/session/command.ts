@@ -3,7 +3,7 @@ import type { Branch } from '../branches/run-branch.ts';
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import type { LineDebugger } from '../lines/line-debugger.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
-import type { StoryOptions } from '../story/tell-story.ts';
+import type { StoryOptions } from '../story/build-story.ts';
 
 export interface CommandContext {
   readonly cursor: DebugCursor;

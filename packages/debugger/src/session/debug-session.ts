@@ -5,7 +5,7 @@ import type { LineDebugger } from '../lines/line-debugger.ts';
 import { LineError } from '../lines/line-types.ts';
 import type { LineStyle } from '../rendering/trace-lines.ts';
 import { printable } from '../rendering/printable.ts';
-import type { StoryOptions } from '../story/tell-story.ts';
+import type { StoryOptions } from '../story/build-story.ts';
 import { nameTarget, type DebugTarget } from '../target.ts';
 import { CommandError, type CommandContext } from './command.ts';
 import { COMMANDS, findCommand, quit } from './commands/command-table.ts';

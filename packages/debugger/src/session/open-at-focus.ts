@@ -2,7 +2,7 @@
 import type { DebugCursor } from '../cursor/debug-cursor.ts';
 import { nameFocus } from '../report/story-text.ts';
 import { storyModelOf } from '../story/origin-budget.ts';
-import { storyOf } from '../story/tell-story.ts';
+import { storyOf } from '../story/build-story.ts';
 import type { DebugTarget } from '../target.ts';
 
 export interface OpeningOptions {

@@ -1,4 +1,4 @@
-/** The story engine for all kinds of nodes: walks back from a violation through the facts of its run, and tells them. */
+/** The story engine for all kinds of nodes. It walks back from a violation and describes the facts that led to it. */
 import { formatMicros, type Story } from '@barksim/sim-core';
 import type { RunCall } from '../model/run-activity.ts';
 import type { EventSentence, PlacedSentence } from '../model/run-event.ts';
@@ -25,20 +25,20 @@ import { describeLostConnections, findLastLosses, type Loss } from './remarks/lo
 import { findOverlap } from './remarks/overlap.ts';
 import { describeHandler, describeHoldings, describeOpenStep, findUnanswered } from './remarks/stuck-nodes.ts';
 import { describeOtherFaults } from './sentences/describe-faults.ts';
-import type { ToldLine } from './sentences/tell-calls.ts';
-import { tellStep } from './sentences/tell-steps.ts';
-import { Teller } from './sentences/teller.ts';
+import type { OrderedLine } from './sentences/call-lines.ts';
+import { stepLines } from './sentences/step-lines.ts';
+import { StoryWriter } from './sentences/story-writer.ts';
 
-/** The walk ends at this many lines. A step counts as one, whatever its narrator says. */
+/** The walk stops at this many lines. Each step counts as one line, even if its narrator writes several. */
 const MAX_LINES = 19;
-/** The story of a shrunk run has all its faults up to `shown`. Those beyond `counted` come on top of its lines. */
+/** A shrunk run shows all its faults if there are at most `shown`. Only the first `counted` use up `MAX_LINES`. */
 const MAX_FAULTS = { counted: 4, shown: 8 };
 const MAX_NOTES = 12;
 
 export interface FailedRun extends FactsOfRun {
   readonly isShrunk: boolean;
   readonly steps?: Steps;
-  /** The calls of the same run without faults, if they are known. */
+  /** The calls made when the same seed runs without faults, if known. */
   readonly healthyCalls: readonly RunCall[] | undefined;
 }
 
@@ -54,21 +54,21 @@ export function composeStory(run: FailedRun): ComposedStory {
   const endMicros = steps?.model.endMicros ?? atMicros;
   const causes = new Causes(run, steps);
   const { values } = causes;
-  // A protocol's broken rule, or a black box's crash, isn't a reaction to a reply.
+  // A protocol violation or a black box crash isn't triggered by a reply.
   const ending = violation.nodes.every((node) => causes.isExplainedByCalls(node)) ? findEnding(facts, violation) : [];
   const losses = findLastLosses(activity, endMicros);
   const difference = healthyCalls && findFirstDifference(facts, healthyCalls, values);
   const overlap = findOverlap(run, causes);
   const symptoms = { violation, facts, ending, difference };
   const unanswered = findUnanswered(symptoms);
-  const known = [...ending, ...(overlap?.calls ?? [])].flatMap((fact) => causes.toldAs(fact.call));
-  const differing = causes.toldAs(difference?.fact?.call);
+  const known = [...ending, ...(overlap?.calls ?? [])].flatMap((fact) => causes.factFor(fact.call));
+  const differing = causes.factFor(difference?.fact?.call);
 
-  const teller = new Teller(run, values);
-  for (const fact of new Set(ending)) teller.addRemark(fact, describeMissingValue(fact, causes));
-  for (const fact of new Set(unanswered)) teller.addRemark(fact, describeHandler(fact.call));
+  const writer = new StoryWriter(run, values);
+  for (const fact of new Set(ending)) writer.addRemark(fact, describeMissingValue(fact, causes));
+  for (const fact of new Set(unanswered)) writer.addRemark(fact, describeHandler(fact.call));
   for (const fact of differing)
-    teller.addRemark(fact, { text: `first difference: without faults -> ${difference!.text}` });
+    writer.addRemark(fact, { text: `first difference: without faults -> ${difference!.text}` });
 
   const faults = findNeededFaults(run, losses);
   const { trails, shown, culprit } = findRoots(run, causes, known);
@@ -77,26 +77,26 @@ export function composeStory(run: FailedRun): ComposedStory {
   const starts = [...trails, toTrail(differing), ...faults.flatMap((fault) => causes.effectsOf(fault))];
   const isFull = (): boolean => {
     const counted = new Set([...chain.facts, ...faults.slice(0, MAX_FAULTS.counted)]);
-    return teller.tell(counted, ({ at }) => [{ at, text: '' }]).length >= MAX_LINES;
+    return writer.write(counted, ({ at }) => [{ at, text: '' }]).length >= MAX_LINES;
   };
   chain.walkBack(starts, eventIndex, isFull);
   const race = findRace(chain.facts, causes);
   for (const { read, missed } of race)
-    teller.addRemark(read, { text: `stale read: it misses the write at #${momentOf(missed).eventIndex}` });
+    writer.addRemark(read, { text: `stale read: it misses the write at #${momentOf(missed).eventIndex}` });
   const racing = race.flatMap(({ read, write, missed }) => [read, write, missed]);
   for (const fact of [...known, ...differing, ...faults, ...racing]) chain.add(fact);
 
   const suspect = steps && findSuspect(chain, steps, culprit);
   const ofCalls = findFocus(chain.facts, causes, unanswered, tester);
-  // A wrong reply or an uncaught error has a line of code. A wrong state has only a step.
+  // A bad reply or an uncaught error can be traced to a source line, but bad state only to a step.
   const hasLine = ofCalls?.focus.place !== undefined && (ending.length > 0 || [...chain.facts].some(isUncaught));
   const marksStep = suspect !== undefined && !(hasLine && causes.isExplainedByCalls(suspect.node));
   const [first = marksStep ? markOf(suspect) : ofCalls, second] = race.map(({ read }) => markOf(read));
-  for (const mark of [first, second]) if (mark !== undefined) teller.mark(mark.fact, mark.focus.eventIndex);
+  for (const mark of [first, second]) if (mark !== undefined) writer.mark(mark.fact, mark.focus.eventIndex);
 
   for (const fact of findFewNotes(causes)) chain.add(fact);
-  const told = teller.tell(chain.facts, (step) => tellStep(step, chain.visits.get(step)?.trails ?? [], steps!));
-  const lines = [...told, ...tellMissingCall(difference, facts)].sort((a, b) => a.at.order - b.at.order);
+  const written = writer.write(chain.facts, (step) => stepLines(step, chain.visits.get(step)?.trails ?? [], steps!));
+  const lines = [...written, ...missingCallLines(difference, facts)].sort((a, b) => a.at.order - b.at.order);
   const omission = healthyCalls && describeOmission(facts, healthyCalls, values);
   const isNew = omission !== undefined && omission.text !== difference?.text;
   const closing: EventSentence[] = [
@@ -119,17 +119,17 @@ export function composeStory(run: FailedRun): ComposedStory {
   };
 }
 
-/** A shrunk run needs all its faults, but too many would hide the rest of its story. */
+/** Returns the faults to show regardless of the chain. In a shrunk run that is all of them, unless there are many. */
 function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[]): Fact[] {
   const faults = facts.filter(isFault);
-  // One planned fault may hit very many calls.
+  // A single planned fault can hit a large number of calls.
   const repeats = groupRepeats(faults);
   const firsts = faults.filter((fact) => fact.fault.type === 'planned' || fact === repeats.get(fact)![0]);
   if (isShrunk ? firsts.length <= MAX_FAULTS.shown : faults.length === 1) return firsts;
   return faults.filter(({ broken }) => losses.some(({ connection }) => broken?.includes(connection)));
 }
 
-/** A program's own words may explain what no chain reaches. If few follow the first fault, returns them and the faults. */
+/** Returns the faults and the output after them, if there is little enough. Output can explain what the chain misses. */
 function findFewNotes({ facts, steps, blackBoxes }: Causes): Fact[] {
   const faults = facts.filter(isFault);
   const printed = facts.filter((fact) => fact.kind === 'output' && isRemark(fact) && !blackBoxes.includes(fact.node));
@@ -139,24 +139,25 @@ function findFewNotes({ facts, steps, blackBoxes }: Causes): Fact[] {
   return notes.length > 0 && notes.length + faults.length <= MAX_NOTES ? [...faults, ...notes] : [];
 }
 
-/** Returns a line if the first difference is a call that this run lacks. */
-function tellMissingCall(difference: Difference | undefined, facts: readonly Fact[]): ToldLine[] {
+/** Returns a line if the first difference is a call that this run never made. */
+function missingCallLines(difference: Difference | undefined, facts: readonly Fact[]): OrderedLine[] {
   if (difference?.omittedBy === undefined) return [];
   const { atMicros, mentions = [] } = difference;
   const { at } = facts.findLast((each) => each.at.atMicros <= atMicros) ?? facts[0]!;
-  const text = `First difference: only the run without faults has this call, at ${formatMicros(atMicros)}: ${difference.text}`;
+  const intro = `First difference: without faults, there is also this call at ${formatMicros(atMicros)}`;
+  const text = `${intro}: ${difference.text}`;
   return [{ at: { ...at, order: at.eventIndex + 0.99 }, text, mentions }];
 }
 
-/** Says which value of the violation a reply lacks. A value that no call has may travel in an encoding. */
+/** Points out a reported value that is missing from a reply. Skips values seen in no call, as they may be encoded. */
 function describeMissingValue(fact: CallFact, { values, facts }: Causes): EventSentence | undefined {
   const body = (fact.end && fact.call.end!.reply?.body) ?? '';
-  // A reply that was shortened may have it further on. An empty one needs no remark.
+  // Skip empty replies, and truncated replies, which might contain the value further on.
   if (!/^[[{]\s*\S.*[\]}]$/s.test(body)) return undefined;
   const missing = values
     .filter((value) => !body.includes(value) && !sends(fact, value))
     .filter((value) => facts.some((other) => isCall(other) && carries(other, value)))
-    // Outside of a list, a number is rather an expected value than the id of a lost item.
+    // Unless the reply is a list, a number is more likely an expected value than a lost item's id.
     .find((value) => body.includes('[') || Number.isNaN(Number(value)));
   return missing === undefined ? undefined : { text: `the reply does not contain ${missing}` };
 }

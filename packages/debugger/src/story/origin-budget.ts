@@ -1,23 +1,23 @@
 /**
- * To find the user's line of a call, a process takes a stack trace for each promise. For a large program that costs more
- * than the run itself, so the model of its story takes them only around the lines of a draft.
+ * Limits how many stack traces a story captures. Finding a call's source line takes one per promise, which in a large
+ * program costs more than the run itself. So we draft the story first, and capture them only near its events.
  */
 import type { Failure, Scenario, Timeline, TraceLine } from '@barksim/sim-core';
 import { ACTIVITY_KINDS, groupByEvent } from '@barksim/sim-core/internal';
 import { ActivityCollector } from '../model/activity-collector.ts';
 import type { RunActivity } from '../model/run-activity.ts';
-import { RunModel, timelineOfFailure, type ToldFailure } from '../model/run-model.ts';
+import { RunModel, timelineOfFailure, type StoryFailure } from '../model/run-model.ts';
 import { RunNodes } from '../model/run-nodes.ts';
 import { composeStory } from './compose-story.ts';
 import { FREE_ORIGINS, listFacts, MAX_EVENTS } from './facts/facts.ts';
 import { listLastCalls } from './remarks/lost-connections.ts';
 
-/** A line may wait this many events for a connection before its call starts. */
+/** How many events before a call to start capturing, because the caller might first wait for a connection. */
 const LEAD_EVENTS = 50;
 
 /**
- * Returns the model from which a report tells the violation of this run. The story of services depends on how long the run
- * goes on and on the origins that it takes, so the run executes again unless the model has a recording that fits.
+ * Returns the model to build a report's story from. A service's story depends on how long the run continues and which
+ * stack traces it captures, so this replays the run unless `model` already has a suitable recording.
  */
 export function storyModelOf(model: RunModel, { foundIn }: Pick<Failure, 'foundIn'>): RunModel {
   const { scenario, seed, serverRecordings, bug = null, untilMicros } = model.timeline;
@@ -29,10 +29,10 @@ export function storyModelOf(model: RunModel, { foundIn }: Pick<Failure, 'foundI
   return modelForStory(scenario, { seed, plan, options, violation: model.violation!, ...(foundIn && { foundIn }) });
 }
 
-/** Executes a failure once. The draft comes from that execution, which takes no stack traces of promises. */
-export function modelForStory(scenario: Scenario, failure: ToldFailure): RunModel {
+/** Replays a failure once without stack traces, and returns a model that captures them where the story needs them. */
+export function modelForStory(scenario: Scenario, failure: StoryFailure): RunModel {
   const { violation } = failure;
-  // Only services have origins, and a trace would slow down state machines.
+  // State machines don't need stack traces, and tracing would slow them down.
   if (scenario.extension === undefined) return new RunModel(timelineOfFailure(scenario, failure), violation);
   const collector = new ActivityCollector(undefined, () => false);
   const lines: TraceLine[] = [];
@@ -49,10 +49,10 @@ export function modelForStory(scenario: Scenario, failure: ToldFailure): RunMode
   return new RunModel(timeline, violation, (eventIndex) => near[eventIndex] === 1);
 }
 
-/** Returns a 1 for each event from shortly before a told line until the end of its call, and near the last calls of connections. */
+/** Flags the events that need stack traces: around the draft story's calls, and each lost connection's last call. */
 function findEventsNearDraft(
   { scenario, plan, bug, totalEvents, endMicros }: Timeline,
-  { violation, foundIn }: ToldFailure,
+  { violation, foundIn }: StoryFailure,
   trace: readonly TraceLine[],
   activity: RunActivity,
 ): Uint8Array {

@@ -1,8 +1,8 @@
 /**
- * Runs a debug session on two streams.
+ * Runs a debug session over an input stream and an output stream.
  *
- * - On a terminal, it has line editing and completion, and an empty line repeats the last navigation command.
- * - From a script, it also prints the commands, so that the output is a transcript.
+ * - On a terminal, it provides line editing and completion, and an empty line repeats the last navigation command.
+ * - When reading from a script, it echoes the commands, so that the output is a transcript.
  */
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
@@ -60,7 +60,7 @@ async function runInteractively(
   });
   lines.setPrompt(session.prompt());
   lines.prompt();
-  /** The commands that have been typed while a command about lines runs. Undefined if none runs. */
+  /** Commands typed while an async command is running. Undefined if none is running. */
   let waiting: string[] | undefined;
   let isClosed = false;
   lineDebugger.onProgress = (progress) => output.write(`${CLEAR_LINE}${describeProgress(progress)}`);
@@ -103,7 +103,7 @@ async function runInteractively(
       isClosed = true;
       resolve();
     });
-    // Without `for await`, which would execute the commands in promise reactions (`callFromEventLoop`).
+    // Avoid `for await`, which would execute the commands in microtasks (see `callFromEventLoop`).
     lines.on('line', execute);
     const entering = session.enterHandler();
     if (entering !== undefined) waitFor(entering);
@@ -115,7 +115,7 @@ async function runScript(session: DebugSession, input: Readable, output: Writabl
   let status = 0;
   print(output, (await session.enterHandler())?.lines ?? []);
   const lines = createInterface({ input, terminal: false, crlfDelay: Infinity });
-  // The reader has closed the output.
+  // Stop if the output is closed, as with a broken pipe.
   output.once('error', () => lines.close());
   for await (const line of lines) {
     if (line.trim() === '') continue;

@@ -17,14 +17,14 @@ export const failed = (index: number, outcome = 'ECONNRESET') => ({ end: { ...at
 
 export type CallChanges = { readonly [Field in keyof RunCall]?: RunCall[Field] | undefined };
 
-/** Returns a request that arrives at once, and has no reply unless the changes add one. */
+/** Returns a request that arrives immediately. It has no reply unless the overrides add one. */
 export function call(start: number, title: string, changes: CallChanges = {}): RunCall {
   const route = { node: 'app', target: 'db', protocol: 'http', replies: 'status' };
   const content = { title, kind: title, isRead: title.startsWith('GET'), request: { body: '' } };
   return { id: `c${start}`, ...route, ...content, start: at(start), arrival: at(start), ...changes } as RunCall;
 }
 
-/** `title` is such as `rename a b`. */
+/** Returns a file operation with a title such as `rename a b`. */
 export function fileCall(index: number, title: string, changes: CallChanges = {}): RunCall {
   const [action, path, to] = title.split(' ');
   const file = { action, path, to } as RunCall['file'];
@@ -46,7 +46,7 @@ export function fault(index: number, kind: string, until: number, fields: object
 }
 
 export interface Happenings extends Partial<RunActivity> {
-  /** They usually print lines that start with `applied`. */
+  /** The black box nodes. Log lines that start with `applied` count as routine. */
   readonly blackBoxes?: readonly string[];
   readonly trace?: readonly TraceLine[];
   readonly violation?: Partial<ReportedViolation>;

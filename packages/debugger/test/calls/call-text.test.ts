@@ -83,7 +83,7 @@ describe('the terminal', () => {
     `);
   });
 
-  it('says why it has no call to show', () => {
+  it('explains why there is no call to show', () => {
     expect([...type('call', 0), ...type('calls nothing', 0)]).toEqual([
       'No call has started yet.',
       'No call matches: nothing.',
@@ -117,7 +117,7 @@ it.each([
   ).toBe(ids);
 });
 
-it('a request has a sentence for its arrival and for its end', () => {
+it('describes both the arrival and the completion of a request', () => {
   const calls = [
     call(1, 'GET /a', ok(2)),
     call(3, 'GET /b', { ...failed(4), arrival: undefined }),
@@ -130,13 +130,13 @@ it('a request has a sentence for its arrival and for its end', () => {
   ]);
 });
 
-describe("the screen's list", () => {
+describe('the call list on the screen', () => {
   it.each<[string, (list: CallList) => void, string]>([
     ['moves down', (list) => list.moveBy(1), 'c4'],
-    ['stops at its end', (list) => list.moveBy(99), 'c101'],
-    ['stops at its start', (list) => list.moveBy(-99), 'c1'],
+    ['stops at the last call', (list) => list.moveBy(99), 'c101'],
+    ['stops at the first call', (list) => list.moveBy(-99), 'c1'],
     ['goes to the request that is being handled', (list) => list.follow('parent'), 'c1'],
-    ['stays at a call that makes no other', (list) => list.follow('child'), 'c3'],
+    ['stays on a call that has no child calls', (list) => list.follow('child'), 'c3'],
     ['selects the last call before an event', (list) => list.selectAt(7), 'c4'],
   ])('%s', (_claim, act, id) => {
     const list = new CallList(activity, 3);

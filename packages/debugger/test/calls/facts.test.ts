@@ -24,7 +24,7 @@ const crash = (index: number, node: string): Happenings => ({
   crashes: [{ ...at(index), node, loss: 'power', files: [] }],
 });
 
-it('the activity has the calls, connections, output and process ends of a trace', () => {
+it('collects calls, connections, output and process exits from a trace', () => {
   const collector = new ActivityCollector();
   const onCall = (index: number, type: string, data = {}) =>
     traced(index, 'call', { type, data: { id: 'c1', ...data } });
@@ -83,8 +83,8 @@ describe('a call', () => {
     traced(11, 'message', { from, node, data: { text: 'in two', isSuspicious } });
 
   it.each<[string, CallChanges, Happenings, object]>([
-    ['has no end after the violation', ok(101), {}, { end: undefined, isIdle: false }],
-    ['is orphaned by a crash of its caller', {}, crash(20, 'app'), { orphaned: at(20) }],
+    ['counts as unfinished if it ends after the violation', ok(101), {}, { end: undefined, isIdle: false }],
+    ['is orphaned when its caller crashes', {}, crash(20, 'app'), { orphaned: at(20) }],
     ['is not orphaned by an earlier crash', {}, crash(5, 'app'), { orphaned: undefined }],
     ['is not orphaned at the violation', {}, crash(100, 'app'), { orphaned: undefined }],
     ['may block without a timeout', { blocksMicros: 0 }, crash(5, 'db'), { isIdle: true }],
@@ -98,9 +98,9 @@ describe('a call', () => {
       { trace: [piece('db', 'app', true)] },
       { cuts: ['app gets the reply in two'] },
     ],
-    ['has no splits after its end', ok(10), { trace: [piece('app', 'db', true)] }, { cuts: [] }],
+    ['ignores splits after it has ended', ok(10), { trace: [piece('app', 'db', true)] }, { cuts: [] }],
     [
-      'has no harmless splits in a run with faults',
+      'ignores harmless splits in a run with faults',
       ok(12),
       { trace: [fault(1, 'pause', 2), piece('app', 'db', false)] },
       { cuts: [] },
@@ -110,54 +110,54 @@ describe('a call', () => {
   });
 
   it.each<[string, CallChanges, Happenings, number[]]>([
-    ['that is slow has met a pause of its target', ok(30), { trace: [fault(5, 'pause', 30)] }, [5]],
-    ['that is quick has met nothing', ok(11), { trace: [fault(5, 'pause', 30)] }, []],
+    ['that is slow is linked to a pause on its target', ok(30), { trace: [fault(5, 'pause', 30)] }, [5]],
+    ['that is fast is not linked to any fault', ok(11), { trace: [fault(5, 'pause', 30)] }, []],
     [
-      'has not met a fault that is over, or yet to come',
+      'is not linked to a past or future fault',
       failed(11),
       { trace: [fault(5, 'pause', 9), fault(12, 'pause', 30)] },
       [],
     ],
-    ["has not met another node's fault", failed(11), { trace: [fault(5, 'pause', 30, { nodes: [2] })] }, []],
-    ['over the network has not met a disk fault', failed(11), { trace: [fault(5, 'slow-disk', 30)] }, []],
+    ["is not linked to another node's fault", failed(11), { trace: [fault(5, 'pause', 30, { nodes: [2] })] }, []],
+    ['over the network is not linked to a disk fault', failed(11), { trace: [fault(5, 'slow-disk', 30)] }, []],
     [
-      'has met a partition between its nodes',
+      'is linked to a partition between its nodes',
       failed(11),
       { trace: [fault(5, 'partition', 30, { groups: [[0], [1]] })] },
       [5],
     ],
     [
-      'has not met another partition',
+      'is not linked to an unrelated partition',
       failed(11),
       { trace: [fault(5, 'partition', 30, { groups: [[0, 1], [2]] })] },
       [],
     ],
     [
-      'has met an outage, with its restart',
+      'is linked to an outage and the restart that ends it',
       failed(11),
       { ...crash(5, 'db'), trace: [fault(5, 'kill', 30), traced(30, 'boot')] },
       [5, 30],
     ],
     [
-      'has not met an earlier outage',
+      'is not linked to an earlier outage',
       failed(11),
       { ...crash(5, 'db'), trace: [fault(5, 'kill', 8), traced(8, 'boot')] },
       [],
     ],
     [
-      'has met the fault that later ends its caller',
+      'is linked to the fault that later kills its caller',
       {},
       { ...crash(11, 'app'), trace: [fault(5, 'kill', 6, { nodes: [0] })] },
       [5],
     ],
     [
-      'has met the fault that targets it',
+      'is linked to the fault that targets it',
       { ...ok(12), fault: 'waits' },
       { trace: [traced(11, 'note', { node: 'app', fact: { type: 'call-fault', kind: 'GET /' } })] },
       [11],
     ],
     [
-      'has met the death of its connection',
+      'is linked to the fault that kills its connection',
       {},
       {
         connections: [
@@ -168,7 +168,7 @@ describe('a call', () => {
     ],
   ])('%s', (_claim, changes, happenings, events) => {
     const run = runOf({ calls: [call(10, 'GET /', changes)], ...happenings });
-    expect(new FaultEffects(run).metBy(run.facts.find(isCall)!).map((fact) => fact.at.eventIndex)).toEqual(events);
+    expect(new FaultEffects(run).affecting(run.facts.find(isCall)!).map((fact) => fact.at.eventIndex)).toEqual(events);
   });
 
   it.each([
@@ -189,18 +189,18 @@ describe('a call', () => {
     ['GET /users', true],
     ['GET /users/77', false],
     ['PING', false],
-  ])('%s touches the data of PUT /users/7: %s', (title, isSame) => {
+  ])('%s touches the same data as PUT /users/7: %s', (title, isSame) => {
     const [one, other] = callsOf({ calls: [call(1, title), call(2, 'PUT /users/7')] });
     expect(touchSameData(one!, other!)).toBe(isSame);
   });
 
-  it('gets the line of its caller if a shared function makes it', () => {
+  it("made by a shared helper is attributed to the helper's caller", () => {
     const calls = [2, 3].map((line) => call(line, `GET /${line}`, { place: place(1), callers: [place(line)] }));
     expect(withOwnPlaces(calls).map((each) => each.place)).toEqual([place(2), place(3)]);
   });
 });
 
-it('a file is followed through its rename', () => {
+it('follows a file across a rename', () => {
   const titles = ['unlink tmp', 'write tmp', 'unlink other', 'rename tmp data', 'read data', 'truncate data'];
   const facts = callsOf({ calls: titles.map((title, index) => fileCall(index, title)) });
   expect(findErasure(facts, facts[1]!)).toEqual([facts[3], facts[5]]);
@@ -217,10 +217,10 @@ describe('a connection', () => {
     ['is not lost while the client may still reconnect', ends('ECONNRESET', 60), {}, 0],
     ['is not lost if the client closes it', { end: at(20) }, {}, 0],
     ['is not lost if a running server closes it', ends('EOF'), {}, 0],
-    ['is lost if its server ends', { ...ends('EOF'), processEnds: { server: at(19) } }, {}, 1],
-    ['is not lost if its client ends', { ...RESET, processEnds: { client: at(30) } }, {}, 0],
+    ['is lost if its server exits', { ...ends('EOF'), processEnds: { server: at(19) } }, {}, 1],
+    ['is not lost if its client exits', { ...RESET, processEnds: { client: at(30) } }, {}, 0],
     ['is not lost if it is replaced', RESET, { connections: [{ ...connection, calls: [], opened: at(30) }] }, 0],
-    ['is not lost if the pool goes on', RESET, { calls: [call(30, 'GET /')] }, 0],
+    ['is not lost if the pool uses another connection', RESET, { calls: [call(30, 'GET /')] }, 0],
     ['is not lost if a replica takes over', RESET, { calls: [call(30, 'GET /', { target: 'other' })] }, 0],
     [
       'is lost if its other end is gone',

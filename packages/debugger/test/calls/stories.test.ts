@@ -1,4 +1,4 @@
-/** Whole stories of handwritten runs. */
+/** Tests complete stories, using handwritten runs. */
 import { describe, expect, it } from 'vitest';
 import type { RunCall } from '../../src/model/run-activity.ts';
 import { composeStory } from '../../src/story/compose-story.ts';
@@ -8,7 +8,7 @@ describe("a service's story", () => {
   const storyOf = (happenings: Happenings, healthyCalls?: RunCall[]): string[] =>
     linesOf(composeStory({ ...runOf(happenings), isShrunk: true, healthyCalls }));
 
-  it('leads from a missing item to the write that a power loss has undone', () => {
+  it('traces a missing item to the write that a power loss undid', () => {
     const calls = [
       call(10, 'PUT /jobs', { ...ok(12), request: { body: 'job7' } }),
       fileCall(11, 'write jobs', { parent: 'c10', request: { body: 'job7' }, place: place(4, 'db.js') }),
@@ -32,7 +32,7 @@ describe("a service's story", () => {
     `);
   });
 
-  it('shows the write that replaces the value of a key', () => {
+  it('shows the write that overwrote a key', () => {
     const calls = [
       call(10, 'PUT /lock', { ...ok(10), request: { body: 'owner7' } }),
       call(20, 'PUT /lock', { ...ok(20), request: { body: 'owner8' } }),
@@ -43,7 +43,7 @@ describe("a service's story", () => {
     expect(story).toContain('#20 app calls db: PUT /lock owner8 -> 200');
   });
 
-  it('shows a lost rename, and the files with which a node cannot start', () => {
+  it('shows a lost rename, and the files left on a node that cannot restart', () => {
     const lostEntry = { from: 'tmp', to: 'data' };
     const files = [
       { path: 'tmp', before: null, after: 'x', lostEntry },
@@ -62,7 +62,7 @@ describe("a service's story", () => {
     `);
   });
 
-  it('shows how far a hanging handler has come, and what its node holds', () => {
+  it("shows how far a hung handler got, and its node's open resources", () => {
     const calls = [
       call(5, 'BEGIN', { ...ok(5), node: 'db', target: 'other', place: place(8, 'db.js') }),
       call(10, 'GET /rates', { handlerPlaces: [place(1, 'pool.js'), place(2, 'pool.js'), place(3, 'db.js')] }),
@@ -133,7 +133,7 @@ describe("a service's story", () => {
     `);
   });
 
-  it('shows how the last try ends after a missed deadline, if that differs', () => {
+  it('shows the last retry after a missed deadline if its outcome differs', () => {
     const calls = [
       call(5, 'PING', { ...ok(5), node: 'db', target: 'other' }),
       ...[100, 110, 120].map((index) => call(index, 'GET /', failed(index))),
@@ -146,7 +146,7 @@ describe("a service's story", () => {
     );
   });
 
-  it('says which other clients exit in the same way', () => {
+  it('lists other clients that exit in the same way', () => {
     const exits = ['app', 'other'].map((node, index) => ({
       ...at(10 + index),
       node,
@@ -169,7 +169,7 @@ describe("a service's story", () => {
     `);
   });
 
-  it('compares a reply with that of the run without faults', () => {
+  it('compares a reply with the fault-free run', () => {
     expect(storyOf({ calls: [call(100, 'GET /', failed(100))] }, [call(100, 'GET /', ok(100))])).toMatchInlineSnapshot(`
       [
         "#100 app calls db: GET / -> ECONNRESET [first difference: without faults -> 200]",
@@ -185,7 +185,7 @@ describe("a cluster's story", () => {
       composeStory({ ...runOf({ ...happenings, blackBoxes: ['db'] }), isShrunk: false, healthyCalls: undefined }),
     );
 
-  it('has the faults, the requests with the lost value, and unusual log lines', () => {
+  it('includes the faults, requests for the lost value, and unusual log lines', () => {
     const calls = [
       call(5, 'PUT /key7', failed(5)),
       call(10, 'PUT /key7', ok(10)),
@@ -224,7 +224,7 @@ describe("a cluster's story", () => {
     `);
   });
 
-  it('shows a crash with its last output, and every file that the power loss before it has changed', () => {
+  it('shows a crash, its last output, and every file changed by the preceding power loss', () => {
     const writes = ['a', 'b', 'c', 'node-id'].map((name) => ({ type: 'write', name, bytes: 9 }));
     const trace = [
       fault(20, 'crash', 30),

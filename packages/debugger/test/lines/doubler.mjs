@@ -1,4 +1,4 @@
-/** A client asks a server to double 1, 2 and 3. The tests name the lines of this file. */
+/** A client asks a server to double 1, 2 and 3. The tests depend on this file's line numbers. */
 const FACTOR = 2;
 
 function double(value) {

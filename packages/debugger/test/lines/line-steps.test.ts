@@ -18,7 +18,7 @@ const target: DebugTarget = {
   lineSource: { catalogUrl, threadUrl: new URL('thread.mjs', import.meta.url).href },
 };
 
-describe('the handler of the marked event', async () => {
+describe("the marked event's handler", async () => {
   const scenario = (await import(catalogUrl)).doubler(QUIET_LINK, 'failing');
   const story = { lines: [], nodes: [], focus: { eventIndex: 4, node: 'server', handler: 'ask' } };
   const failure = failureOf(scenario, runSeed(scenario, '1'))!;
@@ -41,7 +41,7 @@ describe('the handler of the marked event', async () => {
     ]);
   });
 
-  it('is not traced in a run with another violation', async () => {
+  it('is not traced if the run has a different violation', async () => {
     expect(await traceHandlers({ ...failed, savedViolation: { ...failure.violation, eventIndex: 5 } })).toEqual([]);
   });
 
@@ -64,7 +64,7 @@ describe('the handler of the marked event', async () => {
   });
 });
 
-it('the copy of a traced value has the same text, and none of the parts that are left out', () => {
+it('copies only the visible parts of a traced value, without changing its text', () => {
   const value = { users: new Map([['secret', 'c']]), hidden: [new Proxy({}, {})], long: 'x'.repeat(200) };
   const { text, shown } = briefOf(value, 100)!;
   expect(text).toBe('{users: [["secret", "c"]], hidden: (length 1), long: (200 characters)}');
@@ -145,7 +145,7 @@ it('the terminal sets breakpoints, shows frames and variables, and explains bad 
   await expect(transcript).toMatchFileSnapshot('../golden/line-commands.txt');
 });
 
-it('an editor stops on a condition, reads the variables of each frame, and steps', async () => {
+it("an editor can stop on a condition, read each frame's variables, and step", async () => {
   const editor = new Editor(target);
   await editor.request('launch', { target: 'doubler' });
   const { breakpoints } = await editor.request('setBreakpoints', {

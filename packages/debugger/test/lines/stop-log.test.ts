@@ -1,9 +1,9 @@
-/** Steps across `await` and callbacks, which only processes have. */
+/** Tests stepping across `await` and callbacks, which only occur in processes. */
 import { expect, it } from 'vitest';
 import type { Direction, StepKind } from '../../src/lines/line-types.ts';
 import { Column, StopLog } from '../../src/lines/stop-log.ts';
 
-/** Each stop is a stretch and an event of its own. Stops of the same function belong to one call. */
+/** Each stop has its own stretch and event. Stops in the same function belong to one call. */
 const STOPS: readonly { name: string; caller?: number; scheduler?: number; sender?: number }[] = [
   { name: 'client' }, // 0: await fetch(…)
   { name: 'handler', sender: 0 }, // 1: await load()
@@ -66,7 +66,7 @@ it.each([
   ).toEqual(frames);
 });
 
-it('only a line for which nobody waits leaves its callers', () => {
+it('a step leaves its callers only if none of them is waiting', () => {
   expect([...STOPS.keys()].filter((stop) => log.leavesCallers(stop, 'over'))).toEqual([3, 7]);
 });
 

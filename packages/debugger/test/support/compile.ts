@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 
 const RESULTS = fileURLToPath(new URL('../../.test-results', import.meta.url));
 
-/** Returns a folder for the output of a test. Imports in it resolve as in this package. */
+/** Returns a folder for a test's output. Imports there resolve the same way as in this package. */
 export function buildFolder(name: string): string {
   const folder = join(RESULTS, name);
   mkdirSync(folder, { recursive: true });

@@ -42,7 +42,7 @@ export class Editor {
     } else this.ended = startDebugAdapter({ input: this.#input, output, findTarget: async () => adapter });
   }
 
-  /** Sends a request, and returns the body of the response. */
+  /** Sends a request and returns the response body. */
   async request(command: string, args: object = {}): Promise<any> {
     this.#sequence += 1;
     const seq = this.#sequence;
@@ -74,7 +74,7 @@ export class Editor {
   }
 }
 
-/** One line per field, or per item of a list. */
+/** Formats a value with one line per field or list item. */
 function indent(value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return [`  ${String(value)}`];
   return Object.entries(value).flatMap(([name, field]) =>

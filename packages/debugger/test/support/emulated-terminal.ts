@@ -1,11 +1,11 @@
-/** A terminal in memory, whose screen can be read. */
+/** An in-memory terminal whose screen tests can read. */
 import { PassThrough } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { callFromEventLoop } from '@barksim/sim-core';
 import xterm from '@xterm/headless';
 import { startScreen, type ScreenRun } from '../../src/index.ts';
 
-/** The sequences that a terminal sends for keys that are no characters. */
+/** The sequences that a terminal sends for special keys. */
 const KEYS: Readonly<Record<string, string>> = {
   up: '\u001B[A',
   down: '\u001B[B',
@@ -41,7 +41,7 @@ export class EmulatedTerminal {
     this.ended.catch(() => {});
   }
 
-  /** Names such as `up`, or text. */
+  /** Presses keys. Each argument is either a key name, such as `up`, or literal text. */
   async press(...keys: readonly string[]): Promise<void> {
     for (const key of keys) {
       await callFromEventLoop(() => this.#input.write(KEYS[key] ?? key));

@@ -5,7 +5,7 @@ import { describeEvent } from '../../rendering/trace-lines.ts';
 import { inOneLine } from '../../rendering/values.ts';
 import { withPrintableTexts } from '../../rendering/printable.ts';
 import { formatStory } from '../../report/story-text.ts';
-import { storyOf } from '../../story/tell-story.ts';
+import { storyOf } from '../../story/build-story.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { completePath, findValue, parseNode } from './inspection.ts';
 import { parseDestination } from './navigation.ts';

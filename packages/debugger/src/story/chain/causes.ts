@@ -1,4 +1,4 @@
-/** The edges of a story: for each fact, the facts from which it follows. */
+/** The causal graph behind a story. For each fact, it finds the facts that led to it. */
 import type { RunCall } from '../../model/run-activity.ts';
 import { queriedNamesOf, startOfRace, transactionsNamedBy, transactionsOf } from '../../model/trace-facts.ts';
 import { nameOf } from '../../rendering/file-text.ts';
@@ -7,7 +7,7 @@ import { isRead, isWrite, listChanges, tablesOf, touchSameData } from '../facts/
 import {
   callOf,
   hasFailed,
-  hasMetTrouble,
+  isFailedOrHit,
   isCall,
   isFault,
   isFileCall,
@@ -31,17 +31,17 @@ import { familyOf, FaultEffects, untilOf } from '../facts/fault-effects.ts';
 import type { Steps } from '../facts/steps.ts';
 import { carries, findReportedValues } from '../facts/values.ts';
 
-/** Of a longer transaction, only some statements are causes of the others. */
+/** Transactions with up to this many statements are followed in full. Longer ones are filtered for relevance. */
 const SHORT_TRANSACTION = 12;
 const MAX_RESTARTS = 3;
 
 export class Causes {
-  /** The facts that a story can tell, in order. */
+  /** The facts that the story can show, in order. */
   readonly facts: readonly Fact[];
   /** The values that the violation reports. */
   readonly values: readonly string[];
   readonly effects: FaultEffects;
-  /** Undefined for a draft, which records no states. */
+  /** Undefined for a draft story, because drafts don't record node state. */
   readonly steps: Steps | undefined;
   readonly blackBoxes: readonly string[];
   readonly #calls: ReadonlyMap<string, CallFact>;
@@ -61,7 +61,7 @@ export class Causes {
     for (const fact of facts)
       if (fact.kind === 'statement' && transactionOf(fact) !== undefined)
         this.#transactions.set(transactionOf(fact), [...this.transactionWith(fact), fact]);
-    // Facts before the race of a violation do not explain it. Nor does a third transaction without its values.
+    // Ignore facts from before the reported race, and other transactions that don't involve the reported values.
     const racing = transactionsNamedBy(violation);
     const isBystander = (transaction: Series): boolean =>
       racing.length > 1 && !transaction.some((step) => racing.includes(transactionOf(step)!) || this.#hasValue(step));
@@ -70,33 +70,33 @@ export class Causes {
     this.facts = withoutExecuted(facts).filter((fact) => fact.at.atMicros >= startMicros && !bystanders.has(fact));
   }
 
-  /** Whether a node's own calls explain what it does. A black box's don't, and a protocol's steps say more. */
+  /** Whether to explain a node's behavior through its calls. False for black boxes and for nodes that steps cover. */
   isExplainedByCalls(node: string): boolean {
-    return !this.blackBoxes.includes(node) && this.steps?.isFullyTold(node) !== true;
+    return !this.blackBoxes.includes(node) && this.steps?.hasAllSteps(node) !== true;
   }
 
-  /** Returns the fact that tells a call, if there is one. It may be its statement. */
-  toldAs(call: RunCall | undefined): Fact[] {
+  /** Returns the fact that represents a call, if any. For a SQL call, this can be the server's statement. */
+  factFor(call: RunCall | undefined): Fact[] {
     return call === undefined ? [] : this.facts.filter((fact) => callOf(fact) === call).slice(-1);
   }
 
-  /** Returns the request for which a call or a statement is made. */
+  /** Returns the request that was being handled when a call or statement was issued. */
   requestOf(fact: Fact): CallFact | undefined {
     return this.#parents.get(callOf(fact)?.id ?? '');
   }
 
-  /** Returns the steps of the explicit transaction of a fact. */
+  /** Returns all statements in the explicit transaction that a fact belongs to. */
   transactionWith(fact: Fact): readonly StatementFact[] {
     return this.#transactions.get(transactionOf(fact)) ?? [];
   }
 
-  /** Returns the facts that come with this one: its faults with their ends, and both ends of its transaction. */
+  /** Returns the facts to show alongside this one: related faults and outages, and its transaction's start and end. */
   partsOf(fact: Fact): Fact[] {
     const parts = fact.kind === 'step' ? this.#partsOfStep(fact) : this.#partsOfOther(fact);
     return [...parts, ...[fact, ...parts].filter(isLife).flatMap((life) => this.#lastOutputOf(life))];
   }
 
-  /** Whether a fact needs no line. A fault says when a node stops and returns, and only a service needs more detail. */
+  /** Whether to hide a fact. Except for services, exits and restarts are already implied by the fault's line. */
   isSilent(fact: Fact): boolean {
     const showsState = this.steps?.showsState(fact.node) === true;
     if (fact.kind === 'step') return fact.isSilent || !showsState;
@@ -106,7 +106,7 @@ export class Causes {
     return isImplied && (showsState || !this.isExplainedByCalls(fact.node));
   }
 
-  /** Returns the call that a fault hits, and the restarts after it that change a state machine's state. */
+  /** Returns the call that a fault hit, and any resulting restarts that changed a state machine's state. */
   effectsOf(fault: Fact): Trail[] {
     const outages = this.effects.outages.filter(({ facts }) => facts.includes(fault));
     const boots = outages.flatMap(({ node, to }) => this.steps?.in(to, node) ?? []);
@@ -131,7 +131,7 @@ export class Causes {
     ];
   }
 
-  /** Returns how the last output of a failing program begins and ends. An uncaught error is a fact of its own. */
+  /** Returns the first and last lines of a failed program's final output. Uncaught errors are separate facts. */
   #lastOutputOf({ node, at, change }: LifeFact): Fact[] {
     if (change.type !== 'own-exit' || change.code === 0 || change.isUncaught) return [];
     const output = this.lifeOf(node, at.order).filter((fact) => fact.node === node && isRemark(fact));
@@ -144,7 +144,7 @@ export class Causes {
     const steps = this.transactionWith(fact);
     const outages = this.effects.outages.filter(({ facts }) => facts.includes(fact));
     return [
-      ...(call === undefined ? [] : this.effects.metBy(call)),
+      ...(call === undefined ? [] : this.effects.affecting(call)),
       ...steps.slice(0, 1),
       ...steps.slice(-1),
       ...outages.slice(0, fact.kind === 'fault' ? Infinity : 1).flatMap(({ facts }) => facts),
@@ -174,9 +174,9 @@ export class Causes {
       case 'life':
         return this.#ofLife(fact);
       case 'fault':
-        // The sentence of the fault names a file call itself.
+        // Skip file operations, because the fault's own sentence already mentions them.
         return [
-          this.toldAs(this.effects.targetedCalls.get(fact)?.call).filter(
+          this.factFor(this.effects.targetedCalls.get(fact)?.call).filter(
             (target) => !isFileCall(target) && this.isExplainedByCalls(fact.node),
           ),
         ];
@@ -186,7 +186,7 @@ export class Causes {
     }
   }
 
-  /** Returns the history of a node's memory: its steps, output, calls, clock and start, and the requests to it. */
+  /** Returns the facts that shaped a node's memory: steps, output, calls, requests, restarts and clock faults. */
   memoryOf(node: string, order = Infinity): Series[] {
     if (!this.isExplainedByCalls(node)) return this.#pastOf(node, order);
     const requests = this.lifeOf(node, order).filter((fact) => isNetworkCall(fact) && fact.call.target === node);
@@ -201,27 +201,27 @@ export class Causes {
     ];
   }
 
-  /** Returns a node's last steps. Of a black box that shows none, only its faults and unusual log lines are known. */
+  /** Returns a node's latest steps. For a black box without steps, returns its faults and unusual log lines. */
   #pastOf(node: string, order: number): Series[] {
-    if (this.steps?.isFullyTold(node)) return this.steps.memoryOf(node, order);
+    if (this.steps?.hasAllSteps(node)) return this.steps.memoryOf(node, order);
     const earlier = this.#before(order);
-    return [earlier.filter((fact) => isDisruptionOf(node, fact)), listNews(node, earlier)];
+    return [earlier.filter((fact) => isDisruptionOf(node, fact)), listUnusualLines(node, earlier)];
   }
 
-  /** Any black box may have stored a write, or missed it. Returns what happens to each from then on. */
+  /** Returns what happened to every black box after a write, because any of them could have stored or missed it. */
   #fateOf({ at }: Fact): Series[] {
     const later = this.facts.filter((fact) => (isFault(fact) ? untilOf(fact) > at.atMicros : fact.at.order > at.order));
     return this.blackBoxes.flatMap((node) => [
       later.filter((fact) => isDisruptionOf(node, fact)),
-      this.steps?.isFullyTold(node) ? [] : listNews(node, later),
+      this.steps?.hasAllSteps(node) ? [] : listUnusualLines(node, later),
     ]);
   }
 
-  /** Returns the facts of all nodes since the last restart of this one, the nearest first. */
+  /** Returns the facts on all nodes since `node` last restarted, newest first. */
   lifeOf(node: string, order = Infinity): Fact[] {
     const earlier = this.#before(order);
     const restart = earlier.findIndex((fact) => fact.node === node && isRestart(fact));
-    // The event of a restart has the first steps of the process.
+    // Include the restart event itself, because the process starts running in it.
     return earlier.filter(({ at }) => at.eventIndex >= (earlier[restart]?.at.eventIndex ?? 0));
   }
 
@@ -230,28 +230,28 @@ export class Causes {
     const calls = life.filter((fact) => callOf(fact)?.node === node && !isFileCall(fact) && !isBackground(fact));
     return [
       life.filter((fact) => fact.node === node && isRemark(fact)),
-      calls.filter(hasMetTrouble),
+      calls.filter(isFailedOrHit),
       calls.filter((fact) => callOf(fact)!.isPushed === true && this.#hasValue(fact)),
       calls,
       this.effects.outages.findLast((outage) => outage.node === node && outage.from < order)?.facts.slice(-1) ?? [],
     ];
   }
 
-  /** A reply follows from the calls of its handler. Without any, it follows from the memory of its node. */
+  /** Returns a reply's causes: the calls that its handler made or, if there were none, the server's history. */
   #ofRequest(fact: CallFact): Series[] {
     const { call, arrival, end } = fact;
     if (isFileCall(fact)) return [];
-    if (call.end?.outcome === 'ECONNREFUSED' && this.effects.metBy(fact).length === 0)
+    if (call.end?.outcome === 'ECONNREFUSED' && this.effects.affecting(fact).length === 0)
       return this.memoryOf(call.target, fact.at.order);
     if (!this.isExplainedByCalls(call.target))
       return isWrite(fact) && !hasFailed(fact) ? this.#fateOf(fact) : this.#pastOf(call.target, (end ?? fact.at).order);
     if (arrival === undefined) return [];
     if (call.replies === 'unknown') {
-      // Nothing says which request these bytes reply to.
+      // In an unknown protocol, these bytes could be the reply to an earlier request.
       const earlier = this.lifeOf(call.node, fact.at.order).filter(
         (each) => callOf(each)?.node === call.node && callOf(each)!.target === call.target,
       );
-      return [earlier.slice(0, 1), earlier.filter(hasMetTrouble)];
+      return [earlier.slice(0, 1), earlier.filter(isFailedOrHit)];
     }
     const isAnswered = end !== undefined && call.end!.statusCode !== undefined;
     const calls = this.#before(Infinity)
@@ -263,21 +263,21 @@ export class Causes {
       each.node === call.target && each.at.order >= arrival.order && isRemark(each);
     if (hasFailed(fact)) trails.push(this.#before(end.order).filter(isOutput).slice(0, 1));
     if (calls.length > 0 || !(hasFailed(fact) || isRead(fact))) return trails;
-    // The writes of its path explain a read better than all other requests.
+    // Writes to the same path explain a read, so the server's other requests aren't needed.
     if (isRead(fact) && this.#writesBefore(fact).length > 0) return this.#workOf(call.target, arrival.order);
     return [...trails, ...this.memoryOf(call.target, arrival.order)];
   }
 
   /**
-   * A call follows from its request. A read follows from the last writes of its data, and a write from the reads of its
-   * caller at the same server. The next outage of that server may undo the write.
+   * Returns the causes of a read or write. Both depend on the request being handled. A read also depends on earlier
+   * writes to its data. For a write, adds the caller's reads from that server, and the outage that could undo it.
    */
   #ofAccess(fact: CallFact | StatementFact): Series[] {
     const request = this.requestOf(fact);
     const trails: Series[] = [request ? [request] : []];
     if (isRead(fact)) {
       const writes = this.#writesBefore(fact);
-      return [writes, writes.filter(hasMetTrouble), ...trails];
+      return [writes, writes.filter(isFailedOrHit), ...trails];
     }
     if (!isWrite(fact) || transactionOf(fact) !== undefined) return trails;
     const { node, target } = callOf(fact) ?? {};
@@ -296,7 +296,7 @@ export class Causes {
     const earlier = this.#before(isCall(read) ? (read.end ?? read.at).order : read.at.order);
     if (!isCall(read) || read.call.file === undefined) {
       const writes = earlier.filter((each) => isWrite(each) && touchSameData(read, each));
-      // Of a list, only the items of the violation matter.
+      // When a whole list is read, only the items that the violation mentions matter.
       const ofValues = writes.filter((write) => this.#hasValue(write));
       return ofValues.length > 0 ? ofValues : writes;
     }
@@ -308,8 +308,8 @@ export class Causes {
   }
 
   /**
-   * A statement follows from the holders of its lock, and from its transaction. Of a long one, only the statements
-   * count that wait or fail, or that touch a table of the check or a row of a concurrent transaction.
+   * Returns a statement's causes: the lock holders and the rest of its transaction. In a long transaction, it keeps
+   * only the statements that wait, fail, touch a checked table, or conflict with a concurrent transaction.
    */
   #ofStatement(fact: StatementFact): Series[] {
     const holders = transactionsOf(fact.step).flatMap((key) => this.#transactions.get(key)?.slice(-1) ?? []);
@@ -327,12 +327,12 @@ export class Causes {
         tablesOf(each).some(({ table }) => this.#checked.includes(table)) ||
         concurrent.some((other) => touchSameData(each, other)),
     );
-    // Of equal statements, the last one stands for all.
+    // Keep only the last of any identical statements.
     const distinct = new Map(counting.map((step) => [patternOf(step), step]));
     return [...distinct.values(), ...holders].toReversed().map((step) => [step]);
   }
 
-  /** A loss follows from the last changes of its files. An exit follows from what its node was doing. */
+  /** Returns the causes of lost data (the file's last changes) or of an exit (whatever the node was doing). */
   #ofLife(fact: LifeFact): Series[] {
     const { node, at, change } = fact;
     const earlier = this.#before(at.order);
@@ -346,7 +346,7 @@ export class Causes {
     return [errors, request ? [request] : [], this.#triggersOf(fact)];
   }
 
-  /** Returns the calls that reach a node or end there in the event of a fact, or else its last failed call. */
+  /** Returns the calls that arrived or completed in a fact's event. Falls back to the node's last failed call. */
   #triggersOf(fact: Fact): Fact[] {
     const triggers = this.#callsIn(fact);
     if (triggers.length > 0) return triggers;
@@ -354,9 +354,9 @@ export class Causes {
     return earlier.filter((each) => isNetworkCall(each) && each.node === fact.node && hasFailed(each)).slice(0, 1);
   }
 
-  /** Returns all that a black box logs in the event of a fact, such as what it has loaded at a restart. */
+  /** Returns everything that a black box logged in a fact's event, such as what it loaded after a restart. */
   #linesIn({ node, at }: Fact): Series {
-    if (this.steps?.isFullyTold(node)) return [];
+    if (this.steps?.hasAllSteps(node)) return [];
     return this.facts.filter((fact) => 'pattern' in fact && fact.node === node && fact.at.eventIndex === at.eventIndex);
   }
 
@@ -373,13 +373,13 @@ export class Causes {
     return this.values.some((value) => carries(fact, value));
   }
 
-  /** Returns the facts before a moment, the nearest first. */
+  /** Returns the facts before the given position, newest first. */
   #before(order: number): Fact[] {
     return this.facts.filter(({ at }) => at.order < order).reverse();
   }
 }
 
-/** A database tells its statements itself. The call of its client only remains if that gets no result. */
+/** Drops client calls that duplicate a database's own statement facts, unless the client never saw the result. */
 function withoutExecuted(facts: readonly Fact[]): Fact[] {
   const statements = facts.filter((fact) => fact.kind === 'statement');
   const databases = new Set(statements.map(({ node }) => node));
@@ -391,7 +391,7 @@ function withoutExecuted(facts: readonly Fact[]): Fact[] {
   });
 }
 
-/** Whether a fact is a note of barksim, or output that is no routine log record. */
+/** Whether a fact is a barksim note or program output, excluding routine log records. */
 export function isRemark(fact: Fact): boolean {
   return (fact.kind === 'output' || fact.kind === 'note') && fact.isRoutine !== true;
 }
@@ -407,7 +407,7 @@ function isDisruptionOf(node: string, fact: Fact): boolean {
 }
 
 /** Returns a node's unusual log lines, one of each kind. */
-function listNews(node: string, facts: Series): Series {
+function listUnusualLines(node: string, facts: Series): Series {
   const lines = facts.filter((fact) => fact.node === node && isRemark(fact));
   const repeats = groupRepeats(lines);
   return lines.filter((line) => line === repeats.get(line)![0]);
@@ -418,7 +418,7 @@ function isBackground(fact: Fact): boolean {
   return isCall(fact) && !hasFailed(fact) && (fact.isIdle || fact.call.isHandshake === true);
 }
 
-/** Returns the request of each call, by id. A call of unknown origin belongs to the newest open one of its node. */
+/** Maps each call id to its parent request. If that is unknown, assumes the node's newest open request. */
 function findParents(calls: ReadonlyMap<string, CallFact>): Map<string, CallFact> {
   const parents = new Map<string, CallFact>();
   let open: CallFact[] = [];

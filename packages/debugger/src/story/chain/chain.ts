@@ -1,4 +1,4 @@
-/** Walks from a violation back through its causes, and keeps the nearest ones. */
+/** Walks backward from a violation through its causes and keeps the nearest ones. */
 import { callOf, type Fact, type StepFact, type Trail } from '../facts/facts.ts';
 import { groupRepeats } from '../facts/repeats.ts';
 import type { Causes } from './causes.ts';
@@ -6,39 +6,39 @@ import type { Causes } from './causes.ts';
 /** The walk ends at this distance from the violation. */
 const MAX_DISTANCE = 4;
 const MAX_VISITS = 3_000;
-/** Distances are rounded to this fraction. */
+/** Distances are rounded to multiples of `1 / RESOLUTION`. */
 const RESOLUTION = 12;
-/** A step counts as one further away if it's this many times as common, or as far from its origin. */
+/** A step's distance grows by 1 if it is `count` times as common, or `gap` times as many events from its origin. */
 const FACTOR = { count: 16, gap: 4 };
-/** Steps within this many events of the origin are about equally near. */
+/** Steps within this many events of the origin count as roughly equally close. */
 const MIN_GAP = 50;
-/** A fault that only overlaps a step is this much further away. */
+/** The extra distance for a fault that merely overlaps a step in time. */
 const OVERLAP_DISTANCE = 3;
 
-/** A place on a way back from the violation. */
+/** A point on a path that leads back from the violation. */
 interface Position {
   readonly distance: number;
-  /** The event at which the way begins: the violation, or a step in the life of its value. */
+  /** The event where the path starts: the violation, or a step that affected the reported value. */
   readonly origin: number;
 }
 
-/** How the walk has reached a fact. */
+/** How the walk reached a fact. */
 interface Visit {
   readonly distance: number;
-  /** The nearest first. */
+  /** The trails that led to the fact, shortest first. */
   readonly trails: Trail[];
 }
 
 export class Chain {
-  /** The facts of the story, the nearest first. */
+  /** The facts selected for the story, nearest first. */
   readonly facts = new Set<Fact>();
-  /** Also has the facts that the walk has only passed through. The nearest come first. */
+  /** Every fact that the walk reached, whether or not it was selected, nearest first. */
   readonly visits = new Map<Fact, Visit>();
   readonly #causes: Causes;
   readonly #repeats: ReadonlyMap<Fact, readonly Fact[]>;
-  /** The work that waits at each distance. */
+  /** Pending tasks, bucketed by distance. */
   readonly #queue: (() => void)[][] = [];
-  /** Like the facts of a trail, steps that are alike are each one further away, except for turning points. */
+  /** How many similar steps have been offered so far. Each adds 1 to the next one's distance, except turning points. */
   readonly #offerCounts = new Map<StepFact['alike'], number>();
 
   constructor(causes: Causes) {
@@ -46,14 +46,14 @@ export class Chain {
     this.#repeats = groupRepeats(causes.facts.filter(mayBePolling));
   }
 
-  /** Adds a fact with its parts, such as its faults. Returns the new parts. */
+  /** Adds a fact and its related facts, such as faults. Returns the related facts that are new. */
   add(fact: Fact): Fact[] {
     const parts = this.#causes.partsOf(fact).filter((part) => !this.facts.has(part));
     for (const each of [fact, ...parts]) if (!this.#causes.isSilent(each)) this.facts.add(each);
     return parts;
   }
 
-  /** `origin` is the event of the violation. */
+  /** Adds causes in order of distance until `isFull` returns true. `origin` is the violation's event index. */
   walkBack(starts: readonly Trail[], origin: number, isFull: () => boolean): void {
     for (const trail of starts) this.#follow(trail, { distance: 0, origin }, trail.distance ?? 0);
     for (const tasks of this.#queue) {
@@ -98,13 +98,13 @@ export class Chain {
     else if (known === undefined && !fact.isSilent) this.#offer(fact, position);
   }
 
-  /** Two equal facts may be a duplicate. More are polling, for which one stands. */
+  /** Whether a fact is unvisited. Three or more identical facts count as one (polling), but two could be a duplicate. */
   #isNew(fact: Fact): boolean {
     const equal = this.#repeats.get(fact) ?? [];
     return !(equal.length > 2 ? equal : [fact]).some((each) => this.visits.has(each));
   }
 
-  /** Nearly every step leads to the violation somehow. So a step waits the longer, the more routine and remote it is. */
+  /** Queues a step, with a penalty for being routine or remote, because nearly every step is a cause in some way. */
   #offer(step: StepFact, position: Position): void {
     const gap = Math.abs(position.origin - step.at.eventIndex);
     const distance = position.distance + routineOf(step) + logarithm(1 + gap / MIN_GAP, FACTOR.gap);
@@ -123,12 +123,12 @@ export class Chain {
   }
 }
 
-/** Faults and a black box's log lines count as equal although their numbers differ. */
+/** Whether repeats of a fact can count as polling. Faults and black box logs can't: their patterns ignore numbers. */
 function mayBePolling(fact: Fact): boolean {
   return fact.kind !== 'fault' && !('pattern' in fact) && callOf(fact)?.fault === undefined;
 }
 
-/** A narrator knows what is routine. Otherwise, frequent behavior is, and even the rarest is no turning point. */
+/** Scores how routine a step is, using the narrator's importance if there is one, and its frequency otherwise. */
 function routineOf({ sentences, alike }: StepFact): number {
   const narrated = sentences.filter(({ isNarrated }) => isNarrated);
   if (narrated.length === 0) return 1 / 2 + logarithm(alike.length, FACTOR.count);

@@ -1,4 +1,4 @@
-/** Finds the place to look at in a chain of causes: the reads of a race, or the nearest call or step that is suspect. */
+/** Picks the place in a causal chain to look at first: a race's reads, or the nearest suspicious call or step. */
 import { NO_EXCEPTION, type Focus } from '@barksim/sim-core';
 import type { StatePath } from '@barksim/sim-core/internal';
 import { valueAt } from '../../model/value-history.ts';
@@ -6,7 +6,7 @@ import { isRead, isWrite, touchSameData } from '../facts/accesses.ts';
 import {
   callOf,
   followedBy,
-  hasMetTrouble,
+  isFailedOrHit,
   isCall,
   isLife,
   isNetworkCall,
@@ -21,13 +21,13 @@ import type { Steps } from '../facts/steps.ts';
 import type { Causes } from './causes.ts';
 import type { Chain } from './chain.ts';
 
-/** A fact of the chain, and the place of its code. */
+/** A fact in the chain, and the location of the code behind it. */
 export interface Mark {
   readonly fact: Fact;
   readonly focus: Focus;
 }
 
-/** A request has read data, and writes without knowing the write of another one. */
+/** A request that read data and then wrote, without seeing another request's write. */
 export interface StaleRead {
   readonly read: Fact;
   readonly write: Fact;
@@ -35,15 +35,15 @@ export interface StaleRead {
 }
 
 /**
- * Returns the reads of two requests or transactions that each miss the other's write, the later one first.
- * An uncaught error needs no race to explain it.
+ * Finds two requests or transactions that each missed the other's write, and returns their reads, the later one first.
+ * Returns nothing if the chain contains an uncaught error, which is explanation enough.
  */
 export function findRace(chain: ReadonlySet<Fact>, causes: Causes): StaleRead[] {
   if ([...chain].some(isUncaught)) return [];
   const ownerOf = (fact: Fact): Fact | undefined => causes.requestOf(fact) ?? causes.transactionWith(fact)[0];
   const orderOf = (fact: Fact): number => (isCall(fact) ? (fact.arrival ?? fact.at) : fact.at).order;
   const owners = new Set([...chain].map(ownerOf));
-  // The client's side of a statement names its table, but no rows.
+  // Skip client-side SQL calls, because they identify only the table and not the rows.
   const isExact = (fact: Fact): boolean => !isCall(fact) || fact.call.isSql !== true;
   const accesses = causes.facts.filter(
     (fact) => ownerOf(fact) !== undefined && owners.has(ownerOf(fact)) && isExact(fact) && focusOf(fact) !== undefined,
@@ -55,7 +55,7 @@ export function findRace(chain: ReadonlySet<Fact>, causes: Causes): StaleRead[] 
     reads
       .filter((read) => ownerOf(read) === owner)
       .flatMap((read) => {
-        // Others see a write from the end of its transaction.
+        // A write becomes visible when its transaction ends.
         const isUnseen = (write: Fact): boolean =>
           orderOf(causes.transactionWith(write).at(-1) ?? write) > orderOf(read);
         const missed = writes.find((each) => ownerOf(each) === other && isUnseen(each) && touchSameData(read, each));
@@ -78,9 +78,9 @@ function isRollback({ step }: StatementFact): boolean {
 }
 
 /**
- * Returns the nearest line of a chain without a race. Prefers services to their clients. Among their lines, it prefers
- * an error that nothing catches, then a call that has gone wrong, a concurrent write, and any call. An unanswered request
- * counts with the line of its handler. The tester runs the checks, and so never has the focus.
+ * Picks the source line to look at when there is no race. Services are preferred over clients. Within them, the order
+ * is uncaught errors, failed calls, concurrent writes, and then any call. An unanswered request points to its handler.
+ * The `tester` node is never picked, because it only runs the checks.
  */
 export function findFocus(
   chain: ReadonlySet<Fact>,
@@ -103,7 +103,7 @@ export function findFocus(
     ({ fact }) => isLife(fact) && fact.change.type === 'own-exit' && fact.change.isUncaught,
     ({ fact }) => isUncaught(fact),
     ({ fact }) => causes.blackBoxes.includes(fact.node),
-    ({ fact }) => hasMetTrouble(fact) || (isCall(fact) && fact.end === undefined),
+    ({ fact }) => isFailedOrHit(fact) || (isCall(fact) && fact.end === undefined),
     ({ fact }) => [...chain].some((other) => overtakes(fact, other, causes)),
     ({ fact }) => callOf(fact) !== undefined,
   ];
@@ -111,14 +111,14 @@ export function findFocus(
   return candidates[0];
 }
 
-/** Of a black box, only its exits, its losses and its answers are known to be its own acts. */
+/** Marks a black box's exit, data loss or reply. These are the only actions that we can attribute to it. */
 function markInBlackBox(fact: Fact): Mark[] {
   if (isLife(fact)) return [markOf(fact)];
-  if (!isCall(fact) || fact.arrival === undefined || hasMetTrouble(fact)) return [];
+  if (!isCall(fact) || fact.arrival === undefined || isFailedOrHit(fact)) return [];
   return [{ fact, focus: { eventIndex: fact.arrival.eventIndex, node: fact.call.target } }];
 }
 
-/** Whether a write follows that of another request to the same data, while that request is still in progress. */
+/** Whether `write` changes data that another request wrote, while that request is still in progress. */
 function overtakes(write: Fact, other: Fact, causes: Causes): boolean {
   const request = causes.requestOf(other);
   if (request?.end === undefined || request === causes.requestOf(write)) return false;
@@ -126,18 +126,18 @@ function overtakes(write: Fact, other: Fact, causes: Causes): boolean {
   return isDuring && isWrite(write) && isWrite(other) && touchSameData(write, other);
 }
 
-/** Returns the nearest step of the system that has had an effect, unless a fault has directly changed a checked value. */
+/** Picks the step most likely to contain the bug. See "The marked event" in docs/internals/stories.md for the order. */
 export function findSuspect(chain: Chain, steps: Steps, culprit: StepFact | undefined): StepFact | undefined {
   const { eventIndex, evidence, property, nodes } = steps.model.violation!;
   const { fates } = steps.narration;
-  const isTold = (step: StepFact | undefined): boolean => chain.facts.has(step!);
-  const told = [...chain.visits.keys()].filter((fact) => fact.kind === 'step').filter(isTold);
-  if (property === NO_EXCEPTION) return told[0];
+  const isShown = (step: StepFact | undefined): boolean => chain.facts.has(step!);
+  const shown = [...chain.visits.keys()].filter((fact) => fact.kind === 'step').filter(isShown);
+  if (property === NO_EXCEPTION) return shown[0];
   const isHistory = steps.returns.length > 0;
-  // A client only shows what is wrong, and the earlier event of a conflict was right at its time.
-  const ofSystem = told.filter(({ at, node }) => !steps.isClient(node) && (isHistory || at.eventIndex !== evidence));
+  // Skip clients, which only observe the problem, and a conflict's earlier event, which was correct at the time.
+  const ofSystem = shown.filter(({ at, node }) => !steps.isClient(node) && (isHistory || at.eventIndex !== evidence));
   const pathsOf = (step: StepFact): StatePath[] => followedBy(chain.visits.get(step)?.trails ?? []);
-  // A restart that undoes a change is innocent, unless that change had reached the disk.
+  // If a restart undid a change that never reached the disk, blame the step that made the change.
   const undone = ofSystem.flatMap((step) => pathsOf(step).flatMap((path) => steps.findUndone(step, path)));
   const unsynced = [...chain.facts].flatMap((fact) => steps.writersOf(fact));
   const isUnsaved = (step: StepFact): boolean => !step.event.accesses?.diskWrites.size || unsynced.includes(step);
@@ -148,13 +148,13 @@ export function findSuspect(chain: Chain, steps: Steps, culprit: StepFact | unde
     const isDescribed = sentences.some(({ isPlain }) => !isPlain || event.accesses === undefined);
     return isDescribed || fates.sentBy(event.index).length > 0 || !pathsOf(step).every(isCopy);
   };
-  // A client's result is one step further from the value than a check that reads it.
+  // A client's result is one step further from the bad value than a check that reads it directly.
   const limit = steps.in(eventIndex).some(({ node }) => steps.isClient(node)) ? 2 : 1;
   const direct = ofSystem.filter((step) => chain.visits.get(step)!.distance < limit && pathsOf(step).length > 0);
   const violating = ofSystem.filter(({ at }) => at.eventIndex === eventIndex);
   const suspect = [
     ...steps.lastRuleBreak(),
-    // A protocol with a narrator has rules for single steps.
+    // Narrated protocols have rules that check individual steps, so the violating step is usually at fault.
     ...violating.filter(({ sentences }) => sentences.some(({ isNarrated }) => isNarrated)),
     ...ofSystem.filter((step) => undone.includes(step) && isUnsaved(step)),
     ...direct.filter(({ at }) => fates.describeArrival(at.eventIndex) !== ''),
@@ -162,23 +162,24 @@ export function findSuspect(chain: Chain, steps: Steps, culprit: StepFact | unde
     ...violating.filter(({ node }) => nodes.includes(node)),
     ...ofSystem.filter((step) => hasEffect(step) && step.change.before !== step.change.after),
     ...ofSystem,
-    ...told,
-  ].find(isTold);
-  // A process decides when it gets its message, and may show that only after it has waited for its disk.
+    ...shown,
+  ].find(isShown);
+  // Mark where a process received its message, because its state might change only after it has waited for the disk.
   const isProcess = suspect !== undefined && steps.isProcess(suspect.node);
   const start = isProcess ? steps.narration.findTrigger(suspect.event, suspect.node) : undefined;
-  return steps.in(start?.i).find(isTold) ?? suspect;
+  return steps.in(start?.i).find(isShown) ?? suspect;
 }
 
 export function markOf(fact: Fact): Mark {
   return { fact, focus: focusOf(fact)! };
 }
 
-/** Returns the event in which the line of a fact runs. */
+/** Returns the event, node and source line where a fact's code ran. */
 function focusOf(fact: Fact): Focus | undefined {
   const call = callOf(fact);
   if (call === undefined && (fact.kind === 'fault' || fact.kind === 'statement')) return undefined;
   const source = isLife(fact) ? fact.change : fact;
-  const place = call ? ownPlaceOf(call) : 'place' in source ? source.place : undefined;
+  const sourcePlace = 'place' in source ? source.place : undefined;
+  const place = call ? ownPlaceOf(call) : sourcePlace;
   return { eventIndex: (call?.start ?? fact.at).eventIndex, node: (call ?? fact).node, ...(place && { place }) };
 }

@@ -1,4 +1,4 @@
-/** Finds where the chain of causes begins: the facts that a violation is a reaction to, or is about. */
+/** Finds where the causal chain starts: the facts that triggered the violation, or that it refers to. */
 import { SECOND, type ReportedViolation } from '@barksim/sim-core';
 import { hasSubject, isAwaitedIn, isNamedBy, queriedNamesOf, transactionsNamedBy } from '../../model/trace-facts.ts';
 import { isWrite, tablesOf } from '../facts/accesses.ts';
@@ -26,17 +26,17 @@ import { followIdentifiers, followInCalls, followWrites, type Life } from './val
 
 const MAX_WAITING = 2;
 
-/** Returns the calls that still wait, and those that the violation is a reaction to. */
+/** Returns the calls that are still waiting, and the calls that triggered the violation. */
 export function findEnding(facts: readonly Fact[], violation: ReportedViolation): CallFact[] {
   const { eventIndex, atMicros, evidence, nodes, seen } = violation;
   const calls = facts.filter(isNetworkCall);
   const open = calls.filter(({ at, end, orphaned }) => !end && !orphaned && atMicros - at.atMicros > SECOND);
-  // A stream, or a call that waits for data, only matters if it may hold up another one.
+  // A stream or blocking read only matters if it could be holding up another call.
   const isStuck = ({ isIdle, call }: CallFact): boolean => !isIdle && call.partialReply === undefined;
   const waiting = open.filter(({ node, call }) =>
     open.some((other) => isStuck(other) && other.node === node && other.call.target === call.target),
   );
-  // A final check notes its problem before the deadline reports it.
+  // A final check logs its failure before the deadline turns it into a violation.
   const report = facts.findLast((fact) => fact.kind === 'note' && isEchoOf(seen, fact));
   const causes = [eventIndex, evidence, report?.at.eventIndex].flatMap(
     (index) => calls.findLast(({ arrival, end }) => [arrival, end].some((at) => at && at.eventIndex === index)) ?? [],
@@ -52,7 +52,7 @@ export function findEnding(facts: readonly Fact[], violation: ReportedViolation)
 }
 
 export interface Roots extends Life {
-  /** The steps that the story shows in any case. */
+  /** The steps that the story always shows. */
   readonly shown: readonly StepFact[];
 }
 
@@ -60,7 +60,7 @@ export function findRoots(run: FactsOfRun, causes: Causes, ending: Series): Root
   const { steps, values } = causes;
   const ofSteps = steps === undefined ? { trails: [], shown: [] } : findSteps(run, steps, values);
   const hasSteps = ofSteps.trails.length > 0;
-  // If the check has read states and not replies, calls only explain the steps.
+  // If the check read node state rather than replies, calls are only indirect causes.
   const distance = hasSteps && ending.length === 0 ? 1 : 0;
   const ofCalls = findCalls(run, causes, ending, hasSteps).map((facts) => ({ facts, distance }));
   return { ...ofSteps, trails: [...ofSteps.trails, ...ofCalls] };
@@ -84,14 +84,14 @@ function findSteps(run: FactsOfRun, steps: Steps, values: readonly string[]): Ro
   };
 }
 
-/** A check has seen a wrong state. The causes are the last changes of what it has read. */
+/** Explains a bad state by following the latest changes to the values that the check read. */
 function followState(steps: Steps, named: readonly string[], conflicting: readonly StepFact[]): Trail[] {
   const checked = steps.findChecked();
   const read = new Set(checked.map(({ facts }) => facts[0]!.node));
   const possible = read.size > 0 && !steps.isStandstill ? [...read] : steps.model.nodes.names;
   const nodes = (named.length > 0 ? named : possible).filter((node) => steps.showsState(node));
   const isInvolved = ({ facts }: Trail): boolean => nodes.includes(facts[0]!.node);
-  // The other event of a conflict stands for its node.
+  // There is no need to guess if the violation already points to a conflicting event.
   const unread = nodes.filter((node) => conflicting.length === 0 && !read.has(node) && !steps.isClient(node));
   const lastStepsOf = (names: readonly string[]): Series[] => steps.lastOfEachType(names).map((step) => [step]);
   const guesses = [...unread.flatMap((node) => steps.memoryOf(node, Infinity)), ...lastStepsOf(unread)];
@@ -102,7 +102,7 @@ function followState(steps: Steps, named: readonly string[], conflicting: readon
   ];
 }
 
-/** A standstill may have begun long ago: when a node last restarted, or last changed one of its fields. */
+/** Returns each server's last restart and last change to each field, because a stall could have started long ago. */
 function findLastChanges(steps: Steps): Trail[] {
   const servers = steps.model.nodes.names.filter((node) => steps.showsState(node) && !steps.isClient(node));
   const lasts = servers.flatMap((node) => steps.memoryOf(node, Infinity)).map(([step]) => step!);
@@ -121,17 +121,17 @@ function findCalls(run: FactsOfRun, causes: Causes, ending: Series, hasSteps: bo
   const followed = causes.values.flatMap((value) => followInCalls(causes.facts, value));
   const subject = [...transactions, ...followed];
   const direct = [...ending.map((fact) => [fact]), ...subject, isEmpty(subject) ? writers : []];
-  // The memory of a node explains a violation that no call leads to, or a check that names the node in its message.
+  // Fall back to a node's history if no call leads to the violation, or if the check's message mentions the node.
   const named = hasSubject(violation) ? [] : wordsIn(violation.seen);
   const suspects = nodeNames.filter((node) => {
-    if (hasSteps && causes.steps!.isFullyTold(node)) return false;
+    if (hasSteps && causes.steps!.hasAllSteps(node)) return false;
     if (violation.nodes.includes(node)) return ending.length === 0 && transactions.length === 0;
     return named.includes(node) || (isEmpty(direct) && violation.nodes.length === 0);
   });
   return [
     ...direct,
     ...violation.nodes
-      .filter((node) => node !== tester && !causes.steps?.isFullyTold(node))
+      .filter((node) => node !== tester && !causes.steps?.hasAllSteps(node))
       .flatMap((node) => stateOf(causes, node, violation)),
     listExits(causes).filter((exit) => isEmpty(direct) || !isFinishedClient(exit, causes.facts)),
     ...suspects.filter((node) => node !== tester || isEmpty(direct)).flatMap((node) => causes.memoryOf(node)),
@@ -142,7 +142,7 @@ function isEmpty(trails: readonly Series[]): boolean {
   return trails.every(({ length }) => length === 0);
 }
 
-/** Returns what a node has printed last, and the fault that acts on its process at the violation, such as a deploy. */
+/** Returns a node's latest output, and any process fault, such as a deploy, that is active at the violation. */
 function stateOf(causes: Causes, node: string, { atMicros }: ReportedViolation): Series[] {
   const life = causes.lifeOf(node);
   const acting = life
@@ -151,7 +151,7 @@ function stateOf(causes: Causes, node: string, { atMicros }: ReportedViolation):
   return [life.filter((fact) => fact.node === node && isRemark(fact)), acting.slice(0, 1)];
 }
 
-/** Returns each kind of exit that no fault has caused, the last first. */
+/** Returns the distinct exits that weren't caused by a fault, newest first. */
 function listExits({ effects }: Causes): LifeFact[] {
   return effects.outages
     .flatMap(({ facts }) => (facts.some(isFault) ? [] : facts.filter(isLife)))

@@ -1,6 +1,6 @@
 /**
- * Follows a value through a run: who stores it, who confirms it, and who loses or overwrites it. A missing value has no
- * last writer, so no walk back from the violation would find these facts.
+ * Follows a value through a run to find where it was stored, confirmed, lost or overwritten. Walking back from the
+ * violation wouldn't find these facts, because a missing value has no last writer.
  */
 import type { StatePath } from '@barksim/sim-core/internal';
 import { groupOf } from '../../model/state-fields.ts';
@@ -25,19 +25,19 @@ import {
 import type { Steps } from '../facts/steps.ts';
 import { carries, isIdentifier, sends, valuesBegunBy, wordsIn } from '../facts/values.ts';
 
-/** Smaller numbers, such as indexes and terms, are all over a state. */
+/** The smallest number worth following. Smaller ones, such as indexes and terms, appear throughout a node's state. */
 const MIN_NUMBER = 1_000;
-/** A story shows the copies of a value on this many nodes. */
+/** Maximum number of nodes whose copies of a value are shown. */
 const MAX_COPIES = 3;
 const MAX_VALUES = 2;
 
 export interface Life {
   readonly trails: readonly Trail[];
-  /** The step that loses the value on the node that should have it, or that brings back an overwritten one. */
+  /** The step that lost the value on the node that needed it, or that restored an overwritten value. */
   readonly culprit?: StepFact | undefined;
 }
 
-/** A step in the life of a value. */
+/** A step that stored, lost or otherwise affected a value. */
 interface Move extends NonNullable<Trail['role']> {
   readonly step: StepFact;
   readonly path: StatePath;
@@ -54,7 +54,7 @@ export function followInCalls(facts: readonly Fact[], value: string): Series[] {
   const erasure = saved === undefined ? [] : findErasure(facts, saved);
   const writes = sent.filter((fact) => isWrite(fact));
   const overwrite = findOverwrite(facts, writes, value);
-  // A reply may hand out another value for this one, such as a lease's token.
+  // Also follow any value that a reply issued in exchange for this one, such as a lease token.
   const tokens = writes.filter(isCall).flatMap((fact) => valuesBegunBy(fact, facts));
   return [
     writes,
@@ -64,12 +64,12 @@ export function followInCalls(facts: readonly Fact[], value: string): Series[] {
     carriers.filter((fact) => 'pattern' in fact && isIdentifier(value)).reverse(),
     ...(erasure.length === 0 ? [] : [saved!, ...erasure].map((fact) => [fact])),
     overwrite === undefined ? [] : [overwrite],
-    // If no call shows an identifier, a step or the output is its only trace.
+    // If no call contains the identifier, fall back to the last fact that mentions it.
     sent.length === 0 && isIdentifier(value) ? carriers.filter((fact) => !isUncaught(fact)).slice(0, 1) : [],
   ];
 }
 
-/** Returns the next write of the key that has got the value last, if a later read of that key lacks the value. */
+/** Returns the write that replaced the value under its key, provided that a later read no longer saw the value. */
 function findOverwrite(facts: readonly Fact[], writes: readonly Fact[], value: string): Fact | undefined {
   const stored = writes.find((fact) => !hasFailed(fact) && sends(fact, value));
   if (stored === undefined || !isIdentifier(value)) return undefined;
@@ -79,8 +79,8 @@ function findOverwrite(facts: readonly Fact[], writes: readonly Fact[], value: s
 }
 
 /**
- * A client has read a wrong value. The causes lie around the write that it has missed, and not around its read. Returns
- * undefined if no node shows the values of these operations.
+ * Explains a client's bad read by following the write that it missed, since the cause is usually near that write.
+ * Returns undefined if the operations' values don't appear in any node's state or messages.
  */
 export function followWrites(steps: Steps): Life | undefined {
   const { eventIndex, evidence } = steps.model.violation!;
@@ -97,7 +97,7 @@ export function followWrites(steps: Steps): Life | undefined {
   const confirmations = steps.answersTo(steps.in(evidence));
   const answers = steps.answersTo(steps.in(eventIndex));
   const successors = [...rivals.map(({ step }) => step), ...answers];
-  // Once the nodes have put another entry in the value's place, only an answer that skips their protocol is news.
+  // If another entry replaced the value, the reply is only interesting if it bypassed the protocol.
   const news = answers.filter(({ event }) => rivals.length === 0 || steps.isClient(event.header.from!));
   const takeovers = [...successors, ...confirmations].flatMap((step) => steps.lastRoleChange(step));
   const context = [
@@ -105,7 +105,7 @@ export function followWrites(steps: Steps): Life | undefined {
     ...steps.returns.map((index) => toTrail(steps.in(index))),
   ];
   const [role] = valuesAt(evidence).map((value) => ({ action: 'confirms', value }) as const);
-  // A node may drop a value that isn't confirmed yet.
+  // A node is allowed to drop a value that hasn't been confirmed yet.
   const losses = ends.filter(isLoss).filter(({ step }) => step.change.hasBooted || step.at.eventIndex > origin);
   const [loss] = successors.flatMap(({ node }) => losses.filter(({ step }) => step.node === node));
   const lostCopies = onePerNode(lives[0]!.filter(isLoss));
@@ -123,9 +123,9 @@ export function followWrites(steps: Steps): Life | undefined {
   };
 }
 
-/** Follows the identifiers of a violation through states. If one names a node, as an address does, its restart counts. */
+/** Follows the violation's identifiers through node state. If one contains a node name, adds that node's restart. */
 export function followIdentifiers(steps: Steps, reported: readonly string[], [suspect]: readonly string[]): Life {
-  // A long list of identifiers has mostly healthy ones.
+  // In a long list, most identifiers have nothing to do with the bug.
   const named = reported.length > MAX_VALUES ? [] : reported.filter(isIdentifier);
   const values = [...named, ...(steps.isStandstill && suspect ? findDropped(steps, suspect) : [])];
   const lives = values.map((value) => findMoves(steps, value));
@@ -140,19 +140,19 @@ export function followIdentifiers(steps: Steps, reported: readonly string[], [su
   };
 }
 
-/** Returns each node's last store up to an event, or else its first. A client may have retried its write. */
+/** Returns each node's last store up to an event, or its first if there is none. Retries can store a value twice. */
 function storesAt(eventIndex: number, moves: readonly Move[]): Move[] {
   const stores = moves.filter(({ action }) => action === 'stores');
   const earlier = stores.filter(({ step }) => step.at.eventIndex <= eventIndex);
   return onePerNode([...earlier.reverse(), ...stores]).slice(0, MAX_COPIES);
 }
 
-/** Returns the losses that their nodes never make up for, the latest first. */
+/** Returns the losses after which the node never stored the value again, newest first. */
 function lastLossesIn(moves: readonly Move[]): Move[] {
   return onePerNode(moves.toReversed()).filter(isLoss);
 }
 
-/** `valuesAt` returns the values of the operation that ends in an event, if no other operation writes them. */
+/** Collects all written values. `valuesAt` returns the uniquely written values of the operation ending in an event. */
 function readOperations({ narration }: Steps) {
   const lines = narration.events.flatMap((event) => event.lines);
   const started: any[] = lines.filter(({ kind }) => kind === 'invoke').map(({ data }) => data);
@@ -162,13 +162,13 @@ function readOperations({ narration }: Steps) {
     (typeof value === 'string' || Number(value) >= MIN_NUMBER) && written.filter((each) => each === value).length === 1;
   const valuesAt = (eventIndex: number | undefined): unknown[] => {
     const ended = lines.filter(({ i, kind, type }) => i === eventIndex && kind === 'return' && type === 'ok');
-    // A read that returns many values is not about any one of them.
+    // Don't unpack the result: a read that returns many values isn't about any one of them.
     return ended.flatMap(({ data }: any) => [...(byOperation.get(data.id) ?? []), data.result]).filter(isUnique);
   };
   return { valuesAt, written };
 }
 
-/** Returns the last identifier that a node has dropped, although another node still has it. */
+/** Returns the last identifier that a node dropped while another node kept it. */
 function findDropped({ all, narration }: Steps, node: string): string[] {
   const { states } = narration.ending;
   const held = new Set(leavesOf([...states.values()]));
@@ -179,7 +179,7 @@ function findDropped({ all, narration }: Steps, node: string): string[] {
 }
 
 function findMoves(steps: Steps, wanted: unknown): Move[] {
-  // The states of a node share their unchanged parts.
+  // Cache by object, because successive states share their unchanged parts.
   const paths = new WeakMap<object, StatePath | undefined>();
   const pathIn = (value: unknown): StatePath | undefined => {
     if (typeof value !== 'object' || value === null) return value === wanted ? [] : undefined;
@@ -192,7 +192,7 @@ function findMoves(steps: Steps, wanted: unknown): Move[] {
   };
   return steps.all.flatMap((step) => {
     const { before, after } = step.change;
-    // A client keeps its own request, which isn't a copy of the value.
+    // Skip clients, because a client's record of its own request isn't a stored copy.
     if (before === after || !steps.showsState(step.node) || steps.isClient(step.node)) return [];
     const old = pathIn(before);
     const now = pathIn(after);
@@ -201,19 +201,19 @@ function findMoves(steps: Steps, wanted: unknown): Move[] {
   });
 }
 
-/** Returns a step, and then the earlier changes of the same place. */
+/** Returns a trail with a move's step, followed by earlier changes to the same path. */
 function trailOf(steps: Steps, { step, path, ...role }: Move): Trail {
   const earlier = steps.changesOf(step.node, path, step.at.eventIndex).facts;
   return { ...essential(step), facts: [step, ...earlier], path, role };
 }
 
-/** Keeps the first move of each node. */
+/** Keeps only each node's first move. */
 function onePerNode(moves: readonly Move[]): Move[] {
   const firsts = new Map(moves.toReversed().map((move) => [move.step.node, move]));
   return moves.filter((move) => firsts.get(move.step.node) === move);
 }
 
-/** If the value is in a log, returns the next step that puts another entry at its index, or else the last one before. */
+/** For a value in a log, returns the next step (or failing that, the previous) that put another entry at its index. */
 function findRival({ all, narration }: Steps, { path: whole, step: store, value }: Move): Move[] {
   const log = narration.fields.at(store.node, whole);
   if (log?.kind !== 'log') return [];
@@ -227,8 +227,8 @@ function findRival({ all, narration }: Steps, { path: whole, step: store, value 
 }
 
 /**
- * A confirmation applies its value, and raises counters such as a commit index. Returns the steps in which the node that
- * answers the read last changes the value's place, and takes those counters just as far.
+ * Finds the steps on the reader's node that correspond to a write's confirmation: the last change to the value's path,
+ * and the steps in which counters such as the commit index caught up with the confirming node's.
  */
 function findCounterparts(steps: Steps, confirmation: StepFact, { node, at }: StepFact, written: unknown): Trail[] {
   const own = steps.all.filter((step) => step.node === node && step !== confirmation);
@@ -244,22 +244,22 @@ function findCounterparts(steps: Steps, confirmation: StepFact, { node, at }: St
   });
 }
 
-/** Returns the last store that replaces another write with a value that its node has had before. */
+/** Returns the last store in which a node went back to a value it had held before, replacing another write. */
 function findRevival(moves: readonly Move[], written: readonly unknown[]): Move[] {
   const firsts = new Set(onePerNode(moves));
   const again = moves.filter((move) => move.action === 'stores' && !firsts.has(move));
   return again.filter(({ step, path }) => written.includes(valueAt(step.change.before, path))).slice(-1);
 }
 
-/** A value that another write replaces isn't lost. */
+/** Reclassifies a loss as an overwrite if another write replaced the value. */
 function withOverwrite(loss: Move, written: readonly unknown[]): Move {
   const { hasBooted, after } = loss.step.change;
   return !hasBooted && written.includes(valueAt(after, loss.path)) ? { ...loss, action: 'overwrites' } : loss;
 }
 
 /**
- * Follows a value to the nodes that don't show it. Returns its first arrival at each, their next restarts, and the first
- * lost message on each link. A black box's line says only what it sends, so the sender stands for its arrival.
+ * Follows a value to the nodes whose state doesn't show it. Returns its first arrival at each, their next restarts, and
+ * the first loss on each link. For a black box, the sending step is used, since its own line only shows what it sends.
  */
 function findRoute(steps: Steps, value: unknown, moves: readonly Move[]): Trail[] {
   const { blackBoxes } = steps.model.nodes;
@@ -284,7 +284,7 @@ function findRoute(steps: Steps, value: unknown, moves: readonly Move[]): Trail[
   return trails;
 }
 
-/** Visits a shared object only once. */
+/** Returns all primitive values nested in `value`, visiting shared objects only once. */
 function leavesOf(value: unknown, visited = new Set<object>()): unknown[] {
   if (typeof value !== 'object' || value === null) return [value];
   if (visited.has(value)) return [];

@@ -1,22 +1,22 @@
-/** Shortens bodies and the contents of files to the parts that matter. */
+/** Shortens call bodies and file contents to the parts that matter. */
 import type { CrashedFile, RunCall } from '../../model/run-activity.ts';
 import { cutAtBorders, indexOfWord, shortenUuids } from '../../rendering/short-values.ts';
 
 const FILE_WIDTH = 90;
-/** Characters before the part that matters. */
+/** How many characters of context to keep before the relevant part. */
 const LEAD = 12;
-/** A decoder writes it in place of invalid bytes. */
+/** The replacement character, which decoders substitute for invalid bytes. */
 const BROKEN_CHARACTER = '\uFFFD';
 const MAX_SCRIPT_WORDS = 3;
 const SCRIPT_WORD_WIDTH = 40;
 
-/** The field `error` of JSON, with a text or an object. */
+/** Matches a JSON `error` field whose value is a string or an object. */
 const ERROR_FIELD = /"error"\s*:\s*(?:\{(?:"(?:[^"\\]|\\.)*"|[^"}])*\}?|"(?:[^"\\]|\\.)+"?)/;
 const ERROR_WIDTH = 240;
 
 /**
- * Returns one line of about `width` characters. It shows the first of `wanted` that the text contains.
- * An `error` of JSON has a width of its own.
+ * Shortens text to one line of about `width` characters, keeping the first `wanted` word that it contains. A JSON
+ * `error` field is given extra room.
  */
 export function excerpt(text: string, width: number, wanted: readonly string[] = []): string {
   const line = inOneLine(text.trim());
@@ -32,8 +32,8 @@ export function excerpt(text: string, width: number, wanted: readonly string[] =
 }
 
 /**
- * Shortens the call of a script to its first key, and the keys and arguments that have the first of `wanted`.
- * Returns undefined for other calls, and for a script without keys and arguments.
+ * Shortens a script call to its first key, plus the keys and arguments that contain a `wanted` word. Returns undefined
+ * if the call isn't a script, or has no keys or arguments.
  */
 export function excerptScriptCall(
   { request: { body: command }, scriptArguments = [] }: RunCall,
@@ -52,9 +52,8 @@ export function excerptScriptCall(
   const parts = words.map((word, at) =>
     shown.includes(word) && words.indexOf(word) === at ? excerpt(word, SCRIPT_WORD_WIDTH, wanted) : '…',
   );
-  return [command.slice(0, starts[0]! - 1), ...parts.filter((part, at) => part !== '…' || parts[at - 1] !== '…')].join(
-    ' ',
-  );
+  const collapsed = parts.filter((part, at) => part !== '…' || parts[at - 1] !== '…');
+  return [command.slice(0, starts[0]! - 1), ...collapsed].join(' ');
 }
 
 function inOneLine(text: string): string {
@@ -66,7 +65,7 @@ function cutAround(text: string, index: number, width: number): string {
   return cutAtBorders(text, start, start + width);
 }
 
-/** Returns the content of a file before and after a crash, from where they differ. Null stands for a missing file. */
+/** Returns excerpts of a file before and after a crash, starting where they differ. Null means the file is missing. */
 export function excerptChange({ before, after }: CrashedFile): [before: string | null, after: string | null] {
   let same = 0;
   while (same < (before?.length ?? 0) && before![same] === after?.[same]) same += 1;

@@ -1,30 +1,30 @@
-/** Chooses and describes the ends of processes that no fault has killed or asked to stop. */
+/** Selects and describes process exits that weren't caused by a fault killing or stopping the process. */
 import { textAt } from '@barksim/sim-core';
 import { listIn } from '../../model/message-fates.ts';
 import type { RunActivity, RunExit } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { describeProgramEnd } from '../../rendering/trace-lines.ts';
 
-export interface ToldExit extends RunExit {
+export interface StoryExit extends RunExit {
   readonly type: 'own-exit';
-  /** Whether every story tells it. It stands for the later exits that are like it. */
+  /** Whether this is the first of a group of similar exits, and so represents them in the story. */
   readonly isEssential: boolean;
-  /** The other nodes among these later exits. */
+  /** The other nodes that later exited in the same way. */
   readonly others: readonly string[];
 }
 
-/** Returns the exits up to the event of a violation. Nodes that nobody calls, such as clients, share a line. */
-export function listExits({ exits, calls }: RunActivity, lastIndex: number): ToldExit[] {
+/** Returns the exits up to event `lastIndex`. Nodes that receive no calls, such as clients, share a line. */
+export function listExits({ exits, calls }: RunActivity, lastIndex: number): StoryExit[] {
   const called = new Set(calls.flatMap(({ node, target }) => (node === target ? [] : target)));
-  // The violation itself tells an uncaught error, but not what has begun the work.
-  const told = exits.filter(
+  // The violation already reports an uncaught error, so keep that exit only if it adds a source line or request.
+  const shown = exits.filter(
     ({ eventIndex, isUncaught, place, request }) => eventIndex <= lastIndex - Number(isUncaught && !place && !request),
   );
   const keyOf = ({ node, code, reason, place }: RunExit): string =>
     JSON.stringify([called.has(node) && node, code, reason, place]);
   const groups = new Map<string, RunExit[]>();
-  for (const exit of told) listIn(groups, keyOf(exit)).push(exit);
-  return told.map((exit) => {
+  for (const exit of shown) listIn(groups, keyOf(exit)).push(exit);
+  return shown.map((exit) => {
     const alike = groups.get(keyOf(exit))!;
     const isEssential = exit === alike[0];
     const nodes = new Set(isEssential ? alike.map(({ node }) => node) : []);
@@ -32,11 +32,12 @@ export function listExits({ exits, calls }: RunActivity, lastIndex: number): Tol
   });
 }
 
-export function describeExit({ node, code, reason, place, others }: ToldExit): EventSentence {
+export function describeExit({ node, code, reason, place, others }: StoryExit): EventSentence {
+  const because = reason === undefined ? '' : `, because ${textAt(reason, place)}`;
   return {
     node,
-    text: `${node} ${describeProgramEnd({ type: 'exit', code })}${reason === undefined ? '' : `, because ${textAt(reason, place)}`}`,
+    text: `${node} ${describeProgramEnd({ type: 'exit', code })}${because}`,
     ...(place && { mentions: [place] }),
-    remarks: others.length === 0 ? [] : [`later also ${others.join(', ')}`],
+    remarks: others.length === 0 ? [] : [`followed by ${others.join(', ')}`],
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Lists what a story may show, as data: calls, output, faults, crashes and restarts. `Steps` adds the events of nodes
- * that show their state. `Teller` writes the sentences, after the story has chosen its facts.
+ * Lists the facts that a story can show: calls, output, faults, crashes and restarts. `Steps` adds the events of nodes
+ * with visible state. Facts are plain data until `StoryWriter` turns the selected ones into sentences.
  */
 import {
   kindOfLine,
@@ -40,7 +40,7 @@ import {
   transactionsOf,
   type TransactionKey,
 } from '../../model/trace-facts.ts';
-import { listExits, type ToldExit } from './exits.ts';
+import { listExits, type StoryExit } from './exits.ts';
 import { withOwnPlaces } from './own-places.ts';
 
 export interface Moment extends EventMoment {
@@ -50,19 +50,19 @@ export interface Moment extends EventMoment {
 
 interface FactBase {
   readonly at: Moment;
-  /** Empty for a fault of the plan. */
+  /** The node's name, or an empty string for a planned fault. */
   readonly node: string;
 }
 
-/** `at` is the start. The other moments are missing if they are not before the violation. */
+/** A call that started at `at`. Its other moments are undefined if they hadn't happened by the violation. */
 export interface CallFact extends FactBase {
   readonly kind: 'call';
   readonly call: RunCall;
   readonly arrival: Moment | undefined;
   readonly end: Moment | undefined;
-  /** When the caller has ended, if the call was in progress then. */
+  /** When the caller exited or crashed, if the call was still in progress. */
   readonly orphaned: Moment | undefined;
-  /** Whether the call waits for data as it should: its target has it, still runs, and its timeout has not passed. */
+  /** Whether the call is legitimately blocking: it arrived, its target is still running, and it hasn't timed out. */
   readonly isIdle: boolean;
   /** Remarks about a request or a reply that arrives in pieces. */
   readonly cuts: readonly string[];
@@ -74,15 +74,15 @@ export interface FaultFact extends FactBase {
     | { readonly type: 'planned'; readonly plan: Fault; readonly definition?: FaultDefinition | undefined }
     | { readonly type: 'dead-connection'; readonly target: string }
     | CallFaultFact;
-  /** The nodes that it affects. Empty: all. */
+  /** The affected nodes. An empty list means all nodes. */
   readonly targets: readonly string[];
-  /** The open connections that it drops, or whose server it ends. */
+  /** The open connections that the fault broke, either directly or by stopping their server. */
   readonly broken?: readonly RunConnection[];
 }
 
-/** The files of a node after its crash. */
+/** What a crash did to a node's files. */
 export interface CrashEffect {
-  /** `lost-write`: data was not synced. `lost-entry`: a directory was not synced. `kept-files`: the files are unchanged. */
+  /** Whether file data was lost, a directory change was lost, or the files survived unchanged. */
   readonly type: 'lost-write' | 'lost-entry' | 'kept-files';
   readonly files: readonly CrashedFile[];
 }
@@ -90,10 +90,10 @@ export interface CrashEffect {
 /** A crash, an exit or a restart. */
 export interface LifeFact extends FactBase {
   readonly kind: 'life';
-  readonly change: { readonly type: 'restart' } | ProgramEndFact | ToldExit | CrashEffect | LostWritesFact;
+  readonly change: { readonly type: 'restart' } | ProgramEndFact | StoryExit | CrashEffect | LostWritesFact;
 }
 
-/** A server of SQL executes a statement, or something else happens to a session. */
+/** A statement that a SQL server executed, or another session event such as a lock wait. */
 export interface StatementFact extends FactBase {
   readonly kind: 'statement';
   readonly step: SessionFact;
@@ -101,51 +101,51 @@ export interface StatementFact extends FactBase {
   readonly sentAs?: RunCall | undefined;
 }
 
-/** A `note` is from barksim, and `output` from the program. A story only searches their texts for identifiers. */
+/** A barksim note or a program's output. Stories search this text for identifiers, but don't interpret it. */
 export interface TextFact extends FactBase {
   readonly kind: 'note' | 'output';
-  /** Without the node and the place. */
+  /** The text, without the node name or source location. */
   readonly text: string;
   readonly place?: SourcePlace | undefined;
-  /** As in `PlacedNote`. */
+  /** See `PlacedNote.problem`. */
   readonly problem?: string | undefined;
-  /** Only for a black box's log line: its text without numbers and ids. */
+  /** The text with numbers and ids removed. Only set for a black box's log lines. */
   readonly pattern?: string;
-  /** Whether this is a log record below the level of a warning, or a line that a black box prints in any run. */
+  /** Whether this is a log record below warning level, or a line that a black box also prints in normal runs. */
   readonly isRoutine?: boolean;
 }
 
-/** A node handles an event, or boots. */
+/** A node handling one event, or booting. */
 export interface StepFact extends FactBase {
   readonly kind: 'step';
   readonly event: ReplayedEvent;
   readonly change: NodeChange;
   readonly sentences: readonly NodeSentence[];
-  /** The steps of all nodes that behave like this one, in order. */
+  /** All steps, on any node, with the same behavior as this one, in order. */
   readonly alike: readonly StepFact[];
-  /** Whether a chain passes through it without a line, as through a TCP segment. */
+  /** Whether the chain passes through this step without showing it, as it does for a TCP segment. */
   readonly isSilent: boolean;
 }
 
 export type Fact = CallFact | FaultFact | LifeFact | StatementFact | StepFact | TextFact;
 
-/** Facts of one kind, the nearest first, such as the writes of a row before a read. */
+/** Related facts, nearest first, such as the writes to a row before it was read. */
 export type Series = readonly Fact[];
 
-/** Causes of a fact or of the violation. Each of its facts is one further away than the one before. */
+/** A series of causes for a fact or for the violation. The distance grows by 1 with each fact in the series. */
 export interface Trail {
   readonly facts: Series;
-  /** The distance to its first fact. Default: 0 from the violation, and 1 from a fact. */
+  /** The distance to the first fact. Defaults to 0 from the violation, and to 1 from another fact. */
   readonly distance?: number;
-  /** The event around which its causes are sought. Default: the same as for the fact that it leads from. */
+  /** The event to search around for further causes. By default, it is inherited from the fact being explained. */
   readonly origin?: number;
-  /** Whether its first step belongs in the story even if it's routine. */
+  /** Whether the first step belongs in the story even if it's routine. */
   readonly isEssential?: boolean;
-  /** The value in the node's state that its steps change. */
+  /** The path in the node's state that these steps changed. */
   readonly path?: StatePath;
-  /** The part that its first step plays in the life of a value. */
+  /** What the first step did to the value being followed. */
   readonly role?: { readonly action: Action; readonly value: unknown } | undefined;
-  /** The message for which its step matters. */
+  /** The message that makes the step relevant. */
   readonly message?: SentMessage;
 }
 
@@ -154,46 +154,55 @@ type Action = 'stores' | 'confirms' | 'loses' | 'overwrites' | 'puts another ent
 export const essential = (step: StepFact): Trail => ({ facts: [step], origin: step.at.eventIndex, isEssential: true });
 export const toTrail = (facts: Series): Trail => ({ facts });
 
-/** Returns the values for which these trails lead to a step. */
+/** Returns the state paths that these trails follow. */
 export function followedBy(trails: readonly Trail[]): StatePath[] {
   return trails.flatMap(({ path }) => (path === undefined ? [] : [path]));
 }
 
-/** A run at its violation. */
+/** Everything known about a run at the time of its violation. */
 export interface FactsOfRun {
-  /** In order. */
+  /** The facts, in chronological order. */
   readonly facts: readonly Fact[];
   readonly violation: ReportedViolation;
   readonly nodeNames: readonly string[];
   readonly blackBoxes: readonly string[];
   /** The node that runs the workload and its checks. */
   readonly tester: string | undefined;
-  /** Also has what happens after the violation, if the run has waited for a deadline to hold. */
+  /** The run's activity. It extends past the violation if the run kept waiting after a missed deadline. */
   readonly activity: RunActivity;
 }
 
 /** Number of events before the violation that a story covers. Replaying them takes less than a second. */
 export const MAX_EVENTS = 10_000;
-/** Number of stack traces for origins that a story takes in any events. They cost about a second. */
+/** How many stack traces a story can capture before it has to be selective. This many take about a second. */
 export const FREE_ORIGINS = 20_000;
 
 type Traced = Pick<TimelineEvent, 'index' | 'atMicros' | 'header' | 'lines'>;
 
-/** The lines of an event are less than one apart in `order`. */
+/** The increment in `order` per trace line, small enough that one event's lines add up to less than 1. */
 const LINE_STEP = 2 ** -14;
 export const END_OF_EVENT = 0.9;
-/** The time that the reply to a blocking call may take after its timeout. */
+/** How long after its timeout a blocking call's reply can still arrive. */
 const REPLY_MICROS = SECOND;
-/** A longer way or wait is worth telling. */
+/** Delays of at least this long are worth mentioning. */
 export const SLOW_MICROS = SECOND / 10;
-/** The story has its own times. */
+/** Matches a log line's timestamp, which is stripped because the story shows its own times. */
 const TIMESTAMP = /\[?(?:\d{4}[-/]\d\d[-/]\d\d[T ])?\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-][\d:]+)?\]?\s+/;
-/** An indented line continues another one, as in a stack trace. */
+/** Matches a line that continues the previous one, as in a stack trace. */
 const CONTINUATION = /^(?:\t| {2}|at )/;
 
-/** Returns the facts of the events, in order. */
+/** Returns the facts in the given events, in order. */
 export function listFacts(events: readonly Traced[], activity: RunActivity, nodes: RunNodes): Fact[] {
-  const { index: lastIndex = 0, atMicros: lastMicros = 0 } = events.at(-1) ?? {};
+  const lastIndex = events.at(-1)?.index ?? 0;
+  const crashes = activity.crashes.filter(({ eventIndex }) => eventIndex <= lastIndex);
+  const facts = [...listTraceFacts(events, activity, nodes), ...listCrashFacts(events, crashes)];
+  const calls = listCallFacts(events, activity, nodes, facts);
+  return linkStatements([...facts, ...calls].sort((a, b) => a.at.order - b.at.order));
+}
+
+/** Returns the exits, faults, restarts, statements and output in the given events. */
+function listTraceFacts(events: readonly Traced[], activity: RunActivity, nodes: RunNodes): Fact[] {
+  const lastIndex = events.at(-1)?.index ?? 0;
   const printerOf = ({ eventIndex, node }: OutputLine): string => `${eventIndex} ${node}`;
   const printers = new Set(activity.output.map(printerOf));
   const ownPrinters = new Set(activity.output.filter(({ place }) => place !== undefined).map(printerOf));
@@ -201,8 +210,8 @@ export function listFacts(events: readonly Traced[], activity: RunActivity, node
   const facts: Fact[] = exits.map((exit) => ({ kind: 'life', at: withOrder(exit), node: exit.node, change: exit }));
   const { connections = [] } = activity;
   facts.push(...connections.flatMap(readDeath).filter(({ at }) => at.eventIndex <= lastIndex));
-  // A process that ends at the violation, without an exit of its own, does so because of it.
-  const isTold = (eventIndex: number, node: string): boolean =>
+  // Skip exits that are already listed, and exits in the last event, which are a result of the violation.
+  const isShown = (eventIndex: number, node: string): boolean =>
     eventIndex === lastIndex || exits.some((exit) => exit.eventIndex === eventIndex && exit.node === node);
   for (const { index: eventIndex, atMicros, header, lines } of events) {
     for (const [position, line] of [header, ...lines].entries()) {
@@ -214,7 +223,7 @@ export function listFacts(events: readonly Traced[], activity: RunActivity, node
         const { text: whole = String(data), place, problem } = factOf(line, 'placed-note') ?? {};
         const printed = firstLineOf(whole);
         const record = readLogRecord(printed);
-        // The line of a logging package says nothing.
+        // A source location inside a logging package isn't useful.
         const hasPlace = record === undefined || ownPrinters.has(`${eventIndex} ${node}`);
         const { text = printed, isRoutine = false } = record ?? {};
         const fact: TextFact = {
@@ -227,11 +236,31 @@ export function listFacts(events: readonly Traced[], activity: RunActivity, node
           isRoutine,
         };
         facts.push(nodes.blackBoxes.includes(node) ? toLogLine(fact, nodes) : fact);
-      } else if (kind !== 'exit' || !isTold(eventIndex, node)) {
+      } else if (kind !== 'exit' || !isShown(eventIndex, node)) {
         facts.push(...readLine(line, at, nodes, connections));
       }
     }
   }
+  return facts;
+}
+
+function listCrashFacts(events: readonly Traced[], crashes: readonly RunCrash[]): LifeFact[] {
+  const lastIndex = events.at(-1)?.index ?? 0;
+  const failsAtBoot = (node: string): boolean =>
+    events.some(({ index, lines }) => {
+      const has = (kind: string): boolean => lines.some((line) => line.kind === kind && line.node === node);
+      return has('boot') && (has('exit') || index === lastIndex) && !lines.some((line) => factOf(line, 'call-fault'));
+    });
+  return crashes.flatMap((crash) => {
+    const isFirst = crash === crashes.find(({ node }) => node === crash.node);
+    // If a program fails to restart, list its surviving files too, because a leftover file could be the cause.
+    return readCrash(crash, isFirst && failsAtBoot(crash.node));
+  });
+}
+
+/** Returns the calls that started by the last event. `facts` are all the other facts. */
+function listCallFacts(events: readonly Traced[], activity: RunActivity, nodes: RunNodes, facts: Series): CallFact[] {
+  const { index: lastIndex = 0, atMicros: lastMicros = 0 } = events.at(-1) ?? {};
   const pieces = events.flatMap(({ index, header: { kind, from, node, data } }) => {
     const piece = kind === 'message' ? nodes.narratorOf(from).piece?.(data) : undefined;
     return piece === undefined ? [] : [{ ...piece, index, from, to: node }];
@@ -239,56 +268,41 @@ export function listFacts(events: readonly Traced[], activity: RunActivity, node
   const hasFaults = facts.some(({ kind }) => kind === 'fault');
   const notable = pieces.filter(({ isSuspicious }) => isSuspicious || !hasFaults);
   notable.sort((a, b) => Number(b.isSuspicious) - Number(a.isSuspicious));
-  const crashes = activity.crashes.filter(({ eventIndex }) => eventIndex <= lastIndex);
-  // A program that cannot start again may stumble over a file of its last life.
-  const failsAtBoot = (node: string): boolean =>
-    events.some(({ index, lines }) => {
-      const has = (kind: string): boolean => lines.some((line) => line.kind === kind && line.node === node);
-      return has('boot') && (has('exit') || index === lastIndex) && !lines.some((line) => factOf(line, 'call-fault'));
-    });
-  facts.push(
-    ...crashes.flatMap((crash) =>
-      readCrash(crash, crash === crashes.find(({ node }) => node === crash.node) && failsAtBoot(crash.node)),
-    ),
-  );
   const pastMoment = (moment: EventMoment | undefined): Moment | undefined =>
     moment === undefined || moment.eventIndex > lastIndex ? undefined : withOrder(moment);
   const endsOfLives = [
-    // The end of a process at the violation is its consequence.
-    ...crashes.filter(({ eventIndex }) => eventIndex < lastIndex),
+    // A crash in the last event is a result of the violation.
+    ...activity.crashes.filter(({ eventIndex }) => eventIndex < lastIndex),
     ...facts
       .filter(isLife)
       .filter(({ at, change }) => at.eventIndex < lastIndex || !('isUncaught' in change && change.isUncaught))
       .map(({ at, node }) => ({ ...at, node })),
   ];
   endsOfLives.sort((a, b) => a.eventIndex - b.eventIndex);
-  for (const call of withOwnPlaces(activity.calls)) {
+  return withOwnPlaces(activity.calls).flatMap((call): CallFact[] => {
     const { node, start } = call;
     const at = pastMoment(start);
-    if (at === undefined || call.isWithdrawn === true) continue;
+    if (at === undefined || call.isWithdrawn === true) return [];
     const end = pastMoment(call.end);
     const arrival = call.arrival?.eventIndex === start.eventIndex ? at : pastMoment(call.arrival);
     const death = end
       ? undefined
       : endsOfLives.find((each) => each.node === node && each.eventIndex > start.eventIndex);
     const during = notable.filter(({ index }) => index > at.eventIndex && index <= (end?.eventIndex ?? 0));
-    const cuts = [
-      ['request', during.find(({ from, to }) => from === node && to === call.target)] as const,
-      // The outcome of a call counts the pieces of its reply.
-      [
-        'reply',
-        during.find(({ from, to, isSuspicious }) => isSuspicious && from === call.target && to === node),
-      ] as const,
-    ].flatMap(([part, piece]) => (piece === undefined ? [] : [`${piece.to} gets the ${part} ${piece.text}`]));
+    const request = during.find(({ from, to }) => from === node && to === call.target);
+    // Mention a split reply only if it's suspicious, because the call's outcome already counts the pieces.
+    const reply = during.find(({ from, to, isSuspicious }) => isSuspicious && from === call.target && to === node);
+    const cuts = Object.entries({ request, reply }).flatMap(([part, piece]) =>
+      piece === undefined ? [] : `${piece.to} gets the ${part} ${piece.text}`,
+    );
     const isIdle =
       end === undefined &&
       death === undefined &&
       arrival !== undefined &&
       mayBlock(call, lastMicros - arrival.atMicros) &&
       !endsOfLives.some((each) => each.node === call.target && each.eventIndex >= arrival.eventIndex);
-    facts.push({ kind: 'call', call, node, at, arrival, end, orphaned: pastMoment(death), isIdle, cuts });
-  }
-  return linkStatements(facts.sort((a, b) => a.at.order - b.at.order));
+    return [{ kind: 'call', call, node, at, arrival, end, orphaned: pastMoment(death), isIdle, cuts }];
+  });
 }
 
 function toLogLine(fact: TextFact, nodes: RunNodes): TextFact {
@@ -331,10 +345,10 @@ function readLine(line: TraceLine, at: Moment, nodes: RunNodes, connections: rea
     ];
   if (end !== undefined) return [{ kind: 'life', at, node, change: end }];
   if (kind === 'boot') return [{ kind: 'life', at, node, change: { type: 'restart' } }];
-  // These two faults are told when they affect a call or a connection.
+  // These two kinds are reported when they hit a call or connection, rather than when they start.
   if (kind !== 'fault' || type === 'call-fault' || type === 'dead-connection') return [];
   const plan = data as Fault;
-  // The line of a fault that doesn't start has the reason as its type.
+  // If a fault was skipped, the line's type is the reason rather than the fault kind.
   if (type !== plan.kind) return [];
   const fault = { type: 'planned', plan, definition: nodes.definitionOf(plan) } as const;
   return [{ kind: 'fault', at, node, fault, targets: nodes.targetsOf(plan), broken: findBrokenAt(at, connections) }];
@@ -357,17 +371,17 @@ function readCrash({ eventIndex, atMicros, node, files }: RunCrash, listsFiles: 
   return effects.filter((effect) => effect.files.length > 0).map((change) => ({ kind: 'life', at, node, change }));
 }
 
-/** Returns the line of the user's code that has made a call, if it is known. */
+/** Returns the line of user code that made a call, if known. */
 export function ownPlaceOf({ place }: RunCall): SourcePlace | undefined {
   return place === undefined || /\bbarksim\/bundle\//.test(place.file) ? undefined : place;
 }
 
-/** Returns ` (src/shop.ts:12)`, or nothing if no line of the user is known. */
+/** Returns a suffix such as ` (src/shop.ts:12)`, or an empty string if the call's source line is unknown. */
 export function placeOf(call: RunCall): string {
   return textAt('', ownPlaceOf(call));
 }
 
-/** Adds the client's call to each statement that a database tells: the first call of its batch. */
+/** Links each statement that a database reported to the first client call in its batch. */
 function linkStatements(facts: readonly Fact[]): Fact[] {
   const sent = new Map<string, RunCall>();
   return facts.map((fact) => {
@@ -375,13 +389,13 @@ function linkStatements(facts: readonly Fact[]): Fact[] {
       return { ...fact, sentAs: sent.get(`${fact.node} ${fact.step.batch.id}`) };
     if (!isCall(fact) || fact.call.batch === undefined) return fact;
     const key = `${fact.call.target} ${fact.call.batch}`;
-    // The next life of the server uses the same ids.
+    // Batch ids are reused after the server restarts.
     if (sent.get(key)?.start.eventIndex !== fact.at.eventIndex) sent.set(key, fact.call);
     return fact;
   });
 }
 
-/** Returns the moment at which a fact is told. For a call, that's when its target gets it, unless it's late. */
+/** Returns where a fact appears in the story. A call appears when it arrives, or when it was sent if it is delayed. */
 export function momentOf({ at, arrival }: FactBase & Partial<Pick<CallFact, 'arrival'>>): Moment {
   return arrival !== undefined && arrival.atMicros - at.atMicros < SLOW_MICROS ? arrival : at;
 }
@@ -403,19 +417,20 @@ export function hasFailed(fact: Fact): boolean {
   return isCall(fact) && fact.end !== undefined && fact.call.end!.isFailed;
 }
 
-/** Whether a call or a statement has failed, or a fault has targeted it. */
-export function hasMetTrouble(fact: Fact): boolean {
+/** Whether a call or statement failed or was hit by a fault. */
+export function isFailedOrHit(fact: Fact): boolean {
   return hasFailed(fact) || callOf(fact)?.fault !== undefined;
 }
 
-/** Whether a fact tells an error that nothing catches, or that fails a step of the workload. */
+/** Whether a fact reports an uncaught error, or an error that failed a workload step. */
 export function isUncaught(fact: Fact): boolean {
   return 'problem' in fact && fact.problem !== undefined;
 }
 
-/** Returns the call of a fact, or the one that has sent its statement. */
+/** Returns a fact's call. For a statement, that is the client call that sent it. */
 export function callOf(fact: Fact): RunCall | undefined {
-  return isCall(fact) ? fact.call : fact.kind === 'statement' ? fact.sentAs : undefined;
+  if (isCall(fact)) return fact.call;
+  return fact.kind === 'statement' ? fact.sentAs : undefined;
 }
 
 /** Returns the explicit transaction that a fact belongs to. */
@@ -432,15 +447,15 @@ export function isLife(fact: Fact): fact is LifeFact {
   return fact.kind === 'life';
 }
 
-/** Returns the files whose content or name a crash has lost. */
+/** Returns the files whose contents or directory entries were lost in a crash. */
 export function lostFilesOf({ change }: LifeFact): readonly CrashedFile[] {
   return change.type === 'lost-write' || change.type === 'lost-entry' ? change.files : [];
 }
 
-/** A shorter problem may be in output by chance. */
+/** A shorter violation message could appear in output by coincidence. */
 const MIN_ECHO_LENGTH = 11;
 
-/** Whether a fact tells the problem of a violation: as an error that has led to it, or as output of the program. */
+/** Whether a fact repeats the violation's message, either as the error that caused it or as program output. */
 export function isEchoOf(seen: string, { kind, text, problem }: TextFact): boolean {
   if (problem !== undefined) return isProblemOf(seen, problem);
   const message = firstLineOf(seen);

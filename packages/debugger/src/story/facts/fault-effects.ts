@@ -1,4 +1,4 @@
-/** Links calls, messages and steps to the faults and outages that they have met. */
+/** Links calls, messages and steps to the faults and outages that affected them. */
 import { findFaultDefinition, SECOND, type FaultDefinition, type Micros } from '@barksim/sim-core';
 import type { SentMessage } from '../../model/message-fates.ts';
 import type { RunCrash } from '../../model/run-activity.ts';
@@ -19,25 +19,25 @@ type Family = FaultDefinition['family'];
 
 const SLOW_MICROS = SECOND / 2;
 
-/** The time in which a node is down. */
+/** A period during which a node is down. */
 export interface Outage {
   readonly node: string;
-  /** The events of its start and its end. */
+  /** The event indexes at which the outage starts and ends. */
   readonly from: number;
   readonly to: number;
-  /** Its fault, the exit, what the files have lost, and the restart. */
+  /** The fault, the exit, any lost data, and the restart. */
   readonly facts: readonly Fact[];
 }
 
 export class FaultEffects {
-  /** In order. */
+  /** All outages, ordered by start. */
   readonly outages: readonly Outage[];
   /** The call that each `call-fault` affects. */
   readonly targetedCalls: ReadonlyMap<Fact, CallFact>;
   readonly #faults: readonly FaultFact[];
   readonly #run: FactsOfRun;
 
-  /** `stops` adds the crashes of state machines, which leave no record. */
+  /** `stops` lists state machine crashes, which aren't recorded in the activity. */
   constructor(run: FactsOfRun, stops: readonly Stop[] = []) {
     const { facts, activity } = run;
     this.#run = run;
@@ -56,7 +56,7 @@ export class FaultEffects {
         const restart = own.find(({ at, change }) => change.type === 'restart' && at.eventIndex > from);
         const earlier = this.#faults.filter(({ at, targets }) => at.eventIndex <= from && targets.includes(node));
         const atOnce = earlier.filter(({ at }) => at.eventIndex === from);
-        // A fault such as a deploy ends a process some time after its start.
+        // Some faults, such as deploys, stop a process only after a delay.
         const isUnexplained = atOnce.length === 0 && !ending.some(({ change }) => change.type === 'own-exit');
         const causes = isUnexplained ? earlier.filter(mayStopLater).slice(-1) : atOnce;
         const to = restart?.at.eventIndex ?? Infinity;
@@ -64,8 +64,8 @@ export class FaultEffects {
       });
   }
 
-  /** Returns the faults that target a call. If it fails or is slow, also the faults and outages that are in its way. */
-  metBy(fact: CallFact): Fact[] {
+  /** Returns the faults that targeted a call. If it failed or was slow, adds any faults and outages in its way. */
+  affecting(fact: CallFact): Fact[] {
     const { call, at, end, orphaned } = fact;
     const targeted = this.#faults.filter((fault) => this.targetedCalls.get(fault) === fact);
     const last = end ?? orphaned ?? { eventIndex: Infinity, atMicros: this.#run.violation.atMicros };
@@ -81,7 +81,7 @@ export class FaultEffects {
         : node === call.node && from === last.eventIndex,
     );
     const known = [...targeted, ...breaking, ...outages.slice(0, 1).flatMap(({ facts }) => facts)];
-    // A stream is slow on purpose, and an error in a quick reply is the decision of the server.
+    // Don't blame a fault for a long-lived stream, or for an error status that the server returned promptly.
     const isIntended = call.partialReply !== undefined || (!isSlow && call.end?.statusCode !== undefined);
     if (known.length > 0 || isIntended) return known;
     const affects = (family?: Family): boolean =>
@@ -89,13 +89,13 @@ export class FaultEffects {
     return this.#lastInWay([call.node, call.target], at.atMicros, last.eventIndex, affects);
   }
 
-  /** Returns the faults that hit a node's messages or its disk in a range of events, the latest first. */
+  /** Returns the faults that hit a node's messages or disk in a range of events, newest first. */
   targeting(name: string, first: number, last = first): Fact[] {
     const own = this.#faults.filter(({ node }) => node === name);
     return own.filter(({ at }) => at.eventIndex >= first && at.eventIndex <= last).reverse();
   }
 
-  /** Returns the partition or the outage that has lost a message, if any. */
+  /** Returns the partition or outage that caused a message to be lost, if any. */
   causeOfLoss({ line, drop }: SentMessage): Fact[] {
     const { reason } = drop!.data as { readonly reason: string };
     const { atMicros, i } = drop!;
@@ -104,14 +104,14 @@ export class FaultEffects {
     return reason === 'down' ? (outage?.facts.slice(0, 1) ?? []) : [];
   }
 
-  /** Returns the last fault that may have affected a step since its message was sent, or its timer was set. */
+  /** Returns the last fault that could have affected a step since its message was sent or its timer was set. */
   around({ node, at, event: { cause, header, accesses } }: StepFact): Fact[] {
     const usesDisk = accesses === undefined || accesses.diskReads.size + accesses.diskWrites.size > 0;
     const nodes = header.kind === 'message' ? [node, header.from!] : [node];
     return this.#lastInWay(nodes, (cause ?? at).atMicros, at.eventIndex, (family) => family !== 'disks' || usesDisk);
   }
 
-  /** Returns the last planned fault on some nodes or on the link between them, from a time up to an event. */
+  /** Returns the last planned fault that affected `nodes` or their link between `fromMicros` and event `lastIndex`. */
   #lastInWay(
     nodes: readonly string[],
     fromMicros: Micros,
@@ -132,7 +132,7 @@ export class FaultEffects {
   }
 }
 
-/** A `call-fault` names only the kind of its call. Of several in progress, it affects the oldest one first. */
+/** Matches each `call-fault` to a call. The fault only records the kind of call, so the oldest open one is chosen. */
 function findTargetedCalls(faults: readonly FaultFact[], calls: readonly CallFact[]): Map<Fact, CallFact> {
   const affected = calls.filter(({ call }) => call.fault !== undefined);
   const targetedCalls = new Map<Fact, CallFact>();

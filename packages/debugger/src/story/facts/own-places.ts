@@ -1,10 +1,10 @@
-/** Finds the line that a story names for a call. A function that makes all requests or queries says little about each. */
+/** Picks the source line to cite for each call. A helper that makes every request or query isn't a useful location. */
 import type { SourcePlace } from '@barksim/sim-core';
 import type { RunCall } from '../../model/run-activity.ts';
 
 const keyOf = ({ file, line }: SourcePlace): string => `${file}:${line}`;
 
-/** Gives each call the line of its stack that makes the fewest kinds of calls. Of several, it takes the innermost. */
+/** Attributes each call to the stack frame that makes the fewest kinds of calls. The innermost frame wins ties. */
 export function withOwnPlaces(calls: readonly RunCall[]): RunCall[] {
   const stacks = calls.map(({ place, callers = [] }) => (place === undefined ? [] : [place, ...callers]));
   const kindsByPlace = new Map<string, Set<string>>();

@@ -1,16 +1,16 @@
-/** Recognizes facts that repeat each other, such as the requests of a polling loop. */
+/** Detects repeated facts, such as the requests from a polling loop. */
 import type { Fault } from '@barksim/sim-core';
 import type { Fact } from './facts.ts';
 
 const patterns = new WeakMap<Fact, string>();
 
-/** Equal for facts that differ only in their time. */
+/** Returns a key that is the same for facts that differ only in when they happened. */
 export function patternOf(fact: Fact): string {
   if (!patterns.has(fact)) patterns.set(fact, JSON.stringify(contentOf(fact)));
   return patterns.get(fact)!;
 }
 
-/** Returns for each fact all equal ones, in their order. */
+/** Maps each fact to the ordered list of facts with the same pattern. */
 export function groupRepeats(facts: readonly Fact[]): Map<Fact, readonly Fact[]> {
   const groups = new Map<string, Fact[]>(facts.map((fact) => [patternOf(fact), []]));
   for (const fact of facts) groups.get(patternOf(fact))!.push(fact);
@@ -38,7 +38,7 @@ function contentOf(fact: Fact): unknown {
   }
 }
 
-/** Faults of one kind on the same nodes repeat each other, however long and strong they are. */
+/** Strips a fault's numbers, so that faults of one kind match regardless of their duration or strength. */
 function withoutAmounts(fault: Fault): unknown {
   return Object.values(fault).map((value) => (typeof value === 'number' ? value < 0 : value));
 }

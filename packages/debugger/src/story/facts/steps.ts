@@ -1,4 +1,4 @@
-/** The facts of nodes that show their state: each event that they handle, and what it takes from earlier events. */
+/** Builds the facts for nodes with visible state: one step per handled event, linked to the steps it depends on. */
 import { kindOfLine } from '@barksim/sim-core';
 import { findCheckedValues, type StatePath } from '@barksim/sim-core/internal';
 import { listIn, type SentMessage } from '../../model/message-fates.ts';
@@ -8,27 +8,27 @@ import type { RunModel } from '../../model/run-model.ts';
 import { endsOperationOf } from '../../model/trace-facts.ts';
 import { changedFields, growthOf, valueAt, ValueHistory } from '../../model/value-history.ts';
 import { formatPath } from '../../rendering/paths.ts';
-import { isSameValue, isWorthTelling } from '../../rendering/short-texts.ts';
+import { isSameValue, isWorthShowing } from '../../rendering/short-texts.ts';
 import { partsOf } from '../../rendering/short-values.ts';
 import { END_OF_EVENT, toTrail, type Fact, type StepFact, type Trail } from './facts.ts';
 
-/** An event has many causes, but only one message. So its sender is nearer than the others. */
+/** The distance to a message's sender. It is small, because an event has many causes but only one sender. */
 const SENDER_DISTANCE = 1 / 4;
-/** The number of changes of a value that a chain follows. */
+/** Maximum number of changes to a single value that the chain follows. */
 const MAX_CHANGES = 4;
 
 export class Steps {
   readonly model: RunModel;
   readonly narration: Narration;
-  /** In order. */
+  /** All steps, in order. */
   readonly all: readonly StepFact[];
-  /** Whether the violation is that something has not happened in time, or by the end of the run. */
+  /** Whether the violation is that something didn't happen by a deadline or by the end of the run. */
   readonly isStandstill: boolean;
   /** The events in which the violation's operations return. */
   readonly returns: readonly number[];
   readonly #byEvent = new Map<number, readonly StepFact[]>();
   readonly #byBehavior = new Map<string, StepFact[]>();
-  /** For each node, the steps that change each of its fields or have each kind of sentence. */
+  /** Steps, keyed by node and then by the field they changed or the kind of sentence that describes them. */
   readonly #byTopic = new Map<string, Map<string, StepFact[]>>();
   readonly #exposing: ReadonlySet<string>;
   readonly #callers: ReadonlySet<string>;
@@ -54,17 +54,17 @@ export class Steps {
   }
 
   #readEvent(event: ReplayedEvent): StepFact[] {
-    // A step precedes the calls and faults of its event, unless a request or a reply is behind it.
+    // A step is listed before its event's calls and faults, unless a request or reply triggered it.
     const isFirst = event.accesses !== undefined || isDatagram(event) || event.header.kind === 'heal';
     const at = { eventIndex: event.index, atMicros: event.atMicros, order: event.index + (isFirst ? 0 : END_OF_EVENT) };
     // Several nodes can boot in one event.
     const changes = new Map(event.changes.map((change) => [change.node, change]));
     return Array.from(changes, ([node, change]) => {
       const own = this.narration.sentencesIn(event.index).filter((each) => each.node === node && !each.isFault);
-      // A process's calls and output are facts of their own.
+      // A process's calls and output are separate facts.
       const sentences = own.filter(({ call, isNote }) => !this.isProcess(node) || !(call || isNote));
       const kinds = sentences.map(({ gist }) => gist.kind);
-      if (isDatagram(event) && !this.isFullyTold(node))
+      if (isDatagram(event) && !this.hasAllSteps(node))
         kinds.push(kindOfLine(this.model.nodes.nameMessage(event.header)));
       const isSilent = !change.hasBooted && this.#isSilent(event, kinds);
       const alike = listIn(this.#byBehavior, this.#behaviorOf(event, kinds));
@@ -82,32 +82,32 @@ export class Steps {
   }
 
   #isSilent({ index, header, accesses }: ReplayedEvent, kinds: readonly string[]): boolean {
-    if (index === this.model.violation!.eventIndex && !this.isStandstill && this.isFullyTold(header.node!))
+    if (index === this.model.violation!.eventIndex && !this.isStandstill && this.hasAllSteps(header.node!))
       return false;
-    // If the history is wrong, only the operations of the violation matter, and their handlers' lines have the requests.
+    // For a history violation, show only the offending operations' results. The servers' lines show the requests.
     if (this.returns.length > 0 && this.isClient(header.node!)) return !this.returns.includes(index);
     if (this.narration.isDismissed(index)) return true;
     if (accesses === undefined) return kinds.length === 0;
     return (header.kind === 'sync' || header.kind === 'release') && accesses.notified.length === 0;
   }
 
-  /** Equal for events that handle the same type of message or timer, change the same fields, and send the same types. */
+  /** Returns a key that groups events by the type they handle, the fields they change and the types they send. */
   #behaviorOf(event: ReplayedEvent, kinds: readonly string[]): string {
     const { index, header, accesses, change } = event;
     if (accesses === undefined) return kinds.join();
     const sent = new Set(this.narration.fates.sentBy(index).map(({ line }) => line.type));
-    // Adding an item is not like changing one.
+    // Distinguish adding an item from changing one.
     const operations = new Set(change?.patches.map(({ op }) => op));
     return [header.type ?? header.kind, changedFields(event), [...operations].sort(), [...sent], kinds].join(';');
   }
 
-  /** Returns the steps of an event, by default for all its nodes. */
+  /** Returns an event's steps, optionally for a single node. */
   in(eventIndex: number | undefined, node?: string): StepFact[] {
     return (this.#byEvent.get(eventIndex!) ?? []).filter((step) => step.node === (node ?? step.node));
   }
 
-  /** Whether steps say all that a node does. Otherwise its calls and its output are needed too. */
-  isFullyTold(node: string): boolean {
+  /** Whether steps fully describe a node's behavior. If not, its calls and output are needed too. */
+  hasAllSteps(node: string): boolean {
     return this.#narrated.has(node) || !this.isProcess(node);
   }
 
@@ -116,18 +116,18 @@ export class Steps {
     return this.model.nodes.narratorOf(node).piece !== undefined;
   }
 
-  /** Whether the node has a state that a story can follow: as a state machine, or through what it exposes or records. */
+  /** Whether a story can follow a node's state, because it is a state machine, exposes values or records operations. */
   showsState(node: string): boolean {
-    // A client's requests say more than its operations.
-    return this.isFullyTold(node) || this.#exposing.has(node) || (this.isClient(node) && !this.#callers.has(node));
+    // If a client makes requests, they are more informative than its operations.
+    return this.hasAllSteps(node) || this.#exposing.has(node) || (this.isClient(node) && !this.#callers.has(node));
   }
 
-  /** Whether a node only records operations. A process that also exposes values is a part of the system. */
+  /** Whether a node only records operations. A process that also exposes values is part of the system under test. */
   isClient(node: string): boolean {
     return this.narration.clients.has(node) && !this.#exposing.has(node);
   }
 
-  /** Returns the last change of a value before a restart, if the restart brings back an earlier value. */
+  /** If this step is a restart that rolled a value back, returns the last step that had changed the value. */
   findUndone({ node, at, change }: StepFact, path: StatePath): StepFact[] {
     const writers = this.changesOf(node, path, at.eventIndex).facts as StepFact[];
     const restored = valueAt(change.after, path);
@@ -154,7 +154,7 @@ export class Steps {
     ];
   }
 
-  /** A recovered log also depends on the entries that were removed from it, however long ago. */
+  /** Returns a node's last log truncation, because it affects the recovered log no matter how long ago it happened. */
   #lastTruncationBefore({ node, at }: StepFact): Trail[] {
     const logs = this.narration.fields.of(node).filter(({ kind }) => kind === 'log');
     const earlier = this.all.filter((step) => step.node === node && step.at.order < at.order && !step.change.hasBooted);
@@ -162,7 +162,7 @@ export class Steps {
     return last === undefined ? [] : [{ facts: [last], origin: last.at.eventIndex, distance: 1 / 2 }];
   }
 
-  /** Replaces each step of a client with the step that has answered it. */
+  /** Replaces each client step with the step that sent the reply it received. */
   answersTo(steps: readonly StepFact[]): StepFact[] {
     return steps.flatMap((step) => {
       const message = this.narration.fates.arrivingIn(step.at.eventIndex);
@@ -170,7 +170,7 @@ export class Steps {
     });
   }
 
-  /** Returns what the nodes keep doing: their last steps for each type of timer, and of message from each sender. */
+  /** Returns what the nodes keep doing: their last step for each timer type, and for each message type and sender. */
   lastOfEachType(nodes: readonly string[]): StepFact[] {
     const names = new Set(nodes);
     const typeOf = ({ node, event: { header } }: StepFact): string => `${node} ${header.type} ${header.from}`;
@@ -178,7 +178,7 @@ export class Steps {
     return [...lasts.values()];
   }
 
-  /** Returns the step that sent the message, set the timer, or asked for the sync. */
+  /** Returns the step that sent the message, set the timer, or requested the sync. */
   #triggersOf({ event: { index, cause, accesses } }: StepFact): Trail[] {
     const message = this.narration.fates.arrivingIn(index);
     if (message !== undefined)
@@ -187,13 +187,13 @@ export class Steps {
     return triggers.map((trigger) => ({ facts: this.in(trigger) }));
   }
 
-  /** Returns the last changes of a value before event `end`. */
+  /** Returns the latest changes to a value before event `end`. */
   changesOf(node: string, path: StatePath, end: number): Trail {
-    const changes = isWorthTelling(formatPath(path)) ? this.#values.lastChanges(node, path, end, MAX_CHANGES) : [];
+    const changes = isWorthShowing(formatPath(path)) ? this.#values.lastChanges(node, path, end, MAX_CHANGES) : [];
     return { facts: changes.flatMap((index) => this.in(index, node)), path };
   }
 
-  /** Returns a node's last steps of each kind, such as its votes and its commits. Used if its reads are unknown. */
+  /** Returns a node's latest steps of each kind, such as votes and commits. Used when its reads are unknown. */
   memoryOf(node: string, end: number): StepFact[][] {
     const series = Array.from(this.#byTopic.get(node)?.values() ?? [], (steps) => {
       const count = steps.findLastIndex(({ at }) => at.eventIndex < end) + 1;
@@ -202,13 +202,13 @@ export class Steps {
     return series.filter(({ length }) => length > 0).sort(([one], [other]) => other!.at.order - one!.at.order);
   }
 
-  /** Returns the last change before a step of each of its node's fields that holds a word, such as a role. */
+  /** Returns the last change, before the given step, to each of the node's string fields, such as its role. */
   lastRoleChange({ node, at, change }: StepFact): StepFact[] {
     const words = partsOf(change.before).filter(([, value]) => typeof value === 'string');
     return words.flatMap(([name]) => this.in(this.#values.lastChange(node, [String(name)], at.eventIndex), node));
   }
 
-  /** Returns the changes of the values that the violated check has read. Only state machines show those reads. */
+  /** Returns the changes to the values that the failed check read. These reads are only tracked for state machines. */
   findChecked(): Trail[] {
     const { timeline, nodes, violation } = this.model;
     const { eventIndex } = violation!;
@@ -218,7 +218,7 @@ export class Steps {
       .filter(({ facts }) => facts.length > 0);
   }
 
-  /** If a fact is a loss of unsynced writes, returns the last step that wrote each of its logs, cells and files. */
+  /** If a fact reports lost writes, returns the last step that wrote each affected log, cell or file. */
   writersOf(fact: Fact): StepFact[] {
     if (fact.kind !== 'life' || fact.change.type !== 'lost-writes') return [];
     const { node, at } = fact;
@@ -228,7 +228,7 @@ export class Steps {
     return names.flatMap((name) => this.in(this.#values.lastDiskWrite(name, at.eventIndex + 1), node));
   }
 
-  /** Returns the last step before the violation that breaks an ignored rule, if there is one. */
+  /** Returns the last step before the violation that broke an ignored rule, if there is one. */
   lastRuleBreak(): StepFact[] {
     const { timeline, violation } = this.model;
     return this.in(timeline.firstRuleBreaks.findLast((each) => each.eventIndex < violation!.eventIndex)?.eventIndex);
@@ -243,7 +243,7 @@ export class Steps {
     });
   }
 
-  /** Returns the messages of a step that never arrive, except for routine ones. */
+  /** Returns the non-routine messages that a step sent and that never arrived. */
   lossesOf({ at, node }: StepFact): SentMessage[] {
     const sent = this.narration.fates.sentBy(at.eventIndex);
     return sent.filter(
@@ -253,8 +253,8 @@ export class Steps {
   }
 
   /**
-   * A timer fires because nothing has canceled it. So it depends on the messages since it was set: those that its node
-   * sent at that time, and the last one that it has received or missed from each node.
+   * Returns the messages that could have prevented a timer from firing. These are the messages that the node sent when
+   * it set the timer, and the last message that it has since received or missed from each peer.
    */
   #awaitedBy({ index, header, cause }: ReplayedEvent): Trail[] {
     if (header.kind !== 'timer' || cause === undefined) return [];

@@ -1,4 +1,4 @@
-/** Finds the facts that carry a value, such as the id `job1`. A story follows the values of its violation. */
+/** Finds the facts that contain a value, such as the id `job1`, so that a story can follow the violation's values. */
 import type { ReportedViolation } from '@barksim/sim-core';
 import { hasSubject } from '../../model/trace-facts.ts';
 import { nameOf } from '../../rendering/file-text.ts';
@@ -6,11 +6,11 @@ import { excerptChange } from './excerpts.ts';
 import { isCall, lostFilesOf, type CallFact, type Fact } from './facts.ts';
 
 const WORD = /[\p{L}\p{N}](?:[\p{L}\p{N}_-]|\.(?=[\p{L}\p{N}]))*/gu;
-/** In the texts of a program: the frames of stack traces, durations, the keys of JSON, and statuses. */
+/** Matches text that only looks like a value: stack frames, durations, JSON keys and status codes. */
 const NO_VALUE =
   /(?<![^()\s])[^()\s]+\.[cm]?[jt]sx?(?::\d+)+|\b\d+(?:\.\d+)?(?:m?s|m)\b|"[^"\s]*[a-z]":|\bstatus \d{3}\b/g;
 
-/** Numbers of three or more digits, and names with a digit. Other words may be anywhere by chance. */
+/** Whether a word has at least three characters, including a digit. Other words would match by coincidence. */
 export const isIdentifier = (word: string): boolean => word.length >= 3 && /\d/.test(word);
 
 export function wordsIn(text: string): string[] {
@@ -21,7 +21,7 @@ export function valuesIn(text: string): string[] {
   return [...new Set(wordsIn(text).filter(isIdentifier))];
 }
 
-/** Returns the identifiers of a violation. Without any, and without a subject such as a query, returns its numbers. */
+/** Returns the identifiers in a violation. If it has neither identifiers nor a subject, returns its numbers. */
 export function findReportedValues(violation: ReportedViolation, nodeNames: readonly string[]): string[] {
   const { seen } = violation;
   const identifiers = valuesIn(seen).filter((value) => !nodeNames.includes(value));
@@ -37,7 +37,7 @@ export function sends(fact: Fact, value: string): boolean {
   return has(sentBy(fact), value);
 }
 
-/** Returns the values that a reply is the first to have, such as a token. */
+/** Returns the values that first appeared in this call's reply, such as a token. */
 export function valuesBegunBy(fact: CallFact, facts: readonly Fact[]): string[] {
   const earlier = facts.filter((other) => isCall(other) && other.at.order < fact.at.order);
   return valuesIn(resultOf(fact)).filter(

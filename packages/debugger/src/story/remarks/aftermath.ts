@@ -1,13 +1,13 @@
-/** A violation of a deadline is reported at its first miss. Describes how the same call ends after the run has waited. */
+/** Describes how a failed call's retries ended, since a deadline violation is reported at the first failure. */
 import { formatMicros, readLogRecord, type ReportedViolation } from '@barksim/sim-core';
 import type { EventMoment, RunActivity } from '../../model/run-activity.ts';
 import { excerpt } from '../facts/excerpts.ts';
 import type { CallFact } from '../facts/facts.ts';
-import { describeReply, describeRequest } from '../sentences/tell-calls.ts';
+import { describeReply, describeRequest } from '../sentences/call-lines.ts';
 
 const OUTPUT_WIDTH = 160;
 
-/** Returns one line, or none if the last try of the ending call is like the one that the story tells. */
+/** Returns one line, or none if the last retry ended the same way as the attempt shown in the story. */
 export function describeAftermath(
   ending: readonly CallFact[],
   { calls, output }: RunActivity,
@@ -35,8 +35,7 @@ export function describeAftermath(
   if (before === after) return [];
   const own = calls.filter((call) => call.node === target && call.file === undefined);
   const isSilent = own.length > 0 && own.every(({ start }) => start.eventIndex <= eventIndex);
-  const remark = isSilent ? ` [${target} makes no call any more]` : '';
-  return [
-    `Later, the last of ${tries.length} more tries, at ${formatMicros(last.start.atMicros)}: ${describeRequest(last, wanted)} -> ${after}${remark}`,
-  ];
+  const remark = isSilent ? ` [${target} makes no more calls]` : '';
+  const intro = `Later, the last of ${tries.length} more tries, at ${formatMicros(last.start.atMicros)}`;
+  return [`${intro}: ${describeRequest(last, wanted)} -> ${after}${remark}`];
 }

@@ -1,14 +1,14 @@
-/** Describes who has sent nothing for a long time. Explains why a deadline has passed. */
+/** Reports nodes that have been silent for a long time, which can explain a missed deadline. */
 import type { StoryLine, TimelineEvent, TraceLine } from '@barksim/sim-core';
 import { listIn } from '../../model/message-fates.ts';
 
 const MAX_LINES = 3;
-/** Fewer messages without a reply are not unusual. */
+/** Minimum number of unanswered messages worth reporting. */
 const MIN_MESSAGES = 3;
-/** A silence is mentioned only if it lasts for more than this share of the story. */
+/** Silence is reported only if it lasts for more than this fraction of the time that the story covers. */
 const MIN_SHARE = 0.25;
 
-/** `nodes` are the running nodes that the violation involves. */
+/** Describes silent nodes and unanswered messages. `nodes` are the running nodes involved in the violation. */
 export function describeSilence(
   events: readonly TimelineEvent[],
   nodes: readonly string[],

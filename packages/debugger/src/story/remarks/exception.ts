@@ -1,4 +1,4 @@
-/** Shows which handler throws. */
+/** Shows which handler threw an exception. */
 import { NO_EXCEPTION, type ReportedViolation } from '@barksim/sim-core';
 import { withRemark } from '../../model/run-event.ts';
 import { firstLineOf } from '../../model/trace-facts.ts';
@@ -7,7 +7,7 @@ import { excerpt } from '../facts/excerpts.ts';
 
 const ERROR_WIDTH = 100;
 
-/** Adds the exception to its handler's line. The first boot is no step of a chain, so it gets its line here. */
+/** Adds the exception to its handler's line. The initial boot isn't part of any chain, so its line is created here. */
 export function withException(story: ComposedStory, violation: ReportedViolation): ComposedStory {
   const { property, eventIndex, atMicros, seen, nodes } = violation;
   if (property !== NO_EXCEPTION) return story;

@@ -1,4 +1,4 @@
-/** Finds where the calls of a run first differ from those of the same run without faults. */
+/** Finds the first call that differs between a run and the same run without faults. */
 import { ScenarioError, type Micros, type SourcePlace, type Timeline } from '@barksim/sim-core';
 import { ActivityCollector } from '../../model/activity-collector.ts';
 import { listIn } from '../../model/message-fates.ts';
@@ -9,31 +9,31 @@ import { excerpt } from '../facts/excerpts.ts';
 import { FREE_ORIGINS, isNetworkCall, ownPlaceOf, placeOf, type CallFact, type Fact } from '../facts/facts.ts';
 import { withOwnPlaces } from '../facts/own-places.ts';
 import { valuesIn } from '../facts/values.ts';
-import { describeReply, describeRequest } from '../sentences/tell-calls.ts';
+import { describeReply, describeRequest } from '../sentences/call-lines.ts';
 
 const REPLY_WIDTH = 60;
-/** Times of day as in ISO 8601, SQL and HTTP, and the seconds, milliseconds or microseconds since 1970. */
+/** Matches times of day (ISO 8601, SQL, HTTP) and Unix timestamps in seconds, milliseconds or microseconds. */
 const TIMESTAMP = /(?<!\d)\d\d:\d\d:\d\d(?:\.\d+)?|\b1[6-9]\d{8}(?:\d{3}){0,2}(?:\.\d+)?\b/g;
 
-/** Removes the parts of a text that differ between two runs without a reason. */
+/** Masks the parts of a string that are expected to differ between runs. */
 type Normalize = (text: string | undefined) => string | undefined;
 
 export interface Difference {
   readonly atMicros: Micros;
   /** The call or the result in the run without faults. */
   readonly text: string;
-  /** The call whose result differs. Undefined if a call is missing or added. */
+  /** The call whose result differs. Undefined if the difference is a missing call. */
   readonly fact?: CallFact;
-  /** The node that does not make the call, if it is missing. */
+  /** For a missing call, the node that should have made it. */
   readonly omittedBy?: string;
-  /** The line that `text` names. */
+  /** The source line that `text` cites. */
   readonly mentions?: readonly SourcePlace[];
 }
 
-/** Runs the seed of a timeline without its faults and interventions. Returns undefined if a real server is missing for that. */
+/** Reruns a seed without faults and returns its calls. Returns undefined if that needs a server that isn't installed. */
 export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): readonly RunCall[] | undefined {
   const { interventions: _interventions, ...plan } = timeline.plan;
-  // A trial is compared with its serial runs. Without its fault, its requests may still overlap.
+  // Trials are compared with serial runs instead, because their requests can overlap even without the fault.
   if (plan.sharedSeed !== undefined) return undefined;
   const collector = new ActivityCollector(undefined, (): boolean => collector.originCount <= FREE_ORIGINS);
   try {
@@ -45,7 +45,7 @@ export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): reado
   }
 }
 
-/** Pairs the calls that have the same caller and title, in their order. Other times and ids alone are no difference. */
+/** Pairs up calls by caller and title, and returns the first mismatch. Timestamps and random ids are ignored. */
 export function findFirstDifference(
   facts: readonly Fact[],
   healthy: readonly RunCall[],
@@ -62,7 +62,7 @@ export function findFirstDifference(
   return differences.filter(({ atMicros }) => atMicros >= faultMicros).sort((a, b) => a.atMicros - b.atMicros)[0];
 }
 
-/** Timestamps and random ids change with any delay. A UUID that both runs have names the same thing, and so stays. */
+/** Masks timestamps and UUIDs, since any delay changes them. UUIDs that appear in both runs are kept. */
 function normalizerOf(facts: readonly Fact[], healthy: readonly RunCall[]): Normalize {
   const idsOf = ({ title, request, end }: RunCall): string[] =>
     [title, request.body, end?.reply?.body].join(' ').match(UUID) ?? [];
@@ -88,7 +88,7 @@ function compare(
     statusOf(end) === statusOf(usual.end) &&
     normalize(end.reply?.body) === normalize(usual.end.reply?.body);
   if (isSame && fact.end !== undefined) return undefined;
-  // A call that is in flight at the end may still get the same reply.
+  // A call that is still in flight could yet receive the same reply.
   if (fact.end === undefined && fact.call.fault === undefined && fact.at.atMicros > usual.end.atMicros)
     return undefined;
   return {
@@ -98,7 +98,7 @@ function compare(
   };
 }
 
-/** Describes the first call with a value of the violation that only the run without faults makes. */
+/** Describes the first call that contains a reported value and is only made in the run without faults. */
 export function describeOmission(
   facts: readonly Fact[],
   healthy: readonly RunCall[],

@@ -1,24 +1,24 @@
-/** The cause of a hang is often that a process never replaces a lost connection. Tells what it last did on it. */
+/** Describes lost connections that a process never replaced, a common cause of hangs. */
 import { formatMicros, SECOND, type Micros } from '@barksim/sim-core';
 import type { EventMoment, RunActivity, RunCall, RunConnection } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { ownPlaceOf, placeOf } from '../facts/facts.ts';
-import { describeRequest } from '../sentences/tell-calls.ts';
+import { describeRequest } from '../sentences/call-lines.ts';
 
 const MAX_LINES = 2;
-/** A client may need this long to connect again. */
+/** How long a client is given to reconnect. */
 const RECONNECT_MICROS = 5 * SECOND;
 
 export interface Loss {
   readonly connection: RunConnection;
   readonly lastCall: RunCall;
-  /** When the connection has last worked, as far as it is known. */
+  /** The last moment at which the connection is known to have worked. */
   readonly at: EventMoment;
-  /** The first call that has not arrived. */
+  /** The first call that never arrived. */
   readonly undelivered: RunCall | undefined;
 }
 
-/** Returns the last losses after which a running process has no new connection at `endMicros`. */
+/** Returns the latest lost connections that a running process still hasn't replaced by `endMicros`. */
 export function findLastLosses(activity: RunActivity, endMicros: Micros): Loss[] {
   const { holdings = {} } = activity;
   const losses = findLosses(activity, endMicros, ({ node, id }) =>
@@ -44,22 +44,22 @@ export function describeLostConnections(
     ).length;
     const sequel =
       tries === 0
-        ? `does not try to connect to ${target} again`
-        : `tries to connect to ${target} ${tries === 1 ? 'once' : `${tries} times`} in vain`;
+        ? `has not tried to reconnect to ${target}`
+        : `has failed to reconnect to ${target} ${tries === 1 ? 'once' : `${tries} times`}`;
     const place = ownPlaceOf(loss.lastCall);
     return {
-      text: `${describeLoss(loss, violationIndex, wanted)}. Until ${formatMicros(endMicros)}, ${node} ${sequel}`,
+      text: `${describeLoss(loss, violationIndex, wanted)}. As of ${formatMicros(endMicros)}, ${node} ${sequel}`,
       ...(place && { mentions: [place] }),
     };
   });
 }
 
-/** Returns the calls that these lines may tell. Needs no holdings. */
+/** Returns the calls that `describeLostConnections` might mention. Works without `activity.holdings`. */
 export function listLastCalls(activity: RunActivity, endMicros: Micros): RunCall[] {
   return findLosses(activity, endMicros, () => true).map(({ lastCall }) => lastCall);
 }
 
-/** `isAbandoned`: whether the process has the connection at the violation, although its other end is gone. */
+/** Finds lost connections. `isAbandoned` tests whether a process still holds a connection whose peer is gone. */
 function findLosses(
   { connections = [], calls }: RunActivity,
   endMicros: Micros,
@@ -79,16 +79,18 @@ function findLosses(
     const isReplaced = connections.some(
       (other) => other.node === node && other.target === target && isLater(other.opened),
     );
-    // Any server of the same protocol may be a replica. A pool goes on with its other connections to the same server, but
-    // these do not get the messages of a subscription.
+    // Any server that speaks the same protocol could be a replica. A pool can also use its other connections to the
+    // same server, but they don't receive this connection's subscription messages.
     const takesOver = (call: RunCall): boolean =>
       call.target === target ? own.length === sent.length : call.protocol === lastCall.protocol;
-    const goesOn = calls.some((call) => call.node === node && isLater(call.start) && call.arrival && takesOver(call));
-    return isReplaced || goesOn ? [] : [{ connection, lastCall, at, undelivered }];
+    const continues = calls.some(
+      (call) => call.node === node && isLater(call.start) && call.arrival && takesOver(call),
+    );
+    return isReplaced || continues ? [] : [{ connection, lastCall, at, undelivered }];
   });
 }
 
-/** Returns the end of a connection, unless it is orderly: the client closes it, or a running server that owes no reply. */
+/** Returns when a connection broke, or undefined if the client closed it or a running server closed it while idle. */
 function breakOf({ end, processEnds }: RunConnection, lastCall: RunCall): EventMoment | undefined {
   if (end?.cause === undefined) return undefined;
   const isServerGone = (processEnds?.server?.eventIndex ?? Infinity) <= end.eventIndex;
@@ -96,22 +98,19 @@ function breakOf({ end, processEnds }: RunConnection, lastCall: RunCall): EventM
   return end.cause === 'EOF' && isAnswered && !isServerGone ? undefined : end;
 }
 
-/** Tells the steps in their order. They may follow the violation, because a run waits for a recovery. */
+/** Describes a lost connection. Parts of this can happen after the violation, while the run waits for recovery. */
 function describeLoss(
   { connection, lastCall, undelivered }: Loss,
   violationIndex: number,
   wanted: readonly string[],
 ): string {
   const { node, target, end } = connection;
-  const silence = undelivered ? `, on which no call has arrived since ${formatMicros(undelivered.start.atMicros)}` : '';
-  const last =
-    lastCall.start.eventIndex > violationIndex ? 'The run goes on, and its last call is' : 'Its last call is';
-  const ending =
-    end === undefined
-      ? `${node} keeps it open`
-      : `${end.cause === undefined ? `${node} closes it` : `It ends with ${end.cause}`} at ${formatMicros(end.atMicros)}`;
+  const silence = undelivered ? `, and no calls arrive from ${formatMicros(undelivered.start.atMicros)} on` : '';
+  const last = lastCall.start.eventIndex > violationIndex ? 'Its last call comes later,' : 'Its last call is';
+  const closing = end?.cause === undefined ? `${node} closes it` : `It ends with ${end.cause}`;
+  const ending = end === undefined ? `${node} keeps it open` : `${closing} at ${formatMicros(end.atMicros)}`;
   return [
-    `A lost connection from ${node} to ${target}${silence}`,
+    `A connection from ${node} to ${target} is lost${silence}`,
     `${last} at ${formatMicros(lastCall.start.atMicros)}: ${describeRequest(lastCall, wanted)}${placeOf(lastCall)}`,
     ending,
   ].join('. ');

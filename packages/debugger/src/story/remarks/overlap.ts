@@ -1,4 +1,4 @@
-/** Finds the calls at which the two requests of a race take turns. */
+/** Works out how the calls of two racing requests interleaved. */
 import { textAt } from '@barksim/sim-core';
 import { startOfRace } from '../../model/trace-facts.ts';
 import type { Causes } from '../chain/causes.ts';
@@ -7,18 +7,18 @@ import { isCall, placeOf, type CallFact, type FactsOfRun } from '../facts/facts.
 
 const MAX_TURNS = 4;
 const NAMES = ['the first', 'the second'];
-/** These calls touch no data. */
+/** Matches session commands, which don't touch any data. */
 const OF_SESSION = /^(BEGIN|START|COMMIT|ROLLBACK|SET|SHOW|login)\b.* to /;
 
 export interface Overlap {
-  /** The two requests, and the calls that `lines` names. */
+  /** The two requests, and the calls mentioned in `lines`. */
   readonly calls: readonly CallFact[];
-  /** One for each turn. */
+  /** One line per turn, where a turn is a sequence of consecutive calls by one request. */
   readonly lines: readonly string[];
 }
 
 interface Turn {
-  /** The position of the request. */
+  /** Which request made the calls: 0 or 1. */
   readonly owner: number;
   readonly calls: CallFact[];
 }
@@ -32,7 +32,7 @@ export function findOverlap({ facts, violation, tester }: FactsOfRun, causes: Ca
   const held = calls.find(({ call }) => call.fault !== undefined);
   const made = calls.filter((fact) => fact.node !== tester && (fact === held || !OF_SESSION.test(fact.call.kind)));
   const writes = made.filter(({ call }) => call.isRead !== true);
-  // A read of data that nobody writes is no part of the race.
+  // A read isn't part of the race unless something writes the same data.
   const racing = made.filter(
     (fact) => fact === held || writes.includes(fact) || writes.some((write) => touchSameData(fact, write)),
   );
@@ -45,11 +45,11 @@ export function findOverlap({ facts, violation, tester }: FactsOfRun, causes: Ca
   };
 }
 
-/** Groups the calls of the requests, in the order in which they take effect. */
+/** Groups the requests' calls into turns, in the order they took effect. */
 function listTurns(calls: readonly CallFact[], requests: readonly CallFact[], causes: Causes): Turn[] {
   const ownerOf = (fact: CallFact | undefined): number =>
     fact === undefined ? -1 : Math.max(requests.indexOf(fact), ownerOf(causes.requestOf(fact)));
-  // Behind a proxy, no call leads back to a request. While the first is held, the second makes the calls.
+  // Behind a proxy, calls can't be traced to a request. Assume the newest open one, since the first is being delayed.
   const latestAt = ({ at }: CallFact): number =>
     requests.findLastIndex((each) => each.at.order < at.order && at.order < (each.end?.order ?? Infinity));
   const findOwner = calls.some((fact) => ownerOf(fact) >= 0) ? ownerOf : latestAt;
@@ -63,7 +63,7 @@ function listTurns(calls: readonly CallFact[], requests: readonly CallFact[], ca
   return turns;
 }
 
-/** Returns the call that competes with the held one, the read before it, and the last write to its target. */
+/** Returns the call that competes with the delayed call, the read before it, and the last write to its target. */
 function chooseCalls(calls: readonly CallFact[], held: CallFact | undefined): CallFact[] {
   const competing = calls.find(({ call }) => call.kind === held?.call.kind);
   const target = competing?.call.isRead === true ? undefined : competing?.call.target;
@@ -77,7 +77,7 @@ function describeTurn({ owner, calls }: Turn, held: CallFact | undefined): strin
   return `${NAMES[owner]}: ${texts.join(', ')}`;
 }
 
-/** A race in memory has no calls. */
+/** Describes a request by its handler, for in-memory races that involve no calls. */
 function describeHandler({ call }: CallFact, owner: number): string {
   return textAt(`${NAMES[owner]}: ${call.title}`, call.handlerPlaces?.[0]);
 }

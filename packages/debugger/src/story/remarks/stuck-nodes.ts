@@ -1,4 +1,4 @@
-/** Tells the state of the nodes that explain a hang or a leak: how far a handler has come, and what a node still holds. */
+/** Describes the nodes involved in a hang or leak: how far each handler got, and which resources are still open. */
 import { SECOND, type Holding, type ReportedViolation } from '@barksim/sim-core';
 import type { RunActivity, RunCall, RunConnection } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
@@ -8,7 +8,7 @@ import type { Difference } from './first-difference.ts';
 
 const MAX_NODES = 2;
 const MAX_HOLDINGS = 3;
-/** A little less than the usual timeout of one second, which starts before the request arrives. */
+/** How long a request must wait to count as hung. The usual 1 s timeout starts before it arrives, so this is less. */
 const HANG_MICROS = 0.9 * SECOND;
 /** The built-in rules for hangs and leaks. */
 const ABOUT_HOLDINGS = /^process\/(?:calls-end|answers|no-leak|retries-subside)$/;
@@ -16,12 +16,12 @@ const ABOUT_HOLDINGS = /^process\/(?:calls-end|answers|no-leak|retries-subside)$
 export interface Symptoms {
   readonly violation: ReportedViolation;
   readonly facts: readonly Fact[];
-  /** The calls that still wait, and what the violation is a reaction to. */
+  /** The calls that are still waiting, and the calls that triggered the violation. */
   readonly ending: readonly CallFact[];
   readonly difference: Difference | undefined;
 }
 
-/** Returns the calls of the ending that their target has got, and has neither answered nor lost in a crash. */
+/** Returns the `ending` calls that reached their target, but were neither answered nor lost in a crash. */
 export function findUnanswered({ violation, facts, ending }: Symptoms): CallFact[] {
   const lives = facts.filter(({ kind, at }) => kind === 'life' && at.eventIndex < violation.eventIndex);
   return ending.filter(({ arrival, end, call, isIdle }) => {
@@ -33,14 +33,14 @@ export function findUnanswered({ violation, facts, ending }: Symptoms): CallFact
   });
 }
 
-/** Names the line that the handler of a request has reached, and its first caller in another file. */
+/** Describes the line that a request's handler reached, and its nearest caller in another file. */
 export function describeHandler({ handlerPlaces = [] }: RunCall): EventSentence | undefined {
   const [place] = handlerPlaces;
   if (place === undefined) return undefined;
   const caller = handlerPlaces.find(({ file }) => file !== place.file);
   const from = caller === undefined ? '' : `, called by ${caller.file}:${caller.line}`;
   return {
-    text: `its handler has come as far as ${place.file}:${place.line}${from}`,
+    text: `its handler got as far as ${place.file}:${place.line}${from}`,
     mentions: caller ? [place, caller] : [place],
   };
 }
@@ -53,17 +53,17 @@ export function describeHoldings(
   const nodes = new Set(findStuckNodes(symptoms, holdings).filter((node) => Object.hasOwn(holdings, node)));
   return [...nodes].slice(0, MAX_NODES).map((node) => {
     const held = holdings[node]!.filter(({ kind }) => kind !== 'task');
-    const told = held.slice(0, MAX_HOLDINGS).map((holding) => describeHolding(holding, connections, symptoms.facts));
+    const shown = held.slice(0, MAX_HOLDINGS).map((holding) => describeHolding(holding, connections, symptoms.facts));
     const parts = [
-      ...told.map(({ text }) => text),
-      ...(held.length > told.length ? [`${held.length - told.length} more`] : []),
+      ...shown.map(({ text }) => text),
+      ...(held.length > shown.length ? [`${held.length - shown.length} more`] : []),
       ...(held.some(({ kind }) => kind === 'timer') ? [] : ['no timer']),
     ];
-    return { text: `${node} then has ${parts.join('; ')}`, mentions: told.flatMap(({ mentions = [] }) => mentions) };
+    return { text: `${node} then has ${parts.join('; ')}`, mentions: shown.flatMap(({ mentions = [] }) => mentions) };
   });
 }
 
-/** Adds the lines that have last used connections. If a pool is exhausted, these may not have released them. */
+/** Describes an open resource. For connections, adds the lines that last used them and might have leaked them. */
 function describeHolding(
   holding: Holding,
   connections: readonly RunConnection[],
@@ -83,7 +83,7 @@ function describeHolding(
   };
 }
 
-/** Tells where the oldest open step of the workload waits, if the violation is a deadline, which names no node. */
+/** Describes where the oldest unfinished workload step is waiting, if the violation is a deadline with no node. */
 export function describeOpenStep({ nodes }: ReportedViolation, { holdings = {} }: RunActivity): EventSentence[] {
   if (nodes.length > 0) return [];
   return Object.entries(holdings).flatMap(([node, held]) =>
@@ -99,7 +99,7 @@ function findStuckNodes(symptoms: Symptoms, holdings: NonNullable<RunActivity['h
     return findUnanswered(symptoms)
       .filter(({ arrival, end }) => (end ?? violation).atMicros - arrival!.atMicros >= HANG_MICROS)
       .map(({ call }) => call.target);
-  // No call leads to the violation, so a node may wait in vain, or may have fallen silent.
+  // No call leads to the violation, so look for nodes that are waiting on a lost connection or have gone silent.
   const waiting = Object.keys(holdings).filter((node) =>
     holdings[node]!.some(({ kind }) => kind === 'lost connection'),
   );

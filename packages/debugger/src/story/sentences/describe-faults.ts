@@ -1,16 +1,16 @@
-/** Describes the faults that no chain has: interventions, the end of all faults, and those left out. */
+/** Describes fault activity outside the causal chain: interventions, final healing, and omitted faults. */
 import type { Intervention, TimelineEvent } from '@barksim/sim-core';
 import { faultKindOf } from '../../branches/change.ts';
 import type { EventSentence, PlacedSentence } from '../../model/run-event.ts';
 import { isFault, type Fact, type Series } from '../facts/facts.ts';
 import { patternOf } from '../facts/repeats.ts';
 
-/** Of one action. The shrinker adds no more, but the file of a search or of a branch may have many. */
+/** Maximum number listed per action. The shrinker stays within this, but a search or branch can produce many more. */
 const MAX_INTERVENTIONS = 6;
 
 /**
- * Returns a line for each action among the interventions of a plan. The line of `drop` stands at the first message that an
- * intervention loses, and the others at the start.
+ * Returns one line for each kind of intervention in a plan. The `drop` line is placed at the first dropped message, and
+ * the others at the start of the story.
  */
 export function describeInterventions(
   all: readonly Intervention[],
@@ -35,7 +35,7 @@ export function describeInterventions(
   });
 }
 
-/** Such as `every fin from n1 to n2` for `n1>n2 fin *`. */
+/** Describes an intervention's target. For example, `n1>n2 fin *` becomes `every fin from n1 to n2`. */
 function targetInWords(on: string): string {
   const [, from, to, type, occurrence] = /^([^\s>]+)(?:>(\S+))? (?:(.+) )?(\S+)$/.exec(on)!;
   const what = occurrence === '*' ? `every ${type ?? 'message'}` : `the ${ordinal(occurrence!.slice(1))} ${type}`;
@@ -48,7 +48,7 @@ function ordinal(digits: string): string {
   return digits + ((digits.at(-2) !== '1' && ['st', 'nd', 'rd'][Number(digits.at(-1)) - 1]) || 'th');
 }
 
-/** Says when the liveness phase has ended the faults, whatever ends they had in the plan. */
+/** Reports when the liveness phase ended all faults, overriding their planned end times. */
 export function describeHealing(events: readonly TimelineEvent[]): PlacedSentence[] {
   const healing = events.find(({ header }) => header.type === 'core-healed');
   if (healing === undefined) return [];
@@ -57,7 +57,7 @@ export function describeHealing(events: readonly TimelineEvent[]): PlacedSentenc
   return [{ eventIndex: healing.index, atMicros: healing.atMicros, text, isFault: true }];
 }
 
-/** A fault may matter without a trace in the chain, so a story names the kinds of those that it leaves out. */
+/** Lists the kinds of faults that the story omits, because a fault can matter without appearing in the chain. */
 export function describeOtherFaults(facts: Series, chain: ReadonlySet<Fact>, isShrunk: boolean): EventSentence[] {
   const shown = new Set([...chain].map(patternOf));
   const others = facts.filter(isFault).filter((fact) => !shown.has(patternOf(fact)));

@@ -1,4 +1,4 @@
-/** Tells a failure in a few sentences: the faults, losses and events that explain its violation. */
+/** Builds a failure's story: a few sentences about the faults, losses and events that explain the violation. */
 import { DivergenceError, type Failure, type ReportedViolation, type Scenario, type Story } from '@barksim/sim-core';
 import { focusOn } from '../model/event-focus.ts';
 import type { Narration } from '../model/narration.ts';
@@ -13,22 +13,22 @@ import { withException } from './remarks/exception.ts';
 import { findHealthyCalls } from './remarks/first-difference.ts';
 import { describeHealing, describeInterventions } from './sentences/describe-faults.ts';
 
-/** Heartbeats fill the usual number of events in half a minute, which would leave out the faults. */
+/** The event limit for real clusters, whose heartbeats would use up `MAX_EVENTS` in 30 s and crowd out the faults. */
 const MAX_EVENTS_OF_CLUSTER = 20 * MAX_EVENTS;
 
-/** Its lines also say which call or fault they tell. Their texts have their remarks. */
+/** A story whose lines link to the calls and faults they describe. Remarks are already included in the text. */
 export interface LinkedStory extends Story {
   readonly lines: readonly PlacedSentence[];
 }
 
-/** Adds the story to a failure, unless there is nothing to tell. */
+/** Adds the story to a failure, unless the story is empty. */
 export function withStory(scenario: Scenario, failure: Failure): Failure {
-  const tell = (): LinkedStory => tellStory(modelForStory(scenario, failure), failure).story;
-  const story = orProblem(failure.violation, tell, failure.options.strict);
+  const build = (): LinkedStory => buildStory(modelForStory(scenario, failure), failure).story;
+  const story = orProblem(failure.violation, build, failure.options.strict);
   return story.lines.length === 0 ? failure : { ...failure, story: toSavedStory(story) };
 }
 
-/** Returns the story as a failure file has it. */
+/** Converts a story to the format stored in failure files. */
 export function toSavedStory(linked: LinkedStory): Story {
   const lines = linked.lines.map(({ eventIndex, atMicros, text, isMarked }) => ({
     eventIndex,
@@ -39,52 +39,52 @@ export function toSavedStory(linked: LinkedStory): Story {
   return { ...linked, lines };
 }
 
-/** Returns the story that a report tells about the violation. */
+/** Returns the same story that a report shows for the violation. */
 export function reportedStoryOf(model: RunModel, saved: Pick<Failure, 'foundIn'>): LinkedStory {
   return storyOf(storyModelOf(model, saved), saved);
 }
 
 /** Returns the story of a run that has a violation. */
 export function storyOf(model: RunModel, options?: StoryOptions): LinkedStory {
-  return orProblem(model.violation!, () => tellStory(model, options).story);
+  return orProblem(model.violation!, () => buildStory(model, options).story);
 }
 
 /**
- * If the story can't be told, it says so, because the failure matters more.
+ * Builds a story, or returns a line that explains why it couldn't be built. An error here must not hide the failure.
  *
- * A story records each state on its own, so its run diverges where a node changes a shared object. A strict run has
- * already named that object. It gets no story, and its report shows the last events.
+ * A story's replay snapshots each state, so it diverges if a node mutates a shared object. A strict run has already
+ * reported that object, so its story is left empty and its report shows the last events instead.
  */
 function orProblem(
   { eventIndex, atMicros }: ReportedViolation,
-  tell: () => LinkedStory,
+  build: () => LinkedStory,
   isStrict = false,
 ): LinkedStory {
   try {
-    return tell();
+    return build();
   } catch (error) {
     const hasDiverged = error instanceof DivergenceError;
     if (hasDiverged && isStrict) return { lines: [], nodes: [] };
-    const text = hasDiverged ? error.message : `cannot tell the story: ${String(error)}`;
+    const text = hasDiverged ? error.message : `cannot build the story: ${String(error)}`;
     return { lines: [{ eventIndex, atMicros, text }], nodes: [] };
   }
 }
 
-/** `foundIn` is set if the run is shrunk. */
+/** Options for building a story. `foundIn` is set if the run was shrunk. */
 export interface StoryOptions extends Pick<Failure, 'foundIn'> {
   readonly maxEvents?: number;
 }
 
-export interface ToldStory {
+export interface BuiltStory {
   readonly story: LinkedStory;
   /** All events that the story covers. */
   readonly narration: Narration;
-  /** Returns the events of the story, with its sentences. */
+  /** Returns the story's events, with their sentences attached. */
   chosenEvents(): TracedEvent[];
 }
 
-/** The run must have a violation. */
-export function tellStory(model: RunModel, options: StoryOptions = {}): ToldStory {
+/** Builds the story and its narration. The run must have a violation. */
+export function buildStory(model: RunModel, options: StoryOptions = {}): BuiltStory {
   const { timeline, nodes } = model;
   const violation = model.violation!;
   const { eventIndex, atMicros } = violation;
@@ -96,9 +96,9 @@ export function tellStory(model: RunModel, options: StoryOptions = {}): ToldStor
   const { lines, values, overlap, focus, rival } = withException(composed, violation);
   const named = new Set([...violation.nodes, ...lines.map(({ node }) => node)]);
   const isUp = (name: string): boolean => ending.isUp[nodes.names.indexOf(name)]!;
-  // A service's crash has a line in the story, and a client that has finished needs none.
-  const involved = nodes.names.filter((name) => (steps.isFullyTold(name) ? named.has(name) : isUp(name)));
-  const members = involved.filter((name) => steps.isFullyTold(name) && isUp(name));
+  // Omit processes that are down: a crash already has its own line, and a finished client doesn't need one.
+  const involved = nodes.names.filter((name) => (steps.hasAllSteps(name) ? named.has(name) : isUp(name)));
+  const members = involved.filter((name) => steps.hasAllSteps(name) && isUp(name));
   const silence = steps.isStandstill ? describeSilence(events, members, { eventIndex, atMicros }) : [];
   const states = involved.map((name) => ({ name, text: isUp(name) ? narration.describeNode(name, values) : 'down' }));
   const problems = ending.mask([...nodes.narratorProblems.values()].slice(0, 1));
@@ -119,7 +119,7 @@ export function tellStory(model: RunModel, options: StoryOptions = {}): ToldStor
   return { story, narration, chosenEvents: () => narration.describeEvents(all).filter(({ isMinor }) => !isMinor) };
 }
 
-/** The story reaches back beyond the last fault, and beyond the other event of a conflict, such as a lost write. */
+/** Returns how many events to cover, so as to include the last fault and any conflicting event, like a lost write. */
 function countCoveredEvents({ violation, nodes, timeline }: RunModel): number {
   const { eventIndex, atMicros, evidence = eventIndex } = violation!;
   if (nodes.blackBoxes.length > 0) return MAX_EVENTS_OF_CLUSTER;
@@ -132,10 +132,10 @@ function countCoveredEvents({ violation, nodes, timeline }: RunModel): number {
 function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
   const { timeline, nodes, activity } = steps.model;
   const violation = steps.model.violation!;
-  const facts = listFacts(steps.narration.events, activity, nodes).filter((fact) => isNews(fact, steps));
+  const facts = listFacts(steps.narration.events, activity, nodes).filter((fact) => addsInformation(fact, steps));
   const faultCount = facts.filter((fact) => fact.kind === 'fault').length;
-  // Among many faults, the first difference is rarely the cause. Any fault changes the course of a protocol.
-  const isProtocol = (name: string): boolean => nodes.blackBoxes.includes(name) || steps.isFullyTold(name);
+  // The first difference is rarely the cause if there are many faults, or in a protocol, where any fault changes it.
+  const isProtocol = (name: string): boolean => nodes.blackBoxes.includes(name) || steps.hasAllSteps(name);
   const compares = faultCount > 0 && (isShrunk || faultCount === 1) && !nodes.names.some(isProtocol);
   const healthy = compares ? findHealthyCalls(timeline, violation.atMicros) : undefined;
   return {
@@ -151,8 +151,8 @@ function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
   };
 }
 
-/** Steps already have a protocol's datagrams, a state machine's notes, and the operations that a client prints. */
-function isNews(fact: Fact, steps: Steps): boolean {
+/** Whether a fact adds anything. Steps already cover protocol datagrams, state machine notes and client operations. */
+function addsInformation(fact: Fact, steps: Steps): boolean {
   if (callOf(fact)?.isDatagram) return !steps.showsState(fact.node);
   if (fact.kind !== 'note' && fact.kind !== 'output') return true;
   const isOperation =

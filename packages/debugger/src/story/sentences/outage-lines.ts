@@ -1,4 +1,4 @@
-/** Writes the sentences about faults, crashes, exits and restarts. */
+/** Describes faults, crashes, exits and restarts. */
 import { findFaultDefinition, formatMicros, type Fault } from '@barksim/sim-core';
 import { callFaultInWords, faultInWords } from '../../model/describe-event.ts';
 import type { CrashedFile } from '../../model/run-activity.ts';
@@ -16,21 +16,21 @@ const KEPT_WIDTH = 30;
 const MAX_NAMES = 8;
 const MAX_ENTRY_CHANGES = 3;
 
-/** The verbs of the most common faults, for one node and for several. */
+/** The singular and plural verbs for the most common faults. */
 const OUTAGES: Partial<Record<Fault['kind'], readonly [string, string]>> = {
   crash: ['loses power', 'lose power'],
-  kill: ['is killed, and stays down', 'are killed, and stay down'],
+  kill: ['is killed and stays down', 'are killed and stay down'],
   pause: ['pauses', 'pause'],
 };
 
-export function tellFault({ node, fault, targets }: FaultFact, nodeNames: readonly string[]): EventSentence {
+export function faultSentence({ node, fault, targets }: FaultFact, nodeNames: readonly string[]): EventSentence {
   if (fault.type === 'planned')
     return { ...describePlanned(fault.plan, targets, nodeNames, fault.definition), isFault: true };
-  if (fault.type === 'dead-connection')
-    return {
-      text: `Fault dead-connection: a connection from ${node} to ${fault.target} dies without an error, which only a heartbeat or a timeout that closes it can repair`,
-      isFault: true,
-    };
+  if (fault.type === 'dead-connection') {
+    const death = `a connection from ${node} to ${fault.target} dies without an error`;
+    const advice = 'Only a heartbeat or timeout that closes it can fix this';
+    return { text: `Fault dead-connection: ${death}. ${advice}`, isFault: true };
+  }
   return { text: callFaultInWords(node, fault), isFault: true };
 }
 
@@ -67,7 +67,7 @@ function listNames(names: readonly string[]): string {
   return names.length < 2 ? names.join() : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
-export function tellLife({ node, change }: Pick<LifeFact, 'node' | 'change'>): EventSentence {
+export function lifeSentence({ node, change }: Pick<LifeFact, 'node' | 'change'>): EventSentence {
   switch (change.type) {
     case 'restart':
       return { text: `${node} restarts` };
@@ -79,11 +79,10 @@ export function tellLife({ node, change }: Pick<LifeFact, 'node' | 'change'>): E
     case 'lost-writes':
       return { text: `${node} ${describeLostWrites(change.writes)}`, isLostWrite: true };
     case 'lost-write':
-      return { text: `${node} loses writes that were not synced: ${listChanges(change)}`, isLostWrite: true };
+      return { text: `${node} loses unsynced writes: ${listChanges(change)}`, isLostWrite: true };
     case 'lost-entry': {
       const entries = [...new Set(change.files.map(({ lostEntry }) => describeEntryChange(lostEntry!)))];
-      const lost =
-        entries.length > MAX_ENTRY_CHANGES ? `${entries.length} changes of file names` : entries.join(' and ');
+      const lost = entries.length > MAX_ENTRY_CHANGES ? `${entries.length} directory changes` : entries.join(' and ');
       return {
         text: `${node} loses ${lost}, because the directory was not synced: ${listChanges(change)}`,
         isLostWrite: true,
@@ -94,7 +93,7 @@ export function tellLife({ node, change }: Pick<LifeFact, 'node' | 'change'>): E
         .slice(0, 2 * MAX_CONTENTS)
         .map(({ path, after }) => `${nameOf(path)} with ${quote(excerpt(after!, KEPT_WIDTH))}`);
       const more = change.files.length > named.length ? '; and more' : '';
-      return { text: `${node} leaves on its disk: ${named.join('; ')}${more}` };
+      return { text: `${node} leaves these files on disk: ${named.join('; ')}${more}` };
     }
   }
 }
@@ -108,7 +107,7 @@ function listChanges(effect: CrashEffect): string {
 function describeChange(file: CrashedFile): string {
   const [before, after] = excerptChange(file);
   if (before === null) return `${nameOf(file.path)} is back, with ${quote(after!)}`;
-  return `${nameOf(file.path)} had ${quote(before)}, and ${after === null ? 'is gone' : `now has ${quote(after)}`}`;
+  return `${nameOf(file.path)} had ${quote(before)} and ${after === null ? 'is gone' : `now has ${quote(after)}`}`;
 }
 
 function quote(content: string): string {

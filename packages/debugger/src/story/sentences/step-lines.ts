@@ -1,4 +1,4 @@
-/** Tells a step: what its node did, what it sent, and what became of that. */
+/** Describes a step: what the node did, which messages it sent, and what happened to them. */
 import type { SentMessage } from '../../model/message-fates.ts';
 import { withRemark, type EventSentence } from '../../model/run-event.ts';
 import { listMessages } from '../../model/run-nodes.ts';
@@ -6,19 +6,19 @@ import { ownState } from '../../model/state-fields.ts';
 import { describeValue } from '../../rendering/short-values.ts';
 import { followedBy, type StepFact, type Trail } from '../facts/facts.ts';
 import type { Steps } from '../facts/steps.ts';
-import type { ToldLine } from './tell-calls.ts';
+import type { OrderedLine } from './call-lines.ts';
 
 type StepSentence = EventSentence & { readonly importance?: number };
 
-/** `trails` lead to the step, and say which of its values and messages matter. */
-export function tellStep(step: StepFact, trails: readonly Trail[], steps: Steps): ToldLine[] {
+/** Returns a step's story lines. The `trails` that led to it determine which values and messages are shown. */
+export function stepLines(step: StepFact, trails: readonly Trail[], steps: Steps): OrderedLine[] {
   const { at, node, alike } = step;
   const repeats = alike.filter((other) => other.node === node && other.event.header.from === step.event.header.from);
   const earlier = repeats.filter((other) => other.at.order <= at.order);
-  // A loop explains why nothing else happens.
+  // Point out loops, because they can explain why the system makes no progress.
   const isLoop = steps.isStandstill && earlier.length > 2;
   const broken = steps.model.timeline.firstRuleBreaks.find(({ eventIndex }) => eventIndex === at.eventIndex);
-  // A write's confirmation is found first, but it comes last.
+  // Reverse the trails, because a write's confirmation is found first but happens last.
   const roles = trails.toReversed().flatMap(({ role }) => (role ? `${role.action} ${describeValue(role.value)}` : []));
   const remarks = [
     ...steps.narration.ending.mask([...new Set(roles)]),
@@ -30,12 +30,12 @@ export function tellStep(step: StepFact, trails: readonly Trail[], steps: Steps)
   return sentences.map((each) => ({ ...(each === main ? remarks.reduce(withRemark, each) : each), at }));
 }
 
-/** Uses the words of narrators, notes and operations. Without any, lists what the handler has changed and sent. */
+/** Returns the sentences from narrators, notes and operations. Falls back to what the handler changed and sent. */
 function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): readonly StepSentence[] {
   const { node, change, sentences } = step;
   const { index, header, accesses } = step.event;
   const { fates, texts, clients, ending } = steps.narration;
-  // A process's sentences already have the changes of its exposed values.
+  // A process's sentences already include changes to its exposed values.
   if (accesses === undefined && sentences.length > 0) return sentences;
   const sent = fates.sentBy(index).filter(({ line }) => line.from === node);
   const awaited = trails.flatMap(({ message }) => (message?.arrivals.length === 0 && message.drop ? message : []));
@@ -48,13 +48,13 @@ function describeStep(step: StepFact, trails: readonly Trail[], steps: Steps): r
   const remarks = ending.mask([fates.describeArrival(index), ...list('lost:', lost)].filter(Boolean));
   const [first, ...rest] = sentences.filter(({ isPlain }) => isPlain !== true);
   if (first !== undefined) {
-    // A narrator says itself what matters. An operation names its request.
+    // Don't list sent messages if a narrator chose what to mention, or if an operation already implies its request.
     const isSaid = first.isNarrated === true || sentences.some(({ startOf }) => startOf !== undefined);
     const notable = delivered.filter(({ line }) => !isSaid && !steps.model.nodes.isRoutine(line));
     return [{ ...first, remarks: [...ending.mask(list('sends', notable)), ...remarks] }, ...rest];
   }
   const hasOwnState = accesses !== undefined || ownState(change.after) !== change.after;
-  // A narrator tells what matters about a client. The rest is its bookkeeping.
+  // If a client's operations are narrated, its state changes are just bookkeeping.
   const isNarratedClient = clients.has(node) && steps.model.nodes.narratorOf(node).operation !== undefined;
   const text = texts.describeHandling({
     change: hasOwnState && !isNarratedClient ? change : { ...change, before: change.after },

@@ -24,18 +24,18 @@ import {
   type Moment,
 } from '../facts/facts.ts';
 import { groupRepeats } from '../facts/repeats.ts';
-import { tellCall, type ToldLine } from './tell-calls.ts';
-import { tellFault, tellLife } from './tell-lives.ts';
+import { callLines, type OrderedLine } from './call-lines.ts';
+import { faultSentence, lifeSentence } from './outage-lines.ts';
 
 const NOTE_WIDTH = 240;
-/** A shorter call is split only by a fault, or by what its target does meanwhile. */
+/** A call shorter than this stays on one line, unless a fault or activity on its target interrupts it. */
 const BRIEF_MICROS = 20 * MILLISECOND;
 
-export class Teller {
+export class StoryWriter {
   readonly #run: FactsOfRun;
   /** The words that a shortened body should show. */
   readonly #wanted: readonly string[];
-  /** For each fact, all equal facts in their order. */
+  /** Maps each fact to the ordered list of its repeats. */
   readonly #repeats: ReadonlyMap<Fact, readonly Fact[]>;
   readonly #marks = new Map<Fact, Moment>();
   readonly #remarks = new Map<Fact, EventSentence[]>();
@@ -51,7 +51,7 @@ export class Teller {
     if (remark !== undefined) this.#remarks.set(fact, [...(this.#remarks.get(fact) ?? []), remark]);
   }
 
-  /** Marks a fact, and tells it at the event that the report names. That may be the start of its call. */
+  /** Marks a fact and places it at the event that the report points to, which can be the start of its call. */
   mark(fact: Fact, eventIndex: number): void {
     const { start, arrival } = callOf(fact) ?? {};
     const moment = [start, arrival].find((each) => each?.eventIndex === eventIndex);
@@ -62,38 +62,38 @@ export class Teller {
     return this.#marks.get(fact) ?? momentOf(fact);
   }
 
-  /** `tellStep` returns the lines of a step. */
-  tell(chosen: Iterable<Fact>, tellStep: (step: StepFact) => ToldLine[]): ToldLine[] {
+  /** Returns the lines for the chosen facts, using `stepLines` for steps. */
+  write(chosen: Iterable<Fact>, stepLines: (step: StepFact) => OrderedLine[]): OrderedLine[] {
     const sorted = [...chosen].sort((a, b) => this.#whenOf(a).order - this.#whenOf(b).order);
-    // Equal neighbors are one line. So are equal faults with only other faults between them.
-    const told = sorted.filter((fact, place) => {
+    // Merge identical adjacent facts, and identical faults that are separated only by other faults.
+    const shown = sorted.filter((fact, place) => {
       const start = isFault(fact)
         ? sorted.slice(0, place).findLastIndex((other) => !isFault(other)) + 1
         : Math.max(0, place - 1);
       return this.#marks.has(fact) || !sorted.slice(start, place).some((other) => this.#isSame(fact, other));
     });
-    const linesOf = (fact: Fact): ToldLine[] => {
-      if (fact.kind === 'step') return tellStep(fact);
-      const parents = findParent(fact, told).map((parent) => `for #${this.#whenOf(parent).eventIndex}`);
-      const remarks = [...parents, ...this.#describeRepeats(fact, told)];
+    const linesOf = (fact: Fact): OrderedLine[] => {
+      if (fact.kind === 'step') return stepLines(fact);
+      const parents = findParent(fact, shown).map((parent) => `for #${this.#whenOf(parent).eventIndex}`);
+      const remarks = [...parents, ...this.#describeRepeats(fact, shown)];
       if (!isCall(fact)) {
-        const sentence = this.#sentenceOf(fact, told);
+        const sentence = this.#sentenceOf(fact, shown);
         return [{ ...sentence, at: this.#whenOf(fact), remarks: [...(sentence.remarks ?? []), ...remarks] }];
       }
       const isInterrupted = (from: Moment, to: Moment): boolean =>
-        told.some((other) => {
+        shown.some((other) => {
           const isBetween = (moment: Moment | undefined): boolean =>
             moment !== undefined && moment.order > from.order && moment.order < to.order;
           if (other === fact || !(isBetween(this.#whenOf(other)) || (isCall(other) && isBetween(other.arrival))))
             return false;
-          // A result must not stand before the fault that causes it.
+          // Split the call if its result would otherwise appear before its cause.
           const isPushed = other.node === fact.node && callOf(other)?.isPushed === true;
           const overtakes = to === fact.arrival && callOf(other)?.target === fact.call.target;
           const isAtTarget = other.node === fact.call.target && callOf(other)?.file?.action !== 'read';
           const matters = isPushed || isAtTarget || other.kind === 'statement' || other.kind === 'fault';
           return matters || overtakes || to.atMicros - from.atMicros > BRIEF_MICROS;
         });
-      return tellCall(fact, {
+      return callLines(fact, {
         at: this.#whenOf(fact),
         mentions: (this.#remarks.get(fact) ?? []).flatMap(({ mentions = [] }) => mentions),
         wanted: this.#wanted,
@@ -103,7 +103,7 @@ export class Teller {
         isInterrupted,
       });
     };
-    return told.flatMap((fact) =>
+    return shown.flatMap((fact) =>
       linesOf(fact).map((line, at) =>
         (at === 0 || fact.kind === 'step') && this.#marks.has(fact) ? { ...line, isMarked: true } : line,
       ),
@@ -115,7 +115,7 @@ export class Teller {
   }
 
   #isSame(fact: Fact, other: Fact): boolean {
-    // Calls that overlap are a race, and not polling.
+    // Overlapping calls indicate a race rather than polling.
     const overlaps = isCall(other) && (other.end?.order ?? Infinity) > fact.at.order;
     return (
       this.#repeats.get(fact) === this.#repeats.get(other) &&
@@ -128,12 +128,12 @@ export class Teller {
     );
   }
 
-  #sentenceOf(fact: Exclude<Fact, CallFact | StepFact>, told: readonly Fact[]): EventSentence {
+  #sentenceOf(fact: Exclude<Fact, CallFact | StepFact>, shown: readonly Fact[]): EventSentence {
     if (fact.kind === 'fault' && fact.fault.type === 'call-fault' && startOfRace(this.#run.violation) !== undefined)
       return { text: `To make the requests overlap, ${fact.node} ${describeCallFault(fact.fault)}`, isFault: true };
-    if (fact.kind === 'fault') return tellFault(fact, this.#run.nodeNames);
-    if (fact.kind === 'life') return tellLife(fact);
-    if (fact.kind === 'statement') return this.#tellStatement(fact, told);
+    if (fact.kind === 'fault') return faultSentence(fact, this.#run.nodeNames);
+    if (fact.kind === 'life') return lifeSentence(fact);
+    if (fact.kind === 'statement') return this.#describeStatement(fact, shown);
     const { node, place } = fact;
     const text = `${node}: ${fact.text}`;
     const isLongEcho = text.length > NOTE_WIDTH / 2 && isEchoOf(this.#run.violation.seen, fact);
@@ -143,30 +143,30 @@ export class Teller {
     };
   }
 
-  /** Counts the equal facts up to the next one that is told. */
-  #describeRepeats(fact: Fact, told: readonly Fact[]): string[] {
+  /** Summarizes a fact's hidden repeats, up to the next one that is shown. */
+  #describeRepeats(fact: Fact, shown: readonly Fact[]): string[] {
     if (fact.kind === 'statement' || ('pattern' in fact && fact.isRoutine)) return [];
     const equal = this.#repeats.get(fact)!;
     const place = equal.indexOf(fact);
-    const next = equal.findIndex((each, index) => index > place && told.includes(each));
+    const next = equal.findIndex((each, index) => index > place && shown.includes(each));
     const later = equal.slice(place + 1, next === -1 ? undefined : next);
-    const isFirstTold = !equal.slice(0, place).some((each) => told.includes(each));
+    const isFirstShown = !equal.slice(0, place).some((each) => shown.includes(each));
     const times = place === 1 ? 'once' : `${place} times`;
     const [start, end] = [equal[0]!, later.at(-1) ?? fact].map((each) => formatMicros(this.#whenOf(each).atMicros));
-    const repeats = isFirstTold && place > 0 ? [`also ${times} before, since ${start}`] : [];
+    const repeats = isFirstShown && place > 0 ? [`also ${times} before, since ${start}`] : [];
     if (later.length > 0)
       repeats.push(`${later.length === 1 ? 'again' : `${later.length} more times, last`} at ${end}`);
     return 'pattern' in fact && repeats.length > 0 ? [`similar lines: ${repeats.join(', and ')}`] : repeats;
   }
 
-  /** A long row shows the columns that the check names, and those for which a told update has values. */
-  #tellStatement(fact: StatementFact, told: readonly Fact[]): EventSentence {
+  /** Describes a statement. Long rows are cut down to the columns that the check reads or that a shown update sets. */
+  #describeStatement(fact: StatementFact, shown: readonly Fact[]): EventSentence {
     const { node, step, sentAs } = fact;
     const { transaction: number } = step.session;
-    const changes = told.flatMap(tablesOf).filter(({ action }) => action === 'change');
+    const changes = shown.flatMap(tablesOf).filter(({ action }) => action === 'change');
     const columns = [...queriedNamesOf(this.#run.violation), ...changes.flatMap(({ given }) => given)];
     const isOwn = (other: Fact): boolean => number !== undefined && transactionOf(other) === transactionOf(fact);
-    const leftOut = told.find(isOwn) === fact ? this.#run.facts.filter(isOwn).length - told.filter(isOwn).length : 0;
+    const leftOut = shown.find(isOwn) === fact ? this.#run.facts.filter(isOwn).length - shown.filter(isOwn).length : 0;
     return {
       text: `${node}: ${firstLineOf(describeSessionFact(step, columns))}${sentAs === undefined ? '' : placeOf(sentAs)}`,
       remarks: [
@@ -183,12 +183,12 @@ export class Teller {
   }
 }
 
-/** Returns the request that a call or a statement serves, if the story has another one in progress at the same node. */
-function findParent(fact: Fact, told: readonly Fact[]): Fact[] {
+/** Returns the request that a call or statement belongs to, if several are in progress on the same node. */
+function findParent(fact: Fact, shown: readonly Fact[]): Fact[] {
   const made = callOf(fact);
-  // The name of a transaction already groups its statements.
+  // Statements in a transaction are already grouped by the transaction's name.
   if (made === undefined || made.file !== undefined || transactionOf(fact) !== undefined) return [];
-  const open = told
+  const open = shown
     .filter(isNetworkCall)
     .filter(
       ({ call, arrival, end }) =>

@@ -1,11 +1,11 @@
-/** Tells a call: in one line, or in two or three if something that the story tells happens while it is in progress. */
+/** Describes a call on one line, or on two or three if other story events happen while it is in progress. */
 import { formatMicros, type Micros, type SourcePlace } from '@barksim/sim-core';
 import type { RunCall } from '../../model/run-activity.ts';
 import type { EventSentence } from '../../model/run-event.ts';
 import { excerpt, excerptScriptCall } from '../facts/excerpts.ts';
 import { ownPlaceOf, placeOf, SLOW_MICROS, type CallFact, type Moment } from '../facts/facts.ts';
 
-export interface ToldLine extends EventSentence {
+export interface OrderedLine extends EventSentence {
   readonly at: Moment;
   readonly isMarked?: true;
 }
@@ -20,19 +20,19 @@ export interface CallContext {
   readonly wanted: readonly string[];
   readonly remarks: readonly string[];
   readonly resultRemarks: readonly string[];
-  /** The lines that the remarks name. */
+  /** The source lines that the remarks cite. */
   readonly mentions: readonly SourcePlace[];
   readonly endMicros: Micros;
-  /** Whether the story tells something between two moments that the reader must see in order. */
+  /** Whether the story shows something between two moments, so that they need separate lines. */
   isInterrupted(from: Moment, to: Moment): boolean;
 }
 
-export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
+export function callLines(fact: CallFact, context: CallContext): OrderedLine[] {
   const { at, wanted, remarks, resultRemarks, endMicros, isInterrupted } = context;
   const { call, arrival, end } = fact;
   const { node, target } = call;
   const request = describeRequest(call, wanted) + placeOf(call);
-  const lineOf = (moment: Moment, text: string, notes: readonly string[] = []): ToldLine => ({
+  const lineOf = (moment: Moment, text: string, notes: readonly string[] = []): OrderedLine => ({
     at: moment,
     text,
     remarks: notes,
@@ -41,8 +41,8 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
     mentions: context.mentions,
   });
   if (call.isPushed === true) return [lineOf(at, request, remarks)];
-  const name = `${describeTitle(call, wanted)} of #${at.eventIndex}`;
-  const lines: ToldLine[] = [];
+  const name = `${describeTitle(call, wanted)} (#${at.eventIndex})`;
+  const lines: OrderedLine[] = [];
   const ofRequest = [...fact.cuts, ...remarks];
   if (arrival !== undefined && arrival.order !== at.order) {
     const late = `${describeDuration(arrival.atMicros - at.atMicros)} after it was sent`;
@@ -68,7 +68,7 @@ export function tellCall(fact: CallFact, context: CallContext): ToldLine[] {
   return [lineOf(at, result === '' ? request : `${request} -> ${result}`, [...ofResult, ...ofRequest]), ...lines];
 }
 
-/** Such as `shop calls bank: POST /refunds {"order":7}`. */
+/** Describes a request, such as `shop calls bank: POST /refunds {"order":7}`. */
 export function describeRequest(call: RunCall, wanted: readonly string[]): string {
   const { node, target, file, replies, title, request } = call;
   if (call.isPushed === true) return `${node} ${describeTitle(call, wanted)} from ${target}`;
@@ -78,32 +78,31 @@ export function describeRequest(call: RunCall, wanted: readonly string[]): strin
   return `${caller}: ${describeTitle(call, wanted)}${body}`;
 }
 
-/** The title and the outcome of a call in an unknown protocol are the start of its bodies, without line breaks. */
+/** Collapses whitespace, so that a body can be compared with a title or outcome that was derived from it. */
 function wordsOf(text: string): string {
   return text.replaceAll(/\s+/g, ' ').trim();
 }
 
 function describeTitle(call: RunCall, wanted: readonly string[]): string {
-  // The title lacks the end of a long command.
+  // Try the full script call first, because a long command's title is truncated.
   return excerptScriptCall(call, TITLE_WIDTH, wanted) ?? excerpt(call.title, TITLE_WIDTH, wanted);
 }
 
-/** Such as `201 Created {"id":7}`. The call must have ended. */
+/** Describes a completed call's reply, such as `201 Created {"id":7}`. */
 export function describeReply({ end }: RunCall, wanted: readonly string[]): string {
   const { outcome, status, statusPhrase, reply } = end!;
   const body = excerpt(reply?.body ?? '', BODY_WIDTH, wanted);
   if (status === '') return '';
-  // Express sends the name of a status as its body.
+  // Express uses the status text as the default body.
   if (body === '' || body === statusPhrase || wordsOf(reply!.body) === outcome) return outcome;
   return body.startsWith(outcome) || body.startsWith(`(${outcome}`) ? body : `${outcome} ${body}`;
 }
 
 function describeWait({ node, orphaned, call, isIdle }: CallFact, waitedMicros: Micros): string {
   if (isIdle) return 'waits for data';
-  if (call.partialReply !== undefined)
-    return `a reply that has not ended: ${excerpt(call.partialReply.body, BODY_WIDTH)}`;
-  if (orphaned !== undefined) return call.file ? '' : `${node} ends before it handles a reply`;
-  return waitedMicros < 5 * SLOW_MICROS ? '' : `no reply: still waits after ${describeDuration(waitedMicros)}`;
+  if (call.partialReply !== undefined) return `an unfinished reply: ${excerpt(call.partialReply.body, BODY_WIDTH)}`;
+  if (orphaned !== undefined) return call.file ? '' : `${node} exits before it handles a reply`;
+  return waitedMicros < 5 * SLOW_MICROS ? '' : `no reply: still waiting after ${describeDuration(waitedMicros)}`;
 }
 
 function describeDuration(micros: Micros): string {
