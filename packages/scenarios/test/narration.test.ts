@@ -1,5 +1,5 @@
 /** Tests the notes and turning points that complete runs of the built-in scenarios produce. */
-import { RunModel, tellTurningPoints } from '@barksim/debugger';
+import { RunModel, findTurningPoints } from '@barksim/debugger';
 import { runSeed, Timeline } from '@barksim/sim-core';
 import { expect, it } from 'vitest';
 import { sampled, SLOW } from '../../../testing/test-kit.ts';
@@ -13,7 +13,7 @@ function narrate(name: string, options: { untilMicros?: number } = {}): string {
     ...options,
     peek: ({ kind, i, data }) => kind === 'note' && lines.push({ eventIndex: i, text: String(data) }),
   });
-  lines.push(...tellTurningPoints(new RunModel(new Timeline(scenario, '0', { ...options, plan }))));
+  lines.push(...findTurningPoints(new RunModel(new Timeline(scenario, '0', { ...options, plan }))));
   lines.sort((one, other) => one.eventIndex - other.eventIndex);
   return lines.map(({ text }) => text).join('\n');
 }

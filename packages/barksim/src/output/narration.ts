@@ -1,5 +1,5 @@
 /** The output of `--notes`: the notes and turning points of nodes, the output of processes, and the faults. */
-import { describeTraceLine, predicateOf, printable, RunModel, tellTurningPoints, wrapped } from '@barksim/debugger';
+import { describeTraceLine, predicateOf, printable, RunModel, findTurningPoints, wrapped } from '@barksim/debugger';
 import { formatMicros, nodeKindsOf, nodeNamesOf, Timeline, type RunOptions, type TraceLine } from '@barksim/sim-core';
 import { WorldSource } from '@barksim/sim-core/internal';
 import type { RunToLimit } from '@barksim/fuzzer';
@@ -33,7 +33,7 @@ export class Narration {
     const { plan } = new WorldSource(scenario, seed, options);
     try {
       const timeline = new Timeline(scenario, seed, { ...options, plan });
-      for (const { eventIndex: i, atMicros, node, text } of tellTurningPoints(new RunModel(timeline)))
+      for (const { eventIndex: i, atMicros, node, text } of findTurningPoints(new RunModel(timeline)))
         this.#lines.push({ i, atMicros, kind: 'note', node, data: predicateOf({ node, text }).replace(/^:? /, '') });
     } catch (error) {
       // The verdict of the run matters more.
