@@ -14,7 +14,9 @@ describe('branch', () => {
   it('summarizes what would have happened in one line', async () => {
     const dropped = await answerTo(target, 'next rumor', 'branch drop');
     expect(dropped).toMatch(/^drop-\d+ {2}without n\d's rumor to n\d: /);
-    expect(await answerTo(target, 'branch without partition')).toMatch(/^without-partition-1 {2}without the fault /);
+    expect(await answerTo(target, 'branch without partition')).toMatch(
+      /^without-partition-1 {2}without the partition fault /,
+    );
   });
 
   it("removes a shrunk failure's drops but keeps its other interventions", async () => {
@@ -37,7 +39,7 @@ describe('branch', () => {
     ['branch drop n2', "unexpected word 'n2' after drop"],
     ['branch delay 200', "invalid delay '200': expected a time such as 200ms or 1.5s"],
     ['branch without pause', 'no pause in this run: expected one of crash, partition'],
-    ['branch fire', 'event 0 handles no timer'],
+    ['branch fire', 'event 0 does not handle a timer'],
     ['compare x', 'no branches yet; see help branch'],
   ])('explains the error in: %s', async (command, message) => {
     expect(await answerTo(target, command)).toContain(`error: ${message}`);
@@ -49,7 +51,7 @@ describe('a branch', () => {
     const commands = ['goto 30', 'branch crash n1', 'branch crash n2'];
     expect((await answerTo(target, ...commands, 'branches')).split('\n')).toHaveLength(2);
     const [left, right] = (await answerTo(target, ...commands, 'compare crash-n1-30')).split('\n');
-    expect(left).toMatch(/^crash-n1-30 {2}#\d+ .* fault crash {2}nodes n1/);
+    expect(left).toMatch(/^crash-n1-30 {2}#\d+ .* fault crash {2}on n1/);
     expect(right).toMatch(/^run {10}#\d+ /);
     expect(await answerTo(target, ...commands, 'compare crash-n1-30 crash-n2-30')).toMatch(
       /^crash-n1-30 {2}#(\d+) .*\ncrash-n2-30 {2}#\1 /,
@@ -65,6 +67,6 @@ describe('a branch', () => {
     const failure = JSON.parse(readFileSync(file, 'utf8')) as Failure;
     expect(failure.plan.interventions).toMatchObject([{ action: 'delay', delayMicros: 1_000 }]);
     expect(await answerTo(targetOfFailure(scenario, failure), 'where')).toContain('relay/modest');
-    expect(await answerTo(target, ...commands, `save ${name} ${file}`)).toContain('exists: expected the name');
+    expect(await answerTo(target, ...commands, `save ${name} ${file}`)).toContain('already exists: choose');
   });
 });

@@ -89,9 +89,9 @@ describe('a branch', () => {
         throw error;
       }
     };
-    expect(problem({ action: 'fire', event: rumor })).toBe(`event ${rumor} handles no timer`);
-    expect(problem({ action: 'duplicate', event: timer })).toBe(`event ${timer} handles no message`);
-    expect(problem({ action: 'drop', event: 0 })).toBe('event 0 handles no message and no timer');
+    expect(problem({ action: 'fire', event: rumor })).toBe(`event ${rumor} does not handle a timer`);
+    expect(problem({ action: 'duplicate', event: timer })).toBe(`event ${timer} does not handle a message`);
+    expect(problem({ action: 'drop', event: 0 })).toBe('event 0 does not handle a message or a timer');
     expect(problem({ action: 'drop', event: 99_999 })).toMatch(/^no event 99999: expected 0 to \d+$/);
     expect(problem({ action: 'without', fault: 2 })).toBe('no fault 2: expected a position below 2');
     expect(problem({ action: 'crash', event: 5, node: 3 })).toBe('no node 3: expected 0 to 2');

@@ -31,13 +31,13 @@ describe('why', () => {
 describe('blame', () => {
   it('shows the event that last changed a value', async () => {
     expect(await answerTo(target, 'goto end', 'blame n1 rumors[2]')).toBe(
-      ["n1 rumors[2] is 'n2-1' since:", "  #26  0.200325s  n1 <- n2  rumor  { text: 'n2-1' }"].join('\n'),
+      ["n1 rumors[2] has been 'n2-1' since:", "  #26  0.200325s  n1 <- n2  rumor  { text: 'n2-1' }"].join('\n'),
     );
   });
 
   it('does not look at later events', async () => {
     expect(await answerTo(target, 'blame n1 rumors')).toBe(
-      ['n1 rumors is [] since:', '  #0  start: the nodes boot'].join('\n'),
+      ['n1 rumors has been [] since:', '  #0  start: the nodes boot'].join('\n'),
     );
   });
 });

@@ -58,8 +58,10 @@ describe('disk', () => {
       { kind: 'bit-rot', at: 5_000, node: 0, filePrefix: '' },
       { kind: 'latent-sector', at: 6_000, nodes: [0], cellPrefix: '' },
     );
+    const cell = /cell name {2}\{ text: 'keeper' \}\n {4}damaged \(latent-sector@6000\): EIO on read/;
+    const file = /file data {2}3 bytes {2}01 02 03\n {4}damaged \(bit-rot@5000\): bytes \d to \d, reads as \w\w$/;
     expect(await answerTo(rotten, 'next latent-sector', 'disk n1')).toMatch(
-      /cell name {2}\{ text: 'keeper' \}\n {4}damaged \(latent-sector@6000\): EIO on read\n {2}file data {2}3 bytes {2}01 02 03\n {4}damaged \(bit-rot@5000\): bytes \d to \d, reads as \w\w$/,
+      new RegExp(`${cell.source}\n  ${file.source}`),
     );
     expect(
       await answerTo(target({ kind: 'bit-rot', at: 5_000, node: 0, logPrefix: '' }), 'next bit-rot', 'disk n1'),

@@ -68,7 +68,7 @@ describe('changed', () => {
   });
 
   it('reports that an event did not run a handler', async () => {
-    expect(await answerTo(target, 'next partition', 'changed')).toBe('This event ran no handler.');
+    expect(await answerTo(target, 'next partition', 'changed')).toBe('This event did not run a handler.');
   });
 });
 

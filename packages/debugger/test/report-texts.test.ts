@@ -7,16 +7,16 @@ it.each<[object, string]>([
   [{ type: 'entry', from: null, to: '/app/a' }, 'the creation of a'],
   [{ type: 'entry', from: 'a', to: null }, 'the deletion of a'],
   [{ type: 'resize', bytes: 4 }, 'the resizing of a to 4 bytes'],
-  [{ type: 'write', bytes: 4, isTorn: true }, 'a part of 4 bytes of a'],
+  [{ type: 'write', bytes: 4, isTorn: true }, 'part of 4 bytes of a'],
   [{ type: 'records', first: 2, last: 2 }, 'record 2 of log a'],
   [{ type: 'removal', first: 2, last: 3 }, 'the removal of records 2 to 3 of log a'],
-  [{ type: 'cell', before: 2, after: 1 }, 'cell a had 2, and now has 1'],
-  [{ type: 'cell', before: 2 }, 'cell a had 2, and is gone'],
-  [{ type: 'cell', before: { b: 1, c: [2] }, after: { b: 1, c: [3] } }, 'cell a.c[0] had 2, and now has 3'],
-  [{ type: 'file', before: null, after: 4 }, 'file a is back, with 4 bytes'],
-  [{ type: 'file', before: 4, after: 4 }, 'a change of file a'],
+  [{ type: 'cell', before: 2, after: 1 }, 'cell a reverts from 2 to 1'],
+  [{ type: 'cell', before: 2 }, 'cell a is gone (it was 2)'],
+  [{ type: 'cell', before: { b: 1, c: [2] }, after: { b: 1, c: [3] } }, 'cell a.c[0] reverts from 2 to 3'],
+  [{ type: 'file', before: null, after: 4 }, 'file a is restored to 4 bytes'],
+  [{ type: 'file', before: 4, after: 4 }, 'a change to file a'],
 ])('the lost write %j is "%s"', (write, text) => {
-  expect(describeLostWrites([{ name: 'a', ...write } as LostWrite])).toBe(`loses writes that were not synced: ${text}`);
+  expect(describeLostWrites([{ name: 'a', ...write } as LostWrite])).toBe(`loses unsynced writes: ${text}`);
 });
 
 it('lists each file with lost writes once', () => {

@@ -312,13 +312,13 @@ it('shows a request and its reply separately if a fault happens between them', (
   expect(storyOf('job1', [call(1, 'GET /jobs/job1', 'done', 11), fault(5, 'pause')])).toEqual([
     '#1 worker calls queue: GET /jobs/job1',
     '#5 Fault: queue pauses until 1.000000s',
-    '#11 worker: GET /jobs/job1 of #1 -> 200 done [after 0.3s]',
+    '#11 worker: GET /jobs/job1 (#1) -> 200 done [after 0.3s]',
   ]);
 });
 
 it('shows a call that is still waiting', () => {
   expect(storyOf('nothing happens', [call(1, 'GET /rates'), ...others(100)])[0]).toBe(
-    '#1 worker calls queue: GET /rates -> no reply: still waits after 29.97s',
+    '#1 worker calls queue: GET /rates -> no reply: still waiting after 29.97s',
   );
 });
 
@@ -340,7 +340,7 @@ it('shows an outage that began before the call that it blocks', () => {
   const refused = { ...sent, arrival: undefined, call: { ...sent.call, end } };
   const facts = [fault(1, 'kill'), refused, ...[2, 3, 4, 5].map((n) => fault(40 + n, 'pause', n))];
   expect(storyOf('job1 is lost', facts, { isShrunk: false }).filter((line) => line.includes('Fault'))).toEqual([
-    '#1 Fault: queue is killed, and stays down until 1.000000s',
+    '#1 Fault: queue is killed and stays down until 1.000000s',
   ]);
 });
 
@@ -376,7 +376,7 @@ it('shows where a file differs after a crash', () => {
   const before = `${'old\n'.repeat(50)}{"id":"job1"}\n`;
   const files = [{ path: 'log', before, after: before.slice(0, -6) }];
   expect(lifeSentence({ node: 'queue', change: { type: 'lost-write', files } }).text).toMatch(
-    /log had `….*\{"id":"job1"\}\\n`, and now has `….*\{"id":"j`$/,
+    /log had `….*\{"id":"job1"\}\\n` and now has `….*\{"id":"j`$/,
   );
 });
 
@@ -407,7 +407,7 @@ it.each<[Fault, string]>([
   ],
   [
     { kind: 'write-errors', nodes: [1], ppm: 25_000, at: 0 },
-    'Fault write-errors on queue: some writes fail with EIO and change nothing [probability for each write: 2.5 %]',
+    'Fault write-errors on queue: some writes fail with EIO and change nothing [probability for each write: 2.5%]',
   ],
 ])('describes a fault with units, omitting default values', (told, text) => {
   const fault = { type: 'planned', plan: told, definition: findFaultDefinition(told.kind) };

@@ -158,6 +158,8 @@ describe('a failure file', () => {
   it('triggers a warning if the run has a different violation', async () => {
     const changed = { ...failure, violation: { ...failure.violation, eventIndex: 200 } };
     const { transcript } = await runScript(targetOfFailure(target.scenario, changed), []);
-    expect(transcript).toContain('This run differs from the failure file: the file has relay/modest at event 200.');
+    expect(transcript).toContain(
+      'This run differs from the failure file: the file recorded relay/modest at event 200.',
+    );
   });
 });

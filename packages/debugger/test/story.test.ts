@@ -119,8 +119,8 @@ describe("a failure's story", () => {
     });
     const throwing = { ...forgetful, build };
     const { focus } = withStory(throwing, failureOf(throwing, runSeed(throwing, '0'))!).story!;
-    expect(focus!.handler).toBe('the timer write');
-    expect(storyOf(throwing)[0]).toContain('a handles its timer write [throws TypeError: ');
+    expect(focus!.handler).toBe('the write timer');
+    expect(storyOf(throwing)[0]).toContain('a handles its write timer [throws TypeError: ');
     expect(lineAt(focus!.place!)).toContain('state.missing.field');
   });
 

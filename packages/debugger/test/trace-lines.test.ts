@@ -34,7 +34,7 @@ describe('formatTraceLines', () => {
       ),
     ).toEqual([
       'fault crash  on n3 until 2.000000s',
-      'heal loss  from all others to leader (probability that a message is lost: 0.0007 %)',
+      'heal loss  from all others to leader (probability that a message is lost: 0.0007%)',
       'fault partition  between {n1 n2}, {n3} permanently',
       'n2  sync ends',
       '  n3  boots',

@@ -77,17 +77,16 @@ function storyOf(program: AnyProgram, faults: Fault[]): string[] {
 
 describe('following a value', () => {
   it('shows its confirmation, its loss and the fault, and marks the step that failed to persist it', () => {
-    expect(storyOf(server(), [{ kind: 'crash', nodes: [0], at: 100_000, until: 110_000 }])).toMatchInlineSnapshot(`
-      [
-        "server handles write {value: "v1"} from client: value null → "v1"; sends answer {value: null} to client",
-        "> server handles write {value: "v2"} from client: value "v1" → "v2"; sends answer {value: null} to client [stores "v2"; confirms "v2"]",
-        "client: write "v2" -> ok",
-        "Fault: server loses power until 0.110000s",
-        "server restarts: value "v2" → null [loses "v2"]",
-        "server handles read from client: sends answer {value: null} to client",
-        "client: read -> nil",
-      ]
-    `);
+    expect(storyOf(server(), [{ kind: 'crash', nodes: [0], at: 100_000, until: 110_000 }])).toEqual([
+      'server handles write {value: "v1"} from client: value null → "v1"; sends answer {value: null} to client',
+      '> server handles write {value: "v2"} from client: value "v1" → "v2"; sends answer {value: ' +
+        'null} to client [stores "v2"; confirms "v2"]',
+      'client: write "v2" -> ok',
+      'Fault: server loses power until 0.110000s',
+      'server restarts: value "v2" → null [loses "v2"]',
+      'server handles read from client: sends answer {value: null} to client',
+      'client: read -> nil',
+    ]);
   });
 
   it('shows the loss of an applied value, even if the node still has a copy elsewhere', () => {
@@ -103,7 +102,7 @@ describe('following a value', () => {
         plain.onMessage(state, message, from, host);
       },
     };
-    expect(storyOf(forgetful, []).join('\n')).toContain('server handles its timer retry: value');
+    expect(storyOf(forgetful, []).join('\n')).toContain('server handles its retry timer: value');
   });
 
   it('marks the restart rather than the write if the value had reached the disk', () => {
@@ -123,15 +122,15 @@ describe('following a value', () => {
   });
 
   it('marks the step that restores an older value', () => {
-    expect(storyOf(server('v1'), [])).toMatchInlineSnapshot(`
-      [
-        "server handles write {value: "v1"} from client: value null → "v1"; sends answer {value: null} to client [stores "v1"]",
-        "server handles write {value: "v2"} from client: value "v1" → "v2"; sends answer {value: null} to client [stores "v2"; confirms "v2"]",
-        "client: write "v2" -> ok",
-        "> server handles its timer retry: value "v2" → "v1" [stores "v1"; overwrites "v2"]",
-        "server handles read from client: sends answer {value: "v1"} to client",
-        "client: read -> "v1"",
-      ]
-    `);
+    expect(storyOf(server('v1'), [])).toEqual([
+      'server handles write {value: "v1"} from client: value null → "v1"; sends answer {value: null} to client ' +
+        '[stores "v1"]',
+      'server handles write {value: "v2"} from client: value "v1" → "v2"; sends answer {value: null} to client ' +
+        '[stores "v2"; confirms "v2"]',
+      'client: write "v2" -> ok',
+      '> server handles its retry timer: value "v2" → "v1" [stores "v1"; overwrites "v2"]',
+      'server handles read from client: sends answer {value: "v1"} to client',
+      'client: read -> "v1"',
+    ]);
   });
 });

@@ -30,6 +30,6 @@ describe('a failure of Raft', () => {
     const crashed = timeline.withPlan({ ...timeline.plan, faults: [...timeline.plan.faults, crash] });
     const violation = { ...run.violation!, eventIndex: index + 1, nodes: [node!] };
     const told = storyOf(new RunModel(crashed, violation)).lines.map(({ text }) => text);
-    expect(told.join('\n')).toMatch(new RegExp(`${node} loses writes that were not synced: records? \\d+`));
+    expect(told.join('\n')).toMatch(new RegExp(`${node} loses unsynced writes: records? \\d+`));
   });
 });

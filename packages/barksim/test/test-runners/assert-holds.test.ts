@@ -59,15 +59,15 @@ Violation dice/fair
   expected  a roll from 1 to 6
   seen      a roll of 7
   at        event 1, at 0.001000s of virtual time
-  look at   event 1 on player, in its handler for the timer roll
+  look at   event 1 on player, in its handler for the roll timer
   nodes     player
   run       dice, seed 0, bug loaded planted, fingerprint F
   size      1 event, 0 faults; 1 event before shrinking, which used up its budget
 
 What happened
-> #1  0.001000s  player handles its timer roll: rolls 0 → 1
+> #1  0.001000s  player handles its roll timer: rolls 0 → 1
 
-The nodes then
+Nodes at that point
   player  rolls is 1
 
 Replay: run this test again with BARKSIM_SEED=0

@@ -31,7 +31,7 @@ interface Context {
 
 const MAX_DEPTH = 6;
 const NO_NODE = -1;
-/** Whatever its name, a field holds ids if it matched this many senders, with at most a 1 in `odds` chance of luck. */
+/** Whatever its name, a field holds ids if it matched this many senders, and a coincidence is at most 1 in `odds`. */
 const BEYOND_CHANCE = { senders: 3, odds: 500 };
 /** Scalar fields normally need one of these names, because in a short run the term often equals the leader's id. */
 const NODE_WORD =

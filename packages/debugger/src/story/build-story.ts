@@ -134,7 +134,7 @@ function gatherFacts(steps: Steps, isShrunk: boolean): FailedRun {
   const violation = steps.model.violation!;
   const facts = listFacts(steps.narration.events, activity, nodes).filter((fact) => addsInformation(fact, steps));
   const faultCount = facts.filter((fact) => fact.kind === 'fault').length;
-  // The first difference is rarely the cause if there are many faults, or in a protocol, where any fault changes it.
+  // The first difference is rarely the cause if there are many faults, or in a protocol, which any fault perturbs.
   const isProtocol = (name: string): boolean => nodes.blackBoxes.includes(name) || steps.hasAllSteps(name);
   const compares = faultCount > 0 && (isShrunk || faultCount === 1) && !nodes.names.some(isProtocol);
   const healthy = compares ? findHealthyCalls(timeline, violation.atMicros) : undefined;

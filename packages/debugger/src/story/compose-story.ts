@@ -129,7 +129,7 @@ function findNeededFaults({ facts, isShrunk }: FailedRun, losses: readonly Loss[
   return faults.filter(({ broken }) => losses.some(({ connection }) => broken?.includes(connection)));
 }
 
-/** Returns the faults and the output after them, if there is little enough. Output can explain what the chain misses. */
+/** Returns the faults and any later output if they fit in a few lines. They can explain what the chain misses. */
 function findFewNotes({ facts, steps, blackBoxes }: Causes): Fact[] {
   const faults = facts.filter(isFault);
   const printed = facts.filter((fact) => fact.kind === 'output' && isRemark(fact) && !blackBoxes.includes(fact.node));

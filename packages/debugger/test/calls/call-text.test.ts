@@ -43,7 +43,7 @@ describe('the terminal', () => {
         "> c3   #3     db         write orders                       ok",
         "  c4!  #4     app -> db  GET /xxxxxxxxxxxxxxxxxxxxxxxxxxx…  ECONNRESET  100.0 ms",
         "  c8   #8     app <- db  gets news                          no reply",
-        "  and 1 after the violation, while the run waits: \`goto end\` shows them",
+        "  and 1 after the violation: type \`goto end\` to see them",
       ]
     `);
   });
@@ -63,7 +63,7 @@ describe('the terminal', () => {
         "  source   package.json:2  "name": "@barksim/debugger",",
         "request",
         "  {"item": "pen"}",
-        "  Cut here. The whole body has 900 bytes.",
+        "  Truncated. The full body is 900 bytes.",
         "  accept: json",
         "reply",
         "  {"id": 7}",

@@ -23,9 +23,9 @@ describe("a service's story", () => {
       [
         "#10 app calls db: PUT /jobs job7",
         "#11 db: write jobs job7 (db.js:4)",
-        "#12 app: PUT /jobs of #10 -> 200 [after 0.2s]",
+        "#12 app: PUT /jobs (#10) -> 200 [after 0.2s]",
         "#20 Fault: db loses power until 3.000000s",
-        "#20 db loses writes that were not synced: jobs had \`job7\`, and now has no content",
+        "#20 db loses unsynced writes: jobs had \`job7\` and now has no content",
         "#30 db restarts",
         "#100 app calls db: GET /jobs -> 200 ["job1"] [the reply does not contain job7]",
       ]
@@ -51,15 +51,15 @@ describe("a service's story", () => {
       { path: 'lock', before: '1', after: '1' },
     ];
     const trace = [fault(20, 'crash', 100), traced(100, 'heal'), traced(100, 'boot')];
-    expect(storyOf({ crashes: [{ ...at(20), node: 'db', loss: 'power', files }], trace, violation: { nodes: ['db'] } }))
-      .toMatchInlineSnapshot(`
-      [
-        "#20 Fault: db loses power until 10.000000s",
-        "#20 db loses the rename of tmp to data, because the directory was not synced: data had \`x\`, and is gone; tmp is back, with \`x\`",
-        "#20 db leaves on its disk: lock with \`1\`",
-        "#100 db restarts",
-      ]
-    `);
+    expect(
+      storyOf({ crashes: [{ ...at(20), node: 'db', loss: 'power', files }], trace, violation: { nodes: ['db'] } }),
+    ).toEqual([
+      '#20 Fault: db loses power until 10.000000s',
+      '#20 db loses the rename of tmp to data, because the directory was not synced: data had `x` and is gone; ' +
+        'tmp is back, with `x`',
+      '#20 db leaves these files on disk: lock with `1`',
+      '#100 db restarts',
+    ]);
   });
 
   it("shows how far a hung handler got, and its node's open resources", () => {
@@ -73,13 +73,12 @@ describe("a service's story", () => {
       db: [{ kind: 'connection', text: '1 connection', connections: [1] }, ...files],
     } as const;
     const connections = [{ id: 1, node: 'db', target: 'other', start: at(1), calls: ['c5'] }];
-    expect(storyOf({ calls, holdings, connections })).toMatchInlineSnapshot(`
-      [
-        "#10 app calls db: GET /rates -> no reply: still waits after 9s [its handler has come as far as pool.js:1, called by db.js:3]",
-        "#100 app: the step read waits",
-        "#100 db then has 1 connection, last used by db.js:8; the file a; the file b; 1 more; no timer",
-      ]
-    `);
+    expect(storyOf({ calls, holdings, connections })).toEqual([
+      '#10 app calls db: GET /rates -> no reply: still waiting after 9s ' +
+        '[its handler got as far as pool.js:1, called by db.js:3]',
+      '#100 app: the step read waits',
+      '#100 db then has 1 connection, last used by db.js:8; the file a; the file b; 1 more; no timer',
+    ]);
   });
 
   it.each<[string, Happenings, boolean]>([
@@ -109,14 +108,14 @@ describe("a service's story", () => {
       first,
       { ...first, start: at(40) },
     ];
-    expect(storyOf({ calls: [call(10, 'PING', { arrival: undefined, place: place(2) })], connections }))
-      .toMatchInlineSnapshot(`
-      [
-        "#7 Fault dead-connection: a connection from app to db dies without an error, which only a heartbeat or a timeout that closes it can repair",
-        "#10 app calls db: PING (app.js:2) -> no reply: still waits after 9s [has not reached db]",
-        "#100 A lost connection from app to db, on which no call has arrived since 1.000000s. Its last call is at 1.000000s: app calls db: PING (app.js:2). app keeps it open. Until 10.000000s, app tries to connect to db once in vain",
-      ]
-    `);
+    expect(storyOf({ calls: [call(10, 'PING', { arrival: undefined, place: place(2) })], connections })).toEqual([
+      '#7 Fault dead-connection: a connection from app to db dies without an error. ' +
+        'Only a heartbeat or timeout that closes it can fix this',
+      '#10 app calls db: PING (app.js:2) -> no reply: still waiting after 9s [has not reached db]',
+      '#100 A connection from app to db is lost, and no calls arrive from 1.000000s on. ' +
+        'Its last call is at 1.000000s: app calls db: PING (app.js:2). app keeps it open. ' +
+        'As of 10.000000s, app has failed to reconnect to db once',
+    ]);
   });
 
   it('shows a request that arrives after its timeout', () => {
@@ -127,7 +126,7 @@ describe("a service's story", () => {
     expect(storyOf({ calls, violation: { seen: 'job7 exists' } })).toMatchInlineSnapshot(`
       [
         "#10 app calls db: PUT /job7 -> timeout [after 1s]",
-        "#30 db receives PUT /job7 of #10 from app, 2s after it was sent",
+        "#30 db receives PUT /job7 (#10) from app, 2s after it was sent",
         "#90 app calls db: GET /job7 -> 200 [after 1s; arrives 0.5s after it was sent]",
       ]
     `);
@@ -139,10 +138,9 @@ describe("a service's story", () => {
       ...[100, 110, 120].map((index) => call(index, 'GET /', failed(index))),
     ];
     expect(storyOf({ calls })).toEqual(['#100 app calls db: GET / -> ECONNRESET']);
-    expect(
-      storyOf({ calls, output: [{ ...at(120), node: 'db', text: 'pool is closed' }] }).at(-1),
-    ).toMatchInlineSnapshot(
-      `"#100 Later, the last of 2 more tries, at 12.000000s: app calls db: GET / -> ECONNRESET; db prints: pool is closed [db makes no call any more]"`,
+    expect(storyOf({ calls, output: [{ ...at(120), node: 'db', text: 'pool is closed' }] }).at(-1)).toBe(
+      '#100 Later, the last of 2 more tries, at 12.000000s: app calls db: GET / -> ECONNRESET; db prints: ' +
+        'pool is closed [db makes no more calls]',
     );
   });
 
@@ -155,7 +153,7 @@ describe("a service's story", () => {
       place: place(3),
       isUncaught: true,
     }));
-    expect(storyOf({ exits })[0]).toBe('#10 app exits with code 1, because it throws (app.js:3) [later also other]');
+    expect(storyOf({ exits })[0]).toBe('#10 app exits with code 1, because it throws (app.js:3) [followed by other]');
   });
 
   it('shows the output of a failing node, without routine log records', () => {
@@ -205,7 +203,7 @@ describe("a cluster's story", () => {
         "#5 app calls db: PUT /key7 -> ECONNRESET",
         "#10 app calls db: PUT /key7 -> 200",
         "#11 db: applied key7",
-        "#20 Fault: db is killed, and stays down until 3.000000s",
+        "#20 Fault: db is killed and stays down until 3.000000s",
         "#31 db: no leader [similar lines: 2 more times, last at 8.000000s]",
         "#100 app calls db: GET /all -> 200",
       ]
@@ -236,7 +234,7 @@ describe("a cluster's story", () => {
     expect(storyOf({ calls: [call(100, 'GET /', failed(100, 'ECONNREFUSED'))], trace, exits })).toMatchInlineSnapshot(`
       [
         "#20 Fault: db loses power until 3.000000s",
-        "#20 db loses writes that were not synced: 9 bytes of a; 9 bytes of b; 9 bytes of c; 9 bytes of node-id",
+        "#20 db loses unsynced writes: 9 bytes of a; 9 bytes of b; 9 bytes of c; 9 bytes of node-id",
         "#31 db: invalid node id",
         "#32 db exits with code 1",
         "#100 app calls db: GET / -> ECONNREFUSED",

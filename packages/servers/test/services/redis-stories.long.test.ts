@@ -25,12 +25,12 @@ describe('a lost connection', () => {
   const kill: Fault = { kind: 'kill', nodes: [0], at: SECOND, until: 2 * SECOND };
   const lossIn = async (app: string, fault: Fault | Fault[], others = {}) =>
     (await storyOf({ redis, app, ...others, judge: failsAfter(8_000) }, [fault].flat())).find((line) =>
-      line.includes('lost connection'),
+      line.includes('A connection from'),
     );
 
   it('is told with its last call and its end, unless the process replaces it', async () => {
     expect(await lossIn(subscriber('() => {}'), kill)).toMatch(
-      /SUBSCRIBE jobs.*\. It ends with \w+ at 1\.\d+s\. Until 8\.\d+s, app does not try to connect to redis again$/,
+      /SUBSCRIBE jobs.*\. It ends with \w+ at 1\.\d+s\. As of 8\.\d+s, app has not tried to reconnect to redis$/,
     );
     expect(await lossIn(subscriber('() => setTimeout(subscribe, 3000)'), kill)).toBeUndefined();
   });
@@ -93,7 +93,7 @@ describe('a stuck command', () => {
     expect(story).toContain(`Fault ${fault.kind}`);
     expect(story).toContain('PING (app.mjs:2) -> no reply');
     expect(story).toMatch(/app then has a connection to redis \(app.mjs:1\) .*, last used by app.mjs:2/);
-    expect(story).toMatch(/no call has arrived since 3\.\d+s\. The run goes on, and its last call is at 40\./);
+    expect(story).toMatch(/no calls arrive from 3\.\d+s on\. Its last call comes later, at 40\./);
   });
 });
 
@@ -172,7 +172,7 @@ describe('a Redis command', () => {
     ['misses its timeout', '2', { kind: 'pause', nodes: [0], at: SECOND, until: 9 * SECOND }],
   ])('that blocks is a hang if the server %s', async (_, timeout, fault) => {
     const story = await storyOf({ redis, app: sending('BRPOP', 'job7', timeout) + failsAfter(5_000) }, [fault]);
-    expect(story.join()).toContain('no reply: still waits after');
+    expect(story.join()).toContain('no reply: still waiting after');
     expect(story.join()).not.toContain('redis then has');
   });
 });

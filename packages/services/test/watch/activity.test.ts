@@ -291,7 +291,7 @@ describe('a failure', () => {
     const failure = await failureIn(scenarioOf({ server, client }));
     expect(failure.violation.seen).toMatch(/^server has not answered PUT \/orders for [\d.]+s\. /);
     expect(storyIn(failure)).toEqual([
-      expect.stringMatching(/PUT \/orders .* still waits .*\[its handler has come as far as server\.ts:5\]$/),
+      expect.stringMatching(/PUT \/orders .* still waiting .*\[its handler got as far as server\.ts:5\]$/),
       expect.stringMatching(/^server then has an interval of 30s \(server\.ts:3\); a connection from client, idle for/),
     ]);
   });
@@ -310,7 +310,7 @@ describe('a failure', () => {
     const scenario = scenarioOf({ server, client }, { faults });
     const failure = await failureIn(scenario);
     expect(failure.violation.seen).toContain('drops the request PUT /orders. ');
-    expect(storyIn(failure).join()).toContain('its handler has come as far as server.ts:5');
+    expect(storyIn(failure).join()).toContain('its handler got as far as server.ts:5');
     const options = { events: 20, describe: payloadDescriberOf(scenario, failure) };
     expect(describeFailure(failure, undefined, options)).toMatch(/server <- client {2}data {2}PUT \/orders$/m);
   });
@@ -318,11 +318,11 @@ describe('a failure', () => {
   it.each([
     [
       `save('a.tmp'); fs.renameSync('a.tmp', 'a')`,
-      'loses the rename of a.tmp to a, because the directory was not synced: a had `new`, and now has `old`',
+      'loses the rename of a.tmp to a, because the directory was not synced: a had `new` and now has `old`',
     ],
     [`fs.closeSync(fs.openSync('b', 'wx'))`, 'loses the creation of b, because the directory was not synced: b had no'],
     [`fs.rmSync('a')`, 'loses the deletion of a, because the directory was not synced: a is back, with `old`'],
-    [`fs.writeFileSync('a.tmp', 'new'); fs.renameSync('a.tmp', 'a')`, 'loses writes that were not synced: a had `new`'],
+    [`fs.writeFileSync('a.tmp', 'new'); fs.renameSync('a.tmp', 'a')`, 'loses unsynced writes: a had `new`'],
   ])('by a power loss after %s tells what is lost', async (code, loss) => {
     const app = `import fs from 'node:fs';
       const save = (name, text = 'new') => fs.writeFileSync(name, text, { flush: true });

@@ -27,7 +27,7 @@ describe('an exit', () => {
 
   it('is told if it is at the start of a run without calls, and once for all clients', async () => {
     expect(await storyOf({ one: '', two: '', judge: failsAfter(10) })).toContain(
-      'one exits with code 0, because its event loop is empty [later also two]',
+      'one exits with code 0, because its event loop is empty [followed by two]',
     );
   });
 

@@ -92,7 +92,7 @@ socket.addEventListener('message', ({ data }) => {
 await send('Debugger.enable');
 await setBreakpoint();
 void send('Runtime.runIfWaitingForDebugger');
-const { input: output } = await awaitOutput(/The run has ended.*\n/);
+const { input: output } = await awaitOutput(/The run ended.*\n/);
 socket.close();
 const status = await ended;
 console.log(JSON.stringify({ stops, output, status }));

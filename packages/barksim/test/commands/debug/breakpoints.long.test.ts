@@ -81,7 +81,7 @@ it('stops at breakpoints and debugger statements, without a change of the run', 
   expect(stops.slice(1)).toEqual([...stopsOfRequest(), ...stopsOfRequest()]);
   expect(output).toContain('test: the test starts');
   expect(output).toContain('server: order /b (src/server.ts:12)');
-  expect(output).toContain('The run has ended with a violation of one order');
+  expect(output).toContain('The run ended with a violation of one order');
 });
 
 it('stops in the marked event by default', async () => {

@@ -104,7 +104,7 @@ test('a page has only the start of a long event', async () => {
 test('the terminal continues to the end of a run without breakpoints', async () => {
   await saveFailure();
   const ended = await barksim(['debug', 'counter.sim.mjs', '--seed', '0', '--until', '1ms'], { input: 'continue\n' });
-  expect(ended).toMatchObject({ status: 0, stdout: expect.stringContaining('No breakpoint stops the run') });
+  expect(ended).toMatchObject({ status: 0, stdout: expect.stringContaining('No breakpoint was hit') });
 });
 
 test('an editor opens at the line of the focus, has one thread, and continues to the violation', async () => {

@@ -196,7 +196,9 @@ const LINKS = { call: '', await: 'waiting since', callback: 'scheduled by', mess
 async function readStack({ lines, cursor }: CommandContext): Promise<LineFrame[]> {
   const frames = await lines.stack();
   if (frames.length > 0) return frames;
-  throw new CommandError(`event ${cursor.position} has ended: type into for its first line, or back into for its last`);
+  throw new CommandError(
+    `no line is selected in event ${cursor.position}: type 'into' for its first line, or 'back into' for its last`,
+  );
 }
 
 async function parseFrame(context: CommandContext, word: string | undefined): Promise<LineFrame> {

@@ -98,7 +98,7 @@ export class Chain {
     else if (known === undefined && !fact.isSilent) this.#offer(fact, position);
   }
 
-  /** Whether a fact is unvisited. Three or more identical facts count as one (polling), but two could be a duplicate. */
+  /** Whether a fact is unvisited. Three or more identical facts count as one, because they indicate polling. */
   #isNew(fact: Fact): boolean {
     const equal = this.#repeats.get(fact) ?? [];
     return !(equal.length > 2 ? equal : [fact]).some((each) => this.visits.has(each));

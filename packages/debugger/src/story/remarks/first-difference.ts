@@ -30,7 +30,7 @@ export interface Difference {
   readonly mentions?: readonly SourcePlace[];
 }
 
-/** Reruns a seed without faults and returns its calls. Returns undefined if that needs a server that isn't installed. */
+/** Reruns a seed without faults and returns its calls, or undefined if that needs a server that isn't installed. */
 export function findHealthyCalls(timeline: Timeline, untilMicros: Micros): readonly RunCall[] | undefined {
   const { interventions: _interventions, ...plan } = timeline.plan;
   // Trials are compared with serial runs instead, because their requests can overlap even without the fault.
