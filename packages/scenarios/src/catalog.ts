@@ -1,4 +1,4 @@
-/** All built-in scenarios. Worker threads of a campaign import this module to find their scenario. */
+/** All built-in scenarios. A campaign's worker threads import this module to look up their scenario. */
 import type { Scenario } from '@barksim/authoring';
 import { barkfsScenarios } from './barkfs/index.ts';
 import { barkfsCaptured } from './barkfs/captured.ts';

@@ -1,9 +1,9 @@
-/** Limits the number of nodes and keys in the settings of a scenario, because users can edit failure files. */
+/** Validates the node and key counts in a scenario's settings, which may come from a hand-edited failure file. */
 import { ContractError } from '@barksim/authoring/protocols';
 
 const MAX_COUNT = 1_000;
 
-/** Throws ContractError if a count is out of range. `counts` is keyed by the name of the setting. */
+/** Throws ContractError if a count is out of range. `counts` is keyed by setting name. */
 export function checkCounts(counts: Readonly<Record<string, number>>): void {
   for (const [name, count] of Object.entries(counts)) {
     if (Number.isInteger(count) && count >= 0 && count <= MAX_COUNT) continue;

@@ -1,8 +1,8 @@
-/** Tells what faults have done to disks. A property excuses a loss only by this, and never by what a node claims. */
+/** Detects injected disk faults. Checks rely on this to excuse data loss, rather than trusting what a node reports. */
 import type { FaultKind, NodeId } from '@barksim/authoring';
 import { findFaultDefinition, targetsOf, type WorldView } from '@barksim/authoring/protocols';
 
-/** Whether a fault so far may have lost or corrupted durable data of the node, or was of one of the `otherKinds`. */
+/** Whether the node has been hit by a fault that can lose or corrupt durable data, or by one of `otherKinds`. */
 export function hadDiskFault(view: WorldView, node: NodeId, otherKinds: readonly FaultKind[] = []): boolean {
   return view.startedFaults.some((fault) => {
     const isDamaging = findFaultDefinition(fault.kind)?.damagesDurable?.(fault) === true;

@@ -1,4 +1,4 @@
-/** Returns an object that behaves as `target`, except for the given members. */
+/** Returns a proxy for `target` with the given members replaced. */
 export function override<Target extends object>(target: Target, changes: Partial<Target>): Target {
   return new Proxy(target, {
     get(object, name) {

@@ -1,11 +1,11 @@
-/** The liveness phase in the swarms of Raft and BarkFS. */
+/** Liveness phase settings shared by the Raft and BarkFS swarms. */
 
-/** Probability that a run has the phase, in parts per million. */
+/** Probability that a run has a liveness phase, in parts per million. */
 export const PHASE_PPM = 150_000;
 
 /**
- * Returns the option `rules.disable` for a swarm whose phase checks this property. A campaign of a few seeds may have no
- * phase, and still passes. A larger one lists `liveness/phase` if it has not reached it.
+ * Returns a `rules.disable` value that lets a campaign pass even if `property` was never checked, since a short
+ * campaign may not include any run with a liveness phase. Longer campaigns list `liveness/phase` as missing coverage.
  */
 export function phaseMayLack(property: string): readonly `checks/run:${string}`[] {
   return [`checks/run:${property}`];

@@ -2,7 +2,7 @@
  * Checks that the same seed always gives the same run. Scenarios run in this process, again through Immer, and
  * once in another process. Strict fingerprints cover all messages and states.
  *
- * `golden/fingerprints.txt` detects unintended changes of behavior. After an intended change, update it with
+ * `golden/fingerprints.txt` detects unintended behavior changes. After an intended change, update it with
  * `npx vitest run determinism -u`.
  */
 import { execFileSync } from 'node:child_process';
@@ -20,7 +20,7 @@ const GOLDEN = fileURLToPath(new URL('./golden/fingerprints.txt', import.meta.ur
 
 type Run = readonly [scenario: string, seed: string, untilMicros: number];
 
-/** The runs of a swarm differ most. The scenarios of BarkFS are many, and their runs are similar. */
+/** Swarms get the most seeds because their runs vary the most. BarkFS has many similar scenarios, so each gets few. */
 function seedCount(name: string): number {
   if (name.endsWith('/swarm')) return sized(2, 150);
   return name.startsWith('barkfs/') ? sized(1, 3) : sized(1, 22);
@@ -69,7 +69,7 @@ describe(
 const numbered = (count: number): string[] => Array.from({ length: count }, (_, seed) => `${seed}`);
 const GOLDEN_SEEDS = ['bark', '8812', ...numbered(48)];
 
-/** Returns one hash of the fingerprints of whole runs, and of the first second of other runs. */
+/** Returns a combined fingerprint hash for `wholeRuns` complete runs and `firstSeconds` one-second runs. */
 function hashOfRuns(scenario: Scenario, wholeRuns: number, firstSeconds: number): string {
   const fingerprints = [
     ...GOLDEN_SEEDS.slice(0, wholeRuns).map((seed) => runSeed(scenario, seed).fingerprint),

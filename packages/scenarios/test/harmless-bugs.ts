@@ -1,15 +1,15 @@
 /**
- * The known bugs that cannot do harm, first Raft's and then BarkFS's. Each reason is an argument from the code, not a
- * proof. All other bugs count as able to do harm, including those that keep BarkFS from replacing lost replicas.
+ * The known bugs that cannot do harm, Raft's first and then BarkFS's. The reasons come from reading the code and are
+ * not proofs. Every other bug is assumed to be harmful, including bugs that stop BarkFS from replacing lost replicas.
  */
 export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonly reason: string }[] = [
   {
     bugs: ['E1', 'E2', 'E10', 'E11', 'E27', 'E36', 'E38', 'M9'],
-    reason: 'A vote is withheld or not counted. A leader still needs the votes of a quorum.',
+    reason: 'A vote is withheld or not counted. A leader still needs votes from a quorum.',
   },
   {
     bugs: ['E24'],
-    reason: 'Every vote makes its candidate step down, so no node ever leads.',
+    reason: 'Every vote makes its candidate step down, so no node ever becomes leader.',
   },
   {
     bugs: ['E15', 'E30', 'E32', 'E40', 'F6'],
@@ -17,19 +17,17 @@ export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonl
   },
   {
     bugs: ['E17'],
-    reason: 'The leader helps a rival to win, but it steps down before it votes, which ends its lease.',
+    reason: 'The leader helps a rival win, but it steps down before it votes, which ends its lease.',
   },
   {
     bugs: ['E21', 'E23', 'E42'],
     reason:
-      'Elections start at other times. A follower that has confirmed a lease still waits for the minimum election ' +
-      'timeout.',
+      'Only the timing of elections changes. A follower that confirmed a lease still waits out the minimum ' +
+      'election timeout.',
   },
   {
     bugs: ['E19', 'E26', 'R27', 'M14'],
-    reason:
-      'A leader stays for too long, but it still needs a quorum of the voters for each commit, read round and ' +
-      'lease.',
+    reason: 'A leader stays in power too long, but it still needs a quorum for every commit, read round and lease.',
   },
   {
     bugs: ['M13', 'M30'],
@@ -38,16 +36,16 @@ export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonl
   {
     bugs: ['M15', 'T1', 'T3'],
     reason:
-      'An unsuitable node may start an election, or is asked to. It still needs a quorum of voters whose logs are ' +
+      'An unsuitable node may start an election, or be asked to. It still needs a quorum of voters whose logs are ' +
       'not ahead of its own.',
   },
   {
     bugs: ['T4', 'T6', 'T8', 'T10'],
-    reason: 'A leadership transfer is late, or does not happen.',
+    reason: 'A leadership transfer is delayed or never happens.',
   },
   {
     bugs: ['E34', 'R29', 'R33', 'R37', 'R38', 'R40', 'R60', 'F20', 'N13', 'N18', 'N20'],
-    reason: 'A follower gets entries late or never. It still accepts only those that continue its log.',
+    reason: 'A follower receives entries late or not at all, but still only accepts entries that fit onto its log.',
   },
   {
     bugs: ['R13', 'R31', 'R44', 'R56', 'R58'],
@@ -60,24 +58,24 @@ export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonl
   {
     bugs: ['R19'],
     reason:
-      'The old ack is from the same term, so the follower has stored these entries. If its disk has lost them ' +
-      'since, it does not vote.',
+      'The old ack is from the same term, so the follower did store these entries. If it has since lost them, it ' +
+      'does not vote.',
   },
   {
     bugs: ['R52'],
-    reason: "Figure 8 needs a rival whose term lies between the entry's term and the leader's. There is no such term.",
+    reason: "Figure 8 needs a rival whose term is between the entry's term and the leader's. There is no such term.",
   },
   {
     bugs: ['F8'],
     reason:
-      'The reply only says that the node has not voted in a later term so far. That stays true if a crash loses the' +
-      ' term.',
+      'The reply only says that the node has not yet voted in a later term, which remains true if a crash loses ' +
+      'the term.',
   },
   {
     bugs: ['Q11'],
     reason:
-      'A node in a later term replies with round 0, which confirms no read and no lease. The reply only keeps the old ' +
-      'leader from stepping down.',
+      'A node in a later term replies with round 0, which cannot confirm a read or a lease. The reply only keeps ' +
+      'the old leader from stepping down.',
   },
   {
     bugs: ['N16'],
@@ -87,7 +85,7 @@ export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonl
   },
   {
     bugs: ['M11', 'M26', 'M32', 'M34', 'M38'],
-    reason: 'A configuration may be early or unwanted, but its quorums still overlap with those of the one before.',
+    reason: "A configuration may be premature or unwanted, but its quorums still overlap the previous configuration's.",
   },
   {
     bugs: ['M21', 'M22', 'M36'],
@@ -100,12 +98,12 @@ export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonl
   {
     bugs: ['X12', 'X20'],
     reason:
-      'Sessions expire at the wrong time, but at the same entry on all nodes. Operations of an expired session are ' +
+      'Sessions expire at the wrong time, but at the same entry on all nodes. Operations from an expired session are ' +
       'not executed.',
   },
   {
     bugs: ['X24'],
-    reason: 'The request is refused, and the client does not take it for a success.',
+    reason: 'The request is refused, and the client does not treat it as a success.',
   },
   {
     bugs: ['R54', 'N14'],
@@ -119,7 +117,7 @@ export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonl
   },
   {
     bugs: ['P3'],
-    reason: 'The chosen primary does not have the version of the lease, so it accepts no write.',
+    reason: "The chosen primary's version doesn't match the lease, so it rejects all writes.",
   },
   {
     bugs: ['G1', 'G2', 'G3', 'B17'],
@@ -131,6 +129,6 @@ export const HARMLESS_BUGS: readonly { readonly bugs: readonly string[]; readonl
   },
   {
     bugs: ['S9'],
-    reason: 'The block is already lost. The read only takes longer to fail.',
+    reason: 'The block is already lost. The read just takes longer to fail.',
   },
 ];

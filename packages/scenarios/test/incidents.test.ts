@@ -4,13 +4,13 @@ import { sized } from '../../../testing/test-kit.ts';
 import { incidents } from '../src/index.ts';
 
 describe.each(incidents)('$id', ({ scenario, bug }) => {
-  it('needs its faults to fail', () => {
+  it('fails only when its faults are injected', () => {
     const { plan, verdict } = runSeed(scenario, '0', { bug });
     expect(verdict).not.toBe('pass');
     expect(runSeed(scenario, '0', { bug, plan: { ...plan, faults: [] } }).verdict).toBe('pass');
   });
 
-  it('passes other seeds too without its bug', () => {
+  it('passes on several seeds when the bug is turned off', () => {
     for (let seed = 0; seed < sized(2, 10); seed += 1) expect(runSeed(scenario, String(seed)).violations).toEqual([]);
   });
 });

@@ -10,41 +10,43 @@ export interface KnownSeed {
 /** A run in which a bug does harm. */
 interface SavedHarm {
   readonly harm: Harm;
-  /** The events that the last search has taken. Null if it has found nothing, and the run is from an earlier one. */
+  /** Number of events the latest search took, or null if it found nothing and this run is from an earlier search. */
   readonly events: number | null;
   readonly seed: string;
   readonly plan: Plan;
 }
 
-/** The bugs that may do harm. Those with null are open. */
+/** The saved run for each potentially harmful bug, or null if none has been found yet. */
 export type KnownHarms = Readonly<Record<string, SavedHarm | null>>;
 
 const INTRODUCTION = `# The zoo of known bugs
 
-Look up the bugs that \`--bug\` plants in Raft and BarkFS. Each bug replaces one rule of a correct program, or wraps the
-program. The source is in \`packages/scenarios/src/*/zoo\`.
+This page lists the bugs that \`--bug\` can plant in Raft and BarkFS. Each bug either replaces one rule in a correct
+program or wraps the program. The source is in \`packages/scenarios/src/*/zoo\`.
 
-Each bug has a seed that shows it, in a swarm that has no settings for a particular bug. To see it, run
-\`barksim run raft/swarm --bug ID --seed SEED\`. The swarms were tuned with these bugs, so expect others to take more seeds.
+Each bug is listed with a seed that exposes it. To see a Raft bug fail, run
+\`barksim run raft/swarm --bug ID --seed SEED\`. The swarms have no bug-specific settings, but they were tuned on these
+bugs, so expect other bugs to take more seeds.
 
-\`npm run test:long -- known-bugs\` runs these seeds, and compares this page. With \`-u\`, it searches for the seeds again,
-and writes the page. \`npm run zoo\` measures the search itself.
+\`npm run test:long -- known-bugs\` runs these seeds and checks that this page is up to date. Add \`-u\` to search for
+new seeds and regenerate the page. \`npm run zoo\` measures how quickly the search finds each bug.
 
 | column | meaning |
 |---|---|
 | replaces | the rule that the bug replaces, or "wrapper" |
-| needs | faults and features that the bug needs to show |
-| seed | a seed in which the bug violates one of its expected properties |
-| harm | the bug's [harm](../reference/scenario.md#rules-and-harm), and the events that the search took from that seed |
+| needs | the faults and features needed to expose the bug |
+| seed | a seed for which the bug violates one of its expected properties |
+| harm | the bug's [harm](../reference/scenario.md#rules-and-harm), and how many events the search took from that seed |
 
-A broken rule often mirrors the planted bug, so the last column says more about the search. Each harm has a saved run in
-\`packages/scenarios/test/golden/known-harm.json\`. "Saved run" means that only another search has found it. "Open" means
-that the bug may do harm, but no run shows it yet. Each figure is from one search of at most 3 million events, and another
-search may differ by a factor of ten. \`npm run zoo:harm -- --save\` searches again.`;
+A rule check often mirrors the planted bug, which makes it easy to trip, so the last column is a better measure of the
+search. The runs that did harm are saved in \`packages/scenarios/test/golden/known-harm.json\`. "Saved run" means that
+an earlier search found the harm but the latest one didn't. "Open" means that the bug may do harm, but no run has shown
+it yet. Each figure comes from a single search of at most 3 million events, and can vary by a factor of ten between
+searches. To search again, run \`npm run zoo:harm -- --save\`.`;
 
 const HARMLESS = `## Harmless bugs
 
-These bugs break a rule, but can't do harm. Each reason is an argument from the code, and not a proof.
+These bugs break a rule but can't do harm. The reasons come from reading the code and are not proofs.
 
 | bugs | reason |
 |---|---|
@@ -73,8 +75,8 @@ function summarize(harms: readonly (SavedHarm | null)[]): string {
   const saved = harms.filter((each) => each !== null);
   const found = saved.filter(({ events }) => events !== null);
   return (
-    `Of the ${harms.length} bugs that may do harm, the search reaches it for ${found.length}. ` +
-    `With a saved run: ${saved.length}. Open: ${harms.length - saved.length}.`
+    `Of the ${harms.length} bugs that may do harm, the latest search found harm for ${found.length}. ` +
+    `In all, ${saved.length} have a saved run and ${harms.length - saved.length} are open.`
   );
 }
 
@@ -91,7 +93,7 @@ function row(bug: PlantedBug, swarm: string, { scenario, seed }: KnownSeed, harm
     bug.replaces.length === 0 ? 'wrapper' : bug.replaces.map((rule) => `\`${rule}\``).join(', '),
     bug.source,
     bug.needs.length === 0 ? 'nothing' : bug.needs.join(', '),
-    scenario === swarm ? `${seed}` : `${seed} of \`${scenario}\``,
+    scenario === swarm ? `${seed}` : `${seed} in \`${scenario}\``,
     describeHarm(harm),
   ];
   return `| ${cells.map((cell) => cell.replaceAll('|', String.raw`\|`)).join(' | ')} |`;

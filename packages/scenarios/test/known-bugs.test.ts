@@ -1,7 +1,7 @@
 /**
- * Every known bug is found with one fixed seed. `npm run zoo` measures how many seeds it takes.
+ * Checks that each known bug is caught by its saved seed. `npm run zoo` measures how many seeds a search needs.
  *
- * After a change of behavior, `npm run test:long -- known-bugs -u` searches for the seeds again. This takes minutes.
+ * After a behavior change, run `npm run test:long -- known-bugs -u` to find new seeds. This takes several minutes.
  */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -19,7 +19,7 @@ const MAX_SEEDS = 5_000;
 const seeds: Record<string, KnownSeed> = JSON.parse(readFileSync(GOLDEN, 'utf8'));
 const swarms = scenarios.filter(({ name }) => name.endsWith('/swarm'));
 
-/** Returns the first seed of the swarm that shows the bug, or of another scenario if the swarm does not show it. */
+/** Returns the first seed that exposes the bug, trying the swarm before the protocol's other scenarios. */
 function findSeed(swarm: Scenario, bug: PlantedBug): KnownSeed {
   const family = swarm.name.slice(0, swarm.name.indexOf('/') + 1);
   const others = scenarios.filter(
@@ -54,7 +54,7 @@ describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name,
   });
 });
 
-it('golden/known-bugs.json and its page have seeds of current bugs only', async () => {
+it('golden/known-bugs.json and its page only list bugs that still exist', async () => {
   const known = swarms.flatMap(({ bugs }) => bugs.filter(({ id }) => id in seeds));
   const lines = known.map(({ id }) => `  "${id}": ${JSON.stringify(seeds[id])}`);
   await expect(`{\n${lines.join(',\n')}\n}\n`).toMatchFileSnapshot(GOLDEN);

@@ -1,4 +1,4 @@
-/** The known bugs' saved runs do harm. After a change of behavior, `npm run zoo:harm -- --save` finds new ones. */
+/** Checks that each bug's saved run still does harm. After a behavior change, run `npm run zoo:harm -- --save`. */
 import { readFileSync } from 'node:fs';
 import { runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
@@ -12,13 +12,13 @@ const swarms = scenarios.filter(({ name }) => name.endsWith('/swarm'));
 
 describe.each(swarms.map((swarm) => [swarm.name, swarm] as const))('%s', (_name, swarm) => {
   const ids = swarm.bugs.map(({ id }) => id).filter((id) => harms[id]);
-  it.for(sampled(ids, 1))('does harm with the bug %s', SLOW, (bug) => {
+  it.for(sampled(ids, 1))('does harm with bug %s', SLOW, (bug) => {
     const { seed, plan, harm } = harms[bug]!;
     expect(runSeed(swarm, seed, { bug, plan }).violations[0]?.harm).toBe(harm);
   });
 });
 
-it('figure 8, a vote that is not durable, and a vote of an earlier term reach harm', () => {
+it('has harmful runs for figure 8, a non-durable vote and a stale vote', () => {
   expect(['R1', 'E3', 'E5'].filter((id) => !harms[id])).toEqual([]);
 });
 

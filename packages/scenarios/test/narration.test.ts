@@ -18,20 +18,20 @@ function narrate(name: string, options: { untilMicros?: number } = {}): string {
   return lines.map(({ text }) => text).join('\n');
 }
 
-it.each(sampled(scenarios, 1))('tells what the nodes of $name do', ({ name }) => {
-  // The programs of an incident are small, and may say nothing for long.
+it.each(sampled(scenarios, 1))('describes what the nodes in $name do', ({ name }) => {
+  // Incident programs are small and can go a long time without logging anything.
   const text = narrate(name, name.startsWith('incident/') ? {} : { untilMicros: 1_200_000 });
   expect(text).not.toBe('');
   expect(text).not.toMatch(/undefined|\bnode \d/);
 });
 
-it('tells of the two primaries of barkfs/clock-drift', SLOW, () => {
+it('mentions the two primaries in barkfs/clock-drift', SLOW, () => {
   expect(narrate('barkfs/clock-drift', { untilMicros: 5_500_000 })).toMatch(
     /cs\d is one of two primaries of chunk \d+: cs\d still trusts its lease/,
   );
 });
 
-it('tells the tour of BarkFS from its partition to the repair of a corrupt replica', SLOW, () => {
+it('narrates the BarkFS tour from the partition to the repair of a corrupt replica', SLOW, () => {
   const steps = [
     'writes 1536 bytes',
     'becomes primary',

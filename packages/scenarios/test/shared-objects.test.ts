@@ -3,7 +3,7 @@ import { always, defineScenario, program } from '@barksim/authoring';
 import { withStory } from '@barksim/debugger';
 import { failureOf, runSeed } from '@barksim/sim-core';
 
-it('the story of a plain run in which nodes share an object names that as a cause', () => {
+it('the story points out an object shared between nodes as a possible cause in a non-strict run', () => {
   const shared = { count: 0 };
   const counter = program({
     start(node) {

@@ -6,7 +6,7 @@ import { scenarios } from '../src/catalog.ts';
 
 const SEED = '1';
 
-/** Returns the simpler plan without faults on nodes that it no longer has, or that have another id now. */
+/** Returns the simpler plan, minus any faults that target a removed or renumbered node. */
 function withKnownNodes(scenario: Scenario, before: Plan, simpler: Plan): Plan {
   const [names, newNames] = [before, simpler].map((plan) => scenario.build(plan).nodes.map(({ name }) => name));
   const isKnown = (target: number | string): boolean =>
@@ -22,7 +22,7 @@ function verdictOf(scenario: Scenario, plan: Plan, seed = SEED): string | undefi
 describe.each(scenarios.filter(({ name }) => name.endsWith('/swarm')).map((swarm) => [swarm.name, swarm] as const))(
   'a simplified run of %s',
   (_name, swarm) => {
-    it('has no violation, with each simplification alone and with all of them', SLOW, () => {
+    it('passes with each simplification on its own and with all of them combined', SLOW, () => {
       const { plan } = runSeed(swarm, SEED, { maxEvents: 1 });
       const alone = swarm.simplifications!.map((simplify) => simplify(plan, swarm.durationMicros) ?? plan);
       const all = swarm.simplifications!.reduce(
@@ -33,7 +33,7 @@ describe.each(scenarios.filter(({ name }) => name.endsWith('/swarm')).map((swarm
       expect(verdicts.filter((verdict) => verdict !== undefined)).toEqual([]);
     });
 
-    it('has no violation with other seeds and random simplifications', () => {
+    it('passes with other seeds and random simplifications', () => {
       const failures = Array.from({ length: sized(2, 30) }, (_, number) => String(number)).flatMap((seed) => {
         const random = new SeededStreams(seed).stream('simplifications');
         let { plan } = runSeed(swarm, seed, { maxEvents: 1 });

@@ -1,6 +1,6 @@
 /**
  * Tests liveness when only a bare majority is left. In other scenarios all nodes recover, which can resolve a deadlock
- * and hide it. TigerBeetle's liveness mode has the same idea.
+ * and hide it. TigerBeetle's liveness mode is based on the same idea.
  */
 import {
   defineScenario,
@@ -24,7 +24,7 @@ import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 
 const SERVERS = [0, 1, 2];
 
-/** Disks are slow and messages carry few entries, so that the logs and terms of the servers diverge. */
+/** Picks slow disks and small batches so that the servers' logs and terms diverge. */
 function drawSettings(random: RandomStream): RaftSettings {
   return {
     ...DEFAULT_RAFT_SETTINGS,
@@ -47,7 +47,6 @@ const TIMES: SeriesOptions = {
   endMicros: FAULTS_END_MICROS,
 };
 
-/** Faults that each affect one server. */
 function drawSingleServerFaults(random: RandomStream): Fault[] {
   return drawSeries(random, TIMES, (window) => {
     const node: Target = random.chance(500_000) ? 'leader' : random.pick(SERVERS);
@@ -61,7 +60,7 @@ function drawSingleServerFaults(random: RandomStream): Fault[] {
   });
 }
 
-/** One server crashes permanently within the last second before the other faults end. */
+/** Draws a plan in which one server crashes permanently during the last second of the fault period. */
 export function drawBareMajority(streams: RandomStreams): Plan<RaftSettings> {
   const random = streams.stream('faults');
   const faults = drawSingleServerFaults(random);

@@ -1,4 +1,4 @@
-/** The scenario of the benchmarks: a cluster with common faults. */
+/** The benchmark scenario: a cluster under common faults. */
 import {
   defineScenario,
   MILLISECOND,
@@ -32,7 +32,7 @@ const TIMES: SeriesOptions = {
   startsBeforeMicros: 2 * MINUTE,
 };
 
-/** A partition or a crash about every two seconds, each for about one second. */
+/** Draws a partition or crash roughly every two seconds, each lasting about a second. */
 function drawFaults(random: RandomStream): Fault[] {
   return drawSeries(random, TIMES, (window) => {
     const node: Target = random.chance(300_000) ? 'leader' : random.pick(SERVERS);
@@ -46,7 +46,7 @@ export const raftBench: Scenario = defineScenario({
   name: 'raft/bench',
   description:
     'message loss, duplication, partitions and crashes; used by the benchmarks\n' +
-    'Five servers and three clients on a network that loses 5 % and duplicates 2 % of all messages, with a crash ' +
+    'Five servers and three clients on a network that loses 5% and duplicates 2% of all messages, with a crash ' +
     'or a partition about every two seconds. All properties except progress are checked.',
   bugs: [],
   rules: { expectedCoverage: ['fault/partition', 'fault/crash'] },

@@ -1,4 +1,4 @@
-/** Clocks that drift and jump. Raft uses clocks only for timeouts, so it must stay safe. */
+/** Tests drifting and jumping clocks. Raft only uses clocks for timeouts here, so safety must not be affected. */
 import type { RaftSettings } from './settings.ts';
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
 import { drawSeries, type NodeClockOptions, type Plan, type SeriesOptions } from '@barksim/authoring/protocols';
@@ -8,7 +8,7 @@ import { raftZoo } from './zoo/index.ts';
 
 const NODES = DEFAULT_RAFT_SETTINGS.raft.clusterSize + DEFAULT_RAFT_SETTINGS.clientCount;
 
-/** Drift of up to 2 %, and offsets of up to half an hour. */
+/** Gives each clock up to 2% drift and an offset of up to half an hour. */
 function drawClocks(random: RandomStream): NodeClockOptions[] {
   const clocks: NodeClockOptions[] = [];
   for (let node = 0; node < NODES; node += 1) {
@@ -46,9 +46,9 @@ export const raftClockSkew: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/clock-skew',
   description:
-    'clocks drift by up to 45 % and jump, and nodes are paused\n' +
+    'clocks drift by up to 45% and jump, and nodes are paused\n' +
     'Clocks run fast or slow, wall clocks jump by up to a minute, and nodes are paused. Followers time out too ' +
-    'early, and leaders lose their leadership. Safety does not depend on timing (§5.6).',
+    'early, and leaders are deposed. Safety does not depend on timing (§5.6).',
   bugs: raftZoo.filter((bug) => bug.id !== 'E9'),
   rules: { expectedCoverage: ['fault/clock-drift', 'fault/clock-step', 'fault/pause', 'raft/leader-to-follower'] },
   faults: { ...raftCluster.faults, draw: (streams) => draw(streams.stream('plan'), streams.stream('faults')) },

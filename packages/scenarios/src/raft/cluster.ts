@@ -1,4 +1,4 @@
-/** The cluster of the Raft scenarios: servers `n1…`, clients `c1…`, operators `o1…`, and all properties of Raft. */
+/** The cluster shared by the Raft scenarios, with servers `n1…`, clients `c1…`, operators `o1…` and all checks. */
 import { group, liveness, observer, type Check } from '@barksim/authoring';
 import type { CreateObserver, Groups } from '@barksim/authoring/protocols';
 import { raftKit } from '@barksim/authoring/raft';
@@ -23,7 +23,7 @@ const client = makeKeyValueClient();
 
 export const serverKit: Check = raftKit({ group: 'n', ...raftViews, ...raftStory });
 
-/** Options of `defineScenario`. A scenario adds its name, and draws settings and faults. */
+/** Base options for `defineScenario`. Each scenario adds a name and draws its own settings and faults. */
 export const raftCluster: ClusterOptions<RaftSettings> = {
   nodes: raftNodes,
   network: (settings) => settings.network,
@@ -38,7 +38,7 @@ export function raftChecks(settings: RaftSettings): Check[] {
   return [serverKit, observer(observeExtensions(), RAFT_HARMS), ...raftDeadlines(settings)];
 }
 
-/** Some runs then end with a liveness phase. */
+/** Returns the standard Raft checks plus an optional liveness phase at the end of the run. */
 export function raftChecksWithLiveness(settings: RaftSettings): Check[] {
   return [...raftChecks(settings), liveness(raftLiveness(settings))];
 }
@@ -68,10 +68,13 @@ export function raftNodes({ raft, clientCount, operators, clocks, capacity, ...s
   };
 }
 
-/** `testerCount` is the number of additional clients with their own programs. They follow the other clients. */
+/**
+ * Returns an observer factory for the properties that the Raft kit doesn't cover. `testerCount` is the number of extra
+ * clients that run their own program. Their node ids come after the regular clients.
+ */
 export function observeExtensions(testerCount = 0): CreateObserver<RaftSettings> {
   return (view, report, { settings, liveness, onlyHarm }) => {
-    // In runs with a liveness phase, some faults never end. A lack of progress leads to no harm.
+    // Skip the progress checks if some faults never end (a liveness phase), or if only harm is checked.
     const hasQuietTime = liveness === undefined && onlyHarm !== true;
     const options = {
       clusterSize: settings.raft.clusterSize,
@@ -87,7 +90,7 @@ export function observeExtensions(testerCount = 0): CreateObserver<RaftSettings>
   };
 }
 
-/** Other timing and batch sizes, which may differ between the nodes of a cluster. */
+/** Returns the options for an upgraded node. It halves two settings that may safely differ between nodes. */
 function nextOptions(raft: RaftOptions): RaftOptions {
   return {
     ...raft,

@@ -1,13 +1,11 @@
-/** Servers and clients lose power continuously, often several at once, often the leader. */
+/** Servers and clients keep losing power. Crashes often hit the leader, or several nodes together. */
 import { defineScenario, MILLISECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
 import { drawSeries, type SeriesOptions, type Target } from '@barksim/authoring/protocols';
 import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
 import type { RaftSettings } from './settings.ts';
 import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 
-/**
- * Disks are slow, so that most crashes lose unsynced writes. Snapshots are frequent, so that most restarts load one.
- */
+/** Slow disks make most crashes lose unsynced writes, and frequent snapshots make most restarts load a snapshot. */
 const SETTINGS: RaftSettings = {
   ...DEFAULT_RAFT_SETTINGS,
   raft: { ...DEFAULT_RAFT_SETTINGS.raft, snapshotAfterEntries: 20, trailingEntries: 5 },
@@ -35,8 +33,8 @@ export const raftCrashStorm: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/crash-storm',
   description:
-    'servers and clients crash and restart continuously, often the leader\n' +
-    'About five crashes per second, 40 % of them of the leader. Nodes are down for 10 milliseconds to two seconds, ' +
+    'servers and clients keep crashing and restarting, especially the leader\n' +
+    'There are about five crashes per second, and 40% of them target the leader. Nodes stay down for 10 ms to 2 s, ' +
     'and most crashes lose unsynced writes. Votes, terms and acknowledged entries must survive, and no operation ' +
     'may take effect twice (MIT 6.5840: ReliableChurn, SnapshotInstallCrash).',
   rules: { expectedCoverage: ['fault/crash', 'raft/candidate-to-follower', 'raft/snapshot-installed'] },

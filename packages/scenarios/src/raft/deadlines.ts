@@ -7,8 +7,8 @@ import { LEADER_ELECTED, PROGRESS } from './properties/property-names.ts';
 import type { RaftSettings } from './settings.ts';
 
 /**
- * Every running client receives replies again. The deadlines do not apply if members have changed so that the
- * servers with intact disks are no quorum.
+ * Returns checks that every running client starts receiving replies again. They are skipped if, after membership
+ * changes, the servers with intact disks no longer form a quorum.
  */
 export function raftDeadlines(settings: RaftSettings): Check[] {
   const { quietFromMicros, progressBoundMicros: boundMicros, operators, clientCount } = settings;
@@ -21,7 +21,7 @@ export function raftDeadlines(settings: RaftSettings): Check[] {
     return findSilentClient(view, running, boundMicros);
   };
   const atMicros = quietFromMicros + boundMicros;
-  const when = `within ${formatMicros(boundMicros)} after the last fault`;
+  const when = `within ${formatMicros(boundMicros)} of the last fault`;
   return [
     at(atMicros, { name: LEADER_ELECTED, expected: `a leader is elected ${when}` }, (_nodes, { view }) => {
       const silence = describeSilentClient(view);
@@ -54,21 +54,21 @@ export function findSilentClient(view: WorldView, clients: readonly NodeId[], bo
 }
 
 /**
- * Time from which a leader must stay leader: half the progress bound after the last fault. Infinity if a heartbeat may
- * arrive after an election timeout, or if clients or operators may ask for another leader.
+ * Returns the time after which the leader must not change: the end of the last fault plus half the progress bound.
+ * Returns Infinity if a heartbeat could miss the election timeout, or if clients or operators can force a new leader.
  */
 export function stableFromMicros(settings: RaftSettings): Micros {
   const { quietFromMicros, progressBoundMicros, raft, client, network, disk } = settings;
-  if (quietFromMicros === null || client.transferPpm > 0 || settings.operators.length > 0 || isLossy(network))
-    return Infinity;
+  const canRequestNewLeader = client.transferPpm > 0 || settings.operators.length > 0;
+  if (quietFromMicros === null || canRequestNewLeader || isLossy(network)) return Infinity;
   const silenceMicros =
     raft.heartbeatMicros + longestDelay(network) + network.defaults.reorderWindowMicros + disk.syncMaxMicros;
-  // 10 % for clock drift.
+  // Allow 10% for clock drift.
   if (silenceMicros * 1.1 >= raft.electionTimeoutMinMicros) return Infinity;
   return quietFromMicros + progressBoundMicros / 2;
 }
 
-/** Whether links may drop or queue messages without a fault. */
+/** Whether links may drop or queue messages even when no fault is active. */
 function isLossy({ defaults, links }: NetworkOptions): boolean {
   const { lossPpm, burstLoss, corruptPpm, bytesPerSecond } = defaults;
   return (

@@ -1,15 +1,15 @@
-/** The largest clock drift that is possible in a run. Lease reads are only correct if the lease allows for it. */
+/** Computes a run's worst-case clock drift. Lease reads are only correct if the lease allows for that much drift. */
 import type { Fault } from '@barksim/authoring';
 import type { NodeClockOptions } from '@barksim/authoring/protocols';
 import type { RaftSettings } from './settings.ts';
 
 const MILLION = 1_000_000;
 
-/** Limits of the engine, also for overlapping drifts (`sim-core/src/clock/sim-clock.ts`). */
+/** The engine clamps a clock's total drift to this range (see `sim-core/src/clock/sim-clock.ts`). */
 const SLOWEST_PPM = -900_000;
 const FASTEST_PPM = 2_000_000;
 
-/** Sets the drift bound that leases assume to the true bound of this run. */
+/** Configures leases with the worst-case drift that this run can actually produce. */
 export function withTrueDriftBound(settings: RaftSettings, faults: readonly Fault[]): RaftSettings {
   if (settings.raft.readMode !== 'lease') return settings;
   return { ...settings, raft: { ...settings.raft, clockDriftBoundPpm: driftBoundPpm(settings.clocks, faults) } };

@@ -1,4 +1,4 @@
-/** Figure 8 of the Raft paper: an entry of an earlier term is on a majority of the servers, and is overwritten. */
+/** Figure 8 in the Raft paper: an entry from an earlier term is overwritten even though a majority stored it. */
 import { defineScenario, MILLISECOND, type Scenario } from '@barksim/authoring';
 import type { Trigger } from '@barksim/authoring/protocols';
 import { raftCluster } from './cluster.ts';
@@ -18,7 +18,7 @@ const SETTINGS: RaftSettings = {
   },
 };
 
-/** Clients still reach the old leader, so it appends entries that no other server has. */
+/** Cuts off each leader at its first commit. Clients can still reach it, so it appends entries no other server has. */
 const ISOLATE_EACH_LEADER: Trigger = {
   when: 'raft/first-commit',
   nodes: [0, 1, 2],
@@ -31,9 +31,10 @@ export const raftFigure8: Scenario = defineScenario({
   name: 'raft/figure-8',
   description:
     'each leader is cut off at its first commit, and only harm is checked (Raft paper, figure 8)\n' +
-    'The previous leader returns at that moment, with entries that no other server has. Later leaders may replicate ' +
-    'them or overwrite them, so counting replicas is not enough to commit an entry of an earlier term (§5.4.2). Each ' +
-    'message carries one entry. The run goes on after a broken rule, until a committed entry is lost.',
+    'At the same moment, the previous leader rejoins with entries that no other server has. Later leaders may ' +
+    'replicate or overwrite them, so counting replicas is not enough to commit an entry from an earlier term ' +
+    '(§5.4.2). Each message carries one entry. If a rule is broken, the run continues until a committed entry is ' +
+    'lost.',
   rules: { expectedCoverage: ['trigger/raft/first-commit', 'raft/log-truncated', 'raft/leader-to-follower'] },
   faults: {
     ...raftCluster.faults,

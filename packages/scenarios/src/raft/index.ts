@@ -12,7 +12,7 @@ import { raftSmall } from './small.ts';
 import { raftSteady } from './steady.ts';
 import { raftSwarm } from './swarm.ts';
 
-/** In the order of `barksim list`. */
+/** The Raft scenarios, in the order that `barksim list` shows them. */
 export const raftScenarios: readonly Scenario[] = [
   raftSteady,
   raftLeaderIsolated,

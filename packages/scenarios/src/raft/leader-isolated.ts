@@ -23,8 +23,8 @@ export const raftLeaderIsolated: Scenario = defineScenario({
   name: 'raft/leader-isolated',
   description:
     'the leader is cut off from the other servers, but not from the clients\n' +
-    'A partition isolates the leader for longer than an election takes, several times. Clients reach both sides. ' +
-    'The old leader accepts operations that it cannot commit, and must discard them when it rejoins (MIT 6.5840: ' +
+    'The leader is repeatedly isolated for longer than an election takes, while clients can reach both sides. The ' +
+    'old leader accepts operations that it cannot commit and must discard them when it rejoins (MIT 6.5840: ' +
     'ReElection, FailNoAgree, Rejoin).',
   bugs: raftZoo.filter((bug) => bug.id !== 'E9'),
   rules: { expectedCoverage: ['fault/partition', 'raft/leader-to-follower', 'raft/log-truncated'] },

@@ -16,8 +16,8 @@ import { DEFAULT_RAFT_SETTINGS, FAULTS_END_MICROS } from './settings.ts';
 const SERVERS = [0, 1, 2, 3, 4];
 
 /**
- * Election timeouts are close to the minimum, so that a new leader is elected soon after a lease ends. Clients read
- * several times per lease, also from servers other than the supposed leader, such as the previous leader.
+ * Election timeouts stay close to the minimum so that a new leader is elected soon after a lease expires. Clients read
+ * several times per lease and often pick a random server, which may be the previous leader.
  */
 const SETTINGS: RaftSettings = {
   ...DEFAULT_RAFT_SETTINGS,
@@ -53,7 +53,7 @@ const TIMES: SeriesOptions = {
   endMicros: FAULTS_END_MICROS,
 };
 
-/** Mostly partitions of the leader that last about as long as a lease. Clients reach both sides. */
+/** Draws faults that mostly partition the leader for about the length of a lease. Clients can reach both sides. */
 function drawFaults(random: RandomStream): Fault[] {
   return drawSeries(random, TIMES, ({ at, until }) => [drawFault(random, at, until)]);
 }
@@ -73,7 +73,7 @@ function drawClocks(random: RandomStream): NodeClockOptions[] {
   return SERVERS.map(() => ({ driftPpm: random.pick([-300_000, 0, 300_000]) }));
 }
 
-/** Also jumps of the wall clock, which leases must not use. */
+/** Makes the leader's clock drift. Its wall clock also jumps, which must not affect leases. */
 function drawClockFaults(random: RandomStream): Fault[] {
   const at = random.int(SECOND, 2 * SECOND);
   const until = at + random.int(SECOND, 3 * SECOND);
@@ -91,16 +91,16 @@ export function drawLeaseReads(streams: RandomStreams, withSkew: boolean): Plan<
   return { settings: withTrueDriftBound(settings, faults), faults };
 }
 
-/** Without skew, all clocks are accurate and leases last longer. The rest of the run's plan is the same. */
+/** Creates the scenario. Turning off `withSkew` gives the same plan with accurate clocks and longer leases. */
 export function makeRaftLeaseReads(withSkew: boolean): Scenario {
   return defineScenario({
     ...raftCluster,
     name: 'raft/lease-reads',
     description:
-      'leaders serve reads from their lease, while they are partitioned and clocks drift\n' +
+      'leaders serve lease reads while they are partitioned and clocks drift\n' +
       'Leaders use their lease to serve reads without contacting other servers (dissertation 6.4.1). They are cut ' +
       'off from the other servers, but not from the clients, for about as long as a lease lasts. They also pause, ' +
-      'crash and transfer leadership. Clocks run up to 40 % fast or slow, and leases allow for that, so no read may ' +
+      'crash and transfer leadership. Clocks run up to 40% fast or slow, and leases allow for that, so no read may ' +
       'be stale.',
     rules: {
       expectedCoverage: [

@@ -1,12 +1,12 @@
 /**
- * The liveness phase of a Raft run. All clients and a bare majority of the servers, the core, are healed permanently.
- * Other faults stay. After the bound:
+ * Defines Raft's liveness phase. The core (all clients and a bare majority of the servers) is healed permanently, while
+ * faults elsewhere stay active. At the deadline, the requirements depend on where the leader is:
  *
- * - If a server of the core is leader, every server of the core has committed new entries, and every client receives
- *   replies.
- * - If a server outside of the core is leader, it hears from at least one other server. Nothing else is required: its
- *   links may be too slow to commit anything, but good enough to keep it leader (dissertation 6.2).
- * - If there is no such leader, new entries were committed, and a client was served or more entries are in progress.
+ * - If it is in the core, every core server must have committed new entries and every client must be receiving replies.
+ * - If it is outside the core, it only needs to be in contact with another server. Its links may be too slow to commit
+ *   anything, yet good enough to keep it in power (dissertation 6.2).
+ * - Otherwise, new entries must have been committed, and either a client was recently served or more entries are
+ *   pending.
  */
 import { lastLogIndex, type KeyValueClientState, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, SECOND, type NodeId, type RandomStream } from '@barksim/authoring';
@@ -16,7 +16,7 @@ import { hasDamagedEntry, hasLostDisk, isInRepair } from './properties/observed/
 import { CORE_CONVERGES } from './properties/property-names.ts';
 import type { RaftSettings } from './settings.ts';
 
-/** Allows for several split votes, which are likely when election timeouts are similar. */
+/** The deadline allows for several split votes, which are likely when election timeouts are close together. */
 const BOUND_MICROS = 8 * SECOND;
 
 interface PhaseStart {
@@ -24,7 +24,7 @@ interface PhaseStart {
   readonly commitIndex: number;
 }
 
-/** Runs have the phase only on request. */
+/** Returns the liveness phase options. The phase only runs when explicitly requested. */
 export function raftLiveness({ raft: { clusterSize }, clientCount }: RaftSettings): LivenessOptions<RaftSettings> {
   return {
     within: BOUND_MICROS,
@@ -34,17 +34,17 @@ export function raftLiveness({ raft: { clusterSize }, clientCount }: RaftSetting
     property: CORE_CONVERGES,
     expected:
       `a healed majority commits new entries within ${formatMicros(BOUND_MICROS)}; ` +
-      'if one of its servers leads, every client receives a reply',
+      'if one of its servers is the leader, every client receives a reply',
     chooseCore: (view, random) => chooseCore(view, random, clusterSize, clientCount),
     begin: (view): PhaseStart => ({ atMicros: view.nowMicros, commitIndex: highestCommit(view, clusterSize) }),
     check: (view, core, start: PhaseStart) => {
       const servers = core.members.filter((node) => node < clusterSize);
-      // Clients are never idle: one without a reply for half of the bound is stuck.
+      // Clients are never idle, so a client that has had no reply for half the phase is stuck.
       if (servers.some((node) => isLeader(view, node)))
         return (
           findLaggingServer(view, servers, start) ?? findSilentClient(view, core.clients, BOUND_MICROS / 2) ?? true
         );
-      return findStandstill(view, core, clusterSize, start) ?? true;
+      return findStall(view, core, clusterSize, start) ?? true;
     },
   };
 }
@@ -52,8 +52,8 @@ export function raftLiveness({ raft: { clusterSize }, clientCount }: RaftSetting
 function adaptSettings(settings: RaftSettings): RaftSettings {
   return {
     ...settings,
-    // PreVote and CheckQuorum: otherwise a server outside of the core could disrupt it forever (dissertation 6.2, 9.6).
-    // No spare servers and no tasks: the core must be a majority of the configuration.
+    // Without PreVote and CheckQuorum, an outside server could disrupt the core forever (dissertation 6.2, 9.6). Spare
+    // servers and operator tasks are removed so that the core remains a majority of the configuration.
     raft: { ...settings.raft, preVote: true, checkQuorum: true, spareCount: 0 },
     operators: settings.operators.map((operator) => ({ ...operator, tasks: [] })),
     // A leader with slow links may take longer than a client would wait.
@@ -61,7 +61,7 @@ function adaptSettings(settings: RaftSettings): RaftSettings {
   };
 }
 
-/** Chooses all clients, and a random bare majority of the servers with an intact log. */
+/** Picks the core: all clients, plus a random bare majority made up of servers whose logs are intact. */
 function chooseCore(view: WorldView, random: RandomStream, clusterSize: number, clientCount: number): LivenessCore {
   const members = Array.from({ length: clusterSize }, (_, node) => node).filter((node) => hasIntactLog(view, node));
   while (members.length > (clusterSize >> 1) + 1) members.splice(random.int(0, members.length - 1), 1);
@@ -97,13 +97,8 @@ function findLaggingServer(view: WorldView, servers: readonly NodeId[], start: P
   return undefined;
 }
 
-/** Called if no server of the core is leader. */
-function findStandstill(
-  view: WorldView,
-  core: LivenessCore,
-  clusterSize: number,
-  start: PhaseStart,
-): string | undefined {
+/** Checks progress when the core has no leader. Returns a description of the stall, if there is one. */
+function findStall(view: WorldView, core: LivenessCore, clusterSize: number, start: PhaseStart): string | undefined {
   if (hasConnectedLeaderOutside(view, core, clusterSize)) return undefined;
   const elapsedMicros = view.nowMicros - start.atMicros;
   const hasRecentReply = (client: NodeId): boolean =>
@@ -112,12 +107,12 @@ function findStandstill(
   const isServing = core.clients.some(hasRecentReply) || hasEntriesAfter(view, clusterSize, committed);
   if (committed > start.commitIndex && isServing) return undefined;
   const servers = core.members.filter((node) => node < clusterSize);
-  return `no server of the core leads, and no new operation is committed and served; ${describeTerms(view, servers)}`;
+  return `the healed majority has no leader, and no new operation completed; ${describeTerms(view, servers)}`;
 }
 
 /**
- * Whether a server outside of the core is leader and hears from another server. An isolated leader must step down
- * (6.2).
+ * Whether a leader outside the core is in contact with another server. A fully isolated leader must step down
+ * (dissertation 6.2).
  */
 function hasConnectedLeaderOutside(view: WorldView, core: LivenessCore, clusterSize: number): boolean {
   for (let node = 0; node < clusterSize; node += 1) {

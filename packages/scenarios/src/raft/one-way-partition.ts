@@ -11,7 +11,7 @@ const TIMES: SeriesOptions = {
   endMicros: FAULTS_END_MICROS,
 };
 
-/** The leader cannot receive, it cannot send, or it cannot send to one follower, as in the incident. */
+/** The leader can't receive, can't send, or (as in the incident) can't send to one follower. */
 const CUTS = [
   { from: [], to: ['leader'] },
   { from: ['leader'], to: [] },
@@ -30,7 +30,7 @@ export const raftOneWayPartition: Scenario = defineScenario({
     'Links deliver messages in one direction only, as in the Cloudflare incident of 2 November 2020. A leader that ' +
     'cannot receive commits nothing, but its heartbeats prevent elections. A follower that cannot hear the leader ' +
     'keeps starting elections. Without PreVote and CheckQuorum, the cluster may be unavailable until the fault ' +
-    'ends. It must stay safe, and recover afterwards.',
+    'ends. It must stay safe and recover afterward.',
   rules: { expectedCoverage: ['fault/one-way-partition', 'raft/leader-to-follower'] },
   faults: {
     ...raftCluster.faults,

@@ -1,4 +1,4 @@
-/** All servers lose power at the same time, repeatedly. */
+/** All servers repeatedly lose power at the same time. */
 import { defineScenario, MILLISECOND, SECOND, type Fault, type RandomStream, type Scenario } from '@barksim/authoring';
 import { drawSeries, type SeriesOptions } from '@barksim/authoring/protocols';
 import { raftChecksWithLiveness, raftCluster } from './cluster.ts';
@@ -21,7 +21,7 @@ const TIMES: SeriesOptions = {
   endMicros: FAULTS_END_MICROS,
 };
 
-/** Sometimes the clients lose power too, and sometimes one server restarts later than the others. */
+/** Draws cluster-wide power losses. Some also hit the clients, and some keep one server down longer than the rest. */
 function drawPowerLosses(random: RandomStream): Fault[] {
   return drawSeries(random, TIMES, ({ at, until }) => {
     const loss: Fault = { kind: 'crash', nodes: random.chance(300_000) ? SERVERS_AND_CLIENTS : SERVERS, at, until };
@@ -35,10 +35,10 @@ export const raftPowerLoss: Scenario = defineScenario({
   ...raftCluster,
   name: 'raft/power-loss',
   description:
-    'all servers lose power at the same time, and lose unsynced writes\n' +
+    'all servers lose power at the same time, dropping their unsynced writes\n' +
     'Power fails for the whole cluster several times, and every server restarts from its disk. Acknowledged writes ' +
-    'must survive. A server that acknowledges before its sync loses data here, although it survives single crashes ' +
-    '(Jepsen on NATS 2.12.1; MIT 6.5840: SnapshotAllCrash).',
+    'must survive. An implementation that acknowledges before syncing can survive single crashes, but loses data ' +
+    'here (Jepsen on NATS 2.12.1; MIT 6.5840: SnapshotAllCrash).',
   rules: { expectedCoverage: ['fault/crash', 'raft/candidate-to-leader'] },
   faults: {
     ...raftCluster.faults,

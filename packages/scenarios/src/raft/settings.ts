@@ -1,4 +1,4 @@
-/** Settings of a Raft run. They are part of the plan, and so of failure files. */
+/** Settings for a Raft run. They are part of the plan, so they are saved in failure files. */
 import {
   DEFAULT_RAFT_OPTIONS,
   PLAIN_CLIENT,
@@ -23,18 +23,18 @@ export interface RaftSettings {
   readonly operators: readonly Omit<OperatorOptions, 'serverCount'>[];
   readonly network: NetworkOptions;
   readonly disk: DiskOptions;
-  /** Limits of the servers. Without it, every message is handled when it arrives. */
+  /** Limits each server's processing capacity. If omitted, messages are handled as soon as they arrive. */
   readonly capacity?: CapacityOptions;
-  /** Indexed by node. Nodes without an entry have accurate clocks. */
+  /** Clock settings, indexed by node. Nodes without an entry have accurate clocks. */
   readonly clocks: readonly NodeClockOptions[];
   /** Time at which all faults have ended. Null if faults never end. */
   readonly quietFromMicros: Micros | null;
-  /** Time after the last fault in which every client receives a reply and every node catches up. */
+  /** How long the cluster has after the last fault to reply to every client and bring every node up to date. */
   readonly progressBoundMicros: Micros;
 }
 
 export const RUN_MICROS: Micros = 10 * SECOND;
-/** Time without faults at the end of a run. */
+/** Length of the fault-free period at the end of a run. */
 export const QUIET_MICROS: Micros = 4 * SECOND;
 export const FAULTS_END_MICROS: Micros = RUN_MICROS - QUIET_MICROS;
 

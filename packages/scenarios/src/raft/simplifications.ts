@@ -1,4 +1,4 @@
-/** How the shrinker may simplify a plan of a Raft scenario. All properties still apply to the simplified plan. */
+/** The ways in which the shrinker can simplify a Raft plan. Every property must still hold for the simplified plan. */
 import { MILLISECOND, SECOND } from '@barksim/authoring';
 import {
   lastFaultEndMicros,
@@ -14,9 +14,9 @@ import { RUN_MICROS, type RaftSettings } from './settings.ts';
 
 type RaftChange = SettingsChange<RaftSettings>;
 
-/** Clients must be silent for longer than the progress bound before they violate a property. */
+/** Minimum length of the fault period. A stuck client is only detected if the run outlasts the progress bound. */
 const SHORTEST_BUSY_MICROS = 100 * MILLISECOND;
-/** Several of the longest election timeouts. */
+/** A reduced progress bound that still allows for several of the longest election timeouts. */
 const SHORT_BOUND_MICROS = 2 * SECOND;
 
 export const raftSimplifications: readonly Simplification<RaftSettings>[] = simplifySettings<RaftSettings>([
@@ -39,7 +39,7 @@ export const raftSimplifications: readonly Simplification<RaftSettings>[] = simp
   (settings) => ({ ...settings, disk: { syncMinMicros: 100, syncMaxMicros: 100 } }),
   withoutCapacity,
   (settings) => client({ opensSessions: false })(raft({ sessionLimit: 0, sessionTimeoutMicros: 0 })(settings)),
-  // The longest timeouts of the swarm, so that idle nodes do less.
+  // Use the swarm's longest timeouts so that idle nodes produce fewer events.
   raft({
     electionTimeoutMinMicros: 250 * MILLISECOND,
     electionTimeoutMaxMicros: 450 * MILLISECOND,
@@ -48,15 +48,16 @@ export const raftSimplifications: readonly Simplification<RaftSettings>[] = simp
   raft({ snapshotAfterEntries: 1_000 }),
   raft({ snapshotChunkBytes: 0 }),
   raft({ maxEntriesPerMessage: 32, maxInflightEntries: 128, maxInflightMessages: 0, maxUncommittedEntries: 1_000 }),
-  // Some bugs need entries that arrive one by one, and then fewer of them.
+  // Some bugs take fewer entries to reproduce if the entries arrive one at a time.
   raft({ maxEntriesPerMessage: 1, maxInflightEntries: 1 }),
   raft({ readMode: 'read-index', followerReads: false }),
-  // A liveness phase needs both options. Membership changes and leases need CheckQuorum.
+  // A liveness phase needs PreVote and CheckQuorum. Membership changes and leases need CheckQuorum.
   (settings, { liveness }) => (liveness === undefined ? raft({ preVote: false })(settings) : undefined),
-  (settings, { liveness }) =>
-    liveness === undefined && settings.operators.length === 0 && settings.raft.readMode !== 'lease'
-      ? raft({ checkQuorum: false })(settings)
-      : undefined,
+  (settings, { liveness }) => {
+    const needsCheckQuorum =
+      liveness !== undefined || settings.operators.length > 0 || settings.raft.readMode === 'lease';
+    return needsCheckQuorum ? undefined : raft({ checkQuorum: false })(settings);
+  },
   client({ transferPpm: 0 }),
   client({ keyCount: 1 }),
   client({ putPpm: 1_000_000, casPpm: 0 }),
@@ -91,8 +92,8 @@ function atMostClients(count: number): RaftChange {
 }
 
 /**
- * Removes spare servers first. No membership change may name a removed server. Servers that crash permanently must stay a
- * minority.
+ * Shrinks the cluster to `count` servers, removing spares first. Doesn't apply if a membership change refers to a
+ * removed server, or if permanently crashed servers would no longer be a minority.
  */
 function atMostServers(count: number): RaftChange {
   return (settings, { faults }) => {
@@ -106,14 +107,14 @@ function atMostServers(count: number): RaftChange {
   };
 }
 
-/** On a link without loss and long delays, a correct cluster makes progress in much less than the usual time. */
+/** Shortens the progress bound on a reliable network, where a correct cluster recovers much faster. */
 function withShorterBound(settings: RaftSettings): RaftSettings | undefined {
   const { delay, lossPpm, duplicatePpm, reorderPpm } = settings.network.defaults;
   const isCalm = delay.kind === 'constant' && lossPpm + duplicatePpm + reorderPpm === 0;
   return isCalm ? { ...settings, progressBoundMicros: SHORT_BOUND_MICROS } : undefined;
 }
 
-/** Some faults affect only nodes with a limited capacity. */
+/** Removes the capacity limit, unless one of the faults depends on it. */
 function withoutCapacity(
   { capacity: _capacity, ...settings }: RaftSettings,
   { faults }: Plan,
@@ -135,9 +136,9 @@ function withoutTask(operator: number, removed: number): RaftChange {
 }
 
 /**
- * Lets the time without faults begin earlier, at the earliest when the last fault ends, and one second after the last
- * membership change. `share` is the part of the time before that stays. Only for failures in the time without faults,
- * because it allows no interventions.
+ * Starts the fault-free period earlier, but not before the last fault ends or within a second of the last membership
+ * change. `share` is the fraction of the slack to keep. This only applies to failures during the fault-free period,
+ * because interventions aren't allowed there.
  */
 function withEarlierQuiet(share: number): RaftChange {
   return (settings, { faults }, failedAtMicros) => {

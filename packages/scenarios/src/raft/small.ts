@@ -1,6 +1,6 @@
 /**
- * A small cluster for `barksim explore`: three nodes that elect leaders, and whose leaders commit their first entry. The
- * Raft kit then checks only single states, because an exhaustive search has no past.
+ * A three-node cluster for `barksim explore`, in which nodes elect leaders and each leader commits its first entry. An
+ * exhaustive search keeps no history, so the Raft kit checks each state on its own.
  */
 import { defineScenario, group } from '@barksim/authoring';
 import { raftKit } from '@barksim/authoring/raft';
@@ -24,7 +24,7 @@ export const raftSmall = defineScenario({
     messages: 8,
     crashes: 1,
     symmetric: ['server'],
-    // A leader notes this time, but reads it only with CheckQuorum.
+    // A leader always records this deadline, but only reads it when CheckQuorum is on.
     relevant: { server: (state: RaftState) => ({ ...state, quorumCheckAtMicros: 0 }) },
   },
 });

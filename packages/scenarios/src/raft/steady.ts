@@ -10,7 +10,7 @@ export const raftSteady: Scenario = defineScenario({
   description:
     'five servers and three clients without faults\n' +
     'Five servers on a healthy local network elect a leader and replicate the operations of three clients. Every ' +
-    'property of Raft is checked, and the history of the clients must be linearizable.',
+    'Raft property is checked, and the client history must be linearizable.',
   bugs: raftZoo.filter((bug) => bug.id === 'E3' || bug.id === 'F1'),
   rules: { expectedCoverage: ['raft/follower-to-candidate', 'raft/candidate-to-leader'] },
   faults: { ...raftCluster.faults, draw: () => ({ settings: DEFAULT_RAFT_SETTINGS, faults: [] }) },

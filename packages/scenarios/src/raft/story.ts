@@ -1,4 +1,4 @@
-/** Adds what the Raft kit can't see to its stories: commands, client replies, and the dissertation's extensions. */
+/** Extends the Raft kit's stories with commands, client replies and the features from the dissertation. */
 import { formatMicros, type NodeId } from '@barksim/authoring';
 import type { NarratedEvent, Sentence } from '@barksim/authoring/protocols';
 import type { RaftKitOptions } from '@barksim/authoring/raft';
@@ -17,10 +17,10 @@ import {
 
 type RaftEvent = NarratedEvent<RaftState>;
 
-/** Adds a sentence. The text follows the node's name. */
+/** Adds a sentence to the story, prefixed with the node's name. */
 type Say = (importance: Sentence['importance'], text: string) => void;
 
-/** A few heartbeats without entries are normal: the leader waits for acks, or probes where the logs match. */
+/** Number of empty heartbeats that count as a stall. A few are normal while the leader probes or waits for acks. */
 const MIN_HEARTBEATS = 3;
 
 /** Options for `raftKit`. */
@@ -39,7 +39,7 @@ function describeEvent(event: RaftEvent): Sentence[] {
   const say: Say = (importance, text) => void sentences.push({ text: `${node} ${text}`, importance });
   for (const { kind, to, data } of lines) if (kind === 'send') describeSent(event, data as RaftMessage, to!, say);
   if (header.kind === 'message') describeReceived(event, header.data as RaftMessage, say);
-  if (header.type === 'heartbeat' && after.role === 'leader') describeStandstill(event, say);
+  if (header.type === 'heartbeat' && after.role === 'leader') describeStall(event, say);
   if (before.role === 'leader' && after.role !== 'leader') explainStepDown(event, say);
   return sentences;
 }
@@ -49,7 +49,8 @@ function describeSent(event: RaftEvent, message: RaftMessage, to: string, say: S
     case 'client-reply':
       return say(1, describeReply(event, message, to) + describeRead(event));
     case 'not-leader': {
-      const reason = message.leader < 0 ? 'it knows no leader' : `${event.nodeNames[message.leader]} leads`;
+      const reason =
+        message.leader < 0 ? "it doesn't know who the leader is" : `${event.nodeNames[message.leader]} is the leader`;
       return say(1, `refuses ${to}'s request, because ${reason}`);
     }
     case 'session-expired':
@@ -86,7 +87,7 @@ function describeReceived(event: RaftEvent, message: RaftMessage, say: Say): voi
       return;
     case 'vote':
       if (after.role === 'leader' && before.role !== 'leader' && message.requestTerm !== message.term)
-        say(3, `has counted ${header.from}'s reply to a vote request of term ${message.requestTerm}`);
+        say(3, `counted ${header.from}'s reply to a vote request from term ${message.requestTerm}`);
       return;
     case 'append-entries':
     case 'install-snapshot':
@@ -116,7 +117,7 @@ function explainStepDown({ header, before, after, nodeNames }: RaftEvent, say: S
 }
 
 /** Describes a leader that keeps sending only heartbeats to a follower that lacks entries. */
-function describeStandstill({ node, lines, after, nodeNames, memory }: RaftEvent, say: Say): void {
+function describeStall({ node, lines, after, nodeNames, memory }: RaftEvent, say: Say): void {
   const last = lastLogIndex(after);
   const appends = lines.filter(({ kind, type }) => kind === 'send' && type === 'append-entries');
   for (const peer of after.peers) {
@@ -138,15 +139,15 @@ function describeReply({ after, nodeNames }: RaftEvent, reply: ClientReply, clie
   return `replies ${reply.result ?? 'nil'} to ${client}`;
 }
 
-/** Says what a node relies on when it serves a read outside the log (dissertation 6.4). */
+/** Explains why a node considered it safe to serve a read that bypasses the log (dissertation 6.4). */
 function describeRead({ header, after }: RaftEvent): string {
   switch (header.type) {
     case 'read-request':
-      return ` at once, as ${after.role} of term ${after.currentTerm} with entries applied up to ${after.lastApplied}`;
+      return ` immediately, as ${after.role} in term ${after.currentTerm}, having applied up to ${after.lastApplied}`;
     case 'read-round-reply':
-      return `, because ${header.from} has confirmed it as leader`;
+      return `, because ${header.from} confirmed it as leader`;
     case 'read-index-reply':
-      return `, because ${header.from} has sent the read index, with entries applied up to ${after.lastApplied}`;
+      return `, because ${header.from} sent the read index, with entries applied up to ${after.lastApplied}`;
     default:
       return '';
   }
@@ -156,9 +157,9 @@ function describeEntry(entry: LogEntry, { after, nodeNames }: RaftEvent): string
   const { client, command } = entry;
   if (command === null) return undefined;
   if (client === CONFIGURATION) return describeConfiguration(command as Configuration, nodeNames);
-  // A client that gets no reply repeats its request, so the log may have it twice.
+  // Clients retry when they get no reply, so a request can appear in the log twice.
   const first = after.baseIndex + 1 + after.log.findIndex((other) => isSameRequest(other, entry));
-  const copy = first === lastLogIndex(after) ? '' : `, like entry ${first}`;
+  const copy = first === lastLogIndex(after) ? '' : `, a duplicate of entry ${first}`;
   return `${nodeNames[client]}'s ${describeCommand(command as KeyValueCommand)}${copy}`;
 }
 
@@ -206,7 +207,7 @@ export function describeConfiguration(configuration: Configuration, nodeNames: r
     `voters ${listNames(voters, nodeNames)}`,
     ...(outgoing.length === 0 ? [] : [`joint with ${listNames(outgoing, nodeNames)}`]),
     ...(learners.length === 0 ? [] : [`learners ${listNames(learners, nodeNames)}`]),
-    ...(learnersNext.length === 0 ? [] : [`later learners ${listNames(learnersNext, nodeNames)}`]),
+    ...(learnersNext.length === 0 ? [] : [`future learners ${listNames(learnersNext, nodeNames)}`]),
   ].join(', ');
 }
 

@@ -1,4 +1,4 @@
-/** Our Raft as the Raft kit sees it. */
+/** Adapts the built-in Raft's state, disk and messages for the Raft kit. */
 import type { RaftKitOptions, RaftMessageView, RaftView } from '@barksim/authoring/raft';
 import {
   ENTRIES_LOG,
@@ -10,7 +10,7 @@ import {
   type RaftState,
 } from '@barksim/barkfs-nodes/raft';
 
-/** Options of `raftKit`, for a group whose nodes have the first ids. */
+/** Options for `raftKit`. The group's node ids must start at 0. */
 export const raftViews = {
   view: (state): RaftView<LogEntry> => ({
     term: state.currentTerm,
@@ -41,7 +41,7 @@ export const raftViews = {
 
 function viewMessage(message: RaftMessage): RaftMessageView | undefined {
   switch (message.type) {
-    // These have the fields of the paper, as views do.
+    // These messages already use the paper's field names, which is what the kit expects.
     case 'append-entries':
     case 'append-reply':
     case 'request-vote':
@@ -54,7 +54,7 @@ function viewMessage(message: RaftMessage): RaftMessageView | undefined {
         success: message.matchIndex > 0,
         matchIndex: message.matchIndex,
       };
-    // A refusal has the term of the voter.
+    // A refusal carries the voter's current term.
     case 'pre-vote':
       return message.granted ? undefined : { type: 'other', term: message.term };
     case 'entries-lost':

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { raftCrashStorm } from '../../src/raft/crash-storm.ts';
 import { DEFAULT_RAFT_SETTINGS } from '../../src/raft/settings.ts';
 
-/** The leader crashes repeatedly, at different points of its handlers. */
+/** The leader crashes repeatedly, at different points in its handlers. */
 const CRASHES: readonly Fault[] = Array.from({ length: 24 }, (_, count): Fault => {
   const at = 400 * MILLISECOND + count * 220 * MILLISECOND;
   const loss = count % 2 === 0 ? 'process' : 'power';
@@ -47,7 +47,7 @@ function runSeeds(scenario: Scenario, faults: readonly Fault[]): { violated: Set
   return { violated, reached };
 }
 
-describe('the properties of Raft, if handlers are aborted,', () => {
+describe('with aborted handlers, the Raft properties', () => {
   it.each([
     ['crashes within a handler', CRASHES, 'effect/crash-at'],
     ['write errors', FAILING_WRITES, 'node/stopped-by-disk-error'],

@@ -1,4 +1,4 @@
-/** Properties of how nodes handle replies: acks to a leader, votes, and confirmations of reads. */
+/** Tests the checks on how nodes handle acks, votes and read confirmations. */
 import { DEFAULT_RAFT_OPTIONS, NOBODY, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { describe, expect, it } from 'vitest';
 import * as names from '../../src/raft/properties/property-names.ts';
@@ -36,7 +36,7 @@ describe('a leader and its quorum', () => {
   const staysLeader: Partial<RaftState> = { quorumCheckAtMicros: 2 * MAX };
   const stepsDown: Partial<RaftState> = { role: 'follower', leader: NOBODY };
 
-  it(`${names.LEADS_WITH_QUORUM}: it stays leader without replies of this term from a quorum`, () => {
+  it(`${names.LEADS_WITH_QUORUM}: it stays leader without hearing from a quorum in this term`, () => {
     for (const [heard, found] of [
       [[accepted(1), accepted(1)], []],
       [[accepted(1), { type: 'read-round-reply', term: 1, round: 1 }], []],
@@ -59,7 +59,7 @@ describe('a leader and its quorum', () => {
     expect(cluster.properties).toEqual([names.LEADS_WITH_QUORUM]);
   });
 
-  it(`${names.LEADS_WITH_QUORUM}: it steps down although a quorum has replied, before the check, or without CheckQuorum`, () => {
+  it(`${names.LEADS_WITH_QUORUM}: it steps down without having failed a quorum check`, () => {
     const cluster = leading([accepted(1), accepted(1)]);
     handle(cluster, 0, -1, HEARTBEAT, stepsDown);
     expect(cluster.properties).toEqual([names.LEADS_WITH_QUORUM]);
@@ -78,7 +78,7 @@ describe('a leader and its quorum', () => {
     expect(cluster.properties).toEqual([names.LEADS_WITH_QUORUM]);
   });
 
-  it('steps down without a quorum, and for a later term', () => {
+  it('steps down when it loses its quorum or sees a later term', () => {
     const alone = leading([accepted(1)]);
     handle(alone, 0, -1, HEARTBEAT, stepsDown);
     const deposed = leading([accepted(1), accepted(1)]);
@@ -86,7 +86,7 @@ describe('a leader and its quorum', () => {
     expect([...alone.properties, ...deposed.properties]).toEqual([]);
   });
 
-  it('may stay leader or step down if only a reply of an earlier membership epoch makes the quorum', () => {
+  it('may stay leader or step down if its quorum depends on a reply from an earlier membership epoch', () => {
     for (const change of [staysLeader, stepsDown]) {
       const cluster = leading([accepted(1), accepted(1, 7)]);
       handle(cluster, 0, -1, HEARTBEAT, change);
@@ -104,7 +104,7 @@ describe('a candidate', () => {
   }
   const vote = { type: 'vote', term: 1, granted: true };
 
-  it(`${names.LEADS_WHEN_ELECTED}: it has votes from a quorum, and does not become leader`, () => {
+  it(`${names.LEADS_WHEN_ELECTED}: it has votes from a quorum but does not become leader`, () => {
     const cluster = candidate();
     handle(cluster, 0, 0, vote);
     handle(cluster, 0, 1, vote);
@@ -115,7 +115,7 @@ describe('a candidate', () => {
     expect(cluster.properties).toEqual([names.LEADS_WHEN_ELECTED]);
   });
 
-  it('becomes leader with votes of its term from a quorum', () => {
+  it('becomes leader once a quorum votes for it in its current term', () => {
     const cluster = candidate();
     handle(cluster, 0, 0, vote);
     handle(cluster, 0, 1, vote);
@@ -139,7 +139,7 @@ describe('a pre-candidate', () => {
     return cluster;
   }
 
-  it(`${names.PRE_ELECTED}: it counts votes, or pre-votes of an earlier attempt`, () => {
+  it(`${names.PRE_ELECTED}: it counts real votes, or pre-votes from an earlier attempt`, () => {
     for (const [voter, message, isCounted, found] of [
       [2, { type: 'pre-vote', term: 1, round: 2, granted: true }, true, []],
       [1, { type: 'pre-vote', term: 1, round: 1, granted: true }, false, []],
@@ -169,11 +169,11 @@ describe('a pre-candidate', () => {
   });
 });
 
-describe(`${names.SNAPSHOT_MODE_ENDS}: the log of a leader starts after entry 2, and a follower has installed a snapshot`, () => {
+describe(`${names.SNAPSHOT_MODE_ENDS}: after the leader compacts up to entry 2, a follower installs a snapshot`, () => {
   it.each<[string, number, Partial<RaftState>, object, boolean]>([
-    ['and gets entries', 2, { mode: ['probe', 'replicate', 'probe', 'probe', 'probe'] }, {}, true],
-    ['and still gets snapshots', 2, {}, {}, false],
-    ['up to entry 1, and gets the next one', 1, {}, {}, true],
+    ['and is then sent entries', 2, { mode: ['probe', 'replicate', 'probe', 'probe', 'probe'] }, {}, true],
+    ['but is still sent snapshots', 2, {}, {}, false],
+    ['up to entry 1 and is sent a newer one', 1, {}, {}, true],
     ['before it was added again', 2, {}, { memberSession: 4 }, true],
     ['in an earlier term', 2, {}, { term: 0 }, true],
   ])('%s', (_, matchIndex, change, answer, isRight) => {
@@ -199,7 +199,7 @@ describe(`${names.SNAPSHOT_MODE_ENDS}: the log of a leader starts after entry 2,
   });
 });
 
-describe('reads outside the log', () => {
+describe('reads that bypass the log', () => {
   /** Node 0 is leader and has committed one entry. */
   function leaderWithEntry(options: Partial<RaftState['options']> = {}): FakeCluster {
     const cluster = withOptions(options);
@@ -219,7 +219,7 @@ describe('reads outside the log', () => {
     cluster.observer.afterEvent(5);
   }
 
-  /** The leader starts a round. `voters` reply, and the leader receives the replies of `heard`. */
+  /** Starts a read round. All `voters` reply, but only the replies from `heard` reach the leader. */
   function round(cluster: FakeCluster, number: number, voters: readonly number[], heard = voters): void {
     cluster.eventCount += 1;
     cluster.send(0, 1, { type: 'read-round', term: 1, round: number });
@@ -286,7 +286,7 @@ describe('reads outside the log', () => {
     expect(answer(cluster, 2)).toEqual([]);
   });
 
-  it(`${names.READS_UP_TO_DATE}: a node serves a read before it has applied what was committed when the read started`, () => {
+  it(`${names.READS_UP_TO_DATE}: a read misses an entry that was committed before it started`, () => {
     const cluster = leaderWithEntry();
     invoke(cluster);
     expect(answer(cluster, 3)).toEqual([names.READS_UP_TO_DATE]);
@@ -294,7 +294,7 @@ describe('reads outside the log', () => {
     expect(cluster.properties).toEqual(Array(2).fill(names.READS_UP_TO_DATE));
   });
 
-  it(`${names.ROUNDS_OF_THIS_TERM}: a reply names a round that the leader has not started in that term`, () => {
+  it(`${names.ROUNDS_OF_THIS_TERM}: a reply confirms a round that the leader has not started in that term`, () => {
     const cluster = leaderWithEntry();
     cluster.disks[2]!.hardState = { currentTerm: 90, votedFor: NOBODY };
     round(cluster, 3, [1]);
@@ -307,7 +307,7 @@ describe('reads outside the log', () => {
   });
 });
 
-describe('the time of an entry', () => {
+describe("an entry's timestamp", () => {
   it(`${names.STAMPED_BY_LEADER}: is not the time at which the leader appended it`, () => {
     for (const [sessionLimit, stampMicros, found] of [
       [1, 6, [names.STAMPED_BY_LEADER]],

@@ -122,7 +122,7 @@ describe('raft/C1-linearizable', () => {
     expect(cluster.properties).toEqual([names.DURABILITY]);
   });
 
-  it('holds for a read of a write in progress, although the log does not prove it', () => {
+  it('holds for a read that sees a write in progress, even though the log order does not explain it', () => {
     const cluster = new FakeCluster();
     const write = start(cluster, 5, 1, put(1, 1).command as object);
     const read = start(cluster, 6, 2, get);

@@ -51,7 +51,7 @@ describe('later terms', () => {
     expect(receive({ type: 'vote', term: 0 })).toEqual([]);
   });
 
-  it('are adopted from vote requests without a leader, and in a leadership transfer', () => {
+  it('are adopted from vote requests when there is no leader, and during a leadership transfer', () => {
     expect(receive({ type: 'request-vote', term: 7 }, { checkQuorum: true })).toEqual([names.CANDIDATES_HEARD]);
     expect(
       receive({ type: 'request-vote', term: 7, transfer: true }, { checkQuorum: true }, { leaderHeardAtMicros: 0 }),
@@ -92,7 +92,7 @@ describe('a follower', () => {
 });
 
 describe('elections', () => {
-  it(`${names.PRE_ELECTED}: a node starts an election with pre-votes of an earlier attempt`, () => {
+  it(`${names.PRE_ELECTED}: a node starts an election with pre-votes from an earlier attempt`, () => {
     for (const [round, found] of [
       [1, [names.PRE_ELECTED]],
       [2, []],
@@ -149,7 +149,7 @@ describe('elections', () => {
     }
   });
 
-  it(`${names.VOTERS_STICK}: a node votes immediately after its boot`, () => {
+  it(`${names.VOTERS_STICK}: a node votes immediately after booting`, () => {
     const votes = (cluster: FakeCluster): string[] => {
       cluster.touch(0, { currentTerm: 1, votedFor: 1, leaderHeardAtMicros: -1_000_000 });
       return cluster.properties;
@@ -182,7 +182,7 @@ describe(`${names.STANDS_IN_TIME}`, () => {
   it.each<[string, Partial<RaftState>, boolean]>([
     ['starts an election', { role: 'pre-candidate' }, true],
     ['waits for another timeout', {}, false],
-    ['waits for another timeout in repair', { repairIndex: 3 }, true],
+    ['waits for another timeout while repairing its log', { repairIndex: 3 }, true],
   ])('a voter whose election timeout fires %s', (_, change, isRight) => {
     const cluster = withOptions();
     cluster.clockMicros = MAX;
@@ -222,7 +222,7 @@ describe('leases', () => {
     }
   });
 
-  it(`${names.READS_WITHIN_LEASE}: a leader serves a read immediately after its lease has ended, or during a transfer`, () => {
+  it(`${names.READS_WITHIN_LEASE}: a leader serves a lease read after the lease expires or during a transfer`, () => {
     for (const [change, found] of [
       [{ leaseUntilMicros: 5 }, []],
       [{ leaseUntilMicros: 0 }, [names.READS_WITHIN_LEASE]],
@@ -256,7 +256,7 @@ describe('a leader', () => {
     const cluster = withOptions();
     cluster.elect(0, 1);
     Object.assign(cluster.states[0]!, { configuration: { ...VOTERS, voters: [0, 1, 2, 3], learners: [4] } });
-    // The observer learns the configuration from the boot. It also reports that the log does not have it.
+    // The observer picks up the configuration at boot, and also reports that it is missing from the log.
     cluster.observer.onBoot!(0);
     for (const target of [0, 4]) {
       cluster.send(0, target, { type: 'timeout-now', term: 1, lastLogIndex: 0 });
@@ -309,7 +309,7 @@ describe('a leader', () => {
     return cluster;
   }
 
-  it(`${names.LEADER_HEARD_BY_ALL}: sends a heartbeat to some members only`, () => {
+  it(`${names.LEADER_HEARD_BY_ALL}: sends a heartbeat to only some members`, () => {
     const all = [1, 2, 3, 4];
     expect(heartbeats(all, all, all, all, all).properties).toEqual([]);
     expect(heartbeats(all, all, all, [1, 2], all).properties).toEqual([names.LEADER_HEARD_BY_ALL]);
@@ -324,8 +324,8 @@ describe('a leader', () => {
   });
 });
 
-describe('the replies of a leader', () => {
-  it(`${names.ANSWERED_WHEN_APPLIED}: it applies an operation, and does not reply to the client`, () => {
+describe("a leader's replies", () => {
+  it(`${names.ANSWERED_WHEN_APPLIED}: it applies an operation but does not reply to the client`, () => {
     for (const [waitsFor, replies, found] of [
       [1, [], [names.ANSWERED_WHEN_APPLIED]],
       [1, [{ type: 'not-leader', session: 1, sequence: 1, leader: 0 }], [names.ANSWERED_WHEN_APPLIED]],
@@ -361,7 +361,7 @@ describe('the replies of a leader', () => {
     }
   });
 
-  it(`${names.CHANGES_REFUSED_FOR_CAUSE}: it may refuse changes until it has committed an entry of its term`, () => {
+  it(`${names.CHANGES_REFUSED_FOR_CAUSE}: it may refuse changes until it commits an entry in its term`, () => {
     const cluster = replicated(noOp(1));
     cluster.handled = {
       type: 'change-request',

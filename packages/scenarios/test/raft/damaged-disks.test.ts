@@ -48,7 +48,7 @@ const LOST_UNCOMMITTED: readonly Fault[] = [
   { kind: 'crash', nodes: ['leader'], at: 6 * SECOND, until: 60 * SECOND },
 ];
 
-/** Clients submit few operations, but retry often. Only a leader without a quorum has a long log. */
+/** Clients submit few operations but retry often, so only a leader without a quorum builds up a long log. */
 const MANY_RETRIES: RaftSettings = {
   ...DEFAULT_RAFT_SETTINGS,
   clientCount: 5,
@@ -65,7 +65,7 @@ const FAILING_SYNCS: readonly Fault[] = [
   { kind: 'sync-fails', nodes: [1], at: 2 * SECOND, until: 2_300 * MILLISECOND },
 ];
 
-/** Syncs fail, also while the process is down and cannot see the error. Some of the crashes are power losses. */
+/** Syncs fail, even while the process is down and cannot see the error. Some of the crashes are power losses. */
 const FAILING_SYNCS_AND_POWER: readonly Fault[] = [
   { kind: 'sync-fails', nodes: [1, 2], ppm: 600_000, at: 1 * SECOND, until: 5 * SECOND },
   ...Array.from({ length: 14 }, (_, count): Fault => {
@@ -83,7 +83,7 @@ const REORDERED_WRITES: readonly Fault[] = [
   }),
 ];
 
-/** Waits for durable snapshots. Snapshots are frequent, clients are busy and disks are slow. */
+/** Nodes wait for durable snapshots. Snapshots are frequent, clients are busy and disks are slow. */
 const SNAPSHOTS_FIRST: RaftSettings = {
   ...DEFAULT_RAFT_SETTINGS,
   raft: { ...DEFAULT_RAFT_SETTINGS.raft, awaitsDurableSnapshots: true, snapshotAfterEntries: 4, trailingEntries: 0 },
@@ -116,7 +116,7 @@ describe('Raft on damaged disks', () => {
     );
   });
 
-  it('distinguishes a corrupt record at the end of a log from a torn one, and requests it again', () => {
+  it('distinguishes a corrupt last record from a torn one, and fetches it again', () => {
     const reached = coverageWith(ROT_AT_THE_END, NO_SNAPSHOTS);
     expect([...reached]).toEqual(
       expect.arrayContaining(['raft/damaged-log-dropped', 'raft/entries-lost', 'raft/log-repaired']),

@@ -4,7 +4,7 @@ import * as names from '../../src/raft/properties/property-names.ts';
 import { FakeCluster, noOp, put } from './fake-view.ts';
 import { committed } from './replicated-cluster.ts';
 
-/** Node 1 has acknowledged all entries, and boots with an empty disk. */
+/** Returns a cluster in which node 1 acknowledged all entries and then booted with an empty disk. */
 function withoutDisk(): FakeCluster {
   const cluster = committed(noOp(1), put(1, 1));
   cluster.disks[1] = { identity: undefined, hardState: undefined, snapshot: undefined, entries: [] };

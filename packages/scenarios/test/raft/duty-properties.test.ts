@@ -1,4 +1,4 @@
-/** Properties of how nodes handle requests: reads, membership changes, leadership transfers, snapshots. */
+/** Tests the checks on how nodes handle reads, membership changes, leadership transfers and snapshots. */
 import {
   CONFIGURATION,
   NOBODY,
@@ -52,7 +52,7 @@ describe(`${names.READS_SERVED}`, () => {
     expect(served(cluster)).toEqual(isRight ? [] : [names.READS_SERVED]);
   });
 
-  it('a leader may ignore reads until it has committed an entry of its term', () => {
+  it('a leader may ignore reads until it has committed an entry from its own term', () => {
     const cluster = withOptions();
     cluster.clients[0] = requested(0).clients[0]!;
     cluster.elect(0, 1);
@@ -71,7 +71,7 @@ describe(`${names.READS_SERVED}`, () => {
     expect(cluster.properties).toEqual(isRight ? [] : [names.READS_SERVED]);
   });
 
-  it('a node may ignore reads that the client has given up', () => {
+  it('a node may ignore reads that the client has abandoned', () => {
     const cluster = requested(0);
     cluster.clients[0] = { ...cluster.clients[0]!, sequence: 8 };
     handle(cluster, 0, 5, request);
@@ -91,7 +91,7 @@ describe(`${names.READS_SERVED}`, () => {
     expect(served(cluster)).toHaveLength(isRight ? 0 : 1);
   });
 
-  it('a leader may serve a read later if a membership change has cluster the replies a quorum', () => {
+  it('a leader may serve a read later if a membership change turned the existing replies into a quorum', () => {
     const cluster = requested(0);
     handle(cluster, 0, 5, request, { pendingReads: [kept()] });
     handle(cluster, 0, 1, { type: 'heartbeat' }, { answeredRounds: [1, 1, 1, 0, 0], configurationIndex: 1 });
@@ -124,7 +124,7 @@ describe(`${names.READS_SERVED}`, () => {
     expect(served(cluster)).toEqual([names.READS_SERVED]);
   });
 
-  it('a restarted node has no reads', () => {
+  it('a restarted node has no pending reads', () => {
     const cluster = requested(1);
     handle(cluster, 1, 5, request, { awaitedReads: awaited(-1) });
     cluster.states[1]!.awaitedReads = [];
@@ -151,13 +151,13 @@ describe(`${names.LEASES_USED}`, () => {
 
   it.each<[string, Partial<RaftState>, boolean]>([
     [
-      'by a quorum, the lease lasts for an election timeout',
+      'from a quorum, the lease lasts for an election timeout',
       { answeredRounds: [1, 1, 1, 0, 0], leaseUntilMicros: 101_999 },
       true,
     ],
-    ['by a quorum, there is no lease', { answeredRounds: [1, 1, 1, 0, 0], leaseUntilMicros: 0 }, false],
-    ['by a quorum, the lease is too short', { answeredRounds: [1, 1, 1, 0, 0], leaseUntilMicros: 99_999 }, false],
-    ['by one voter, there is no lease', { answeredRounds: [1, 1, 0, 0, 0], leaseUntilMicros: 0 }, true],
+    ['from a quorum, there is no lease', { answeredRounds: [1, 1, 1, 0, 0], leaseUntilMicros: 0 }, false],
+    ['from a quorum, the lease is too short', { answeredRounds: [1, 1, 1, 0, 0], leaseUntilMicros: 99_999 }, false],
+    ['from one voter, there is no lease', { answeredRounds: [1, 1, 0, 0, 0], leaseUntilMicros: 0 }, true],
   ])('after replies to the first round %s', (_, change, isRight) => {
     const cluster = requested(0, LEASES);
     cluster.clockMicros = 2_000;
@@ -203,7 +203,7 @@ describe('a request for a membership change', () => {
     expect(changeProperties(0, { log: [noOp(1), { ...entry, sequence: 2 }] }, [])).toEqual([names.CHANGES_TOLD]);
   });
 
-  it(`${names.CHANGES_FROM_BASIS}: a node applies the change to another configuration`, () => {
+  it(`${names.CHANGES_FROM_BASIS}: a node applies the change to the wrong configuration`, () => {
     expect(changeProperties(0, { log: [noOp(1), entry] }, [], { ...change, basis: 1 })).toEqual([
       names.CHANGES_FROM_BASIS,
     ]);
@@ -235,9 +235,9 @@ describe(`${names.TRANSFER_TARGET_STANDS}`, () => {
   it.each<[string, object, Partial<RaftState>, Partial<RaftState>, boolean]>([
     ['starts an election', {}, {}, { currentTerm: 2, role: 'candidate', leader: NOBODY, votedFor: 1 }, true],
     ['stays follower', {}, {}, {}, false],
-    ['may stay follower if it lacks entries of the leader', { lastLogIndex: 2 }, {}, {}, true],
+    ['may stay follower if it is behind the leader', { lastLogIndex: 2 }, {}, {}, true],
     ['may stay follower if the message has an earlier term', { term: 0 }, {}, {}, true],
-    ['may stay follower in repair', {}, { repairIndex: 9 }, {}, true],
+    ['may stay follower while repairing its log', {}, { repairIndex: 9 }, {}, true],
   ])('a follower that receives TimeoutNow %s', (_, message, before, change, isRight) => {
     const cluster = committed(noOp(1));
     const timeoutNow = { type: 'timeout-now', term: 1, lastLogIndex: 1, ...message };
@@ -266,7 +266,7 @@ it(`${names.TRANSFER_CARRIED_OUT}: a leader does not start the requested transfe
   }
 });
 
-it(`${names.LEADER_MAKES_ITSELF_KNOWN}: a new leader sends a message to some members only`, () => {
+it(`${names.LEADER_MAKES_ITSELF_KNOWN}: a new leader sends a message to only some members`, () => {
   for (const [receivers, found] of [
     [[1, 2, 3, 4], []],
     [[1, 2, 3], [names.LEADER_MAKES_ITSELF_KNOWN]],
@@ -301,7 +301,7 @@ it(`${names.VOTES_IN_TERM_ASKED}: a vote has a later term than the request`, () 
   }
 });
 
-it(`${names.ACKNOWLEDGED_NOT_REFUSED}: a follower rejects entries because it lacks one that it has acknowledged`, () => {
+it(`${names.ACKNOWLEDGED_NOT_REFUSED}: a follower rejects entries after losing one that it acknowledged`, () => {
   const refusal = {
     type: 'append-reply',
     term: 1,
@@ -324,7 +324,7 @@ it(`${names.ACKNOWLEDGED_NOT_REFUSED}: a follower rejects entries because it lac
     cluster.send(1, 0, message);
     expect(cluster.properties).toEqual(found);
   }
-  // The follower has decided to reject before it received the entries.
+  // The follower decided to reject before it received the entries.
   const late = committed(noOp(1));
   late.send(1, 0, refusal);
   expect(late.properties).toEqual([]);
@@ -352,7 +352,7 @@ describe(`${names.STALE_LEADER_TOLD}`, () => {
     },
   ];
 
-  /** Once faults have stopped, node 1 of term 1 receives entries of term 0 from node 3. Then time passes. */
+  /** After faults stop, node 3 sends term 0 entries to node 1, which is in term 1. The clock then advances. */
   function afterStaleEntries(sent: readonly Sent[], later: readonly Sent[], passedMicros: number): string[] {
     const cluster = committed(noOp(1));
     cluster.disks[1]!.hardState = { currentTerm: 1, votedFor: NOBODY };
@@ -371,7 +371,7 @@ describe(`${names.STALE_LEADER_TOLD}`, () => {
     expect(afterStaleEntries([], [refusal], 900)).toEqual([]);
   });
 
-  it('is violated if the node does not reply for a quarter of the bound', () => {
+  it('is violated if the node does not reply for a quarter of the progress bound', () => {
     expect(afterStaleEntries([], [], 249)).toEqual([]);
     expect(afterStaleEntries([], [], 250)).toEqual([names.STALE_LEADER_TOLD]);
     expect(afterStaleEntries([[2, refusal[1]]], [], 250)).toEqual([names.STALE_LEADER_TOLD]);
@@ -425,7 +425,7 @@ it(`${names.COMPACTS_WHAT_IS_COVERED}: a node compacts its log before the snapsh
   }
 });
 
-it(`${names.COMPACTED_ON_DISK}: more than the last compacted entry remains on the disk`, () => {
+it(`${names.COMPACTED_ON_DISK}: compacted entries other than the last one remain on disk`, () => {
   for (const [firstOnDisk, cutsLogFrom, found] of [
     [2, 0, []],
     [3, 0, []],
@@ -445,12 +445,12 @@ it(`${names.COMPACTED_ON_DISK}: more than the last compacted entry remains on th
   }
 });
 
-describe(`${names.REPAIRS_END}: a node in repair commits an entry of term 1`, () => {
+describe(`${names.REPAIRS_END}: a node that is repairing its log commits an entry from term 1`, () => {
   it.each<[string, boolean, Partial<RaftState>, boolean]>([
-    ['and still lacks a later entry of the term', true, { repairIndex: 2, repairTerm: 1 }, true],
+    ['and still lacks a later entry from that term', true, { repairIndex: 2, repairTerm: 1 }, true],
     ['which is the last lost entry', true, { repairIndex: 1, repairTerm: 1 }, false],
     ['which started after its restart', false, { repairIndex: 9, repairTerm: 0 }, false],
-    ['and has left repair', false, {}, true],
+    ['and finishes the repair', false, {}, true],
   ])('%s', (_, bootsInTerm, repair, isRight) => {
     const cluster = committed(noOp(1));
     if (bootsInTerm) {

@@ -1,4 +1,4 @@
-/** Five Raft nodes whose states and disks are set by a test, under the checks of our extensions. */
+/** A fake five-node Raft cluster for testing `ExtensionObserver`. Tests set the nodes' states and disks directly. */
 import {
   DEFAULT_RAFT_OPTIONS,
   ENTRIES_LOG,
@@ -55,16 +55,16 @@ export class FakeCluster {
   nowMicros = 0;
   eventCount = 0;
   readonly down = new Set<NodeId>();
-  /** Wall clock and monotonic clock of all nodes. */
+  /** The time on every node's wall clock and monotonic clock. */
   clockMicros = 0;
-  /** States of the two clients. They wait for no operation at first. */
+  /** The two clients' states. Both start out idle. */
   readonly clients: Pick<KeyValueClientState, 'isDirect' | 'command' | 'session' | 'sequence'>[] = [
     { isDirect: false, command: null, session: 1, sequence: 0 },
     { isDirect: false, command: null, session: 1, sequence: 0 },
   ];
-  /** First index of all logs on the disks. Undefined: the same as in memory. */
+  /** Overrides the first index of every on-disk log. By default, it matches the in-memory log. */
   firstOnDisk: number | undefined = undefined;
-  /** The message or timer of the current event. */
+  /** The message or timer delivered by the current event. */
   handled: unknown = undefined;
   handledFrom: NodeId = -1;
   readonly view: WorldView = new FakeView(this);
@@ -95,18 +95,18 @@ export class FakeCluster {
     return this.violations.map(({ property }) => property);
   }
 
-  /** Changes the state of a node in an event. */
+  /** Simulates an event that changes a node's state. */
   touch(node: NodeId, change: Partial<RaftState>): void {
     Object.assign(this.states[node]!, change);
     this.observer.afterEvent(node);
   }
 
-  /** `message` needs only the fields that the checks read. */
+  /** Simulates sending a message, which only needs the fields that the checks read. */
   send(from: NodeId, to: NodeId, message: object): void {
     this.observer.onSend!(from, to, message as RaftMessage);
   }
 
-  /** Makes a node the leader of a term, with durable votes of nodes 0 to 2. */
+  /** Makes a node the leader of a term, with durable votes from nodes 0 to 2. */
   elect(node: NodeId, term: number): void {
     for (const voter of [0, 1, 2]) {
       this.disks[voter]!.hardState = { currentTerm: term, votedFor: node };
@@ -116,7 +116,7 @@ export class FakeCluster {
     this.touch(node, { role: 'leader', leader: node });
   }
 
-  /** Appends entries to the log of a node, and to its disk if `durably` is true. */
+  /** Appends entries to a node's log, and to its disk if `durably` is true. */
   append(node: NodeId, entries: readonly LogEntry[], durably = true): void {
     if (durably) this.disks[node]!.entries.push(...entries);
     this.touch(node, { log: [...this.states[node]!.log, ...entries] });
@@ -134,7 +134,7 @@ export class FakeCluster {
 /** A message that a node sends during an event. */
 export type Sent = readonly [to: NodeId, message: object];
 
-/** A node handles a message or a timer, sends messages, and changes its state. */
+/** Simulates an event in which a node handles a message or timer, sends messages and changes its state. */
 export function handle(
   cluster: FakeCluster,
   node: NodeId,
@@ -203,14 +203,14 @@ class FakeView implements WorldView {
     return false;
   }
 
-  /** Tests damage disks by hand. This fault stands for that. */
+  /** A placeholder fault that accounts for any disk damage that a test sets up by hand. */
   startedFaults: readonly Fault[] = [{ kind: 'wipe-disk', nodes: [0, 1, 2, 3, 4, 5, 6], at: 0 }];
 
   bootCountOf(): number {
     return 1;
   }
 
-  /** The log on the disk has the same end as in memory. */
+  /** Returns a disk whose log ends at the same index as the in-memory log. */
   diskOf(node: NodeId): Disk {
     const state = this.#cluster.states[node]!;
     const lastIndex = lastLogIndex(state);
@@ -313,7 +313,7 @@ export function noOp(term: number): LogEntry {
   return { term, client: NOBODY, session: 0, sequence: 0, command: null, stampMicros: 0 };
 }
 
-/** Client 5 writes `sequence` to key 0. */
+/** Returns an entry in which client 5 writes `sequence` to key 0. */
 export function put(term: number, sequence: number): LogEntry {
   const command = { f: 'put', key: 0, value: sequence, session: 1, sequence };
   return { term, client: 5, session: 1, sequence, command, stampMicros: 0 };

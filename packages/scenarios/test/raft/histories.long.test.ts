@@ -5,7 +5,7 @@ import { sized } from '../../../../testing/test-kit.ts';
 import { raftCrashStorm } from '../../src/raft/crash-storm.ts';
 import { raftSwarm } from '../../src/raft/swarm.ts';
 
-/** Replaces the observer by one that passes the complete history to `onHistory` at the end of the run. */
+/** Replaces the observer with one that passes the complete history to `onHistory` at the end of the run. */
 function recordHistory(scenario: Scenario, onHistory: (operations: Operation[]) => void): Scenario {
   const record = (view: WorldView): Observer => ({
     afterEvent: () => undefined,

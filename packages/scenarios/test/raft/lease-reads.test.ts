@@ -33,7 +33,7 @@ describe('lease reads (dissertation 6.4.1)', () => {
     expect(findViolations(withoutSkew, SEEDS, 'Q7')).toEqual([]);
   });
 
-  it('are correct with the correct rules, with and without clock drift', SLOW, () => {
+  it('are correct without the bug, with and without clock drift', SLOW, () => {
     expect(findViolations(withSkew, SEEDS / 4)).toEqual([]);
     expect(findViolations(withoutSkew, SEEDS / 4)).toEqual([]);
   });
@@ -47,7 +47,7 @@ describe('driftBoundPpm', () => {
     expect(driftBoundPpm([{ driftPpm: -200_000 }, { driftPpm: 200_000 }, {}], [])).toBe(500_000);
   });
 
-  it('adds up drifts with the same sign, within the limits of the engine', () => {
+  it('adds up drifts with the same sign, within the engine limits', () => {
     expect(driftBoundPpm([{ driftPpm: 100_000 }], [drift(100_000), drift(-500_000)])).toBe(1_400_000);
     expect(driftBoundPpm([], [drift(1_900_000), drift(1_900_000)])).toBe(2_000_000);
   });

@@ -24,14 +24,14 @@ function runs(scenario: Scenario): RunReport[] {
   return SEEDS.slice(0, sized(10, 40)).map((seed) => runSeed(scenario, seed, { liveness: true }));
 }
 
-describe('the liveness phase of Raft', () => {
+describe("Raft's liveness phase", () => {
   it('passes with the correct rules', SLOW, () => {
     expect(runs(findScenario('raft/swarm') as Scenario).filter(({ verdict }) => verdict !== 'pass')).toEqual([]);
   });
 
-  it('accepts a slow leader outside of the core that receives one message in five', () => {
+  it('accepts a slow leader outside the core that receives one message in five', () => {
     const { plan } = runSeed(raftSteady, '1', { liveness: true, untilMicros: 1_000 });
-    // Try every server as the one outside of the core: one of them is leader.
+    // Leave each server out of the core in turn, since one of them is the leader.
     const verdicts = [0, 1, 2, 3, 4].map((outside) => {
       const clients = [5, 6, 7];
       const members = [0, 1, 2, 3, 4].filter((node) => node !== outside && node !== (outside + 1) % 5);
@@ -74,7 +74,7 @@ describe('the liveness phase of Raft', () => {
     ['no candidate wins', { ...correctRaftRules, isElected: () => false }],
     ['nothing is committed', { ...correctRaftRules, mayCommit: () => false }],
     [
-      'leaders never back up',
+      'leaders never backtrack',
       { ...correctRaftRules, nextIndexAfterRefusal: (state: RaftState, peer: number) => state.nextIndex[peer]! },
     ],
     [

@@ -23,7 +23,7 @@ function violationAfter(scenario: Scenario, fault: Fault): string | undefined {
     ?.property;
 }
 
-it('a node may only retire after a fault of its disk', () => {
+it('a node may only retire after a disk fault', () => {
   const window = { nodes: [0], at: SECOND, until: SECOND + 1_000 };
   expect(violationAfter(raftSteady, { kind: 'crash-and-wipe', ...window })).toBeUndefined();
   expect(violationAfter(forgetful, { kind: 'crash', ...window })).toBe('raft/losses-have-cause');

@@ -13,12 +13,12 @@ const noOp = (term: number): LogEntry => ({
   stampMicros: 0,
 });
 
-/** Returns a configuration entry. By default, operator 7 has requested it. */
+/** Returns a configuration entry. By default, it is attributed to operator 7. */
 function configured(term: number, configuration: Configuration, operator = 7): LogEntry {
   return { term, client: CONFIGURATION, session: operator, sequence: 0, command: configuration, stampMicros: 0 };
 }
 
-/** Node 0 is leader of term 1 and appends entries. Then it uses the configuration of the given index. */
+/** Makes node 0, the leader of term 1, append entries and switch to the configuration at the given index. */
 function leading(
   commitIndex: number,
   entries: readonly LogEntry[],
@@ -39,12 +39,14 @@ describe(`${CONFIGURATION_SAFETY}`, () => {
   const seen = (cluster: FakeCluster) =>
     cluster.violations.filter(({ property }) => property === CONFIGURATION_SAFETY).map((violation) => violation.seen);
 
-  it('holds if a leader has committed an entry of its term, and changes one voter', () => {
+  it('holds if a leader commits an entry from its own term and then changes one voter', () => {
     expect(seen(leading(1, [noOp(1), configured(1, FOUR)], FOUR, 2))).toEqual([]);
   });
 
-  it('a leader appends a configuration before it has committed an entry of its term (Ongaro, raft-dev, 2015)', () => {
-    expect(seen(leading(0, [noOp(1), configured(1, FOUR)], FOUR, 2))[0]).toMatch(/last committed entry 0 has term 0/);
+  it('a leader appends a configuration before committing an entry from its own term (Ongaro, raft-dev, 2015)', () => {
+    expect(seen(leading(0, [noOp(1), configured(1, FOUR)], FOUR, 2))[0]).toMatch(
+      /last committed entry \(0\) is from term 0/,
+    );
   });
 
   it('two voters differ', () => {
@@ -58,11 +60,11 @@ describe(`${CONFIGURATION_SAFETY}`, () => {
     Object.assign(cluster.states[0]!, { configuration: three, configurationIndex: 3 });
     cluster.touch(0, { log: [noOp(1), configured(1, FOUR), configured(1, three)] });
     expect(seen(cluster)[0]).toMatch(
-      /it has appended entry 3 \(voters n1, n2 and n3\) after entry 2 \(voters n1, n2, n3 and n4\)/,
+      /it appended entry 3 \(voters n1, n2 and n3\) after entry 2 \(voters n1, n2, n3 and n4\)/,
     );
   });
 
-  it('a leader leaves a joint configuration without a request, although automatic leave is off', () => {
+  it('a leader leaves a joint configuration without a request, although auto-leave is off', () => {
     for (const autoLeave of [false, true]) {
       const joint: Configuration = { ...FOUR, outgoing: [0, 1, 2, 3, 4], autoLeave };
       const cluster = leading(1, [noOp(1), configured(1, joint)], joint, 2);
@@ -93,17 +95,17 @@ describe(`${CONFIGURATION_SAFETY}`, () => {
       };
       Object.assign(cluster.states[0]!, { configuration: FOUR, configurationIndex: 2 });
       cluster.touch(0, { log: [noOp(1), configured(1, FOUR)], commitIndex: 1, lastApplied: 1 });
-      expect(seen(cluster).includes('n1 has appended entry 2 (voters n1, n2, n3 and n4)')).toBe(found);
+      expect(seen(cluster).includes('n1 appended entry 2 (voters n1, n2, n3 and n4)')).toBe(found);
     }
   });
 
-  it('a node uses another configuration than the latest in its log', () => {
+  it('a node uses a configuration other than the latest one in its log', () => {
     expect(seen(leading(1, [noOp(1), configured(1, FOUR)], votersOnly([0, 1, 2, 3, 4]), 0))[0]).toMatch(
       /it uses entry 0 /,
     );
   });
 
-  it('a node that is no voter starts an election', () => {
+  it('a non-voter starts an election', () => {
     const cluster = new FakeCluster();
     const others = votersOnly([0, 1, 2, 3]);
     cluster.elect(0, 1);
@@ -117,7 +119,7 @@ describe(`${CONFIGURATION_SAFETY}`, () => {
     expect(seen(cluster)[0]).toMatch(/it uses voters n1, n2, n3 and n4/);
   });
 
-  it('a pre-candidate learns of its removal, and stays pre-candidate', () => {
+  it('a pre-candidate learns of its removal but remains a pre-candidate', () => {
     const cluster = new FakeCluster();
     const others = votersOnly([0, 1, 2, 3]);
     const log = [noOp(1), configured(1, others)];
@@ -171,7 +173,7 @@ describe(`${VOTES_REFUSED_FOR_CAUSE}`, () => {
     expect(refusing(NOBODY, [noOp(1)])).toEqual([]);
   });
 
-  it('uses the log of the request, because a snapshot may extend the log of the candidate later', () => {
+  it("compares against the log in the request, because a snapshot may later extend the candidate's log", () => {
     expect(refusing(NOBODY, [noOp(1)], 1)).toEqual([]);
   });
 

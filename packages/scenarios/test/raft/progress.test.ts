@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { LEADER_ELECTED, PROGRESS } from '../../src/raft/properties/property-names.ts';
 import { raftSteady } from '../../src/raft/steady.ts';
 
-/** The plan expects all faults to end at 6 s, even if these do not. */
+/** Returns a plan with these faults. Its deadlines assume that faults end at 6 s, even if they last longer. */
 function planWith(faults: readonly Fault[]): Plan {
   return { ...runSeed(raftSteady, '1', { untilMicros: 1_000 }).plan, faults: [...faults] };
 }

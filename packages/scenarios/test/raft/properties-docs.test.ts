@@ -1,4 +1,4 @@
-/** Compares the tables of docs/internals/raft-properties.md with `property-names.ts`. `-u` regenerates them. */
+/** Compares the tables in docs/internals/raft-properties.md with `property-names.ts`. `-u` regenerates them. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -44,7 +44,7 @@ const sources = [...filesIn(`${RAFT}/properties`, true), ...filesIn(RAFT, false)
   .filter((path) => path.endsWith('.ts') && basename(path) !== NAMES_FILE)
   .map((path) => ({ path, file: basename(path), text: readFileSync(`${ROOT}${path}`, 'utf8') }));
 
-/** Returns links to the files that check the property. Node programs have its name as text. */
+/** Returns links to the files that check the property. Node programs use a string literal, not the constant. */
 function checkedIn({ constant, name }: Definition): string {
   const isUsed = new RegExp(`\\b${constant}\\b|'${name}'`);
   const files = sources.filter(({ text }) => isUsed.test(text));
@@ -59,7 +59,7 @@ function tables(): string {
     return `## ${title}\n\n| property | what must hold | checked in |\n|---|---|---|\n${rows.join('\n')}\n\n`;
   }).join('');
   const links = sources.filter(({ file }) => sections.includes(`[${file}]`));
-  return `${sections}${links.map(({ file, path }) => `[${file}]: ../${path}\n`).join('')}`;
+  return `${sections}${links.map(({ file, path }) => `[${file}]: ../../${path}\n`).join('')}`;
 }
 
 describe('docs/internals/raft-properties.md', () => {

@@ -13,7 +13,7 @@ describe('a correct run', () => {
     expect(cluster.violations).toEqual([]);
   });
 
-  it('continues in an observer that was saved and loaded', () => {
+  it('is still checked after the observer is saved and restored', () => {
     const cluster = committed(noOp(1), put(1, 1));
     const saved = cluster.observer.save();
     cluster.observer = cluster.newObserver();
@@ -49,7 +49,7 @@ describe('once faults have stopped', () => {
     expect(cluster.violations[0]!.seen).toMatch(/rejected entries 51 times in a row/);
   });
 
-  it(`${names.NO_LIVELOCK}: a follower receives snapshots over and over, and installs none`, () => {
+  it(`${names.NO_LIVELOCK}: a follower keeps receiving snapshots but never installs one`, () => {
     const cluster = quiet();
     const snapshot = { lastIndex: 1, lastTerm: 1 };
     for (let count = 0; count < 60; count += 1) {

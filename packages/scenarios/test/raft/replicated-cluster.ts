@@ -2,7 +2,7 @@
 import { DEFAULT_RAFT_OPTIONS, NOBODY, type LogEntry, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { FakeCluster } from './fake-view.ts';
 
-/** Returns five nodes with these options. Their disks are in a late term, which turns off the durability checks. */
+/** Returns five nodes with these options. Their disks store a high term, which bypasses the durability checks. */
 export function withOptions(options: Partial<RaftState['options']> = {}): FakeCluster {
   const cluster = new FakeCluster();
   for (let node = 0; node < 5; node += 1) {
@@ -12,7 +12,7 @@ export function withOptions(options: Partial<RaftState['options']> = {}): FakeCl
   return cluster;
 }
 
-/** Node 0 is leader of term 1. Nodes 0 to 2 have acknowledged its entries. */
+/** Returns a cluster in which node 0 is the leader of term 1 and nodes 0 to 2 have acknowledged its entries. */
 export function replicated(...entries: LogEntry[]): FakeCluster {
   const cluster = new FakeCluster();
   cluster.elect(0, 1);
@@ -24,7 +24,7 @@ export function replicated(...entries: LogEntry[]): FakeCluster {
   return cluster;
 }
 
-/** The same, and the leader has committed and applied the entries. */
+/** Like `replicated`, but the leader has also committed and applied the entries. */
 export function committed(...entries: LogEntry[]): FakeCluster {
   const cluster = replicated(...entries);
   cluster.touch(0, { commitIndex: entries.length, lastApplied: entries.length, ...applied(entries) });

@@ -23,7 +23,7 @@ const request: fc.Arbitrary<ChangeRequest> = fc.record({
 });
 
 describe('the configuration after a request', () => {
-  it('is the same for the reference and for the node program', () => {
+  it('is the same in the reference implementation and the node program', () => {
     fc.assert(
       fc.property(fc.array(request, { maxLength: 8 }), (requests) => {
         let before = votersOnly([0, 1, 2, 3]);

@@ -18,7 +18,7 @@ function history(): KeyWrites[] {
   return writes;
 }
 
-describe('a read outside the log', () => {
+describe('a read that bypasses the log', () => {
   it.each([
     [10, 0, 3],
     [10, 5, 5],
@@ -26,7 +26,7 @@ describe('a read outside the log', () => {
     [30, 2, 9],
     [30, 40, 40],
     [null, 2, 2],
-  ])('may return %s with floor %i, and gets index %i', (value, floor, index) => {
+  ])('may return %s with floor %i, and is assigned index %i', (value, floor, index) => {
     expect(indexOfRead(history(), 0, value, floor)).toBe(index);
   });
 
@@ -39,12 +39,12 @@ describe('a read outside the log', () => {
     expect(indexOfRead(history(), 0, value, floor)).toBe(-1);
   });
 
-  it('may return no value for a key without writes', () => {
+  it('may return null for a key that was never written', () => {
     expect(indexOfRead(history(), 4, null, 8)).toBe(8);
     expect(indexOfRead([], 0, null, 0)).toBe(0);
   });
 
-  it('gets the same index after older writes were removed', () => {
+  it('is assigned the same index after older writes are removed', () => {
     for (let floor = 0; floor < 12; floor += 1) {
       const writes = history();
       removeWritesBefore(writes, floor);

@@ -12,7 +12,7 @@ describe('the Raft zoo', () => {
     for (const { replaces, wrap } of raftZoo) expect(replaces).toHaveLength(wrap === undefined ? 1 : 0);
   });
 
-  it('has unique ids and existing properties', () => {
+  it('has unique ids and only refers to properties that exist', () => {
     const ids = raftZoo.map(({ id }) => id);
     expect(ids).toEqual([...new Set(ids)]);
     const known = new Set<string>([
@@ -28,7 +28,7 @@ describe('the Raft zoo', () => {
     ).toEqual([]);
   });
 
-  it('shows R1 in the scenario of figure 8', () => {
+  it('catches R1 in the figure 8 scenario', () => {
     const isFound = [...Array(40).keys()].some(
       (seed) => runSeed(raftFigure8, `${seed}`, { bug: 'R1' }).verdict === 'violation',
     );

@@ -1,9 +1,8 @@
 /**
- * The checks of rare events. To add a property: write a function that takes a `RaftEvent`, add its name to
- * `property-names.ts`, and add the function to one of these lists.
+ * Lists the checks that run on rare events. To add a property, declare its name in `property-names.ts`, write a
+ * function that takes a `RaftEvent`, and add the function to one of these lists.
  *
- * `extension-observer.ts` runs the lists. It calls the checks of frequent events, and the checks with a memory,
- * directly.
+ * `extension-observer.ts` runs these lists. It calls stateful checks and hot-path checks directly.
  */
 import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
 import { checkChangeRequest } from './membership/change-request-checks.ts';
@@ -20,13 +19,13 @@ import {
 
 type Check = (event: RaftEvent) => void;
 
-/** Run after a node has compacted its log, or has installed a snapshot. */
+/** Checks to run after a node compacts its log or installs a snapshot. */
 export const COMPACTION_CHECKS: readonly Check[] = [checkCompactedOnDisk, checkSnapshotBeforeCompaction];
 
-/** Run after the term, vote, role or leader of a node has changed. */
+/** Checks to run after a node's term, vote, role or leader changes. */
 export const ROLE_CHANGE_CHECKS: readonly Check[] = [checkSilenceBeforeElection, checkLeaderStartsNoElection];
 
-/** Run after a node has become leader. */
+/** Checks to run after a node becomes leader. */
 export const NEW_LEADER_CHECKS: readonly Check[] = [checkNoOtherLease];
 
 type RareType = Exclude<RaftMessage['type'], 'append-entries' | 'append-reply' | 'client-request'>;
@@ -36,7 +35,7 @@ type MessageCheck<Type extends RaftMessage['type']> = (
   message: Extract<RaftMessage, { readonly type: Type }>,
 ) => void;
 
-/** Run after a node has handled a message of the type. Only on tracked nodes: see `ExtensionObserver.onSend`. */
+/** Checks to run after a tracked node handles a message, by message type. See `ExtensionObserver.onSend`. */
 const MESSAGE_CHECKS: { readonly [Type in RareType]?: readonly MessageCheck<Type>[] } = {
   'change-request': [checkChangeRequest],
   'snapshot-chunk-reply': [checkNextChunk],
@@ -51,7 +50,7 @@ export function runChecks(checks: readonly Check[], event: RaftEvent): void {
 
 export function runMessageChecks(event: RaftEvent, message: RaftMessage): void {
   const { type } = message;
-  // Nearly all messages have these types, and looking them up is slow.
+  // Skip the slow table lookup for the types that make up nearly all traffic.
   if (type === 'append-entries' || type === 'append-reply' || type === 'client-request') return;
   const checks = MESSAGE_CHECKS[type] as readonly MessageCheck<RaftMessage['type']>[] | undefined;
   if (checks !== undefined) for (const check of checks) check(event, message);

@@ -1,9 +1,8 @@
 /**
- * Checks what our Raft promises beyond the Raft kit: pre-votes, leases, sessions, transfers, membership rules and
- * duties of efficiency. After each event, compares the state of the node with its state before the event, and runs the
- * checks of whatever has changed.
+ * Checks the properties that the Raft kit doesn't cover: pre-votes, leases, sessions, transfers, membership and
+ * efficiency. After each event, it compares the node's state with its previous state and checks whatever changed.
  *
- * The sequence of frequent checks is fixed, for speed. To add a property, see `check-lists.ts`.
+ * The frequent checks are hard-coded here for speed. To add a property, see `check-lists.ts`.
  */
 import type { AppendReply, RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId } from '@barksim/authoring';
@@ -48,29 +47,29 @@ import {
 } from './observed/watched-node.ts';
 
 export interface ExtensionOptions {
-  /** The Raft nodes have the first node ids. Clients follow, then operators. */
+  /** Number of Raft nodes. They have the lowest node ids, followed by clients and then operators. */
   readonly clusterSize: number;
-  /** Number of Raft nodes, counted from the last, that are not in the first configuration. */
+  /** Number of Raft nodes left out of the initial configuration. Spares have the highest server ids. */
   readonly spareCount: number;
   readonly clientCount: number;
-  /** Whether operators change the membership. After a disk is lost, the remaining nodes may then be no quorum. */
+  /** Whether operators change the membership. If they do, losing a disk can leave the cluster without a quorum. */
   readonly changesMembers?: boolean;
-  /** Time from which no fault is active. Infinity if faults never stop. */
+  /** The time at which the last fault ends, or Infinity if faults never stop. */
   readonly quietFromMicros: Micros;
-  /** Time from which nothing disturbs the leader. Infinity if that is never certain. */
+  /** The time after which the leader must not change, or Infinity if that can't be guaranteed. */
   readonly stableFromMicros: Micros;
-  /** When client sessions expire. Default: never. */
+  /** Limits on client sessions. By default, sessions never expire. */
   readonly sessions?: SessionBounds;
-  /** Bound for catching up once faults have stopped. */
+  /** How long nodes have to catch up once faults have stopped. */
   readonly catchUpMicros: Micros;
 }
 
-/** Number of commits after which rows that no node needs are removed from the tables. */
+/** Number of commits between cleanups of the observer's committed log. */
 const COMMITS_PER_CLEANUP = 256;
 
 /**
- * A node whose log ends this many entries before the latest snapshot cannot continue from its log, because no leader
- * keeps so many entries before its snapshot.
+ * A node that is this many entries behind the latest snapshot can only catch up by installing a snapshot, because no
+ * leader keeps that many trailing entries.
  */
 const FAR_BEHIND = 1_000;
 
@@ -103,9 +102,9 @@ export class ExtensionObserver implements Observer {
   #latestTerm = 0;
   /** The last committed index at the previous cleanup. */
   #cleanedUpAt = 0;
-  /** Whether faults will stop, and have not stopped yet. */
+  /** Whether faults are scheduled to stop but haven't yet. */
   #awaitsQuiet: boolean;
-  /** Whether faults have stopped, and the event in which that was noticed. */
+  /** Whether faults have stopped, and the event in which the observer noticed it. */
   #isQuiet = false;
   #quietSinceEvent = -1;
   /** The last committed index when faults stopped. */
@@ -161,11 +160,10 @@ export class ExtensionObserver implements Observer {
       onTimerReset(watched, node, this.#view);
       checkElectionAfterTimeout(event, this.#checks.membership);
     }
-    // The role changes only together with the term or the leader, or while there is no leader. Comparing numbers is
-    // cheaper than comparing strings.
+    // While there is a leader, the role only changes along with the term or leader, so skip the string comparison.
     //
-    // A truncated log may have got as many new entries, so the last entry is compared too. A leader does not truncate
-    // its log. Its last entry is compared at its next change, because reading it after every event is slow.
+    // A log can be truncated and grow back to the same length in one event, so compare the last entry too. That read is
+    // slow, so for leaders (which never truncate) it is put off until something else changes.
     if (
       state.commitIndex !== watched.commitIndex ||
       length !== watched.length ||
@@ -184,10 +182,10 @@ export class ExtensionObserver implements Observer {
     }
   }
 
-  /** Checks what the node has sent against its state after the event. */
+  /** Checks the messages sent during the event against the node's new state. */
   #checkSent(event: RaftEvent): void {
     const sent = this.#sent;
-    // A boot is an event of no node. What the node has sent then is not checked.
+    // Messages sent during a boot aren't checked, because boot events aren't attributed to a node.
     if (sent.by !== event.node) return sent.clear();
     if (sent.entriesTo !== 0) checkWindows(event);
     if (sent.leaderMessagesTo !== 0 && this.#isQuiet) this.#checks.leaderDuties.onSent(event);
@@ -197,7 +195,7 @@ export class ExtensionObserver implements Observer {
     if (sent.hasRefusedChange) checkRefusal(event);
   }
 
-  /** Runs after an event on a node with `trackedFor`, and at each CheckQuorum check of a leader. */
+  /** Runs the extra checks for tracked nodes, and for leaders whose CheckQuorum deadline just changed. */
   #onTrackedEvent(event: RaftEvent): void {
     const { node, state, before } = event;
     if ((before.trackedFor & TRACK_QUORUM) !== 0 || state.quorumCheckAtMicros !== before.quorumCheckAtMicros)
@@ -207,7 +205,7 @@ export class ExtensionObserver implements Observer {
 
   #onMessage(event: RaftEvent, message: RaftMessage | undefined): void {
     const { node, state, before } = event;
-    // A sync may end on the disk of a node that is down.
+    // A sync can complete while its node is down.
     if (state.isRetired || before.hasLostDisk || !this.#view.isUp(node)) return;
     this.#checks.readDuties.afterEvent(event);
     if (this.#isQuiet) this.#checks.staleLeaders.afterEvent(event);
@@ -217,7 +215,7 @@ export class ExtensionObserver implements Observer {
   #onChange(event: RaftEvent): void {
     const { node, state, before: watched } = event;
     if (watched.hasLostDisk) {
-      if (!state.isRetired) this.#reportLostDisk(node, `changes its state in term ${state.currentTerm}`);
+      if (!state.isRetired) this.#reportLostDisk(node, `changed its state in term ${state.currentTerm}`);
       return;
     }
     if (this.#awaitsQuiet) this.#checkQuiet();
@@ -259,7 +257,7 @@ export class ExtensionObserver implements Observer {
     if (state.role !== 'leader' || (watched.role === 'leader' && state.currentTerm === watched.term)) return;
     runChecks(NEW_LEADER_CHECKS, event);
     this.#checks.liveness.onLeader(node, state);
-    // In the event in which faults stopped, earlier messages were not collected.
+    // Skip the event in which faults stopped, because its messages weren't all recorded.
     if (this.#isQuiet && this.#view.eventCount > this.#quietSinceEvent) this.#checks.leaderDuties.onElected(event);
   }
 
@@ -270,8 +268,8 @@ export class ExtensionObserver implements Observer {
   }
 
   /**
-   * A handler was aborted by a crash or a disk error. Learns what it has decided, because other nodes and its disk may
-   * know it already. Does not check the state, whose parts may not fit together.
+   * Records the decisions made by a handler that a crash or disk error aborted, since they may already have reached the
+   * disk or other nodes. The node's state may be half-updated, so it isn't checked.
    */
   afterAbort(node: NodeId): void {
     this.#sent.clear();
@@ -289,7 +287,7 @@ export class ExtensionObserver implements Observer {
     watchState(watched, state);
   }
 
-  /** Checks whether faults have stopped. */
+  /** Turns on the liveness checks once faults have stopped. */
   #checkQuiet(): void {
     if (this.#view.nowMicros < this.#options.quietFromMicros) return;
     this.#awaitsQuiet = false;
@@ -306,8 +304,8 @@ export class ExtensionObserver implements Observer {
     }
     const watched = this.#watched[from]!;
     const { type } = message;
-    if (watched.hasLostDisk) this.#reportLostDisk(from, `sends ${type}`);
-    // Nearly all messages have the first two types.
+    if (watched.hasLostDisk) this.#reportLostDisk(from, `sent ${type}`);
+    // The first two cases cover nearly all messages.
     switch (type) {
       case 'append-entries':
         if (watched.role === 'candidate')
@@ -328,7 +326,7 @@ export class ExtensionObserver implements Observer {
     if (this.#isQuiet) this.#checks.liveness.onSend(from, to, message);
   }
 
-  /** Tracks the node that handles the message, or the reply to a snapshot, so that its message checks run. */
+  /** Turns on message checks for the receiver or, for snapshots, for the sender that will handle the reply. */
   #trackReceiver(from: NodeId, to: NodeId, type: RaftMessage['type']): void {
     if (type === 'timeout-now' || type === 'read-index-request') this.#trackMessages(to);
     else if (type === 'install-snapshot' || type === 'install-snapshot-chunk') this.#trackMessages(from);
@@ -342,8 +340,9 @@ export class ExtensionObserver implements Observer {
     const { term, matchIndex, success } = reply;
     if (!success) return checkRejection(this.#eventOn(from, this.#view.stateOf(from)), to, reply);
     // A delayed reply may acknowledge less than an earlier one.
-    if (term === watched.acknowledgedTerm ? matchIndex <= watched.acknowledgedIndex : term < watched.acknowledgedTerm)
-      return;
+    const isStale =
+      term === watched.acknowledgedTerm ? matchIndex <= watched.acknowledgedIndex : term < watched.acknowledgedTerm;
+    if (isStale) return;
     watched.acknowledgedTerm = term;
     watched.acknowledgedIndex = matchIndex;
   }
@@ -379,20 +378,20 @@ export class ExtensionObserver implements Observer {
     this.#applies.checkSnapshot(node, state, this.#table);
   }
 
-  /** Checks liveness only if the nodes had enough time to catch up after the last fault. */
+  /** Checks the final stores. Also checks liveness, provided the nodes had time to catch up after the last fault. */
   atTheEnd(): void {
     for (let node = 0; node < this.#clusterSize; node += 1)
       if (this.#view.isUp(node)) this.#applies.checkFinalStore(node, this.#view.stateOf(node), this.#table);
     const { quietFromMicros, catchUpMicros, changesMembers = false } = this.#options;
     if (this.#view.nowMicros < quietFromMicros + catchUpMicros) return;
-    // A change may wait forever for a node that has lost its disk.
+    // A membership change may wait forever for a node that has lost its disk.
     if (changesMembers && hasLostDisks(this.#view, this.#clusterSize)) return;
     this.#checks.liveness.atTheEnd(this.#catchUpIndex);
   }
 
   /**
-   * Removes log entries that every node has in a durable snapshot. Ignores nodes that
-   * are far behind, such as removed ones. If they continue, then with the snapshot of another node.
+   * Discards entries that every node has in a durable snapshot. Nodes that are far behind (such as removed nodes) are
+   * ignored, because they can only catch up from another node's snapshot.
    */
   #cleanUp(): void {
     this.#cleanedUpAt = this.#table.lastCommitted;

@@ -1,6 +1,6 @@
 /**
- * The observer of runs that check only harm. The `ExtensionObserver` compares with the committed log, which means
- * nothing once a rule is broken, so here it only reports rules. The harm checks assume nothing about the nodes.
+ * The observer for runs that check only harm. `ExtensionObserver` relies on the committed log, which can't be trusted
+ * once a rule is broken, so here it only reports broken rules. The harm checks make no assumptions about the nodes.
  */
 import type { Harms, Observer, OperationRecord, Reporter, WorldView } from '@barksim/authoring/protocols';
 import type { NodeId } from '@barksim/authoring';
@@ -10,14 +10,14 @@ import { ExtensionObserver, type ExtensionOptions } from './extension-observer.t
 import { LINEARIZABLE, READ_FRESHNESS, VALUES_AGREE } from './property-names.ts';
 import { digestOfStore } from './reference/reference-store.ts';
 
-/** The harms beyond those of the Raft kit. */
+/** Properties whose violation counts as harm, in addition to the Raft kit's. */
 export const RAFT_HARMS: Harms = {
   [VALUES_AGREE]: 'disagreement',
   [LINEARIZABLE]: 'impossible-result',
   [READ_FRESHNESS]: 'impossible-result',
 };
 
-/** The store of the first node that has applied the entries up to some index. */
+/** A digest of the store on the first node to apply a given index. */
 interface AppliedStore {
   readonly node: NodeId;
   readonly eventIndex: number;
@@ -40,7 +40,7 @@ export function observeHarm(view: WorldView, report: Reporter, options: Extensio
     report.violation(
       VALUES_AGREE,
       `after entry ${lastApplied}, all nodes have the same values`,
-      `${view.nameOf(node)} has ${JSON.stringify(machine.values)}, and ${view.nameOf(first.node)} had others`,
+      `${view.nameOf(node)} has ${JSON.stringify(machine.values)}, but ${view.nameOf(first.node)} had different values`,
       [...new Set([node, first.node])],
       { evidence: first.eventIndex },
     );
@@ -48,7 +48,7 @@ export function observeHarm(view: WorldView, report: Reporter, options: Extensio
 
   return {
     afterEvent(node) {
-      // The rules about clients would shorten the history, which the final check needs.
+      // Skip the client checks, because they discard history that the final check needs.
       if (node < 0 || node >= options.clusterSize) return;
       rules.afterEvent(node);
       if (view.isUp(node)) compareStore(node);
@@ -67,12 +67,14 @@ export function observeHarm(view: WorldView, report: Reporter, options: Extensio
 }
 
 /**
- * Leaves out the writes with an unknown outcome whose value nobody has seen, because hundreds of them would make the
- * search take hours. Such a write can only explain a `cas` that has not replaced its value, so those go too.
+ * Filters out writes whose outcome is unknown and whose value was never observed, because hundreds of them would make
+ * the search take hours. They could only explain an unsuccessful `cas`, so those are filtered out too.
  */
 function withoutUnseenWrites(records: readonly OperationRecord[]): OperationRecord[] {
   const seen = new Set(records.map(({ operation, result }) => (operation.f === 'get' ? result : operation.expected)));
-  return records.filter(({ outcome, operation, result }) =>
-    outcome === 'ok' ? result !== false : outcome !== 'failed' && operation.f !== 'get' && seen.has(operation.value),
-  );
+  return records.filter(({ outcome, operation, result }) => {
+    if (outcome === 'ok') return result !== false;
+    const isUnknownWrite = outcome !== 'failed' && operation.f !== 'get';
+    return isUnknownWrite && seen.has(operation.value);
+  });
 }

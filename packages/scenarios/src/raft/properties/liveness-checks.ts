@@ -1,6 +1,6 @@
 /**
- * Checks the behavior of the cluster once faults have stopped: no livelock, a stable leader, completed membership
- * changes and short logs. During faults, each of these problems may have a good reason.
+ * Checks that, once faults have stopped, there is no livelock, the leader is stable, membership changes complete and
+ * logs stay short. None of this is guaranteed while faults are active.
  */
 import { isJoint, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
@@ -8,10 +8,10 @@ import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import { BOUNDED_GROWTH, JOINT_LEFT, NO_LIVELOCK, RECONFIGURATION_COMPLETES, STABLE_LEADER } from './property-names.ts';
 import type { ExtensionOptions } from './extension-observer.ts';
 
-/** Number of rejections or snapshots in a row that count as a livelock, if they last for half the bound. */
+/** This many consecutive rejections or snapshots count as a livelock if they span half of `catchUpMicros`. */
 const LIVELOCK_REPETITIONS = 20;
 
-/** Room in a log for the no-ops and configurations of several leaders. */
+/** Slack in the log length limit, for no-op and configuration entries from several leaders. */
 const EXTRA_LOG_ENTRIES = 100;
 
 interface Repetition {
@@ -23,7 +23,7 @@ interface LivenessMemory {
   /** Rejections by each node, and snapshots sent to it, since it last accepted something. */
   rejections: Repetition[];
   snapshots: Repetition[];
-  /** Term of the first leader that should stay, or -1. */
+  /** The term of the leader that is expected to stay in power, or -1. */
   leaderTerm: number;
 }
 
@@ -68,14 +68,14 @@ export class LivenessChecks {
     this.memory.snapshots[node]!.count = 0;
   }
 
-  /** Rejections of messages from earlier terms do not count. */
+  /** Counts a rejection, unless the rejected leader is in a different term. */
   #onRejected(from: NodeId, to: NodeId, term: number): void {
     if ((this.#view.stateOf(to) as RaftState).currentTerm === term)
       this.#onRepeated(this.memory.rejections[from]!, from, 'rejected entries');
   }
 
   #onRepeated(repetition: Repetition, node: NodeId, what: string): void {
-    // Some scenarios leave a node down, or take its disk.
+    // Some scenarios leave a node down or wipe its disk.
     if (!this.#view.isUp(node) || (this.#view.stateOf(node) as RaftState).isRetired) return;
     const { nowMicros } = this.#view;
     if (repetition.count === 0) repetition.sinceMicros = nowMicros;
@@ -85,7 +85,7 @@ export class LivenessChecks {
     this.#report.violation(
       NO_LIVELOCK,
       `once faults have stopped, ${this.#view.nameOf(node)} accepts what its leader sends`,
-      `it has ${what} ${repetition.count} times in a row, for ${formatMicros(duration)}`,
+      `it ${what} ${repetition.count} times in a row, for ${formatMicros(duration)}`,
       [node],
     );
   }
@@ -115,7 +115,7 @@ export class LivenessChecks {
     return term;
   }
 
-  /** `quietIndex` is the last index that was committed when faults stopped. */
+  /** Checks membership changes and log lengths. `quietIndex` is the highest committed index when faults stopped. */
   atTheEnd(quietIndex: number): void {
     for (let node = 0; node < this.#options.clusterSize; node += 1) {
       if (!this.#view.isUp(node)) continue;
@@ -131,7 +131,8 @@ export class LivenessChecks {
     if (isJoint(configuration) && configuration.autoLeave && isOld) {
       this.#report.violation(
         JOINT_LEFT,
-        `the leader leaves the joint configuration of entry ${configurationIndex}, which was committed before faults stopped`,
+        `the leader leaves the joint configuration in entry ${configurationIndex}, which was committed before ` +
+          'faults stopped',
         `${this.#view.nameOf(leader)}, leader of term ${state.currentTerm}, still uses it`,
         [leader],
       );
@@ -139,8 +140,8 @@ export class LivenessChecks {
     if (configurationIndex <= commitIndex || commitIndex > quietIndex) return;
     this.#report.violation(
       RECONFIGURATION_COMPLETES,
-      `the membership change of entry ${configurationIndex} is committed or replaced`,
-      `leader ${this.#view.nameOf(leader)} has committed no entry after ${commitIndex} since faults stopped`,
+      `the membership change in entry ${configurationIndex} is committed or replaced`,
+      `leader ${this.#view.nameOf(leader)} has not committed past entry ${commitIndex} since faults stopped`,
       [leader],
     );
   }
@@ -153,7 +154,7 @@ export class LivenessChecks {
     if (log.length <= limit) return;
     this.#report.violation(
       BOUNDED_GROWTH,
-      `the log of ${this.#view.nameOf(node)} has at most ${limit} entries`,
+      `${this.#view.nameOf(node)}'s log has at most ${limit} entries`,
       `it has ${log.length}`,
       [node],
     );

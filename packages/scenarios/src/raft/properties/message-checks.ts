@@ -1,8 +1,8 @@
 /**
- * Checks a message when it is sent. The handler of the sender is still running, so these checks use the disk of the
- * sender and its earlier messages, and rarely its state.
+ * Checks messages as they are sent. The sender's handler is still running at that point, so these checks mostly rely on
+ * its disk and earlier messages rather than its state.
  *
- * `extension-observer.ts` handles AppendEntries and their replies, which are nearly all of the traffic.
+ * AppendEntries and its replies make up nearly all traffic, and are handled directly in `extension-observer.ts`.
  */
 import type { RaftMessage } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';

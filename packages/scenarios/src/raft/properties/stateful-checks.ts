@@ -1,4 +1,4 @@
-/** Creates the checks that remember earlier events. Checkpoints save the `memory` of each. */
+/** Creates the checks that remember earlier events. Checkpoints save each check's `memory` field. */
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
 import { CampaignChecks } from './elections/campaign-checks.ts';
 import { LeaderDutyChecks } from './log/leader-duty-checks.ts';

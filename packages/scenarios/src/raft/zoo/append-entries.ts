@@ -81,8 +81,8 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R8',
-    summary: 'a follower keeps the first conflicting entry, and truncates its log after it',
-    source: 'a textbook mutation of §5.3: an index off by one',
+    summary: 'a follower keeps the first conflicting entry and only truncates the entries after it',
+    source: 'a textbook mutation of §5.3: off-by-one index',
     expectedProperties: [
       'raft/durable-ack',
       'raft/log-matching',
@@ -102,7 +102,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     id: 'R9',
     summary: 'the consistency check skips the first entry of the log',
     source: 'akka-raft #58',
-    // Two leaders must send their first entries at about the same time.
+    // Only shows up if two leaders send their first entries at about the same time.
     expectedProperties: ['raft/log-matching', 'raft/durable-ack', 'raft/log-terms-ordered', 'raft/index-order'],
     needs: ['delay'],
     rules: {
@@ -113,7 +113,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'R10',
     summary: 'a follower appends an entry a second time',
-    source: 'a textbook mutation of §5.3: an index off by one',
+    source: 'a textbook mutation of §5.3: off-by-one index',
     expectedProperties: ['raft/log-matching', 'raft/entries-from-leader', 'raft/durable-ack', CONFIGURATION_SAFETY],
     needs: ['duplication'],
     rules: { entriesHeld: (state, prevLogIndex) => Math.max(0, lastLogIndex(state) - prevLogIndex - 1) },
@@ -136,7 +136,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'R12',
     summary: 'a follower skips the first new entry',
-    source: 'a textbook mutation of §5.3: an index off by one',
+    source: 'a textbook mutation of §5.3: off-by-one index',
     expectedProperties: [
       'raft/durable-ack',
       'raft/log-matching',
@@ -153,8 +153,8 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R14',
-    summary: 'a follower acknowledges one entry more than it received',
-    source: 'a textbook mutation of §5.3: an index off by one',
+    summary: 'a follower acknowledges one more entry than it received',
+    source: 'a textbook mutation of §5.3: off-by-one index',
     expectedProperties: ['raft/durable-ack'],
     needs: [],
     wrap: changesSent((message) =>
@@ -178,14 +178,14 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     expectedProperties: ['raft/state-machine-safety', 'raft/committed-entries-stay'],
     needs: ['crash', 'disk', 'partition'],
     rules: {
-      // The bound is the end of the log. It should be the last entry that the message covers.
+      // Caps the commit index at the end of the log instead of at the last entry that the message covers.
       followerCommitIndex: (state, leaderCommit) =>
         Math.max(state.commitIndex, Math.min(leaderCommit, lastLogIndex(state))),
     },
   }),
   raftBug({
     id: 'R25',
-    summary: 'a follower accepts entries and snapshots of earlier terms',
+    summary: 'a follower accepts entries and snapshots from earlier terms',
     source: 'a textbook mutation of §5.1',
     expectedProperties: [
       'raft/follows-leader',
@@ -205,7 +205,7 @@ export const appendEntriesBugs: readonly PlantedRaftBug[] = [
     id: 'R31',
     summary: 'a follower does not acknowledge entries that it already has',
     source: 'KUDU-1469, Yugabyte #32876',
-    // An ack must be lost first.
+    // Only shows up after an ack is lost.
     expectedProperties: ['raft/recovery', PROGRESS, NO_LIVELOCK, CORE_CONVERGES, COMMITS_AS_TOLD],
     needs: ['partition'],
     wrap: withHost((host, state) => {

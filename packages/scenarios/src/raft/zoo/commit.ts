@@ -1,4 +1,4 @@
-/** Known bugs in the commit index of leaders, and in applying entries. */
+/** Known bugs in how leaders commit entries and how nodes apply them. */
 import { correctRaftRules, lastLogIndex, termAt } from '@barksim/barkfs-nodes/raft';
 import { COMMITS_WHAT_QUORUM_HOLDS, CONFIGURATION_SAFETY, PROGRESS } from '../properties/property-names.ts';
 import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
@@ -6,11 +6,11 @@ import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 export const commitBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'R1',
-    summary: 'a leader commits entries of earlier terms by counting replicas (figure 8)',
+    summary: 'a leader commits entries from earlier terms by counting replicas (figure 8)',
     source: 'LogCabin #44, PySyncObj #169, CCF',
     expectedProperties: [
       'raft/commits-own-term',
-      // A joint configuration is committed in this way, and left in the same event.
+      // The bug can commit a joint configuration, which the leader then leaves in the same event.
       CONFIGURATION_SAFETY,
     ],
     needs: ['partition', 'crash'],
@@ -46,8 +46,8 @@ export const commitBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R48',
-    summary: 'a leader commits with one replica less than a majority',
-    source: 'a textbook mutation of §5.3: a rank off by one',
+    summary: 'a leader commits with one replica fewer than a majority',
+    source: 'a textbook mutation of §5.3: off-by-one rank',
     expectedProperties: ['raft/committed-on-quorum'],
     needs: [],
     rules: {
@@ -61,8 +61,8 @@ export const commitBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R50',
-    summary: 'a leader commits with replicas on half of the voters',
-    source: 'a textbook mutation of §5.3: a rank off by one',
+    summary: 'a leader commits an entry that only half of the voters have',
+    source: 'a textbook mutation of §5.3: off-by-one rank',
     expectedProperties: ['raft/committed-on-quorum'],
     needs: [],
     rules: {
@@ -76,7 +76,7 @@ export const commitBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R52',
-    summary: 'a leader commits entries of the previous term by counting replicas',
+    summary: 'a leader commits entries from the previous term by counting replicas',
     source: 'a textbook mutation of §5.4.2',
     expectedProperties: ['raft/commits-own-term'],
     needs: ['partition', 'crash'],

@@ -22,7 +22,7 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'F1',
     summary: 'a follower acknowledges entries before they are durable',
-    source: 'NATS 2.12.1 (Jepsen): 14 % of acknowledged messages lost',
+    source: 'NATS 2.12.1 (Jepsen): 14% of acknowledged messages lost',
     expectedProperties: ['raft/durable-term', 'raft/durable-ack', 'raft/committed-on-quorum'],
     needs: ['crash', 'disk'],
     wrap: sendsEarly('append-reply'),
@@ -39,7 +39,7 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
     id: 'F3',
     summary: 'a leader counts its own entries before they are durable',
     source: 'etcd #10508',
-    // The disk must be slower than the network.
+    // Only shows up if the disk is slower than the network.
     expectedProperties: ['raft/committed-on-quorum', 'raft/match-index'],
     needs: ['crash', 'disk'],
     wrap: withHost((host) => ({
@@ -61,7 +61,7 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
     ],
     needs: ['crash', 'snapshots', 'partition'],
     rules: {
-      // Overwrites one record, and keeps the records after it.
+      // Overwrites one record but keeps the records after it.
       storeEntry(log, index, entry) {
         const kept: LogEntry[] = [];
         for (let old = index + 1; old <= log.lastIndex; old += 1) kept.push(log.get(old));
@@ -105,7 +105,7 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
       'raft/committed-on-quorum',
       'raft/match-index',
       'raft/committed-entries-stay',
-      // If the page cache drops the lost writes, later entries get a wrong index on disk.
+      // If the page cache drops the lost writes, later entries end up at the wrong index on disk.
       'raft/log-matching',
     ],
     needs: ['disk'],
@@ -171,7 +171,7 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
     id: 'F15',
     summary: 'a node compacts its log before the snapshot is durable',
     source: 'RedisRaft #43, tsoracle #426',
-    // The disk must reorder writes, and a power loss must follow.
+    // Data is only lost if the disk reorders writes and then loses power.
     expectedProperties: [
       COMPACTS_WHAT_IS_COVERED,
       'raft/log-matching',
@@ -217,15 +217,15 @@ export const durabilityBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'F20',
     summary: 'a follower that lost acknowledged entries sends a refusal, which the leader ignores as outdated',
-    source: 'a defect of this Raft; PAR, FAST 2018',
+    source: 'a real bug in our Raft; PAR, FAST 2018',
     expectedProperties: [ACKNOWLEDGED_NOT_REFUSED, NO_LIVELOCK, 'raft/recovery', PROGRESS, CORE_CONVERGES],
     needs: ['disk', 'crash'],
     rules: { hasLostEntries: () => false },
   }),
   raftBug({
     id: 'F22',
-    summary: 'a node stays in repair until the commit index reaches the length of its damaged log',
-    source: 'a defect of this Raft until December 2026: a majority in repair elects no leader',
+    summary: 'a node keeps repairing until the commit index reaches the length of its damaged log',
+    source: 'a real bug in our Raft until December 2026, which blocked elections while a majority was repairing',
     expectedProperties: [REPAIRS_END],
     needs: ['disk', 'crash'],
     rules: { isRepaired: (state) => state.commitIndex >= state.repairIndex },

@@ -66,7 +66,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E4',
-    summary: 'a node votes for every candidate of a term',
+    summary: 'a node votes for every candidate in a term',
     source: 'a textbook mutation of §5.2',
     expectedProperties: ['raft/vote-once', 'raft/durable-vote'],
     needs: [],
@@ -74,7 +74,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E5',
-    summary: 'a candidate counts votes of earlier terms',
+    summary: 'a candidate counts votes from earlier terms',
     source: 'Xraft #33, akka-raft #46, little-raft #44',
     expectedProperties: ['raft/elected-by-quorum', 'raft/election-safety', 'raft/durable-vote'],
     needs: ['delay', 'reordering'],
@@ -95,7 +95,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E7',
-    summary: 'n/3 + 1 votes elect a leader',
+    summary: 'n/3 + 1 votes are enough to elect a leader',
     source: 'ModelFuzz, modelfuzz-ng',
     expectedProperties: ['raft/elected-by-quorum', 'raft/election-safety', PRE_ELECTED],
     needs: ['loss', 'partition'],
@@ -124,7 +124,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
       'raft/election-restriction',
       'raft/leader-completeness',
       'raft/committed-entries-stay',
-      // The old leader counts late acks of entries that the new leader has overwritten.
+      // The old leader counts late acks for entries that the new leader has overwritten.
       'raft/committed-on-quorum',
       'raft/state-machine-safety',
     ],
@@ -133,7 +133,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E10',
-    summary: 'a vote is refused to a candidate with an equal log',
+    summary: 'a voter refuses a candidate whose log is exactly as up to date as its own',
     source: 'a textbook mutation of §5.4.1',
     expectedProperties: ['raft/grants-vote', LEADER_ELECTED, VOTES_REFUSED_FOR_CAUSE, CORE_CONVERGES],
     needs: [],
@@ -193,7 +193,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E15',
-    summary: 'a pre-candidate ignores the later term of a refused pre-vote',
+    summary: 'a pre-candidate ignores the later term in a refused pre-vote',
     source: 'openraft #1796, canonical/raft #279',
     expectedProperties: [PROGRESS, 'raft/recovery', LEADER_ELECTED, CORE_CONVERGES, 'raft/later-term-adopted'],
     needs: ['crash', 'partition'],
@@ -211,7 +211,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E19',
-    summary: 'a node does not reply to the leader of an earlier term',
+    summary: 'a node does not reply to a leader from an earlier term',
     source: 'etcd, TestFreeStuckCandidateWithCheckQuorum',
     expectedProperties: [STALE_LEADER_TOLD, PROGRESS, 'raft/recovery', LEADER_ELECTED, CORE_CONVERGES],
     needs: ['partition'],
@@ -222,8 +222,8 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E20',
-    summary: 'half of the voters elect a leader',
-    source: 'a textbook mutation of §5.2: a quorum off by one',
+    summary: 'half of the voters are enough to elect a leader',
+    source: 'a textbook mutation of §5.2: off-by-one quorum',
     expectedProperties: ['raft/elected-by-quorum', 'raft/election-safety', PRE_ELECTED],
     needs: [],
     rules: {
@@ -245,7 +245,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
         const isRefused =
           message.type === 'append-entries' &&
           !correctRaftRules.previousEntryMatches(state, message.prevLogIndex, message.prevLogTerm);
-        // Reports success for every existing timer.
+        // Pretend to reset the timer, but leave it running.
         const idleTimers = wrapHost(host, { resetTimer: (timer) => timer !== 0 });
         program.onMessage(state, message, from, isRefused ? idleTimers : host);
       },
@@ -272,15 +272,15 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E24',
-    summary: 'a reply of the current term makes a node a follower with a free vote',
-    source: 'a textbook mutation of §5.1: a comparison off by one',
+    summary: 'a reply from the current term makes a node step down and clear its vote',
+    source: 'a textbook mutation of §5.1: off-by-one comparison',
     expectedProperties: ['raft/vote-once', LEADER_ELECTED, PRE_VOTE_POSSIBLE],
     needs: [],
     rules: { isLaterTerm: (state, term) => term >= state.currentTerm },
   }),
   raftBug({
     id: 'E25',
-    summary: 'a node that installs a snapshot adopts the term of its last entry',
+    summary: 'a node that installs a snapshot adopts the last term in the snapshot',
     source: 'WRaft #118.4',
     expectedProperties: ['raft/monotone-term'],
     needs: ['snapshots', 'partition'],
@@ -298,7 +298,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E27',
-    summary: 'a node does not repeat its vote to the same candidate',
+    summary: 'a node refuses a repeated request from the candidate it already voted for',
     source: 'nebula PR #2419',
     expectedProperties: ['raft/grants-vote', VOTES_REFUSED_FOR_CAUSE, PROGRESS, LEADER_ELECTED, CORE_CONVERGES],
     needs: ['loss'],
@@ -314,7 +314,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E29',
-    summary: 'a candidate counts votes of nodes that are not voters, such as its own after its removal',
+    summary: 'a candidate counts votes from non-voters, including itself after its removal',
     source: 'openraft #1805',
     expectedProperties: [PRE_ELECTED, 'raft/elected-by-quorum', 'raft/election-safety'],
     needs: ['membership', 'transfer'],
@@ -324,7 +324,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E30',
-    summary: 'a pre-candidate counts pre-votes of earlier attempts',
+    summary: 'a pre-candidate counts pre-votes from earlier attempts',
     source: 'a variant of E13',
     expectedProperties: [PRE_ELECTED],
     needs: ['delay'],
@@ -332,7 +332,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E32',
-    summary: 'a pre-vote is granted for a term that the voter has left',
+    summary: 'a pre-vote is granted for a term that the voter has already moved past',
     source: 'a textbook mutation of dissertation 9.6',
     expectedProperties: [PRE_VOTE_POSSIBLE],
     needs: ['partition'],
@@ -351,7 +351,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E36',
-    summary: 'a duplicated vote cancels itself',
+    summary: 'a duplicate vote cancels the original',
     source: 'a textbook mutation of §5.2',
     expectedProperties: ['raft/role-transitions', LEADS_WHEN_ELECTED],
     needs: ['duplication'],
@@ -382,7 +382,7 @@ export const electionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'E42',
-    summary: 'a refused vote restarts the election timer of the voter',
+    summary: 'a voter restarts its election timer when it refuses a vote',
     source: "MIT 6.824, Students' Guide to Raft (livelocks)",
     expectedProperties: [STANDS_IN_TIME],
     needs: ['crash'],

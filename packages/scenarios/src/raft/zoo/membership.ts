@@ -32,7 +32,7 @@ import { raftBug, type PlantedRaftBug } from './planted-raft-bug.ts';
 export const membershipBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'M1',
-    summary: 'a leader changes the configuration before it has committed an entry of its own term',
+    summary: 'a leader changes the configuration before it has committed an entry from its own term',
     source: 'Ongaro, raft-dev, 10 July 2015; Vanlightly (IncludeThesisBug); Hydro PR #3192',
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['membership', 'partition', 'delay'],
@@ -70,7 +70,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M7',
-    summary: 'a node remembers only one earlier configuration, and a truncation goes back too far',
+    summary: 'a node remembers only one earlier configuration, so a truncation rolls back too far',
     source: 'ScyllaDB PR #30936',
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['membership', 'partition'],
@@ -90,7 +90,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M9',
-    summary: 'a node refuses its vote because it does not know yet that it is a voter',
+    summary: 'a node refuses its vote because it does not yet know that it is a voter',
     source: 'etcd #10998',
     expectedProperties: ['raft/grants-vote', VOTES_REFUSED_FOR_CAUSE],
     needs: ['membership', 'crash'],
@@ -106,7 +106,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['membership'],
     rules: {
-      // Looks at the committed configuration. It stays joint until the next one is committed.
+      // Uses the committed configuration, which stays joint until the next one is committed.
       configurationAfterJoint(state) {
         const { configuration } = correctRaftRules.configurationAsOf(state, state.commitIndex);
         return configuration.autoLeave ? leaveJoint(configuration).configuration : null;
@@ -150,7 +150,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M16',
-    summary: 'a leader counts learners, and itself after its removal, when it commits',
+    summary: 'a leader counts learners (and itself, once removed) toward the commit quorum',
     source: 'a textbook mutation of dissertation 4.2.1 and 4.2.2; TiKV #4045 (learners)',
     expectedProperties: ['raft/committed-on-quorum', COMMITS_WHAT_QUORUM_HOLDS],
     needs: ['membership'],
@@ -164,7 +164,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M17',
-    summary: 'a node that lost its disk rejoins after it is removed and added under its old name',
+    summary: 'a node that lost its disk rejoins after it is removed and re-added under its old name',
     source: 'Vanlightly',
     expectedProperties: [LOST_DISK_STAYS_OUT],
     needs: ['membership', 'crash', 'disk'],
@@ -183,7 +183,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
     source: 'openraft 6c0ccaf3',
     expectedProperties: [
       'raft/committed-on-quorum',
-      // The entry that is committed in this way leaves the joint configuration.
+      // The wrongly committed entry is the one that leaves the joint configuration.
       CONFIGURATION_SAFETY,
     ],
     needs: ['membership'],
@@ -225,8 +225,8 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M24',
-    summary: 'a leader changes the configuration after it has appended an entry of its own term',
-    source: 'a textbook mutation of Ongaro, raft-dev, 10 July 2015: appended, not committed',
+    summary: 'a leader changes the configuration once an entry from its own term is appended, not committed',
+    source: 'a textbook mutation of Ongaro, raft-dev, 10 July 2015',
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['membership', 'partition', 'delay'],
     rules: { hasCommittedInTerm: (state) => termAt(state, lastLogIndex(state)) === state.currentTerm },
@@ -241,7 +241,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M28',
-    summary: 'a truncated configuration is replaced by the one of the last snapshot',
+    summary: 'a truncated configuration is replaced by the one in the last snapshot',
     source: 'a variant of M8',
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['membership', 'partition'],
@@ -253,9 +253,9 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M30',
-    summary: 'a leader that is only an old voter steps down before it has left the joint configuration',
+    summary: 'a leader that is being removed steps down before it has left the joint configuration',
     source: 'a variant of M13',
-    // The operator must leave the joint configuration.
+    // Only shows up if auto-leave is off.
     expectedProperties: [LEADS_WITH_QUORUM],
     needs: ['membership'],
     rules: {
@@ -265,7 +265,7 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'M32',
-    summary: 'a leader leaves a joint configuration that the operator should leave',
+    summary: 'a leader leaves a joint configuration without waiting for the operator',
     source: 'a textbook mutation of `auto_leave` in etcd',
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['membership'],
@@ -294,14 +294,14 @@ export const membershipBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'M36',
     summary: 'a leader refuses a change until an entry after the previous change is committed',
-    source: 'a textbook mutation of dissertation 4.1: a comparison off by one',
+    source: 'a textbook mutation of dissertation 4.1: off-by-one comparison',
     expectedProperties: [CHANGES_REFUSED_FOR_CAUSE],
     needs: ['membership'],
     rules: { isChangeInProgress: (state) => state.configurationIndex >= state.commitIndex },
   }),
   raftBug({
     id: 'M38',
-    summary: 'a leader applies a change to a later configuration than the operator named',
+    summary: 'a leader applies a change to a later configuration than the operator specified',
     source: 'a textbook mutation: no compare-and-set',
     expectedProperties: [CHANGES_FROM_BASIS],
     needs: ['membership'],

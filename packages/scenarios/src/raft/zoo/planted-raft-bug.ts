@@ -10,7 +10,7 @@ import {
 } from '@barksim/barkfs-nodes/raft';
 import type { RaftWrapper } from './wrappers.ts';
 
-/** Faults and features without which a bug has no effect. */
+/** A fault or feature that a bug needs in order to show up. */
 export type RaftBugNeed =
   | 'loss'
   | 'reordering'
@@ -29,16 +29,16 @@ export type RaftBugNeed =
 
 export interface PlantedRaftBug extends PlantedBug {
   readonly needs: readonly RaftBugNeed[];
-  /** The faulty rule, for bugs of servers. */
+  /** The faulty rule, if the bug is in the server. */
   readonly rules?: Partial<RaftRules>;
-  /** The faulty rule, for bugs of clients. */
+  /** The faulty rule, if the bug is in the client. */
   readonly clientRules?: Partial<KeyValueClientRules>;
-  /** Wraps the server's program, for bugs that no rule decides. See `wrappers.ts`. */
+  /** Wraps the server's program, for bugs that can't be expressed by replacing a rule. See `wrappers.ts`. */
   readonly wrap?: RaftWrapper;
   programs(): { readonly n: AnyProgram; readonly c: AnyProgram };
 }
 
-/** Fills in the names of the replaced rules, and the programs. */
+/** Defines a known bug, deriving `replaces` and `programs` from its rules or wrapper. */
 export function raftBug(bug: Omit<PlantedRaftBug, 'replaces' | 'programs'>): PlantedRaftBug {
   const { rules, clientRules, wrap } = bug;
   return {

@@ -18,7 +18,7 @@ import { withHost } from './wrappers.ts';
 export const readBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'Q1',
-    summary: 'a leader serves reads without confirming that it still leads',
+    summary: 'a leader serves reads without confirming that it is still the leader',
     source: 'etcd #741, Consul #54, d-engine #381',
     expectedProperties: [LINEARIZABLE, READ_FRESHNESS, READS_WITHIN_LEASE, READS_UP_TO_DATE, READS_CONFIRMED],
     needs: ['partition'],
@@ -63,7 +63,7 @@ export const readBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'Q11',
-    summary: 'a reply of a later term confirms a read round',
+    summary: 'a reply from a later term confirms a read round',
     source: 'hashicorp/raft #666',
     expectedProperties: [LINEARIZABLE, READ_FRESHNESS, 'raft/later-term-adopted', READS_CONFIRMED, LEADS_WITH_QUORUM],
     needs: ['partition'],
@@ -82,9 +82,9 @@ export const readBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'Q14',
-    summary: 'a node that has moved to a later term confirms a read round of the earlier term',
-    source: 'a defect of this Raft',
-    // LINEARIZABLE would fail in about one of 6,000 seeds.
+    summary: 'a node that has moved to a later term confirms a read round from the earlier term',
+    source: 'a real bug in our Raft',
+    // LINEARIZABLE would fail in about one in 6,000 seeds.
     expectedProperties: [ROUNDS_OF_THIS_TERM, LEASE_EXCLUSIVE, READS_CONFIRMED],
     needs: ['delay', 'crash'],
     rules: { roundToConfirm: (_state, asked) => asked.round },
@@ -107,8 +107,8 @@ export const readBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'Q20',
-    summary: "a late copy of a client's read replaces its next read, which gets no reply",
-    source: 'a defect of this Raft, found by the property',
+    summary: "a delayed duplicate of a client's read replaces its next read, which is never answered",
+    source: 'a real bug in our Raft, found by a property check',
     expectedProperties: [READS_SERVED],
     needs: ['duplication'],
     rules: { isLateCopy: () => false },

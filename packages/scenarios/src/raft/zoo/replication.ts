@@ -1,4 +1,4 @@
-/** Known bugs in leaders: `nextIndex`, `matchIndex` and the window of each follower. */
+/** Known bugs in leaders: `nextIndex`, `matchIndex` and per-follower flow control. */
 import { correctRaftRules } from '@barksim/barkfs-nodes/raft';
 import { wrapHost } from '@barksim/authoring/protocols';
 import {
@@ -41,7 +41,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R17',
     summary: 'a leader counts acks from an earlier term',
     source: 'openraft cecb5de8',
-    // The node must lose entries in a crash, and be elected again while old replies are in flight.
+    // Only shows up if the node loses entries in a crash and is re-elected while old replies are in flight.
     expectedProperties: ['raft/match-index', 'raft/committed-on-quorum', 'raft/previous-entry'],
     needs: ['crash', 'disk', 'delay'],
     rules: { isReplyToThisTerm: (state) => state.role === 'leader' },
@@ -107,13 +107,13 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R33',
-    summary: 'lost messages occupy the window of a follower permanently',
+    summary: "lost messages permanently take up space in a follower's window",
     source: 'etcd: heartbeat_resp_recovers_from_probing, replicate_pause',
     expectedProperties: ['raft/recovery', PROGRESS, NO_LIVELOCK, CORE_CONVERGES],
     needs: ['loss', 'partition'],
     wrap: (program) => ({
       ...program,
-      // A heartbeat frees the window when it probes a follower that does not reply.
+      // Undo the window reset that a heartbeat performs when it probes an unresponsive follower.
       onTimer(state, timer, host) {
         const inflight = state.inflight.map((messages) => [...messages]);
         program.onTimer(state, timer, host);
@@ -125,7 +125,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     id: 'R35',
     summary: 'a new leader does not initialize match and next indexes',
     source: 'akka-raft #58',
-    // The node must lead twice without a restart.
+    // Only shows up if the node becomes leader twice without restarting.
     expectedProperties: ['raft/match-index', 'raft/committed-on-quorum', 'raft/previous-entry'],
     needs: ['delay'],
     rules: {
@@ -137,7 +137,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'R36',
     summary: 'a new leader initializes next indexes one too high',
-    source: 'a textbook mutation of figure 2: an index off by one',
+    source: 'a textbook mutation of figure 2: off-by-one index',
     expectedProperties: [PROBES_END_OF_LOG, 'raft/previous-entry'],
     needs: [],
     rules: {
@@ -172,7 +172,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
     source: 'a textbook mutation of figure 2',
     expectedProperties: [
       'raft/previous-entry',
-      // Followers refuse the first entry permanently: the term before it is 0.
+      // Followers never accept the first entry, because they expect its previous term to be 0.
       CORE_CONVERGES,
       PROGRESS,
       NO_LIVELOCK,
@@ -192,7 +192,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R42',
-    summary: 'a leader follows the hint in a refusal below the match index',
+    summary: 'a leader follows the hint in a refusal even if it is below the match index',
     source: 'a textbook mutation of §5.3, fast backtracking',
     expectedProperties: ['raft/match-index'],
     needs: ['reordering', 'partition'],
@@ -214,14 +214,14 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'R46',
     summary: 'a leader sets the match index one higher than acknowledged',
-    source: 'a textbook mutation of §5.3: an index off by one',
+    source: 'a textbook mutation of §5.3: off-by-one index',
     expectedProperties: ['raft/match-index'],
     needs: [],
     rules: { matchIndexAfter: (state, peer, acknowledged) => Math.max(state.matchIndex[peer]!, acknowledged + 1) },
   }),
   raftBug({
     id: 'R54',
-    summary: 'a leader sends any number of messages without an ack',
+    summary: 'a leader does not limit the number of unacknowledged messages',
     source: "a textbook mutation of etcd's Inflights",
     expectedProperties: [BOUNDED_WINDOW],
     needs: [],
@@ -229,7 +229,7 @@ export const replicationBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'R60',
-    summary: 'a leader uses one message less than the window allows',
+    summary: 'a leader uses one message fewer than the window allows',
     source: "a textbook mutation of etcd's Inflights",
     expectedProperties: [PROGRESS],
     needs: [],

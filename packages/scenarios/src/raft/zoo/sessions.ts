@@ -24,7 +24,7 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'X2',
-    summary: 'an operation of an expired session is executed',
+    summary: 'an operation from an expired session is executed',
     source: 'a textbook mutation of dissertation 6.3',
     expectedProperties: [EXACTLY_ONCE, STORES_AGREE, SNAPSHOT_SOUND, LINEARIZABLE],
     needs: ['sessions'],
@@ -32,7 +32,7 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'X3',
-    summary: 'a follower replaces the timestamps of entries by its own time, and expires sessions by it',
+    summary: 'a follower overwrites entry timestamps with its own time, and uses them to expire sessions',
     source: 'dissertation 6.3',
     expectedProperties: ['raft/log-matching', STORES_AGREE, SNAPSHOT_SOUND, EXACTLY_ONCE],
     needs: ['sessions'],
@@ -50,7 +50,7 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'X4',
-    summary: 'a snapshot does not keep the order in which sessions were used',
+    summary: 'a snapshot does not preserve the order in which sessions were used',
     source: 'dissertation 6.3; a variant of N7',
     expectedProperties: [SNAPSHOT_SOUND, STORES_AGREE],
     needs: ['sessions', 'snapshots', 'crash'],
@@ -89,7 +89,7 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'X8',
-    summary: 'a late copy of the request that opened a session opens it again',
+    summary: 'a delayed duplicate of the request that opened a session reopens it',
     source: 'a variant of X2',
     expectedProperties: [STORES_AGREE, SNAPSHOT_SOUND, EXACTLY_ONCE],
     needs: ['sessions', 'retries'],
@@ -99,14 +99,14 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
     id: 'X10',
     summary: 'a client reports an operation as failed if its session has expired',
     source: 'a variant of X7',
-    // The session must expire between a lost reply and the retry.
+    // Only shows up if the session expires between a lost reply and the retry.
     expectedProperties: [LINEARIZABLE],
     needs: ['sessions', 'retries', 'partition'],
     clientRules: { outcomeOfExpiry: () => 'failed' },
   }),
   raftBug({
     id: 'X12',
-    summary: "log time goes back if the new leader's clock is behind",
+    summary: "log time goes backward if the new leader's clock is behind",
     source: 'dissertation 6.3; a variant of X3',
     expectedProperties: [STORES_AGREE, SNAPSHOT_SOUND, EXACTLY_ONCE],
     needs: ['sessions', 'clock'],
@@ -123,23 +123,23 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
   raftBug({
     id: 'X16',
     summary: 'a retry of the latest operation is executed twice',
-    source: 'a textbook mutation of dissertation 6.3: a comparison off by one',
+    source: 'a textbook mutation of dissertation 6.3: off-by-one comparison',
     expectedProperties: [EXACTLY_ONCE, STORES_AGREE, SNAPSHOT_SOUND, LINEARIZABLE],
     needs: ['retries'],
     rules: { isDuplicate: (known, session, sequence) => session === known.session && sequence < known.sequence },
   }),
   raftBug({
     id: 'X18',
-    summary: "an operation of a client's previous session is executed",
+    summary: "an operation from a client's previous session is executed",
     source: 'a variant of X2 without a session limit',
-    // The client must restart while an operation is in flight.
+    // Only shows up if the client restarts while an operation is in flight.
     expectedProperties: [EXACTLY_ONCE, STORES_AGREE, SNAPSHOT_SOUND],
     needs: ['retries', 'crash', 'delay'],
     rules: { isExpired: () => false },
   }),
   raftBug({
     id: 'X20',
-    summary: 'a leader does not write its time into log entries',
+    summary: 'a leader does not timestamp its log entries',
     source: 'a textbook mutation of dissertation 6.3',
     expectedProperties: [STAMPED_BY_LEADER],
     needs: ['sessions'],
@@ -147,7 +147,7 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'X22',
-    summary: 'a leader replies to clients only for entries of its own term',
+    summary: 'a leader replies to clients only for entries from its own term',
     source: 'a textbook mutation of §8',
     expectedProperties: [ANSWERED_WHEN_APPLIED],
     needs: ['partition'],
@@ -155,7 +155,7 @@ export const sessionBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'X24',
-    summary: 'a leader refuses the requests of open sessions',
+    summary: 'a leader refuses requests from open sessions',
     source: 'a textbook mutation of dissertation 6.3',
     expectedProperties: [SESSIONS_REFUSED_FOR_CAUSE],
     needs: ['sessions'],

@@ -29,7 +29,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
     id: 'N3',
     summary: 'a follower that installs a snapshot keeps conflicting entries after it',
     source: 'openraft 674e78aa',
-    // The follower must have many entries of an earlier leader.
+    // Only shows up if the follower has many entries from an earlier leader.
     expectedProperties: [
       NO_LIVELOCK,
       CORE_CONVERGES,
@@ -51,7 +51,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'N5',
-    summary: 'a snapshot contains a configuration that is later than its last entry',
+    summary: 'a snapshot contains a configuration that is newer than its last entry',
     source: 'canonical/raft #250, #354',
     expectedProperties: [CONFIGURATION_SAFETY],
     needs: ['snapshots', 'membership'],
@@ -69,7 +69,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
     id: 'N9',
     summary: 'a follower that installs a snapshot keeps its own open sessions',
     source: 'RaftKeeper #100',
-    // A session must expire while the follower lags.
+    // Only shows up if a session expires while the follower is lagging.
     expectedProperties: [STORES_AGREE, SNAPSHOT_SOUND, EXACTLY_ONCE],
     needs: ['sessions', 'snapshots', 'crash'],
     wrap: afterInstall((state, _snapshot, { open }) => {
@@ -80,7 +80,7 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'N11',
-    summary: 'a follower combines chunks of different snapshots',
+    summary: 'a follower combines chunks from different snapshots',
     source: 'openraft 2eccb9e1, Camunda #19862',
     expectedProperties: [
       SNAPSHOT_SOUND,
@@ -102,9 +102,9 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'N13',
-    summary: 'a leader sends no snapshot to a follower with match index 0',
+    summary: 'a leader never sends a snapshot to a follower with match index 0',
     source: 'openraft #1828',
-    // The follower must lag during an election.
+    // Only shows up if the follower is lagging during an election.
     expectedProperties: ['raft/recovery', PROGRESS, NO_LIVELOCK, CORE_CONVERGES, LEADER_HEARD_BY_ALL],
     needs: ['snapshots', 'crash'],
     wrap: changesSent((message, state, to) => {
@@ -133,8 +133,8 @@ export const snapshotBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'N16',
-    summary: 'a node compacts one entry more than the snapshot covers',
-    source: 'a textbook mutation of §7: an index off by one',
+    summary: 'a node compacts one more entry than the snapshot covers',
+    source: 'a textbook mutation of §7: off-by-one index',
     expectedProperties: ['raft/index-order'],
     needs: ['snapshots'],
     rules: { compactionIndex: (state, appliedBefore) => Math.min(state.snapshotIndex + 1, appliedBefore) },

@@ -20,7 +20,7 @@ export const transferBugs: readonly PlantedRaftBug[] = [
   }),
   raftBug({
     id: 'T2',
-    summary: 'every TimeoutNow starts an election, whatever its term and the role of the node',
+    summary: "every TimeoutNow starts an election, regardless of its term or the node's role",
     source: 'a textbook mutation of dissertation 3.10; raft-rs #234',
     expectedProperties: ['raft/role-transitions', STANDS_WHEN_ASKED],
     needs: ['transfer', 'delay'],

@@ -1,4 +1,4 @@
-/** Wrappers around a server's program, for bugs that no single rule decides. */
+/** Wrappers around a server's program, for bugs that can't be expressed by replacing a single rule. */
 import type {
   RaftHost,
   RaftMessage,
@@ -30,7 +30,7 @@ export function sendsEarly(type: RaftMessage['type']): RaftWrapper {
   }));
 }
 
-/** Replaces each message that the node sends by the result of `change`. Drops the message if there is none. */
+/** Passes each outgoing message through `change`, and drops it if `change` returns undefined. */
 export function changesSent(
   change: (message: RaftMessage, state: RaftState, to: NodeId) => RaftMessage | undefined,
 ): RaftWrapper {
@@ -46,7 +46,7 @@ export function changesSent(
   }));
 }
 
-/** Drops received messages before the node handles them. */
+/** Drops incoming messages that match `isIgnored` before the node sees them. */
 export function ignores(isIgnored: (message: RaftMessage, state: RaftState) => boolean): RaftWrapper {
   return (program) => ({
     ...program,
@@ -68,7 +68,7 @@ export function afterBoot(change: (state: RaftState) => void): RaftWrapper {
   });
 }
 
-/** Changes the state after a whole snapshot is installed. `before`: the node's earlier sessions. */
+/** Changes the state after an unchunked snapshot is installed. `before` holds the node's previous sessions. */
 export function afterInstall(
   change: (state: RaftState, snapshot: Snapshot, before: SessionExpiry) => void,
 ): RaftWrapper {

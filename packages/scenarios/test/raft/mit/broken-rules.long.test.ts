@@ -18,7 +18,7 @@ import { afterBoot, changesSent, withHost, type RaftWrapper } from '../../../src
 const SEEDS = sized(1, 3);
 
 interface BrokenRaft {
-  /** What is wrong, as a clause. */
+  /** Describes the defect. Completes the test name "… fails if". */
   readonly defect: string;
   readonly rules?: Partial<RaftRules>;
   readonly wrap?: RaftWrapper;
@@ -42,7 +42,7 @@ function repeatsSent(times: number, isRepeated: (message: RaftMessage) => boolea
 const BROKEN: readonly BrokenRaft[] = [
   {
     defect: 'voters never reply',
-    // A candidate that ignored its votes would violate a property of Raft first.
+    // A candidate that ignored its votes would violate a Raft property first.
     wrap: changesSent((message) => (message.type === 'vote' ? undefined : message)),
     property: LEADER,
     fails: ['3a-initial-election'],
@@ -92,7 +92,7 @@ const BROKEN: readonly BrokenRaft[] = [
     ],
   },
   {
-    defect: 'leaders never back up to the matching entry',
+    defect: 'leaders never backtrack to the matching entry',
     rules: { nextIndexAfterRefusal: (_state, _peer, reply) => reply.prevLogIndex + 1 },
     property: AGREEMENT,
     fails: ['3b-fail-agree', '3b-leader-failure'],
@@ -117,7 +117,7 @@ const BROKEN: readonly BrokenRaft[] = [
     fails: ['3b-rejoin', '3b-backup', '4a-leader-partition'],
   },
   {
-    defect: 'leaders back up by one entry at a time',
+    defect: 'leaders backtrack one entry at a time',
     rules: { nextIndexAfterRefusal: (state, peer, reply) => Math.max(state.matchIndex[peer]! + 1, reply.prevLogIndex) },
     property: MESSAGE_BUDGET,
     fails: ['3b-backup'],
@@ -140,7 +140,7 @@ const BROKEN: readonly BrokenRaft[] = [
     fails: ['4b-speed', '4c-speed'],
   },
   {
-    defect: 'servers take no snapshots',
+    defect: 'servers never take snapshots',
     rules: { isSnapshotDue: () => false },
     property: STORAGE_BUDGET,
     fails: [
@@ -159,7 +159,7 @@ const BROKEN: readonly BrokenRaft[] = [
     fails: ['3d-snapshot-basic', '3d-snapshot-all-crash', '4c-snapshot-size'],
   },
   {
-    defect: 'leaders send no snapshots',
+    defect: 'leaders never send snapshots',
     wrap: changesSent((message) => (message.type === 'install-snapshot' ? undefined : message)),
     property: AGREEMENT,
     fails: ['3d-snapshot-install', '3d-snapshot-install-crash', '3d-snapshot-install-unreliable', '4c-snapshot-rpc'],

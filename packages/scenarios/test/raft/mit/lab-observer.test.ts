@@ -6,7 +6,7 @@ import { labScenario } from './labs/lab-test.ts';
 
 const count = mitScenarios.find(({ name }) => name === 'mit/3b-count')!;
 
-it('a budget keeps its count in a world that is restored from a checkpoint', () => {
+it('a budget keeps its count when the run is restored from a checkpoint', () => {
   const report = runSeed(count, '3');
   const plan = structuredClone(report.plan);
   const budget = plan.settings.budgets.find(({ name }: { name: string }) => name === 'requests-of-an-idle-second');

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { sampled, sized } from '../../../../../testing/test-kit.ts';
 import { mitScenarios } from './labs/index.ts';
 
-/** The tests of MIT 6.5840, 2025. */
+/** The tests in the 2025 edition of MIT 6.5840. */
 const TESTS = {
   '3a': ['initial-election', 're-election', 'many-elections'],
   '3b': [
@@ -79,7 +79,7 @@ it('there is a scenario for every test of labs 3 and 4', () => {
 describe.each(sampled(mitScenarios, 4).map((scenario) => [scenario.name, scenario] as const))(
   '%s',
   (_name, scenario) => {
-    it('passes, and reaches its expected coverage', () => {
+    it('passes and reaches its expected coverage', () => {
       const missing = new Set(scenario.expectedCoverage);
       for (let seed = 0; seed < SEEDS || (seed < MAX_SEEDS && missing.size > 0); seed += 1) {
         const report = runSeed(scenario, `lab ${seed}`);

@@ -3,7 +3,7 @@ import type { RaftState } from '@barksim/barkfs-nodes/raft';
 import { LEASE_EXCLUSIVE, READS_WITHIN_LEASE } from '../property-names.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
 
-/** Runs when a node has become leader. */
+/** Checks that no earlier leader still holds a lease when a node becomes leader. */
 export function checkNoOtherLease({ node, state, clusterSize, view, report }: RaftEvent): void {
   if (state.options.readMode !== 'lease') return;
   for (let other = 0; other < clusterSize; other += 1) {
@@ -15,15 +15,13 @@ export function checkNoOtherLease({ node, state, clusterSize, view, report }: Ra
     report.violation(
       LEASE_EXCLUSIVE,
       `no other node becomes leader while ${view.nameOf(other)}, leader of term ${currentTerm}, holds a lease`,
-      `${view.nameOf(node)} becomes leader of term ${state.currentTerm}, and the lease lasts for another ${remaining} us`,
+      `${view.nameOf(node)} became leader of term ${state.currentTerm} with ${remaining} us left on the lease`,
       [other, node],
     );
   }
 }
 
-/**
- * Runs after a node has served a read in the event that delivered it. A leader that is the only voter needs no lease.
- */
+/** Checks that a leader that served a read immediately held a valid lease. A sole voter doesn't need one. */
 export function checkReadWithinLease({ node, state, view, report }: RaftEvent): void {
   const { role, options, configuration, leaseUntilMicros, isLeaseRevoked } = state;
   if (role !== 'leader' || options.readMode !== 'lease') return;
@@ -32,8 +30,8 @@ export function checkReadWithinLease({ node, state, view, report }: RaftEvent): 
   if (remaining > 0 && !isLeaseRevoked) return;
   report.violation(
     READS_WITHIN_LEASE,
-    `${view.nameOf(node)} serves a read immediately only if it holds a lease and has started no leadership transfer`,
-    remaining > 0 ? 'it has started a transfer' : `its lease ended ${-remaining} us ago`,
+    `${view.nameOf(node)} serves a read immediately only if it holds a lease and hasn't started a leadership transfer`,
+    remaining > 0 ? 'it had started a transfer' : `its lease ended ${-remaining} us ago`,
     [node],
   );
 }

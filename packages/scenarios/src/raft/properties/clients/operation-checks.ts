@@ -1,12 +1,12 @@
 /**
- * Checks that the replies to clients are linearizable. Runs during the run, with bounded memory.
+ * Checks that client operations are linearizable. The check is incremental and uses bounded memory.
  *
- * The log itself is usually a linearization. It proves an operation if:
- * - the reply is the one that the reference store gives at the log index of the operation, and
- * - the index is higher than those of all operations that completed before this one started.
+ * The log order is usually a valid linearization. It proves an operation correct if:
+ * - the reply matches the reference store's result at the operation's log index, and
+ * - every operation that completed before this one started has a lower index.
  *
- * Reads outside the log are checked by `write-history.ts`. If the log is no linearization, the checker searches for
- * another order of the operations since the last cut, and reports its verdict.
+ * `write-history.ts` handles reads that bypass the log. If the log order doesn't explain a result, the checker searches
+ * for another ordering of the operations since the last cut (the point where older history was discarded).
  */
 import type { NodeId } from '@barksim/authoring';
 import {
@@ -25,26 +25,26 @@ import { copyEffect, effectOf } from '../reference/reference-store.ts';
 import type { KeyWrites } from '../reference/write-history.ts';
 import { indexOfRead, removeWritesBefore } from '../reference/write-history.ts';
 
-/** Number of completed operations after which the history is cut. */
+/** The history is discarded each time this many operations have ended. */
 const OPERATIONS_PER_CUT = 256;
 
-/** If a search takes more steps, the verdict is `unknown`. */
+/** Step limit for a linearization search. Beyond it, the verdict is `unknown`. */
 const MAX_SEARCH_STEPS = 1_000_000;
 
 interface OperationMemory {
   invokedCount: number;
   endedCount: number;
-  /** Number of ended operations in the history that were checked. */
+  /** Number of operations in `history.ended` that have been checked. */
   checkedCount: number;
   /** Highest log index of a completed operation. */
   highestCompleted: number;
-  /** `highestCompleted` when the current operation of each client started. Indexed by client number. */
+  /** The value of `highestCompleted` when each client's current operation started, indexed by client number. */
   floors: number[];
-  /** The last committed index at the same time. */
+  /** The highest applied index when each client's current operation started. */
   committed: number[];
-  /** The event in which the operation of each client started. */
+  /** The event in which each client's current operation started. */
   startedAtEvent: number[];
-  /** Value of each key, and last effect of each client, at the last cut. */
+  /** Each key's value and each client's last executed operation, as of the last cut. */
   valuesAtCut: (number | null)[];
   effectsAtCut: LastEffect[];
   /** Operations from before the cut with an unknown outcome. They may still take effect. */
@@ -81,7 +81,7 @@ export class OperationChecks {
     this.#firstClient = firstClient;
   }
 
-  /** Runs after an event on a client. The event may have started an operation of this client, and ended any. */
+  /** Updates the checks after a client event, which may have started this client's next operation or ended others. */
   afterEvent(client: NodeId, store: ReferenceStore): void {
     const { history } = this.#view;
     const memory = this.memory;
@@ -124,7 +124,7 @@ export class OperationChecks {
     if (ended.length >= OPERATIONS_PER_CUT) this.#cut(store);
   }
 
-  /** A stale read is reported even if the search exceeds its budget. */
+  /** Falls back to a search. Reads are also checked for staleness, in case the search runs out of steps. */
   #onUnproven(record: OperationRecord, store: ReferenceStore): void {
     this.#search();
     const command: KeyValueCommand = record.operation;
@@ -143,7 +143,8 @@ export class OperationChecks {
       if (returnedOrder >= record.invokedOrder || values.lastIndexOf(operation.value) <= seen) continue;
       this.#report.violation(
         READ_FRESHNESS,
-        `a read of key ${key} returns ${operation.value} or a later value, because the write of ${this.#view.nameOf(client)} completed before the read started`,
+        `a read of key ${key} returns ${operation.value} or a later value, because ${this.#view.nameOf(client)}'s ` +
+          'write completed before the read started',
         `${this.#view.nameOf(record.client)} read ${record.result ?? 'no value'}`,
         [record.client, client],
         { evidence: write.returnedEventIndex },
@@ -157,7 +158,7 @@ export class OperationChecks {
     if (command.f !== 'get') this.memory.failedValues.push(command.value);
   }
 
-  /** Values are unique, so no other write explains the result. */
+  /** Reports a read that saw a failed write. Values are unique, so no other write can explain the result. */
   #reportPhantom(record: OperationRecord): void {
     this.#report.violation(
       LINEARIZABLE,
@@ -167,7 +168,7 @@ export class OperationChecks {
     );
   }
 
-  /** Whether the log proves the operation. */
+  /** Whether the log order explains the operation's result. */
   #isProven(record: OperationRecord, store: ReferenceStore): boolean {
     const command: KeyValueCommand = record.operation;
     const number = record.client - this.#firstClient;
@@ -181,7 +182,7 @@ export class OperationChecks {
     return true;
   }
 
-  /** Checks a read outside the log. */
+  /** Whether the write history explains the result of a read that bypassed the log. */
   #isReadProven(key: number, value: number | null, client: number, store: ReferenceStore): boolean {
     const index = indexOfRead(store.writes, key, value, this.memory.floors[client]!);
     if (index > this.memory.highestCompleted) this.memory.highestCompleted = index;
@@ -198,7 +199,7 @@ export class OperationChecks {
     return lowest;
   }
 
-  /** Forgets the completed operations, which are all proven. */
+  /** Discards the completed operations, all of which have been checked by now. */
   #cut(store: ReferenceStore): void {
     const memory = this.memory;
     const { history } = this.#view;
@@ -226,7 +227,7 @@ export class OperationChecks {
     checkLinearizable(operations, this.#view, this.#report);
   }
 
-  /** Whether the values at the cut include the operation, or it can no longer take effect. */
+  /** Whether the operation either took effect before the last cut or can no longer take effect. */
   #isBeforeCut(operation: NumberedOperation): boolean {
     const effect = this.memory.effectsAtCut[operation.client - this.#firstClient];
     if (effect === undefined || operation.session > effect.session) return false;
@@ -234,7 +235,7 @@ export class OperationChecks {
   }
 }
 
-/** Searches for a linearization, and reports if there is none. */
+/** Searches for a linearization and reports a violation if none exists. */
 export function checkLinearizable(operations: NumberedOperation[], { history }: WorldView, report: Reporter): void {
   const verdict = checkPrefixes(operations, keyValue(), { maxSteps: MAX_SEARCH_STEPS });
   if (verdict.verdict === 'unknown') report.inconclusive(LINEARIZABLE, verdict.reason);
@@ -264,7 +265,7 @@ type NumberedOperation = Operation & {
   readonly sequence: number;
 };
 
-/** Returns a write that stands for the value of a key at the cut. */
+/** Returns a synthetic write that sets a key to the value it had at the last cut. */
 function putBeforeCut(key: number, value: number): NumberedOperation {
   return { id: 0, client: -1, session: 0, sequence: 0, f: 'put', key, value, invokedOrder: 0, returnedOrder: 0 };
 }

@@ -1,8 +1,8 @@
 /**
- * Checks reads that do not go through the log (dissertation 6.4, 6.4.1): a read may be served only by a confirmed
- * leader, and only from a store that is up to date. This fails long before a client sees a stale value.
+ * Checks reads that bypass the log (dissertation 6.4, 6.4.1). The leader must be confirmed by a quorum, and the store
+ * that serves the read must be up to date. These checks fail long before a client sees a stale value.
  *
- * Uses the read rounds and their replies as they are sent. A reply counts once the leader has recorded it too.
+ * Read rounds and their replies are recorded when they are sent, but a reply only counts once the leader receives it.
  */
 import {
   termAt,
@@ -20,26 +20,26 @@ import { READS_CONFIRMED, READS_UP_TO_DATE, ROUNDS_OF_THIS_TERM } from '../prope
 import type { RaftEvent } from '../observed/raft-event.ts';
 import { isAwaitedRead } from '../observed/sent-messages.ts';
 
-/** Number of rounds kept per leader. Says nothing about reads that are older. */
+/** Number of read rounds remembered per leader. Reads that depend on older rounds aren't checked. */
 const ROUNDS_KEPT = 32;
 const MILLION = 1_000_000;
 
 interface StartedRound {
   readonly round: number;
   readonly atEvent: number;
-  /** By the monotonic clock of the leader. */
+  /** Start time on the leader's monotonic clock. */
   readonly atMicros: Micros;
 }
 
-/** The read rounds of a leader in its latest term with any. */
+/** A leader's read rounds, from the most recent term in which it handled reads. */
 interface LeaderRounds {
   term: number;
   started: StartedRound[];
-  /** Whether earlier rounds of the term were removed. */
+  /** Whether older rounds from this term have been discarded. */
   isIncomplete: boolean;
   /** The latest round that each voter has replied to. */
   replied: number[];
-  /** The configuration of the leader, and when it changed in this term. */
+  /** The log index of the leader's configuration, and the time it last changed during this term. */
   configurationIndex: number;
   configuredAtMicros: Micros;
 }
@@ -76,9 +76,7 @@ export class ReadChecks {
     rounds.isIncomplete = true;
   }
 
-  /**
-   * A reply must not name a round that the leader starts later in the same term. It would confirm that round too early.
-   */
+  /** Records a reply and checks that its round has already started. Otherwise it could confirm a future round. */
   onRoundReply(voter: NodeId, leader: NodeId, { term, round }: ReadRoundReply): void {
     const rounds = this.memory.rounds[leader]!;
     if (round === 0 || term < rounds.term) return;
@@ -89,13 +87,14 @@ export class ReadChecks {
     }
     this.#report.violation(
       ROUNDS_OF_THIS_TERM,
-      `${this.#view.nameOf(voter)} confirms only read rounds that ${this.#view.nameOf(leader)} has started in term ${term}`,
-      `it confirms round ${round}, and ${last === 0 ? 'there is none' : `the last one is round ${last}`} in that term`,
+      `${this.#view.nameOf(voter)} confirms only read rounds that ${this.#view.nameOf(leader)} has started in term ` +
+        `${term}`,
+      `it confirmed round ${round}, but ${last === 0 ? 'that term has no rounds' : `the latest round is ${last}`}`,
       [voter, leader],
     );
   }
 
-  /** A leader allows a follower to serve a read once it has applied `index`. */
+  /** Records and checks the read index that a leader sends to a follower. */
   onReadIndex(leader: NodeId, reply: ReadIndexReply): void {
     const { client, index } = reply;
     if (!isAwaitedRead(client, reply, this.#view)) return;
@@ -106,7 +105,7 @@ export class ReadChecks {
     this.#checkIndex(leader, client, index);
   }
 
-  /** Runs after an event in which the node has served reads, or has allowed followers to serve them. */
+  /** Checks the reads that the node served, or allowed followers to serve, during this event. */
   onServed({ node, state, sent }: RaftEvent): void {
     const { readRepliesTo, readIndexFor } = sent;
     for (let number = 0, rest = readRepliesTo | readIndexFor; rest !== 0; number += 1, rest >>>= 1) {
@@ -121,7 +120,7 @@ export class ReadChecks {
     }
   }
 
-  /** Returns the first round of a leader in a term, or undefined if it was removed. */
+  /** Returns the leader's first read round in a term, or undefined if there is no record of it. */
   firstRoundOf(leader: NodeId, term: number): StartedRound | undefined {
     const rounds = this.memory.rounds[leader]!;
     return rounds.term === term && !rounds.isIncomplete ? rounds.started[0] : undefined;
@@ -148,13 +147,17 @@ export class ReadChecks {
     if (index >= committed) return;
     this.#report.violation(
       READS_UP_TO_DATE,
-      `${this.#view.nameOf(node)} serves the read of ${this.#view.nameOf(client)} after entry ${committed}, which was committed before the read started`,
-      `it serves it after entry ${index}`,
+      `${this.#view.nameOf(node)} serves ${this.#view.nameOf(client)}'s read only after applying entry ` +
+        `${committed}, which was committed before the read started`,
+      `it served the read as of entry ${index}`,
       [node, client],
     );
   }
 
-  /** A reply to a later round confirms the earlier ones, so it is enough to check the first suitable round. */
+  /**
+   * Checks that a quorum confirmed the leader before it served a read. A reply also confirms all earlier rounds, so
+   * only the first eligible round needs checking.
+   */
   #checkConfirmed(leader: NodeId, client: NodeId, state: RaftState): void {
     const voters = voterSetsOf(state.configuration);
     if (isQuorum(1 << leader, voters)) return;
@@ -169,14 +172,15 @@ export class ReadChecks {
     const round = started[at]?.round;
     const confirmed = round === undefined ? 0 : confirmedBy(rounds, leader, round, state);
     if (round !== undefined && isQuorum(confirmed, voters)) return;
-    // Removed rounds may have confirmed the leader, and a lease outlasts a membership change.
+    // A discarded round may have confirmed the leader, and a lease stays valid across a membership change.
     if ((at === 0 && rounds.isIncomplete) || rounds.configuredAtMicros > leaseStartMicros) return;
     this.#report.violation(
       READS_CONFIRMED,
-      `a quorum confirms ${this.#view.nameOf(leader)} as leader of term ${state.currentTerm} in a round that started after the read of ${this.#view.nameOf(client)}, or within the time of a lease`,
+      `a quorum confirms ${this.#view.nameOf(leader)} as leader of term ${state.currentTerm} in a round that ` +
+        `started after ${this.#view.nameOf(client)}'s read or within the lease period`,
       round === undefined
         ? 'there is no such round'
-        : `the first such round ${round} is confirmed by ${countIn(confirmed, voters)}`,
+        : `the first such round (${round}) was confirmed by ${countIn(confirmed, voters)}`,
       [leader, client],
     );
   }
@@ -188,7 +192,7 @@ function noRounds(term: number, clusterSize: number): LeaderRounds {
   return { term, started: [], isIncomplete: false, replied, configurationIndex: -1, configuredAtMicros: -Infinity };
 }
 
-/** Returns the nodes that have replied to the round or a later one, as far as the leader has received the replies. */
+/** Returns the leader plus every node from which it has received a reply to this round or a later one. */
 function confirmedBy({ replied }: LeaderRounds, leader: NodeId, round: number, { answeredRounds }: RaftState): number {
   let set = 1 << leader;
   for (let voter = 0; voter < replied.length; voter += 1) {
@@ -197,7 +201,7 @@ function confirmedBy({ replied }: LeaderRounds, leader: NodeId, round: number, {
   return set;
 }
 
-/** Returns the longest safe lease: no clock within the drift bound counts a minimum election timeout in that time. */
+/** Returns the longest lease that expires before the minimum election timeout can elapse on the fastest clock. */
 export function leaseMicros({ electionTimeoutMinMicros, clockDriftBoundPpm }: RaftOptions): Micros {
   return Math.floor((electionTimeoutMinMicros * MILLION) / (MILLION + clockDriftBoundPpm));
 }

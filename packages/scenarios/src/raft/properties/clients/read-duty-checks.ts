@@ -1,8 +1,8 @@
 /**
- * Checks that nodes serve reads outside the log as soon as they may (dissertation 6.4), and use their leases (6.4.1).
+ * Checks that nodes serve reads that bypass the log as soon as it is safe (dissertation 6.4), and that leaders use
+ * their leases (6.4.1).
  *
- * Clients retry and ask other nodes, so no other property shows a node that never serves a read. Reads that their
- * clients have given up do not count.
+ * Without these checks, client retries would hide a node that never serves a read. Abandoned reads are ignored.
  */
 import { termAt, type RaftState } from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId } from '@barksim/authoring';
@@ -18,17 +18,17 @@ interface Read extends OperationNumber {
   readonly client: NodeId;
 }
 
-/** A read that a node has accepted and not served yet. */
+/** A read that a node has accepted but not yet served. */
 interface PendingRead extends Read {
   readonly node: NodeId;
-  /** Term of the leader, which drops the read when it steps down. -1 for a follower. */
+  /** The leader's term, or -1 on a follower. A leader may drop the read when it steps down. */
   readonly term: number;
   readonly configurationIndex: number;
 }
 
 interface ReadDutyMemory {
   pending: PendingRead[];
-  /** End of the lease of each node, after the previous event that was checked. */
+  /** Each node's lease expiry time, as of the last checked event. */
   leaseUntilMicros: Micros[];
 }
 
@@ -82,13 +82,13 @@ export class ReadDutyChecks {
     const { client, session, sequence } = read;
     if (!isAwaitedRead(client, read, this.#view) || this.#isIn(repliedTo, client)) return;
     const isLeader = state.role === 'leader';
-    // 6.4, step 1: a leader cannot serve reads before it has committed an entry of its term.
+    // A leader can't serve reads until it commits an entry from its own term (dissertation 6.4, step 1).
     if (isLeader && termAt(state, state.commitIndex) !== state.currentTerm) return;
     if (!isPending(state, read)) {
       this.#report.violation(
         READS_SERVED,
-        `${this.#view.nameOf(node)} accepts the read of ${this.#view.nameOf(client)}, or redirects the client to the leader`,
-        'it does neither',
+        `${this.#view.nameOf(node)} accepts ${this.#view.nameOf(client)}'s read or redirects it to the leader`,
+        'it did neither',
         [node, client],
       );
       return;
@@ -104,13 +104,13 @@ export class ReadDutyChecks {
     return (clients & (1 << (client - this.#clusterSize))) !== 0;
   }
 
-  /** A follower records the index from which it may serve the read. */
+  /** Checks that a follower recorded the read index it just received. */
   #onReadIndex(node: NodeId, read: Read, { awaitedReads }: RaftState): void {
     const awaited = awaitedReads.find((each) => isSameRead(each, read));
     if (awaited === undefined || awaited.index >= 0) return;
     this.#report.violation(
       READS_SERVED,
-      `${this.#view.nameOf(node)} accepts the index from which it may serve the read of ${this.#view.nameOf(read.client)}`,
+      `${this.#view.nameOf(node)} records the read index for ${this.#view.nameOf(read.client)}'s read`,
       'it is still waiting for the index',
       [node, read.client],
     );
@@ -122,8 +122,8 @@ export class ReadDutyChecks {
       if (index < 0 || lastApplied < index || !isAwaitedRead(client, read, this.#view)) continue;
       this.#report.violation(
         READS_SERVED,
-        `${this.#view.nameOf(node)} serves the read of ${this.#view.nameOf(client)} as soon as it has applied entry ${index}`,
-        `it has applied entry ${lastApplied}, and has not served it`,
+        `${this.#view.nameOf(node)} serves ${this.#view.nameOf(client)}'s read as soon as it applies entry ${index}`,
+        `it applied entry ${lastApplied} without serving the read`,
         [node, client],
       );
     }
@@ -148,61 +148,64 @@ export class ReadDutyChecks {
     this.memory.pending = this.memory.pending.filter((read) => read.node !== node || isPending(state, read));
   }
 
-  /** A node drops a read only if it has served it, or has stepped down. */
+  /** Checks that a node only drops a pending read after serving it or stepping down. */
   #onRemoved(read: PendingRead, state: RaftState, repliedTo: number): void {
     const { node, client, term } = read;
     if (this.#isIn(repliedTo, client) || !isAwaitedRead(client, read, this.#view)) return;
     if (term >= 0 && (state.role !== 'leader' || state.currentTerm !== term)) return;
     this.#report.violation(
       READS_SERVED,
-      `${this.#view.nameOf(node)} keeps the read of ${this.#view.nameOf(client)} until it has served it`,
-      'it has dropped it',
+      `${this.#view.nameOf(node)} keeps ${this.#view.nameOf(client)}'s read pending until it is served`,
+      'it dropped the read',
       [node, client],
     );
   }
 
-  /** Says nothing after a membership change. The new voters may form a quorum before the next reply arrives. */
+  /**
+   * Reports a read that is still pending although a quorum confirmed it. Skipped after a membership change, which can
+   * turn existing replies into a quorum before the leader counts them again.
+   */
   #checkConfirmed({ node, client, configurationIndex }: PendingRead, state: RaftState): void {
     const read = state.pendingReads.find((each) => each.client === client);
     if (read === undefined || configurationIndex !== state.configurationIndex) return;
     const confirmed = confirmedBy(state, read.round);
-    // Usually only the leader has confirmed it.
+    // Fast path: usually only the leader itself has confirmed the round.
     if (confirmed === 1 << node && state.configuration.voters.length > 1) return;
     if (!isQuorum(confirmed, voterSetsOf(state.configuration))) return;
     this.#report.violation(
       READS_SERVED,
-      `${this.#view.nameOf(node)} serves the read of ${this.#view.nameOf(client)} as soon as a quorum has replied to round ${read.round}`,
-      'a quorum has replied, and it has not served it',
+      `${this.#view.nameOf(node)} serves ${this.#view.nameOf(client)}'s read as soon as a quorum replies to round ` +
+        `${read.round}`,
+      'a quorum replied, but the read is still pending',
       [node, client],
     );
   }
 
-  /** A lease that starts in this event may be too late for the read, so the lease before the event counts too. */
+  /** Reports a read that was queued although the leader held a lease both before and after the event. */
   #checkLeaseUsed(leader: NodeId, client: NodeId, state: RaftState): void {
     const until = Math.min(state.leaseUntilMicros, this.memory.leaseUntilMicros[leader]!);
     const remaining = until - this.#view.monotonicClockOf(leader);
     if (remaining <= 0 || state.isLeaseRevoked) return;
     this.#report.violation(
       LEASES_USED,
-      `${this.#view.nameOf(leader)} serves the read of ${this.#view.nameOf(client)} immediately, because it holds a lease`,
-      `the read waits, and the lease lasts for another ${remaining} us`,
+      `${this.#view.nameOf(leader)} serves ${this.#view.nameOf(client)}'s read immediately, because it holds a lease`,
+      `the read was queued with ${remaining} us left on the lease`,
       [leader, client],
     );
   }
 
-  /**
-   * A lease starts when a quorum has replied to the first round of the term. Says nothing after a membership change.
-   */
+  /** Checks that a lease starts once a quorum replies to the term's first round. Skipped after a membership change. */
   #checkLeaseStarts(leader: NodeId, state: RaftState): void {
     const first = this.#reads.firstRoundOf(leader, state.currentTerm);
     if (first === undefined || termAt(state, state.configurationIndex) === state.currentTerm) return;
     if (!isQuorum(confirmedBy(state, first.round), voterSetsOf(state.configuration))) return;
-    // Voters wait for up to a microsecond less than the election timeout.
+    // Voters may wait up to a microsecond less than the election timeout.
     const until = first.atMicros + leaseMicros(state.options) - 2;
     if (state.leaseUntilMicros >= until) return;
     this.#report.violation(
       LEASES_USED,
-      `${this.#view.nameOf(leader)} holds a lease until ${until} us by its clock or longer, because a quorum has replied to round ${first.round}`,
+      `${this.#view.nameOf(leader)} holds a lease until at least ${until} us on its own clock, because a quorum ` +
+        `replied to round ${first.round}`,
       `its lease ends at ${state.leaseUntilMicros} us`,
       [leader],
     );
@@ -219,7 +222,7 @@ function isSameRead(one: Read, other: Read): boolean {
   return one.client === other.client && one.session === other.session && one.sequence === other.sequence;
 }
 
-/** Returns the nodes whose reply to the round, or to a later one, the leader has received. */
+/** Returns the nodes from which the leader has received a reply to this round or a later one. */
 function confirmedBy({ answeredRounds }: RaftState, round: number): number {
   let set = 0;
   for (let voter = 0; voter < answeredRounds.length; voter += 1) if (answeredRounds[voter]! >= round) set |= 1 << voter;

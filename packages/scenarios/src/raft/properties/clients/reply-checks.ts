@@ -1,7 +1,4 @@
-/**
- * Checks that leaders stamp the entries of clients, and reply to them. Clients retry and ask other nodes, so no other
- * property shows a missing reply.
- */
+/** Checks that leaders timestamp client entries and reply to clients. Retries would otherwise hide a missing reply. */
 import { CONFIGURATION, type KeyValueClientState, type LogEntry } from '@barksim/barkfs-nodes/raft';
 import type { WorldView } from '@barksim/authoring/protocols';
 import { checkChangeConfirmed } from '../membership/change-request-checks.ts';
@@ -11,7 +8,7 @@ import { watchedLastIndex } from '../observed/watched-node.ts';
 import { isOpen } from '../reference/reference-sessions.ts';
 import type { ReferenceStore } from '../reference/reference-store.ts';
 
-/** §8: runs after a leader has applied entries. Any leader replies, even if an earlier one has received the request. */
+/** Checks that a leader replies for each entry it applies, even if an earlier leader received the request (§8). */
 export function checkReplies(event: RaftEvent): void {
   const { node, state, before, sent, clusterSize, view, report } = event;
   for (let index = before.lastApplied + 1; index <= state.lastApplied; index += 1) {
@@ -23,7 +20,7 @@ export function checkReplies(event: RaftEvent): void {
     report.violation(
       ANSWERED_WHEN_APPLIED,
       `leader ${view.nameOf(node)} replies to ${view.nameOf(entry.client)} when it applies entry ${index}`,
-      'it does not reply',
+      'it did not reply',
       [node, entry.client],
     );
   }
@@ -37,20 +34,23 @@ function isAwaited({ client, session, sequence }: LogEntry, view: WorldView): bo
   return sequence === 0 ? state.isOpening : state.command !== null && state.sequence === sequence;
 }
 
-/** Runs once the reference store has all entries that the node has applied. A closed session never opens again. */
+/**
+ * Checks that sessions reported as expired are closed in the reference store, which must have caught up with the node.
+ * The store may be ahead, because a closed session never reopens.
+ */
 export function checkExpiredSessions({ node, sent, view, report }: RaftEvent, store: ReferenceStore): void {
   for (const { client, session } of sent.expiredSessions) {
     if (store.sessions === null || !isOpen(store.sessions, client, session)) continue;
     report.violation(
       SESSIONS_REFUSED_FOR_CAUSE,
-      `${view.nameOf(node)} reports a session as expired only if it is`,
-      `session ${session} of ${view.nameOf(client)} is open`,
+      `${view.nameOf(node)} never reports an open session as expired`,
+      `${view.nameOf(client)}'s session ${session} is still open`,
       [node, client],
     );
   }
 }
 
-/** Runs when a leader whose sessions expire has appended entries. The clock has not moved since. */
+/** Checks that a leader stamped its new entries with the current time. Only applies if sessions can expire. */
 export function checkStamps({ node, state, before, view, report }: RaftEvent): void {
   const now = view.wallClockOf(node);
   for (let index = watchedLastIndex(before) + 1; index <= state.baseIndex + state.log.length; index += 1) {
@@ -58,8 +58,8 @@ export function checkStamps({ node, state, before, view, report }: RaftEvent): v
     if (stampMicros === now) continue;
     report.violation(
       STAMPED_BY_LEADER,
-      `entry ${index} has the time at which ${view.nameOf(node)} appended it: ${now} us by its wall clock`,
-      `it has ${stampMicros} us`,
+      `entry ${index} is stamped with ${view.nameOf(node)}'s wall-clock time when it was appended (${now} us)`,
+      `its timestamp is ${stampMicros} us`,
       [node],
     );
   }

@@ -1,6 +1,6 @@
 /**
  * Checks pre-votes (dissertation 9.6), elections started by a leadership transfer (3.10), and the reasons for granting
- * or refusing votes (§5.2, §5.4.1; 4.2.3). Mistakes here rarely break safety, but they cost the cluster its leader.
+ * or refusing votes (§5.2, §5.4.1; 4.2.3). Mistakes here rarely break safety, but can leave the cluster leaderless.
  */
 import {
   NOBODY,
@@ -34,22 +34,22 @@ import {
 import { messageOf } from '../observed/raft-event.ts';
 import type { WatchedNode } from '../observed/watched-node.ts';
 
-/** Number of terms kept in each list. Paused nodes may still handle messages of earlier terms. */
+/** Number of terms kept in each list. Paused nodes may still handle messages from earlier terms. */
 const TERMS_KEPT = 16;
 
-/** The latest attempts of a node to become leader. */
+/** A node's most recent attempts to become leader. */
 interface Campaign {
   /** The latest pre-vote attempt, its term, and the nodes that have granted a pre-vote (a bit set). */
   round: number;
   term: number;
   preVotes: number;
-  /** Terms whose leaders have sent TimeoutNow to the node. The latest is last. */
+  /** Terms in which the leader sent this node TimeoutNow, oldest first. */
   timeoutNowTerms: number[];
-  /** Terms in which the node has started an election for a leadership transfer. The latest is last. */
+  /** Terms in which this node started an election because of a leadership transfer, oldest first. */
   transferTerms: number[];
-  /** The first vote request of the latest election. A snapshot may extend the log of a candidate later. */
+  /** The first vote request in the latest election. It is saved because a snapshot may extend the log later. */
   request: Pick<RequestVote, 'term' | 'lastLogIndex' | 'lastLogTerm'>;
-  /** The latest term that the node has led. */
+  /** The latest term in which this node was leader. */
   ledTerm: number;
 }
 
@@ -80,7 +80,7 @@ export class CampaignChecks {
     return this.memory[node]!.timeoutNowTerms.includes(term);
   }
 
-  /** Returns the nodes that have granted a pre-vote in the latest attempt, delivered or not. */
+  /** Returns the nodes that granted a pre-vote in the latest attempt, whether or not it was delivered. */
   preVotesOf(candidate: NodeId): number {
     return this.memory[candidate]!.preVotes;
   }
@@ -97,8 +97,9 @@ export class CampaignChecks {
     if (campaign.timeoutNowTerms.includes(term - 1)) return;
     this.#report.violation(
       STANDS_WHEN_ASKED,
-      `${this.#view.nameOf(candidate)} requests votes for a leadership transfer in term ${term} only after TimeoutNow of term ${term - 1}`,
-      'it was not sent one',
+      `${this.#view.nameOf(candidate)} requests votes for a leadership transfer in term ${term} only after ` +
+        `receiving TimeoutNow in term ${term - 1}`,
+      'no TimeoutNow was sent to it',
       [candidate],
     );
   }
@@ -107,19 +108,19 @@ export class CampaignChecks {
     if (requestTerm === term) return;
     this.#report.violation(
       VOTES_IN_TERM_ASKED,
-      `${this.#view.nameOf(voter)} votes for ${this.#view.nameOf(candidate)} in term ${requestTerm}, the term of the request`,
-      `it votes in term ${term}`,
+      `${this.#view.nameOf(voter)} votes for ${this.#view.nameOf(candidate)} in the requested term (${requestTerm})`,
+      `it voted in term ${term}`,
       [voter, candidate],
     );
   }
 
-  /** The Raft kit checks this for all other messages. */
+  /** Checks that a node's term is durable before it sends a pre-vote message. The Raft kit covers other messages. */
   #checkTermIsDurable(node: NodeId, term: number): void {
     const durable = durableTerm(this.#view, node);
     if (durable >= term || hadDiskFault(this.#view, node)) return;
     this.#report.violation(
       PRE_VOTE_TERM_DURABLE,
-      `term ${term} is durable at ${this.#view.nameOf(node)} before it takes part in a pre-vote in that term`,
+      `term ${term} is durable on ${this.#view.nameOf(node)} before it takes part in a pre-vote in that term`,
       `its durable term is ${durable}`,
       [node],
     );
@@ -140,27 +141,28 @@ export class CampaignChecks {
     if (!preVote.granted || preVote.round !== campaign.round) return;
     campaign.preVotes |= 1 << voter;
     const nextTerm = campaign.term + 1;
-    // Messages leave in the order of the decisions, so the vote was granted before the pre-vote.
+    // Messages are sent in the order they were produced, so the vote was granted before the pre-vote.
     if (preVote.term === nextTerm && sentVoteTerm === nextTerm && sentVote >= 0 && sentVote !== candidate) {
       this.#report.violation(
         PRE_VOTE_POSSIBLE,
-        `${this.#view.nameOf(voter)} grants ${this.#view.nameOf(candidate)} a pre-vote only if it has not voted for another candidate`,
-        `it has voted for ${this.#view.nameOf(sentVote)} in term ${nextTerm}`,
+        `${this.#view.nameOf(voter)} grants ${this.#view.nameOf(candidate)} a pre-vote only if it has not voted ` +
+          'for another candidate',
+        `it voted for ${this.#view.nameOf(sentVote)} in term ${nextTerm}`,
         [voter, candidate],
       );
     }
     if (preVote.term <= nextTerm) return;
     this.#report.violation(
       PRE_VOTE_POSSIBLE,
-      `${this.#view.nameOf(voter)} grants a pre-vote for term ${nextTerm} only if it is in no later term`,
+      `${this.#view.nameOf(voter)} grants a pre-vote for term ${nextTerm} only if it hasn't moved past that term`,
       `it is in term ${preVote.term}`,
       [voter, candidate],
     );
   }
 
   /**
-   * Checks a refusal in the term of the candidate. Says nothing if this term or a later one has a leader, because the
-   * log of the voter may have become shorter since.
+   * Checks that a voter in the candidate's term had a reason to refuse. Skipped once this term or a later one has a
+   * leader, because that leader may have truncated the voter's log since the refusal.
    */
   onVoteRefused(voter: NodeId, candidate: NodeId, term: number): void {
     const hardState = durableHardState(this.#view, voter);
@@ -181,8 +183,10 @@ export class CampaignChecks {
     if (request.term !== term || isMoreUpToDate) return;
     this.#report.violation(
       VOTES_REFUSED_FOR_CAUSE,
-      `${this.#view.nameOf(voter)} refuses its vote in term ${term} only after another vote, or if its log is more up to date than that of ${this.#view.nameOf(candidate)}`,
-      `it has not voted, and its log ends at entry ${lastIndex} of term ${lastTerm}, the candidate's at entry ${request.lastLogIndex} of term ${request.lastLogTerm}`,
+      `${this.#view.nameOf(voter)} refuses its vote in term ${term} only if it voted for another node or its log ` +
+        `is more up to date than ${this.#view.nameOf(candidate)}'s`,
+      `it has not voted for another node; its log ends at entry ${lastIndex} of term ${lastTerm}, and the ` +
+        `candidate's ends at entry ${request.lastLogIndex} of term ${request.lastLogTerm}`,
       [voter, candidate],
     );
   }
@@ -200,8 +204,8 @@ export class CampaignChecks {
   #reportChange(node: NodeId, { term, votedFor, role }: WatchedNode, state: RaftState): void {
     this.#report.violation(
       PRE_VOTES_CHANGE_NOTHING,
-      `${this.#view.nameOf(node)} is still ${role} of term ${term} with a vote for node ${votedFor} after a pre-vote request`,
-      `it is ${state.role} of term ${state.currentTerm} with a vote for node ${state.votedFor}`,
+      `a pre-vote request leaves ${this.#view.nameOf(node)} unchanged (${role}, term ${term}, votedFor ${votedFor})`,
+      `its state changed (${state.role}, term ${state.currentTerm}, votedFor ${state.votedFor})`,
       [node, this.#view.handledFrom],
     );
   }
@@ -213,13 +217,16 @@ export class CampaignChecks {
     if (isQuorum(preVotes, voters)) return;
     this.#report.violation(
       PRE_ELECTED,
-      `${this.#view.nameOf(node)} starts an election in term ${state.currentTerm} only with pre-votes of a quorum`,
-      `it has pre-votes of ${countIn(preVotes, voters)} in this attempt`,
+      `${this.#view.nameOf(node)} starts an election in term ${state.currentTerm} only with pre-votes from a quorum`,
+      `it has pre-votes from ${countIn(preVotes, voters)} in this attempt`,
       [node],
     );
   }
 
-  /** A node that has just booted may have heard from a leader shortly before its restart. */
+  /**
+   * Checks that a node didn't vote too soon after hearing from a leader. Booting counts as contact, because the node
+   * may have heard from a leader just before it restarted.
+   */
   #onVote(node: NodeId, { bootedAtMicros }: WatchedNode, state: RaftState): void {
     const { currentTerm, votedFor, leaderHeardAtMicros, options } = state;
     if (this.memory[votedFor]!.transferTerms.includes(currentTerm)) return;
@@ -227,8 +234,10 @@ export class CampaignChecks {
     if (silence >= options.electionTimeoutMinMicros) return;
     this.#report.violation(
       VOTERS_STICK,
-      `${this.#view.nameOf(node)} ignores candidates until it has not heard from a leader for ${options.electionTimeoutMinMicros} us`,
-      `it votes for ${this.#view.nameOf(votedFor)} in term ${currentTerm}, ${silence} us after it heard from a leader or booted`,
+      `${this.#view.nameOf(node)} ignores candidates for ${options.electionTimeoutMinMicros} us after hearing from ` +
+        'a leader',
+      `it voted for ${this.#view.nameOf(votedFor)} in term ${currentTerm}, ${silence} us after it heard from a ` +
+        'leader or booted',
       [node, votedFor],
     );
   }

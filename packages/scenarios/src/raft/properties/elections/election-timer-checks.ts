@@ -1,7 +1,7 @@
 /**
- * Checks when nodes start elections (§5.2).
+ * Checks that nodes start elections neither too early nor too late (§5.2).
  *
- * Observers do not see timers. The checks run when a timeout fires, when a role changes, and when a node replies to a
+ * Observers can't see pending timers, so these checks run when a timeout fires, a role changes, or a node replies to a
  * candidate.
  */
 import type { RaftTimer } from '@barksim/barkfs-nodes/raft';
@@ -13,8 +13,8 @@ import type { RaftEvent } from '../observed/raft-event.ts';
 import type { WatchedNode } from '../observed/watched-node.ts';
 
 /**
- * Runs when a follower has become a candidate or pre-candidate. The limit of a quarter of the election timeout leaves
- * room for clock drift while the timer runs.
+ * Checks that a follower didn't start an election right after hearing from a leader. Only a quarter of the election
+ * timeout is required, to allow for clock drift while the timer runs.
  */
 export function checkSilenceBeforeElection({ node, state, before, view, report }: RaftEvent): void {
   if (before.role !== 'follower' || state.role === 'follower' || state.standsForTransfer) return;
@@ -24,7 +24,7 @@ export function checkSilenceBeforeElection({ node, state, before, view, report }
   report.violation(
     STANDS_AFTER_SILENCE,
     `${view.nameOf(node)} starts an election only if it has not heard from a leader for ${limit} us`,
-    `it starts one in term ${state.currentTerm}, ${silence} us after it heard from a leader`,
+    `it started one in term ${state.currentTerm}, ${silence} us after it heard from a leader`,
     [node],
   );
 }
@@ -34,7 +34,7 @@ export function onTimerReset(watched: WatchedNode, node: NodeId, view: WorldView
   watched.overdueSinceMicros = 0;
 }
 
-/** Runs when a node has a new election timer. */
+/** Checks that a voter started an election if its timeout fired. Called whenever a node sets a new election timer. */
 export function checkElectionAfterTimeout(
   { node, state, view, report }: RaftEvent,
   membership: MembershipChecks,
@@ -45,16 +45,16 @@ export function checkElectionAfterTimeout(
   report.violation(
     STANDS_IN_TIME,
     `${view.nameOf(node)}, a voter, starts an election when its election timeout fires`,
-    `it is still follower in term ${state.currentTerm}`,
+    `it is still a follower in term ${state.currentTerm}`,
     [node],
   );
 }
 
 /**
- * Runs when a node replies to a candidate without granting its vote.
+ * Checks that a follower isn't overdue to start an election. Called when it refuses a vote or replies to a pre-vote.
  *
- * A node that was paused or slow handles its timeout late, so it gets another quarter of the timeout in which it runs.
- * Without CheckQuorum and PreVote, a node does not record when it hears from its leader, and nothing is checked.
+ * A paused or slow node handles its timeout late, so it is allowed an extra quarter of the timeout while running. The
+ * check is skipped if CheckQuorum and PreVote are both off, because nodes then don't record leader contact.
  */
 export function checkElectionNotOverdue(
   { node, state, before, view, report }: RaftEvent,
@@ -71,8 +71,9 @@ export function checkElectionNotOverdue(
   } else if (view.nowMicros - before.overdueSinceMicros > tolerance) {
     report.violation(
       STANDS_IN_TIME,
-      `${view.nameOf(node)} starts an election within ${electionTimeoutMaxMicros} us after it has heard from a leader or granted a vote`,
-      `it has waited for ${silence} us, and is still follower in term ${state.currentTerm}`,
+      `${view.nameOf(node)} starts an election within ${electionTimeoutMaxMicros} us of last hearing from a leader ` +
+        'or granting a vote',
+      `it is still a follower in term ${state.currentTerm} after ${silence} us`,
       [node],
     );
   }

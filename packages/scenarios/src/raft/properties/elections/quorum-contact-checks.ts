@@ -2,7 +2,7 @@
  * Checks how candidates and leaders react to replies:
  *
  * - A candidate becomes leader once it has votes from a quorum (§5.2).
- * - A pre-candidate counts only pre-votes of its current attempt (dissertation 9.6).
+ * - A pre-candidate counts only pre-votes from its current attempt (dissertation 9.6).
  * - With CheckQuorum, a leader steps down if it has not heard from a quorum for an election timeout (6.2).
  *
  * The checks count delivered messages themselves. A node is tracked only while a reply can change the outcome: always
@@ -18,13 +18,13 @@ import { messageOf } from '../observed/raft-event.ts';
 import type { WatchedNode } from '../observed/watched-node.ts';
 import { TRACK_QUORUM } from '../observed/watched-node.ts';
 
-/** Replies to a node since its last CheckQuorum check, or since it became a candidate. Bit sets of node ids. */
+/** The nodes that have replied since the last quorum check or the start of the election, as bit sets. */
 interface QuorumContact {
   /** Nodes whose reply may count toward a quorum. */
   heard: number;
-  /** Leader: nodes whose reply must count, because it belongs to their current membership epoch. */
+  /** Nodes whose reply the leader must count, because it belongs to their current membership epoch. */
   counted: number;
-  /** Leader: index of the configuration in which `counted` reached a quorum, or -1. */
+  /** Log index of the configuration under which the leader's `counted` set reached a quorum, or -1. */
   quorumOf: number;
 }
 
@@ -42,7 +42,7 @@ export class QuorumContactChecks {
     for (let node = 0; node < clusterSize; node += 1) this.memory.push({ heard: 0, counted: 0, quorumOf: -1 });
   }
 
-  /** Runs after an event on a tracked node, or if its next CheckQuorum deadline has changed. */
+  /** Counts and checks replies. Called after each event on a tracked node, and when a CheckQuorum deadline changes. */
   afterEvent(node: NodeId, watched: WatchedNode, state: RaftState): void {
     const { role, currentTerm, quorumCheckAtMicros } = state;
     if (role !== 'leader') {
@@ -62,7 +62,7 @@ export class QuorumContactChecks {
     this.#resetContact(node, 1 << node);
   }
 
-  /** Runs if the term, vote, role or leader of a running node has changed. */
+  /** Starts or stops tracking a running node when its term, vote, role or leader changes. */
   onRoleChange(node: NodeId, watched: WatchedNode, state: RaftState): void {
     if (state.role === 'pre-candidate') {
       setTracked(watched, true);
@@ -84,7 +84,7 @@ export class QuorumContactChecks {
     contact.quorumOf = -1;
   }
 
-  /** §5.2: a candidate becomes leader when votes of its current term, its own included, reach a quorum. */
+  /** Checks that a candidate becomes leader once a quorum has voted for it in its current term (§5.2). */
   #onVote(node: NodeId, state: RaftState): void {
     const message = messageOf(this.#view);
     if (message === undefined || message.type !== 'vote' || !message.granted || message.term !== state.currentTerm)
@@ -96,18 +96,18 @@ export class QuorumContactChecks {
     this.#report.violation(
       LEADS_WHEN_ELECTED,
       `${this.#view.nameOf(node)} becomes leader of term ${state.currentTerm} once it has votes from a quorum`,
-      `it has votes from ${countIn(contact.heard, voters)} and is still ${state.role}`,
+      `it has votes from ${countIn(contact.heard, voters)} and is still a ${state.role}`,
       [node],
     );
   }
 
-  /** 9.6: a pre-candidate does not count votes, or pre-votes of an earlier attempt. */
+  /** Checks that a pre-candidate doesn't count real votes, or pre-votes from an earlier attempt (dissertation 9.6). */
   #onPreVote(node: NodeId, state: RaftState): void {
     const message = messageOf(this.#view);
     if (message === undefined || (message.type !== 'vote' && message.type !== 'pre-vote')) return;
     const voter = this.#view.handledFrom;
-    if (voter === node || state.votes[voter] !== true || (this.#campaigns.preVotesOf(node) & (1 << voter)) !== 0)
-      return;
+    const hasGranted = (this.#campaigns.preVotesOf(node) & (1 << voter)) !== 0;
+    if (voter === node || state.votes[voter] !== true || hasGranted) return;
     this.#report.violation(
       PRE_ELECTED,
       `${this.#view.nameOf(node)} counts only pre-votes granted in its current attempt`,
@@ -146,21 +146,22 @@ export class QuorumContactChecks {
     setTracked(watched, false);
   }
 
-  /** 6.2: a leader checks its quorum at the first heartbeat after the CheckQuorum deadline. */
+  /** Reports a leader that skipped its quorum check at the first heartbeat after the deadline (dissertation 6.2). */
   #checkDeadline(node: NodeId, state: RaftState): void {
     const late = this.#view.monotonicClockOf(node) - state.quorumCheckAtMicros;
     if (!state.options.checkQuorum || late < 0) return;
     this.#report.violation(
       LEADS_WITH_QUORUM,
-      `${this.#view.nameOf(node)}, leader of term ${state.currentTerm}, checks once per election timeout that it has heard from a quorum`,
+      `${this.#view.nameOf(node)}, leader of term ${state.currentTerm}, checks once per election timeout that it ` +
+        'has heard from a quorum',
       `the check is ${late} us overdue`,
       [node],
     );
   }
 
   /**
-   * 6.2: a leader stays leader after a CheckQuorum check only if it has heard from a quorum since the last check. After
-   * a membership change, a quorum of the earlier configuration is accepted too.
+   * Verifies that a leader that passed CheckQuorum really heard from a quorum since the last check (dissertation 6.2).
+   * After a membership change, a quorum of the previous configuration also counts.
    */
   #onQuorumCheck(node: NodeId, state: RaftState): void {
     const { heard, quorumOf } = this.memory[node]!;
@@ -168,24 +169,26 @@ export class QuorumContactChecks {
     if (quorumOf >= 0 || isQuorum(heard, voters)) return;
     this.#report.violation(
       LEADS_WITH_QUORUM,
-      `${this.#view.nameOf(node)} stays leader of term ${state.currentTerm} only if it has heard from a quorum since its last check`,
+      `${this.#view.nameOf(node)} stays leader of term ${state.currentTerm} only if it has heard from a quorum ` +
+        'since its last check',
       `it has heard from ${countIn(heard, voters)}, itself included`,
       [node],
     );
   }
 
-  /** A leader steps down within its term only if it was removed (4.2.2) or failed a CheckQuorum check (6.2). */
+  /** Checks that a leader that stepped down mid-term was removed or failed CheckQuorum (dissertation 4.2.2, 6.2). */
   #onSteppedDown(node: NodeId, watched: WatchedNode, state: RaftState): void {
     const { options, configuration, configurationIndex } = state;
     if (!isVoter(configuration, node) && configurationIndex <= state.commitIndex) return;
     const { counted, quorumOf } = this.memory[node]!;
     const voters = voterSetsOf(configuration);
     const hasHeard = quorumOf === configurationIndex || (quorumOf < 0 && isQuorum(counted, voters));
-    const isTime = this.#view.monotonicClockOf(node) >= watched.quorumCheckAtMicros;
-    if (options.checkQuorum && isTime && !hasHeard) return;
+    const isCheckDue = this.#view.monotonicClockOf(node) >= watched.quorumCheckAtMicros;
+    if (options.checkQuorum && isCheckDue && !hasHeard) return;
     this.#report.violation(
       LEADS_WITH_QUORUM,
-      `${this.#view.nameOf(node)} stays leader of term ${state.currentTerm} until it sees a later term, is removed, or fails a quorum check`,
+      `${this.#view.nameOf(node)} stays leader of term ${state.currentTerm} until it sees a later term, is ` +
+        'removed, or fails a quorum check',
       `it became ${state.role} ${hasHeard ? 'although it had heard from a quorum' : 'when no quorum check was due'}`,
       [node],
     );

@@ -1,4 +1,4 @@
-/** Checks that later terms spread: from candidates to voters, and back to leaders of earlier terms (§5.1). */
+/** Checks that new terms propagate from candidates to voters, and from there to stale leaders (§5.1). */
 import type { RequestVote } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
@@ -6,20 +6,23 @@ import { CANDIDATES_HEARD, STALE_LEADER_TOLD } from '../property-names.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
 import { messageOf } from '../observed/raft-event.ts';
 
-/** Runs after every event on a node whose term is not that of the latest candidate. */
+/** Checks that a node adopts the later term in a vote request. Called for nodes that are behind the latest term. */
 export function checkCandidateHeard(event: RaftEvent): void {
   const { node, state, view, report } = event;
   const message = messageOf(view);
   if (message?.type !== 'request-vote' || message.term <= state.currentTerm || mayIgnore(message, event)) return;
   report.violation(
     CANDIDATES_HEARD,
-    `${view.nameOf(node)} moves to term ${message.term} when it receives a vote request of that term`,
-    `it is ${state.role} of term ${state.currentTerm}`,
+    `${view.nameOf(node)} moves to term ${message.term} when it receives a vote request for that term`,
+    `it is still a ${state.role} in term ${state.currentTerm}`,
     [node],
   );
 }
 
-/** 4.2.3: a node ignores candidates while it hears from a leader, except in a leadership transfer. */
+/**
+ * Whether the node may ignore a vote request, because it is repairing its log or recently heard from a leader. Leader
+ * contact is no excuse during a leadership transfer (dissertation 4.2.3).
+ */
 function mayIgnore({ transfer }: RequestVote, { node, state, view }: RaftEvent): boolean {
   const { options, repairIndex, role, leaderHeardAtMicros } = state;
   if (repairIndex !== 0) return true;
@@ -30,13 +33,13 @@ function mayIgnore({ transfer }: RequestVote, { node, state, view }: RaftEvent):
 const NO_REPLY_DUE = -1;
 
 /**
- * Checks that a node replies to AppendEntries of an earlier term. If nodes ignore candidates, only such a reply lets a
- * node that is ahead of the others rejoin them.
+ * Checks that a node replies to AppendEntries from a stale leader. When nodes ignore candidates, this reply is the only
+ * way for a node with a higher term to rejoin the cluster.
  *
- * Runs once faults have stopped. A reply may have to wait for a sync.
+ * The check starts once faults have stopped, and allows time for the reply to wait for a sync.
  */
 export class StaleLeaderChecks {
-  /** Time since when a node owes a reply, by node and leader. */
+  /** The time at which each outstanding reply became due, indexed by node and then by leader. */
   memory: Micros[][];
   readonly #view: WorldView;
   readonly #report: Reporter;
@@ -45,7 +48,7 @@ export class StaleLeaderChecks {
   #repliedAtEvent = -1;
   #repliedTo = 0;
 
-  /** A reply takes at most `boundMicros`. */
+  /** `boundMicros` is the longest a node may take to reply. */
   constructor(view: WorldView, report: Reporter, clusterSize: number, boundMicros: Micros) {
     this.#view = view;
     this.#report = report;
@@ -72,7 +75,8 @@ export class StaleLeaderChecks {
       if (since === NO_REPLY_DUE || this.#view.nowMicros - since < this.#boundMicros) continue;
       this.#report.violation(
         STALE_LEADER_TOLD,
-        `${this.#view.nameOf(node)} replies to AppendEntries of ${this.#view.nameOf(leader)} with its later term ${state.currentTerm}`,
+        `${this.#view.nameOf(node)} replies to ${this.#view.nameOf(leader)}'s AppendEntries with its own, later ` +
+          `term (${state.currentTerm})`,
         `it has not replied for ${formatMicros(this.#view.nowMicros - since)}`,
         [node, leader],
       );

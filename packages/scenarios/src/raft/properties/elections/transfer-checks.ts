@@ -13,7 +13,7 @@ import {
 import type { RaftEvent } from '../observed/raft-event.ts';
 import { watchedLastIndex } from '../observed/watched-node.ts';
 
-/** Runs when a leader sends TimeoutNow. Within the term, the log of the target only grows. */
+/** Checks that the target has caught up when the leader sends TimeoutNow. Its log can only grow within the term. */
 export function checkTargetIsUpToDate(
   leader: NodeId,
   target: NodeId,
@@ -26,26 +26,27 @@ export function checkTargetIsUpToDate(
   if (last >= required || hasLostDisk(view, target) || isInRepair(view, target)) return;
   report.violation(
     TRANSFER_TARGET_CAUGHT_UP,
-    `the durable log of ${view.nameOf(target)} reaches entry ${required} before ${view.nameOf(leader)} sends it TimeoutNow`,
-    `it ends at ${last}`,
+    `${view.nameOf(target)}'s durable log reaches entry ${required} before ${view.nameOf(leader)} sends TimeoutNow`,
+    `the log ends at entry ${last}`,
     [leader, target],
   );
 }
 
-/** Runs after the event in which a leader has sent TimeoutNow. The same event may have removed the target. */
+/** Checks that TimeoutNow was sent to another voter. A target that was removed in the same event still counts. */
 export function checkTargetIsVoter({ node, state, before, sent, view, report }: RaftEvent): void {
   const target = sent.timeoutNowTo;
   const wasVoter = ((before.voters | before.outgoing) & (1 << target)) !== 0;
-  if (target !== node && (state.role !== 'leader' || isVoter(state.configuration, target) || wasVoter)) return;
+  const isEligible = state.role !== 'leader' || isVoter(state.configuration, target) || wasVoter;
+  if (target !== node && isEligible) return;
   report.violation(
     TRANSFER_TARGET_VOTES,
     `${view.nameOf(node)} transfers leadership to another voter`,
-    `it sends TimeoutNow to ${view.nameOf(target)}`,
+    `it sent TimeoutNow to ${view.nameOf(target)}`,
     [node, target],
   );
 }
 
-/** 3.10, step 3: runs after a node has handled TimeoutNow. */
+/** Checks that an up-to-date voter starts an election when it receives TimeoutNow (dissertation 3.10, step 3). */
 export function checkTargetStartsElection({ node, state, before, view, report }: RaftEvent, message: TimeoutNow): void {
   const { term, lastLogIndex: required } = message;
   const wasVoter = ((before.voters | before.outgoing) & (1 << node)) !== 0;
@@ -53,13 +54,14 @@ export function checkTargetStartsElection({ node, state, before, view, report }:
   if (!wasVoter || !isReady || state.repairIndex !== 0 || state.currentTerm > term) return;
   report.violation(
     TRANSFER_TARGET_STANDS,
-    `${view.nameOf(node)} starts an election as soon as ${view.nameOf(view.handledFrom)}, leader of term ${term}, sends TimeoutNow`,
-    `it is ${state.role} of term ${state.currentTerm}`,
+    `${view.nameOf(node)} starts an election as soon as it receives TimeoutNow from ` +
+      `${view.nameOf(view.handledFrom)}, leader of term ${term}`,
+    `it is a ${state.role} in term ${state.currentTerm}`,
     [node, view.handledFrom],
   );
 }
 
-/** Runs after a node has handled an operator's request for a transfer. */
+/** Checks that a leader acts on a valid request to transfer leadership. */
 export function checkTransferStarts(
   { node, state, before, view, report }: RaftEvent,
   { target }: TransferLeadership,
@@ -68,13 +70,13 @@ export function checkTransferStarts(
   if (target === node || !isVoter(state.configuration, target)) return;
   report.violation(
     TRANSFER_CARRIED_OUT,
-    `${view.nameOf(node)}, leader of term ${state.currentTerm}, starts the requested transfer to ${view.nameOf(target)}`,
-    'it does not',
+    `${view.nameOf(node)}, leader of term ${state.currentTerm}, starts the transfer to ${view.nameOf(target)}`,
+    'it ignored the request',
     [node, target],
   );
 }
 
-/** 3.10, step 1: a leader appends no client requests during a transfer. */
+/** Checks that a leader doesn't append client requests during a transfer (dissertation 3.10, step 1). */
 export function checkNoRequestsDuringTransfer({ node, state, before, view, report }: RaftEvent): void {
   const wasLeader = before.role === 'leader' && before.term === state.currentTerm;
   const hasGrown = lastLogIndex(state) > watchedLastIndex(before);
@@ -82,18 +84,18 @@ export function checkNoRequestsDuringTransfer({ node, state, before, view, repor
   report.violation(
     TRANSFER_CARRIED_OUT,
     `${view.nameOf(node)} appends no requests during its transfer to ${view.nameOf(state.transferTarget)}`,
-    `it has appended one in term ${state.currentTerm}`,
+    `it appended one in term ${state.currentTerm}`,
     [node],
   );
 }
 
-/** A late TimeoutNow may reach a node that is leader by then. */
+/** Checks that a leader never starts an election, even if a delayed TimeoutNow reaches it. */
 export function checkLeaderStartsNoElection({ node, state, before, view, report }: RaftEvent): void {
   if (before.role !== 'leader' || state.role === 'leader' || state.role === 'follower') return;
   report.violation(
     STANDS_WHEN_ASKED,
-    `${view.nameOf(node)}, leader of term ${before.term}, starts no election`,
-    `it is ${state.role} of term ${state.currentTerm}`,
+    `${view.nameOf(node)}, leader of term ${before.term}, does not start an election`,
+    `it became a ${state.role} in term ${state.currentTerm}`,
     [node],
   );
 }

@@ -1,4 +1,4 @@
-/** Checks the probes and flow control of leaders, and that followers commit what AppendEntries allows (§5.3). */
+/** Checks log probing and flow control on leaders, and commit index updates on followers (§5.3). */
 import type { RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
@@ -6,7 +6,7 @@ import { BOUNDED_WINDOW, COMMITS_AS_TOLD, PROBES_END_OF_LOG } from '../property-
 import { messageOf, type RaftEvent } from '../observed/raft-event.ts';
 import { watchedLastIndex } from '../observed/watched-node.ts';
 
-/** Runs when a follower has advanced its commit index. */
+/** Checks that a follower advanced its commit index as far as the AppendEntries message allows. */
 export function checkCommitsAsTold({ node, state, view, report }: RaftEvent): void {
   const message = messageOf(view);
   if (message?.type !== 'append-entries') return;
@@ -15,18 +15,18 @@ export function checkCommitsAsTold({ node, state, view, report }: RaftEvent): vo
   report.violation(
     COMMITS_AS_TOLD,
     `${view.nameOf(node)} commits up to ${allowed}, as AppendEntries allows`,
-    `it has committed up to ${state.commitIndex}`,
+    `it only committed up to ${state.commitIndex}`,
     [node],
   );
 }
 
-/** Runs for the messages that a candidate sends in the event that elects it. No follower can have a later entry. */
+/** Checks that a new leader's first AppendEntries doesn't probe past the end of the log it had as a candidate. */
 export function checkFirstProbe({ node, before, view, report }: RaftEvent, to: NodeId, prevLogIndex: number): void {
   if (prevLogIndex <= watchedLastIndex(before)) return;
   report.violation(
     PROBES_END_OF_LOG,
-    `the new leader ${view.nameOf(node)} first asks ${view.nameOf(to)} for entry ${watchedLastIndex(before)}`,
-    `it asks for entry ${prevLogIndex}`,
+    `the new leader ${view.nameOf(node)} first probes ${view.nameOf(to)} at entry ${watchedLastIndex(before)}`,
+    `it probed at entry ${prevLogIndex}`,
     [node, to],
   );
 }
@@ -37,12 +37,12 @@ export function checkBatchSize(from: NodeId, to: NodeId, count: number, view: Wo
   report.violation(
     BOUNDED_WINDOW,
     `${view.nameOf(from)} sends at most ${maxEntriesPerMessage} entries per message`,
-    `it sends ${count} to ${view.nameOf(to)}`,
+    `it sent ${count} to ${view.nameOf(to)}`,
     [from, to],
   );
 }
 
-/** Runs after a node has sent entries. */
+/** Checks that a leader that just sent entries is still within each follower's in-flight limits. */
 export function checkWindows({ node, state, sent, view, report }: RaftEvent): void {
   if (state.role !== 'leader') return;
   const { maxInflightEntries, maxInflightMessages } = state.options;
@@ -51,9 +51,10 @@ export function checkWindows({ node, state, sent, view, report }: RaftEvent): vo
     const entries = state.nextIndex[peer]! - 1 - state.matchIndex[peer]!;
     const messages = maxInflightMessages === 0 ? 0 : state.inflight[peer]!.length;
     if (entries <= maxInflightEntries && messages <= maxInflightMessages) continue;
+    const messageLimit = maxInflightMessages === 0 ? '' : ` and ${maxInflightMessages} messages`;
     report.violation(
       BOUNDED_WINDOW,
-      `${view.nameOf(node)} has at most ${maxInflightEntries} entries${maxInflightMessages === 0 ? '' : ` and ${maxInflightMessages} messages`} in flight to ${view.nameOf(peer)}`,
+      `${view.nameOf(node)} has at most ${maxInflightEntries} entries${messageLimit} in flight to ${view.nameOf(peer)}`,
       `it has ${entries} entries and ${messages} messages in flight`,
       [node, peer],
     );

@@ -1,6 +1,4 @@
-/**
- * Compares the store of each node with the reference store at the same applied index (figure 3, §7; dissertation 6.3).
- */
+/** Compares each node's store with the reference store at the same applied index (figure 3, §7; dissertation 6.3). */
 import type { KeyValueState, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
@@ -23,27 +21,27 @@ export class ApplyChecks {
   }
 
   /**
-   * Checks the new applied index of a running node, and updates `watched` and `store`. The table must have the entries
-   * that the node has committed.
+   * Checks the entries that a running node just applied, and updates `watched` and `store`. `table` must already
+   * contain everything the node has committed.
    */
   onChange(node: NodeId, watched: WatchedNode, state: RaftState, table: CommittedLog, store: ReferenceStore): void {
     const before = watched.lastApplied;
     const { lastApplied } = state;
     watched.lastApplied = lastApplied;
-    // The Raft kit reports these.
+    // The Raft kit already reports both of these cases.
     if (lastApplied < before || lastApplied > table.lastCommitted) return;
     this.advanceReference(state, table, store);
     if (before < state.baseIndex) this.checkSnapshot(node, state, table);
     else this.#compareChanges(node, before, state, table);
   }
 
-  /** Applies the committed entries up to the applied index of the node, unless the reference store has them already. */
+  /** Brings the reference store up to the node's applied index. */
   advanceReference(state: RaftState, table: CommittedLog, store: ReferenceStore): void {
     const last = Math.min(state.lastApplied, table.lastCommitted);
     while (store.lastApplied < last) applyToReference(store, table, this.#clusterSize);
   }
 
-  /** Compares the whole store of a node that has installed a snapshot, or booted from one. */
+  /** Checks a node's entire store after it installs a snapshot or boots from one. */
   checkSnapshot(node: NodeId, state: RaftState, table: CommittedLog): void {
     const row = rowAt(table, state.lastApplied);
     if (row === undefined) return;
@@ -51,25 +49,26 @@ export class ApplyChecks {
     if (isSame && (row.expiryDigest === 0 || row.expiryDigest === digestOfExpiry(state.expiry))) return;
     this.#report.violation(
       SNAPSHOT_SOUND,
-      `the store of ${this.#view.nameOf(node)} is the result of the log up to entry ${state.lastApplied}`,
+      `${this.#view.nameOf(node)}'s store matches the result of applying the log up to entry ${state.lastApplied}`,
       describeStore(state),
       [node],
     );
   }
 
-  /** Compares the whole store at the end of a run. */
+  /** Checks a node's entire store at the end of the run. */
   checkFinalStore(node: NodeId, state: RaftState, table: CommittedLog): void {
     const row = rowAt(table, state.lastApplied);
     if (row === undefined || row.digest === digestOfStore(state.machine, state.sessions)) return;
     this.#report.violation(
       DURABILITY,
-      `at the end, the store of ${this.#view.nameOf(node)} is the result of the log up to entry ${state.lastApplied}`,
+      `${this.#view.nameOf(node)}'s final store matches the result of applying the log up to entry ` +
+        `${state.lastApplied}`,
       describeStore(state),
       [node],
     );
   }
 
-  /** Compares the keys and sessions that the new entries have changed, from the last entry to the first. */
+  /** Checks the keys and sessions changed by the newly applied entries, newest entry first. */
   #compareChanges(node: NodeId, before: number, state: RaftState, table: CommittedLog): void {
     const { values }: KeyValueState = state.machine;
     let comparedKeys = 0;
@@ -83,8 +82,8 @@ export class ApplyChecks {
       const { client } = entry;
       if ((comparedKeys & (1 << key)) === 0) {
         comparedKeys |= 1 << key;
-        if ((key < values.length ? (values[key] ?? ABSENT) : ABSENT) !== row.valueAfter)
-          this.#reportKey(node, row, state);
+        const value = key < values.length ? (values[key] ?? ABSENT) : ABSENT;
+        if (value !== row.valueAfter) this.#reportKey(node, row, state);
       }
       if (row.tookEffect && row.expiryDigest === 0 && (comparedClients & (1 << client)) === 0) {
         comparedClients |= 1 << client;
@@ -95,7 +94,7 @@ export class ApplyChecks {
     }
   }
 
-  /** If sessions can expire, any entry may have closed any session. Compares all of them. */
+  /** Checks all sessions. When sessions can expire, any entry may close any of them. */
   #compareSessions(node: NodeId, row: LogRow, state: RaftState): void {
     const isSame =
       row.expiryDigest === digestOfExpiry(state.expiry) && row.digest === digestOfStore(state.machine, state.sessions);
@@ -112,13 +111,13 @@ export class ApplyChecks {
     const { index, key, tookEffect } = row;
     const { client, session, sequence } = row.entry;
     const value = `key ${key} is ${row.valueAfter === ABSENT ? 'absent' : row.valueAfter}`;
-    const operation = `operation ${sequence} of session ${session} of ${this.#view.nameOf(client)}`;
+    const operation = `${this.#view.nameOf(client)}'s operation ${sequence} in session ${session}`;
     this.#report.violation(
       tookEffect ? STORES_AGREE : EXACTLY_ONCE,
       tookEffect
-        ? `after entry ${index}, ${operation}, ${value}`
-        : `entry ${index} has no effect, because ${operation} is a duplicate or its session has expired: ${value}`,
-      `at ${this.#view.nameOf(node)}, it is ${(state.machine as KeyValueState).values[key] ?? 'absent'}`,
+        ? `after entry ${index} (${operation}), ${value}`
+        : `entry ${index} has no effect, because ${operation} is a duplicate or its session has expired, so ${value}`,
+      `on ${this.#view.nameOf(node)}, it is ${(state.machine as KeyValueState).values[key] ?? 'absent'}`,
       [node],
     );
   }
@@ -127,7 +126,8 @@ export class ApplyChecks {
     const { client, session, sequence } = row.entry;
     this.#report.violation(
       EXACTLY_ONCE,
-      `after entry ${row.index}, ${this.#view.nameOf(node)} has recorded operation ${sequence} of session ${session} of ${this.#view.nameOf(client)}`,
+      `after entry ${row.index}, ${this.#view.nameOf(node)} has recorded ${this.#view.nameOf(client)}'s operation ` +
+        `${sequence} in session ${session}`,
       `it has recorded ${JSON.stringify(state.sessions[client - this.#clusterSize])}`,
       [node],
     );

@@ -1,6 +1,6 @@
 /**
- * Checks what a leader sends and commits once faults have stopped: heartbeats to every member (§5.2), the commit
- * of acknowledged entries (§5.3), and TimeoutNow in a leadership transfer (dissertation 3.10).
+ * Checks that, once faults have stopped, a leader sends heartbeats to every member (§5.2), commits acknowledged entries
+ * (§5.3), and sends TimeoutNow during a leadership transfer (dissertation 3.10).
  */
 import { lastLogIndex, termAt, type RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
@@ -15,18 +15,18 @@ import {
 } from '../property-names.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
 
-/** The current heartbeat interval of a leader. Node sets are bit sets. */
+/** A leader's current heartbeat interval. Node sets are bit sets. */
 interface HeartbeatInterval {
   term: number;
   heartbeatTimer: number;
-  /** Number of intervals seen in this term. The first ones may be incomplete. */
+  /** Number of intervals seen in this term. The first few may be incomplete. */
   count: number;
   /** The members at the start of the interval, and the nodes that were sent a message since. */
   members: number;
   sent: number;
 }
 
-/** Intervals at the start of a term that are not checked. */
+/** Number of intervals to skip at the start of a term. */
 const INCOMPLETE_INTERVALS = 3;
 
 export class LeaderDutyChecks {
@@ -44,7 +44,7 @@ export class LeaderDutyChecks {
       this.memory.push({ term: -1, heartbeatTimer: 0, count: 0, members: 0, sent: 0 });
   }
 
-  /** Runs after an event in which the node has sent AppendEntries or snapshots. */
+  /** Checks a leader after an event in which it sent AppendEntries or snapshots. */
   onSent({ node, state, sent }: RaftEvent): void {
     if (state.role !== 'leader') return;
     const interval = this.memory[node]!;
@@ -62,12 +62,12 @@ export class LeaderDutyChecks {
     this.#report.violation(
       LEADER_MAKES_ITSELF_KNOWN,
       `${this.#view.nameOf(node)} sends a message to every member when it becomes leader of term ${state.currentTerm}`,
-      `it sends none to ${this.#view.nameOf(peer)}`,
+      `it sent nothing to ${this.#view.nameOf(peer)}`,
       [node, peer],
     );
   }
 
-  /** A leader sets its heartbeat timer in the event in which it sends heartbeats. */
+  /** Checks the interval that just ended and starts the next. A new heartbeat timer marks the boundary. */
   #startInterval(leader: NodeId, interval: HeartbeatInterval, state: RaftState): void {
     const members = otherMembers(leader, state);
     interval.count = interval.term === state.currentTerm ? interval.count + 1 : 1;
@@ -80,20 +80,24 @@ export class LeaderDutyChecks {
     const peer = 31 - Math.clz32(missed);
     this.#report.violation(
       LEADER_HEARD_BY_ALL,
-      `${this.#view.nameOf(leader)}, leader of term ${state.currentTerm}, sends a message to every member in each heartbeat interval`,
-      `it has sent none to ${this.#view.nameOf(peer)}`,
+      `${this.#view.nameOf(leader)}, leader of term ${state.currentTerm}, sends a message to every member in each ` +
+        'heartbeat interval',
+      `it sent nothing to ${this.#view.nameOf(peer)}`,
       [leader, peer],
     );
   }
 
-  /** Says nothing during a membership change. The new voters may form a quorum before the next ack arrives. */
+  /**
+   * Checks that the leader committed everything a quorum acknowledged. Skipped during a membership change, which can
+   * turn existing acks into a quorum before the leader counts them again.
+   */
   #checkCommitted(leader: NodeId, state: RaftState): void {
     const { configuration, configurationIndex, commitIndex, matchIndex } = state;
     if (configurationIndex > commitIndex) return;
     const { voters, outgoing } = configuration;
     let ahead = 0;
     for (let node = 0; node < matchIndex.length; node += 1) if (matchIndex[node]! > commitIndex) ahead += 1;
-    // Usually too few nodes are ahead of the commit index.
+    // Fast path: usually too few nodes are ahead of the commit index.
     if (ahead * 2 <= voters.length) return;
     const acknowledged = Math.min(
       acknowledgedByMajority(voters, matchIndex),
@@ -102,8 +106,9 @@ export class LeaderDutyChecks {
     if (acknowledged <= commitIndex || termAt(state, acknowledged) !== state.currentTerm) return;
     this.#report.violation(
       COMMITS_WHAT_QUORUM_HOLDS,
-      `${this.#view.nameOf(leader)}, leader of term ${state.currentTerm}, commits up to entry ${acknowledged}, which a quorum has acknowledged`,
-      `it has committed up to ${commitIndex}`,
+      `${this.#view.nameOf(leader)}, leader of term ${state.currentTerm}, commits up to entry ${acknowledged}, ` +
+        'which a quorum has acknowledged',
+      `it only committed up to ${commitIndex}`,
       [leader],
     );
   }
@@ -113,8 +118,9 @@ export class LeaderDutyChecks {
     if (this.#campaigns.hasTimeoutNow(target, state.currentTerm)) return;
     this.#report.violation(
       TRANSFER_CARRIED_OUT,
-      `${this.#view.nameOf(leader)} sends TimeoutNow to ${this.#view.nameOf(target)} once it has acknowledged entry ${lastLogIndex(state)}`,
-      'it has not sent it',
+      `${this.#view.nameOf(leader)} sends TimeoutNow once ${this.#view.nameOf(target)} has acknowledged entry ` +
+        `${lastLogIndex(state)}`,
+      'no TimeoutNow was sent',
       [leader, target],
     );
   }

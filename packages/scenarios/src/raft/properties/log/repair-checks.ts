@@ -1,4 +1,4 @@
-/** Checks that a node reports lost entries, and takes part in elections again (Protocol-Aware Recovery, FAST 2018). */
+/** Checks that a node reports lost entries and later rejoins elections (Protocol-Aware Recovery, FAST 2018). */
 import { termAt, type AppendReply, type RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import { lastDurableIndex } from '../observed/disk-state.ts';
@@ -6,8 +6,8 @@ import { ACKNOWLEDGED_NOT_REFUSED, REPAIRS_END } from '../property-names.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
 
 /**
- * The leader ignores a rejection of entries that the follower has acknowledged, because it looks like an old message.
- * A follower that has lost entries must report the loss instead.
+ * Checks that a follower that lost acknowledged entries reports the loss instead of rejecting AppendEntries. The leader
+ * would ignore the rejection, because it looks like a stale message.
  */
 export function checkRejection({ node, before, view, report }: RaftEvent, leader: NodeId, reply: AppendReply): void {
   const { term, prevLogIndex, conflictTerm, conflictIndex } = reply;
@@ -15,30 +15,31 @@ export function checkRejection({ node, before, view, report }: RaftEvent, leader
   if (term !== acknowledgedTerm || conflictTerm !== 0 || conflictIndex > acknowledgedIndex) return;
   const { role, currentTerm }: RaftState = view.stateOf(leader);
   if (role !== 'leader' || currentTerm !== term) return;
-  // The follower has decided to reject before it received the entries.
+  // The rejection predates the entries: the follower has received them since.
   if (lastDurableIndex(view, node) >= acknowledgedIndex) return;
   report.violation(
     ACKNOWLEDGED_NOT_REFUSED,
-    `${view.nameOf(node)} reports to ${view.nameOf(leader)} that it has lost entries: it has acknowledged entry ${acknowledgedIndex} in term ${term}`,
-    `it rejects entries after ${prevLogIndex}, and claims that its log ends at ${conflictIndex - 1}`,
+    `${view.nameOf(node)} reports its lost entries to ${view.nameOf(leader)}, because it acknowledged entry ` +
+      `${acknowledgedIndex} in term ${term}`,
+    `it rejected the entries after ${prevLogIndex}, claiming that its log ends at entry ${conflictIndex - 1}`,
     [node, leader],
   );
 }
 
 /**
- * Runs when a node in repair has advanced its commit index. The repair is complete if the node has committed the last
- * entry that it had lost, or an entry of a later term than the one in which it booted: the leader of that term holds
- * all earlier committed entries.
+ * Checks that a node stops repairing its log once it commits either the last entry it lost or an entry from a term that
+ * began after it booted. The latter is enough because that term's leader has all earlier committed entries.
  */
 export function checkRepairEnds({ node, state, before, view, report }: RaftEvent): void {
   const { commitIndex, repairIndex, repairTerm } = state;
   const term = termAt(state, commitIndex);
   const hasLastLost = commitIndex >= repairIndex && termAt(state, repairIndex) === repairTerm;
   if (term <= before.bootTerm && !hasLastLost) return;
+  const reason = hasLastLost ? 'it has recovered the last entry it lost' : `it restarted in term ${before.bootTerm}`;
   report.violation(
     REPAIRS_END,
     `${view.nameOf(node)} ends its repair once it holds all committed entries`,
-    `it is still in repair, and has committed entry ${commitIndex} of term ${term}${hasLastLost ? ', and the last entry that it had lost' : `, after a restart in term ${before.bootTerm}`}`,
+    `it is still repairing after committing entry ${commitIndex} of term ${term}, although ${reason}`,
     [node],
   );
 }

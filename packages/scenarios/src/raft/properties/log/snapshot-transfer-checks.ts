@@ -4,36 +4,38 @@ import type { NodeId } from '@barksim/authoring';
 import { SNAPSHOT_MODE_ENDS, TRANSFER_FOLLOWS_ANSWERS } from '../property-names.ts';
 import type { RaftEvent } from '../observed/raft-event.ts';
 
-/** A restarted follower has lost the earlier chunks, and requests the snapshot from the start. */
+/** Checks that the leader continues from the requested offset. A restarted follower asks to start over. */
 export function checkNextChunk({ node, state, view, report }: RaftEvent, reply: SnapshotChunkReply): void {
   const follower = view.handledFrom;
   const outgoing = state.outgoing[follower] ?? null;
   if (outgoing === null || !isCurrentReply(reply, follower, state) || state.mode[follower] !== 'snapshot') return;
   if (reply.lastIndex !== outgoing.lastIndex || reply.lastTerm !== outgoing.lastTerm) return;
-  // If the transfer has moved on, its offset differs from that of the acknowledged chunk.
+  // If the transfer has advanced, its offset no longer matches the acknowledged chunk.
   if (reply.offset !== outgoing.offset || reply.nextOffset === outgoing.offset) return;
   report.violation(
     TRANSFER_FOLLOWS_ANSWERS,
-    `${view.nameOf(node)} continues the snapshot up to entry ${outgoing.lastIndex} at offset ${reply.nextOffset}, as ${view.nameOf(follower)} requests`,
-    `it stays at offset ${outgoing.offset}`,
+    `${view.nameOf(node)} resumes sending its snapshot (up to entry ${outgoing.lastIndex}) at offset ` +
+      `${reply.nextOffset}, as ${view.nameOf(follower)} requested`,
+    `it stayed at offset ${outgoing.offset}`,
     [node, follower],
   );
 }
 
-/** The leader needs another snapshot only if it has compacted its log further in the meantime. */
+/** Checks that the leader goes back to sending entries, unless it has since compacted past the installed snapshot. */
 export function checkEntriesAfterSnapshot({ node, state, view, report }: RaftEvent, reply: SnapshotReply): void {
   const follower = view.handledFrom;
   if (!isCurrentReply(reply, follower, state) || state.mode[follower] !== 'snapshot') return;
   if (reply.matchIndex < state.baseIndex) return;
   report.violation(
     SNAPSHOT_MODE_ENDS,
-    `${view.nameOf(node)} sends entries to ${view.nameOf(follower)}, which has installed a snapshot up to entry ${reply.matchIndex}`,
-    `it still sends snapshots, although its log starts after entry ${state.baseIndex}`,
+    `${view.nameOf(node)} sends entries to ${view.nameOf(follower)}, which has installed a snapshot up to entry ` +
+      `${reply.matchIndex}`,
+    `it is still sending snapshots, although its log starts after entry ${state.baseIndex}`,
     [node, follower],
   );
 }
 
-/** Whether the reply has the term of the leader, and the current membership epoch of the follower. */
+/** Whether the reply matches the leader's term and the follower's current membership epoch. */
 function isCurrentReply(
   { term, memberSession }: SnapshotReply | SnapshotChunkReply,
   follower: NodeId,

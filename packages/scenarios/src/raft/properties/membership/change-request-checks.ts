@@ -17,7 +17,7 @@ import { messageOf } from '../observed/raft-event.ts';
 import { requestedConfiguration } from './requested-configuration.ts';
 import { watchedLastIndex } from '../observed/watched-node.ts';
 
-/** Runs after a node has handled a request: it has appended the change, or has replied why not. */
+/** Checks that a node either appended the requested change or told the operator why it didn't. */
 export function checkChangeRequest(event: RaftEvent, { sequence, basis }: ChangeRequest): void {
   const { node, state, before, sent, view, report } = event;
   const operator = view.handledFrom;
@@ -30,40 +30,41 @@ export function checkChangeRequest(event: RaftEvent, { sequence, basis }: Change
   if (isMade && basis !== before.configurationIndex) {
     report.violation(
       CHANGES_FROM_BASIS,
-      `${view.nameOf(node)} makes a change only if it applies to the current configuration, of entry ${before.configurationIndex}`,
-      `it makes a change to the configuration of entry ${basis}`,
+      `${view.nameOf(node)} accepts a change only if it is based on the current configuration (entry ` +
+        `${before.configurationIndex})`,
+      `it accepted a change based on entry ${basis}`,
       [node, operator],
     );
   } else if (!isMade && !sent.hasRepliedToOperator) {
     report.violation(
       CHANGES_TOLD,
-      `${view.nameOf(node)} makes the membership change that ${view.nameOf(operator)} requests, or replies why not`,
-      'it does neither',
+      `${view.nameOf(node)} makes the membership change that ${view.nameOf(operator)} requests, or says why it can't`,
+      'it did neither',
       [node, operator],
     );
   }
 }
 
-/** Runs for each configuration that a leader applies. Leaving a joint configuration has no requester. */
+/** Checks that a leader confirms an applied change to the operator that requested it, if there is one. */
 export function checkChangeConfirmed({ node, sent, view, report }: RaftEvent, index: number, entry: LogEntry): void {
   if (entry.session === NOBODY || sent.hasConfirmedChange) return;
   report.violation(
     CHANGES_TOLD,
-    `leader ${view.nameOf(node)} reports to ${view.nameOf(entry.session)} that the change of entry ${index} is committed`,
-    'it does not reply',
+    `leader ${view.nameOf(node)} tells ${view.nameOf(entry.session)} that the change in entry ${index} is committed`,
+    'it did not reply',
     [node, entry.session],
   );
 }
 
-/** Runs after a node has refused a request, or has redirected the operator. */
+/** Checks that a leader had a valid reason to refuse a membership change. */
 export function checkRefusal({ node, state, view, report }: RaftEvent): void {
   const request = messageOf(view);
   if (request?.type !== 'change-request' || state.role !== 'leader') return;
   if (mustWait(state, request) || !isValidChange(state, request) || !haveCaughtUp(state, request)) return;
   report.violation(
     CHANGES_REFUSED_FOR_CAUSE,
-    `${view.nameOf(node)} makes a valid change to its committed configuration once it has committed an entry of its term`,
-    'it refuses the change',
+    `${view.nameOf(node)} accepts a valid membership change once it has committed an entry from its own term`,
+    'it refused the change',
     [node],
   );
 }
@@ -74,14 +75,14 @@ function mustWait(state: RaftState, { basis }: ChangeRequest): boolean {
   return termAt(state, commitIndex) !== currentTerm;
 }
 
-/** A change needs a joint configuration if it replaces more than one voter. At least one voter has to remain. */
+/** Whether the change leaves at least one voter, and uses a joint configuration if more than one voter changes. */
 function isValidChange({ configuration }: RaftState, request: ChangeRequest): boolean {
   if (isJoint(configuration)) return request.steps.length === 0;
   const { voters } = requestedConfiguration(configuration, request);
   return voters.length > 0 && (request.joint || votersThatDiffer(configuration.voters, voters) <= 1);
 }
 
-/** Whether each new voter is a learner that lacks at most one replication window. */
+/** Whether each new voter is a learner that is at most one replication window behind. */
 function haveCaughtUp(state: RaftState, { steps }: ChangeRequest): boolean {
   const { configuration, matchIndex, options } = state;
   return steps.every(({ kind, node }) => {

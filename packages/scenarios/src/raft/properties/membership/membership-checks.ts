@@ -1,7 +1,7 @@
 /**
  * Checks membership changes (dissertation, chapter 4).
  *
- * Reads the configurations from the log entries, independently of the state in which a node keeps its configuration.
+ * Configurations are read from the log itself, so the checks don't depend on the node's own bookkeeping.
  */
 import {
   CONFIGURATION,
@@ -38,7 +38,7 @@ interface ConfigurationEntry extends LoggedConfiguration {
 }
 
 interface NodeMembership {
-  /** The configuration entries in the log of the node, in log order. */
+  /** The configuration entries in the node's log, in log order. */
   entries: ConfigurationEntry[];
   /** The last log entry that was read. */
   readIndex: number;
@@ -50,7 +50,7 @@ interface NodeMembership {
 
 interface MembershipMemory {
   nodes: NodeMembership[];
-  /** The first configuration of the cluster, and all committed ones, in log order. */
+  /** The initial configuration followed by all committed ones, in log order. */
   committed: LoggedConfiguration[];
 }
 
@@ -71,7 +71,7 @@ export class MembershipChecks {
     this.memory = { nodes, committed: [firstConfiguration({ clusterSize, spareCount })] };
   }
 
-  /** Returns the latest configuration in the log of a node. */
+  /** Returns the latest configuration in a node's log. */
   #latest(node: NodeId): LoggedConfiguration {
     const { entries, baseIndex } = this.memory.nodes[node]!;
     return entries.length > 0 ? entries[entries.length - 1]! : this.#committedAsOf(baseIndex);
@@ -85,7 +85,7 @@ export class MembershipChecks {
     return committed[at]!;
   }
 
-  /** Checks the configuration of a running node. Runs before `watched` is updated. */
+  /** Checks a running node's configuration. Must be called before `watched` is updated. */
   onChange(node: NodeId, watched: WatchedNode, state: RaftState, table: CommittedLog): void {
     const known = this.memory.nodes[node]!;
     const isNew = this.#readLog(known, watched, state);
@@ -120,7 +120,7 @@ export class MembershipChecks {
     this.onChange(node, watched, state, table);
   }
 
-  /** Records the configurations that the node is the first to commit: after `before`, up to `index`. */
+  /** Records newly committed configurations, from index `before` (exclusive) to `index` (inclusive). */
   onCommitted(state: RaftState, before: number, index: number): void {
     for (let at = Math.max(before, state.baseIndex) + 1; at <= index; at += 1) {
       const entry = state.log[at - state.baseIndex - 1]!;
@@ -130,8 +130,8 @@ export class MembershipChecks {
   }
 
   /**
-   * Reads the new entries of a log, or the whole log if it was truncated. Returns whether there is a new configuration.
-   * Skips the entries of ordinary steps, which are no configurations.
+   * Scans the new log entries, or the whole log after a truncation, and returns whether it found a configuration.
+   * Entries that `isOrdinaryStep` already inspected are skipped, since they can't be configurations.
    */
   #readLog(known: NodeMembership, watched: WatchedNode, state: RaftState): boolean {
     const { baseIndex, log } = state;
@@ -172,8 +172,8 @@ export class MembershipChecks {
       for (const voter of added.configuration.voters)
         if (!isVoter(before.configuration, voter)) this.#checkNewVoter(node, voter, added.index, state);
     }
-    const error = invalidStep(before.configuration, added.configuration);
-    if (error !== '') {
+    const error = findStepError(before.configuration, added.configuration);
+    if (error !== undefined) {
       this.#reportNode(
         node,
         `${this.#describe(added)} follows ${this.#describe(before)} in one step (dissertation 4.1, 4.3)`,
@@ -194,15 +194,17 @@ export class MembershipChecks {
     if (before.index > table.lastCommitted && before.index > state.commitIndex) {
       this.#reportNode(
         node,
-        `the log of ${leader} has at most one uncommitted configuration (dissertation 4.1)`,
-        `it has appended ${this.#describe(added)} after ${this.#describe(before)}`,
+        `${leader}'s log has at most one uncommitted configuration (dissertation 4.1)`,
+        `it appended ${this.#describe(added)} after ${this.#describe(before)}`,
       );
     }
     if (termAt(state, state.commitIndex) !== state.currentTerm) {
       this.#reportNode(
         node,
-        `${leader} has committed an entry of its term ${state.currentTerm} before it appends a configuration (Ongaro, raft-dev, 2015)`,
-        `it has appended ${this.#describe(added)}, and the last committed entry ${state.commitIndex} has term ${termAt(state, state.commitIndex)}`,
+        `${leader} commits an entry from its own term (${state.currentTerm}) before appending a configuration ` +
+          '(Ongaro, raft-dev, 2015)',
+        `it appended ${this.#describe(added)}, but its last committed entry (${state.commitIndex}) is from term ` +
+          `${termAt(state, state.commitIndex)}`,
       );
     }
     const isAutomatic = state.log[added.index - state.baseIndex - 1]!.session === NOBODY;
@@ -211,21 +213,22 @@ export class MembershipChecks {
     if (isAutomatic && isJoint(before.configuration) && !before.configuration.autoLeave) {
       this.#reportNode(
         node,
-        `${leader} leaves ${this.#describe(before)} only on request, because automatic leave is off (dissertation 4.3)`,
-        `it has appended ${this.#describe(added)} without a request`,
+        `${leader} leaves ${this.#describe(before)} only on request, because auto-leave is off (dissertation 4.3)`,
+        `it appended ${this.#describe(added)} without a request`,
       );
     }
     if (state.role !== 'leader' && state.commitIndex < added.index) {
       this.#reportNode(
         node,
-        `${leader} stays leader until the configuration that it has appended is committed (dissertation 4.2.2)`,
-        `it is ${state.role}, and entry ${added.index} is not committed`,
+        `${leader} stays leader until the configuration it appended is committed (dissertation 4.2.2)`,
+        `it became a ${state.role} before entry ${added.index} was committed`,
       );
     }
   }
 
   /**
-   * The leader has committed a joint configuration and left it in one event. The Raft kit accepts the quorum of either.
+   * Checks that both majorities have stored a joint configuration that was committed and left in a single event. The
+   * Raft kit misses this case, because it accepts a quorum from either before or after the event.
    */
   #checkJointIsDurable(leader: NodeId, joint: LoggedConfiguration): void {
     const view = this.#view;
@@ -241,7 +244,7 @@ export class MembershipChecks {
     );
   }
 
-  /** The new configuration is the result of the delivered request, or of leaving a joint configuration. */
+  /** Checks that the new configuration is the correct result of the request, or of leaving a joint configuration. */
   #checkRequested(node: NodeId, added: LoggedConfiguration, before: LoggedConfiguration, isAutomatic: boolean): void {
     const message = messageOf(this.#view);
     const request: ChangeRequest | null = !isAutomatic && message?.type === 'change-request' ? message : null;
@@ -251,11 +254,14 @@ export class MembershipChecks {
     this.#reportNode(
       node,
       `the change from ${this.#describe(before)} results in ${this.#name(expected)}`,
-      `${this.#view.nameOf(node)} has appended ${this.#describe(added)}`,
+      `${this.#view.nameOf(node)} appended ${this.#describe(added)}`,
     );
   }
 
-  /** 4.2.1: a new voter lacks at most one replication window. Says nothing if the node has been in a later term. */
+  /**
+   * Checks that a new voter is at most one replication window behind (dissertation 4.2.1). Skipped if the voter has
+   * moved to a later term.
+   */
   #checkNewVoter(leader: NodeId, voter: NodeId, index: number, state: RaftState): void {
     if (voter === leader || hasLostDisk(this.#view, voter) || isInRepair(this.#view, voter)) return;
     if (durableTerm(this.#view, voter) > state.currentTerm) return;
@@ -263,15 +269,16 @@ export class MembershipChecks {
     if (last + state.options.maxInflightEntries >= index - 1) return;
     this.#report.violation(
       NEW_VOTER_CAUGHT_UP,
-      `${this.#view.nameOf(voter)}, which entry ${index} makes a voter, lacks at most ${state.options.maxInflightEntries} entries`,
+      `${this.#view.nameOf(voter)} is at most ${state.options.maxInflightEntries} entries behind when entry ` +
+        `${index} makes it a voter`,
       `its durable log ends at ${last}`,
       [leader, voter],
     );
   }
 
   /**
-   * 4.2.2: a node may start an election if it is a voter in the latest configuration that it knows to be committed, or
-   * in a later one in its log.
+   * Whether the node may start an election. It must be a voter in the latest configuration it knows to be committed, or
+   * in a later one in its log (dissertation 4.2.2).
    */
   mayStartElection(node: NodeId, state: RaftState): boolean {
     const { entries } = this.memory.nodes[node]!;
@@ -289,32 +296,33 @@ export class MembershipChecks {
     );
   }
 
-  /** 4.2.2: a removed leader stays leader until its removal is committed. */
+  /** Checks that a leader steps down once its own removal is committed (dissertation 4.2.2). */
   #checkLeader(node: NodeId, { index, configuration }: LoggedConfiguration, state: RaftState): void {
     if (index > state.commitIndex || isVoter(configuration, node)) return;
     this.#reportNode(
       node,
       `${this.#view.nameOf(node)} steps down once it has committed its removal (dissertation 4.2.2)`,
-      `it is leader, and uses ${this.#describe({ index, configuration })}`,
+      `it is still leader and uses ${this.#describe({ index, configuration })}`,
     );
   }
 
-  /** §7: a durable snapshot has the latest configuration up to its last index. */
+  /** Checks that the durable snapshot contains the configuration in effect at its last index (§7). */
   #checkSnapshot(node: NodeId, known: NodeMembership): void {
     const snapshot = durableSnapshot(this.#view, node);
-    // Negated, because a faulty node may write a snapshot without a last index.
+    // The comparison is negated because a buggy node may write a snapshot with no last index.
     if (snapshot === undefined || !(snapshot.lastIndex > known.snapshotIndex)) return;
     known.snapshotIndex = snapshot.lastIndex;
     const expected = this.#committedAsOf(snapshot.lastIndex);
     if (snapshot.configuration.index === expected.index) return;
     this.#reportNode(
       node,
-      `the snapshot of ${this.#view.nameOf(node)} up to entry ${snapshot.lastIndex} has the configuration of ${this.#describe(expected)}`,
-      `it has that of ${this.#describe(snapshot.configuration)}`,
+      `${this.#view.nameOf(node)}'s snapshot up to entry ${snapshot.lastIndex} has the configuration from ` +
+        `${this.#describe(expected)}`,
+      `it has the one from ${this.#describe(snapshot.configuration)}`,
     );
   }
 
-  /** Checks that the new configuration of a node does not allow two leaders. */
+  /** Checks that a node's new configuration does not allow two leaders. */
   #checkIntersections(node: NodeId): void {
     if (!this.#isElectable(node)) return;
     const mine = this.#latest(node);
@@ -325,14 +333,15 @@ export class MembershipChecks {
       if (quorumsIntersect(mine.configuration, theirs.configuration) || !this.#isElectable(other)) continue;
       this.#reportNode(
         node,
-        'quorums of nodes that can be elected at the same time overlap',
-        `${this.#view.nameOf(node)} uses ${this.#describe(mine)}, ${this.#view.nameOf(other)} uses ${this.#describe(theirs)}`,
+        'any two nodes that could be elected at the same time have overlapping quorums',
+        `${this.#view.nameOf(node)} uses ${this.#describe(mine)}, but ${this.#view.nameOf(other)} uses ` +
+          `${this.#describe(theirs)}`,
       );
       return;
     }
   }
 
-  /** Whether the nodes that may vote, and whose logs are not more up to date, are a quorum (§5.4.1). */
+  /** Whether the node's log is up to date enough to win votes from a quorum (§5.4.1). */
   #isElectable(node: NodeId): boolean {
     const own: RaftState = this.#view.stateOf(node);
     const ownTerm = lastLogTerm(own);
@@ -362,17 +371,16 @@ export class MembershipChecks {
   }
 }
 
-/** Returns what is wrong with the step between two configurations, or an empty text. */
-function invalidStep(before: Configuration, after: Configuration): string {
+/** Explains why `after` can't directly follow `before`, or returns undefined if it can. */
+function findStepError(before: Configuration, after: Configuration): string | undefined {
   if (isJoint(before)) {
-    return !isJoint(after) && votersThatDiffer(before.voters, after.voters) === 0
-      ? ''
-      : 'a joint configuration must be followed by its own new voters';
+    const leavesJoint = !isJoint(after) && votersThatDiffer(before.voters, after.voters) === 0;
+    return leavesJoint ? undefined : 'a joint configuration must be followed by one with only its new voters';
   }
-  if (isJoint(after))
-    return votersThatDiffer(before.voters, after.outgoing) === 0
-      ? ''
-      : 'its outgoing voters are not the previous voters';
+  if (isJoint(after)) {
+    const keepsOldVoters = votersThatDiffer(before.voters, after.outgoing) === 0;
+    return keepsOldVoters ? undefined : 'its outgoing voters are not the previous voters';
+  }
   const count = votersThatDiffer(before.voters, after.voters);
-  return count <= 1 ? '' : `${count} voters differ`;
+  return count <= 1 ? undefined : `${count} voters differ`;
 }

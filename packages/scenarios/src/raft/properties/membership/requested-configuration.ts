@@ -1,14 +1,14 @@
 /**
- * Computes the configuration that a membership change leads to (dissertation 4.1, 4.3; etcd's confchange). A second,
- * simpler implementation, to compare the nodes with.
+ * A simple reference implementation of membership changes, used to check the nodes (dissertation 4.1, 4.3; etcd's
+ * confchange).
  *
- * If several steps name the same node, the last one counts. A node that becomes a learner but still votes in the
- * outgoing configuration is in `learnersNext`.
+ * If several steps refer to the same node, the last one wins. A node that becomes a learner but still votes in the
+ * outgoing configuration goes into `learnersNext`.
  */
 import type { ChangeRequest, Configuration } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 
-/** `request` is null if the leader leaves a joint configuration automatically. */
+/** Returns the configuration after a change. `request` is null when a joint configuration is left automatically. */
 export function requestedConfiguration(before: Configuration, request: ChangeRequest | null): Configuration {
   if (request === null || (request.steps.length === 0 && before.outgoing.length > 0)) {
     return {
@@ -22,14 +22,12 @@ export function requestedConfiguration(before: Configuration, request: ChangeReq
   const requested = new Map<NodeId, string>();
   for (const { kind, node } of request.steps) if (kind !== 'update' && node >= 0) requested.set(node, kind);
   const known = ascending([...new Set([...before.voters, ...before.learners, ...requested.keys()])]);
-  const learning = known.filter(
-    (node) => (requested.get(node) ?? (before.learners.includes(node) ? 'add-learner' : '')) === 'add-learner',
-  );
+  const membersAfter = (kind: string, current: readonly NodeId[]): NodeId[] =>
+    known.filter((node) => (requested.has(node) ? requested.get(node) === kind : current.includes(node)));
+  const learning = membersAfter('add-learner', before.learners);
   const outgoing = request.joint ? before.voters : [];
   return {
-    voters: known.filter(
-      (node) => (requested.get(node) ?? (before.voters.includes(node) ? 'add-voter' : '')) === 'add-voter',
-    ),
+    voters: membersAfter('add-voter', before.voters),
     outgoing,
     learners: learning.filter((node) => !outgoing.includes(node)),
     learnersNext: learning.filter((node) => outgoing.includes(node)),

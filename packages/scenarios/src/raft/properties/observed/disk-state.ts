@@ -1,4 +1,4 @@
-/** Reads the disks of Raft nodes, also of nodes that are down. */
+/** Reads a Raft node's disk, even while the node is down. */
 import {
   ENTRIES_LOG,
   HARD_STATE_CELL,
@@ -18,7 +18,7 @@ export function durableHardState(view: WorldView, node: NodeId): HardState | und
   return view.durableDiskOf(node).readCell(HARD_STATE_CELL);
 }
 
-/** Returns 0 if the node has no durable term. */
+/** Returns the node's durable term, or 0 if it hasn't stored one. */
 export function durableTerm(view: WorldView, node: NodeId): number {
   return durableHardState(view, node)?.currentTerm ?? 0;
 }
@@ -27,12 +27,12 @@ export function durableSnapshot(view: WorldView, node: NodeId): Snapshot | undef
   return view.durableDiskOf(node).readCell(SNAPSHOT_CELL);
 }
 
-/** Returns undefined if the entry is not in the log, or is unreadable. */
+/** Returns the durable entry at `index`, or undefined if it is missing or unreadable. */
 export function durableEntry(view: WorldView, node: NodeId, index: number): LogEntry | undefined {
   return view.durableDiskOf(node).getRecord(ENTRIES_LOG, index);
 }
 
-/** Returns the log on the disk, unsynced writes included. */
+/** Returns the on-disk log, including unsynced writes. */
 export function cachedLog(view: WorldView, node: NodeId): Log<LogEntry> {
   return view.diskOf(node).log(ENTRIES_LOG);
 }
@@ -42,14 +42,12 @@ export function lastDurableIndex(view: WorldView, node: NodeId): number {
   return Math.max(view.durableDiskOf(node).logLastIndex(ENTRIES_LOG), durableSnapshot(view, node)?.lastIndex ?? 0);
 }
 
-/**
- * Whether the node has lost its disk: the identity cell is missing. Raft treats such a node as permanently crashed.
- */
+/** Whether the node lost its disk, judging by its identity cell. Raft treats such a node as permanently crashed. */
 export function hasLostDisk(view: WorldView, node: NodeId): boolean {
   return view.durableDiskOf(node).readCell(IDENTITY_CELL) === undefined;
 }
 
-/** Whether a node has lost its disk or is in repair. */
+/** Whether any node has lost its disk or is repairing its log. */
 export function hasLostDisks(view: WorldView, clusterSize: number): boolean {
   for (let node = 0; node < clusterSize; node += 1) {
     if (hasLostDisk(view, node) || isInRepair(view, node)) return true;
@@ -57,7 +55,7 @@ export function hasLostDisks(view: WorldView, clusterSize: number): boolean {
   return false;
 }
 
-/** Whether the nodes that have lost neither their disk nor entries are no quorum in the configuration of some node. */
+/** Whether too few nodes have intact data to form a quorum, according to any surviving node's configuration. */
 export function hasLostQuorum(view: WorldView, clusterSize: number): boolean {
   const kept = Array.from({ length: clusterSize }, (_, node) => node).filter((node) => !hasLostDisk(view, node));
   const intact = kept.filter((node) => !isInRepair(view, node)).reduce((set, node) => set | (1 << node), 0);
@@ -83,7 +81,7 @@ export function hasDamagedEntry(view: WorldView, node: NodeId): boolean {
   return false;
 }
 
-/** Whether the entry is corrupt. A torn entry at the end of the log is not damage, but an interrupted write. */
+/** Whether the entry is corrupt. A torn entry at the end of the log is just an interrupted write and doesn't count. */
 function isDamaged(view: WorldView, node: NodeId, index: number): boolean {
   const disk = view.durableDiskOf(node);
   const error = disk.recordError(ENTRIES_LOG, index);

@@ -1,5 +1,5 @@
 /**
- * Sets of nodes as bit sets, and quorums of them. Independent of the quorum code of the node program.
+ * Bit sets of nodes and quorum tests on them, written independently of the Raft implementation's quorum code.
  *
  * Node ids must be below 30.
  */
@@ -26,7 +26,7 @@ function isMajority(set: number, voters: number): boolean {
   return sizeOf(set & voters) * 2 > sizeOf(voters);
 }
 
-/** The voters of a configuration. `outgoing` is empty unless the configuration is joint. */
+/** A configuration's voters, as bit sets. `outgoing` is empty unless the configuration is joint. */
 export interface VoterSets {
   readonly voters: number;
   readonly outgoing: number;
@@ -41,7 +41,7 @@ export function voterSetsOf(configuration: Configuration): VoterSets {
   return { voters: setOf(configuration.voters), outgoing: setOf(configuration.outgoing) };
 }
 
-/** Returns text such as `2 of 5 voters`. */
+/** Describes how many voters are in the set, for example `2 of 5 voters`. */
 export function countIn(set: number, { voters, outgoing }: VoterSets): string {
   const text = `${sizeOf(set & voters)} of ${sizeOf(voters)} voters`;
   if (outgoing === 0) return text;

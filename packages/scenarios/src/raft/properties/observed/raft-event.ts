@@ -1,4 +1,4 @@
-/** The input of the checks: Raft nodes and their events. */
+/** The event object passed to Raft checks. */
 import type { RaftMessage, RaftState } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { Reporter, WorldView } from '@barksim/authoring/protocols';
@@ -12,15 +12,15 @@ export interface RaftEvent {
   /** Raft nodes have the ids below `clusterSize`. Clients and operators follow. */
   readonly clusterSize: number;
   node: NodeId;
-  /** The state of the node after the event. */
+  /** The node's state after the event. */
   state: RaftState;
-  /** The state of the node before the event. The observer updates it after the checks. */
+  /** The node's state before the event. The observer updates it after the checks. */
   before: WatchedNode;
-  /** Messages that the node has sent during the event. */
+  /** Messages that the node sent during the event. */
   readonly sent: SentMessages;
 }
 
-/** Returns the message or timer that the event has delivered, if any. A timer has a type too, but no sender. */
+/** Returns the message or timer delivered by the current event, if any. Timers also have a `type`, but no sender. */
 export function messageOf(view: WorldView): RaftMessage | undefined {
   return view.handled as RaftMessage | undefined;
 }

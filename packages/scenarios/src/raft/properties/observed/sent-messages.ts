@@ -1,4 +1,4 @@
-/** Collects what a node sends during an event, for the checks that need the state of the node after the event. */
+/** Records what a node sends during an event, so that it can be checked against the node's state afterward. */
 import type { ClientReply, KeyValueClientState, RaftMessage, ReadIndexReply } from '@barksim/barkfs-nodes/raft';
 import type { NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/protocols';
@@ -11,7 +11,7 @@ export interface ExpiredSession {
 
 const NO_SESSIONS: readonly ExpiredSession[] = [];
 
-/** Sets of nodes are bit sets of node ids. Sets of clients are bit sets of client numbers, which count from 0. */
+/** A summary of one event's messages. Recipients are bit sets of node ids or, for clients, zero-based numbers. */
 export class SentMessages {
   /** The sender, or -1 if nothing was collected. Only one node sends during an event. */
   by: NodeId = -1;
@@ -21,18 +21,18 @@ export class SentMessages {
   leaderMessagesTo = 0;
   /** The node that was sent TimeoutNow, or -1. */
   timeoutNowTo: NodeId = -1;
-  /** The node has replied to a read request in the event that delivered it. */
+  /** Whether the node replied to a read request in the same event that delivered it. */
   hasServedReadImmediately = false;
-  /** Clients whose reads outside the log were served. */
+  /** Clients that were served a read that bypassed the log. */
   readRepliesTo = 0;
   /** Clients whose reads a follower may now serve. */
   readIndexFor = 0;
-  /** Clients that got the result of an operation, or the news that their session has expired. */
+  /** Clients that were sent a result or told that their session expired. */
   repliesTo = 0;
   expiredSessions: readonly ExpiredSession[] = NO_SESSIONS;
   /** Clients that were redirected to another node. */
   redirected = 0;
-  /** Replies to an operator about a membership change. */
+  /** Whether the node replied to a membership change request, and with which outcome. */
   hasRepliedToOperator = false;
   hasRefusedChange = false;
   hasConfirmedChange = false;
@@ -100,20 +100,20 @@ export class SentMessages {
   }
 }
 
-/** Identifies an operation of a client. */
+/** Identifies a client operation. */
 export interface OperationNumber {
   readonly session: number;
   readonly sequence: number;
 }
 
-/** Whether the client is waiting for this operation, and it is a read outside the log. */
+/** Whether this operation is a read that bypasses the log, and the client is still waiting for it. */
 export function isAwaitedRead(client: NodeId, { session, sequence }: OperationNumber, view: WorldView): boolean {
   if (view.kindOf(client) !== 'kv-client') return false;
   const state: KeyValueClientState = view.stateOf(client);
   return state.isDirect && state.command !== null && state.session === session && state.sequence === sequence;
 }
 
-/** Whether the reply belongs to the read request that the current event delivers. */
+/** Whether the reply answers the read request delivered by the current event. */
 function isReplyToCurrentRead(to: NodeId, reply: ClientReply | ReadIndexReply, view: WorldView): boolean {
   const request = messageOf(view);
   if (request === undefined || view.handledFrom !== to) return false;

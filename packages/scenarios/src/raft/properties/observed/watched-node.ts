@@ -3,12 +3,12 @@ import { CONFIGURATION, type LogEntry, type RaftRole, type RaftState } from '@ba
 import type { Micros, NodeId } from '@barksim/authoring';
 import { setOf } from './node-sets.ts';
 
-/** A reply to the node may decide an election, or whether it stays leader. */
+/** Set while a reply could decide whether the node wins an election or remains leader. */
 export const TRACK_QUORUM = 1;
-/** The node has received a request whose handling is checked, or faults have stopped. */
+/** Set once the node is sent a request whose handling is checked, or once faults have stopped. */
 export const TRACK_MESSAGES = 2;
 
-/** The first fields are compared after every event. They are next to each other in memory. */
+/** A node's last observed state. Fields compared after every event come first, to keep them adjacent in memory. */
 export interface WatchedNode {
   commitIndex: number;
   lastApplied: number;
@@ -20,9 +20,9 @@ export interface WatchedNode {
   lastEntry: LogEntry | undefined;
   /** Deadline of the leader's next CheckQuorum check. */
   quorumCheckAtMicros: Micros;
-  /** Reasons to look at every message that the node handles: a bit set of the constants above. */
+  /** The `TRACK_*` flags. If any is set, the observer inspects every message that the node handles. */
   trackedFor: number;
-  /** Last index that the node has acknowledged in `acknowledgedTerm`. Acks of snapshots do not count. */
+  /** Last index that the node has acknowledged in `acknowledgedTerm`. Snapshot acks do not count. */
   acknowledgedIndex: number;
   acknowledgedTerm: number;
   baseIndex: number;
@@ -32,16 +32,16 @@ export interface WatchedNode {
   configurationIndex: number;
   voters: number;
   outgoing: number;
-  /** The latest vote that the node has sent, or -1, and its term. */
+  /** The candidate that the node last sent a vote to (or -1), and the term of that vote. */
   sentVote: number;
   sentVoteTerm: number;
   bootTerm: number;
-  /** By the monotonic clock of the node, as are the next two times. */
+  /** Boot time on the node's monotonic clock. */
   bootedAtMicros: Micros;
   electionTimer: number;
-  /** When the election timeout was last reset. */
+  /** When the election timeout was last reset, on the node's monotonic clock. */
   timerResetAtMicros: Micros;
-  /** Virtual time since when the node should have started an election, or 0. */
+  /** The virtual time at which the node was first seen to be overdue for an election, or 0. */
   overdueSinceMicros: Micros;
   hasLostDisk: boolean;
 }
@@ -75,7 +75,7 @@ export function newWatchedNode(): WatchedNode {
   };
 }
 
-/** Copies the state of a node that has booted. The summary of its messages stays. */
+/** Copies a node's state after a boot or an aborted handler, leaving the message summary unchanged. */
 export function watchState(watched: WatchedNode, state: RaftState): void {
   watchRole(watched, state);
   watchLog(watched, state);
@@ -86,7 +86,7 @@ export function watchState(watched: WatchedNode, state: RaftState): void {
   watchVoters(watched, state);
 }
 
-/** Updates the voters. Called last, because the decisions of an event need a quorum of the earlier voters. */
+/** Copies the voters. Call this last, because an event's decisions are checked against the previous voters. */
 export function watchVoters(watched: WatchedNode, state: RaftState): void {
   watched.configurationIndex = state.configurationIndex;
   watched.voters = setOf(state.configuration.voters);
@@ -106,7 +106,7 @@ export function watchLog(watched: WatchedNode, { log, baseIndex }: RaftState): v
   watched.lastEntry = log.length === 0 ? undefined : log[log.length - 1];
 }
 
-/** Whether the log is the same, or has only more commands, and no change of the configuration is in progress. */
+/** Whether the log is unchanged except for appended commands, and no membership change is in progress. */
 export function isOrdinaryStep(watched: WatchedNode, { log, baseIndex, configurationIndex }: RaftState): boolean {
   const { length } = watched;
   if (baseIndex !== watched.baseIndex || configurationIndex !== watched.configurationIndex) return false;
@@ -118,7 +118,7 @@ export function isOrdinaryStep(watched: WatchedNode, { log, baseIndex, configura
   return true;
 }
 
-/** Whether a new entry is missing. The Raft kit reports that, and the other checks cannot read such a log. */
+/** Whether there is a gap among the new entries. The Raft kit reports gaps, and the checks here can't handle them. */
 export function hasHole(watched: WatchedNode, { log }: RaftState): boolean {
   for (let position = log.length - 1; position >= 0; position -= 1) {
     if (log[position] === undefined) return true;

@@ -1,18 +1,17 @@
 /**
- * The committed entries, and what the reference store has made of each. The Raft kit checks that all nodes commit the
- * same ones. Entries that every node has in a durable snapshot are removed, so that the table does not grow with the
- * run.
+ * The committed entries, each with its effect on the reference store. The Raft kit checks that all nodes agree on them.
+ * To keep memory bounded, entries are discarded once every node has them in a durable snapshot.
  */
 import type { LogEntry, RaftState } from '@barksim/barkfs-nodes/raft';
 
 export interface LogRow {
   readonly index: number;
   readonly entry: LogEntry;
-  /** Key of the operation, once the entry is applied. -1 for a no-op. */
+  /** The operation's key, set when the entry is applied. -1 for a no-op. */
   key: number;
   /** Value of the key after the operation, or `ABSENT`. */
   valueAfter: number;
-  /** False for no-ops, duplicates, and operations of expired sessions. */
+  /** False for no-ops, duplicates, and operations from expired sessions. */
   tookEffect: boolean;
   /** Digest of the reference store after the entry. */
   digest: number;
@@ -36,7 +35,7 @@ export function rowAt(table: CommittedLog, index: number): LogRow | undefined {
   return position >= 0 && position < table.rows.length ? table.rows[position] : undefined;
 }
 
-/** Adds the entries that the node is the first to commit. */
+/** Adds any entries that this node has committed and the table doesn't have yet. */
 export function addCommitted(table: CommittedLog, { log, baseIndex, commitIndex }: RaftState): void {
   for (let index = table.lastCommitted + 1; index <= commitIndex; index += 1) {
     const entry = log[index - baseIndex - 1];

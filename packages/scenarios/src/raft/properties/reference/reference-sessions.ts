@@ -1,19 +1,16 @@
-/**
- * Computes which client sessions are open after a log entry (dissertation 6.3). A second, simpler implementation, to
- * compare the nodes with.
- */
+/** A simple reference implementation of client session expiry, used to check the nodes (dissertation 6.3). */
 import type { LogEntry, OpenSession, SessionExpiry } from '@barksim/barkfs-nodes/raft';
 import type { Micros, NodeId } from '@barksim/authoring';
 
 export interface SessionBounds {
-  /** Maximum number of open sessions. 0: sessions never expire, and are not opened explicitly. */
+  /** Maximum number of open sessions. If 0, sessions never expire and are not opened explicitly. */
   readonly sessionLimit: number;
   readonly sessionTimeoutMicros: Micros;
 }
 
 export interface ReferenceSessions extends SessionExpiry {
   readonly bounds: SessionBounds;
-  /** The number of the latest session of each client, by node id. */
+  /** Each client's latest session number, keyed by node id. */
   readonly latest: Map<NodeId, number>;
 }
 
@@ -28,7 +25,7 @@ export function isOpen({ open }: ReferenceSessions, client: NodeId, session: num
   return open.some((each) => each.client === client && each.session === session);
 }
 
-/** Advances the log time to that of the entry. Returns the sessions that expire. */
+/** Advances the log time to the entry's timestamp and returns the sessions that expire as a result. */
 export function advanceLogTime(sessions: ReferenceSessions, entry: LogEntry): OpenSession[] {
   if (entry.stampMicros > sessions.logTimeMicros) sessions.logTimeMicros = entry.stampMicros;
   const { sessionTimeoutMicros } = sessions.bounds;
@@ -40,7 +37,7 @@ export function advanceLogTime(sessions: ReferenceSessions, entry: LogEntry): Op
   return expired;
 }
 
-/** Applies a client's entry, after `advanceLogTime`. `closed` is the session that is closed to make room. */
+/** Applies a client's entry. Call `advanceLogTime` first. `closed` is the session evicted to make room, if any. */
 export function admitEntry(
   sessions: ReferenceSessions,
   { client, session, sequence }: LogEntry,

@@ -1,8 +1,8 @@
 /**
- * A reference implementation of the key-value store and its client sessions. Applies the committed log once, in order.
+ * A reference implementation of the key-value store and its client sessions. It applies each committed entry once.
  *
- * Each entry's effect, and a digest of the whole store, go into the committed log. Nodes and snapshots are compared
- * with the row of their own applied index.
+ * Each entry's effect is recorded in the committed log along with a digest of the whole store, so that any node or
+ * snapshot can be checked against the row at its applied index.
  */
 import type { ClientSession, KeyValueCommand, KeyValueState, SessionExpiry } from '@barksim/barkfs-nodes/raft';
 import type { LogRow, CommittedLog } from './committed-log.ts';
@@ -12,7 +12,7 @@ import { admitEntry, advanceLogTime, newReferenceSessions } from './reference-se
 import type { KeyWrites } from './write-history.ts';
 import { recordWrite } from './write-history.ts';
 
-/** The last operation of a client that took effect. */
+/** A client's most recent operation that took effect. */
 export interface LastEffect {
   session: number;
   sequence: number;
@@ -36,7 +36,7 @@ export interface ReferenceStore {
   digest: number;
 }
 
-/** Stands for "no value" in the committed log. Written values are positive. */
+/** Represents "no value" in the committed log. Written values are positive. */
 export const ABSENT = -1;
 
 const ENDLESS_SESSIONS: SessionBounds = { sessionLimit: 0, sessionTimeoutMicros: 0 };
@@ -103,7 +103,7 @@ function isAdmitted(store: ReferenceStore, sessions: ReferenceSessions, row: Log
   return mayExecute;
 }
 
-/** Nodes keep only the number of a session that was just opened or closed. The digest does the same. */
+/** Reduces a client's digest to its session number, which is all a node keeps after opening or closing a session. */
 function forgetEffect(store: ReferenceStore, client: number): void {
   const effect = effectOf(store, client);
   const digest = digestSession(client, { session: effect.session, sequence: 0, result: null });
@@ -111,7 +111,7 @@ function forgetEffect(store: ReferenceStore, client: number): void {
   effect.digest = digest;
 }
 
-/** Never returns 0, which stands for sessions that never expire. */
+/** Hashes the open sessions and the log time. Never returns 0, which is reserved for sessions that can't expire. */
 export function digestOfExpiry(expiry: SessionExpiry): number {
   let digest = mixNumber(1, expiry.logTimeMicros);
   for (const { client, session, usedAtMicros } of expiry.open)
@@ -119,7 +119,7 @@ export function digestOfExpiry(expiry: SessionExpiry): number {
   return digest === 0 ? 1 : digest;
 }
 
-/** `client` counts from 0, unlike node ids. */
+/** Returns a client's last effect. `client` is a zero-based client number, not a node id. */
 export function effectOf(store: ReferenceStore, client: number): LastEffect {
   while (store.effects.length <= client) {
     store.effects.push({ session: 0, sequence: 0, index: 0, result: null, digest: 0 });
@@ -127,7 +127,7 @@ export function effectOf(store: ReferenceStore, client: number): LastEffect {
   return store.effects[client]!;
 }
 
-/** Copies field by field, because V8 is slow at spreading objects of different origin. */
+/** Copies field by field, because V8 is slow at spreading objects with different hidden classes. */
 export function copyEffect({ session, sequence, index, result, digest }: LastEffect): LastEffect {
   return { session, sequence, index, result, digest };
 }
@@ -164,12 +164,12 @@ export function digestOfStore(machine: KeyValueState, sessions: readonly ClientS
   return digest;
 }
 
-/** Returns 0 for an absent key, so that it does not matter whether the store has an entry for it. */
+/** Hashes a key and its value. An absent value hashes to 0, so a null slot is equivalent to no slot. */
 function digestValue(key: number, value: number | null): number {
   return value === null ? 0 : mixNumber(key + 1, value);
 }
 
-/** Returns 0 for a client without a session. */
+/** Hashes a client's session, or returns 0 if it doesn't have one. */
 function digestSession(
   client: number,
   row: { readonly session: number; readonly sequence: number; readonly result: unknown },
@@ -180,10 +180,11 @@ function digestSession(
 
 function mixResult(seed: number, result: unknown): number {
   if (typeof result === 'number') return mixNumber(seed, result);
-  return mix(seed, result === true ? -1 : result === false ? -2 : -3);
+  if (typeof result === 'boolean') return mix(seed, result ? -1 : -2);
+  return mix(seed, -3);
 }
 
-/** Mixes both halves of a safe integer. Skips the division, which is slow, if the upper half is 0. */
+/** Mixes a safe integer into the hash, skipping the slow division if the value fits in 32 bits. */
 function mixNumber(seed: number, value: number): number {
   const low = value | 0;
   return low === value ? mix(seed, low) : mix(mix(seed, low), Math.floor(value / 0x1_0000_0000));

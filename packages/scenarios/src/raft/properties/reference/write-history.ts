@@ -1,12 +1,12 @@
 /**
- * The values that each key has had, by log index. Used to check reads that do not go through the log.
+ * Tracks each key's values by log index, in order to check reads that bypass the log.
  *
- * Such a read is linearizable if its value was current at some index that is not below its floor. The floor is the
- * highest index of all operations that completed before the read started. The read gets the lowest possible index,
- * which leaves the most freedom to later reads. Values are unique, so a value identifies its write.
+ * A read's floor is the highest index of any operation that completed before the read started. The read is linearizable
+ * if its value was current at some index at or above the floor. It is assigned the lowest such index, which constrains
+ * later reads the least. Values are unique, so each value identifies its write.
  */
 
-/** The writes of one key, oldest first. */
+/** The writes to one key, oldest first. */
 export interface KeyWrites {
   /** Log indices. */
   readonly indices: number[];
@@ -19,7 +19,7 @@ export function recordWrite(writes: KeyWrites[], key: number, index: number, val
   writes[key]!.values.push(value);
 }
 
-/** Returns the first index from `floor` on at which the key had the value, or -1. `null` stands for no value. */
+/** Returns the first index at or after `floor` where the key had this value (null means absent), or -1. */
 export function indexOfRead(writes: readonly KeyWrites[], key: number, value: number | null, floor: number): number {
   const known = writes[key];
   if (known === undefined || known.indices.length === 0) return value === null ? floor : -1;

@@ -1,4 +1,4 @@
-/** Turns the demands of a lab test into deadlines. */
+/** Turns a lab test's timed assertions (`Demand`) into checks. */
 import type { RaftState } from '@barksim/barkfs-nodes/raft';
 import { at, type Check, type NodeId } from '@barksim/authoring';
 import type { WorldView } from '@barksim/authoring/protocols';
@@ -28,7 +28,7 @@ export function deadlineOf(demand: Demand, clusterSize: number, tester: NodeId):
         {
           name: AGREEMENT,
           expected:
-            `${demand.by} servers apply command ${demand.sequence} of the tester` +
+            `${demand.by} servers apply the tester's command ${demand.sequence}` +
             (demand.kind === 'agreed' ? ', and the tester receives a reply' : ''),
         },
         (_nodes, { view }) => {
@@ -44,7 +44,7 @@ export function deadlineOf(demand: Demand, clusterSize: number, tester: NodeId):
         atMicros,
         {
           name: NO_AGREEMENT,
-          expected: `no server applies command ${demand.sequence} of the tester, which did not reach a majority`,
+          expected: `no server applies the tester's command ${demand.sequence}, which did not reach a majority`,
         },
         (_nodes, { view }) => {
           const by = countApplied(view, clusterSize, tester, demand.sequence);
@@ -56,7 +56,7 @@ export function deadlineOf(demand: Demand, clusterSize: number, tester: NodeId):
         atMicros,
         {
           name: ONE_PLACE_EACH,
-          expected: `${demand.entries} entries are committed: one per command, and the first entry of the leader`,
+          expected: `${demand.entries} entries are committed: one per command, plus the leader's initial no-op`,
         },
         (_nodes, { view }) => {
           const highest = highestCommit(view, clusterSize);
@@ -100,7 +100,7 @@ function findMajorityLeader(view: WorldView, clusterSize: number): string | unde
   return undefined;
 }
 
-/** Number of running servers that have applied this command of the tester, or a later one. */
+/** Number of running servers that have applied this tester command or a later one. */
 function countApplied(view: WorldView, clusterSize: number, tester: NodeId, sequence: number): number {
   let count = 0;
   for (let node = 0; node < clusterSize; node += 1) {

@@ -8,7 +8,7 @@ import { lab4B } from './lab-4b.ts';
 import { lab4C } from './lab-4c.ts';
 
 /**
- * The tests of MIT 6.5840 (2025), labs 3 and 4, in their order. They follow the intent of the tests, and contain no code
- * of the labs. Some have fewer failures or shorter rounds. Lab 5 is left out, because there is no sharded store.
+ * The tests from labs 3 and 4 of MIT 6.5840 (2025), in their original order. They follow each test's intent without
+ * using any lab code, and some have fewer failures or shorter rounds. Lab 5 is omitted because it needs sharding.
  */
 export const mitScenarios: readonly Scenario[] = [...lab3A, ...lab3B, ...lab3C, ...lab3D, ...lab4A, ...lab4B, ...lab4C];

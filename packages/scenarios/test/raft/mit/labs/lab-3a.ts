@@ -9,10 +9,10 @@ const FIRST_CHECK_MICROS = 500 * MILLISECOND;
 const initialElection = labScenario({
   name: 'mit/3a-initial-election',
   title: 'InitialElection (3A)',
-  summary: 'three servers elect a leader, and keep it',
+  summary: 'three servers elect a leader and keep it',
   description:
     'Within one second, all servers follow one leader. It stays leader, because nothing fails. Budget: at most 30 ' +
-    'requests for the election, including the heartbeats of the first half second.',
+    'requests for the election, including the heartbeats in the first half second.',
   servers: 3,
   durationMicros: 5 * SECOND,
   expectedCoverage: ['raft/follower-to-candidate', 'raft/candidate-to-leader'],
@@ -30,8 +30,7 @@ export function limitElectionRequests(script: LabScript): void {
 const reElection = labScenario({
   name: 'mit/3a-re-election',
   title: 'ReElection (3A)',
-  summary:
-    'the leader is disconnected, then two of three servers are: there is a leader only while a majority is connected',
+  summary: 'as servers are disconnected, there is a leader only while a majority is connected',
   description:
     'The leader is disconnected, and the others elect a new one. The old leader returns as a follower. Then two ' +
     'servers are disconnected, so that no server may lead a majority. One returns, and there is a leader again. ' +
@@ -66,10 +65,10 @@ const ITERATIONS = 10;
 const manyElections = labScenario({
   name: 'mit/3a-many-elections',
   title: 'ManyElections (3A)',
-  summary: 'three of seven servers are disconnected, ten times: the other four always have a leader',
+  summary: 'three of seven servers are repeatedly disconnected, and the other four always have a leader',
   description:
-    'Ten times, three random servers are disconnected and return. The other four keep their leader, or elect a new ' +
-    'one within two seconds.',
+    'In each of ten rounds, three random servers are disconnected and then reconnected. The other four keep their ' +
+    'leader or elect a new one within two seconds.',
   servers: 7,
   durationMicros: 26 * SECOND,
   bugs: ['E9', 'R25', 'R35'],

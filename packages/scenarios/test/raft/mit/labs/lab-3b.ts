@@ -6,9 +6,8 @@ import { ELECTION_MICROS, AGREEMENT_MICROS } from './lab-script.ts';
 import { labScenario } from './lab-test.ts';
 
 /**
- * Messages arrive in order in tests with a message budget. A leader pipelines entries, so a message that overtakes
- * another one is rejected and sent again. This would exceed the budgets, which are made for servers that wait for each
- * reply.
+ * An in-order network for tests with a message budget. Our leader pipelines entries, so reordered messages are rejected
+ * and resent. That would exceed the budgets, which assume that servers wait for each reply.
  */
 const IN_ORDER: NetworkOptions = { defaults: { ...QUIET_LINK, fifo: true } };
 
@@ -17,8 +16,8 @@ const basicAgree = labScenario({
   title: 'BasicAgree (3B)',
   summary: 'three commands, each applied by all servers and stored in one log entry',
   description:
-    'Three servers apply each of three commands within 250 ms. The log contains only these commands and the first ' +
-    'entry of the leader.',
+    'Three servers apply each of three commands within 250 ms. The log contains only these commands and the ' +
+    "leader's initial no-op.",
   servers: 3,
   durationMicros: 5 * SECOND,
   write(script) {
@@ -32,9 +31,9 @@ const rpcBytes = labScenario({
   title: 'RPCBytes (3B)',
   summary: 'a leader sends each command to each follower once',
   description:
-    'Budget: ten commands, one after the other, are sent to each of two followers once, which makes 20 copies. The ' +
-    'lab counts bytes of large commands, and allows twice as much: 3 x 10 x 5,000 + 50,000. Messages between ' +
-    'servers arrive in order.',
+    'Budget: ten sequential commands are sent once to each of two followers, for 20 copies in total. The lab ' +
+    'counts the bytes in large commands instead, and allows twice as much: 3 x 10 x 5,000 + 50,000. Messages ' +
+    'between servers arrive in order.',
   servers: 3,
   settings: { network: IN_ORDER },
   durationMicros: 7 * SECOND,
@@ -49,7 +48,7 @@ const rpcBytes = labScenario({
 const followerFailure = labScenario({
   name: 'mit/3b-follower-failure',
   title: 'FollowerFailure (3B)',
-  summary: 'commands commit without one of two followers, but not without both',
+  summary: 'commands commit with one of two followers disconnected, but not with both',
   description:
     'One of two followers is disconnected, and commands still commit. Then the other one is disconnected too, and ' +
     'no command may commit for two seconds.',
@@ -101,7 +100,7 @@ const leaderFailure = labScenario({
 const failAgree = labScenario({
   name: 'mit/3b-fail-agree',
   title: 'FailAgree (3B)',
-  summary: 'a follower catches up after it was disconnected',
+  summary: 'a follower catches up after being disconnected',
   description:
     'A follower is disconnected while four commands commit. After it returns, all three servers apply a new ' +
     'command within two seconds.',
@@ -151,7 +150,7 @@ const failNoAgree = labScenario({
 const concurrentStarts = labScenario({
   name: 'mit/3b-concurrent-starts',
   title: 'ConcurrentStarts (3B)',
-  summary: 'five concurrent commands commit, each once',
+  summary: 'five concurrent commands each commit exactly once',
   description:
     'Five commands are sent to the leader at the same time. All servers apply them within 250 ms, and the log ' +
     'contains each command once.',
@@ -203,13 +202,13 @@ const MAX_BACKUP_REFUSALS = (2 + 4) * (3 + 1);
 const backup = labScenario({
   name: 'mit/3b-backup',
   title: 'Backup (3B)',
-  summary: 'leaders quickly find where the log of a follower diverges',
+  summary: "leaders quickly find where a follower's log diverges",
   description:
     'Three groups of servers accept 50 commands each. The first leader and one follower cannot commit theirs. The ' +
     'other three servers commit theirs. Then two of them accept 50 more that they cannot commit, while the third ' +
     'one is reconnected with the first two. Finally all five servers agree within two seconds. Budget: at most 24 ' +
     'rejected AppendEntries, which is one per leader, follower and diverging term, and one for a short log. ' +
-    'Backing up by one entry at a time takes one per entry. The lab only limits the time. Messages between servers ' +
+    'Naive backtracking would need one rejection per entry. The lab only limits the time. Messages between servers ' +
     'arrive in order.',
   servers: 5,
   settings: { network: IN_ORDER },
@@ -252,9 +251,9 @@ const SERVERS = 3;
 const count = labScenario({
   name: 'mit/3b-count',
   title: 'Count (3B)',
-  summary: 'elections, commands and idle time take few requests',
+  summary: 'elections, commands and idle time stay within their request budgets',
   description:
-    'Budgets, in requests between servers: at most 30 for the first election, counted until half a second; at most ' +
+    'Budgets, in requests between servers: at most 30 for the first election, in the first half second; at most ' +
     '(10 + 1 + 3) x 3 = 42 for ten concurrent commands, until all are committed; at most 3 x 20 = 60 in an idle ' +
     'second. Messages between servers arrive in order.',
   servers: SERVERS,

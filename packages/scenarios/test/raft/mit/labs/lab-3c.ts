@@ -10,8 +10,8 @@ const persist1 = labScenario({
   title: 'Persist1 (3C)',
   summary: 'all servers restart, then the leader, then a follower: nothing is lost',
   description:
-    'All three servers lose power, then the leader twice, then a follower. The last two times, the other servers ' +
-    'commit a command in the meantime. After each restart, all running servers agree within two seconds.',
+    'All three servers lose power, then the leader twice, then a follower. During the last two outages, the other ' +
+    'servers commit a command. After each restart, all running servers agree within two seconds.',
   servers: 3,
   durationMicros: 22 * SECOND,
   bugs: ['E3', 'F1', 'F3', 'F13'],
@@ -46,8 +46,8 @@ const persist2 = labScenario({
   title: 'Persist2 (3C)',
   summary: 'servers crash in turn, so that consecutive majorities share only one server',
   description:
-    'Three times, two of five servers lose power while the others commit a command. Then the others lose power ' +
-    'too. The first two restart with one of the others, and must learn the command from it.',
+    'In each of three rounds, two of five servers lose power while the others commit a command. Then the others ' +
+    'lose power too. The first two restart along with one of the others and must learn the command from it.',
   servers: 5,
   durationMicros: 36 * SECOND,
   bugs: ['R1', 'F1', 'F13'],
@@ -100,12 +100,12 @@ const persist3 = labScenario({
 });
 
 const FIGURE_8_MICROS = 10 * SECOND;
-/** Delays similar to the time until a leader fails, so that its last entries reach only some followers. */
+/** Messages take about as long as a leader survives, so its last entries reach only some followers. */
 const SLOW_LINKS: NetworkOptions = {
   defaults: { ...QUIET_LINK, delay: { kind: 'uniform', minMicros: 200 * MICROSECOND, maxMicros: 15 * MILLISECOND } },
 };
 
-/** Sends commands to the leader and then makes it fail, usually within 13 ms. At most two servers stay failed. */
+/** Sends commands to the leader and then makes it fail, usually within 13 ms. At most two servers stay down. */
 function failLeaders(script: LabScript, fail: (target: string) => readonly ActiveFault[]): void {
   const end = script.now + FIGURE_8_MICROS;
   const failed: (readonly ActiveFault[])[] = [];
@@ -125,8 +125,8 @@ const figure8 = labScenario({
   title: 'Figure8 (3C)',
   summary: 'leaders crash right after they accept a command, as in figure 8 of the Raft paper',
   description:
-    'For ten seconds, commands are sent to the leader of five servers, which then loses power, mostly before a ' +
-    'majority has the command. Entries of earlier terms remain on some servers and are replicated later. Leaders ' +
+    'For ten seconds, commands are sent to the leader of five servers, which then loses power, usually before a ' +
+    'majority has the command. Entries from earlier terms remain on some servers and are replicated later. Leaders ' +
     'must not commit them by counting replicas (§5.4.2). Finally all five servers agree.',
   servers: 5,
   durationMicros: 18 * SECOND,
@@ -134,7 +134,7 @@ const figure8 = labScenario({
   bugs: ['R1', 'E3', 'F1', 'F13'],
   expectedCoverage: ['fault/crash', 'raft/log-truncated'],
   write(script) {
-    // Disconnecting it first drops its messages in flight, as in the lab.
+    // Disconnect the leader first to drop its in-flight messages, as the lab does.
     failLeaders(script, (leader) => [script.disconnect(leader), script.crash(leader)]);
     script.agree(5, ELECTION_MICROS);
   },
@@ -143,10 +143,10 @@ const figure8 = labScenario({
 const unreliableAgree = labScenario({
   name: 'mit/3c-unreliable-agree',
   title: 'UnreliableAgree (3C)',
-  summary: 'commands of many clients commit although one message in ten is lost',
+  summary: 'commands from many clients commit although one message in ten is lost',
   description:
     'Four clients and the tester send commands to five servers. Messages take up to 27 ms, and one in ten is lost. ' +
-    'Each command of the tester commits within two seconds. Finally all five servers agree.',
+    'Each tester command commits within two seconds. Finally all five servers agree.',
   servers: 5,
   durationMicros: 18 * SECOND,
   settings: { clientCount: 4, network: UNRELIABLE, raft: SLOW_ELECTIONS },
@@ -161,7 +161,7 @@ const unreliableAgree = labScenario({
 const figure8Unreliable = labScenario({
   name: 'mit/3c-figure-8-unreliable',
   title: 'Figure8Unreliable (3C)',
-  summary: 'as Figure8, but leaders are disconnected, and messages are lost, delayed and reordered',
+  summary: 'like Figure8, but leaders are disconnected, and messages are lost, delayed and reordered',
   description:
     'Leaders are disconnected instead of crashing. Messages are lost, late and far out of order, so that requests ' +
     'and replies arrive in later terms. Finally all servers are connected, and agree within six seconds.',
@@ -219,8 +219,8 @@ const reliableChurn = labScenario({
 const unreliableChurn = labScenario({
   name: 'mit/3c-unreliable-churn',
   title: 'UnreliableChurn (3C)',
-  summary: 'as ReliableChurn, with one message in ten lost',
-  description: 'As ReliableChurn, but messages take up to 27 ms, and one in ten is lost.',
+  summary: 'like ReliableChurn, with one message in ten lost',
+  description: 'Like ReliableChurn, but messages take up to 27 ms, and one in ten is lost.',
   servers: 5,
   durationMicros: 20 * SECOND,
   settings: { ...CHURNING_CLIENTS, network: UNRELIABLE, raft: SLOW_ELECTIONS },

@@ -12,7 +12,7 @@ export const SMALL_SNAPSHOTS: Partial<RaftOptions> = { snapshotAfterEntries: SNA
 
 const ITERATIONS = 6;
 
-/** Makes one server fail until the others have taken a snapshot. Every third time, it is the leader. */
+/** Repeatedly takes a server down until the others have taken a snapshot. Every third round targets the leader. */
 function missSnapshots(script: LabScript, fail: (target: string) => ActiveFault, withinMicros: number): void {
   const from = script.now;
   for (let i = 0; i < ITERATIONS; i += 1) {
@@ -30,8 +30,8 @@ function missSnapshots(script: LabScript, fail: (target: string) => ActiveFault,
 }
 
 const INSTALL_STEPS =
-  'Six times, one of three servers is disconnected, sometimes the leader. The others commit 15 to 30 commands and ' +
-  'take a snapshot. After the server returns it needs the snapshot, and all three servers agree.';
+  'In each of six rounds, one of three servers (sometimes the leader) is disconnected. The others commit 15 to 30 ' +
+  'commands and take a snapshot. The server catches up from that snapshot when it returns, and all three agree.';
 export const LOG_LIMIT = ` No log contains more than ${MAX_LOG_ENTRIES} entries.`;
 
 const snapshotBasic = labScenario({
@@ -71,7 +71,7 @@ const snapshotInstall = labScenario({
 const snapshotInstallUnreliable = labScenario({
   name: 'mit/3d-snapshot-install-unreliable',
   title: 'SnapshotInstallUnreliable (3D)',
-  summary: 'as SnapshotInstall, with one message in ten lost',
+  summary: 'like SnapshotInstall, with one message in ten lost',
   description: `${INSTALL_STEPS} Messages take up to 27 ms, and one in ten is lost.${LOG_LIMIT}`,
   servers: 3,
   durationMicros: 66 * SECOND,
@@ -85,7 +85,7 @@ const snapshotInstallUnreliable = labScenario({
 const snapshotInstallCrash = labScenario({
   name: 'mit/3d-snapshot-install-crash',
   title: 'SnapshotInstallCrash (3D)',
-  summary: 'a crashed server restarts from its own snapshot, and receives a newer one',
+  summary: 'a crashed server restarts from its own snapshot and receives a newer one',
   description: `${INSTALL_STEPS} Servers lose power instead of being disconnected.${LOG_LIMIT}`,
   servers: 3,
   durationMicros: 36 * SECOND,
@@ -99,7 +99,7 @@ const snapshotInstallCrash = labScenario({
 const snapshotInstallUnreliableCrash = labScenario({
   name: 'mit/3d-snapshot-install-unreliable-crash',
   title: 'SnapshotInstallUnCrash (3D)',
-  summary: 'as SnapshotInstallCrash, with one message in ten lost',
+  summary: 'like SnapshotInstallCrash, with one message in ten lost',
   description:
     `${INSTALL_STEPS} Servers lose power instead of being disconnected. Messages take up to 27 ms, and one in ten is ` +
     `lost.${LOG_LIMIT}`,
@@ -115,10 +115,10 @@ const snapshotInstallUnreliableCrash = labScenario({
 const snapshotAllCrash = labScenario({
   name: 'mit/3d-snapshot-all-crash',
   title: 'SnapshotAllCrash (3D)',
-  summary: 'all servers lose power repeatedly, and restart from snapshot and log',
+  summary: 'all servers repeatedly lose power and restart from their snapshots and logs',
   description:
-    'Five times, all three servers lose power after a random number of commands, with or without a new snapshot. ' +
-    `They restart from snapshot and log, and agree.${LOG_LIMIT}`,
+    'In each of five rounds, all three servers lose power after a random number of commands, with or without a new ' +
+    `snapshot. They restart from their snapshots and logs, and then agree.${LOG_LIMIT}`,
   servers: 3,
   durationMicros: 20 * SECOND,
   settings: { raft: SMALL_SNAPSHOTS },

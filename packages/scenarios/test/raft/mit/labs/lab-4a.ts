@@ -17,7 +17,7 @@ const rsmBasic = labScenario({
   name: 'mit/4a-basic',
   title: 'Basic (4A)',
   summary: 'ten operations, each executed by all three servers',
-  description: 'Ten operations, one after the other. All three servers execute each of them within 250 ms.',
+  description: 'Ten operations are submitted in sequence. All three servers execute each of them within 250 ms.',
   servers: 3,
   durationMicros: 6 * SECOND,
   write(script) {
@@ -91,9 +91,9 @@ const rsmLeaderPartition = labScenario({
 const rsmRestartReplay = labScenario({
   name: 'mit/4a-restart-replay',
   title: 'RestartReplay (4A)',
-  summary: 'servers execute the whole log again after a restart',
+  summary: 'servers replay the whole log after a restart',
   description:
-    'After twenty operations, all servers lose power. They execute their logs again when the first new operation ' +
+    'After twenty operations, all servers lose power. They replay their logs when the first new operation ' +
     'commits.',
   servers: 3,
   durationMicros: 12 * SECOND,
@@ -150,10 +150,10 @@ const rsmRestartSubmit = labScenario({
 
 export const rsmSnapshot = labScenario({
   name: 'mit/4c-rsm-snapshot',
-  title: 'Snapshot (4C, of the replicated state machine)',
+  title: 'Snapshot (4C, replicated state machine)',
   summary: 'the state machine restarts from a snapshot, and logs stay short',
   description:
-    'A hundred operations with a snapshot every ten entries. Then all servers lose power, restart from their ' +
+    'A hundred operations run with a snapshot every ten entries. Then all servers lose power, restart from their ' +
     `snapshots and continue.${LOG_LIMIT}`,
   servers: 3,
   durationMicros: 10 * SECOND,

@@ -9,13 +9,13 @@ import { DEFAULT_RAFT_SETTINGS } from '../../../../src/raft/settings.ts';
 const MICROS_PER_OPERATION = 33_000;
 const SPEED_MICROS = 3_300_000;
 
-/** Submits the next operation as soon as the last one completes. */
+/** A single client that submits each operation as soon as the previous one completes. */
 export const ONE_BUSY_CLIENT = {
   clientCount: 1,
   client: { ...DEFAULT_RAFT_SETTINGS.client, thinkMinMicros: 0, thinkMaxMicros: 0 },
 } as const;
 
-/** At least a hundred operations in 3.3 seconds. */
+/** Requires at least a hundred operations in 3.3 seconds. */
 export function measureSpeed(script: LabScript): void {
   const from = script.now;
   script.wait(SPEED_MICROS);
@@ -114,7 +114,7 @@ function onePartition(): Scenario {
     title: 'OnePartition (4B)',
     summary: 'operations complete on the majority side, and on the other side only after the partition ends',
     description:
-      'The leader and one follower are partitioned from the other three servers. No server may apply a command of ' +
+      'The leader and one follower are partitioned from the other three servers. No server may apply commands from' +
       'their side for two seconds. The majority elects a leader and commits commands. After the partition ends, ' +
       'all five servers agree.',
     servers: 5,

@@ -46,9 +46,9 @@ const MAX_SNAPSHOT_CHARS = 500;
 const snapshotSize = labScenario({
   name: 'mit/4c-snapshot-size',
   title: 'SnapshotSize (4C)',
-  summary: 'snapshots contain the values of the store, not the history of operations',
+  summary: "snapshots contain the store's values, not the operation history",
   description:
-    'Two hundred operations of one client on four keys, with a snapshot every ten entries. No snapshot is longer ' +
+    'One client runs 200 operations on four keys, with a snapshot every ten entries. No snapshot is longer ' +
     `than ${MAX_SNAPSHOT_CHARS} characters. The lab allows 500 bytes.${LOG_LIMIT}`,
   servers: 3,
   durationMicros: 10 * SECOND,
@@ -68,9 +68,9 @@ const snapshotSize = labScenario({
 const speed = labScenario({
   name: 'mit/4c-speed',
   title: 'Speed (4C)',
-  summary: 'operations take much less time than a heartbeat interval, also with snapshots',
+  summary: 'operations take much less time than a heartbeat interval, even with snapshots',
   description:
-    'As Speed (4B), with a snapshot every ten entries. Budget: at least a hundred operations in 3.3 ' +
+    'Like Speed (4B), with a snapshot every ten entries. Budget: at least a hundred operations in 3.3 ' +
     `seconds.${LOG_LIMIT}`,
   servers: 3,
   durationMicros: 8 * SECOND,

@@ -1,4 +1,4 @@
-/** The cluster of a lab test: a Raft cluster with a tester as an additional client. */
+/** The Raft cluster for lab tests, with the tester as an extra client. */
 import { group, MILLISECOND, observer, type NodeId, type NodeView } from '@barksim/authoring';
 import type { Groups, FaultOptions } from '@barksim/authoring/protocols';
 import type { RaftState } from '@barksim/barkfs-nodes/raft';
@@ -14,7 +14,7 @@ type Role = NonNullable<FaultOptions['roles']>[string];
 
 const MAX_REMEMBERED = 10;
 
-/** Returns options of `defineScenario`. */
+/** Returns the base options for `defineScenario`. */
 export function labCluster(serverCount: number): ClusterOptions<LabSettings> {
   return {
     nodes: (settings) => ({ ...raftNodes(settings), tester: testerGroup(settings) }),
@@ -37,12 +37,12 @@ function testerGroup({ raft, clientCount, client, steps }: LabSettings): Groups[
   return group(tester, { names: ['tester'], options });
 }
 
-/** Lab tests have no operators, so the tester follows the clients. */
+/** Returns the tester's node id. Lab tests have no operators, so it comes right after the clients. */
 function testerIdOf({ raft, clientCount }: LabSettings): NodeId {
   return raft.clusterSize + clientCount;
 }
 
-/** The links of the tester deliver its commands in order, because the lab calls servers directly. */
+/** Makes the tester's links deliver in order, because the original lab calls servers directly. */
 function withOrderedCommands(settings: LabSettings): LabSettings['network'] {
   const { defaults, links = [] } = settings.network;
   const from = testerIdOf(settings);
@@ -51,9 +51,9 @@ function withOrderedCommands(settings: LabSettings): LabSettings['network'] {
 }
 
 /**
- * Roles that faults of a lab test can target:
+ * Returns the roles that a lab test's faults can target:
  *
- * - `leader+1`: the server after the leader. The first server follows the last one.
+ * - `leader+1`: the server after the leader, wrapping around at the end.
  * - `remembered-1`: the first leader that the tester remembered. `remembered-1+1` is the server after it.
  */
 function labRoles(serverCount: number): Record<string, Role> {

@@ -1,6 +1,6 @@
 /**
- * Most tests of labs 4B and 4C, which are variants of one test: with one or several clients, an unreliable network,
- * changing partitions, power losses and small snapshots. Clients reach both sides of a partition. Their history must be
+ * The generic test behind most of labs 4B and 4C. Its variants add more clients, an unreliable network, changing
+ * partitions, power losses and small snapshots. Clients can reach both sides of a partition, and their history must be
  * linearizable.
  */
 import { MILLISECOND, SECOND } from '@barksim/authoring';
@@ -57,7 +57,7 @@ export function keyValueScenario(test: KeyValueTest): ReturnType<typeof labScena
   return labScenario(snapshots === true && !hasFaults ? { ...base, maxLogEntries: MAX_LOG_ENTRIES } : base);
 }
 
-/** Changes the partition about as often as elections take. Each server is on a random side. */
+/** Repeatedly splits the servers into two random sides. Each partition lasts about as long as an election. */
 function changePartitions(script: LabScript): void {
   const end = script.now + ROUND_MICROS;
   while (script.now < end) {

@@ -1,7 +1,4 @@
-/**
- * The observer of a lab test. It checks the budgets of the test. A message that exceeds its budget
- * is a violation when it is sent.
- */
+/** Enforces a lab test's budgets. A violation is reported as soon as a message goes over budget. */
 import { SNAPSHOT_CELL, type RaftMessage, type RaftState } from '@barksim/barkfs-nodes/raft';
 import { formatMicros, type Micros, type NodeId } from '@barksim/authoring';
 import type { Observer, Reporter, WorldView } from '@barksim/authoring/protocols';

@@ -1,9 +1,8 @@
 /**
- * The script of a lab test: commands, faults and demands, in order. The script has its own clock. Each method acts at
+ * Builds a lab test as a sequence of commands, faults and assertions. The script has its own clock: each method acts at
  * the current time, and `wait` advances it.
  *
- * The MIT tests poll for a condition for up to ten seconds. Here, each condition is a demand that must hold at a given
- * time.
+ * The MIT tests poll each condition for up to ten seconds. Here, a condition (`Demand`) must hold at a fixed time.
  */
 import { MILLISECOND, SECOND, type Fault, type Micros, type RandomStream } from '@barksim/authoring';
 import type { Target } from '@barksim/authoring/protocols';
@@ -11,9 +10,9 @@ import type { RaftSettings } from '../../../../src/raft/settings.ts';
 import type { Budget, Counted, Demand, LabSettings } from './lab-settings.ts';
 import type { TesterStep } from './tester.ts';
 
-/** Time to elect a leader and commit a command after a fault. The lab allows ten seconds. */
+/** Time allowed to elect a leader and commit a command after a fault. The lab allows ten seconds. */
 export const ELECTION_MICROS: Micros = 2 * SECOND;
-/** Time to commit a command without faults, until all followers have applied it. */
+/** Time allowed for all followers to apply a command when there are no faults. */
 export const AGREEMENT_MICROS: Micros = 250 * MILLISECOND;
 /** Separates consecutive steps, so that a step sees the effects of the previous one. */
 const STEP_MICROS: Micros = 2 * MILLISECOND;
@@ -60,7 +59,7 @@ export class LabScript {
     this.wait(this.random.int(minMicros, maxMicros));
   }
 
-  /** Sends one command. `by` servers must apply it within the time, and the tester must receive the reply. */
+  /** Sends one command. `by` servers must apply it within `withinMicros`, and the tester must receive the reply. */
   agree(by: number = this.servers, withinMicros: Micros = AGREEMENT_MICROS): void {
     this.#steps.push({ do: 'agree', atMicros: this.#at });
     this.#sequence += 1;
@@ -76,30 +75,28 @@ export class LabScript {
     return this.#sequence;
   }
 
-  /** Gives the current leader the role `remembered-1`, the next time `remembered-2`, and so on. */
+  /** Assigns the current leader the role `remembered-1` on the first call, `remembered-2` on the second, and so on. */
   rememberLeader(): void {
     this.#steps.push({ do: 'remember-leader', atMicros: this.#at });
     this.#at += STEP_MICROS;
   }
 
-  /**
-   * Cuts off each of the nodes from all others. The tester still reaches them, because the lab calls servers directly.
-   */
+  /** Isolates each of the nodes. The tester can still reach them, because the original lab calls servers directly. */
   disconnect(...nodes: Target[]): ActiveFault {
     return this.#begin((at) => ({ kind: 'isolation', nodes, except: ['tester'], at }));
   }
 
-  /** Clients still reach all groups. */
+  /** Partitions the servers into groups. Clients can still reach every group. */
   partition(...groups: Target[][]): ActiveFault {
     return this.#begin((at) => ({ kind: 'partition', groups, at }));
   }
 
-  /** The nodes lose power and all unsynced writes. */
+  /** Cuts power to the nodes, discarding their unsynced writes. */
   crash(...nodes: Target[]): ActiveFault {
     return this.#begin((at) => ({ kind: 'crash', nodes, at }));
   }
 
-  /** Starts a fault right after the demands of the current time. */
+  /** Starts a fault just after any assertions scheduled for the current time. */
   #begin(faultAt: (at: Micros) => Fault): ActiveFault {
     this.#at += STEP_MICROS;
     const active = { fault: faultAt(this.#at) };
@@ -138,7 +135,7 @@ export class LabScript {
     this.#demands.push({ kind: 'committed', atMicros: this.#at, entries });
   }
 
-  /** Limits the messages from `fromMicros` to `untilMicros`, which defaults to the current time. */
+  /** Limits the number of messages sent from `fromMicros` to `untilMicros`, which defaults to the current time. */
   budget(
     name: string,
     counts: Counted,
@@ -154,7 +151,7 @@ export class LabScript {
     return this.#faults.map(({ fault }) => fault);
   }
 
-  /** Throws if the script is longer than the run, because the last demands would not be checked. */
+  /** Returns the run's settings. Throws if the script outlasts the run, which would skip its last assertions. */
   settings(base: RaftSettings, durationMicros: Micros): LabSettings {
     if (this.#at >= durationMicros)
       throw new RangeError(

@@ -1,14 +1,11 @@
-/**
- * Settings of a lab test, in addition to those of Raft: the steps of the tester, the demands that must hold at given
- * times, and the budgets for messages.
- */
+/** Extends the Raft settings with a lab test's steps, timed assertions and message budgets. */
 import type { RaftOptions } from '@barksim/barkfs-nodes/raft';
 import { MICROSECOND, MILLISECOND, type Micros } from '@barksim/authoring';
 import { QUIET_LINK, type NetworkOptions } from '@barksim/authoring/protocols';
 import type { RaftSettings } from '../../../../src/raft/settings.ts';
 import type { TesterStep } from './tester.ts';
 
-/** A condition that must hold at a given time. `sequence` is the number of a command of the tester, from 1. */
+/** A condition that must hold at a given time. `sequence` numbers the tester's commands, starting at 1. */
 export type Demand =
   /** A leader is followed by at least `followers` servers in its term, itself included. */
   | { readonly kind: 'leader'; readonly atMicros: Micros; readonly followers: number }
@@ -16,10 +13,10 @@ export type Demand =
   | { readonly kind: 'no-leader'; readonly atMicros: Micros }
   /** At least `by` servers have applied the command and all earlier ones. */
   | { readonly kind: 'applied'; readonly atMicros: Micros; readonly sequence: number; readonly by: number }
-  /** As `applied`, and the tester has received the reply. */
+  /** Like `applied`, but the tester must also have received the reply. */
   | { readonly kind: 'agreed'; readonly atMicros: Micros; readonly sequence: number; readonly by: number }
   | { readonly kind: 'not-applied'; readonly atMicros: Micros; readonly sequence: number }
-  /** Exactly `entries` entries are committed: one per command, and the first entry of the leader. */
+  /** Exactly `entries` entries are committed: one per command, plus the leader's initial no-op. */
   | { readonly kind: 'committed'; readonly atMicros: Micros; readonly entries: number };
 
 /**
@@ -34,7 +31,7 @@ export type Demand =
 export type Counted = 'requests' | 'entries' | 'refusals' | 'snapshots' | 'answers';
 
 export interface Budget {
-  /** Coverage contains the count as `mit/<name>`. */
+  /** The count is reported in coverage as `mit/<name>`. */
   readonly name: string;
   readonly counts: Counted;
   readonly fromMicros: Micros;
@@ -48,13 +45,13 @@ export interface LabSettings extends RaftSettings {
   readonly steps: readonly TesterStep[];
   readonly demands: readonly Demand[];
   readonly budgets: readonly Budget[];
-  /** Maximum number of entries in the log of a server. Null means no limit. */
+  /** Maximum number of entries in a server's log. Null means no limit. */
   readonly maxLogEntries: number | null;
   /** Maximum length of a snapshot as JSON. Null means no limit. */
   readonly maxSnapshotChars: number | null;
 }
 
-/** The unreliable network of the lab: messages take up to 27 ms, and one in ten is lost. */
+/** The lab's unreliable network: messages take up to 27 ms, and one in ten is lost. */
 export const UNRELIABLE: NetworkOptions = {
   defaults: {
     ...QUIET_LINK,
@@ -64,8 +61,8 @@ export const UNRELIABLE: NetworkOptions = {
 };
 
 /**
- * The lab delays two of three replies by up to 2.2 s. Here, one of five messages is delayed by up to 600 ms, because
- * election timeouts are shorter.
+ * A network with heavy reordering. The lab delays two in three replies by up to 2.2 s. Our election timeouts are
+ * shorter, so we delay one in five messages by up to 600 ms.
  */
 export const LONG_REORDERING: NetworkOptions = {
   defaults: { ...UNRELIABLE.defaults, reorderPpm: 200_000, reorderWindowMicros: 600 * MILLISECOND },

@@ -1,4 +1,4 @@
-/** Turns a test of the MIT labs into a scenario. */
+/** Turns an MIT lab test into a scenario. */
 import { defineScenario, MILLISECOND, type Micros, type RandomStream, type Scenario } from '@barksim/authoring';
 import type { Plan } from '@barksim/authoring/protocols';
 import { DEFAULT_RAFT_SETTINGS, type RaftSettings } from '../../../../src/raft/settings.ts';
@@ -32,10 +32,10 @@ export interface LabTest {
   };
   readonly maxLogEntries?: number;
   readonly maxSnapshotChars?: number;
-  /** Ids of the bugs in the zoo that this test finds. */
+  /** Ids of the known bugs that this test finds. */
   readonly bugs?: readonly string[];
   readonly expectedCoverage?: readonly string[];
-  /** Adds the steps of the test to the script. They must end before the run does. */
+  /** Adds the test's steps to the script. They must end before the run does. */
   readonly write: (script: LabScript) => void;
 }
 
@@ -53,7 +53,7 @@ export function labScenario(test: LabTest): Scenario {
   });
 }
 
-/** A bug that stops the cluster violates a demand of the test before it violates a deadline of Raft. */
+/** Also expects `AGREEMENT`, because a bug that stalls the cluster fails that check before any Raft deadline. */
 function withAgreement(bug: PlantedRaftBug): PlantedRaftBug {
   return { ...bug, expectedProperties: [...bug.expectedProperties, AGREEMENT] };
 }

@@ -1,4 +1,4 @@
-/** Properties of the lab tests, in addition to those of Raft. */
+/** The properties that lab tests check on top of Raft's own. */
 
 /** At a given time, one leader is followed by a given number of servers. */
 export const LEADER = 'mit/leader';

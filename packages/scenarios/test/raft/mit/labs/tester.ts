@@ -1,5 +1,5 @@
 /**
- * The tester of a lab test: a client of the key-value store that executes the steps of a script.
+ * The tester is a key-value client that executes a lab test's script.
  *
  * - `agree` sends a command and retries until it receives the reply, like `one` in the lab.
  * - `start` sends commands without waiting for replies, like `Start` in the lab.
@@ -14,8 +14,8 @@ import type { Host, NodeProgram } from '@barksim/authoring/protocols';
 export type TesterStep =
   | { readonly do: 'agree'; readonly atMicros: Micros }
   /**
-   * Sends `count` commands once: to the last known leader, to every server, or to the remembered leader with this
-   * number, from 1. Their outcome is unknown in the history.
+   * Sends `count` commands without retrying. `to` is the last known leader, every server, or the Nth remembered leader
+   * (starting at 1). The history records the outcomes as unknown.
    */
   | {
       readonly do: 'start';
@@ -31,7 +31,7 @@ export interface TesterOptions {
   /** Last digit of every written value. It is different for each client. */
   readonly slot: number;
   readonly keyCount: number;
-  /** Time after which a command without a reply is sent to the next server. */
+  /** How long to wait for a reply before trying the next server. */
   readonly retryMicros: Micros;
   /** Sorted by time. */
   readonly steps: readonly TesterStep[];
@@ -46,9 +46,9 @@ export interface TesterState {
   operation: OperationId;
   /** Sequence number of the last command with a reply. */
   answeredSequence: number;
-  /** The supposed leader. */
+  /** The server that the tester believes is the leader. */
   server: NodeId;
-  /** The remembered leaders. */
+  /** The leaders saved by `remember-leader` steps. */
   leaders: NodeId[];
   /** Server for the next retry. Retries ignore hints, because two servers may name each other as leader. */
   next: NodeId;
@@ -106,7 +106,7 @@ function doStep(state: TesterState, host: TesterHost): void {
   awaitNextStep(state, host);
 }
 
-/** Abandons the last command if it is still in progress. */
+/** Sends a new command with retries, abandoning the previous one if it is still in progress. */
 function agree(state: TesterState, host: TesterHost): void {
   if (state.command !== null) {
     host.history.unknown(state.operation, 'no reply before the next step');
@@ -128,7 +128,7 @@ function submit(state: TesterState, to: 'leader' | 'everyone' | number, host: Te
   else send(command, to === 'leader' ? state.server : (state.leaders[to - 1] ?? state.server), host);
 }
 
-/** Writes a value that no other client writes. */
+/** Returns a command that writes a value that no other client writes. */
 function nextCommand(state: TesterState): KeyValueCommand {
   state.sequence += 1;
   const { sequence, options } = state;
@@ -164,7 +164,7 @@ function onMessage(state: TesterState, message: RaftMessage, from: NodeId, host:
     state.answeredSequence = command.sequence;
     state.server = from;
   } else if (message.type === 'not-leader' && message.sequence === command.sequence) {
-    // Follow a limited number of hints, and only those of the server that was asked last.
+    // Follow a limited number of hints, and only from the most recently contacted server.
     if (from !== state.server || message.leader === NOBODY || state.hintsLeft === 0) return;
     state.hintsLeft -= 1;
     state.server = message.leader;
