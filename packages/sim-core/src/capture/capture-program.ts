@@ -1,4 +1,4 @@
-/** Captures the events of a program. Its messages and timers carry a tag, which tells where they come from. */
+/** Captures a program's events. Each message and timer carries a tag that identifies where it came from. */
 import type { Typed } from '../values/ids.ts';
 import type { AnyProgram, Host } from '../contract/node-contract.ts';
 import { payloadText } from '../values/payload.ts';
@@ -8,10 +8,10 @@ import { hashOfMessage, onTappedTimer, TAP_TIMER_TYPES, tappedHost, type Tap } f
 
 export interface CaptureSink {
   readonly boot: number;
-  /** The entries must survive the end of the process once this returns. */
+  /** Appends entries to the capture. Once this returns, they must survive a process crash. */
   write(entries: readonly CaptureEntry[]): void;
   diskPosition(): number;
-  /** Time of day. It only has to be roughly the same on all nodes. */
+  /** Returns the time of day, which only needs to agree roughly across nodes. */
   nowMicros(): Micros;
 }
 
@@ -20,7 +20,7 @@ interface Tagged extends Typed {
   readonly value: Typed;
 }
 
-/** Returns a program for one boot. The host must not let messages leave before the handler has returned. */
+/** Wraps a program to capture one boot. The host must hold outgoing messages until the handler returns. */
 export function captureProgram(program: AnyProgram, sink: CaptureSink): AnyProgram {
   const entries: CaptureEntry[] = [];
   let tagCount = 0;
@@ -71,7 +71,7 @@ export function captureProgram(program: AnyProgram, sink: CaptureSink): AnyProgr
     start: (host, options) => capture(['boot'], host, (tapped) => program.start(tapped, options)),
     onMessage(state, { captureTag, value }: Tagged, from, host) {
       if (captureTag === undefined)
-        throw new Error(`node ${from} has no capture: expected all nodes to have one, or none`);
+        throw new Error(`node ${from} is not capturing: turn capturing on for all nodes, or for none`);
       capture(['tag', from, captureTag], host, (tapped) => program.onMessage(state, value, from, tapped));
     },
     onTimer(state, timer: Tagged, host) {

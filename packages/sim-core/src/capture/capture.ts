@@ -1,6 +1,7 @@
 /**
- * Captures of real clusters. A capture has the order and the time of each node's events, and what the host returned
- * to its handlers. It does not have the contents of messages, timers and disks: a replay computes them again.
+ * The capture format for real clusters. A capture records the order and timing of each node's events, and the values
+ * that the host returned to its handlers. Message, timer and disk contents are omitted because a replay recomputes
+ * them.
  */
 import type { NodeId, Typed } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
@@ -15,13 +16,13 @@ export interface CaptureHeader {
   readonly bug?: string | undefined;
   readonly nodes: readonly string[];
   readonly node: string;
-  /** Counted from 1. */
+  /** The boot number, starting at 1. */
   readonly boot: number;
-  /** Grows with every change of a log or a cell. Shows whether the last write of the previous boot took effect. */
+  /** Increases with every log or cell write, so it shows whether the previous boot's last write took effect. */
   readonly diskPosition: number;
 }
 
-/** Identifies a message or a timer among all those of the node that created it. */
+/** Identifies a message or timer. Tags are unique per node. */
 export type Tag = string;
 
 export type EventCause =
@@ -32,12 +33,12 @@ export type EventCause =
 export type CallKind = 'send' | 'timer' | 'reset' | 'random' | 'free-space' | 'write';
 
 /**
- * A call of the host. `value` is its result, the hash of a message, or the disk position before a write. `effect` refers
- * to the event that a message or a timer causes.
+ * A call to the host. `value` is the return value, the message hash, or the disk position before a write. `effect`
+ * identifies the event that the message or timer later causes.
  */
 export type HostCall<Effect> = readonly [kind: CallKind, subject: string, value: number, effect?: Effect];
 
-/** An event is followed by its calls, and by `end` unless the process died in the handler. */
+/** One record in a capture. Each event is followed by its calls and then `end`, unless the process died first. */
 export type CaptureEntry =
   | readonly [kind: 'event', timeOfDay: Micros, monotonic: Micros, wall: Micros, cause: EventCause]
   | HostCall<Tag>
@@ -48,7 +49,7 @@ export interface CapturedBoot {
   readonly entries: readonly CaptureEntry[];
 }
 
-/** Work that a node gets from outside the cluster, as a call of `onTimer`. It is lost if the node is down. */
+/** Work from outside the cluster, delivered through `onTimer`. It is lost if the node is down. */
 export interface NodeInput {
   readonly node: string;
   readonly atMicros: Micros;
@@ -58,14 +59,14 @@ export interface NodeInput {
 /** A captured event in virtual time. */
 export interface ScheduledEvent {
   readonly atMicros: Micros;
-  /** The clocks of the node. */
+  /** The node's clock readings during the event. */
   readonly monotonic: Micros;
   readonly wall: Micros;
-  /** The effect of a call is the time at which its message arrives or its timer fires, if it ever does. */
+  /** The handler's host calls. A call's effect is the time its message arrives or its timer fires, if ever. */
   readonly calls: readonly HostCall<Micros>[];
-  /** The process died in the handler, after these calls. */
+  /** Whether the process died in the handler after making these calls. */
   readonly isCut?: boolean;
 }
 
-/** The events of each node, in order. */
+/** Each node's events in order, indexed by node id. */
 export type Schedule = readonly (readonly ScheduledEvent[])[];

@@ -1,10 +1,10 @@
-/** Merges the captures of all nodes into one order of events, in virtual time. */
+/** Merges the captures from all nodes into a single event sequence in virtual time. */
 import type { Fault } from '../faults/fault.ts';
 import type { NodeId } from '../values/ids.ts';
 import { SECOND, type Micros } from '../values/time.ts';
 import type { EventCause, HostCall, NodeInput, CapturedBoot, Schedule, ScheduledEvent, Tag } from './capture.ts';
 
-/** Leaves time for a sync or a kill between two events. */
+/** Minimum time between two events, which leaves room for a sync or a kill. */
 const MIN_GAP_MICROS = 4;
 
 export interface MergedCapture {
@@ -13,7 +13,7 @@ export interface MergedCapture {
   /** A kill for each process that ended before the capture did. */
   readonly faults: readonly Fault[];
   readonly untilMicros: Micros;
-  /** Number of events that are left out, because they follow from events that are not in the capture. */
+  /** Number of events omitted because their causes are missing from the capture. */
   readonly omittedCount: number;
 }
 
@@ -28,7 +28,7 @@ interface CapturedEvent {
   atMicros: Micros;
 }
 
-/** `boots` has the captures of each node, in order. */
+/** Builds a replayable schedule. `boots` lists each node's captures in boot order. */
 export function mergeCaptures(boots: readonly (readonly CapturedBoot[])[]): MergedCapture {
   const captured = boots.map(eventsOfNode);
   const ordered = orderEvents(captured);
@@ -59,15 +59,16 @@ function eventsOfNode(boots: readonly CapturedBoot[], node: NodeId): CapturedEve
       } else if (entry[0] === 'end') events.at(-1)!.isCut = false;
       else events.at(-1)!.calls.push(entry);
     }
-    // A write is captured first, and the process may have died before it. Writes to files are assumed to be done.
+    // A write is logged before it happens, so the process may have died in between. File writes are assumed to finish.
     const last = entries.at(-1);
-    if (last?.[0] === 'write' && last[1] !== 'file' && last[2] === boots[position + 1]?.header.diskPosition)
-      events.at(-1)!.calls.pop();
+    const endsWithWrite = last?.[0] === 'write' && last[1] !== 'file';
+    const nextDiskPosition = boots[position + 1]?.header.diskPosition;
+    if (endsWithWrite && last[2] === nextDiskPosition) events.at(-1)!.calls.pop();
   }
   return events;
 }
 
-/** Orders events by the time of day, but never before their cause, and sets their virtual time. */
+/** Sorts events by time of day, keeping each one after its cause, and assigns their virtual times. */
 function orderEvents(captured: readonly (readonly CapturedEvent[])[]): CapturedEvent[] {
   const ordered: CapturedEvent[] = [];
   const positions = captured.map(() => 0);
@@ -107,7 +108,7 @@ function killsOf(events: readonly CapturedEvent[], untilMicros: Micros): Fault[]
     const kill = { kind: 'kill', nodes: [node], writesBack: true, at: atMicros + 1 } as const;
     const next = events[position + 1];
     if (next !== undefined) return next.cause[0] === 'boot' ? [{ ...kill, until: next.atMicros }] : [];
-    // A capture does not tell a dead process from a silent one.
+    // A capture can't distinguish a dead process from a silent one, so treat a long silence as a kill.
     return isCut || untilMicros - atMicros > SECOND ? [kill] : [];
   });
 }

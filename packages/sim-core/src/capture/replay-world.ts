@@ -1,6 +1,6 @@
 /**
- * Makes a simulated cluster follow a capture. Every event of a schedule has a virtual time of its own, so the time
- * tells which event a handler repeats. A replay therefore has no state, and checkpoints work as in any other run.
+ * Replays a capture on a simulated cluster. Every scheduled event has a unique virtual time, so the current time
+ * identifies the event being replayed. This keeps the replay stateless, and checkpoints work as in any other run.
  */
 import type { NodeSpec, WorldSpec } from '../engine/world-spec.ts';
 import type { NodeId, Typed } from '../values/ids.ts';
@@ -11,22 +11,22 @@ import type { Micros } from '../values/time.ts';
 import type { CallKind, HostCall, NodeInput, Schedule, ScheduledEvent } from './capture.ts';
 import { hashOfMessage, onTappedTimer, TAP_TIMER_TYPES, tappedHost } from './tapped-host.ts';
 
-/** Violated if a program does not do what it did in the capture, for example because its code has changed. */
+/** The property that fails if a program diverges from its capture, for example because its code changed. */
 export const FOLLOWS_CAPTURE = 'node/follows-capture';
 
 const KILLED = 137;
-/** Programs learn of a sync when they did in the capture. A program that has exited waits for the end of its kill. */
+/** Minimal disk delays, so that the capture alone decides when syncs complete and when programs restart. */
 const INSTANT_DISK = { syncMinMicros: 1, syncMaxMicros: 1, restartMicros: 2 };
 
-/** A capture can have more inputs than a node can have pending timers. */
-const INPUTS_AT_ONCE = 256;
+/** Inputs are scheduled in batches of this size, because a node can only have a limited number of timers. */
+const INPUT_BATCH_SIZE = 256;
 
 interface NextInputs {
   readonly type: 'next-inputs';
   readonly position: number;
 }
 
-/** The inputs must be in the order of their times. */
+/** Returns a world spec whose nodes receive the given inputs, which must be sorted by time. */
 export function withInputs(spec: WorldSpec, inputs: readonly NodeInput[]): WorldSpec {
   const nodes = spec.nodes.map((node): NodeSpec => {
     const own = inputs.filter((input) => input.node === node.name);
@@ -39,7 +39,7 @@ function programWithInputs(program: AnyProgram, inputs: readonly NodeInput[]): A
   function setTimersFrom(position: number, host: Host): void {
     const setAt = (atMicros: Micros, timer: Typed | NextInputs): void =>
       void host.after(Math.max(0, atMicros - host.clock.monotonic()), timer);
-    const end = position + INPUTS_AT_ONCE;
+    const end = position + INPUT_BATCH_SIZE;
     for (const { atMicros, timer } of inputs.slice(position, end)) setAt(atMicros, timer);
     if (end < inputs.length) setAt(inputs[end - 1]!.atMicros, { type: 'next-inputs', position: end });
   }
@@ -56,7 +56,7 @@ function programWithInputs(program: AnyProgram, inputs: readonly NodeInput[]): A
   };
 }
 
-/** Keeps the programs and the safety properties of a world. Its run also needs `arrivalsOf`. */
+/** Makes a world's programs follow a schedule, keeping its safety checks. Use it together with `arrivalsOf`. */
 export function withSchedule({ nodes, network, observer }: WorldSpec, schedule: Schedule): WorldSpec {
   return {
     nodes: nodes.map(({ name, program, options, narrator }, id) => ({
@@ -118,7 +118,7 @@ function replayEvent<Result>(events: readonly ScheduledEvent[], host: Host, hand
       clock: { monotonic: () => monotonic, wall: () => wall },
       send(to, message) {
         const call = nextCall('send', `${to} ${message.type}`);
-        if (call[2] !== hashOfMessage(message)) diverge(describe(call), 'this message with other contents');
+        if (call[2] !== hashOfMessage(message)) diverge(describe(call), 'that message with different contents');
         host.send(to, message);
       },
       timer(timer) {
@@ -126,7 +126,7 @@ function replayEvent<Result>(events: readonly ScheduledEvent[], host: Host, hand
         if (firesAtMicros !== undefined) host.after(firesAtMicros - now, timer);
         return id;
       },
-      // A timer that was cancelled has not been set.
+      // Nothing to cancel, because a replay only sets the timers that fired in the capture.
       cancelTimer() {},
       result: (kind) => nextCall(kind, '')[2],
       beforeWrite: (subject) => void nextCall('write', subject),
@@ -140,18 +140,19 @@ function describe(call: HostCall<Micros> | undefined): string {
   if (call === undefined) return 'the end of the handler';
   const [kind, subject] = call;
   return {
-    send: subject.replace(/^(\d+) (.*)/, 'a message $2 to node $1'),
-    timer: `a timer ${subject}`,
-    reset: 'a reset of a timer',
+    send: subject.replace(/^(\d+) (.*)/, 'message $2 to node $1'),
+    timer: `timer ${subject}`,
+    reset: 'a timer reset',
     random: 'a random number',
-    'free-space': 'a query of the free space',
+    'free-space': 'a free-space query',
     write: `a write to a ${subject}`,
   }[kind];
 }
 
 /** Returns the position of the last event at or before a time. */
 function positionAt(events: readonly ScheduledEvent[], atMicros: Micros): number {
-  let [low, high] = [0, events.length - 1];
+  let low = 0;
+  let high = events.length - 1;
   while (low < high) {
     const middle = (low + high + 1) >> 1;
     if (events[middle]!.atMicros <= atMicros) low = middle;
@@ -160,7 +161,7 @@ function positionAt(events: readonly ScheduledEvent[], atMicros: Micros): number
   return low;
 }
 
-/** Between two events of a node, its clocks run in virtual time, but not beyond their next captured reading. */
+/** Returns a view with the captured clocks. Between events they follow virtual time, up to their next reading. */
 function withCapturedClocks(view: WorldView, schedule: Schedule): WorldView {
   const reader = (clock: 'monotonic' | 'wall') => (node: NodeId) => {
     const events = schedule[node]!;

@@ -1,4 +1,4 @@
-/** Reduces the calls of a host to a few kinds, so that a capture and its replay see the same calls. */
+/** Reduces host calls to a few basic kinds, so that a capture and its replay see the same calls. */
 import type { Disk } from '../disk/disk.ts';
 import type { SimCell } from '../disk/sim-cell.ts';
 import type { NodeId, TimerId, Typed } from '../values/ids.ts';
@@ -10,15 +10,15 @@ export interface Tap {
   readonly clock: NodeClock;
   /** Sends a message to another node. */
   send(to: NodeId, message: Typed): void;
-  /** `start` makes the real call, which ends in a timer event. */
+  /** Intercepts a call that leads to a timer event. `start` makes the underlying call. */
   timer(timer: Typed, start: (timer: Typed) => TimerId | void): TimerId;
   cancelTimer(id: TimerId): void;
-  /** `call` makes the real call. */
+  /** Intercepts a call that returns a number. `call` makes the underlying call. */
   result(kind: 'random' | 'reset' | 'free-space', call: () => number): number;
   beforeWrite(subject: 'log' | 'cell' | 'file'): void;
 }
 
-/** Messages that await a sync, and messages of a node to itself, are timers at first. */
+/** Timer types that carry messages: those waiting for a sync, and those a node sends to itself. */
 export const TAP_TIMER_TYPES = ['durable-message', 'own-message'] as const;
 
 interface MessageTimer {
@@ -82,7 +82,7 @@ function tappedDisk(disk: Disk, tap: Tap): Disk {
     }),
     cell: <Value>(name: string) => ({
       read: () => disk.cell<Value>(name).read(),
-      // The loader of processes uses this member of simulated cells.
+      // The module loader for processes needs `peek`, which only simulated cells have.
       peek: () => (disk.cell(name) as SimCell).peek(),
       write: (value: Value) => written('cell', disk.cell(name)).write(value),
       remove: () => written('cell', disk.cell(name)).remove(),
@@ -109,7 +109,10 @@ function tappedDisk(disk: Disk, tap: Tap): Disk {
 
 const HASHED_CHARACTERS = 64;
 
-/** Returns the same hash whether payloads are text or bytes. Covers the length and the start of each text and payload. */
+/**
+ * Hashes a message, using only the length and prefix of each string or payload. A payload hashes the same whether it is
+ * a string or bytes.
+ */
 export function hashOfMessage(value: unknown, seed = 0): number {
   const mix = (hash: number, number: number): number => Math.imul(hash ^ number, 0x0100_0193) + 1;
   if (typeof value === 'object' && value !== null && !(value instanceof Uint8Array)) {

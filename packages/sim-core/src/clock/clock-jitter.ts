@@ -1,11 +1,11 @@
 /**
- * A bounded error of clock readings. The error changes linearly from one random value to the next. It depends only on
- * the time, so reading a clock does not change it.
+ * Adds a bounded error to clock readings by interpolating linearly between random values. The error depends only on the
+ * time, so reading a clock has no side effects.
  */
 import type { Micros } from '../values/time.ts';
 
 export class ClockJitter {
-  /** Maximum error. 0: no jitter. */
+  /** Maximum error, or 0 for no jitter. */
   #amplitudeMicros: Micros = 0;
   /** Time from one random value to the next. */
   #intervalMicros: Micros = 1;
@@ -19,7 +19,7 @@ export class ClockJitter {
     this.#intervalMicros = 1;
   }
 
-  /** Combines overlapping jitters: their amplitudes and intervals add up. */
+  /** Adds a jitter fault. The amplitudes and intervals of overlapping faults add up. */
   add(amplitudeMicros: Micros, intervalMicros: Micros): void {
     this.#intervalMicros = this.isOff ? intervalMicros : this.#intervalMicros + intervalMicros;
     this.#amplitudeMicros += amplitudeMicros;
@@ -35,8 +35,8 @@ export class ClockJitter {
   }
 
   /**
-   * Returns the error of a clock that would otherwise read `reading`. `key` are 32 random bits of the node. With
-   * `neverBack`, the error falls no faster than the clock advances, so that their sum never decreases.
+   * Returns the error for a clock that would otherwise read `reading`. `key` is the node's 32-bit random key. With
+   * `neverBack`, the error falls no faster than the clock advances, so the clock never runs backward.
    */
   at(reading: Micros, key: number, neverBack: boolean): Micros {
     const amplitude = this.#amplitudeMicros;
@@ -64,7 +64,7 @@ export interface ClockJitterSave {
   readonly intervalMicros: Micros;
 }
 
-/** A hash from -amplitude to +amplitude, by the finalizer of MurmurHash3. */
+/** Hashes a bucket to a value between -amplitude and +amplitude, using the MurmurHash3 finalizer. */
 function valueAt(bucket: number, key: number, amplitude: Micros): Micros {
   let h = key ^ Math.imul(bucket | 0, 0x9e3779b1);
   h = Math.imul(h ^ (h >>> 16), 0x85ebca6b);

@@ -1,15 +1,15 @@
 /**
- * The wall clock and the monotonic clock of one node. Both can drift, freeze and jitter. The wall clock also has an
- * offset, steps and slews. Timers follow the rate of the monotonic clock, but not its jitter.
+ * A node's wall clock and monotonic clock. Both can drift, freeze and jitter. The wall clock can also be offset,
+ * stepped and slewed. Timers follow the monotonic clock's rate, but not its jitter.
  *
  * The model leaves out:
  *
- * - Time servers. Nothing corrects a clock by itself. Faults have their effects instead: steps, slews and leap seconds.
- * - Differences between the clocks of several processors, because a node runs one handler at a time.
- * - Time that passes in a handler, which would depend on the real machine. All readings in one handler are equal, and only
+ * - Time servers. Clocks are never corrected automatically, but faults simulate steps, slews and leap seconds.
+ * - Clock differences between CPUs, because a node runs one handler at a time.
+ * - Time spent in a handler, which would depend on the real machine. The clocks stand still during a handler, and only
  *   pauses, slow nodes and busy workers make a timer late.
- * - The reset of the monotonic clock at a reboot. The node contract promises that it continues across restarts.
- * - Dates and time zones, which are a matter of the program. Without an offset, the wall clock starts at 0.
+ * - Resetting the monotonic clock on reboot. The node contract guarantees that it keeps running across restarts.
+ * - Dates and time zones, which are up to the program. Without an offset, the wall clock starts at 0.
  *
  * When a clock fault starts or ends, `restore` removes all faults, the `add...` methods apply the active ones, and
  * `settle` makes the change effective. Time gained or lost by drift remains. Steps and slews are undone.
@@ -20,20 +20,20 @@ import { ClockJitter, type ClockJitterSave } from './clock-jitter.ts';
 import { PiecewiseClock, FROZEN_PPM, type PiecewiseClockSave } from './piecewise-clock.ts';
 
 const PPM = 1_000_000;
-/** Limits of the total drift, so that overlapping faults cannot stop a clock or turn it back. */
+/** Bounds on the total drift, so that overlapping faults cannot stop a clock or make it run backward. */
 const SLOWEST_PPM = -900_000;
 const FASTEST_PPM = 2_000_000;
 
 /**
- * Deadlines of a frozen clock are at this time plus the remaining delay. 2^52 microseconds are 142 years: later than
- * any run, and still exact.
+ * While a clock is frozen, its deadlines are stored as this time plus the remaining delay. 2^52 microseconds is 142
+ * years, which is longer than any run but still exactly representable.
  */
 const NEVER: Micros = 4_503_599_627_370_496;
 
-/** The clocks of a node that a fault affects. */
+/** Which of a node's clocks a fault affects. */
 export type ClockChoice = 'both' | 'wall' | 'monotonic';
 
-/** A correction of the wall clock that is spread over time. */
+/** A gradual wall-clock correction. */
 interface Slew {
   readonly fromMicros: Micros;
   readonly totalMicros: Micros;
@@ -49,7 +49,7 @@ export class SimClock {
   readonly #wallJitter = new ClockJitter();
   /** Keeps monotonic readings continuous when jitter starts or ends. */
   #monotonicShift: Micros = 0;
-  /** 32 random bits of the node, or 0 before its first jitter. */
+  /** The node's 32-bit random key for jitter, or 0 until the first jitter fault. */
   #jitterKey = 0;
 
   // The effects of the active faults. `settle` applies them.
@@ -62,10 +62,10 @@ export class SimClock {
   readonly #wantedJitter = new ClockJitter();
 
   /** Whether the monotonic clock runs at the rate of virtual time, without jitter. This common case has a fast path. */
-  #isTrue: boolean;
-  /** How far the monotonic clock is ahead of virtual time in that case. */
+  #isIdeal: boolean;
+  /** How far the monotonic clock is ahead of virtual time. Only used on the fast path. */
   #ahead: Micros = 0;
-  /** A copy of the rate of the monotonic clock, for fast access. */
+  /** The monotonic clock's drift, cached for speed. */
   #timerPpm: number;
 
   constructor(wallOffsetMicros: Micros, driftPpm: number) {
@@ -73,11 +73,11 @@ export class SimClock {
     this.#ownWallOffset = wallOffsetMicros;
     this.#monotonic = new PiecewiseClock(clampDrift(driftPpm));
     this.#wall = new PiecewiseClock(clampDrift(driftPpm));
-    this.#isTrue = driftPpm === 0;
+    this.#isIdeal = driftPpm === 0;
     this.#timerPpm = this.#monotonic.ppm;
   }
 
-  /** The current drift of the monotonic clock. -1,000,000 if it is frozen. */
+  /** The monotonic clock's current drift, or -1,000,000 if it is frozen. */
   get driftPpm(): number {
     return this.#monotonic.ppm;
   }
@@ -88,7 +88,7 @@ export class SimClock {
   }
 
   monotonic(now: Micros): Micros {
-    if (this.#isTrue) return asSmallInteger(now + this.#ahead);
+    if (this.#isIdeal) return asSmallInteger(now + this.#ahead);
     const reading = this.#monotonic.read(now);
     return asSmallInteger(reading + this.#monotonicShift + this.#monotonicJitter.at(reading, this.#jitterKey, true));
   }
@@ -103,7 +103,7 @@ export class SimClock {
     let sum = 0;
     for (const { fromMicros, totalMicros, ratePpm } of this.#slews) {
       const size = Math.abs(totalMicros);
-      // After the end of the slew, the product could exceed 2^53.
+      // Skip the multiplication once the slew is complete, because the product could exceed 2^53.
       const elapsed = now - fromMicros;
       const done = elapsed >= Math.ceil((size * PPM) / ratePpm) ? size : Math.floor((elapsed * ratePpm) / PPM);
       sum += totalMicros < 0 ? -done : done;
@@ -123,19 +123,19 @@ export class SimClock {
     return asSmallInteger(rounds * PPM + Math.ceil(((delay - rounds * rate) * PPM) / rate));
   }
 
-  /** Whether a deadline from `toVirtual` or `deadlineFor` waits for a frozen clock. */
+  /** Whether a deadline from `toVirtual` or `deadlineFor` is unreachable because the clock is frozen. */
   isOutOfReach(deadline: Micros): boolean {
     return deadline >= NEVER;
   }
 
-  /** What the monotonic clock will read at a deadline from `toVirtual`, without jitter. */
+  /** Returns what the monotonic clock will read at a deadline from `toVirtual`, ignoring jitter. */
   readingAt(deadline: Micros, now: Micros): Micros {
     return this.isOutOfReach(deadline)
       ? this.#monotonic.read(now) + (deadline - NEVER)
       : this.#monotonic.read(deadline);
   }
 
-  /** The time, but not before `now`, at which the monotonic clock will read `reading`. */
+  /** Returns the virtual time at which the monotonic clock reaches `reading`, or `now` if it already has. */
   deadlineFor(reading: Micros, now: Micros): Micros {
     if (this.#monotonic.ppm === FROZEN_PPM) return NEVER + Math.max(0, reading - this.#monotonic.read(now));
     return Math.max(now, this.#monotonic.virtualTimeOf(reading));
@@ -169,14 +169,12 @@ export class SimClock {
     this.#wallStep += micros;
   }
 
-  /**
-   * The wall clock gains `totalMicros` at `ratePpm`, starting at `fromMicros`. It loses time if the total is negative.
-   */
+  /** Shifts the wall clock by `totalMicros`, which may be negative, at `ratePpm` starting at `fromMicros`. */
   addWallSlew(fromMicros: Micros, totalMicros: Micros, ratePpm: number): void {
     this.#slews.push({ fromMicros, totalMicros, ratePpm });
   }
 
-  /** `key` returns random bits. Called once per node. */
+  /** Adds jitter to the chosen clocks. `key` supplies 32 random bits and is called once per node. */
   addJitter(amplitudeMicros: Micros, intervalMicros: Micros, which: ClockChoice, key: () => number): void {
     if (this.#jitterKey === 0) this.#jitterKey = key() | 1;
     if (which !== 'wall') this.#wantedJitter.add(amplitudeMicros, intervalMicros);
@@ -209,7 +207,7 @@ export class SimClock {
 
   #simplify(): void {
     this.#timerPpm = this.#monotonic.ppm;
-    this.#isTrue = this.#timerPpm === 0 && this.#monotonicJitter.isOff;
+    this.#isIdeal = this.#timerPpm === 0 && this.#monotonicJitter.isOff;
     this.#ahead = this.#monotonic.read(0) + this.#monotonicShift;
   }
 

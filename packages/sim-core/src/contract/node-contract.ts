@@ -1,10 +1,10 @@
 /**
- * The contract between a node program and its host. It does not mention the simulator: the same program can run on real
- * sockets, disks and clocks.
+ * The contract between a node program and its host. It is independent of the simulator, so the same program can run on
+ * real sockets, disks and clocks.
  *
- * A node program is a state machine. Its handlers change the state in place, and use the host for everything else.
+ * A node program is a state machine. Its handlers change the state in place and use the host for everything else.
  *
- * 1. Values passed to the host (messages, timers, records, operations) are immutable, and share no mutable data with
+ * 1. Values passed to the host (messages, timers, records, operations) are immutable and share no mutable data with
  *    the state. Strict runs freeze them, so that a later change throws.
  * 2. The state is plain data: objects, arrays, Map, Set, strings, numbers, booleans, null and undefined.
  * 3. Time, randomness and I/O come from the host only.
@@ -16,32 +16,32 @@ import type { NodeKind } from './node-kind.ts';
 import type { RandomStream } from '../random/stream.ts';
 import type { Micros } from '../values/time.ts';
 
-/** A program on the node contract: three handlers that do everything through their host. */
+/** A program that implements the node contract: three handlers whose side effects all go through the host. */
 export interface NodeProgram<State, Message extends Typed, Timer extends Typed, Options> {
-  /** Name of the program in output, such as `raft` or `chunk-server`. */
+  /** The program's display name, such as `raft` or `chunk-server`. */
   readonly kind: string;
   /** Every message type that the program sends or receives. Reordering this list changes fingerprints. */
   readonly messageTypes: readonly Message['type'][];
   /** Every timer type that the program sets. Reordering this list changes fingerprints. */
   readonly timerTypes: readonly Timer['type'][];
   /**
-   * Prepares the disk of a new node, like `mkfs`. Runs once, before the first boot, and its writes are durable at once.
-   * A program that boots without this data knows that its disk was lost.
+   * Prepares a new node's disk, like `mkfs`. Runs once before the first boot, and its writes are durable immediately.
+   * If this data is missing at boot, the program can conclude that its disk was lost.
    */
   format?(disk: Disk, id: NodeId, options: Options): void;
-  /** Returns the initial state, from the options and the data on disk. Runs at the first boot and at every restart. */
+  /** Builds the initial state from the options and the data on disk. Runs on the first boot and on every restart. */
   start(host: Host<Message, Timer>, options: Options): State;
   onMessage(state: State, message: Message, from: NodeId, host: Host<Message, Timer>): void;
   onTimer(state: State, timer: Timer, host: Host<Message, Timer>): void;
   /**
-   * Handles a failed sync. The writes that it covered are not durable, although they may still be readable from the
-   * cache. Another sync does not save them: write them again, then sync. Messages and notifications that were waiting
-   * for these writes are dropped.
+   * Handles a failed sync. The writes it covered are not durable, although they may still be readable from the page
+   * cache. Retrying the sync won't save them unless you write them again first. Messages and notifications that were
+   * waiting for these writes are dropped.
    *
-   * Without this handler, a failed sync stops the program. It restarts later, and reads what the cache has kept.
+   * Without this handler, a failed sync stops the program. It restarts later and sees whatever is still in the cache.
    */
   onSyncFailed?(state: State, error: DiskError, host: Host<Message, Timer>): void;
-  /** Promises that each sent message is a new deep copy. If all programs do, a host may set `handsOverMessages`. */
+  /** Whether each sent message is a fresh deep copy. If true for all programs, hosts may set `handsOverMessages`. */
   readonly sendsCopies?: boolean;
   /** Set by programs that run other code, such as a Node.js process. Default: `STATE_MACHINE`. */
   readonly nodeKind?: NodeKind<State>;
@@ -50,17 +50,17 @@ export interface NodeProgram<State, Message extends Typed, Timer extends Typed, 
 /** A program with its type parameters erased. */
 export type AnyProgram = NodeProgram<any, any, any, any>;
 
-/** The host of a program on the node contract. */
+/** A node program's interface to the network, timers, clocks, randomness and disk. */
 export interface Host<Message extends Typed = Typed, Timer extends Typed = Typed> {
   readonly id: NodeId;
   /**
-   * Sends a message over the network, which may lose it. A message to the node itself is not lost. It arrives at the
-   * same virtual time, after all events that are already due.
+   * Sends a message over the network, which may lose it. A message that a node sends to itself is never lost, and it
+   * arrives at the same virtual time, after all events that are already due.
    */
   send(to: NodeId, message: Message): void;
   /**
-   * Sends a message once all earlier writes of this node are durable. Starts a sync if necessary. A crash before that
-   * drops the message.
+   * Sends a message once all of this node's earlier writes are durable, starting a sync if necessary. The message is
+   * dropped if the node crashes first.
    */
   sendWhenDurable(to: NodeId, message: Message): void;
   /** Like `sendWhenDurable`, but calls `onTimer` with `timer` instead of sending a message. */
@@ -68,59 +68,59 @@ export interface Host<Message extends Typed = Typed, Timer extends Typed = Typed
   /** Fires `timer` once, after `delay` on this node's monotonic clock. A crash cancels all timers. */
   after(delay: Micros, timer: Timer): TimerId;
   /**
-   * Moves a pending timer, so that it fires `delay` from now. Returns false if the timer has fired or was cancelled.
-   * Much cheaper than cancelling and setting a timer.
+   * Reschedules a pending timer to fire `delay` from now. Returns false if the timer already fired or was canceled.
+   * This is much cheaper than canceling the timer and setting a new one.
    */
   resetTimer(id: TimerId, delay: Micros): boolean;
   /** Cancels a timer. Does nothing if the timer has fired or the id is 0. */
   cancelTimer(id: TimerId): void;
   /**
-   * Ends the program, and does not return. The state and the timers are lost, but no writes. The restart policy of the
-   * node decides whether the program boots again.
+   * Ends the program and never returns. State and timers are lost, but writes are kept. The node's restart policy
+   * decides whether the program boots again.
    */
   exit(code: number): never;
   readonly clock: NodeClock;
-  /** Whether the node can look up host names. Default: yes. */
+  /** Whether the node can look up host names. Default: true. */
   readonly resolvesNames?: boolean;
-  /** Whether nothing else refers to a received message, so that the program may change it. Default: no. */
+  /** Whether the program has sole ownership of received messages and may mutate them. Default: false. */
   readonly handsOverMessages?: boolean;
-  /** Random numbers of this node. Using them does not affect other nodes. */
+  /** This node's random number stream. Using it does not affect other nodes. */
   readonly random: RandomStream;
   readonly disk: Disk;
   readonly probe: Probe;
-  /** Records the operations of a client, for the history checkers. */
+  /** Records client operations for the history checkers. */
   readonly history: HistoryWriter;
 }
 
-/** The clocks of one node. Both may drift. */
+/** A node's two clocks. Both may drift. */
 export interface NodeClock {
-  /** Time of day. May be offset from other nodes, and may step forward or back. */
+  /** Returns the time of day, which may differ between nodes and may jump forward or backward. */
   wall(): Micros;
-  /** Never steps back, and continues across restarts. Not comparable between nodes. */
+  /** Returns a time that never decreases, even across restarts. Readings from different nodes are not comparable. */
   monotonic(): Micros;
 }
 
-/** Assertions, coverage and notes of a program. A production host can turn them into assertions, metrics and logs. */
+/** Reports assertions, coverage and notes. A production host can map them to assertions, metrics and logs. */
 export interface Probe {
   /** Reports a violation of the property `name` if the condition is false. */
   always(condition: boolean, name: string, expected: string, seen: string): void;
-  /** Counts that an interesting state was reached. The count is part of the coverage. */
+  /** Records that an interesting state was reached. The count appears in the coverage report. */
   sometimes(name: string): void;
   /**
-   * Adds a line of text to the trace. A function is called only if there is a trace. Stories of a failure leave out
-   * details.
+   * Adds a line of text to the trace. If `text` is a function, it is only called when tracing. Notes marked with
+   * `isDetail` are omitted from failure stories.
    */
   note(text: string | (() => string), isDetail?: boolean): void;
 }
 
-/** Records the operations of a client. */
+/** Records a client's operations. */
 export interface HistoryWriter {
   /** Records that an operation starts. `operation` is plain data, such as `{ f: 'put', key: 'a', value: 3 }`. */
   invoke(operation: unknown): OperationId;
-  /** The operation took effect, with this result. */
+  /** Records that the operation took effect and returned `result`. */
   ok(id: OperationId, result: unknown): void;
-  /** The operation did not take effect, and never will. */
+  /** Records that the operation did not take effect and never will. */
   fail(id: OperationId, reason: string): void;
-  /** The client gave up. The operation may have taken effect, or may still do so. */
+  /** Records that the client gave up. The operation may have taken effect, or may still do so. */
   unknown(id: OperationId, reason: string): void;
 }

@@ -1,8 +1,8 @@
 /**
- * Kinds of nodes. Every node runs a program on the node contract. Its kind tells the engine and the tools what is behind
- * that program: a state machine, or other code that the program runs, such as a Node.js process.
+ * Node kinds. Every node runs a program that implements the node contract. Its kind describes what is behind that
+ * program: either a state machine or hosted code, such as a Node.js process.
  *
- * A kind says what it can do and what it needs. Tools ask for that, and never which kind it is.
+ * Each kind declares its capabilities and requirements. Tools check those rather than testing for a specific kind.
  */
 import type { DiskSave } from '../disk/disk-save.ts';
 import type { AddedFeature } from '../values/extension-types.ts';
@@ -13,106 +13,106 @@ import type { Host } from './node-contract.ts';
 import type { Micros } from '../values/time.ts';
 import type { Holding } from '../trace/call-records.ts';
 
-/** The abilities and needs that all nodes of one kind share. */
+/** The capabilities and requirements shared by all nodes of one kind. */
 export interface NodeKind<State = any> {
-  /** Names the kind in errors, such as `Node.js process`. */
+  /** The name used in error messages, such as `Node.js process`. */
   readonly name: string;
   /**
-   * Whether the state is all of the node's memory. Checkpoints, exhaustive searches and the tracking of reads and
-   * changes depend on it. Otherwise the state is a summary in plain data, and tools execute a run again from its start.
+   * Whether the state holds all of the node's memory, as required for checkpoints, exhaustive search, and read and
+   * change tracking. If not, the state is only a plain-data summary, and tools re-execute the run from the start.
    */
   readonly canCheckpoint: boolean;
-  /** Where the program also runs, besides the simulator in Node.js. */
+  /** Where the program can run besides the simulator in Node.js. */
   readonly runsOn: readonly ('browser' | 'real-host')[];
-  /** The processor time of an event, relative to one of a state machine. Budgets of events are divided by it. */
+  /** CPU time per event, relative to a state machine. Event budgets are divided by this factor. */
   readonly eventCost: number;
-  /** Decides which faults swarms draw for the node. */
+  /** The node's features, which determine the faults that a swarm can pick for it. */
   readonly features: readonly NodeFeature[];
-  /** Kinds of faults that are not simulated for the node. Swarms leave them out, and scenarios cannot list them. */
+  /** Fault kinds that can't be simulated for this node. Swarms skip them, and scenarios may not list them. */
   readonly unsupportedFaults?: readonly string[];
   /**
-   * Set if the kind has a protocol of its own, and so understands only the `messageTypes` of its program. The error for
-   * any other message ends with this advice.
+   * Advice appended to the error when the node is sent a message outside its `messageTypes`. Set this for kinds that
+   * only speak their own protocol.
    */
   readonly protocolAdvice?: string;
-  /** The type of the message that opens a connection. The network never copies it: a real handshake refuses a copy. */
+  /** The message type that opens a connection. It is never duplicated, since a real handshake rejects duplicates. */
   readonly handshakeType?: string;
-  /** The type of the messages that need no connection. */
+  /** The message type for connectionless datagrams. */
   readonly datagramType?: string;
-  /** Whether the program calls `countAction` of its probe. A node without actions has then tested nothing. */
+  /** Whether the program calls `probe.countAction`. If so, a node with no actions counts as untested. */
   readonly countsActions?: boolean;
-  /** Whether the program calls `beginCall` of its probe. Otherwise each message that it sends is a call. */
+  /** Whether the program calls `probe.beginCall`. If not, every message it sends counts as a call. */
   readonly reportsCalls?: boolean;
-  /** Whether the node passes what it receives to a program outside of the simulation, which has no sandbox. */
+  /** Whether the node forwards its input to an unsandboxed program outside the simulation. */
   readonly isUnconfined?: boolean;
-  /** Whether it runs a program under test of which only the traffic and the log are visible. */
+  /** Whether the program under test can only be observed through its traffic and log. */
   readonly isBlackBox?: boolean;
   readonly moments?: Moments;
   readonly inspector: NodeInspector<State>;
-  /** Set if the program uses the clocks and timers of the platform. Otherwise guards forbid them. */
+  /** Set if the program uses the platform's clocks and timers, which the determinism guards otherwise forbid. */
   readonly realm?: Realm;
 
-  /** The process has ended, but not its machine: the operating system may send last messages. */
+  /** Called when the process ends but its machine stays up, so that the OS can send final messages. */
   onProcessEnd?(state: State, host: Host): void;
-  /** A message has arrived after the end of the process, at a machine that still runs: its operating system may reply. */
+  /** Called when a message reaches a running machine whose process has ended, so that the OS can reply. */
   onMessageAfterEnd?(message: Typed, from: NodeId, host: Host): void;
-  /** A message has arrived while the process is paused. It handles the message later, but its operating system may reply. */
+  /** Called when a message reaches a paused process, so that the OS can reply. The process handles it later. */
   onMessageDuringPause?(state: State, message: Typed, from: NodeId, host: Host): void;
-  /** Cuts off the next data that the node sends, and closes or resets the connection. For the feature `connections`. */
+  /** Truncates the node's next send, then closes or resets the connection. Part of the `connections` feature. */
   breakConnection?(state: State, how: 'close' | 'reset'): void;
-  /** Resets the connections that other nodes have opened, in a later event. For `connections`. */
+  /** Resets all inbound connections in a later event. Part of the `connections` feature. */
   resetAcceptedConnections?(state: State): void;
-  /** Makes idle connections that the node has opened useless. Returns whether there were any. For `connections`. */
+  /** Breaks idle outbound connections and returns whether there were any. Part of the `connections` feature. */
   dropIdleConnections?(state: State, idle: IdleConnections): boolean;
-  /** Returns midnights and changes of summer time in a zone such as `Europe/Paris`. For the feature `dates`. */
+  /** Returns midnights and daylight saving changes in a zone such as `Europe/Paris`. Part of the `dates` feature. */
   findDateChanges?(timeZone: string): readonly DateChange[];
-  /** Sends SIGTERM. The program ends by itself, in a later event. For the feature `signals`. */
+  /** Sends SIGTERM, leaving the program to exit in a later event. Part of the `signals` feature. */
   askToStop?(state: State): void;
-  /** A fault without a duration, which an extension has added, affects the program. It reacts in a later event. */
+  /** Called when an instantaneous fault defined by an extension hits the program, which reacts in a later event. */
   onFault?(state: State, fault: AnyFault): void;
-  /** Frees the memory outside of the state. Runs when the program stops for any reason, and may run again after that. */
+  /** Frees memory held outside the state. Called whenever the program stops, possibly more than once. */
   dispose?(state: State): void;
 }
 
 /**
- * Gets the state of a node after each of its events. Returns undefined or false unless the moment has just occurred.
- * Any other value tells its occurrences apart, for `rareMicros`.
+ * Detects a moment that a trigger is waiting for. It is called with the node's state after each event, and returns
+ * undefined or false if the moment did not occur. Any other result is a key that groups occurrences for `rareMicros`.
  */
 export type MomentWatcher = (state: any) => unknown;
 
 /**
- * The moments of a node for which triggers can wait, by name. Each function creates a watcher for one boot of the node. A
- * name such as `prints:TEXT` stands for all with its prefix, and its function gets the text.
+ * The moments that triggers can wait for on a node, by name. Each function creates a watcher for one boot. A name such
+ * as `prints:TEXT` matches every name with that prefix, and its function receives the text after the colon.
  */
 export type Moments = Readonly<Record<string, (text: string) => MomentWatcher>>;
 
-/** The connections to these peers that have had no segment for at least this long. */
+/** Selects the connections to `peers` that have been idle for at least `idleMicros`. */
 export interface IdleConnections {
   readonly peers: readonly NodeId[];
   readonly idleMicros: Micros;
-  /** Whether the sender of a later segment gets a reset. */
+  /** Whether a later send on a dropped connection is answered with a reset. */
   readonly resets: boolean;
 }
 
-/** A moment at which code that computes with dates often fails. */
+/** A point in time that often breaks date arithmetic. */
 export interface DateChange {
-  /** Whether the offset of the zone changes. Few programs expect that, so it is drawn more often. */
+  /** Whether the zone's UTC offset changes. Few programs expect this, so such changes are picked more often. */
   readonly changesOffset?: boolean;
-  /** Since 1970. */
+  /** Milliseconds since the Unix epoch. */
   readonly millis: number;
-  /** Such as `midnight in UTC`. */
+  /** A description, such as `midnight in UTC`. */
   readonly name: string;
 }
 
 /**
- * Something that only some kinds of nodes have, and that faults affect.
+ * A capability that only some node kinds have and that faults can target.
  *
  * - `dns`: looks up host names.
  * - `connections`: has connections that can break.
  * - `signals`: can be asked to stop.
- * - `dates`: its wall clock shows a date of the calendar.
- * - `partial-writes`: a write to a nearly full disk stores a part of its bytes.
- * - `long-timeouts`: has timeouts and caches of minutes, as ordinary programs do.
+ * - `dates`: its wall clock shows a calendar date.
+ * - `partial-writes`: a write to a nearly full disk stores only some of its bytes.
+ * - `long-timeouts`: has timeouts and caches that last minutes, as ordinary programs do.
  */
 export type NodeFeature =
   | 'dns'
@@ -124,7 +124,7 @@ export type NodeFeature =
   // oxlint-disable-next-line typescript/no-redundant-type-constituents -- empty until another package adds to it
   | AddedFeature;
 
-/** The kind of a program that names none: its handlers and its state are all there is. */
+/** The default node kind, for programs that consist only of handlers and plain state. */
 export const STATE_MACHINE: NodeKind = {
   name: 'state machine',
   canCheckpoint: true,
@@ -134,82 +134,81 @@ export const STATE_MACHINE: NodeKind = {
   inspector: {},
 };
 
-/** Returns the kind of the nodes that run a program. */
+/** Returns a program's node kind, which defaults to `STATE_MACHINE`. */
 export function nodeKindOf(program: { readonly nodeKind?: NodeKind }): NodeKind {
   return program.nodeKind ?? STATE_MACHINE;
 }
 
-/** Returns the kinds of the nodes of a scenario. */
+/** Returns the node kinds that a scenario uses. */
 export function nodeKindsOf(scenario: { readonly nodeKinds?: readonly NodeKind[] }): readonly NodeKind[] {
   return scenario.nodeKinds ?? [STATE_MACHINE];
 }
 
-/** Describes a node for reports and the debugger. Without a method, they show the plain data of the node contract. */
+/** Describes a node for reports and the debugger. If a method is missing, they fall back to the raw data. */
 export interface NodeInspector<State = any> {
-  /** Returns the open connections, timers and other things that a user looks for, as plain data. */
+  /** Returns a plain-data summary for the user, including open connections and timers. */
   stateOf?(state: State): unknown;
   /** Describes a message or timer in one line, such as `POST /orders`. */
   describe?(payload: Typed): string;
-  /** Returns the whole text that a message carries, or undefined if it has none. */
+  /** Returns a message's full text, or undefined if it doesn't carry text. */
   textOf?(payload: Typed): string | undefined;
-  /** Returns what a message carries, without the parts that the transport changes each time. */
+  /** Returns a message's content without the transport fields that change on every send. */
   contentOf?(message: Typed): unknown;
-  /** Whether a message or timer only belongs to the transport or the system, such as an acknowledgement. */
+  /** Whether a message or timer is just transport or system housekeeping, such as an ack. */
   isRoutine?(payload: Typed): boolean;
   /**
-   * Finds the cause of a timer event, if one timer of the host stands for many of the program. Returns when the program
-   * set the one that fires next, on the monotonic clock of the node. Returns undefined for timers of the system.
+   * Returns when the program set the timer that fires next, on the node's monotonic clock, or undefined for system
+   * timers. This identifies the cause of a timer event when many program timers share one host timer.
    */
   whenSet?(state: State, timer: Typed): Micros | undefined;
   /** Returns the files that the program sees on this disk. */
   filesOf?(disk: DiskSave): readonly NamedFile[];
-  /** Returns the content of such a file as text. Required with `filesOf`. */
+  /** Renders a file's contents as text. Required if `filesOf` is defined. */
   showFile?(bytes: Uint8Array): string;
   statusOf?(state: State): ProcessStatus;
-  /** Returns the longest delay of the timers that the program has set, among those that a run would wait for. */
+  /** Returns the longest timer delay that the program has set, ignoring timers that a run would not wait for. */
   longestTimerOf?(state: State): Micros;
   /**
-   * Returns the timers, connections and files of the program, the most notable first. `nowMicros` is on the monotonic
-   * clock of the node. `stateOf` returns undefined for a node that is down. The result is undefined if the program is
-   * not that of the user.
+   * Returns the program's timers, connections and files, most notable first, or undefined if the program is not the
+   * user's. `nowMicros` is on the node's monotonic clock. `stateOf` returns undefined for a node that is down.
    */
   holdingsOf?(state: State, nowMicros: Micros, stateOf: (node: NodeId) => unknown): readonly Holding[] | undefined;
-  /** Runs a query in a copy of the node's data, and returns the lines of its result. The run stays the same. */
+  /** Runs a query against a copy of the node's data and returns the result lines. This does not affect the run. */
   query?(state: State, text: string): readonly string[];
-  /** Whether a text looks like the language of `query`. */
+  /** Whether a string looks like valid input for `query`. */
   isQuery?(text: string): boolean;
 }
 
-/** How far a running process has come. */
+/** The status of a running process. */
 export interface ProcessStatus {
   /** The server that must accept connections before the program starts, such as `db:5432`. */
   readonly waitsFor: string | undefined;
-  /** Whether the top-level code of the program has not ended. */
+  /** Whether the program's top-level code is still running. */
   readonly isLoading: boolean;
-  /** The code with which it would exit now: `process.exitCode`. */
+  /** The current value of `process.exitCode`. */
   readonly exitCode: number;
-  /** Such as `80`, or `localhost:80` if other hosts cannot connect. */
+  /** The ports it listens on, such as `80`, or `localhost:80` if other hosts cannot connect. */
   readonly ports: readonly string[];
   /**
-   * How long all connections that it has opened to a host have been idle, by the name of the host. 0 if an idle one has
-   * been closed, as a pool does.
+   * For each host name, how long all outbound connections to that host have been idle. The value is 0 if an idle
+   * connection was closed, for example by a pool.
    */
   readonly idleMicros: Readonly<Record<string, Micros>>;
-  /** Its own time zone, and those that it has named to `Intl`. Empty if it has never read the date. */
+  /** The process's time zone and any zones it passed to `Intl`. Empty if it never read the date. */
   readonly timeZones: readonly string[];
 }
 
 export interface NamedFile {
   readonly path: string;
-  /** Undefined if the file does not exist. */
+  /** The current contents, or undefined if the file does not exist. */
   readonly bytes: Uint8Array | undefined;
-  /** The content after a power loss. */
+  /** The contents that would survive a power loss. */
   readonly durable: Uint8Array | undefined;
-  /** Set if only a sync of the directory is missing: the data is durable, but this change of its name is not. */
+  /** A directory change that is not durable yet. Set if the file's data was synced but its directory was not. */
   readonly unsyncedEntry?: EntryChange;
 }
 
-/** The creation, rename or deletion of a file, as two paths. `from` is null for a creation, and `to` for a deletion. */
+/** A file creation, rename or deletion. `from` is null for a creation, and `to` is null for a deletion. */
 export interface EntryChange {
   readonly from: string | null;
   readonly to: string | null;

@@ -1,4 +1,4 @@
-/** The additions to the node contract for programs that run other code. */
+/** Extends the node contract for programs that host other code, such as Node.js processes. */
 import type { Call, Interference } from '../values/calls.ts';
 import type { ExternalFiles, ExternalSyncs } from '../disk/external-files.ts';
 import type { AddedCounts } from '../values/extension-types.ts';
@@ -11,14 +11,14 @@ import type { Micros } from '../values/time.ts';
 import type { ActivityTrace } from '../trace/call-records.ts';
 import type { TraceFact } from '../trace/facts.ts';
 
-/** The fate of connections to a port that is open. `closed` ones are accepted, but never reach the program. */
+/** How an open port treats new connections. With `closed`, they are accepted but never reach the program. */
 export type NewConnections = 'accepted' | 'refused' | 'closed';
 
 /**
  * Work that a run may skip:
  *
- * - `copy-on-receipt`: a second copy of each message, so that checks see it unchanged after its handler
- * - `file-stack`, `socket-stack`, `interval-stack`: a stack trace for each one, so that a rule can name its line
+ * - `copy-on-receipt`: a second copy of each message, so that checks see it as it was before its handler ran
+ * - `file-stack`, `socket-stack`, `interval-stack`: a stack trace per resource, so that a rule can report its source line
  */
 export type Shortcut = 'copy-on-receipt' | 'file-stack' | 'socket-stack' | 'interval-stack';
 
@@ -29,67 +29,67 @@ export interface Shortcuts {
   need(shortcut: Shortcut): void;
 }
 
-/** The probe that the simulator gives to programs. Those that run other code also count what it does. */
+/** The probe that the simulator passes to programs. Runtimes use its extra methods to report on hosted code. */
 export interface RuntimeProbe extends Probe {
   readonly shortcuts: Shortcuts;
-  /** `about` has the things that `seen` names. Stories read these, and not the words. */
+  /** Like `Probe.always`. `about` lists what `seen` refers to, so that stories don't have to parse the message. */
   always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void;
-  /** Says that the program contains this check. A campaign in which it never runs is not a pass. */
+  /** Declares that the program contains this check. A campaign can't pass unless the check runs. */
   declareCheck(name: string): void;
-  /** Adds a note with a fact to the trace. `inWords` writes its text. Both are called only if there is a trace. */
+  /** Adds a structured note to the trace, with `inWords` supplying its text. The callbacks only run when tracing. */
   tell<Fact extends TraceFact>(fact: () => Fact, inWords: (fact: Fact) => string, isDetail?: boolean): void;
-  /** Reports a finding of a built-in rule about this node. The run goes on. */
+  /** Reports a built-in rule's finding about this node. The run continues unless the finding sets `endsRun`. */
   report(finding: RuleFinding): void;
   /** Makes the run inconclusive. */
   giveUp(property: string, reason: string): void;
-  /** Adds to the counts of the scenario's extension, which are a part of `Tested`. */
+  /** Adds to the counters that the scenario's extension reports in `Tested`. */
   count(counts: AddedCounts): void;
-  /** Counts a request to a node, or to a host that does not exist. Call the result with its outcome. */
+  /** Counts a request to a node or a nonexistent host. Call the returned function with the request's outcome. */
   countRequest(target: NodeId | string): (outcome: string) => void;
   /** Reports a call that the program is about to make. Returns what a fault does to it, if anything. */
   beginCall(call: Call): Interference | undefined;
   /**
-   * Only set while barksim learns the timeouts of the program. Reports a timer, and the place in the code that sets it. Call
-   * the result if the timer turns out to be a timeout.
+   * Reports a timer and the code location that set it. Call the returned function if the timer turns out to be a
+   * timeout. Only defined during the profiling run.
    */
   watchTimer?(site: string, delay: Micros): () => void;
-  /** Returns where the program records its calls and its output, or undefined if nobody reads them. */
+  /** Returns the trace for the program's calls and output, or undefined if they are not being recorded. */
   activityTrace(): ActivityTrace | undefined;
-  /** Counts that the process has done something that others can see. */
+  /** Counts one externally visible action by the process. */
   countAction(): void;
   /** Counts slow work, such as loading a module, as the number of events that would take as long. */
   countWork(events: number): void;
-  /** Says that the current event keeps the node busy for this long on its clock. Its other events wait, as in a pause. */
+  /** Keeps the node busy for `delay` on its own clock. Its other events wait, as they do during a pause. */
   stall(delay: Micros): void;
-  /** Whether all of the node's writes are durable. Its program may not have been told yet. */
+  /** Whether all of the node's writes are durable, even if the program has not been notified yet. */
   isDiskClean(): boolean;
-  /** Returns what the name service knows about a node. Deploys change it. */
+  /** Returns a node's name service entry, which changes during deploys. */
   lookUp(node: NodeId): { readonly addressChanges: number; readonly isInRotation: boolean };
   /** Returns the state of a node, or undefined if it is down. Only for reports and snapshots. */
   stateOf(node: NodeId): unknown;
-  /** The same, but a node that is down has the state of its last life. */
+  /** Like `stateOf`, but returns the last known state if the node is down. */
   lastStateOf(node: NodeId): unknown;
-  /** Returns true until a fault starts, or a program fails. */
+  /** Returns true until a fault starts or a program fails. Always false if the plan has interventions. */
   isUndisturbed(): boolean;
   /** Declares that the program's next exit is part of a normal start, so the run stays undisturbed. */
   expectExit(): void;
-  /** Returns a number that grows whenever a fault starts or ends, on any node. */
+  /** Returns a counter that increases whenever a fault starts or ends on any node. */
   countFaultChanges(): number;
-  /** Returns what happens now when other nodes connect to this one. */
+  /** Returns how this node currently treats inbound connections. */
   newConnections(): NewConnections;
-  /** Returns the active faults on this node that its program carries out itself. An extension adds such kinds. */
+  /** Returns the node's active faults that the program must simulate itself. Extensions define these faults. */
   programFaults(): readonly AnyFault[];
   /**
-   * Returns the server recording of this node. `create` runs in its first life. It gets the recording of the plan, if
-   * there is one, and an object that is the same for all server recordings of the run.
+   * Returns this node's server recording, calling `create` on first use. `create` receives the recording saved in the
+   * plan, if any, and an object that identifies the run.
    */
   openServerRecording<T extends ServerRecording>(create: (saved: string | undefined, run: object) => T): T;
-  /** Puts files outside of the simulation on the disk of this node, in place of those of an earlier call. */
+  /** Attaches files outside the simulation to this node's disk, replacing any that were attached before. */
   attachFiles(files: ExternalFiles): ExternalSyncs;
-  /** Masks the secret values of these environment variables in all reports. Returns the function that masks data. */
+  /** Masks any secrets among these environment variables in all reports. Returns the masking function. */
   maskSecrets(variables: Readonly<Record<string, string | undefined>>): <T>(value: T) => T;
   /** Masks the value of a secret column in all reports, from now on. */
   noteSecret(value: string): void;
-  /** Finds credentials by their place in what the node sends or prints, and masks them in all reports. */
+  /** Scans text that the node sends or prints for credentials, and masks them in all reports. */
   searchForSecrets(text: string): void;
 }

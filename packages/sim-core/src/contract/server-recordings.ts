@@ -1,30 +1,27 @@
 /**
- * A node may run a real program outside of the simulation, such as a database server. Its recording has all replies of
- * that program. A failure keeps the recordings in its plan, and so replays where the program is not installed.
+ * A node may run a real program outside the simulation, such as a database server. All of that program's replies are
+ * recorded and saved in a failure's plan, so the failure can be replayed on machines without the program.
  */
 import { OutsideError } from '../validation/contract-error.ts';
 
-/** It lasts for the whole run, across crashes of its node. */
+/** One node's recorded replies. A recording covers the whole run, including restarts. */
 export interface ServerRecording {
-  /** Whether the run has asked the installed program. */
+  /** Whether the run had to call the installed program instead of relying on saved replies. */
   readonly hasAskedProgram: boolean;
-  /** Returns the text for a failure file. */
+  /** Serializes the recording for a failure file. */
   save(): string;
-  /** Returns what the program has sent, as plain text. */
+  /** Returns the program's outputs as plain text. */
   listOutputs(): Iterable<string>;
 }
 
-/**
- * The run has left its recording, and the installed program does not give the replies that the recording has up to
- * there.
- */
+/** Thrown when a run diverges from its recording and the installed program can't reproduce the earlier replies. */
 export class StaleRecordingError extends OutsideError {
   override readonly name = 'StaleRecordingError';
-  /** The cause is not in the code that has asked the program. */
+  /** Omits the stack frames, because the calling code is not at fault. */
   override readonly stack = `${this.name}: ${this.message}`;
 }
 
-/** The recordings of a run, by the name of the node. */
+/** A run's server recordings, by node name. */
 export class ServerRecordings {
   readonly #saved: Readonly<Record<string, string>>;
   readonly #open = new Map<string, ServerRecording>();
@@ -38,27 +35,27 @@ export class ServerRecordings {
     return this.#open.get(node) as T;
   }
 
-  /** Whether the plan has recordings, and the run has still asked an installed program. */
+  /** Whether the run had to call an installed program even though the plan includes recordings. */
   get areLeft(): boolean {
     return (
       Object.keys(this.#saved).length > 0 && [...this.#open.values()].some((recording) => recording.hasAskedProgram)
     );
   }
 
-  /** Returns undefined if no node has a recording. */
+  /** Serializes the recordings by node name. Returns undefined if there are none. */
   save(): Record<string, string> | undefined {
     if (this.#open.size === 0) return undefined;
     return Object.fromEntries([...this.#open].map(([node, recording]) => [node, recording.save()]));
   }
 
-  /** Returns the nodes whose recordings have something that `mask` hides. A masked recording would not replay. */
+  /** Returns the nodes whose recordings contain text that `mask` would hide. Masking it would break the replay. */
   findCredentials(mask: (text: string) => string): string[] {
     const hasCredential = (recording: ServerRecording): boolean =>
       [...new Set(recording.listOutputs())].some((text) => mask(text) !== text);
     return this.#nodesWith(hasCredential);
   }
 
-  /** Returns the nodes whose recordings have a value that must not leave this machine. It may span several outputs. */
+  /** Returns the nodes whose recordings contain a private value, even if it is split across several outputs. */
   findPrivateValues(hasPrivateValue: (text: string) => boolean): string[] {
     return this.#nodesWith((recording) => hasPrivateValue([...recording.listOutputs()].join('')));
   }

@@ -1,11 +1,11 @@
-/** Changes what a program does through its host, without changing the program. */
+/** Overrides parts of a program's host, to change its behavior without editing the program. */
 import type { Typed } from '../values/ids.ts';
 import type { Host, NodeProgram } from './node-contract.ts';
 
 type HostChanges<Message extends Typed, Timer extends Typed> = Partial<Omit<Host<Message, Timer>, 'resolvesNames'>>;
 
 /**
- * Returns a host that passes every call on to `host`, except for the members in `changes`.
+ * Returns a host that forwards every call to `host`, except for the members in `changes`.
  *
  * @example
  * import { wrapHost, type Host } from 'barksim/protocols';
@@ -29,7 +29,7 @@ export function wrapHost<Message extends Typed, Timer extends Typed>(
   return Object.assign(new ForwardingHost(host), methods, changes);
 }
 
-/** A class, because V8 makes an object literal with a getter a slow dictionary. */
+/** This is a class because V8 puts object literals with getters into slow dictionary mode. */
 class ForwardingHost {
   readonly id: Host['id'];
   readonly clock: Host['clock'];
@@ -55,7 +55,7 @@ class ForwardingHost {
 }
 
 /**
- * Returns a program whose handlers all get a wrapped host. `changesOf` runs once for each host.
+ * Returns a program whose handlers all receive a wrapped host. `changesOf` runs once for each host.
  *
  * @example
  * import { withWrappedHost, type AnyProgram } from 'barksim/protocols';

@@ -1,7 +1,7 @@
 import { payloadText } from '../values/payload.ts';
 
 const EMPTY = new Uint8Array(0);
-/** V8 allocates typed arrays up to this size quickly. Larger ones are slow, so a file skips a few sizes. */
+/** V8 allocates typed arrays up to this size quickly. Larger ones are slow, so files then jump to `MIN_CAPACITY`. */
 const MAX_TINY_BYTES = 64;
 const MIN_CAPACITY = 1024;
 
@@ -9,7 +9,7 @@ const MIN_CAPACITY = 1024;
 export class ByteImage {
   #bytes = EMPTY;
   #length = 0;
-  /** The bytes of a small file as text, from the first `readText` until the next change. */
+  /** A small file's contents as a string, cached until the next change. */
   #text: string | undefined;
   /** Whether the file exists. An existing file may be empty. */
   exists = false;

@@ -1,6 +1,6 @@
 /**
- * Damages durable data: flipped bits, unreadable sectors and misdirected writes. The original data is kept. Damage
- * lasts until the data is rewritten, or until the fault with its label ends.
+ * Damages durable data with flipped bits, unreadable sectors and misdirected writes. The original data is kept
+ * underneath. Damage lasts until the data is rewritten or the fault that caused it ends.
  */
 import type { RandomStream } from '../random/stream.ts';
 import { SECTOR_BYTES } from './damage.ts';
@@ -19,14 +19,14 @@ import type { SimDisk } from './sim-disk.ts';
 import type { SimFile } from './sim-file.ts';
 import type { SimLog } from './sim-log.ts';
 
-/** Selects data by the start of its name. Without any prefix, it selects the whole disk. */
+/** Selects data by name prefix. If no prefix is given, the whole disk is selected. */
 export interface Places {
   readonly cellPrefix?: string;
   readonly logPrefix?: string;
   readonly filePrefix?: string;
 }
 
-/** Picks one of the selected cells, logs with durable records, and files with durable bytes, if there is any. */
+/** Picks a random cell, log or file from the selection, skipping logs and files without durable data. */
 function pickData(
   disk: SimDisk,
   places: Places,
@@ -62,8 +62,8 @@ export function loseSector(disk: SimDisk, places: Places, label: string, stream:
 }
 
 /**
- * Corrupts a random record, cell or byte of a file. With `hitsEnd`, the record is the last one of its log. Returns false
- * if the selection is empty.
+ * Corrupts a random log record, cell or file byte. With `hitsEnd`, a log is always corrupted at its last durable
+ * record. Returns false if the selection is empty.
  */
 export function flipBit(
   disk: SimDisk,
@@ -101,8 +101,8 @@ export function writeMisdirected(
 }
 
 /**
- * Moves a write that was just made durable to another record, cell or sector. `before` is the old data at its own
- * location, which reappears there. Returns false if there is no other location.
+ * Moves a write that just became durable to another record, cell or sector. The intended location reverts to `before`.
+ * Returns false if there is nowhere else to put the write.
  */
 function misdirect(write: PendingWrite, before: unknown, disk: SimDisk, label: string, stream: RandomStream): boolean {
   if (write.kind === APPEND) {

@@ -1,13 +1,11 @@
-/**
- * Damage hides stored data without changing it. It has the label of its fault, so that the end of the fault removes it.
- */
+/** Damage overlays stored data without changing it. It carries its fault's label so that it can be removed later. */
 
-/** Disks write whole sectors. Damage affects single sectors. */
+/** The sector size. Torn writes and unreadable ranges affect individual sectors. */
 export const SECTOR_BYTES = 512;
 
-/** Damage to a range of a file. */
+/** Damage to a byte range in a file. */
 export interface FilePatch {
-  /** The label of the fault. Its end removes the damage. */
+  /** The label of the fault that caused the damage. The damage is removed when that fault ends. */
   readonly label: string;
   readonly offset: number;
   readonly length: number;
@@ -15,7 +13,7 @@ export interface FilePatch {
   readonly bytes: Uint8Array | null;
 }
 
-/** Removes the damage of one fault. Returns null if no damage remains. */
+/** Removes the damage caused by one fault. Returns null if no damage remains. */
 export function withoutLabel<Damage extends { readonly label: string }>(
   damage: readonly Damage[] | null,
   label: string,

@@ -1,27 +1,27 @@
 /** The combined effects of the active faults on one disk. Rebuilt whenever such a fault starts or ends. */
 import type { DelayShape } from '../random/delay.ts';
 
-/** A probability for each operation on files, logs and cells with this prefix. */
+/** The probability that a fault hits an operation on a file, log or cell whose name starts with `prefix`. */
 export interface OperationChance {
   readonly ppm: number;
   readonly prefix: string;
 }
 
 export interface MisdirectedWrites extends OperationChance {
-  /** The label of the fault. Its end repairs the damage with this label. */
+  /** The fault's label, used to repair the damage when the fault ends. */
   readonly label: string;
 }
 
 export class DiskConditions {
-  /** Extra delays of each sync. */
+  /** Extra delays added once per sync. */
   readonly syncDelays: DelayShape[] = [];
-  /** Extra delays of each sync, for every write that it covers. */
+  /** Extra delays added to a sync for each write that it covers. */
   readonly writeDelays: DelayShape[] = [];
   /** Number of `stalled-disk` faults. */
   stalls = 0;
   /** Number of `sync-hangs` faults. */
   hangs = 0;
-  /** Probabilities that a sync fails, and whether the cache then returns to the durable data. */
+  /** For each fault, the probability that a sync fails and whether the cache then reverts to the durable data. */
   readonly syncFailures: { readonly ppm: number; readonly revertsCache: boolean }[] = [];
   /** Probabilities, in parts per million, that a sync reports success without making anything durable. */
   readonly syncLies: number[] = [];
@@ -29,13 +29,13 @@ export class DiskConditions {
   readonly writeErrors: OperationChance[] = [];
   readonly misdirectedReads: OperationChance[] = [];
   readonly misdirectedWrites: MisdirectedWrites[] = [];
-  /** Writes that exceed this size fail. */
+  /** The disk's capacity. Writes that would exceed it fail. */
   capacityBytes = Infinity;
   // Which unsynced writes survive a power loss (`power-loss.ts`).
   keepsPrefix = false;
-  /** Probability that a write survives, regardless of its order. */
+  /** Probability that each write survives, independently of earlier writes. */
   scatterPpm = 0;
-  /** Whether `scatterPpm` applies to the data of files and logs too. */
+  /** Whether `scatterPpm` applies to file and log data as well as metadata. */
   scattersData = true;
   tears = false;
   tearsCells = false;

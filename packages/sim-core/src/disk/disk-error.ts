@@ -1,31 +1,31 @@
 /**
- * The error of a failed disk operation. Reads and writes throw it, and a failed sync passes it to `onSyncFailed`.
+ * The error for failed disk operations. Reads and writes throw it, and a failed sync passes it to `onSyncFailed`.
  *
- * A program that does not catch it stops, and restarts after `DiskOptions.restartMicros`. This is not a violation.
+ * An uncaught disk error is not a violation. The program stops and restarts after `DiskOptions.restartMicros`.
  */
 
 /**
- * The reason of a failed operation.
+ * Why a disk operation failed.
  *
- * - `EIO`: the operation failed. A failed write changed nothing. A retry of a read may succeed.
+ * - `EIO`: an I/O error. A failed write changes nothing, and a failed read may succeed if retried.
  * - `ENOSPC`: the disk is full. Nothing was written.
  * - `ECORRUPT`: the checksum does not match. Only rewriting the data helps.
- * - `ETORN`: a log record was written only in part, so no sync has covered it. Logs recognize such a record by its
- *   blank sectors, as etcd does (`isTornEntry` in the decoder of its write-ahead log).
+ * - `ETORN`: a log record was only partly written, so it was never synced. Logs recognize such a record by its blank
+ *   sectors, as etcd does (see `isTornEntry` in its WAL decoder).
  */
 export type DiskErrorCode = 'EIO' | 'ENOSPC' | 'ECORRUPT' | 'ETORN';
 
-/** The operation of a disk that failed. */
+/** The kind of disk operation that failed. */
 export type DiskOperation = 'read' | 'write' | 'sync';
 
-/** Thrown by an operation of a disk that fails. */
+/** Thrown when a disk operation fails. */
 export class DiskError extends Error {
   override readonly name = 'DiskError';
   readonly code: DiskErrorCode;
   readonly operation: DiskOperation;
   /** The affected data, such as `log 'wal', record 7`. */
   readonly subject: string;
-  /** Space that is left if the disk is too full for a write. */
+  /** For `ENOSPC`, the space left on the disk. */
   readonly freeBytes: number;
 
   constructor(code: DiskErrorCode, operation: DiskOperation, subject: string, freeBytes = 0) {

@@ -1,6 +1,6 @@
 /**
- * Applies faults to single reads and writes: errors, misdirected reads and a full disk. Only programs are affected, not
- * observers. A healthy disk does not use this class.
+ * Applies faults to individual reads and writes: errors, misdirected reads and a full disk. Only programs are affected,
+ * not observers. A healthy disk bypasses this class.
  */
 import { estimateBytes } from '../plain-data/estimate-bytes.ts';
 import type { RandomStream } from '../random/stream.ts';
@@ -43,10 +43,7 @@ export class DiskGate {
     return this.#owner.stream('misdirected-read').pick(others);
   }
 
-  /**
-   * Returns the offset to read from, which is in another sector if the read is misdirected. Throws DiskError if it
-   * fails.
-   */
+  /** Returns the offset to read, which is in another sector if the read is misdirected. May throw DiskError. */
   admitFileRead(file: SimFile, offset: number, conditions: DiskConditions): number {
     if (!this.#owner.isSeenByProgram()) return offset;
     this.#refuseReads(file, conditions);
@@ -70,7 +67,7 @@ export class DiskGate {
     throw new DiskError('ENOSPC', 'write', file.subject, freeBytes);
   }
 
-  /** Draws whether a fault affects an operation. Every fault draws, so that removing one does not change the others. */
+  /** Decides whether any fault hits an operation. Each one draws a random number, even after an earlier hit. */
   #hits(chances: readonly OperationChance[], name: string, kind: string): boolean {
     let isHit = false;
     for (const { ppm, prefix } of chances) {

@@ -2,17 +2,17 @@ import type { Typed } from '../values/ids.ts';
 import type { Stream } from '../random/stream.ts';
 import type { Micros } from '../values/time.ts';
 
-/** The node, as its disk sees it. */
+/** The interface through which a disk reaches its node. */
 export interface DiskOwner {
-  /** Prepares a value for storing. Strict runs freeze it. */
+  /** Prepares a value for storage. Strict runs freeze it. */
   seal<T>(value: T): T;
   scheduleSyncEnd(delay: Micros, tie: number): void;
-  /** Calls `onTimer` when a read of the disk has ended. */
+  /** Schedules the `onTimer` call that signals a completed read. */
   scheduleReadEnd(timer: Typed, delay: Micros): void;
-  /** Whether the program is reading. Reads of observers never fail. */
+  /** Whether the current read comes from the program rather than an observer, whose reads never fail. */
   isSeenByProgram(): boolean;
-  /** The random stream of this disk for faults of a kind. */
+  /** Returns this disk's random stream for a fault kind. */
   stream(kind: string): Stream;
-  /** Counts an effect of a fault, for coverage. */
+  /** Records in the coverage that a fault had an effect. */
   hadEffect(kind: string): void;
 }

@@ -36,6 +36,6 @@ export interface DiskSave extends DiskImage {
   readonly syncTimer: SyncTimerSave;
   readonly stalledReads: ReadTimerSave;
   readonly pending: readonly (Omit<PendingWrite, 'file'> & { readonly file: string })[];
-  /** Earlier states, by the label of their `rollback-disk` fault. */
+  /** Earlier disk images, keyed by the label of the `rollback-disk` fault that will restore them. */
   readonly images: readonly (readonly [string, DiskImage])[];
 }

@@ -1,4 +1,4 @@
-/** The durable data of a disk, for observers. This is what a power loss would leave. */
+/** Gives observers access to a disk's durable data, which is what would survive a power loss. */
 import type { Payload } from '../values/payload.ts';
 import type { DiskErrorCode } from './disk-error.ts';
 import type { SimCell } from './sim-cell.ts';
@@ -78,20 +78,20 @@ export class DurableImage implements DurableView {
 }
 
 /**
- * Read-only view of the durable data of one disk. Data whose damage a program would detect (`ETORN`, `ECORRUPT`) is
- * undefined. Undetected damage is returned as a program would read it. Bad sectors (`EIO`) are ignored.
+ * A read-only view of a disk's durable data. Data with detectable damage (`ETORN`, `ECORRUPT`) reads as undefined,
+ * while silently damaged data is returned as a program would see it. Bad sectors (`EIO`) are ignored.
  */
 export interface DurableView {
-  /** Returns undefined if the cell has no durable value, or a corrupt one. */
+  /** Returns a cell's durable value, or undefined if it is missing or corrupt. */
   readCell(name: string): any;
   cellNames(): readonly string[];
-  /** 1 if the log does not exist. */
+  /** Returns a log's first durable index, or 1 if the log does not exist. */
   logFirstIndex(name: string): number;
-  /** 0 if the log does not exist. */
+  /** Returns a log's last durable index, or 0 if the log does not exist. */
   logLastIndex(name: string): number;
-  /** Returns undefined outside the log, and for a torn or corrupt record. */
+  /** Returns a durable record, or undefined if it is out of range, torn or corrupt. */
   getRecord(name: string, index: number): any;
-  /** Returns the error of reading a record, if there is one. */
+  /** Returns the error code that reading the record would produce, if any. */
   recordError(name: string, index: number): DiskErrorCode | undefined;
   fileNames(): readonly string[];
   fileLength(name: string): number;

@@ -1,6 +1,6 @@
 /**
- * Files that a node keeps outside of the simulation, such as those of a real server. Their owner knows which changes are
- * unsynced. The faults of the node's disk decide which of them survive a power loss.
+ * Files that a node keeps outside the simulation, such as a real server's data. Their owner tracks unsynced changes,
+ * and the node's disk faults decide which of those survive a power loss.
  */
 import type { Micros } from '../values/time.ts';
 import type { UnsyncedChange } from '../trace/facts.ts';
@@ -12,17 +12,17 @@ import { drawLie } from './sync-outcome.ts';
 export interface ExternalFiles {
   /** Stops the program that writes the files. Returns its unsynced changes, oldest first. */
   listUnsynced(): readonly UnsyncedChange[];
-  /** Gets one outcome for each of these changes. `seed` chooses the surviving sectors of a torn write. */
+  /** Applies one outcome to each unsynced change. `seed` determines which sectors of a torn write survive. */
   losePower(outcomes: readonly Survival[], seed: number): void;
-  /** Stops the program, and restores the files with which it has first started. */
+  /** Stops the program and restores the files it originally started with. */
   wipe(): void;
 }
 
-/** The effects of faults on the syncs of external files. */
+/** How disk faults affect syncs of external files. */
 export interface ExternalSyncs {
   readonly extraSyncMicros: Micros;
   readonly heldSyncMicros: Micros;
-  /** Draws whether a sync that starts now reports success without making anything durable. */
+  /** Randomly decides whether a sync starting now reports success without making anything durable. */
   drawLie(): boolean;
 }
 
@@ -59,7 +59,7 @@ export class ExternalDisk implements ExternalSyncs {
     this.#files.wipe();
   }
 
-  /** Returns a summary of the lost changes. */
+  /** Simulates a power loss and returns a summary of the lost changes. */
   losePower(): UnsyncedChange[] {
     const changes = this.#files.listUnsynced();
     if (changes.length === 0) return [];
@@ -74,7 +74,7 @@ export class ExternalDisk implements ExternalSyncs {
   }
 }
 
-/** As in the journal of a file system, metadata is never torn, and names become durable in order. */
+/** Mimics a journaling file system, where metadata is never torn and directory changes become durable in order. */
 function withJournaledMetadata(changes: readonly UnsyncedChange[], drawn: readonly Survival[]): Survival[] {
   const lastKeptEntry = changes.findLastIndex(({ type }, at) => type === 'entry' && drawn[at] === KEPT);
   return changes.map(({ type }, at) => {
@@ -83,7 +83,7 @@ function withJournaledMetadata(changes: readonly UnsyncedChange[], drawn: readon
   });
 }
 
-/** Adds up the lost writes of each file. The file with the last write comes first, and metadata comes last. */
+/** Lists torn writes, then the lost bytes per file (most recently written first), then lost metadata changes. */
 function summarize(changes: readonly UnsyncedChange[], outcomes: readonly Survival[]): UnsyncedChange[] {
   const lost = changes.filter((_, at) => outcomes[at] === LOST);
   const bytesByName = new Map<string, number>();
@@ -96,7 +96,7 @@ function summarize(changes: readonly UnsyncedChange[], outcomes: readonly Surviv
   ];
 }
 
-/** Leaves out each creation that a deletion cancels. */
+/** Omits files that were created and then deleted. */
 function withoutTemporaryFiles(changes: readonly UnsyncedChange[]): Set<UnsyncedChange> {
   const left = new Set(changes);
   const creations = new Map<string, UnsyncedChange>();

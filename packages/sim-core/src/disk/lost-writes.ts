@@ -1,4 +1,4 @@
-/** Finds what a power loss has taken from the logs, cells and files of a disk. Only traces need it. */
+/** Finds the log, cell and file writes that a power loss erased. Only used for traces. */
 import type { LostWrite } from '../trace/facts.ts';
 import type { DiskImage } from './disk-save.ts';
 import type { LogSave } from './sim-log.ts';
@@ -27,10 +27,11 @@ export function findLostWrites(before: DiskImage, after: DiskImage): LostWrite[]
   return lost;
 }
 
-/** Returns the first and the last index of the records of `whole` that `log` lacks. */
+/** Returns the index range of the records that are in `whole` but missing from `log`. */
 function rangeMissingIn(log: LogSave, whole: LogSave): { first: number; last: number } | undefined {
   const isMissing = (record: unknown, at: number): boolean =>
     log.records[whole.firstIndex + at - log.firstIndex] !== record;
-  const [first, last] = [whole.records.findIndex(isMissing), whole.records.findLastIndex(isMissing)];
+  const first = whole.records.findIndex(isMissing);
+  const last = whole.records.findLastIndex(isMissing);
   return first < 0 ? undefined : { first: whole.firstIndex + first, last: whole.firstIndex + last };
 }

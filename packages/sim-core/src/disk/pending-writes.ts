@@ -1,4 +1,4 @@
-/** The unsynced writes of a disk, oldest first. */
+/** A disk's unsynced writes, oldest first. */
 import type { SimCell } from './sim-cell.ts';
 import type { SimFile } from './sim-file.ts';
 import type { SimLog } from './sim-log.ts';
@@ -28,7 +28,7 @@ export class PendingWrites {
     this.#writes[this.#end++] = { kind, file, index, value, isBarrier: false };
   }
 
-  /** Later writes can only become durable if all earlier ones do. */
+  /** Adds a barrier, so that later writes can only become durable if all earlier ones do. */
   addBarrier(): void {
     if (this.length > 0) this.#writes[this.#end - 1] = { ...this.#writes[this.#end - 1]!, isBarrier: true };
   }
@@ -60,7 +60,7 @@ export class PendingWrites {
     }
   }
 
-  /** Loses the data of the oldest write. Truncations and removals become durable, as with a file system's journal. */
+  /** Discards the oldest write's data. Truncations and removals still apply, as on a journaling file system. */
   loseOldest(): void {
     const { kind, file, value } = this.at(0);
     const isData =
@@ -75,7 +75,7 @@ export class PendingWrites {
     this.#first += 1;
   }
 
-  /** Reuses the space of writes that were removed. */
+  /** Reclaims the array slots of removed writes. */
   tidy(): void {
     if (this.#first >= 1024) this.#writes = this.all();
     else if (this.#first < this.#end) return;

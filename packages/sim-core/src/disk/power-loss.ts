@@ -2,12 +2,12 @@
  * Decides which unsynced writes survive a power loss. Without faults, none do.
  *
  * - `partial-sync`: a random number of the oldest writes survive.
- * - `reordered-writes`: each write survives with some probability. With `survivors: 'metadata'`, the data of files and
- *   logs is lost. A lost append before a surviving one leaves an unreadable record in the log. Truncations and
+ * - `reordered-writes`: each write survives with some probability. With `survivors: 'metadata'`, file and log data is
+ *   always lost. A lost append followed by a surviving one leaves an unreadable record in the log. Truncations and
  *   compactions survive if a later append to the log does.
- * - `torn-write`: as `partial-sync`, and the next write is torn. A torn log record is unreadable. Each sector of a torn
- *   file write is written, missing or garbled, as in FoundationDB's non-durable files. Rewriting a log record in place
- *   cannot tear it, because the bytes do not change.
+ * - `torn-write`: like `partial-sync`, but the next write is torn. A torn log record is unreadable. Each sector of a
+ *   torn file write is written, missing or garbled, as in FoundationDB's non-durable files. Rewriting a log record in
+ *   place cannot tear it, because the bytes do not change.
  */
 import type { RandomStream } from '../random/stream.ts';
 import { SECTOR_BYTES } from './damage.ts';
@@ -41,7 +41,7 @@ export interface Survivors {
   readonly torn: number;
 }
 
-/** Makes the surviving writes durable, and removes all others. */
+/** Makes the surviving writes durable and discards the rest. */
 export function writeBackPartially(
   pending: PendingWrites,
   conditions: DiskConditions,
@@ -65,14 +65,14 @@ export function writeBackPartially(
   return { kept, torn };
 }
 
-/** Counts the effects of the faults that have let writes survive. */
+/** Records an effect for each fault kind that let writes survive. */
 export function countEffects({ kept, torn }: Survivors, conditions: DiskConditions, owner: DiskOwner): void {
   if (kept > 0 && conditions.keepsPrefix) owner.hadEffect('partial-sync');
   if (kept > 0 && conditions.scatterPpm > 0) owner.hadEffect('reordered-writes');
   if (torn > 0) owner.hadEffect('torn-write');
 }
 
-/** Makes a part of the oldest write durable. Returns false, and does nothing, if the write is atomic. */
+/** Makes part of the oldest write durable. If the write is atomic, does nothing and returns false. */
 function tear(pending: PendingWrites, write: PendingWrite, tearsCells: boolean, stream: RandomStream): boolean {
   if (write.kind === APPEND || (write.kind === REWRITE && !(write.file as SimLog).reachesDurably(write.index))) {
     const log = write.file as SimLog;
@@ -93,7 +93,7 @@ function tear(pending: PendingWrites, write: PendingWrite, tearsCells: boolean, 
   return false;
 }
 
-/** Of five sectors, two are written on average, two are missing, and one is garbled. */
+/** Tears a file write. Each sector is written (40%), missing (40%) or garbled (20%). */
 function tearFileWrite(file: SimFile, offset: number, bytes: Uint8Array, stream: RandomStream): void {
   let at = 0;
   while (at < bytes.length) {
@@ -105,7 +105,7 @@ function tearFileWrite(file: SimFile, offset: number, bytes: Uint8Array, stream:
   }
 }
 
-/** Replaces the left part, the right part or all of the bytes with random ones. */
+/** Overwrites a prefix, a suffix or all of `bytes` with random data. */
 function garbled(bytes: Uint8Array, stream: RandomStream): Uint8Array {
   const side = stream.int(0, 2);
   const border = stream.int(0, bytes.length - 1);
@@ -115,7 +115,7 @@ function garbled(bytes: Uint8Array, stream: RandomStream): Uint8Array {
   return bytes;
 }
 
-/** Draws an outcome for each unsynced write, oldest first. `areData` is false for writes of metadata. */
+/** Draws an outcome for each unsynced write, oldest first. `areData` is false for metadata writes. */
 export function drawSurvival(
   areData: readonly boolean[],
   conditions: DiskConditions,
@@ -148,7 +148,7 @@ function drawOutcomes(writes: readonly PendingWrite[], conditions: DiskCondition
   return outcomes;
 }
 
-/** Loses all writes after a barrier if a write before it does not survive. */
+/** Discards all writes after a barrier if a write before it does not survive. */
 function loseAfterBarriers(writes: readonly PendingWrite[], outcomes: number[]): void {
   const barrier = writes.findIndex(
     ({ isBarrier }, position) => isBarrier && outcomes.slice(0, position + 1).some((outcome) => outcome !== KEPT),

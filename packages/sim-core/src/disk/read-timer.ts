@@ -1,11 +1,11 @@
-/** Delays the timers of `File.prefetch`, as a disk delays reads. */
+/** Simulates read latency by delaying the timers set by `File.prefetch`. */
 import type { Typed } from '../values/ids.ts';
 import { drawDelay, type DelayShape } from '../random/delay.ts';
 import type { Micros } from '../values/time.ts';
 import type { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';
 
-/** Of an SSD. */
+/** Typical SSD read latency. */
 const DEFAULT_DELAY: DelayShape = { kind: 'uniform', minMicros: 50, maxMicros: 150 };
 
 /** A read that a `stalled-disk` fault blocks. */
@@ -41,7 +41,7 @@ export class ReadTimer {
     for (const { timer, delay } of this.#stalled.splice(0)) this.#owner.scheduleReadEnd(timer, delay);
   }
 
-  /** Call this when the program has ended. */
+  /** Discards the stalled reads. Call this when the program ends. */
   clear(): void {
     this.#stalled = [];
   }

@@ -9,11 +9,11 @@ import { CELL_WRITE } from './pending-writes.ts';
 import type { SimDisk } from './sim-disk.ts';
 
 export interface CellDamage {
-  /** The label of the fault. Its end removes the damage. */
+  /** The label of the fault that caused the damage. The damage is removed when that fault ends. */
   readonly label: string;
   /** The value that reads return, if they do not fail. */
   readonly value: unknown;
-  /** The error of reads, or null if they do not fail. */
+  /** The error code that reads throw, or null if they succeed. */
   readonly code: DiskErrorCode | null;
 }
 
@@ -24,7 +24,7 @@ export class SimCell implements Cell<unknown> {
   readonly #disk: SimDisk;
   #value: unknown = undefined;
   #durable: unknown = undefined;
-  /** Reads return the newest damage instead of the value. Null if there is none. */
+  /** Damage to the cached value, or null. The newest entry determines what reads return. */
   #damage: Damage = null;
   #durableDamage: Damage = null;
 
@@ -79,12 +79,12 @@ export class SimCell implements Cell<unknown> {
     if (this.#value === this.#durable) this.#durableDamage = this.#damage;
   }
 
-  /** Damages only the durable value. Programs read it after a power loss. */
+  /** Damages only the durable value, so programs don't notice until after a power loss. */
   damageDurable(damage: CellDamage): void {
     this.#durableDamage = [...(this.#durableDamage ?? []), damage];
   }
 
-  /** Removes the damage of one fault. */
+  /** Removes the damage caused by one fault. */
   repair(label: string): void {
     this.#damage = withoutLabel(this.#damage, label);
     this.#durableDamage = withoutLabel(this.#durableDamage, label);

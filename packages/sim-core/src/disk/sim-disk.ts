@@ -1,17 +1,17 @@
 /**
- * The disk of one node: a page cache and a durable image. A power loss keeps only the durable image. A killed process
- * leaves both intact. One sync runs at a time, and covers all writes before its start (group commit).
+ * A node's disk, with a page cache and a durable image. A power loss keeps only the durable image. A killed process
+ * leaves both intact. One sync runs at a time and covers all writes made before it started (group commit).
  *
- * The model is about which data survives. It leaves out:
+ * The model focuses on which data survives. It leaves out:
  *
- * - Writing back the cache without a sync. A power loss discards all unsynced writes, so that a missing sync shows
- *   soon. Faults let some of them survive (`power-loss.ts`).
- * - Syncs of single files. A sync covers the whole disk, so one counter says what is durable. Any later sync
- *   therefore saves a program that has forgotten to sync a file or its directory.
- * - The time of reads and writes, because handlers cannot wait. The cache holds everything. Only syncs and
- *   `File.prefetch` take time, and on a healthy disk that does not depend on their size.
- * - A layout of blocks, and a capacity. Programs see neither on a healthy disk. Faults damage records, cells and
- *   sectors of files directly, and `disk-full` sets a capacity.
+ * - Background writeback. A power loss discards all unsynced writes, so a missing sync is caught quickly. Faults can
+ *   let some of those writes survive (`power-loss.ts`).
+ * - Per-file syncs. A sync covers the whole disk, so a single counter tracks what is durable. As a result, any later
+ *   sync hides the bug if a program forgets to sync a file or its directory.
+ * - Read and write latency, because handlers cannot block. Everything fits in the cache. Only syncs and `File.prefetch`
+ *   take time, and on a healthy disk their duration does not depend on the amount of data.
+ * - Block layout and capacity, since programs see neither on a healthy disk. Faults damage records, cells and file
+ *   sectors directly, and `disk-full` sets a capacity.
  *
  * Writes are numbered. A write is durable once `durableCount` has reached its number.
  */
@@ -39,15 +39,15 @@ import { SyncTimer } from './sync-timer.ts';
 export class SimDisk implements Disk {
   writtenCount = 0;
   durableCount = 0;
-  /** Added to every sync while slow-disk faults last. */
+  /** Extra sync latency from active `slow-disk` faults. */
   extraSyncMicros: Micros = 0;
-  /** Added to every sync until the reply to a call. Checkpoints leave it out: runs with connections have none. */
+  /** Extra sync latency from `crash-callee` faults. Not saved, since runs with connections can't be checkpointed. */
   heldSyncMicros: Micros = 0;
   /** The effects of active faults, or null if the disk is healthy. */
   conditions: DiskConditions | null = null;
-  /** Number of power losses. Identifies sync ends that are obsolete because the power was lost. */
+  /** Number of power losses so far. Used to discard sync completions that were scheduled before the last one. */
   powerLossCount = 0;
-  /** Set if the node also has files outside of the simulation. */
+  /** Set if the node also has files outside the simulation. */
   external: ExternalDisk | null = null;
   readonly syncTimer: SyncTimer;
   readonly readTimer: ReadTimer;
@@ -58,19 +58,19 @@ export class SimDisk implements Disk {
   readonly #logs = new Map<string, SimLog>();
   readonly #cells = new Map<string, SimCell>();
   readonly #files = new Map<string, SimFile>();
-  /** The view of observers. */
+  /** The durable data, as observers see it. */
   readonly durable = new DurableImage(this.#logs, this.#cells, this.#files);
-  /** Caches the last lookup, because programs use the same log and cell again and again. */
+  /** Caches the last lookup, because programs use the same log and cell repeatedly. */
   #recentLog: SimLog | undefined = undefined;
   #recentCell: SimCell | undefined = undefined;
   readonly #pending = new PendingWrites();
-  /** Number of the last write that the sync in progress covers, or -1 without a sync. */
+  /** Sequence number of the last write covered by the current sync, or -1 if no sync is in progress. */
   #syncCovers = -1;
-  /** Number of the last write that a sync was requested for. */
+  /** Sequence number of the last write that a sync was requested for. */
   #syncWanted = 0;
-  /** Number of the last write whose sync has ended, successfully or not. */
+  /** Sequence number of the last write whose sync has ended, successfully or not. */
   #endedCount = 0;
-  /** Whether a sync has failed and the program does not know yet, for example because it is paused. */
+  /** Whether a sync failed and the program has not been notified yet, for example because it is paused. */
   #hasUnreportedFailure = false;
   /** Size of the cached data, or -1 if it must be computed. */
   #usedBytes = -1;
@@ -146,12 +146,12 @@ export class SimDisk implements Disk {
     return this.external;
   }
 
-  /** Time from a stop because of a disk error to the restart. */
+  /** How long a program stays down after it exits or is stopped by a disk error. */
   get restartMicros(): Micros {
     return this.#options.restartMicros ?? SECOND;
   }
 
-  /** Makes the initial data of the scenario durable, before the run starts. */
+  /** Makes all writes durable immediately. Used for the scenario's initial data, before the run starts. */
   makeAllDurable(): void {
     writeBack(this.#pending, 0, this, this.#owner);
     this.#pending.tidy();
@@ -174,7 +174,7 @@ export class SimDisk implements Disk {
     else this.syncTimer.start(latency, tie, this.#pending.length, this.conditions);
   }
 
-  /** Continues delayed reads and syncs after a fault that blocks them has ended. */
+  /** Resumes delayed reads and syncs after the fault that blocked them ends. */
   resume(nowMicros: Micros): void {
     this.readTimer.resume(this.conditions);
     this.syncTimer.resume(nowMicros, this.conditions, this.#syncCovers >= 0);
@@ -196,14 +196,14 @@ export class SimDisk implements Disk {
     return !isFailed;
   }
 
-  /** Call this when the program is told about a failed sync, or has died. Nothing waits for the lost writes anymore. */
+  /** Stops waiting for the writes that a failed sync lost. Call this once the program is notified or dies. */
   markFailureReported(): void {
     if (!this.#hasUnreportedFailure) return;
     this.#hasUnreportedFailure = false;
     this.durableCount = this.#endedCount;
   }
 
-  /** Loses the writes of a failed sync. If the cache is reverted, also loses all later writes. */
+  /** Discards the writes covered by a failed sync. Reverting the cache also discards all later writes. */
   #lose(left: number, revertsCache: boolean): void {
     if (!revertsCache) return loseWrites(this.#pending, left);
     this.#pending.clear();
@@ -233,7 +233,7 @@ export class SimDisk implements Disk {
     else if (this.#usedBytes >= 0) this.#usedBytes += addedBytes;
   }
 
-  /** Size of the cached data, by `estimateBytes`. */
+  /** Size of the cached data, according to `estimateBytes`. */
   get usedBytes(): number {
     if (this.#usedBytes < 0) this.#usedBytes = bytesOf(this.#logs.values(), this.#cells.values(), this.#files.values());
     return this.#usedBytes;
@@ -259,11 +259,9 @@ export class SimDisk implements Disk {
   /** Discards the cache. Unsynced writes are lost, except for those that active faults let survive. */
   losePower(): void {
     const { conditions } = this;
-    if (
-      conditions !== null &&
-      this.#pending.length > 0 &&
-      (conditions.keepsPrefix || conditions.tears || conditions.scatterPpm > 0)
-    ) {
+    const mayKeepWrites =
+      conditions !== null && (conditions.keepsPrefix || conditions.tears || conditions.scatterPpm > 0);
+    if (mayKeepWrites && this.#pending.length > 0) {
       const survivors = writeBackPartially(this.#pending, conditions, this.#owner.stream('power-loss'));
       countEffects(survivors, conditions, this.#owner);
     }
@@ -273,7 +271,7 @@ export class SimDisk implements Disk {
     this.#dropPending();
   }
 
-  /** Keeps the cache and the sync in progress. Cancels the sync that should follow it. */
+  /** Handles a process kill. The cache and the current sync survive, but any queued sync is canceled. */
   killProcess(): void {
     this.readTimer.clear();
     this.markFailureReported();
@@ -317,13 +315,13 @@ export class SimDisk implements Disk {
     this.#usedBytes = -1;
   }
 
-  /** Returns the conditions, for a fault to add its effects. */
+  /** Returns the disk conditions, creating them if needed, so that a fault can add its effects. */
   addConditions(): DiskConditions {
     this.conditions ??= new DiskConditions();
     return this.conditions;
   }
 
-  /** Removes the damage of one fault. */
+  /** Removes the damage caused by one fault. */
   repair(label: string): void {
     for (const log of this.#logs.values()) log.repair(label);
     for (const cell of this.#cells.values()) cell.repair(label);
@@ -335,7 +333,7 @@ export class SimDisk implements Disk {
     this.#images.set(label, durableImageOf(this.#logs, this.#cells, this.#files));
   }
 
-  /** Restores the state that `takeImage` saved, and discards everything else. Returns false without an image. */
+  /** Replaces the disk's contents with the image saved by `takeImage`. Returns false if there is no such image. */
   rollBack(label: string): boolean {
     const image = this.#images.get(label);
     if (image === undefined) return false;
@@ -429,7 +427,7 @@ export interface DiskOptions {
   readonly syncMaxMicros: Micros;
   /** Duration of `File.prefetch`. Default: 50 to 150 microseconds. Other reads take no time. */
   readonly readDelay?: DelayShape;
-  /** Delay before a program restarts after it has exited, or after a disk error that it did not catch. Default: 1 s. */
+  /** Delay before restarting a program that exited or hit an uncaught disk error. Default: 1 second. */
   readonly restartMicros?: Micros;
 }
 

@@ -62,7 +62,7 @@ export class SimFile implements File {
 
   write(offset: number, bytes: Uint8Array): void {
     if (!(bytes instanceof Uint8Array))
-      throw new RangeError(`${this.subject}: a write of ${typeof bytes}; expected a Uint8Array`);
+      throw new RangeError(`${this.subject}: cannot write a value of type ${typeof bytes}; expected a Uint8Array`);
     this.#check(offset, bytes.length);
     if (this.#disk.conditions !== null)
       this.#disk.admitWrite(this, Math.max(0, offset + bytes.length - this.#cached.length));
@@ -144,7 +144,7 @@ export class SimFile implements File {
     this.#durablePatches = [...(this.#durablePatches ?? []), patch];
   }
 
-  /** Removes the damage of one fault. */
+  /** Removes the damage caused by one fault. */
   repair(label: string): void {
     this.#patches = withoutLabel(this.#patches, label);
     this.#durablePatches = withoutLabel(this.#durablePatches, label);
@@ -176,7 +176,7 @@ export class SimFile implements File {
     return { bytes: durable, durable, damage: null, durableDamage: null };
   }
 
-  /** The durable bytes of a range without damage. Bytes beyond the end of the file are zero. */
+  /** Returns a range of durable bytes, ignoring damage. Bytes past the end of the file are zero. */
   pristineDurable(offset: number, length: number): Uint8Array {
     const bytes = new Uint8Array(length);
     bytes.set(this.#durable.read(offset, length));

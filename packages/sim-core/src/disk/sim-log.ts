@@ -1,6 +1,6 @@
 /**
  * A log on a simulated disk, with a cached and a durable copy. Each record has a checksum that covers its data and
- * index. Reads of a damaged record therefore fail, and never return wrong data.
+ * index. Reads of a damaged record therefore fail instead of returning wrong data.
  */
 import { withoutLabel } from './damage.ts';
 import { DiskError, type DiskErrorCode } from './disk-error.ts';
@@ -10,7 +10,7 @@ import type { SimDisk } from './sim-disk.ts';
 
 /** An unreadable record. The original record is kept. */
 export interface LogDamage {
-  /** The label of the fault. Its end removes the damage. */
+  /** The label of the fault that caused the damage. The damage is removed when that fault ends. */
   readonly label: string;
   readonly index: number;
   readonly code: DiskErrorCode;
@@ -18,7 +18,7 @@ export interface LogDamage {
 
 type Damage = readonly LogDamage[] | null;
 
-/** The label of records that were lost or written only in part. This damage is permanent. */
+/** The damage label for records that were lost or only partly written. This damage is permanent. */
 export const NOT_WRITTEN = 'not written';
 
 export class SimLog implements Log<unknown> {
@@ -30,9 +30,7 @@ export class SimLog implements Log<unknown> {
   durableFirstIndex = 1;
   #durable: unknown[] = [];
   #durableDamage: Damage = null;
-  /**
-   * Number of records after the durable end that a failed sync has lost. The next durable record leaves a gap there.
-   */
+  /** Number of lost records past the end of the durable log. They become a gap when a later record is synced. */
   #lostAfterEnd = 0;
 
   constructor(name: string, disk: SimDisk) {
@@ -108,7 +106,7 @@ export class SimLog implements Log<unknown> {
     this.#durable.push(record);
   }
 
-  /** Beyond the durable end, replaces a lost record. Other lost records before it stay lost. */
+  /** Makes a rewrite durable. This can restore a lost record, but any lost records before it stay lost. */
   makeRewriteDurable(index: number, record: unknown): void {
     const at = index - this.durableFirstIndex;
     if (at < 0) return;
@@ -121,10 +119,10 @@ export class SimLog implements Log<unknown> {
       return;
     }
     this.#durable[at] = record;
-    if (this.#durableDamage !== null) this.#durableDamage = elsewhere(this.#durableDamage, index);
+    if (this.#durableDamage !== null) this.#durableDamage = withoutRecord(this.#durableDamage, index);
   }
 
-  /** Whether the durable log reaches the index. */
+  /** Whether the durable log extends to `index`. */
   reachesDurably(index: number): boolean {
     return index <= this.durableLastIndex;
   }
@@ -146,7 +144,7 @@ export class SimLog implements Log<unknown> {
     if (this.#durableDamage !== null) this.#durableDamage = within(this.#durableDamage, index, Infinity);
   }
 
-  /** Loses a record that should have been appended to the durable log. */
+  /** Records that an append never reached the durable log. */
   loseAppend(): void {
     this.#lostAfterEnd += 1;
   }
@@ -192,7 +190,7 @@ export class SimLog implements Log<unknown> {
     this.#durableDamage = [...(this.#durableDamage ?? []), damage];
   }
 
-  /** Removes the damage of one fault. */
+  /** Removes the damage caused by one fault. */
   repair(label: string): void {
     this.#damage = withoutLabel(this.#damage, label);
     this.#durableDamage = withoutLabel(this.#durableDamage, label);
@@ -236,7 +234,8 @@ export class SimLog implements Log<unknown> {
 
   /** The state after a power loss, without damage. */
   durableSave(): LogSave {
-    const [firstIndex, durable] = [this.durableFirstIndex, this.#durable.slice()];
+    const firstIndex = this.durableFirstIndex;
+    const durable = this.#durable.slice();
     const damage = { damage: null, durableDamage: null };
     return { firstIndex, records: durable, durableFirstIndex: firstIndex, durable, ...damage, lostAfterEnd: 0 };
   }
@@ -252,14 +251,14 @@ export class SimLog implements Log<unknown> {
   }
 }
 
-/** Keeps damage of records from `first` up to, but not including, `end`. */
+/** Keeps only the damage to records from `first` up to, but not including, `end`. */
 function within(damage: readonly LogDamage[], first: number, end: number): Damage {
   const left = damage.filter(({ index }) => index >= first && index < end);
   return left.length === 0 ? null : left;
 }
 
-/** Removes damage of one record. */
-function elsewhere(damage: readonly LogDamage[], index: number): Damage {
+/** Removes the damage to the record at `index`. */
+function withoutRecord(damage: readonly LogDamage[], index: number): Damage {
   const left = damage.filter((one) => one.index !== index);
   return left.length === 0 ? null : left;
 }

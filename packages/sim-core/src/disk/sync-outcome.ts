@@ -1,4 +1,4 @@
-/** Determines how a sync ends, and applies the result to the writes that it covers. */
+/** Determines how a sync ends and applies the result to the writes that it covers. */
 import { writeMisdirected } from './damage-at-rest.ts';
 import type { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';
@@ -9,9 +9,9 @@ import type { SimDisk } from './sim-disk.ts';
 export const DONE = 0;
 /** The sync reports success, but nothing has become durable. */
 export const LIE = 1;
-/** The writes are lost. Reads of the page cache still return them. */
+/** The writes are lost, but reads from the page cache still return them. */
 const FAILED = 2;
-/** The writes are lost, and the page cache returns to the durable data. */
+/** The writes are lost, and the page cache reverts to the durable data. */
 export const FAILED_AND_REVERTED = 3;
 
 /**

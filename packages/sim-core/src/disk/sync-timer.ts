@@ -4,7 +4,7 @@ import type { Micros } from '../values/time.ts';
 import type { DiskConditions } from './disk-conditions.ts';
 import type { DiskOwner } from './disk-owner.ts';
 
-/** A sync that waits for the end of a fault. It then takes the remaining time. */
+/** A sync that is blocked by a fault. It completes `remainingMicros` after the fault ends. */
 interface StalledSync {
   readonly remainingMicros: Micros;
   readonly tie: number;
@@ -45,7 +45,7 @@ export class SyncTimer {
     this.#owner.hadEffect(kind);
   }
 
-  /** Whether the sync in progress ends now. If not, it is stalled or scheduled again. */
+  /** Returns whether the current sync completes now. Otherwise stalls or reschedules it. */
   isOver(nowMicros: Micros): boolean {
     if (this.#pushBackMicros > 0) {
       this.#owner.scheduleSyncEnd(this.#pushBackMicros, 0);
@@ -61,7 +61,7 @@ export class SyncTimer {
     if (this.#stalledSince < 0) this.#stalledSince = nowMicros;
   }
 
-  /** Continues the stalled sync, unless another fault still blocks it. */
+  /** Resumes the stalled sync, unless another fault still blocks it. */
   resume(nowMicros: Micros, conditions: DiskConditions | null, isSyncing: boolean): void {
     if (conditions !== null && conditions.stalls > 0) return;
     if (this.#stalledSince >= 0) {
@@ -76,7 +76,7 @@ export class SyncTimer {
     this.#stalled = null;
   }
 
-  /** Call this when the sync in progress is cancelled. */
+  /** Discards pending delays. Call this when the current sync is canceled. */
   clear(): void {
     this.#stalled = null;
     this.#pushBackMicros = 0;

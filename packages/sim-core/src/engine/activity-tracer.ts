@@ -1,4 +1,4 @@
-/** Adds the lines `call`, `connection`, `output`, `own-exit` and `crash` to a trace. Only a world with `activity` has them. */
+/** Adds `call`, `connection`, `output`, `own-exit` and `crash` lines to a trace if the `activity` option is set. */
 import type { NodeId } from '../values/ids.ts';
 import type { NamedFile } from '../contract/node-kind.ts';
 import type { ActivityTrace, OutputRecord, OwnExit } from '../trace/call-records.ts';
@@ -6,12 +6,12 @@ import type { Tracer } from '../trace/tracer.ts';
 import type { CrashLoss } from './node/node-life.ts';
 import type { SimNode } from './node/sim-node.ts';
 
-/** A file has this many characters at most. The start and the end of a longer one remain. */
+/** Maximum number of characters recorded per file. Longer files are truncated in the middle. */
 const MAX_FILE_LENGTH = { changed: 64_000, kept: 8_000 };
 const MAX_FILES = 100;
 
 export interface ActivityOptions {
-  /** Whether a process takes a stack trace for a promise or a callback that it creates in this event. Default: always. */
+  /** Whether to capture stack traces for promises and callbacks created in this event. Default: always. */
   readonly wantsOrigin?: ((eventIndex: number) => boolean) | undefined;
 }
 
@@ -45,7 +45,7 @@ export class ActivityTracer implements ActivityTrace {
     if (!this.#isRunOver) this.#tracer.within('connection', { node: this.nameOf(node), data: step });
   }
 
-  /** The processes that still run are disposed of next. That is not a step of their connections. */
+  /** Stops recording connections, so that the teardown of the remaining processes doesn't appear in the trace. */
   endRun(): void {
     this.#isRunOver = true;
   }
@@ -58,7 +58,7 @@ export class ActivityTracer implements ActivityTrace {
     this.#tracer.within('own-exit', { node: this.nameOf(node), data: exit });
   }
 
-  /** Call this before the crash, and its result after it. The line has the files that the crash changed first. */
+  /** Traces how a crash changes the files. Call this before the crash, and the returned function after it. */
   beginCrash(node: SimNode, loss: CrashLoss): () => void {
     const filesBefore = listFiles(node);
     const before = contentsOf(node, filesBefore);
@@ -86,10 +86,10 @@ export class ActivityTracer implements ActivityTrace {
 
   #shorten(content: string | undefined, length: number): string | null {
     if (content === undefined) return null;
-    // A credential is only recognized while it is whole.
+    // Mask before truncating, because a partial credential would not be recognized.
     const text = this.#mask(content);
     if (text.length <= length) return text;
-    const note = `… ${text.length - length} of ${text.length} characters are left out here …`;
+    const note = `… ${text.length - length} of ${text.length} characters omitted …`;
     return `${text.slice(0, length / 2)}\n${note}\n${text.slice(-length / 2)}`;
   }
 }

@@ -1,9 +1,9 @@
 /**
- * Finds exchanges of messages that never end (docs/reference/rules.md).
+ * Detects message exchanges that never end (docs/reference/rules.md).
  *
- * An exchange is everything that follows from one event without a timer. Correct protocols have long ones too, so an
- * exchange counts only if it repeats its messages, changes no state, and outlasts the faults. That takes time to check,
- * so only a sample of the events is examined until one of them belongs to a long exchange.
+ * An exchange is everything that one event causes without going through a timer. Correct protocols have long exchanges
+ * too, so one is only reported if it repeats its messages, changes no state and outlasts the faults. Checking this is
+ * expensive, so events are only sampled until one turns out to belong to a long exchange.
  */
 import { MESSAGE, SYNC, TIMER } from '../events/event-kind.ts';
 import { digest } from '../fingerprint/digest.ts';
@@ -14,26 +14,26 @@ import { formatMicros, type Micros } from '../values/time.ts';
 import type { World } from './world.ts';
 
 const RULE = 'run/exchanges-end';
-const EXPECTED = 'an exchange of messages makes progress or ends';
+const EXPECTED = 'every message exchange makes progress or ends';
 
-/** A prime, so that the samples do not keep missing a part of a cycle. */
+/** The sampling interval. It is prime so that samples don't keep missing the same part of a cycle. */
 export const SAMPLE_EVENTS = 127;
-/** A shorter exchange is not followed. */
+/** Minimum number of hops before an exchange is tracked. */
 const LONG_HOPS = 250;
-/** An exchange with more distinct steps makes progress. */
+/** An exchange with more distinct steps than this is considered to be making progress. */
 const MAX_STEPS = 64;
-/** States may be large, so they are compared only in the first events. No verdict rests on fewer. */
+/** Minimum number of events for a verdict. States can be large, so they are only compared for this many events. */
 const COMPARED_EVENTS = 500;
-/** The run ends early at these limits, divided by the `eventCost` of the nodes. */
+/** Limits at which an exchange is judged before the run ends. They are divided by the highest node `eventCost`. */
 const LIMITS = { hops: 100_000, events: 1_000_000, inFlight: 100_000 };
-/** An exchange has ended if it has no event among this many, beyond those that the queue holds. */
+/** An exchange is considered over once it has been silent for this many events plus the queue size. */
 const SILENT_EVENTS = 1_000;
 
 export interface ExchangeOptions {
   /** See `Plan.busyRoutes`. */
   readonly busyRoutes?: readonly string[] | undefined;
   readonly disabledRules?: readonly DisabledRule[] | undefined;
-  /** The usual end of the run. An exchange may well outlast a run that is cut short. */
+  /** The run's normal end time. Outlasting a run that was cut short is not suspicious. */
   readonly endMicros?: Micros;
 }
 
@@ -43,38 +43,38 @@ interface Route {
   readonly type: string;
 }
 
-/** An exchange's steps and counts, from the event at which the watch began to follow it. */
+/** An exchange's steps and counters since tracking began. */
 interface Exchange {
   readonly origin: number;
   readonly firstEventIndex: number;
   readonly firstHops: number;
-  /** The hops at the first occurrence of each step: a message's content together with the change of state it causes. */
+  /** The hop count at which each step first occurred. A step is a message's content plus the resulting change. */
   readonly steps: Map<number, number>;
   readonly routes: Map<string, Route>;
-  /** Whether a step has occurred again after more hops. The copies in a flood with a hop limit never do. */
+  /** Whether a step recurred at a higher hop count. This never happens in a broadcast with a hop limit. */
   hasRecurred: boolean;
-  /** Whether it has written to a disk, where its progress would not show. */
+  /** Whether the exchange wrote to a disk, where it could be making progress unnoticed. */
   hasWritten: boolean;
   hops: number;
   events: number;
   lastEventIndex: number;
-  /** The value of `events` from which its messages in a crowded queue are counted again. */
+  /** The value of `events` at which to recount the exchange's in-flight messages if the queue is crowded. */
   nextCountEvents: number;
-  /** The first such count. */
+  /** Number of in-flight messages at the first count. */
   firstInFlight?: number;
 }
 
-/** Plain data. The maps are by origin. */
+/** The tracking state, as plain data. The maps are keyed by the event that started each exchange. */
 export interface ExchangeState {
   readonly followed: Map<number, Exchange>;
-  /** The hops from which an exchange is followed again. */
+  /** The hop count at which tracking resumes for each postponed exchange. */
   readonly postponed: Map<number, number>;
   readonly faults: { readonly kind: string; readonly eventIndex: number; readonly atMicros: Micros }[];
-  /** Until then, a fault at a call may have an effect. */
+  /** The time until which a call fault may still be in effect. */
   affectedUntilMicros: Micros;
 }
 
-/** Returns an entry of `Plan.busyRoutes`. It has only the sender's kind, because a failover changes the receiver. */
+/** Returns a key for `Plan.busyRoutes`. It omits the receiver, which changes after a failover. */
 export function nameRoute(from: string, type: string): string {
   return `${from} ${type}`;
 }
@@ -84,7 +84,7 @@ export class ExchangeWatch {
   readonly #world: World;
   readonly #options: ExchangeOptions;
   readonly #eventCost: number;
-  // From the start of the current event.
+  // Captured at the start of the current event.
   #content = 0;
   #stateBefore = 0;
   #writesBefore = 0;
@@ -95,16 +95,16 @@ export class ExchangeWatch {
     this.#eventCost = Math.max(...world.nodes.map(({ nodeKind }) => nodeKind.eventCost));
   }
 
-  /** Call this when a fault starts. A fault at a call starts when it meets the call, and has a duration of its own. */
+  /** Records the start of a fault. A call fault starts when it hits a call and lasts for `durationMicros`. */
   noteFault(kind: string, durationMicros: Micros = 0): void {
     const { eventCount: eventIndex, nowMicros: atMicros } = this.#world;
-    // The fault may end before the next sample, and what came before it no longer counts.
+    // Earlier steps no longer count. Reset now, because the fault may end before the next sample.
     this.state.followed.clear();
     this.state.faults.push({ kind, eventIndex, atMicros });
     this.state.affectedUntilMicros = Math.max(this.state.affectedUntilMicros, atMicros + durationMicros);
   }
 
-  /** Returns whether `afterEvent` must be called. */
+  /** Inspects the event that is about to run. Returns whether `afterEvent` must be called. */
   beforeEvent(): boolean {
     const world = this.#world;
     const { queue, eventCount } = world;
@@ -122,7 +122,7 @@ export class ExchangeWatch {
   afterEvent(): void {
     const { queue, eventCount } = this.#world;
     const exchange = this.state.followed.get(queue.origin);
-    // A timer has started an exchange of its own.
+    // The event was a timer, which starts a new exchange.
     if (exchange === undefined) return;
     const { steps } = exchange;
     const step = this.#content + this.#digestState(exchange) - this.#stateBefore;
@@ -137,7 +137,7 @@ export class ExchangeWatch {
     else if (exchange.events >= exchange.nextCountEvents && this.#isCrowded) this.#judgeFlood(exchange);
   }
 
-  /** A loop with many messages in flight would take too long to reach the limit on hops. */
+  /** Whether it is time to judge the exchange. The hop limit is lower once it has used up its event budget. */
   #isAtLimit({ hops, firstHops, events }: Exchange): boolean {
     const isCostly = events >= LIMITS.events / this.#eventCost;
     return hops - firstHops >= (isCostly ? COMPARED_EVENTS : LIMITS.hops / this.#eventCost);
@@ -151,7 +151,7 @@ export class ExchangeWatch {
         this.#judgeLoop(exchange, exchange.hasWritten || this.#awaitsTimer(exchange));
   }
 
-  /** Whether a timer has been pending for as long as the exchange was followed. It might end it in a longer run. */
+  /** Whether a timer has been pending since before tracking began. In a longer run, it might end the exchange. */
   #awaitsTimer(exchange: Exchange): boolean {
     const { queue, nodes } = this.#world;
     const members = findCycles(exchange).map(({ from }) => from);
@@ -192,7 +192,7 @@ export class ExchangeWatch {
     return this.#world.queue.size * this.#eventCost > LIMITS.inFlight;
   }
 
-  /** Whether there have been faults, and none is still due to end. The end of a fault might end a loop too. */
+  /** Whether faults have occurred and none is still scheduled to end. A fault ending could also end a loop. */
   get #isAfterFaults(): boolean {
     const { faults, nowMicros } = this.#world;
     if (this.state.faults.length === 0 || nowMicros < this.state.affectedUntilMicros) return false;
@@ -201,7 +201,7 @@ export class ExchangeWatch {
       .every(({ kind, until }) => kind === 'call-fault' || until === undefined);
   }
 
-  /** Returns the digest of the message's content, or 0 if it only belongs to the transport. */
+  /** Records the message's route and returns a digest of its content, or 0 for transport-only messages. */
   #noteMessage({ routes }: Exchange): number {
     const { source: from, node: to, payload } = this.#world.queue;
     const message = payload as Typed;
@@ -243,7 +243,7 @@ export class ExchangeWatch {
     const count = this.#countInFlight(exchange);
     exchange.firstInFlight ??= count;
     if (exchange.hasRecurred && count >= 2 * exchange.firstInFlight + COMPARED_EVENTS)
-      this.#report(exchange, `they multiply, and ${count} are in flight`, false);
+      this.#report(exchange, `they are multiplying, and ${count} are in flight`, false);
   }
 
   #report(exchange: Exchange, extent: string, isWarning: boolean): void {
@@ -254,22 +254,22 @@ export class ExchangeWatch {
     const groups = nodes.map((node) => view.kindOf(node));
     if (nodes.length === 0 || !groups.every((group) => isRuleOn(this.#options.disabledRules, RULE, group))) return;
     const fault = this.state.faults.findLast(({ eventIndex }) => eventIndex <= origin);
-    const start = origin === 0 ? 'the start of the nodes' : `event ${origin}`;
+    const start = origin === 0 ? 'startup' : `event ${origin}`;
     const after = fault === undefined ? '' : `, after the ${fault.kind} at ${formatMicros(fault.atMicros)}`;
     const seen =
       `${listOf(nodes.map((node) => view.nameOf(node)))} keep sending each other the same ` +
-      `${listOf(routes.map(({ type }) => type).sort())} messages without a pause: ${extent}. ` +
-      `The chain goes back to ${start}${after}. If it's intended, add rules: { disable: ['${RULE}:${groups[0]}'] }`;
-    const subject = `messages of ${listOf(groups)} never stop`;
+      `${listOf(routes.map(({ type }) => type).sort())} messages nonstop: ${extent}. ` +
+      `The chain goes back to ${start}${after}. If this is intended, add rules: { disable: ['${RULE}:${groups[0]}'] }`;
+    const subject = `messages from ${listOf(groups)} never stop`;
     const finding: RuleFinding = { rule: RULE, subject, expected: EXPECTED, seen, isWarning };
     const details = { title: findings.titleOf(finding), ...(origin > 0 && { evidence: origin }) };
-    // The rest of the run would take long, and show nothing else.
+    // Stop here, because the rest of the run would be slow and reveal nothing new.
     if (findings.wouldFail(finding)) this.#world.violation(RULE, EXPECTED, seen, nodes, details);
     else findings.add(finding, nodes[0], { eventIndex: eventCount, atMicros: nowMicros });
   }
 }
 
-/** Leaves out the routes that only lead into a cycle, or out of one. A one-way stream has no others. */
+/** Returns the routes that form cycles, without those leading in or out. Empty for a one-way stream. */
 function findCycles(exchange: Exchange): Route[] {
   let routes = [...exchange.routes.values()];
   for (;;) {
@@ -281,7 +281,7 @@ function findCycles(exchange: Exchange): Route[] {
   }
 }
 
-/** Returns NaN for anything else. Only strict runs refuse such values. */
+/** Returns the value's digest, or NaN if it is not plain data, which only strict runs reject. */
 function digestIfPlain(value: unknown): number {
   try {
     return digest(value);

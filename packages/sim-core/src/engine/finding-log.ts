@@ -1,4 +1,4 @@
-/** Keeps the first occurrence of each finding of a run, and decides which of them fail it. */
+/** Records the first occurrence of each finding in a run and decides which findings fail the run. */
 import type { NodeId } from '../values/ids.ts';
 import {
   coversTitle,
@@ -20,25 +20,25 @@ import type { World } from './world.ts';
 export interface FindingOptions extends FindingPolicy {
   /** See `Plan.focus`. */
   readonly focus?: string | undefined;
-  /** The title of a finding after which nothing is of interest. */
+  /** The run stops as soon as a finding with this title occurs. */
   readonly endsAt?: string | undefined;
   readonly severities?: Severities | undefined;
 }
 
 export class FindingLog {
-  /** By title. */
+  /** Warnings and accepted findings, by title. */
   readonly remarks = new Map<string, Remark>();
-  /** Empty unless the run checks only harm. */
+  /** The rule violations that were ignored because the run only checks for harm. */
   readonly brokenRules: BrokenRule[] = [];
-  /** By title, in the order in which they were found. */
+  /** The findings that fail the run, keyed by title in order of discovery. */
   readonly #failing = new Map<string, { readonly violation: Violation; readonly error: unknown }>();
-  /** By event index. */
+  /** Fingerprints at the marked events, by event index. */
   readonly #fingerprints = new Map<number, string>();
   readonly #world: World;
   readonly #options: FindingOptions;
   readonly #harms: Harms;
   readonly #onlyHarm: WorldSpec['onlyHarm'];
-  /** The `seen` of the last report, by blamed node and broken rule. */
+  /** The last `seen` message for each node and broken rule. */
   readonly #lastIgnored = new Map<string, string>();
 
   constructor(
@@ -52,7 +52,7 @@ export class FindingLog {
     this.#onlyHarm = onlyHarm;
   }
 
-  /** Returns undefined if the property is a rule. */
+  /** Returns the harm that violating the property causes, or undefined if it is only an internal rule. */
   harmOf(property: string): Harm | undefined {
     return Object.hasOwn(this.#harms, property) ? this.#harms[property] : undefined;
   }
@@ -63,7 +63,7 @@ export class FindingLog {
     return onlyHarm === undefined || this.harmOf(property) !== undefined || onlyHarm.clients.includes(node);
   }
 
-  /** Records a broken rule in a run that checks only harm. Coverage has only the first, which may cause the others. */
+  /** Records a broken rule in a harm-only run. Coverage only counts the first, since it may have caused the rest. */
   ignore(rule: string, seen: string, node: NodeId | undefined): void {
     const { eventCount, nowMicros, queue } = this.#world;
     if (this.brokenRules.length === 0) this.#world.sometimes(IGNORED + rule);
@@ -74,7 +74,7 @@ export class FindingLog {
     this.brokenRules.push({ rule, node: node ?? queue.node, eventIndex: eventCount, atMicros: nowMicros });
   }
 
-  /** All violations of the run: that of `focus`, then that of a check of the scenario, then the others by severity. */
+  /** All violations in the run: the one matching `focus`, then any failed scenario check, then by severity. */
   get violations(): Violation[] {
     const { firstViolation } = this.#world;
     const ofRules = [...this.#failing.values()].map(({ violation }) => violation);
@@ -85,19 +85,19 @@ export class FindingLog {
     return all.sort((left, right) => placeOf(left) - placeOf(right));
   }
 
-  /** Returns what the program has thrown, if that has caused the violation. */
+  /** Returns the exception that caused the violation, if any. */
   errorOf(violation: Violation): unknown {
     return this.#failing.get(titleOf(violation))?.error;
   }
 
-  /** Returns the position of the current event, and keeps its fingerprint. A violation may be dated back to it. */
+  /** Saves the current event's fingerprint and returns its position, so that a violation can be backdated to it. */
   markEvent(): EventPosition {
     const { eventCount, nowMicros, fingerprint } = this.#world;
     if (!this.#fingerprints.has(eventCount)) this.#fingerprints.set(eventCount, fingerprint.toString());
     return { eventIndex: eventCount, atMicros: nowMicros };
   }
 
-  /** The fingerprints at the events of the violations, by event index, as far as these are marked. */
+  /** The fingerprints of the marked events at which violations occurred, by event index. */
   get fingerprints(): Record<number, string> {
     const indexes = this.violations.map(({ eventIndex }) => eventIndex);
     return Object.fromEntries([...this.#fingerprints].filter(([index]) => indexes.includes(index)));
@@ -112,20 +112,21 @@ export class FindingLog {
     return this.#failing.has(title);
   }
 
-  /** Returns the title without credentials. */
+  /** Returns the finding's title with credentials masked. */
   titleOf(finding: Pick<RuleFinding, 'rule' | 'subject'>): string {
     return this.#world.secrets.mask(titleOfFinding(finding));
   }
 
-  /** `node` is undefined for a missed deadline. */
+  /** Records a finding. `node` is undefined for a missed deadline. */
   add(finding: RuleFinding, node: NodeId | undefined, at: EventPosition): void {
     const world = this.#world;
     const { rule: property, expected, isWarning = false, endsRun, error, about } = finding;
     if (!this.#counts(finding)) return;
     const title = this.titleOf(finding);
     if (endsRun !== undefined) world.firstViolation ??= this.#failing.get(title)?.violation ?? null;
-    if (this.#failing.has(title) || (endsRun !== 'at once' && this.accepts(this.#entryFor(title), finding.seen)))
-      return;
+    if (this.#failing.has(title)) return;
+    const isAccepted = endsRun !== 'at once' && this.accepts(this.#entryFor(title), finding.seen);
+    if (isAccepted) return;
     if (isWarning && this.remarks.has(title)) return;
     const seen = world.secrets.mask(finding.seen);
     if (isWarning && this.#options.failOnWarnings !== true)
@@ -138,19 +139,19 @@ export class FindingLog {
     if (endsRun === 'at once' || title === this.#options.endsAt) world.firstViolation ??= violation;
   }
 
-  /** Built-in rules are no harm. A run cannot go on after some of them, so these count in any case. */
+  /** Whether the finding counts. Harm-only runs ignore built-in rules, except for findings that end the run. */
   #counts({ endsRun }: RuleFinding): boolean {
     return this.#onlyHarm === undefined || endsRun !== undefined;
   }
 
-  /** Whether the finding is neither a mere warning nor accepted. */
+  /** Whether the finding would fail the run, rather than being ignored, accepted or just a warning. */
   wouldFail(finding: RuleFinding): boolean {
     const { accept = {}, failOnWarnings } = this.#options;
     if (!this.#counts(finding) || (finding.isWarning === true && failOnWarnings !== true)) return false;
     return !Object.hasOwn(accept, this.#entryFor(this.titleOf(finding)));
   }
 
-  /** Returns whether `accept` has exactly this title, and records the occurrence if so. */
+  /** Returns whether `accept` lists this exact title, and records the occurrence if so. */
   accepts(title: string, seen: string): boolean {
     if (!Object.hasOwn(this.#options.accept ?? {}, title)) return false;
     if (!this.remarks.has(title))
@@ -158,11 +159,11 @@ export class FindingLog {
     return true;
   }
 
-  /** Returns the entry of `accept` that covers the title of a built-in rule, or else the title. */
+  /** Returns the `accept` entry that matches a finding's title, or the title itself if none does. */
   #entryFor(title: string): string {
     const entries = Object.keys(this.#options.accept ?? {});
     if (entries.includes(title)) return title;
-    // An entry may have a word that only this machine masks.
+    // An entry may contain a word that is only masked on this machine.
     const isMaskedAs = (entry: string): boolean =>
       title.includes('*') && withSingleStars(this.#world.secrets.mask(entry)) === withSingleStars(title);
     return entries.find((entry) => coversTitle(entry, title) || isMaskedAs(entry)) ?? title;

@@ -4,22 +4,22 @@ import { withoutGuards } from '../guards/guards.ts';
 import { checkRunaway, RUNAWAY_MASK } from './runaway.ts';
 import type { World } from './world.ts';
 
-/** `beat` runs at least when these bits of the event count are 0. */
+/** The largest `beatMask`, which makes `beat` run at least once every 1,024 events. */
 const HEARTBEAT_MASK = 0x3ff;
 
-/** The position of the run that is being executed. */
+/** The current run's progress. */
 export interface Heartbeat {
   readonly events: number;
   readonly atMicros: Micros;
-  /** The property for which the run is in overtime, if any. */
+  /** The property that the run is waiting for in overtime, if any. */
   readonly awaited: string | undefined;
 }
 
 let listener: ((heartbeat: Heartbeat) => void) | undefined;
 
 /**
- * Calls `listen` between events of all runs in this thread, a few times per second, instead of the listener so far.
- * Returns a function that restores that one.
+ * Calls `listen` a few times per second, between the events of any run in this thread. It replaces the previous
+ * listener until you call the returned function.
  */
 export function listenToHeartbeat(listen: (heartbeat: Heartbeat) => void): () => void {
   const outer = listener;
@@ -28,19 +28,19 @@ export function listenToHeartbeat(listen: (heartbeat: Heartbeat) => void): () =>
 }
 
 /**
- * Runs between events, with the guards of the run, and stops the run by throwing. Returns true if it may be called less
- * often. Otherwise it is called again after the next event.
+ * A callback that can stop a run by throwing. It is called between events, with the run's guards active. Return true to
+ * be called less often, or false to be called again after the next event.
  */
 export type RunLimit = (position: () => Heartbeat) => boolean;
 
 let limit: RunLimit | undefined;
 
-/** Sets the limit of all runs in this thread, or removes it. */
+/** Sets or removes the limit for all runs in this thread. */
 export function limitRuns(next: RunLimit | undefined): void {
   limit = next;
 }
 
-/** Does the work that is too slow for every event. */
+/** Does periodic work that is too expensive to do after every event. */
 export function beat(world: World): void {
   const { eventCount: events, nowMicros: atMicros, realms, overtime } = world;
   const position = (): Heartbeat => ({ events, atMicros, awaited: overtime.awaited });
@@ -48,7 +48,7 @@ export function beat(world: World): void {
   if (isRare) checkRunaway(world);
   if (limit === undefined) world.beatMask = HEARTBEAT_MASK;
   else world.beatMask = limit(position) ? (4 * world.beatMask + 3) & HEARTBEAT_MASK : 0;
-  // Events without a realm are many times faster.
-  if (listener !== undefined && (isRare || (realms.length > 0 && (events & HEARTBEAT_MASK) === 0)))
-    withoutGuards(() => listener!(position()));
+  // Events in a realm are many times slower, so report progress after fewer of them.
+  const isProgressDue = isRare || (realms.length > 0 && (events & HEARTBEAT_MASK) === 0);
+  if (listener !== undefined && isProgressDue) withoutGuards(() => listener!(position()));
 }

@@ -1,9 +1,9 @@
 /**
- * Overtime tells a system that is slow to recover from one that is stuck. If a patient deadline is missed, the run goes on.
- * All patient deadlines are then checked again and again, until they hold together, or one has used up its patience. The
- * run also goes on while a built-in rule has a suspicion.
+ * Overtime distinguishes a system that is slow to recover from one that is stuck. If a deadline with a grace period
+ * (`patience`) is missed, the run continues. All such deadlines are then rechecked until they all hold or one runs out
+ * of time. The run also continues while a built-in rule suspects a problem.
  *
- * The work of the overtime is limited. What is still open at that limit is undecided.
+ * Overtime has a work budget. Checks that are still open when it runs out are inconclusive.
  */
 import { DEADLINE } from '../events/event-kind.ts';
 import { LAST_TIE } from '../events/event-queue.ts';
@@ -16,49 +16,49 @@ import type { WorldSpec } from './world-spec.ts';
 import type { World } from './world.ts';
 
 const MIN_PAUSE_MICROS: Micros = 500 * MILLISECOND;
-/** The pause between two checks grows: it is the time of waiting so far, divided by this. */
+/** Checks back off: the pause between them is the time waited so far, divided by this. */
 const PAUSE_DIVISOR = 8;
-/** A shorter wait does not count as a slow recovery. */
+/** A recovery counts as slow if it takes longer than this. */
 const SLOW_MICROS: Micros = SECOND;
-/** Until then, a check that fails with another text has a new cause. Later, its text may only show the passing time. */
+/** For this long, a changed failure message means a new cause. Later changes may just reflect the passing time. */
 const SETTLING_MICROS: Micros = 10 * SECOND;
 /** The longest wait with `ShortOvertime`. It's enough to show whether a process reconnects. */
 const SHORT_WAIT_MICROS: Micros = 60 * SECOND;
 
-/** The most work of a wait. The events of state machines are many times faster than those in a realm. */
+/** The work budget for overtime, in events. State machine events are many times cheaper than events in a realm. */
 export const MAX_WAITING_WORK = { inRealms: 300_000, otherwise: 10_000_000 };
-/** The events of a wait are mostly timers. `extraWork` is measured in ordinary events, which take longer. */
+/** Converts `extraWork` from ordinary events to the cheaper timer events that make up most of overtime. */
 const TIMERS_PER_EVENT = 3;
 
-/** Returns the work of a run, in the unit of `MAX_WAITING_WORK`. */
+/** Returns the work that a run has done, in the same unit as `MAX_WAITING_WORK`. */
 export function waitingWorkOf(events: number, extraWork: number): number {
   return events + TIMERS_PER_EVENT * extraWork;
 }
 
-/** Plain data. */
+/** The overtime state that checkpoints save, as plain data. */
 export interface OvertimeState {
-  /** The work of the run before its first wait. */
+  /** The work that the run had done when overtime first started. */
   workBefore?: number;
   /** The time of the next check, or 0 if there is none. */
   nextCheckMicros: Micros;
-  /** For each deadline that does not hold, by position: the event since which it has failed, and how. */
+  /** For each failing deadline, by position, the event at which it started failing and its message. */
   readonly failingSince: Map<number, { readonly at: EventPosition; readonly seen: string }>;
 }
 
 export class Overtime {
   state: OvertimeState = { nextCheckMicros: 0, failingSince: new Map() };
-  /** The run goes on until this time, even if it was planned to end before. */
+  /** The run continues until this time, even if it was planned to end earlier. */
   untilMicros: Micros = 0;
   readonly #world: World;
   readonly #deadlines: readonly Deadline[];
   readonly #endRules: EndRules | undefined;
-  /** The suspicions of the last check, by title. Only nodes without checkpoints have any. */
+  /** The suspicions from the last check, by title. Not saved, since the nodes they concern can't be checkpointed. */
   #suspected = new Map<string, { readonly at: EventPosition; readonly suspicion: Suspicion }>();
   #hasCheckedEndRules = false;
   readonly #extendsRun: boolean;
   readonly #short: ShortOvertime | undefined;
 
-  /** `extendsRun`: false if the run must end at its given time. */
+  /** Pass false for `extendsRun` if the run must end on schedule. */
   constructor(world: World, { deadlines = [], endRules }: WorldSpec, extendsRun: boolean, short?: ShortOvertime) {
     this.#world = world;
     this.#deadlines = deadlines;
@@ -67,17 +67,17 @@ export class Overtime {
     this.#short = short;
   }
 
-  /** Whether a patient deadline has been missed, and is not decided yet. */
+  /** Whether a missed deadline or a suspicion is still waiting for a verdict. */
   get isPending(): boolean {
     return this.state.nextCheckMicros > 0;
   }
 
-  /** Whether the run goes on for such a deadline. */
+  /** Whether the run is being extended to reach a verdict. */
   get isRunning(): boolean {
     return this.#extendsRun && this.isPending;
   }
 
-  /** The property of a deadline that does not hold yet, if there is one. */
+  /** The property or rule that the run is waiting for, if any. */
   get awaited(): string | undefined {
     const [position] = this.state.failingSince.keys();
     return position === undefined
@@ -90,7 +90,7 @@ export class Overtime {
     if (this.#extendsRun) this.untilMicros = state.nextCheckMicros;
   }
 
-  /** The rules do not run if their time is after `lastMicros`. */
+  /** Schedules the end-of-run rules, unless they are due after `lastMicros`. */
   scheduleEndRules(lastMicros: Micros): void {
     if (this.#endRules === undefined || this.#endRules.atMicros > lastMicros) return;
     const { atMicros, names } = this.#endRules;
@@ -106,7 +106,7 @@ export class Overtime {
     if (times.length > 0 && !this.isPending) this.#schedule(Math.min(...times));
   }
 
-  /** Checks a patient deadline at its own time. */
+  /** Runs the first check of a deadline that has a grace period. */
   checkFirst(position: number): void {
     const againMicros = this.#check(position);
     const { property, countedAs = property } = this.#deadlines[position]!;
@@ -114,7 +114,7 @@ export class Overtime {
     else if (!this.isPending) this.#schedule(againMicros);
   }
 
-  /** Checks all patient deadlines whose time has come. One that has held before may have stopped holding. */
+  /** Rechecks all due deadlines that have a grace period, since even one that held before may now fail. */
   #checkAgain(): void {
     const { nowMicros, tally } = this.#world;
     const due = [...this.#deadlines.entries()].filter(([, each]) => each.patience && each.atMicros <= nowMicros);
@@ -137,7 +137,7 @@ export class Overtime {
     const { realms, nowMicros, view } = this.#world;
     const maxWork = realms.length > 0 ? MAX_WAITING_WORK.inRealms : MAX_WAITING_WORK.otherwise;
     if (!this.#extendsRun || this.#work - this.state.workBefore! < maxWork) return false;
-    // A time that the scenario has set is never cut short.
+    // Never cut short a time limit that the scenario set explicitly.
     const hasTimeLeft = ({ isBound, sinceMicros, limitMicros }: Patience): boolean =>
       isBound && nowMicros < (sinceMicros(view) ?? nowMicros) + limitMicros;
     if (this.#suspected.size > 0 && nowMicros < (this.#endRules!.assuredUntilMicros ?? 0)) return false;
@@ -149,8 +149,8 @@ export class Overtime {
   }
 
   /**
-   * Ends the wait, and returns the properties that stay undecided. More time might have helped, so these are no
-   * violations. A check that cannot fail the run is not among them.
+   * Ends overtime and returns the properties that remain undecided. They are inconclusive rather than violated, because
+   * more time might have helped. Checks that cannot fail the run are excluded.
    */
   #giveUp(open: readonly Deadline[]): string[] {
     const world = this.#world;
@@ -166,7 +166,7 @@ export class Overtime {
     return undecided.map(({ property }) => property);
   }
 
-  /** Reports the suspicions that are due. Returns the time for the next check of each other one. */
+  /** Reports the suspicions that are due, and returns when to recheck each of the others. */
   #checkEndRules(): Micros[] {
     const { view, nowMicros, findings, tally } = this.#world;
     const endRules = this.#endRules!;
@@ -176,7 +176,7 @@ export class Overtime {
       const title = findings.titleOf(found);
       if (findings.has(title) || this.#suspected.has(title) || this.#isExplained(found)) continue;
       const { at = findings.markEvent(), suspicion: last = found } = before.get(title) ?? {};
-      // The timer that has postponed it is gone once it fires, but its effects still need their time.
+      // Never move the due time earlier. A timer that postponed it is gone once it fires, but its effects take time.
       const suspicion = { ...found, dueMicros: Math.max(found.dueMicros, last.dueMicros) };
       const { seen, about } = this.#short?.violation ?? found;
       if (this.#isDecided(title, at)) findings.add({ ...found, seen, about }, found.node, at);
@@ -189,7 +189,7 @@ export class Overtime {
     return open.map(({ dueMicros }) => Math.min(dueMicros, nowMicros + pauseAfter(nowMicros - endRules.atMicros)));
   }
 
-  /** Whether its cause fails the run, now or when it is due. If the cause goes away, the suspicion counts again. */
+  /** Whether the suspicion's cause already fails the run, or will when due. If so, it isn't reported separately. */
   #isExplained({ cause }: Suspicion): boolean {
     if (cause === undefined) return false;
     const { findings } = this.#world;
@@ -198,7 +198,7 @@ export class Overtime {
     return open === undefined ? findings.hasFailed(title) : findings.wouldFail(open.suspicion);
   }
 
-  /** Whether a deadline has held when its patience ended. Another one, with more patience, keeps the run going. */
+  /** Whether a deadline held at the end of its grace period. A longer one may still be keeping the run going. */
   #hasHeldInTime(position: number): boolean {
     const { view, nowMicros } = this.#world;
     const { sinceMicros, limitMicros } = this.#deadlines[position]!.patience!;
@@ -223,7 +223,7 @@ export class Overtime {
     const before = failingSince.get(position);
     if (before === undefined || (before.seen !== seen && waitedMicros < SETTLING_MICROS))
       failingSince.set(position, { at: world.findings.markEvent(), seen });
-    // The cause is before the first miss, and the events since then only repeat themselves.
+    // Backdate the violation to the first miss, because the cause precedes it and later events just repeat.
     const { at } = failingSince.get(position)!;
     const described = asFinding?.describe(view);
     const finding = described && { rule: asFinding!.rule, ...described };
@@ -234,17 +234,17 @@ export class Overtime {
     const title = finding === undefined ? property : world.findings.titleOf(finding);
     if (this.#isDecided(title, at)) return report(this.#short!.violation.seen);
     const leftMicros = patience!.limitMicros - waitedMicros;
-    // A check that still waits has not settled on a result.
+    // A check that is still waiting doesn't have a result yet.
     const isExhausted =
       finding === undefined && patience!.isExhausted?.(view, waitedMicros, eventCount - at.eventIndex) === true;
     if (leftMicros > 0 && !isExhausted) return nowMicros + Math.min(pauseAfter(waitedMicros), leftMicros);
-    // The run goes on after a finding, or if the scenario accepts the violation.
+    // The run continues after a finding, or if the scenario accepts the violation.
     failingSince.delete(position);
     const separator = seen.includes('\n') ? '\n' : ' ';
     return report(`${seen}${separator}(${describeWait(patience!, waitedMicros)})`);
   }
 
-  /** Whether an earlier run has shown that this miss lasts, and this run has gone on for long enough. */
+  /** Whether an earlier run showed that this miss is permanent, and this run has waited long enough. */
   #isDecided(title: string, miss: EventPosition): boolean {
     if (this.#short === undefined) return false;
     const { violation, laterEvents } = this.#short;
@@ -271,7 +271,7 @@ function describeWait({ limitMicros, isBound }: Patience, waitedMicros: Micros):
 
 function describeCut(nowMicros: Micros): string {
   const time = formatDuration(nowMicros - (nowMicros % SECOND));
-  return `still so at ${time}, when the wait had used up its events; to wait longer, set or raise \`recoversWithin\``;
+  return `still so at ${time}, when the event limit was reached; to wait longer, set or raise \`recoversWithin\``;
 }
 
 function pauseAfter(waitedMicros: Micros): Micros {
@@ -279,11 +279,11 @@ function pauseAfter(waitedMicros: Micros): Micros {
 }
 
 /**
- * Spares most of the overtime when a failure runs again. A check that never holds is reported at its first miss, and
- * the wait for that verdict may have many times as many events. A run that has no such miss is not affected.
+ * Skips most of overtime when re-running a failure. A check that never holds is reported at its first miss, but
+ * reaching that verdict can take many times more events than the rest of the run. Other runs are unaffected.
  */
 export interface ShortOvertime {
-  /** The result of a complete run. If the same event misses the same check, it becomes the result of this run. */
+  /** The violation from a full run. It is reused if the same check first fails at the same event. */
   readonly violation: ReportedViolation;
   /** The run ends at the first check that is at least this many events, or a minute, after the miss. */
   readonly laterEvents: number;

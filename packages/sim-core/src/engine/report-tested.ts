@@ -4,10 +4,10 @@ import { increase, type NodeActivity, type Tested } from '../properties/tested.t
 import type { SimNode } from './node/sim-node.ts';
 import type { World } from './world.ts';
 
-/** Stands for the properties of an observer that does not count them itself. */
+/** The placeholder check name for an observer that doesn't count its own checks. */
 const OBSERVER = 'all properties of the observer';
 
-/** `isCutShort`: whether the run was told to end before its usual end. */
+/** Summarizes what a run tested. `isCutShort` is true if the run was told to end early. */
 export function testedBy(world: World, isCutShort: boolean): Tested {
   const { tally, observer, liveness, eventCount } = world;
   const checks = new Map(tally.checks);

@@ -6,13 +6,13 @@ import type { EventQueue } from '../events/event-queue.ts';
 import type { NodeId } from '../values/ids.ts';
 import type { Micros } from '../values/time.ts';
 
-/** The property that a runaway violates. */
+/** The property that a runaway run violates. */
 export const NO_RUNAWAY = 'run/no-runaway';
 
 /** The check runs when these bits of the event count are 0. */
 export const RUNAWAY_MASK = 0xffff;
 
-/** Far more than scenarios with dozens of nodes need. */
+/** The event queue limit, far above what scenarios with dozens of nodes need. */
 const MAX_QUEUE_SIZE = 1_000_000;
 
 interface CheckedRun {

@@ -1,11 +1,11 @@
 /**
  * Lets a run skip work whose result is rarely read. If something reads it after all, `runSeed` repeats the run without
- * that shortcut, and later runs of the scenario don't take it either. So a shortcut changes speed, and never a result.
+ * that shortcut, and later runs of the scenario don't take it either. Shortcuts therefore never change a result.
  */
 import type { Shortcut, Shortcuts } from '../contract/runtime-probe.ts';
 
 export class RunShortcuts implements Shortcuts {
-  /** Whether the run has needed something that it had skipped. */
+  /** Whether the run turned out to need something that it skipped. */
   hasFailed = false;
   readonly #isAllowed: boolean;
   readonly #ruledOut: Set<Shortcut>;

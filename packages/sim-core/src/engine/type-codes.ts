@@ -1,6 +1,6 @@
 /**
- * Numbers the message and timer types, in the order in which the programs declare them. Numbering them at first use
- * would give other numbers in a world that is restored from a checkpoint.
+ * Numbers message and timer types in declaration order. Numbering them on first use would produce different codes in a
+ * world restored from a checkpoint.
  */
 import type { Typed } from '../values/ids.ts';
 import type { AnyProgram } from '../contract/node-contract.ts';
@@ -32,7 +32,7 @@ export class TypeCodes {
   }
 }
 
-/** A hash table whose hash is the length of a name. V8 inlines its lookup, but not that of a Map. */
+/** A hash table that hashes names by their length. V8 inlines this lookup, unlike a Map lookup. */
 type CodeTable = readonly (Entry | null)[];
 
 interface Entry {

@@ -25,7 +25,7 @@ export class View implements WorldView {
   readonly #world: ViewedWorld;
   readonly #nodes: readonly SimNode[];
 
-  /** All nodes must have been created. */
+  /** Create the view only after all nodes exist. */
   constructor(world: ViewedWorld, history: History) {
     this.#world = world;
     this.#nodes = world.nodes;
@@ -116,7 +116,7 @@ export class View implements WorldView {
 }
 
 function refuseNode(id: unknown, nodeCount: number): never {
-  const hint = id === -1 ? '; afterEvent gets -1 for events of no single node' : '';
+  const hint = id === -1 ? '; afterEvent receives -1 for events that do not belong to a node' : '';
   throw new ScenarioError(
     `unknown node ${JSON.stringify(id)}: expected an id from 0 to ${nodeCount - 1}${hint}`,
     undefined,

@@ -16,7 +16,7 @@ import type { FaultBudget } from './faults/fault-budget.ts';
 export interface NodeClockOptions {
   /** Initial offset of the wall clock. */
   readonly wallOffsetMicros?: Micros;
-  /** Drift of both clocks. Positive: they run fast. */
+  /** Drift of both clocks, in parts per million. Positive values make them run fast. */
   readonly driftPpm?: number;
 }
 
@@ -30,40 +30,40 @@ export interface CapacityOptions {
   readonly dropPolicy: 'newest' | 'oldest' | 'random';
   /** Service time: how long a worker is busy before it handles a message. */
   readonly service: DelayShape;
-  /** Service times of single message types. */
+  /** Overrides the service time for individual message types. */
   readonly serviceByType?: Readonly<Record<string, DelayShape>>;
 }
 
-/** Another version of a node's program. */
+/** An alternative version of a node's program. */
 export interface ProgramVersion {
   readonly program: AnyProgram;
-  /** Default: the options of the node. */
+  /** The options for this version. Default: the node's options. */
   readonly options?: unknown;
 }
 
-/** Whether a program boots again after it has exited. `on-failure`: unless the exit code was 0. */
+/** Whether a program restarts after it exits. With `on-failure`, it restarts unless the exit code was 0. */
 export type RestartPolicy = 'always' | 'on-failure' | 'never';
 
-/** A node of a cluster. */
+/** Describes one node in a cluster. */
 export interface NodeSpec {
   /** Unique name, such as `n1`, `c2` or `master`. */
   readonly name: string;
   readonly program: AnyProgram;
-  /** Passed to `start`. Plain data. */
+  /** The options passed to `start`. Must be plain data. */
   readonly options: unknown;
   readonly clock?: NodeClockOptions;
   readonly disk?: DiskOptions;
-  /** Applies to `host.exit`. A power failure restarts the node in any case. Default: `on-failure`. */
+  /** Whether to restart after `host.exit`. A node always restarts after a power loss. Default: `on-failure`. */
   readonly restart?: RestartPolicy;
-  /** Default: unlimited. Each message is handled when it arrives. */
+  /** The node's processing capacity. By default it is unlimited, so each message is handled on arrival. */
   readonly capacity?: CapacityOptions;
-  /** Versions that a `restart-as` fault can start, by name. For rolling upgrades. */
+  /** Named versions that a `restart-as` fault can start, to simulate rolling upgrades. */
   readonly versions?: Readonly<Record<string, ProgramVersion>>;
   /** Returns a value that changes with the node's role, term or session. `late-delivery` faults wait for a change. */
   readonly epoch?: (state: any) => number | string;
   /** The named moments that triggers can wait for. */
   readonly moments?: Moments;
-  /** Describes the node in the story of a failure. */
+  /** Describes the node's behavior in failure stories. */
   readonly narrator?: Narrator;
 }
 
@@ -73,29 +73,27 @@ export interface WorldSpec {
   readonly network: NetworkOptions;
   /** Default disk options. */
   readonly disk: DiskOptions;
-  /**
-   * Finds the node that has a role when a fault starts. The fault does not start if the function returns undefined.
-   */
+  /** Functions that find the node with each role when a fault starts. Returning undefined skips the fault. */
   readonly roles?: Readonly<Record<string, (view: WorldView) => NodeId | undefined>>;
   /** Limits how many nodes faults may damage or impair. A fault that exceeds the budget does not start. */
   readonly budget?: FaultBudget;
   readonly observer?: ObserverFactory;
   readonly harms?: Harms;
-  /** Identifies each of the scenario's checks in the key of a cached run, unless the check has the user's code. */
+  /** A cache key for each check. It is undefined if the check runs user code, which makes the run uncacheable. */
   readonly checkKeys?: readonly (string | undefined)[];
-  /** Set if the run ignores violations without harm. The assertions of these nodes still count. */
+  /** If set, the run ignores violations that cause no harm. Assertions on the `clients` nodes still count. */
   readonly onlyHarm?: { readonly clients: readonly NodeId[] };
   readonly deadlines?: readonly Deadline[];
   readonly endRules?: EndRules;
-  /** Property of the liveness phase. Required if the plan has one. */
+  /** The property to check in the liveness phase. Required if the plan has such a phase. */
   readonly liveness?: LivenessDemand;
-  /** From this time on, some properties expect a run without faults, so interventions have no effect. Null: never. */
+  /** When the fault-free period that some properties rely on begins, or null for never. Interventions stop then. */
   readonly quietFromMicros?: Micros | null;
 }
 
-/** Starts all random streams of a run again. */
+/** Restarts all of a run's random streams from a new seed. */
 export interface Reseed {
-  /** After the events at this time. */
+  /** When to reseed. Events at this exact time run first. */
   readonly atMicros: Micros;
   readonly seed: string;
 }

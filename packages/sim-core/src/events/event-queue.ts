@@ -1,25 +1,25 @@
 /**
- * The event queue, ordered by time, tie and sequence number. The tie is random, so that the seed decides the order of
- * simultaneous events. The sequence number orders entries with equal ties.
+ * The event queue, ordered by time, then tie-breaker (`tie`), then sequence number. The tie-breaker is random, so the
+ * seed decides the order of simultaneous events.
  *
- * Most entries are due a few events after they are added, while faults and long timers wait. So the earliest entries
- * are a sorted list, which is short, and only the others are in a binary heap.
+ * Most entries come due within a few events of being added, while faults and long timers wait much longer. The earliest
+ * entries are therefore kept in a short sorted list, and the rest in a binary heap.
  */
 import { asSmallInteger } from '../values/small-integer.ts';
 import type { Micros } from '../values/time.ts';
 
 const TWO_TO_32 = 4_294_967_296;
 
-/** An entry that belongs further back in the list goes to the heap, and so do the entries behind it. */
+/** Maximum number of list entries to scan on insert. Past that, the new entry and the tail move to the heap. */
 const MAX_STEPS = 32;
 
-/** The maximum tie. Entries with this tie come after almost all others at the same time. */
+/** The largest tie-breaker. Entries that use it run after almost all others at the same time. */
 export const LAST_TIE = 0xf_ffff;
 
 /** Entries are reused, so that an event does not allocate an object. */
 class Entry {
   time: Micros = 0;
-  /** The next entry of the list, or the next unused one. Null in the heap. */
+  /** The next entry in the sorted list or the free list. Null for entries in the heap. */
   next: Entry | null = null;
   tie = 0;
   sequence = 0;
@@ -36,9 +36,9 @@ class Entry {
 export class EventQueue {
   size = 0;
   #sequence = 0;
-  /** The start of the list. Null only if the queue is empty. */
+  /** The head of the sorted list. Null only if the queue is empty. */
   #first: Entry | null = null;
-  /** All of these come after the list. */
+  /** The remaining entries, all of which sort after those in the list. */
   #heap: Entry[] = [];
   /** The time of the earliest entry in the heap. */
   #heapMicros: Micros = Infinity;
@@ -48,25 +48,25 @@ export class EventQueue {
   time: Micros = 0;
   kind = 0;
   node = 0;
-  /** Sender of a message, slot of a timer, or index of a fault or deadline. */
+  /** A message's sender, a timer's slot, or the index of a fault or deadline. */
   source = 0;
   /** Code of the message or timer type. */
   code = 0;
   /** Identifies a timer, sync or job. If it is no longer the current one, the entry is dead. */
   ticket = 0;
   payload: unknown = undefined;
-  /** The event from which the entry follows without a timer, or 0 for the boot. New entries inherit it. */
+  /** The event that started this entry's message exchange, or 0 for the initial boot. New entries inherit it. */
   origin = 0;
-  /** The number of messages in a row that lead from `origin` to the entry. New entries inherit it. */
+  /** The length of the message chain from `origin` to this entry. New entries inherit it. */
   hops = 0;
 
-  /** Makes the event the origin of the entries that it adds. */
+  /** Starts a new message exchange, making this event the origin of the entries pushed from now on. */
   startExchange(eventIndex: number): void {
     this.origin = eventIndex;
     this.hops = 0;
   }
 
-  /** Entries that `add` pushes belong to an earlier exchange, which a fault has held up. */
+  /** Runs `add`, attributing the entries it pushes to an earlier exchange that a fault held up. */
   resumeExchange(origin: number, add: () => void): void {
     const current = this.origin;
     this.origin = origin;
@@ -74,12 +74,12 @@ export class EventQueue {
     this.origin = current;
   }
 
-  /** Whether the earliest entry is due at or before the time. */
+  /** Whether the earliest entry is due at or before `time`. */
   isDueBy(time: Micros): boolean {
     return this.#first !== null && this.#first.time <= time;
   }
 
-  /** `tie` is an integer from 0 to `LAST_TIE`. */
+  /** Adds an entry. `tie` is an integer from 0 to `LAST_TIE`. */
   push(
     time: Micros,
     tie: number,
@@ -146,7 +146,7 @@ export class EventQueue {
     this.#unused = entry;
   }
 
-  /** Moves the entries behind `last` to the heap, together with a new one. */
+  /** Moves `added` and all list entries after `last` to the heap. */
   #cutList(last: Entry, added: Entry): void {
     added.next = last.next;
     last.next = null;
@@ -163,7 +163,7 @@ export class EventQueue {
     this.#siftUp(this.#heap.length - 1, entry);
   }
 
-  /** Moves the hole at the root down to the bottom, and fills it with the last entry, which then rarely moves up. */
+  /** Pops the heap. The hole sinks to a leaf before the last entry fills it, since that entry rarely moves up. */
   #takeFromHeap(): Entry | null {
     const heap = this.#heap;
     const last = heap.pop();
@@ -231,7 +231,7 @@ function isBefore(one: Entry, other: Entry): boolean {
 
 export interface QueueEntry {
   readonly time: Micros;
-  /** Tie (20 bits) and sequence number (32 bits). */
+  /** Tie-breaker (20 bits) and sequence number (32 bits). */
   readonly order: number;
   readonly kind: number;
   readonly node: number;

@@ -9,7 +9,7 @@ import type { RandomStream } from '../random/stream.ts';
 const HIGHEST_CHARACTER_BIT = 7;
 const HIGHEST_NUMBER_BIT = 15;
 
-/** Returns undefined if the message has only a type. */
+/** Returns a copy of the message with one value corrupted, or undefined if there is nothing to corrupt. */
 export function damagedCopy(message: Typed, random: RandomStream): Typed | undefined {
   const leaves = countLeaves(message, true);
   if (leaves === 0) return undefined;
@@ -66,7 +66,7 @@ function flip(leaf: unknown, random: RandomStream): unknown {
   return text.slice(0, at) + flipped + text.slice(at + 1);
 }
 
-/** Flips a bit of a safe integer, even beyond 32 bits. Negates other numbers. */
+/** Flips one bit in a safe integer, even if it is wider than 32 bits. Negates other numbers. */
 function flipNumber(value: number, bit: number): number {
   if (!Number.isSafeInteger(value)) return Number.isNaN(value) ? 0 : -value;
   const weight = 1 << bit;

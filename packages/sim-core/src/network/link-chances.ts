@@ -1,7 +1,7 @@
 /**
- * Converts probabilities of a link to thresholds for random numbers of 16 bits, with a resolution of 15 parts per
- * million. Probabilities below 1,000 parts per million need more precision. If the random number equals their
- * threshold, another 16 bits decide.
+ * Converts link probabilities to thresholds for 16-bit random numbers, giving a resolution of 15 parts per million.
+ * Probabilities below 1,000 parts per million need more precision, so if the random number equals the threshold, a
+ * second 16-bit number decides.
  */
 const MILLION = 1_000_000;
 const SIXTEEN_BITS = 65_536;
@@ -17,17 +17,17 @@ export function isFine(ppm: number): boolean {
   return ppm > 0 && ppm < FINE_BELOW_PPM;
 }
 
-/** For probabilities that do not need the second comparison. */
+/** Returns the nearest 16-bit threshold, for use without the second comparison. */
 export function toCoarseThreshold(ppm: number): number {
   return Math.round((ppm * SIXTEEN_BITS) / MILLION);
 }
 
-/** The event occurs if 16 random bits are below this threshold. */
+/** Returns the threshold that a 16-bit random number must be below for the event to occur. */
 export function toThreshold(ppm: number): number {
   return isFine(ppm) ? Math.floor((ppm * SIXTEEN_BITS) / MILLION) : toCoarseThreshold(ppm);
 }
 
-/** If the random bits equal the threshold, the event occurs if another 16 bits are below this fraction. */
+/** Returns the threshold for the second random number, which is used if the first equals its threshold. */
 export function toFraction(ppm: number): number {
   if (!isFine(ppm)) return 0;
   const exact = (ppm * SIXTEEN_BITS) / MILLION;

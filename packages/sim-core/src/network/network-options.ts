@@ -1,4 +1,4 @@
-/** The options of a healthy network. */
+/** The options for a healthy network. */
 import { DELAY, type DelayShape } from '../random/delay.ts';
 import * as s from '../validation/schema.ts';
 import type { NodeId } from '../values/ids.ts';
@@ -13,7 +13,7 @@ export interface LinkOptions {
   readonly lossPpm: number;
   /** Probability that a message is delivered twice. */
   readonly duplicatePpm: number;
-  /** Maximum extra delay of the copy. */
+  /** Maximum extra delay for the duplicate. */
   readonly duplicateSpreadMicros: Micros;
   /** Probability that a message is delayed, so that later messages overtake it. */
   readonly reorderPpm: number;
@@ -21,11 +21,11 @@ export interface LinkOptions {
   readonly reorderWindowMicros: Micros;
   /** Keeps messages in order, as a TCP connection does. Reordering then has no effect. */
   readonly fifo: boolean;
-  /** Applies in addition to `lossPpm`. */
+  /** Loss that occurs in bursts, in addition to `lossPpm`. */
   readonly burstLoss?: BurstLoss;
   /** Probability that a message is corrupted. A checksum detects that, so the message is dropped. */
   readonly corruptPpm?: number;
-  /** Default: no limit. */
+  /** The link's bandwidth. Default: no limit. */
   readonly bytesPerSecond?: number;
   /** Limits the send queue of a link with limited bandwidth. Default: no limit. */
   readonly queueLimit?: QueueLimit;
@@ -36,11 +36,11 @@ export type { BurstLoss } from './burst-loss.ts';
 
 export interface NetworkOptions {
   readonly defaults: LinkOptions;
-  /** Options of single links. Each direction is a separate link. */
+  /** Overrides for individual links. Each direction is a separate link. */
   readonly links?: readonly { readonly from: NodeId; readonly to: NodeId; readonly options: Partial<LinkOptions> }[];
 }
 
-/** A link of a reliable local network. */
+/** Link options for a reliable local network. */
 export const QUIET_LINK: LinkOptions = {
   delay: { kind: 'uniform', minMicros: 200, maxMicros: 800 },
   lossPpm: 0,

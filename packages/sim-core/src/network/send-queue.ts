@@ -28,7 +28,7 @@ export interface QueuedMessage {
 }
 
 export class SendQueue {
-  /** The first one is being transmitted. */
+  /** The queued messages. The first one is being transmitted. */
   items: QueuedMessage[] = [];
   /** Total size of all items except the first. */
   #waitingBytes = 0;
@@ -38,7 +38,7 @@ export class SendQueue {
     this.items.push(item);
   }
 
-  /** Removes the transmitted message. The transmission of the next one starts. */
+  /** Removes and returns the transmitted message, so that the next one can start. */
   take(): QueuedMessage {
     const item = this.items.shift() as QueuedMessage;
     const next = this.items[0];
@@ -54,8 +54,7 @@ export class SendQueue {
       (limit.messages !== undefined && waiting > limit.messages) ||
       (limit.bytes !== undefined && this.#waitingBytes > limit.bytes);
     if (!isOver) return undefined;
-    const at = limit.drop === 'newest' ? waiting : limit.drop === 'oldest' ? 1 : random.int(1, waiting);
-    const [dropped] = this.items.splice(at, 1) as [QueuedMessage];
+    const [dropped] = this.items.splice(pickDropped(limit.drop, waiting, random), 1) as [QueuedMessage];
     this.#waitingBytes -= dropped.bytes;
     return dropped;
   }
@@ -64,4 +63,10 @@ export class SendQueue {
     this.items = [...items];
     this.#waitingBytes = items.slice(1).reduce((sum, { bytes }) => sum + bytes, 0);
   }
+}
+
+/** Returns the index of the message to drop, from 1 to `waiting`. */
+function pickDropped(policy: DropPolicy, waiting: number, random: RandomStream): number {
+  if (policy === 'newest') return waiting;
+  return policy === 'oldest' ? 1 : random.int(1, waiting);
 }

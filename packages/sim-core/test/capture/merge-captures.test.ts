@@ -15,7 +15,7 @@ function boot(node: string, timeOfDay: number, entries: CaptureEntry[] = [], dis
 it.each([
   [1_300, 300],
   [1_050, 104],
-])('a message that is sent at 1100, and received at %i by another clock, arrives at %i', (receivedAt, atMicros) => {
+])("a message sent at 1100 and received at %i on the receiver's clock arrives at %i", (receivedAt, atMicros) => {
   const sender = boot('n1', 1_000, event(1_100, ['input', TIMER], ['send', 'ping', 9, 'a'], ['send', 'lost', 8, 'b']));
   expect(mergeCaptures([[sender], [boot('n2', 1_010, event(receivedAt, ['tag', 0, 'a']))]])).toMatchObject({
     schedule: [
@@ -38,12 +38,12 @@ it.each([
   });
 });
 
-it('an event whose cause is missing is left out, with the later events of its node', () => {
+it('omits an event whose cause is missing, along with all later events on its node', () => {
   const entries = [...event(10, ['tag', 0, 'missing']), ...event(20, ['input', TIMER])];
   expect(mergeCaptures([[boot('n1', 0, entries)]])).toMatchObject({ omittedCount: 2, inputs: [] });
 });
 
-it('a node counts as killed before each later boot, and if it falls silent', () => {
+it('treats a node as killed before each restart and when it goes silent', () => {
   const restarted = [boot('n1', 0, event(50, ['input', TIMER])), boot('n1', 2e6)];
   expect(mergeCaptures([restarted, [boot('n2', 0)]]).faults).toEqual([
     { kind: 'kill', nodes: [1], writesBack: true, at: 1 },
@@ -55,8 +55,11 @@ it.each([
   ['log', 7, 0],
   ['log', 8, 1],
   ['file', 7, 1],
-])('a kill during a %s write at position 7, with the disk then at %i, leaves %i writes', (subject, position, count) => {
-  const cut = event(10, ['input', TIMER], ['write', subject, 7]).slice(0, -1);
-  const { isCut, calls } = mergeCaptures([[boot('n1', 0, cut), boot('n1', 99, [], position)]]).schedule[0]![1]!;
-  expect([isCut, calls.length]).toEqual([true, count]);
-});
+])(
+  'a kill during a %s write at position 7, followed by a boot at position %i, leaves %i writes',
+  (subject, position, count) => {
+    const cut = event(10, ['input', TIMER], ['write', subject, 7]).slice(0, -1);
+    const { isCut, calls } = mergeCaptures([[boot('n1', 0, cut), boot('n1', 99, [], position)]]).schedule[0]![1]!;
+    expect([isCut, calls.length]).toEqual([true, count]);
+  },
+);

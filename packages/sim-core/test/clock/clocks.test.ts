@@ -6,7 +6,7 @@ import { hostOf, inbox, worldOf } from '../support/inbox-worlds.ts';
 
 const HOUR = 60 * MINUTE;
 
-/** Readings of both clocks of a node. */
+/** Reads both of a node's clocks. */
 function readAt(micros: number, clock: NodeClockOptions): [monotonic: number, wall: number] {
   const world = worldOf({ programs: [inbox()], nodes: [{ clock }] });
   world.runUntil(micros);
@@ -14,7 +14,7 @@ function readAt(micros: number, clock: NodeClockOptions): [monotonic: number, wa
   return [host.clock.monotonic(), host.clock.wall()];
 }
 
-describe('the clocks of a node', () => {
+describe("a node's clocks", () => {
   it('show virtual time by default', () => {
     expect(readAt(123_456, {})).toEqual([123_456, 123_456]);
   });
@@ -24,7 +24,7 @@ describe('the clocks of a node', () => {
     expect(readAt(1_000, { wallOffsetMicros: -5_000 })).toEqual([1_000, -4_000]);
   });
 
-  it('drift by the same rate', () => {
+  it('drift at the same rate', () => {
     expect(readAt(10_000_000, { driftPpm: 200 })).toEqual([10_002_000, 10_002_000]);
     expect(readAt(10_000_000, { driftPpm: -50_000 })).toEqual([9_500_000, 9_500_000]);
     expect(readAt(10_000_000, { driftPpm: 100, wallOffsetMicros: 7 })).toEqual([10_001_000, 10_001_007]);
@@ -57,7 +57,7 @@ describe('a clock', () => {
     }
   });
 
-  it('is not changed by reading it', () => {
+  it('is unaffected by reads', () => {
     const often = new SimClock(0, 333);
     const seldom = new SimClock(0, 333);
     for (let now = 0; now <= 2 * HOUR; now += 7_777_777) often.monotonic(now);
@@ -81,7 +81,7 @@ describe('a clock', () => {
   });
   const changes = fc.array(change, { maxLength: 40, size: 'max' });
 
-  /** Replaces the active faults of the clock. */
+  /** Replaces the clock's active faults. */
   function layOver(clock: SimClock, now: number, faults: Faults): void {
     const { ppm, freezes, jitterMicros, which } = faults;
     clock.restore();
@@ -91,7 +91,7 @@ describe('a clock', () => {
     clock.settle(now);
   }
 
-  it('never turns back its monotonic reading, for any sequence of faults', () => {
+  it('stays monotonic under any sequence of faults', () => {
     fc.assert(
       fc.property(changes, fc.integer({ min: 9_000, max: 700_000 }), (list, stride) => {
         const clock = new SimClock(0, 0);
@@ -115,13 +115,15 @@ describe('a clock', () => {
     );
   });
 
-  it('has the exact reading that follows from its rates', () => {
+  it('stays exact across rate changes', () => {
     fc.assert(
       fc.property(changes, (list) => {
         const clock = new SimClock(0, 0);
         let now = 0;
-        let [monotonic, wall] = [0n, 0n];
-        let [monotonicRate, wallRate] = [1_000_000n, 1_000_000n];
+        let monotonic = 0n;
+        let wall = 0n;
+        let monotonicRate = 1_000_000n;
+        let wallRate = 1_000_000n;
         for (const { after, ppm, freezes, which } of list) {
           now += after;
           monotonic += BigInt(after) * monotonicRate;
@@ -138,7 +140,7 @@ describe('a clock', () => {
     );
   });
 
-  it('has an error up to the amplitude of its jitter', () => {
+  it('is off by at most the jitter amplitude', () => {
     const clock = new SimClock(0, 0);
     layOver(clock, 0, { ppm: 0, freezes: false, jitterMicros: 400, which: 'wall' });
     const errors = Array.from({ length: 20_000 }, (_, i) => clock.wall(i * 37) - i * 37);

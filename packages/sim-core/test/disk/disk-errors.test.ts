@@ -22,7 +22,7 @@ const reader = inbox({
 describe('a disk error that a handler does not catch', () => {
   const faults: Fault[] = [{ kind: 'read-errors', at: 10_500, until: 50_000, nodes: [0], ppm: 1_000_000 }];
 
-  it('stops the program, which restarts with its data, without a violation', () => {
+  it('restarts the program with its data intact and reports no violation', () => {
     const world = worldOf({ programs: [reader], faults });
     world.runUntil(20_000);
     expect([world.view.isUp(0), world.view.bootCountOf(0)]).toEqual([false, 1]);
@@ -69,7 +69,7 @@ describe('a disk error that a handler does not catch', () => {
     expect(world.view.isUp(0)).toBe(true);
   });
 
-  it('discards messages that wait for a sync, pending timers and open operations', () => {
+  it('discards pending timers, open operations and messages waiting for a sync', () => {
     const holder = inbox({
       start(host) {
         host.disk.log('wal').append('a');
@@ -98,7 +98,7 @@ describe('a failed sync', () => {
       faults: [{ ...faults[0], cache } as Fault],
     });
 
-  it('is reported to the program, and drops messages that wait for it', () => {
+  it('is reported to the program and drops the messages waiting for it', () => {
     const errors: string[] = [];
     const world = failing('kept', (_state, error) => void errors.push(`${error.code} on ${error.operation}`));
     const host = hostOf(world, 0);
@@ -170,7 +170,7 @@ describe('a failed sync', () => {
     expect([disk.log('wal').lastIndex, disk.isClean]).toEqual([0, true]);
   });
 
-  it('stops a program without a handler for it', () => {
+  it('stops a program that does not define onSyncFailed', () => {
     const world = failing('kept');
     hostOf(world, 0).disk.log('wal').append('a');
     hostOf(world, 0).disk.sync();
@@ -197,7 +197,7 @@ describe('a failed sync', () => {
   });
 });
 
-describe('a program on a disk with all faults', () => {
+describe('a program under every kind of disk fault', () => {
   /** Writes, reads the data back, sends it, and keeps it in its state. */
   const worker = {
     ...inbox({
@@ -264,7 +264,7 @@ describe('a program on a disk with all faults', () => {
     spec,
   });
 
-  it('gives the same strict run twice, and with Immer', SLOW, () => {
+  it('produces the same strict run when repeated and under Immer', SLOW, () => {
     for (const seed of ['1', '2']) {
       const run = (options: RunOptions): unknown => runSeed(scenario, seed, { strict: true, ...options });
       const direct = run({});
@@ -284,7 +284,7 @@ describe('a program on a disk with all faults', () => {
     expect([...effects].toSorted()).toEqual([...new Set([...kinds, ...moments].map(({ kind }) => kind))].toSorted());
   });
 
-  it('can be loaded from any checkpoint, and then continues in the same way', SLOW, () => {
+  it('continues identically from any checkpoint', SLOW, () => {
     const source = new WorldSource(scenario, '4', {});
     const whole = source.create({ strict: true });
     whole.bootAll();
@@ -304,7 +304,7 @@ describe('a program on a disk with all faults', () => {
 });
 
 describe('a failed sync during a pause', () => {
-  /** Its sync fails while it is paused. It then handles a message before it learns about the failure. */
+  /** A program whose sync fails during a pause, and which handles a message before it learns of the failure. */
   function paused(extra: readonly Fault[] = []): World {
     const told: Record<number, boolean> = {};
     const worker = {
@@ -337,7 +337,7 @@ describe('a failed sync during a pause', () => {
     return world;
   }
 
-  it('drops messages that wait for lost writes, and sends those that wait for later writes', () => {
+  it('drops messages waiting for lost writes but sends those waiting for later writes', () => {
     const world = paused();
     expect(hostOf(world, 0).disk).toMatchObject({ isClean: false });
     world.runUntil(20_000);

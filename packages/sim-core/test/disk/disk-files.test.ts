@@ -19,7 +19,8 @@ describe('a file', () => {
     fc.assert(
       fc.property(fc.array(action, { maxLength: 40 }), (actions) => {
         let { disk } = diskOfItsOwn();
-        let [cached, durable]: [number[], number[]] = [[], []];
+        let cached: number[] = [];
+        let durable: number[] = [];
         for (const each of actions) {
           const file = disk.file('data');
           if (each.kind === 'write') {
@@ -62,7 +63,7 @@ describe('a file', () => {
     expect([...disk.file('data').read(0, 3)]).toEqual([1, 2, 3]);
   });
 
-  it('returns fewer bytes at its end, and none beyond it', () => {
+  it('returns a short read at the end of the file and nothing past it', () => {
     const { disk } = diskOfItsOwn();
     disk.file('data').write(0, bytes(1, 2, 3));
     expect([
@@ -89,7 +90,9 @@ describe('a file', () => {
     const file = diskOfItsOwn().disk.file('data');
     for (const offset of [-1, 0.5, NaN])
       expect(() => file.read(offset, 1)).toThrow(`file 'data': offset ${offset} and length 1`);
-    expect(() => file.write(0, 'text' as never)).toThrow("file 'data': a write of string; expected a Uint8Array");
+    expect(() => file.write(0, 'text' as never)).toThrow(
+      "file 'data': cannot write a value of type string; expected a Uint8Array",
+    );
     expect(() => file.truncate(-1)).toThrow("file 'data': offset -1");
   });
 });

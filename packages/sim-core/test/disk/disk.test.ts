@@ -61,7 +61,7 @@ const action = fc.oneof(
 );
 
 describe('a disk', () => {
-  it('behaves like a list of writes, of which the syncs made a prefix durable', SLOW, () => {
+  it('behaves like a list of writes whose synced prefix is durable', SLOW, () => {
     fc.assert(
       fc.property(fc.array(action, { maxLength: 60, size: 'max' }), (actions) => {
         let { disk } = diskOfItsOwn();
@@ -81,7 +81,7 @@ describe('a disk', () => {
             ({ disk } = diskOfItsOwn());
             disk.load(saved);
           } else {
-            // Truncating below the first index is an error with its own test.
+            // Truncating below the first index throws, which is tested separately.
             if (each.kind === 'truncate' && each.index < disk.log(each.log).firstIndex) continue;
             issue(disk, each);
             model.write(each);
@@ -97,7 +97,7 @@ describe('a disk', () => {
     );
   });
 
-  it('runs one sync at a time, and covers later writes with the next one', () => {
+  it('runs one sync at a time and covers later writes with the next one', () => {
     const { disk, delays } = diskOfItsOwn();
     disk.log('wal').append('a');
     disk.sync();
@@ -114,7 +114,7 @@ describe('a disk', () => {
     expect(delays).toHaveLength(2);
   });
 
-  it('does not make writes durable that follow the start of the sync', () => {
+  it('excludes writes made after a sync starts from that sync', () => {
     const { disk } = diskOfItsOwn();
     disk.cell('term').write(1);
     disk.sync();
@@ -135,7 +135,7 @@ describe('a disk', () => {
     expect(delays).toHaveLength(1);
   });
 
-  it('syncs within the given range of time, plus the delay of slow-disk faults', () => {
+  it('takes the configured time to sync, plus any slow-disk delay', () => {
     const { disk, delays } = diskOfItsOwn();
     const syncOnce = (): void => {
       disk.cell('term').write(1);
@@ -207,7 +207,7 @@ describe('a log', () => {
     expect(wal.get(10)).toBe('j');
   });
 
-  it('names its range if a record does not exist', () => {
+  it('reports the valid range if a record does not exist', () => {
     const wal = diskOfItsOwn().disk.log('wal');
     for (const record of ['a', 'b', 'c']) wal.append(record);
     wal.compactTo(2);
@@ -216,7 +216,7 @@ describe('a log', () => {
     }
   });
 
-  it('cannot be truncated below its first index, and does not change beyond its end', () => {
+  it('rejects truncation below its first index and ignores truncation past its end', () => {
     const wal = diskOfItsOwn().disk.log('wal');
     for (const record of ['a', 'b', 'c']) wal.append(record);
     wal.compactTo(3);
@@ -272,7 +272,7 @@ describe('damage to a cell', () => {
     expect(term.read()).toBe('rotten');
   });
 
-  it('returns if a power loss discards the rewrite', () => {
+  it('reappears if a power loss discards the rewrite', () => {
     const { disk, term } = halfWritten();
     disk.losePower();
     term.damage(ROTTEN);
@@ -283,7 +283,7 @@ describe('damage to a cell', () => {
   });
 });
 
-it('refuses a negative delay in its options', () => {
+it('rejects disk options with a negative delay', () => {
   expect(() => diskOfItsOwn('latency', { readDelay: { kind: 'constant', micros: -1 } })).toThrow(
     'disk.readDelay.micros is -1; expected microseconds, an integer >= 0',
   );

@@ -31,13 +31,13 @@ function afterFailedSync(): SimDisk {
   for (const record of ['a', 'b']) disk.log('wal').append(record);
   disk.sync();
   world.runUntil(2_000);
-  // From now on, reads are those of a program.
+  // From here on, reads count as coming from a program.
   world.isInHandler = true;
   return disk;
 }
 
 describe('rewriting a record', () => {
-  it('makes data durable that a failed sync has lost', () => {
+  it('recovers data that a failed sync lost', () => {
     const disk = afterFailedSync();
     rewriteAll(disk);
     syncNow(disk);
@@ -45,7 +45,7 @@ describe('rewriting a record', () => {
     expect(records(disk)).toEqual(['a', 'b']);
   });
 
-  it('restores each record at its index, even after a record that stays lost', () => {
+  it('restores each record at its index, even if an earlier record stays lost', () => {
     const disk = afterFailedSync();
     disk.log('wal').rewrite(2);
     disk.log('wal').append('c');
@@ -82,7 +82,7 @@ describe('rewriting a record', () => {
     expect([...seen].toSorted()).toEqual(['["ETORN"]', '["a"]']);
   });
 
-  it('keeps its order with truncations and compactions', () => {
+  it('stays ordered relative to truncations and compactions', () => {
     const { disk } = diskOfItsOwn('order');
     const log = disk.log('wal');
     for (const record of ['a', 'b', 'c', 'd']) log.append(record);
@@ -97,7 +97,7 @@ describe('rewriting a record', () => {
     expect([log.firstIndex, log.lastIndex, records(disk)]).toEqual([2, 3, ['b', 'c']]);
   });
 
-  it('fails if the record does not exist or is unreadable, and if writes fail', () => {
+  it('throws if the record is missing or unreadable, or if the write fails', () => {
     const { disk } = diskOfItsOwn('refused');
     disk.log('wal').append('a');
     syncNow(disk);
@@ -107,7 +107,7 @@ describe('rewriting a record', () => {
     expect(disk.isClean).toBe(true);
   });
 
-  it('is part of a checkpoint', () => {
+  it('is saved in checkpoints', () => {
     const source = new WorldSource(scenarioOf({ programs: [tolerant], faults: [FAILS] }), '1', {});
     const first = source.create();
     first.bootAll();

@@ -1,4 +1,4 @@
-/** A trace lists the writes that a power loss has erased. */
+/** A trace lists the writes that a power loss erased. */
 import { expect, it, vi } from 'vitest';
 import { ExternalDisk } from '../../src/disk/external-files.ts';
 import { findLostWrites } from '../../src/disk/lost-writes.ts';
@@ -20,7 +20,7 @@ it.each<[object[], object, object]>([
   expect(findLostWrites(before as never, after as never)).toMatchObject(lost);
 });
 
-it('the lost writes of a real server are added up for each file, without its temporary files', () => {
+it("sums a real server's lost writes per file and ignores temporary files", () => {
   const write = (name: string, bytes: number) => ({ type: 'write', name, bytes });
   const entry = (from: string | null, to: string | null) => ({ type: 'entry', from, to });
   const lasting = [entry(null, 'new'), entry('new', 'renamed'), entry('old', null)];

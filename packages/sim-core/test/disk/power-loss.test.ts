@@ -42,7 +42,7 @@ const abc = (disk: SimDisk): void => {
 };
 
 describe('a power loss', () => {
-  it('discards all unsynced writes of a healthy disk', () => {
+  it('discards all unsynced writes on a healthy disk', () => {
     expect(outcomes({}, abc, readLog)).toEqual([[]]);
   });
 
@@ -83,7 +83,7 @@ describe('a power loss', () => {
     expect(all).toHaveLength(8);
   });
 
-  it('with reordered-writes can keep a new name without the data of its file', () => {
+  it("with reordered-writes can keep a new file name but lose the file's data", () => {
     const write = (disk: SimDisk): void => {
       disk.file('data').write(0, new Uint8Array(3));
       disk.cell('names').write('data');
@@ -102,7 +102,7 @@ describe('a power loss', () => {
     expect(outcomes({ scatterPpm: 500_000 }, write, readLog)).toEqual([['a', 'b', 'c'], ['a', 'x'], ['a']]);
   });
 
-  it('leaves a cell old or new, or unreadable if cells can be torn', () => {
+  it('leaves a cell with its old or new value, or unreadable if cells can be torn', () => {
     const write = (disk: SimDisk): void => {
       disk.cell('term').write('old');
       syncNow(disk);
@@ -139,13 +139,15 @@ describe('a power loss', () => {
         [1_536, 2_048],
       ] as const) {
         const sector = bytes.subarray(from, to);
-        fates.add(sector.every((byte) => byte === 2) ? 'new' : sector.every((byte) => byte === 1) ? 'old' : 'noise');
+        if (sector.every((byte) => byte === 2)) fates.add('new');
+        else if (sector.every((byte) => byte === 1)) fates.add('old');
+        else fates.add('noise');
       }
     }
     expect([...fates].toSorted()).toEqual(['new', 'noise', 'old']);
   });
 
-  it('discards writes of a lying sync, unless a later sync made them durable', () => {
+  it('discards writes that a sync falsely reported as durable, unless a later sync saved them', () => {
     const { disk } = diskOfItsOwn();
     disk.addConditions().syncLies.push(1_000_000);
     disk.log('wal').append('a');
@@ -162,7 +164,7 @@ describe('a power loss', () => {
   });
 });
 
-describe('the death of a process', () => {
+describe('killing a process', () => {
   it('keeps its writes readable but not durable, until the next process syncs', () => {
     const { disk } = diskOfItsOwn();
     abc(disk);
@@ -207,7 +209,7 @@ describe('a stalled disk', () => {
   const stall = { kind: 'stalled-disk', nodes: [0] };
 
   // Syncs take 1,000 microseconds.
-  it('completes an earlier sync after its remaining time', () => {
+  it('delays a sync in progress by the length of the stall', () => {
     expect(durableAt([{ ...stall, at: 400, until: 3_400 }], 0)).toBe(4_000);
     expect(durableAt([{ ...stall, at: 400, until: 600 }], 0)).toBe(1_200);
     expect(
@@ -234,7 +236,7 @@ describe('a stalled disk', () => {
     expect(durableAt([{ ...stall, at: 400, until: 3_400 }], 1_000)).toBe(4_400);
   });
 
-  it('with hanging syncs delays a sync until both faults end', () => {
+  it('combined with sync-hangs delays a sync until both faults end', () => {
     const faults = [
       { ...stall, at: 100, until: 3_000 },
       { kind: 'sync-hangs', at: 200, until: 5_000, nodes: [0] },

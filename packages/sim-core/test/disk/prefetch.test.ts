@@ -6,7 +6,7 @@ import { fired, hostOf, inbox, worldOf } from '../support/inbox-worlds.ts';
 const disk = { syncMinMicros: 1_000, syncMaxMicros: 1_000, readDelay: { kind: 'constant', micros: 200 } } as const;
 const bytes = Uint8Array.of(1, 2, 3);
 
-/** When a prefetch at 500 microseconds ends, or undefined. */
+/** Returns when a prefetch started at 500 microseconds completes, or undefined if it never does. */
 function readEnd(faults: readonly Fault[] = []): number | undefined {
   const world = worldOf({ spec: { disk }, faults });
   world.runUntil(500);
@@ -16,7 +16,7 @@ function readEnd(faults: readonly Fault[] = []): number | undefined {
 }
 
 describe('prefetch', () => {
-  it('calls onTimer after the delay of the disk', () => {
+  it("calls onTimer after the disk's read delay", () => {
     expect(readEnd()).toBe(700);
   });
 
@@ -24,7 +24,7 @@ describe('prefetch', () => {
     expect(readEnd([{ kind: 'slow-disk', at: 100, until: 600, nodes: [0], extraMicros: 5_000 }])).toBe(5_700);
   });
 
-  it('waits for the end of all stalls', () => {
+  it('waits for all stalls to end', () => {
     const stall = { kind: 'stalled-disk', nodes: [0] } as const;
     expect(
       readEnd([
@@ -34,7 +34,7 @@ describe('prefetch', () => {
     ).toBe(4_200);
   });
 
-  it('is cancelled by a crash, also if it is stalled', () => {
+  it('is canceled by a crash, even while stalled', () => {
     expect(readEnd([{ kind: 'crash', at: 600, until: 650, nodes: [0] }])).toBeUndefined();
     expect(
       readEnd([
@@ -55,7 +55,7 @@ describe('prefetch', () => {
     expect(fired(other, 0)[0]?.atMicros).toBe(3_200);
   });
 
-  it('shows writes that happen meanwhile, and read errors', () => {
+  it('lets later reads see intervening writes and read errors', () => {
     const seen: unknown[] = [];
     const program = inbox({
       onTimer(_state, _timer, host) {

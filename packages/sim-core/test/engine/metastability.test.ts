@@ -24,7 +24,7 @@ const server: AnyProgram = {
 const PERIOD: Micros = 100 * MILLISECOND;
 const TIMEOUT: Micros = 50 * MILLISECOND;
 
-/** Starts a request every `PERIOD`. After a timeout, retries at once or with exponential backoff. */
+/** Starts a request every `PERIOD`. After a timeout, retries immediately or with exponential backoff. */
 const client: AnyProgram = {
   kind: 'client',
   messageTypes: ['Request', 'Reply'],

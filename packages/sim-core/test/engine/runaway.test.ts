@@ -23,7 +23,7 @@ function scenarioWith(
   });
 }
 
-describe('a runaway', () => {
+describe('a runaway run', () => {
   it('ends if nodes exchange messages without delay', () => {
     const endless = scenarioWith((host) => host.send(host.id, { type: 'Ping' }), 100);
     const { verdict, violations, simulatedMicros } = runSeed(endless, '1');

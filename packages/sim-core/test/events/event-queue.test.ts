@@ -23,7 +23,7 @@ class SortedReference {
   }
 }
 
-/** Pushes an entry whose fields are all derived from `number`, to detect mixed-up columns. */
+/** Pushes an entry whose fields are all derived from `number`, to detect swapped fields. */
 function pushNumbered(queue: EventQueue, time: number, tie: number, number: number): void {
   queue.push(time, tie, 1, number + 1, number + 2, number + 3, number + 4, `payload ${number}`);
 }
@@ -39,7 +39,7 @@ function expectNumbered(queue: EventQueue, number: number): void {
   ]);
 }
 
-// Few times and ties, so that all three keys matter. More pushes than pops, so that the queue grows.
+// Use few distinct times and ties so that all three keys matter, and more pushes than pops so the queue grows.
 const step = fc.oneof(
   { weight: 2, arbitrary: fc.record({ time: fc.nat(15), tie: fc.constantFrom(0, 1, 2, LAST_TIE) }) },
   { weight: 1, arbitrary: fc.constant('pop' as const) },
@@ -47,7 +47,7 @@ const step = fc.oneof(
 );
 
 describe('the event queue', () => {
-  it('pops by time, then tie, then sequence number, also after a save and load', () => {
+  it('pops by time, then tie, then sequence number, even after a save and load', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 200, size: 'max' }), (steps) => {
         let queue = new EventQueue();
@@ -90,7 +90,7 @@ describe('the event queue', () => {
     expect(popped).toEqual(sorted.map(({ i }) => String(i)));
   });
 
-  it('is empty after the last entry', () => {
+  it('is empty after the last entry is popped', () => {
     const queue = new EventQueue();
     expect(queue.isDueBy(Infinity)).toBe(false);
     pushNumbered(queue, 5, 0, 0);
@@ -108,7 +108,7 @@ describe('the event queue', () => {
     expectNumbered(queue, 1);
   });
 
-  it('continues the sequence numbers of the saved queue', () => {
+  it('resumes sequence numbering where the saved queue left off', () => {
     const queue = new EventQueue();
     pushNumbered(queue, 1, 0, 0);
     const restored = new EventQueue();

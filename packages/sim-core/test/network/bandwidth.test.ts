@@ -5,7 +5,7 @@ import type { World } from '../../src/internal.ts';
 import { estimateBytes } from '../../src/plain-data/estimate-bytes.ts';
 import { hostOf, note, notes, received, worldOf, type Setup } from '../support/inbox-worlds.ts';
 
-/** Every message has 1,000 bytes. It takes 1 millisecond to transmit, and then 100 microseconds to arrive. */
+/** Every message is 1,000 bytes. It takes 1 millisecond to transmit, and then 100 microseconds to arrive. */
 const LINK: Partial<LinkOptions> = { delay: { kind: 'constant', micros: 100 }, bytesPerSecond: 1_000_000 };
 
 function padded(message: Typed, bytes = 1_000): Typed & { readonly padding: string } {
@@ -46,7 +46,8 @@ describe('limited bandwidth', () => {
     hostOf(world, 0).send(1, note('x'.repeat(5_000)));
     hostOf(world, 0).send(2, note('x'));
     world.runUntil(1_000_000);
-    const [large, small] = [received(world, 1)[0]?.atMicros, received(world, 2)[0]?.atMicros];
+    const large = received(world, 1)[0]?.atMicros;
+    const small = received(world, 2)[0]?.atMicros;
     expect([large, small]).toEqual([estimateBytes(note('x'.repeat(5_000))) + 100, estimateBytes(note('x')) + 100]);
   });
 
@@ -61,7 +62,7 @@ describe('limited bandwidth', () => {
     expect(world.network.link(0, 1).isPlain).toBe(true);
   });
 
-  it('is the lower one of two overlapping faults', () => {
+  it('uses the lower rate when two faults overlap', () => {
     const world = worldOf({
       link: { delay: { kind: 'constant', micros: 0 } },
       faults: [
@@ -104,14 +105,14 @@ describe('a full send queue', () => {
   }
 
   it.each([{ messages: 3 }, { bytes: 3_000 }, { bytes: 3_999 }, { messages: 3, bytes: 1_000_000 }])(
-    'by %o drops the newest or the oldest as it is told, never what is on the wire',
+    'with limit %o drops the newest or oldest message, but never the one being transmitted',
     (limit) => {
       expect(survivors('newest', limit)).toEqual(['0', '1', '2', '3']);
       expect(survivors('oldest', limit)).toEqual(['0', '7', '8', '9']);
     },
   );
 
-  it('drops random messages, and keeps the order of the others', () => {
+  it('drops random messages and keeps the rest in order', () => {
     const outcomes = Array.from({ length: 20 }, (_, seed) => survivors('random', { messages: 3 }, String(seed)));
     for (const outcome of outcomes) {
       expect(outcome).toHaveLength(4);
@@ -121,11 +122,11 @@ describe('a full send queue', () => {
     expect(survivors('random', { messages: 3 }, '7')).toEqual(survivors('random', { messages: 3 }, '7'));
   });
 
-  it('of length 0 still allows one transmission', () => {
+  it('with a limit of 0 still transmits one message', () => {
     expect(survivors('oldest', { messages: 0 })).toEqual(['0']);
   });
 
-  it('has the lower limit of two overlapping faults', () => {
+  it('uses the lower limit when two faults overlap', () => {
     const limits = { link: 0, faults: [{ queueMessages: 5 }, { queueMessages: 2 }] };
     const faults = limits.faults.map((limit): Fault => ({
       kind: 'bandwidth',
@@ -142,7 +143,7 @@ describe('a full send queue', () => {
 });
 
 describe('a link with a delay per kilobyte', () => {
-  it('delays messages by their size', () => {
+  it('delays messages in proportion to their size', () => {
     const fault: Fault = { kind: 'slow-link', at: 0, extraMicros: 10, microsPerKilobyte: 2_000 };
     const world = worldOf({
       link: { delay: { kind: 'constant', micros: 100 } },

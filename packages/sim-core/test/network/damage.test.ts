@@ -23,14 +23,17 @@ const { value: anyValue } = fc.letrec((tie) => ({
 }));
 const anyMessage = anyValue.map((body): Typed => ({ type: 'Note', type2: 'Note', body }) as Typed);
 
-/** All leaves with their paths. */
+/** Returns a marker for the type of a container. */
+function markerOf(container: object): unknown {
+  if (Array.isArray(container)) return [];
+  return container instanceof Map ? 'map' : {};
+}
+
+/** Returns all leaves and container markers with their paths. */
 function leavesOf(value: unknown, path = ''): [string, unknown][] {
   if (typeof value !== 'object' || value === null) return [[path, value]];
   const parts = value instanceof Map ? [...value] : Object.entries(value);
-  return [
-    [path, Array.isArray(value) ? [] : value instanceof Map ? 'map' : {}],
-    ...parts.flatMap(([key, part]) => leavesOf(part, `${path}/${String(key)}`)),
-  ];
+  return [[path, markerOf(value)], ...parts.flatMap(([key, part]) => leavesOf(part, `${path}/${String(key)}`))];
 }
 
 const stream = (seed: number): ReturnType<SeededStreams['stream']> => new SeededStreams(String(seed)).stream('damage');
@@ -42,7 +45,8 @@ describe('a corrupted copy', () => {
       const copy = damagedCopy(message, stream(seed)) as Typed;
       expect(message).toEqual(before);
       expect(copy.type).toBe('Note');
-      const [was, is] = [leavesOf(message), leavesOf(copy)];
+      const was = leavesOf(message);
+      const is = leavesOf(copy);
       expect(is.map(([path]) => path)).toEqual(was.map(([path]) => path));
       const changed = is.filter(([, value], i) => typeof value !== 'object' && !Object.is(value, was[i]?.[1]));
       expect(changed).toHaveLength(1);
@@ -68,7 +72,7 @@ describe('a corrupted copy', () => {
     expect([...seen].toSorted()).toEqual(['/flag', '/list/0', '/list/1', '/nested/deep', '/text']);
   });
 
-  it('changes numbers by a power of two, even beyond 32 bits and below zero', () => {
+  it('changes numbers by a power of two, even if they are negative or wider than 32 bits', () => {
     for (const value of [0, 5, -5, 2 ** 40 + 1, -(2 ** 40), Number.MAX_SAFE_INTEGER]) {
       for (let seed = 0; seed < 20; seed += 1) {
         const copy = damagedCopy({ type: 'Note', value } as Typed, stream(seed)) as unknown as { value: number };
@@ -78,7 +82,7 @@ describe('a corrupted copy', () => {
     }
   });
 
-  it('does not exist if the message has only a type', () => {
+  it('is undefined if the message has only a type', () => {
     expect(damagedCopy({ type: 'Ping' }, stream(1))).toBeUndefined();
     expect(damagedCopy({ type: 'Ping', nothing: null, empty: '' } as Typed, stream(1))).toBeUndefined();
   });

@@ -21,8 +21,8 @@ const faults: readonly Fault[] = [
   { kind: 'loss', at: 600_000, until: 900_000, ppm: 100_000 },
 ];
 
-describe('links are created on first use', () => {
-  it('so a large cluster has only the links that its messages use', () => {
+describe('lazy link creation', () => {
+  it('only creates the links that messages use', () => {
     const world = worldOf({ programs: Array.from({ length: 200 }, () => inbox()) });
     expect(world.network.usedLinks()).toEqual([]);
     hostOf(world, 0).send(199, note('a'));
@@ -33,7 +33,7 @@ describe('links are created on first use', () => {
     ]);
   });
 
-  it('and the run does not depend on when that happens', () => {
+  it('does not change the run', () => {
     const run = (prepare: (world: World) => unknown): object => {
       const world = new WorldSource(ringScenario({ tokens: 16, faults }), '5', {}).create({ strict: true });
       world.bootAll();
@@ -44,7 +44,7 @@ describe('links are created on first use', () => {
     expect(run(linksOf)).toEqual(run(() => {}));
   });
 
-  it('and have the faults that are already active', () => {
+  it('applies active faults to new links', () => {
     const world = worldOf({ faults: [{ kind: 'partition', at: 1_000, until: 5_000, groups: [[0], [1, 2]] }] });
     world.runUntil(2_000);
     hostOf(world, 0).send(1, note('lost'));

@@ -41,7 +41,7 @@ describe('a link', () => {
     }
   });
 
-  it('duplicates messages at the given rate, and delays copies up to the spread', () => {
+  it('duplicates messages at the given rate and delays copies by up to the spread', () => {
     const link: Partial<LinkOptions> = {
       delay: { kind: 'uniform', minMicros: 100, maxMicros: 200 },
       duplicatePpm: 100_000,
@@ -113,7 +113,7 @@ describe('a link', () => {
 });
 
 describe('a message from a node to itself', () => {
-  it('arrives at once, after all other events that are due, and is never lost', () => {
+  it('arrives immediately, after all other events that are due, and is never lost', () => {
     const order: string[] = [];
     const busy = inbox({
       start(host) {
@@ -160,7 +160,7 @@ describe('the random outcome of a message', () => {
       trace(line) {
         if (!['message', 'drop', 'duplicate'].includes(line.kind)) return;
         const link = `${line.from}>${line.to ?? line.node}`;
-        // Without event indexes, which also count the events of other links.
+        // Omit event indexes, because they also count events on other links.
         byLink.set(link, [...(byLink.get(link) ?? []), { ...line, i: 0 }]);
       },
     });

@@ -1,4 +1,4 @@
-/** Counts the calls of the nodes for the active `call-fault`s, and carries out what the engine can: see `calls.ts`. */
+/** Matches calls against the active `call-fault`s and applies the engine's share of their effects (`calls.ts`). */
 import {
   canAffect,
   stopsCaller,
@@ -16,27 +16,27 @@ import { endOutage, losePower, pauseNode, resumeNode } from '../node/node-life.t
 import type { SimNode } from '../node/sim-node.ts';
 import type { World } from '../world.ts';
 
-/** A held call waits this long after the start of another kind of call, so that the other one arrives first. */
+/** How long a held call keeps waiting after a competing call of another kind starts, so that it is overtaken. */
 const OVERTAKING_MICROS: Micros = 20 * MILLISECOND;
 
-/** With `crash-callee`, each sync takes this much longer. A reply that does not wait for its sync then arrives first. */
+/** Extra sync latency under `crash-callee`, so that a reply sent without waiting arrives before the sync ends. */
 const HELD_SYNC_MICROS: Micros = 100 * MILLISECOND;
 
-/** An active fault. */
+/** The counters for one active call fault. */
 interface CallTarget {
-  /** Its position in the plan. */
+  /** The fault's index in the plan. */
   readonly position: number;
-  /** The number of calls that its nodes have made since it started, by kind. */
+  /** Number of calls that the fault's nodes have made since it started, by kind. */
   readonly made: Map<string, number>;
-  /** The number of calls that have matched it, and that it has affected. */
+  /** Number of calls that the fault has matched and affected, respectively. */
   matched: number;
   affected: number;
-  /** The times of the last two calls that have matched it. */
+  /** The times of the last two matching calls. */
   matchedMicros?: Micros;
   previousMicros?: Micros | undefined;
 }
 
-/** An effect that ends later: a pause, an outage, syncs that are held back, or a call that waits. */
+/** An effect that ends later: a pause, an outage, slowed syncs or a delayed call. */
 interface Effect {
   readonly id: number;
   readonly position: number;
@@ -46,7 +46,7 @@ interface Effect {
   /** The kind of call that ends a hold. */
   readonly awaits?: string;
   readonly message?: { readonly to: NodeId; readonly code: number; readonly payload: Typed };
-  /** For a call of a process. Runs with processes have no checkpoints. */
+  /** Releases a process's held call. Storing a closure is safe because processes can't be checkpointed. */
   readonly release?: (delay: Micros) => void;
 }
 
@@ -58,7 +58,7 @@ export interface InterceptorSave {
 }
 
 export class CallInterceptor {
-  /** Whether calls matter now. `World.transmit` reads this for every message. */
+  /** Whether any call fault is active. `World.transmit` reads this for every message. */
   isActive = false;
   affectedCalls: AffectedCall[] = [];
   readonly #world: World;
@@ -75,7 +75,7 @@ export class CallInterceptor {
     this.isActive = true;
   }
 
-  /** Ends the fault, and its effects on these nodes. */
+  /** Ends the fault and its effects on these nodes. */
   end(position: number, nodes: readonly SimNode[]): void {
     this.#targets = this.#targets.filter((target) => target.position !== position);
     this.isActive = this.#targets.length > 0;
@@ -83,12 +83,12 @@ export class CallInterceptor {
       if (effect.position === position && nodes.some(({ id }) => id === effect.node)) this.#endEffect(effect);
   }
 
-  /** Counts a call of a process. Returns what a fault does to it, if anything. */
+  /** Counts a call made by a process. Returns what a fault does to it, if anything. */
   interceptCall(node: SimNode, call: Call): Interference | undefined {
     const position = this.#count(node, call);
     if (position === undefined) return undefined;
     const { action, code, awaits = call.kind } = this.#faultAt(position);
-    if (!stopsCaller(action)) this.#tell(position, node, call);
+    if (!stopsCaller(action)) this.#recordHit(position, node, call);
     const held = action === 'crash-callee' ? this.#holdSyncs(position, call.callee!) : undefined;
     return {
       action,
@@ -101,7 +101,7 @@ export class CallInterceptor {
     };
   }
 
-  /** Counts a message of a state machine as a call. Passes it to the network, unless a fault drops or delays it. */
+  /** Counts a state machine's message as a call, and sends it unless a fault drops or delays it. */
   interceptMessage(node: SimNode, to: NodeId, code: number, payload: Typed): void {
     const { network, nowMicros } = this.#world;
     const call: Call = { kind: payload.type, medium: 'message' };
@@ -112,7 +112,7 @@ export class CallInterceptor {
       network.transmit(nowMicros, node.id, to, code, payload);
       return this.#stopCaller(position, node, call);
     }
-    this.#tell(position, node, call);
+    this.#recordHit(position, node, call);
     if (action === 'fail') return network.trace?.onDrop(node.id, to, payload, 'lost');
     this.#addEffect({ position, node: node.id, message: { to, code, payload }, ...(action === 'hold' && { awaits }) });
   }
@@ -150,7 +150,7 @@ export class CallInterceptor {
     return isAfter && (follows === 'any-call' || made.get(call.kind) === 1);
   }
 
-  /** Writes the affected call into the fault. It then repeats without the fault that it followed. */
+  /** Pins the fault to the call it hit, so that it replays even without the fault that preceded it. */
   #resolve(target: CallTarget, { kind }: Call): void {
     const { follows, ...fault } = this.#faultAt(target.position);
     if (fault.call !== undefined && follows === undefined) return;
@@ -159,7 +159,7 @@ export class CallInterceptor {
     this.#world.faults.faults[target.position] = resolved;
   }
 
-  /** Ends the holds that wait for this call. Returns whether there were any. */
+  /** Releases the held calls that were waiting for this call. Returns whether there were any. */
   #releaseCompeting(caller: SimNode, call: Call): boolean {
     const waiting = this.#effects.filter(
       // A state machine that sends the same message to its next peer does not compete with itself.
@@ -179,13 +179,13 @@ export class CallInterceptor {
     // The reply may arrive after the end of the fault.
     if (this.#world.faults.core !== null || !this.#targets.some((target) => target.position === position)) return;
     const { action } = this.#faultAt(position);
-    this.#tell(position, node, call);
+    this.#recordHit(position, node, call);
     this.#addEffect({ position, node: node.id });
     if (action === 'pause') pauseNode(node);
     else throw new StopSignal(action === 'kill' ? 'process' : 'power');
   }
 
-  /** Returns the id of the effect. It lasts until the reply, or else until the end of the fault. */
+  /** Slows the node's syncs until it replies or the fault ends. Returns the effect's id. */
   #holdSyncs(position: number, node: NodeId): number {
     this.#world.nodes[node]!.disk.heldSyncMicros += HELD_SYNC_MICROS;
     this.#lastId += 1;
@@ -201,7 +201,7 @@ export class CallInterceptor {
     faults.scheduleStep(this.#faultAt(position), nowMicros + this.#durationOf(position), this.#lastId);
   }
 
-  /** Ends an effect, unless it has ended. A callee whose syncs were held back loses power. */
+  /** Ends an effect if it is still active. If the effect was slowing a callee's syncs, the callee loses power. */
   step(id: number): void {
     const effect = this.#effects.find((each) => each.id === id);
     if (effect === undefined) return;
@@ -226,13 +226,13 @@ export class CallInterceptor {
     return this.#world.faults.faults[position] as CallFault;
   }
 
-  /** No effect lasts longer than its fault. */
+  /** Returns the duration of an effect that starts now, capped at the end of its fault. */
   #durationOf(position: number): Micros {
     const { durationMicros, until = Infinity } = this.#faultAt(position);
     return Math.min(durationMicros ?? 0, until - this.#world.nowMicros);
   }
 
-  #tell(position: number, { name }: SimNode, call: Call): void {
+  #recordHit(position: number, { name }: SimNode, call: Call): void {
     this.#world.countEffect('call-fault');
     const { tracer } = this.#world;
     if (tracer === null) return;
@@ -273,7 +273,7 @@ export class CallInterceptor {
   }
 }
 
-/** Continues a sentence that starts with the name of the caller. */
+/** Describes a call fault as a phrase that follows the caller's name, such as `is killed right after COMMIT`. */
 export function describeCallFault(fact: CallFaultFact): string {
   const { action, medium, durationMicros, awaits, receiver } = fact;
   const kind = receiver === undefined ? fact.kind : `${fact.kind} (node ${receiver})`;
@@ -286,9 +286,9 @@ export function describeCallFault(fact: CallFaultFact): string {
     case 'abort':
       return `sends ${kind}, and its connection is reset ${duration} later`;
     case 'lose-reply':
-      return `sends ${kind}, and gets a reset in place of the reply`;
+      return `sends ${kind} and gets a reset instead of the reply`;
     case 'cut-reply':
-      return `sends ${kind}, and gets only a part of the reply`;
+      return `sends ${kind} and gets only part of the reply`;
     case 'cut-write':
       return `runs out of disk space in the middle of ${kind}`;
     case 'answer':
@@ -296,9 +296,11 @@ export function describeCallFault(fact: CallFaultFact): string {
     case 'delay':
       return `sends ${kind}, which arrives ${duration} late`;
     case 'delay-reply':
-      return `sends ${kind}, and gets the reply ${duration} late`;
-    case 'hold':
-      return `sends ${kind}, which is delayed until ${awaits === fact.kind ? 'another one' : awaits} is sent, at most ${duration}`;
+      return `sends ${kind} and gets the reply ${duration} late`;
+    case 'hold': {
+      const competitor = awaits === fact.kind ? 'another one' : awaits;
+      return `sends ${kind}, which is delayed until ${competitor} is sent, for at most ${duration}`;
+    }
     case 'pause':
       return `pauses for ${duration} ${after}`;
     case 'kill':
@@ -306,32 +308,35 @@ export function describeCallFault(fact: CallFaultFact): string {
     case 'crash':
       return `loses power ${after}`;
     case 'crash-callee':
-      return `sends ${fact.kind}, and ${fact.callee} loses power right after its reply; its disk syncs slowly until then`;
+      return (
+        `sends ${fact.kind}, and ${fact.callee} loses power right after its reply; ` +
+        'its disk syncs slowly until then'
+      );
   }
 }
 
 /**
- * Affects calls that the nodes make while the fault lasts. It counts the calls of all its nodes together. When it affects
- * one, `call` and `occurrence` are set to that call, and `follows` is removed.
+ * A fault that targets the calls its nodes make. Calls are counted across all of those nodes. When the fault hits a
+ * call, `call` and `occurrence` are updated to identify it, and `follows` is removed.
  */
 export interface CallFault extends FaultWindow {
   readonly kind: 'call-fault';
   readonly nodes: readonly Target[];
   readonly action: CallAction;
-  /** Default: any kind of call. */
+  /** The kind of call to target. Default: any. */
   readonly call?: string;
-  /** Default: 1. */
+  /** Which matching call to hit first, counting from 1. Default: 1. */
   readonly occurrence?: number;
-  /** Default: 1. */
+  /** Number of calls to hit. Default: 1. */
   readonly count?: number;
-  /** Default: 0. */
+  /** How long the delay, pause or outage lasts. Default: 0. */
   readonly durationMicros?: Micros;
-  /** Required for `answer`: the code of the proxy's reply, in the protocol of the call. */
+  /** The protocol-specific status code that the proxy replies with. Required for `answer`. */
   readonly code?: number;
-  /** Default: the kind of the held call. */
+  /** The kind of call that releases a held call. Default: the same kind as the held call. */
   readonly awaits?: string;
-  /** Only the calls to these nodes count. Required for `crash-callee`. */
+  /** Restricts the fault to calls to these nodes. Required for `crash-callee`. */
   readonly callees?: readonly Target[];
-  /** Default: all calls count. */
+  /** Waits until the plan's previous fault hits a call. `new-call` then only matches the first call of each kind. */
   readonly follows?: 'any-call' | 'new-call';
 }

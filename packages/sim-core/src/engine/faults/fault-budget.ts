@@ -1,6 +1,6 @@
 /**
- * Limits the faults of a run, so that a replicated system can survive it: how many nodes may lose or corrupt durable
- * data, and how many may be impaired at the same time.
+ * Keeps a run's faults within what a replicated system can survive, by limiting how many nodes may lose or corrupt
+ * durable data and how many may be impaired at the same time.
  *
  * The budget is checked when a fault starts, because roles are resolved only then. A fault that exceeds the budget is
  * skipped. A node counts as damaged from its first damaging fault until the end of the run.
@@ -16,13 +16,13 @@ export interface DamageLimit {
   readonly mostDamaged: number;
 }
 
-/** Limits the faults of a run to what the system survives. */
+/** Limits a run's faults to what the system is designed to survive. */
 export interface FaultBudget<F extends AnyFault = AnyFault> {
-  /** All limits must hold. */
+  /** The limits, all of which must hold. */
   readonly limits: readonly (DamageLimit | ImpairmentLimit)[];
   /** Whether damaging these nodes now would destroy the last intact copy of some data. Default: never. */
   losesLastCopy?(view: WorldView, damaged: readonly NodeId[]): boolean;
-  /** Whether this fault may start now. Its roles are resolved. Default: yes. */
+  /** Whether this fault may start now. Its roles are already resolved to node ids. Default: always. */
   allows?(view: WorldView, fault: F): boolean;
 }
 
@@ -31,7 +31,7 @@ export function damagedBy({ fault, effect }: ResolvedFault): readonly NodeId[] {
   return effect.damagesDurable?.(fault) === true ? (targetsIn(fault, effect.fields) as readonly NodeId[]) : [];
 }
 
-/** `started` are the faults that have already started. All faults are resolved. */
+/** Whether `fault` fits in the budget, given the faults that have already started. */
 export function isWithinBudget(
   budget: FaultBudget,
   started: readonly StartedFault[],
@@ -47,7 +47,7 @@ export function isWithinBudget(
   return isWithinLimits && (added.length === 0 || budget.losesLastCopy?.(view, damaged) !== true);
 }
 
-/** `added` are those of the damaged nodes that the new fault damages. */
+/** Whether the damage limit still holds. `added` is the subset of `damaged` that the new fault hits. */
 function allowsDamage(
   { nodes, mostDamaged }: DamageLimit,
   damaged: readonly NodeId[],

@@ -1,6 +1,6 @@
 /**
- * Starts and ends the faults of a run. A lasting fault has no undo: the controller restores the healthy values of what
- * it affects, and applies all active faults again.
+ * Starts and ends a run's faults. Faults are never undone individually. Instead, the controller resets whatever the
+ * fault affected to its healthy state and reapplies the faults that are still active.
  */
 import { FAULT, HEAL, STEP } from '../../events/event-kind.ts';
 import { targetsIn, type AnyFault, type FaultWindow, type Target } from '../../values/fault-data.ts';
@@ -26,7 +26,7 @@ import type { AnyTrigger } from './trigger.ts';
 
 type Roles = Readonly<Record<string, (view: WorldView) => NodeId | undefined>>;
 
-/** The faults of a plan, and the kinds that they may have. */
+/** A plan's faults, along with the available fault kinds. */
 export interface PlannedFaults {
   readonly faults: readonly AnyFault[];
   readonly triggers?: readonly AnyTrigger[] | undefined;
@@ -34,33 +34,34 @@ export interface PlannedFaults {
   readonly kinds: FaultEffects;
 }
 
-/** `unfired`: no node had its role, the budget did not allow it, or the run had ended. `idle`: it changed nothing. */
+/**
+ * What became of a fault. It is `unfired` if no node had its role, the budget rejected it or the run ended first, and
+ * `idle` if it started but changed nothing.
+ */
 export type FaultOutcome = 'unfired' | 'idle' | 'effective';
 
 export class FaultController {
-  /**
-   * The faults of the plan, and then those of its triggers. When a fault starts, its roles are replaced with node ids.
-   */
+  /** The plan's faults, then any added during the run. Roles are replaced with node ids when a fault starts. */
   readonly faults: AnyFault[];
   /** Positions of the faults that have started, in order. */
   readonly fired: number[] = [];
   /** Positions of the lasting faults that have not ended, in the order in which they started. */
   active: number[] = [];
-  /** When link faults were last applied. Determines how far a partition has healed that heals in steps. */
+  /** When link faults were last applied. This determines the progress of a partition that heals in steps. */
   linksAppliedAtMicros: Micros = 0;
-  /** The core of the liveness phase, or null before it. From then on, no fault starts or ends. */
+  /** The liveness phase's healthy core, or null before that phase. Once it is set, no fault starts or ends. */
   core: LivenessCore | null = null;
   readonly calls: CallInterceptor;
   readonly #world: World;
   readonly #kinds: FaultEffects;
   readonly #roles: Roles;
   readonly #plannedCount: number;
-  /** See `derive`. */
+  /** The cache behind `derive`. */
   readonly #derived = new Map<FaultWindow, unknown>();
   readonly #budget: FaultBudget | undefined;
-  /** The ties of the ends of faults, by position. Only triggers need them, so checkpoints leave them out. */
+  /** The tie-breaker for each fault's end event. Only triggers and rounds need these, so checkpoints omit them. */
   readonly #endTies: number[] = [];
-  /** The number of effects that the kind of a fault had when it started, by position. */
+  /** For each fault, the effect count for its kind at the time it started. */
   readonly #effectsAtStart: number[] = [];
 
   constructor(world: World, { faults, kinds }: PlannedFaults, roles: Roles, budget?: FaultBudget) {
@@ -86,7 +87,7 @@ export class FaultController {
     return targetsIn(fault, this.#effectOf(fault).fields);
   }
 
-  /** Returns what a kind computes from a fault and the seed alone. It is computed once, and checkpoints leave it out. */
+  /** Memoizes a value that depends only on the fault and the seed. Checkpoints omit these values. */
   derive<Value>(fault: FaultWindow, compute: () => Value): Value {
     if (!this.#derived.has(fault)) this.#derived.set(fault, compute());
     return this.#derived.get(fault) as Value;
@@ -97,8 +98,8 @@ export class FaultController {
   }
 
   /**
-   * Draws ties from a stream for the kind and time, so that removing one fault does not reorder the others. Returns the
-   * tie.
+   * Queues a fault event and returns its tie-breaker. Each fault kind and start time has its own random stream, so that
+   * removing one fault does not reorder the others.
    */
   #schedule(at: Micros, kind: number, position: number, fault: AnyFault, drawnTie?: number): number {
     const { queue, streams } = this.#world;
@@ -107,14 +108,14 @@ export class FaultController {
     return tie;
   }
 
-  /** Adds a fault that starts later, as if the plan had it. Returns its position. */
+  /** Schedules a new fault as if it had been in the plan. Returns its position. */
   add(fault: AnyFault): number {
     const position = this.faults.push(fault) - 1;
     this.#schedule(fault.at, FAULT, position, fault);
     return position;
   }
 
-  /** Moves the end of an active fault to an earlier time, as if the plan had it there. */
+  /** Ends an active fault earlier, as if the plan had specified `until`. */
   endEarly(position: number, until: Micros): void {
     const fault = this.faults[position]!;
     if (!this.active.includes(position) || until >= (fault.until ?? Infinity)) return;
@@ -122,10 +123,7 @@ export class FaultController {
     this.#schedule(until, HEAL, position, fault, this.#endTies[position]);
   }
 
-  /**
-   * Whether a queue entry that starts, steps or ends a fault is still an event. None is once the liveness phase has
-   * healed its core.
-   */
+  /** Whether a queued fault start, step or end should still run. None do once the liveness phase has started. */
   isAlive(kind: number, position: number): boolean {
     return this.core === null && (kind !== HEAL || this.active.includes(position));
   }
@@ -172,8 +170,9 @@ export class FaultController {
   }
 
   /**
-   * Except for affected calls, the world counts effects by kind, so faults of one kind that overlap share theirs. An effect
-   * may come after the end of its fault, and counts until the next fault of that kind starts.
+   * Returns whether a fault fired and had an effect. Except for call faults, effects are counted per kind, so
+   * overlapping faults of one kind share them. An effect that occurs after a fault ends still counts toward it until
+   * the next fault of that kind starts.
    */
   outcomeOf(position: number): FaultOutcome {
     if (!this.fired.includes(position)) return 'unfired';
@@ -187,21 +186,21 @@ export class FaultController {
     return effects > this.#effectsAtStart[position]! ? 'effective' : 'idle';
   }
 
-  /** Leaves out the end of a fault that a trigger has added, because a later one may move it. */
+  /** Returns the fault as shown in the trace. Faults added during the run omit `until`, which may still change. */
   #traced(fault: AnyFault, position: number): AnyFault {
     if (position < this.#plannedCount) return fault;
     const { until: _until, ...started } = fault;
     return started;
   }
 
-  /** Schedules a call of the fault's `step`. Skipped if the fault has ended by then. */
+  /** Schedules a call to the fault's `step`. Skipped if the fault has ended by then. */
   scheduleStep(fault: AnyFault, at: Micros, step: number): void {
     const { queue, streams } = this.#world;
     const tie = streams.stream(`schedule/${fault.kind}/${fault.at}/steps`).next() >>> 12;
     queue.push(at, tie, STEP, -1, this.faults.indexOf(fault), step, 0, undefined);
   }
 
-  /** A unique name of the fault within the plan. Marks outages and damage that end with the fault. */
+  /** Returns a label that is unique within the plan, used to tag outages and damage that end with the fault. */
   labelOf(fault: AnyFault): string {
     const { kind, at } = fault;
     const earlier = this.faults
@@ -229,7 +228,7 @@ export class FaultController {
     effect.end?.(fault, nodes, this.#world);
   }
 
-  /** The time at which the fault ends, or all times at which a part of it heals. */
+  /** Returns the fault's end time, or the time of each step if it heals gradually. */
   #healingInstants(fault: AnyFault): readonly Micros[] {
     const effect = this.#effectOf(fault);
     if (effect.healingInstants !== undefined) return effect.healingInstants(fault, this.#world);
@@ -254,7 +253,7 @@ export class FaultController {
     }
   }
 
-  /** Returns undefined if no node has the role now. */
+  /** Returns the node that currently has the role, or undefined if none does. */
   #resolveRole(role: string): NodeId | undefined {
     const resolver = this.#roles[role];
     if (resolver === undefined) return this.#resolveRoleOfFault(role);
@@ -270,26 +269,26 @@ export class FaultController {
     return fault && (this.#effectOf(fault).roles![role]!(fault) as NodeId);
   }
 
-  /** The nodes that a resolved fault names. */
+  /** The nodes that a resolved fault targets. */
   #nodesOf(fault: AnyFault): SimNode[] {
     return this.#targetsOf(fault).map((target) => this.#world.nodes[target as NodeId] as SimNode);
   }
 
-  /** Restores the parts of the nodes that a fault of this kind affects, and applies the active faults. */
+  /** Resets the node components that this fault kind affects, then reapplies the active faults. */
   #reapply(effect: FaultEffect, nodes: readonly SimNode[]): void {
     if (effect.applyToDisk !== undefined) for (const node of nodes) this.#applyToDisk(node);
     if (effect.applyToClock !== undefined) for (const node of nodes) this.#applyToClock(node);
     if (effect.applyToNode !== undefined) for (const node of nodes) this.#applyToNode(node);
   }
 
-  /** Faults apply in the order in which they started, so the newest one needs no restored links. */
+  /** Applies a new link fault on top of the others. No reset is needed, since faults apply in start order. */
   #addLinkFault(fault: AnyFault, effect: FaultEffect): void {
     const world = this.#world;
     for (const link of world.network.usedLinks()) effect.applyToLink!(fault, link, world);
     world.network.settle(world.nowMicros);
   }
 
-  /** A partition can heal in hundreds of steps. Each step therefore restores only its own. */
+  /** Runs one step of a gradual heal. There can be hundreds of steps, so it only resets the links that heal now. */
   #healInPart(): void {
     const world = this.#world;
     this.#applyLinkFaults(
@@ -356,7 +355,7 @@ export class FaultController {
     return (members.includes(from) && members.includes(to)) || clients.includes(from) || clients.includes(to);
   }
 
-  /** The active faults that name the node, in the order in which they started. */
+  /** The active faults that target the node, in the order in which they started. */
   #activeOn(node: SimNode): AnyFault[] {
     if (this.isHealed(node.id)) return [];
     return this.#activeFaults().filter((fault) => this.#targetsOf(fault).includes(node.id));

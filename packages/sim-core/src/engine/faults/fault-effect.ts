@@ -1,5 +1,5 @@
 /**
- * A kind of fault, as the engine sees it: its fields and its effect.
+ * The engine's view of a fault kind: its fields and its effect.
  *
  * A lasting fault modifies links, disks, clocks or nodes. Whenever such a fault starts or ends, the engine restores the
  * healthy values and applies all active faults again. Overlapping faults therefore end independently.
@@ -16,12 +16,9 @@ export interface FaultEffect<F = any> {
   readonly kind: string;
   /** All fields except `kind`, `at` and `until`. */
   readonly fields: readonly FaultField[];
-  /** The fault has no duration, and therefore no `until`. */
+  /** Whether the fault is instantaneous and therefore has no `until`. */
   readonly isMomentary?: boolean;
-  /**
-   * Whether the fault plans with its end while it lasts. A trigger cannot start it, because a later one may move the
-   * end.
-   */
+  /** Whether the fault must know its end time up front. Triggers can't start it, since they may end faults early. */
   readonly needsItsEnd?: boolean;
   /**
    * Whether the fault affects every running node as soon as it starts. Coverage then counts its effect at the start.
@@ -31,16 +28,15 @@ export interface FaultEffect<F = any> {
   /** Whether the fault may lose or corrupt durable data. A `FaultBudget` limits such faults. */
   damagesDurable?(fault: F): boolean;
   /**
-   * The nodes that the fault may stop from serving, at least for a part of its duration: it takes them down, pauses
-   * them, or makes their requests, timers or disk operations hang or fail. Slow nodes do not count. An
-   * `ImpairmentLimit` limits such faults.
+   * Returns the nodes that the fault may keep from serving at some point, by taking them down, pausing them, or making
+   * their requests, timers or disk operations hang or fail. Merely slow nodes don't count. Used by `ImpairmentLimit`.
    */
   impairs?(fault: F): readonly Target[];
-  /** Whether no message gets through a link, at least for a part of the duration. Counts as impairment too. */
+  /** Whether the fault blocks the link completely at some point. This also counts as an impairment. */
   cuts?(fault: F, link: LinkEnds): boolean;
-  /** Checks the fault against the world. Returns a clause that starts with the name of the invalid field. */
+  /** Validates the fault against the world. Any error message must start with the name of the invalid field. */
   problem?(fault: F, world: World): string | undefined;
-  /** The roles that nodes have while such a fault lasts. Other faults may target them. The latest fault decides. */
+  /** Roles that this fault assigns while active, for other faults to target. The most recent fault wins. */
   readonly roles?: Readonly<Record<string, (fault: F) => Target>>;
   applyToLink?(fault: F, link: Link, world: World): void;
   /**
@@ -48,22 +44,22 @@ export interface FaultEffect<F = any> {
    * means never. Default: the fault ends at `until`.
    */
   healingInstants?(fault: F, world: World): readonly Micros[];
-  /** The used links that heal now. Required with `healingInstants`. */
+  /** Returns the links in use that heal at the current step. Required if `healingInstants` is defined. */
   healingLinks?(fault: F, world: World): readonly Link[];
   applyToDisk?(fault: F, disk: SimDisk, node: SimNode, world: World): void;
   applyToClock?(fault: F, clock: SimClock, node: SimNode, world: World): void;
   applyToNode?(fault: F, node: SimNode, world: World): void;
-  /** Runs once when the fault starts. `nodes` are the nodes that the fault names, in order. */
+  /** Runs once when the fault starts. `nodes` are the nodes that the fault targets, in order. */
   begin?(fault: F, nodes: readonly SimNode[], world: World): void;
   /** Runs at a time that was scheduled with `FaultController.scheduleStep`, unless the fault has ended. */
   step?(fault: F, step: number, nodes: readonly SimNode[], world: World): void;
   /** Runs once when the fault ends, after its effects have been removed. */
   end?(fault: F, nodes: readonly SimNode[], world: World): void;
-  /** Replaces `end` when a liveness phase heals the core, for faults whose end does harm. */
+  /** Runs instead of `end` when a liveness phase heals the core. Define it if `end` has harmful side effects. */
   heal?(fault: F, nodes: readonly SimNode[], world: World): void;
 }
 
-/** The kinds of faults that a run may have, by name. */
+/** The fault kinds available to a run, by name. */
 export type FaultEffects = ReadonlyMap<unknown, FaultEffect>;
 
 /** The nodes that a link connects. */

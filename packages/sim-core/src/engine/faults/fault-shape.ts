@@ -11,10 +11,10 @@ const TARGET = s.satisfying(
   'a node id or a role',
 );
 const TARGETS = s.listOf(TARGET);
-const TWO_ITEMS = s.satisfying((value) => Array.isArray(value) && value.length === 2, 'a list of two');
+const TWO_ITEMS = s.satisfying((value) => Array.isArray(value) && value.length === 2, 'a list of two items');
 const NO_TRIGGER = s.satisfying(
   (value) => value?.when === undefined,
-  'a fault. A trigger belongs in `triggers`, in the result of `faults.draw`',
+  'a fault. To add a trigger, return it from `faults.draw` under `triggers`',
 );
 
 const FIELD_SCHEMAS: Readonly<Record<FaultField['type'], (field: FaultField) => s.Schema>> = {
@@ -34,10 +34,10 @@ const FIELD_SCHEMAS: Readonly<Record<FaultField['type'], (field: FaultField) => 
   delay: () => DELAY,
 };
 
-/** Every run checks its plan, so each kind's schema is built only once. */
+/** Caches each fault kind's schema, because every run validates its plan. */
 const schemas = new WeakMap<FaultEffect, s.Schema>();
 
-/** Accepts a fault of any of these kinds. */
+/** Returns a schema that accepts a fault of any of these kinds. */
 export function faultSchema(kinds: FaultEffects): s.Schema {
   return s.byValue((fault) => {
     const definition = kinds.get(fault?.kind);

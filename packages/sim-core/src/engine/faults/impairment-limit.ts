@@ -1,8 +1,8 @@
 /**
  * Limits how many nodes are impaired at the same time: down, paused, unable to serve, or cut off.
  *
- * Protocols assume that enough nodes are up and reach each other. Of the nodes that are up, the largest group whose
- * members all reach each other is healthy. All other nodes are cut off.
+ * Protocols assume that enough nodes are up and can reach each other. Among the nodes that are up, the largest fully
+ * connected group counts as healthy, and the rest count as cut off.
  */
 import type { AnyFault } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
@@ -14,20 +14,20 @@ export interface ImpairmentLimit {
   readonly nodes: readonly NodeId[];
   /** Maximum number of these nodes that may be impaired at the same time. */
   readonly mostImpaired: number;
-  /** Nodes count as impaired until this time after the end of a fault, so that they can catch up. Default: 0. */
+  /** How long nodes still count as impaired after a fault ends, so that they can catch up. Default: 0. */
   readonly recoveryMicros?: Micros;
-  /** Other nodes that each of these nodes needs, such as a view service. A node that does not reach one is cut off. */
+  /** Dependencies, such as a view service. A node counts as cut off unless it can reach all of them. */
   readonly mustReach?: readonly NodeId[];
 }
 
-/** A fault whose targets are resolved, with its kind. */
+/** A fault whose targets are resolved to node ids, together with its definition. */
 export interface ResolvedFault {
   readonly fault: AnyFault;
   readonly effect: FaultEffect;
 }
 
 export interface StartedFault extends ResolvedFault {
-  /** Infinity if the fault lasts until the end of the run. */
+  /** When the fault ends, or Infinity if it lasts for the rest of the run. */
   readonly endMicros: Micros;
 }
 

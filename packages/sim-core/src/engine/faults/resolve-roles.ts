@@ -4,7 +4,7 @@ import type { NodeId } from '../../values/ids.ts';
 
 type FindNode = (role: string) => NodeId | undefined;
 
-/** Returns undefined if no node has one of the roles. */
+/** Returns the fault with node ids in place of roles, or undefined if any role is vacant. */
 export function resolveRoles(fault: AnyFault, fields: readonly FaultField[], findNode: FindNode): AnyFault | undefined {
   const resolved: Record<string, unknown> = { ...fault };
   for (const { name, type } of fields) {
@@ -40,7 +40,7 @@ function resolveTarget(target: Target, findNode: FindNode): NodeId | undefined {
 }
 
 function resolveAll(targets: readonly Target[], findNode: FindNode): NodeId[] | undefined {
-  // A role may resolve to a node that the list also names by id.
+  // A role may resolve to a node that the list already includes by id.
   const nodes = new Set<NodeId>();
   for (const target of targets) {
     const node = resolveTarget(target, findNode);
@@ -50,7 +50,7 @@ function resolveAll(targets: readonly Target[], findNode: FindNode): NodeId[] | 
   return [...nodes];
 }
 
-/** Removes duplicate nodes, which a resolved role may cause. A node belongs to the first group that names it. */
+/** Removes duplicate nodes, which a resolved role may cause. A node belongs to the first group that lists it. */
 function withoutDuplicates(groups: readonly NodeId[][]): NodeId[][] {
   const seen = new Set<NodeId>();
   return groups.map((group) => group.filter((node) => !seen.has(node) && seen.add(node)));

@@ -1,6 +1,6 @@
 /**
- * Plays the rounds of a plan. Like triggers, rounds add ordinary faults with times, so the resolved plan repeats the
- * run without them, and checkpoints need none of this state.
+ * Runs a plan's fault rounds. Like triggers, rounds add ordinary timed faults, so the resolved plan reproduces the run
+ * on its own and checkpoints don't need any of this state.
  */
 import type { MomentWatcher } from '../../contract/node-kind.ts';
 import { shuffled } from '../../random/shuffled.ts';
@@ -14,22 +14,22 @@ import { checkFaults, checkNode } from './check-fault.ts';
 import type { FaultEffects } from './fault-effect.ts';
 import { drawRoundStyle, type Hit, type Rounds, type RoundStyle, type Split, type Victims } from './rounds.ts';
 
-/** A fault without its times. */
+/** A fault without start and end times. */
 type UntimedFault = { readonly kind: string } & Record<string, unknown>;
 
 /** The recent activity of a server. */
 interface Server {
   readonly createWatchers: readonly (() => MomentWatcher)[];
   watchers: readonly MomentWatcher[];
-  /** When it last handled a message from each node. */
+  /** When the server last handled a message from each node. */
   readonly heardAt: Map<NodeId, Micros>;
-  /** When it last sent each type of message to each node. */
+  /** When the server last sent each type of message to each node. */
   readonly sentAt: Map<string, Map<NodeId, Micros>>;
 }
 
 const FAVORITE_PPM = 700_000;
 const CALM_PPM = 300_000;
-/** The last round lasts for this many replies, so that its majority writes over whatever it lacks. */
+/** Number of replies in the last round, enough for its majority to overwrite any data that it missed. */
 const LAST_REPLIES = 6;
 
 export class RoundController {
@@ -43,10 +43,11 @@ export class RoundController {
   #round = 0;
   /** The larger side of the partition. */
   #majority: readonly NodeId[];
-  /** The positions of the current partition, and of the other faults with their last rounds. */
+  /** The current partition's position in the fault list. */
   #partition: number | undefined;
+  /** The other active faults, each with the last round in which it applies. */
   #lasting: { readonly position: number; readonly lastRound: number }[] = [];
-  /** The time of the last start or end of a fault. Each has its own microsecond, so that their order is certain. */
+  /** When a fault last started or ended. No two changes share a time, so their order is fixed. */
   #changedAtMicros: Micros;
   #dueMicros: Micros = 0;
   #repliesLeft = 0;
@@ -54,7 +55,7 @@ export class RoundController {
   #isCalm = false;
   #endedOperations = 0;
   #brokenRules = 0;
-  /** The probability that the messages of the current event end the round. */
+  /** The probability that a message sent in the current event ends the round. */
   #sentPpm = 0;
 
   constructor(world: World, rounds: Rounds, spec: WorldSpec, kinds: FaultEffects) {
@@ -69,14 +70,9 @@ export class RoundController {
     this.#changedAtMicros = rounds.fromMicros - 1;
     for (const node of rounds.nodes) {
       checkNode(node, spec.nodes.length);
-      const favorites = Object.entries(spec.nodes[node]!.moments ?? {}).filter(([name]) =>
-        this.#style.isFavorite(name),
-      );
-      const createWatchers = favorites.map(
-        ([name, create]) =>
-          () =>
-            create(name),
-      );
+      const moments = spec.nodes[node]!.moments ?? {};
+      const favorites = Object.keys(moments).filter((name) => this.#style.isFavorite(name));
+      const createWatchers = favorites.map((name) => () => moments[name]!(name));
       this.#servers.set(node, { createWatchers, watchers: [], heardAt: new Map(), sentAt: new Map() });
     }
     this.#awaitNextRound();
@@ -101,7 +97,7 @@ export class RoundController {
     if (!nodes[from]!.disk.isClean) this.#sentPpm = Math.max(this.#sentPpm, style.unsyncedPpm);
   }
 
-  /** `node` is the node that the event has touched, or -1. */
+  /** Starts the next round if it is due. `node` is the node that handled the event, or -1. */
   afterEvent(node: NodeId): void {
     const { nowMicros, faults, history, findings, view } = this.#world;
     const isOver =
@@ -115,7 +111,7 @@ export class RoundController {
     this.#brokenRules = findings.brokenRules.length;
   }
 
-  /** Returns the server that the next round targets, or undefined if the current one goes on. */
+  /** Returns the server that the next round targets, or undefined if the current one continues. */
   #findStarter(node: NodeId): NodeId | undefined {
     const { nodes, nowMicros, findings, view } = this.#world;
     const { firstNode } = this.#rounds;
@@ -130,10 +126,12 @@ export class RoundController {
     let ppm = this.#sentPpm;
     for (const watcher of server.watchers) if ((watcher(nodes[node]!.state) ?? false) !== false) ppm = FAVORITE_PPM;
     if (findings.brokenRules.length > this.#brokenRules) ppm = Math.max(ppm, this.#style.rulePpm);
-    return nowMicros >= this.#dueMicros || (ppm > 0 && !this.#isCalm && this.#random.chance(ppm)) ? node : undefined;
+    if (nowMicros >= this.#dueMicros) return node;
+    const endsEarly = ppm > 0 && !this.#isCalm && this.#random.chance(ppm);
+    return endsEarly ? node : undefined;
   }
 
-  /** Whether the event shows that the majority works. Without a history, any message to a client counts. */
+  /** Whether the event shows that the majority is serving. Without a history, any message to a client counts. */
   #isReply(replier: NodeId, isOnClient: boolean): boolean {
     const { nowMicros, history } = this.#world;
     const hasEnded = history.invokedCount === 0 ? isOnClient : history.endedCount > this.#endedOperations;
@@ -150,13 +148,14 @@ export class RoundController {
     const isOver = this.#round > (this.#rounds.count ?? Infinity);
     const partners = this.#partnersOf(it);
     const replaced = this.#split(isOver ? 'nobody' : random.pick(splits), it, partners);
-    // Its latest messages may rest on writes that it can still lose.
+    // The node's latest messages may depend on writes that it can still lose.
     const isUnsynced = this.#sentPpm > 0 && !this.#world.nodes[it]!.disk.isClean;
-    if (isUnsynced && !isOver && this.#style.unsyncedPpm > 0 && random.chance(600_000)) this.#restart([it]);
+    const mayRestart = isUnsynced && !isOver && this.#style.unsyncedPpm > 0;
+    if (mayRestart && random.chance(600_000)) this.#restart([it]);
     const overlap = this.#majority.filter((node) => lastMajority.includes(node));
     for (let ppm = isOver ? 0 : hitPpm; random.chance(ppm); ppm /= 3)
       this.#hit(random.pick(hits), this.#chooseVictims(random.pick(victims), it, partners, overlap));
-    // The old faults end last, so that the messages that they have held back meet the new situation.
+    // End the old faults last, so that the messages they held back arrive under the new faults.
     if (replaced !== undefined) this.#end(replaced);
     for (const { position, lastRound } of this.#lasting) if (isOver || lastRound < this.#round) this.#end(position);
     this.#lasting = this.#lasting.filter(({ lastRound }) => lastRound >= this.#round);
@@ -164,7 +163,7 @@ export class RoundController {
     this.#awaitNextRound();
   }
 
-  /** Delays what all other nodes send to the servers, by much less than a timeout. */
+  /** Delays messages from all other nodes to the servers by a fraction of a timeout. */
   #slowClientsDown(): void {
     const from = this.#world.nodes.map(({ id }) => id).filter((node) => !this.#servers.has(node));
     const extraMicros = Math.floor(this.#style.requestDelay * this.#rounds.timeoutMicros);
@@ -180,19 +179,19 @@ export class RoundController {
     this.#dueMicros = this.#changedAtMicros + this.#drawMicros(0.6 * timeouts, 1.4 * timeouts);
   }
 
-  /** Returns the other servers, starting with the one that `it` has heard from last. */
+  /** Returns the other servers, ordered by how recently `it` heard from them. */
   #partnersOf(it: NodeId): NodeId[] {
     const { heardAt } = this.#servers.get(it)!;
     const others = shuffled(this.#random, this.#rounds.nodes).filter((node) => node !== it);
     return others.sort((left, right) => (heardAt.get(right) ?? 0) - (heardAt.get(left) ?? 0));
   }
 
-  /** Returns the position of the partition that this one replaces. */
+  /** Starts this round's partition. Returns the position of the partition that it replaces, if any. */
   #split(split: Split, it: NodeId, partners: readonly NodeId[]): number | undefined {
     if (split === 'it briefly') this.#separate([it], partners, this.#drawMicros(0.02, 0.25));
     if (split === 'it briefly' || split === 'same') return undefined;
     const { nodes } = this.#rounds;
-    // The nodes that have just worked together go first, so that the next majority knows as little as possible.
+    // Cut off the nodes that just worked together first, so that the next majority knows as little as possible.
     const size = Math.max(1, (nodes.length - this.#random.int(0, 1)) >> 1);
     const cutOff: readonly NodeId[] = {
       'it and partners': [it, ...partners].slice(0, size),
@@ -210,7 +209,7 @@ export class RoundController {
     return replaced;
   }
 
-  /** Clients still reach both sides. */
+  /** Partitions the servers into two groups. Clients can still reach both. */
   #separate(side: readonly NodeId[], others: readonly NodeId[], lengthMicros?: Micros): number | undefined {
     if (side.length === 0 || others.length === 0) return undefined;
     const hold = this.#random.chance(this.#style.holdPpm);
@@ -242,7 +241,7 @@ export class RoundController {
     this.#startIfAllowed({ kind: kills ? 'kill' : 'crash', nodes }, 1);
   }
 
-  /** The messages of these nodes arrive in a later round. They must not block a link long after the faults end. */
+  /** Delays these nodes' messages until a later round, but not beyond the end of the last round. */
   #delay(from: readonly NodeId[]): number | undefined {
     const { faults, nowMicros } = this.#world;
     if (this.#lasting.some(({ position }) => faults.faults[position]!.kind === 'slow-link')) return undefined;
@@ -251,7 +250,7 @@ export class RoundController {
     return this.#startIfAllowed(fault, this.#endMicros - extraMicros - nowMicros);
   }
 
-  /** Returns the fault's position if a later round may end it. Damage lasts as long as the scenario has drawn it. */
+  /** Repeats a scenario fault. Returns its position if a later round may end it, which excludes disk damage. */
   #repeat({ at, until = Infinity, ...fault }: AnyFault): number | undefined {
     const effect = this.#kinds.get(fault.kind)!;
     const position = this.#start(fault, until - at);
@@ -265,7 +264,7 @@ export class RoundController {
     return this.#rounds.kinds.includes(fault.kind) ? this.#start(fault, lengthMicros) : undefined;
   }
 
-  /** Returns the fault's position, or undefined if no time is left for it. */
+  /** Starts a fault and returns its position, or undefined if there is no time left for it. */
   #start(fault: UntimedFault, lengthMicros = Infinity): number | undefined {
     const at = this.#nextMicros();
     const until = Math.min(at + lengthMicros, this.#endMicros);
@@ -283,7 +282,7 @@ export class RoundController {
     return this.#changedAtMicros;
   }
 
-  /** Returns a time of `least` to `most` timeouts. */
+  /** Returns a random duration between `least` and `most` timeouts. */
   #drawMicros(least: number, most: number): Micros {
     const { timeoutMicros } = this.#rounds;
     return this.#random.int(Math.ceil(least * timeoutMicros), Math.ceil(most * timeoutMicros));

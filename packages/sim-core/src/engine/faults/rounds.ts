@@ -1,6 +1,7 @@
 /**
- * Faults in rounds. Each round replaces the last one's partition, mostly so that a bare majority keeps working, and may
- * also hit some nodes. Unlike triggers, rounds need to know nothing about the protocol (docs/reference/faults.md).
+ * Injects faults in rounds. Each round replaces the previous partition, usually leaving a bare majority working, and
+ * may also hit individual nodes. Unlike triggers, rounds require no knowledge of the protocol
+ * (docs/reference/faults.md).
  */
 import { SeededStreams } from '../../random/seeded-streams.ts';
 import type { RandomStream } from '../../random/stream.ts';
@@ -8,14 +9,14 @@ import type { AnyFault } from '../../values/fault-data.ts';
 import type { NodeId } from '../../values/ids.ts';
 import type { Micros } from '../../values/time.ts';
 
-/** The kinds of faults that rounds start by themselves. */
+/** The fault kinds that rounds can generate. */
 export const ROUND_KINDS = ['partition', 'crash', 'kill', 'pause', 'stalled-disk', 'slow-link'] as const;
 
-/** The nodes, kinds of faults and times that rounds may use. */
+/** The nodes, fault kinds and time range that rounds may use. */
 export interface RoundScope {
-  /** The servers, which get the faults. */
+  /** The servers to inject faults into. */
   readonly nodes: readonly NodeId[];
-  /** The kinds of faults that the system survives. */
+  /** The fault kinds that the system is expected to survive. */
   readonly kinds: readonly string[];
   /** Roughly how long the protocol takes to give up on a node. */
   readonly timeoutMicros: Micros;
@@ -25,32 +26,32 @@ export interface RoundScope {
   readonly untilMicros: Micros;
 }
 
-/** The rounds of one run. Plain JSON. */
+/** The round configuration for one run, as plain JSON. */
 export interface Rounds extends RoundScope {
-  /** The seed of the run's preferences, such as which faults it uses and what ends a round. */
+  /** The seed for the run's preferences, such as which faults it uses and what ends a round. */
   readonly style: number;
-  /** The seed of the choices in each round, together with the run's seed. Default: 0. */
+  /** Combined with the run's seed to determine the choices in each round. Default: 0. */
   readonly variant?: number;
   /** The maximum number of rounds. Default: no limit. */
   readonly count?: number;
-  /** Starts a round at the first event from `fromMicros` on, targeting this node. Default: it waits like the others. */
+  /** If set, the first round targets this node and starts at the first event at or after `fromMicros`. */
   readonly firstNode?: NodeId;
-  /** The scenario's own faults, such as damage to a disk, which rounds may repeat. They keep their nodes. */
+  /** The scenario's own faults, such as disk damage, which rounds may repeat on the same nodes. */
   readonly repeats?: readonly AnyFault[];
 }
 
-/** Whom a round cuts off, by weight. `it` is the node whose event has started the round. */
+/** Weighted choices of which nodes a round cuts off. `it` is the node whose event started the round. */
 const SPLITS = { 'it and partners': 6, partners: 2, it: 2, partner: 1, random: 2, nobody: 1, same: 1, 'it briefly': 2 };
-/** The further faults that hit some nodes, with their weights. */
+/** Weighted choices of additional faults. */
 const HITS = { restart: 5, repeat: 4, delay: 2, stall: 1, pause: 1 };
-/** The nodes that get hit. `overlap` is a node in both the last majority and the next one. */
+/** Weighted choices of which nodes those faults hit. `overlap` is a node in both the old and the new majority. */
 const VICTIMS = { it: 3, overlap: 2, partner: 1, all: 1, any: 1 };
 
 export type Split = keyof typeof SPLITS;
 export type Hit = keyof typeof HITS;
 export type Victims = keyof typeof VICTIMS;
 
-/** As in a swarm, each run has its own preferences. The lists repeat an item to give it more weight. */
+/** A run's preferences, picked at random as in swarm testing. Lists repeat an item to give it more weight. */
 export interface RoundStyle {
   readonly splits: readonly Split[];
   readonly hits: readonly Hit[];
@@ -60,16 +61,16 @@ export interface RoundStyle {
   readonly holdPpm: number;
   /** The probability that a restart keeps unsynced writes. */
   readonly killPpm: number;
-  /** A round ends after at most this many replies to clients, or after about this many timeouts. */
+  /** A round ends after at most `maxReplies` replies to clients, or after roughly `timeouts` timeout periods. */
   readonly maxReplies: number;
   readonly timeouts: number;
-  /** The probabilities that a round ends sooner: at a rare message, a broken rule, or a send during a sync. */
+  /** The probabilities that a round ends early on a rare message, a broken rule or a send with unsynced writes. */
   readonly rarePpm: number;
   readonly rulePpm: number;
   readonly unsyncedPpm: number;
-  /** Delays requests by this many timeouts. With fewer operations, a run has more rounds for the same cost. */
+  /** The request delay, as a fraction of the timeout. Fewer operations allow more rounds for the same cost. */
   readonly requestDelay: number;
-  /** Whether rounds usually end at this rare message or named moment. Many bugs need the same one several times. */
+  /** Whether this rare message or named moment usually ends a round. Many bugs need repeated hits at one point. */
   isFavorite(name: string): boolean;
 }
 
@@ -94,7 +95,7 @@ export function drawRoundStyle(seed: number): RoundStyle {
   };
 }
 
-/** Leaves some names out, and favors others. */
+/** Returns a weighted list of names, randomly dropping some and boosting others. */
 function drawWeights<Name extends string>(random: RandomStream, weights: Record<Name, number>): Name[] {
   const names = Object.keys(weights) as Name[];
   const drawn = names.flatMap((name) => new Array<Name>(weights[name] * random.pick([0, 0, 1, 1, 4])).fill(name));

@@ -1,6 +1,6 @@
 /**
- * Watches the moments of the nodes, and adds the faults of triggers to the run. Each is an ordinary fault with a time,
- * so the resolved plan repeats the run without any trigger. Checkpoints therefore need none of this state.
+ * Watches nodes for the moments that triggers wait for, and starts the triggers' faults. These are ordinary timed
+ * faults, so the resolved plan reproduces the run without triggers and checkpoints don't need any of this state.
  */
 import { nodeKindOf, type Moments, type MomentWatcher } from '../../contract/node-kind.ts';
 import { TARGET_FIELDS, type AnyFault, type Target } from '../../values/fault-data.ts';
@@ -21,27 +21,27 @@ interface Watch {
   readonly trigger: AnyTrigger;
   readonly createWatcher: () => MomentWatcher;
   watcher: MomentWatcher | undefined;
-  /** When the moment last occurred, by what its watcher returned. */
+  /** When the moment last occurred, keyed by the watcher's return value. */
   readonly occurredAt: Map<unknown, Micros>;
 }
 
-/** The faults that triggers start, and those that they end, are apart by this time. Their order is then certain. */
+/** The gap between ending old faults and starting a new one, which fixes their order. */
 const STEP_MICROS = 1;
-/** Delays that add up may outlast the end of all faults by this share of its time. */
+/** How far accumulated delays may extend past the fault period, as a fraction of that period. */
 const MAX_OVERHANG = 1 / 8;
 
 export class TriggerController {
   readonly #world: World;
   readonly #kinds: FaultEffects;
-  /** No fault starts from this time on, and all have ended by then. */
+  /** The end of the fault period. All faults end by this time. */
   readonly #endMicros: Micros;
-  /** By node. */
+  /** The watches, indexed by node id. */
   readonly #watches: Watch[][];
-  /** The types of the messages of the current event. */
+  /** The message types sent during the current event. */
   readonly #sent: string[] = [];
-  /** The positions of the faults that triggers have added since one has ended the others. */
+  /** Positions of the faults added since a trigger with `endsOthers` last fired. */
   #added: number[] = [];
-  /** Those of them that delay something, with the node of their moment. */
+  /** The triggered delay faults, each with the node that fired its trigger. */
   #delays: { readonly node: NodeId; readonly until: Micros; readonly extraMicros: Micros }[] = [];
   #lastStartMicros: Micros = 0;
 
@@ -62,12 +62,13 @@ export class TriggerController {
   }
 
   #checkNames(trigger: AnyTrigger, where: string, spec: WorldSpec): void {
-    const cast = { nodeCount: spec.nodes.length, roles: [...TRIGGER_ROLES, ...Object.keys(spec.roles ?? {})] };
-    const node = trigger.nodes.find((each) => each >= cast.nodeCount);
-    if (node !== undefined) throw new ContractError(`${where}.nodes has ${node}; expected 0 to ${cast.nodeCount - 1}`);
+    const known = { nodeCount: spec.nodes.length, roles: [...TRIGGER_ROLES, ...Object.keys(spec.roles ?? {})] };
+    const node = trigger.nodes.find((each) => each >= known.nodeCount);
+    if (node !== undefined)
+      throw new ContractError(`${where}.nodes includes ${node}; expected 0 to ${known.nodeCount - 1}`);
     const fault = { ...trigger.fault, at: 0 };
-    const target = findUnknownTarget(fault, this.#kinds, cast);
-    if (target !== undefined) refuseTarget(target, `${where}.fault`, cast);
+    const target = findUnknownTarget(fault, this.#kinds, known);
+    if (target !== undefined) refuseTarget(target, `${where}.fault`, known);
     const problem = this.#kinds.get(fault.kind)!.problem?.(fault, this.#world);
     if (problem !== undefined) throw new ContractError(`${where}.fault.${problem}`);
   }
@@ -80,7 +81,8 @@ export class TriggerController {
       ...nodes[node]!.moments,
     });
     const named = trigger.nodes.flatMap((node) => Object.keys(momentsOf(node)));
-    const [name, text] = [when.replace(/:.*/s, ':TEXT'), when.slice(when.indexOf(':') + 1)];
+    const name = when.replace(/:.*/s, ':TEXT');
+    const text = when.slice(when.indexOf(':') + 1);
     if (general === undefined && !named.includes(name)) {
       const known = [...new Set(named), ...this.#world.codes.messageNames.map((type) => SENDS + type)];
       throw new ContractError(
@@ -109,14 +111,17 @@ export class TriggerController {
     this.#sent.push(type);
   }
 
-  /** Call this after each boot of a node. A new state is no moment. */
+  /** Resets a node's watchers after it boots. The initial state never fires a trigger. */
   onBoot(node: NodeId): void {
     const { state } = this.#world.nodes[node]!;
-    for (const watch of this.#watches[node]!) (watch.watcher = watch.createWatcher())(state);
+    for (const watch of this.#watches[node]!) {
+      watch.watcher = watch.createWatcher();
+      watch.watcher(state);
+    }
     this.#sent.length = 0;
   }
 
-  /** `node` is the node that the event has touched, or -1. */
+  /** Fires any triggers that the event matched. `node` is the node that handled the event, or -1. */
   afterEvent(node: NodeId): void {
     const { nodes, nowMicros } = this.#world;
     if (node >= 0 && nowMicros < this.#endMicros && nodes[node]!.isUp) {
@@ -133,9 +138,9 @@ export class TriggerController {
     const { ppm, rareMicros = 0, calmMicros = 0, fromMicros = 0 } = trigger;
     const isRare = nowMicros - (occurredAt.get(occurrence) ?? -Infinity) >= rareMicros;
     if (rareMicros > 0) occurredAt.set(occurrence, nowMicros);
-    // Only one fault waits for its start at a time.
+    // This also ensures that at most one fault is waiting to start.
     if (!isRare || nowMicros < Math.max(this.#lastStartMicros, fromMicros) + calmMicros) return;
-    // Removing one trigger leaves the random outcomes of most others.
+    // Use separate streams, so that removing one trigger rarely changes the outcomes of the others.
     const random = streams.stream(`triggers/${trigger.when}/${trigger.fault.kind}`);
     if (ppm === undefined || random.chance(ppm)) this.#fire(trigger, node, random);
   }
@@ -149,15 +154,15 @@ export class TriggerController {
     const until = Math.min(at + lastsMicros, this.#endMicros);
     if (!this.#admitDelay(trigger, node, at, until)) return;
     const hasEnd = until < Infinity && this.#kinds.get(trigger.fault.kind)!.isMomentary !== true;
-    this.#added.push(faults.add({ ...this.#cast(trigger, node, random), at, ...(hasEnd && { until }) }));
+    this.#added.push(faults.add({ ...this.#resolveTargets(trigger, node, random), at, ...(hasEnd && { until }) }));
     this.#lastStartMicros = at;
     if (trigger.isOptional !== true) this.#world.tally.countCheck(TRIGGER_CHECK + trigger.when);
     this.#world.sometimes(`trigger/${trigger.when}`);
   }
 
   /**
-   * A delay causes retries, and each can fire the trigger again. Returns false if the sum of those delays would block an
-   * ordered link long after the end of all faults, from which checks of liveness count.
+   * Returns whether another delay fault may start. Delays cause retries, which can fire the trigger again. The delays
+   * could then add up and block a FIFO link long after the fault period, when liveness checks expect recovery.
    */
   #admitDelay({ fault, endsOthers }: AnyTrigger, node: NodeId, at: Micros, until: Micros): boolean {
     this.#delays = endsOthers === true ? [] : this.#delays.filter((each) => each.until > at);
@@ -169,33 +174,33 @@ export class TriggerController {
     return true;
   }
 
-  /** Replaces `it`, `peer` and `others`. The roles of the scenario stay until the fault starts. */
-  #cast({ fault, nodes }: AnyTrigger, it: NodeId, random: RandomStream): Omit<AnyFault, 'at'> {
+  /** Replaces `it`, `peer` and `others` with node ids. Scenario roles are resolved later, when the fault starts. */
+  #resolveTargets({ fault, nodes }: AnyTrigger, it: NodeId, random: RandomStream): Omit<AnyFault, 'at'> {
     const sender = this.#world.view.handledFrom;
-    // Peers are taken from the end.
+    // Peers are popped from the end of this list, so the sender goes last.
     const others = shuffled(
       random,
       nodes.filter((node) => node !== it && node !== sender),
     );
     if (sender !== it && nodes.includes(sender)) others.push(sender);
-    const cast: Record<string, unknown> = { ...fault };
+    const resolved: Record<string, unknown> = { ...fault };
     const names = this.#kinds
       .get(fault.kind)!
       .fields.filter(({ name, type }) => TARGET_FIELDS.includes(type) && name in fault)
       .map(({ name }) => name);
     for (const name of names)
-      cast[name] = mapTargets(cast[name], (target) => {
+      resolved[name] = mapTargets(resolved[name], (target) => {
         if (target === 'peer') return [others.pop() ?? it];
         return [target === 'it' ? it : target];
       });
     others.sort((left, right) => left - right);
     for (const name of names)
-      cast[name] = mapTargets(cast[name], (target) => (target === 'others' ? others : [target]));
-    return cast as { kind: string };
+      resolved[name] = mapTargets(resolved[name], (target) => (target === 'others' ? others : [target]));
+    return resolved as { kind: string };
   }
 }
 
-/** Replaces each target in nested lists by some targets. A field for one target gets the first. */
+/** Replaces each target in nested lists with any number of targets. A single-target field keeps only the first. */
 function mapTargets(value: unknown, replace: (target: Target) => readonly Target[]): unknown {
   if (!Array.isArray(value)) return replace(value as Target)[0];
   return value.flatMap((item): readonly unknown[] =>

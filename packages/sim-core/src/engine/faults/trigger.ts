@@ -1,6 +1,6 @@
 /**
- * Triggers start faults when something happens to a node, such as its election. Faults that are drawn by time seldom
- * hit such a moment (docs/reference/faults.md, Triggers).
+ * Triggers start faults when something happens to a node, such as winning an election. Randomly timed faults rarely hit
+ * such a moment (see Triggers in docs/reference/faults.md).
  */
 import * as s from '../../validation/schema.ts';
 import type { AnyFault } from '../../values/fault-data.ts';
@@ -12,43 +12,43 @@ import { faultSchema } from './fault-shape.ts';
 /** A trigger whose fault has the type `F`. */
 export interface TriggerOf<F> {
   /**
-   * The moment: one that a kit names, such as `raft/elected`, or `sends:TYPE`, `changes:FIELD`, `grows:FIELD` or
-   * `shrinks:FIELD`. A field of the state may have a path, such as `raft.log`. A `linuxServer` has `prints:TEXT`
-   * and moments of its traffic, such as `server/answers`.
+   * The moment to wait for: `sends:TYPE`, `changes:FIELD`, `grows:FIELD`, `shrinks:FIELD`, or a name defined by a kit,
+   * such as `raft/elected`. `FIELD` may be a path into the state, such as `raft.log`. A `linuxServer` also supports
+   * `prints:TEXT` and traffic moments such as `server/answers`.
    */
   readonly when: string;
   /** The nodes to watch. */
   readonly nodes: readonly NodeId[];
   /**
-   * Its targets may have three more roles. `it` is the node of the moment. Each `peer` is another one of `nodes`: first
-   * the one whose message `it` has just handled, and then any. `others` stands for all remaining ones.
+   * The fault to start. It can target three extra roles. `it` is the node that fired the trigger. Each `peer` is a
+   * different member of `nodes`, starting with the sender of the message that `it` just handled. `others` is the rest.
    */
   readonly fault: F;
-  /** Default: until all faults end. */
+  /** How long the fault lasts. Default: until all faults end. */
   readonly lastsMicros?: Micros;
   /** Probability that a moment starts the fault, in parts per million. Default: always. */
   readonly ppm?: number;
-  /** Time from the moment to the fault. Default: the fault starts before any message of that event arrives. */
+  /** Delay before the fault starts. By default, it starts before any message sent in the same event arrives. */
   readonly delayMicros?: Micros;
-  /** Ignores a moment that the node has also had within this time. For `changes`, it must have had the same value. */
+  /** Ignores a moment that already occurred on the node within this time. For `changes`, the value must match too. */
   readonly rareMicros?: Micros;
-  /** Ignores all moments until this time after the last fault that any trigger has started. */
+  /** A cooldown: all moments are ignored for this long after any trigger starts a fault. */
   readonly calmMicros?: Micros;
   /** Ignores all moments before this virtual time. Default: 0. */
   readonly fromMicros?: Micros;
-  /** Whether the faults that triggers have started before end first. Default: false. */
+  /** Whether to end all previously triggered faults before starting this one. Default: false. */
   readonly endsOthers?: boolean;
-  /** Whether a campaign may pass although the trigger never fires. Default: false. */
+  /** Whether a campaign may pass even if the trigger never fires. Default: false. */
   readonly isOptional?: boolean;
 }
 
-/** A trigger as the engine sees it, which knows no kinds of faults. */
+/** A trigger with a fault of any kind. */
 export type AnyTrigger = TriggerOf<Pick<AnyFault, 'kind'>>;
 
-/** The roles that only the fault of a trigger has. */
+/** The roles that are only available to a trigger's fault. */
 export const TRIGGER_ROLES = ['it', 'peer', 'others'] as const;
 
-/** Starts the name under which reports count the faults of a trigger that is not optional. */
+/** The check name prefix under which reports count how often a required trigger fired. */
 export const TRIGGER_CHECK = 'trigger on ';
 
 const TRIGGER = s.fields(
@@ -69,14 +69,15 @@ const TRIGGER = s.fields(
   },
 );
 
-/** Returns a description of the first problem of a trigger, or undefined. `where` is its path in the plan. */
+/** Returns an error message if the trigger is invalid. `where` is the trigger's path in the plan. */
 export function triggerProblem(value: unknown, where: string, kinds: FaultEffects): string | undefined {
   return s.findProblem(value, TRIGGER, { root: where }) ?? problemOfFault(value as AnyTrigger, `${where}.fault`, kinds);
 }
 
 function problemOfFault({ fault }: AnyTrigger, where: string, kinds: FaultEffects): string | undefined {
-  if ('at' in fault || 'until' in fault) return `${where} has a time; expected delayMicros and lastsMicros beside it`;
+  if ('at' in fault || 'until' in fault)
+    return `${where} must not set at or until; set delayMicros and lastsMicros on the trigger instead`;
   if (kinds.get(fault.kind)?.needsItsEnd === true || 'healSpreadMicros' in fault)
-    return `${where} must know its end in advance; expected another kind, such as crash, and no healSpreadMicros`;
+    return `${where} needs a fixed end time, so it can't be triggered; use another kind or remove healSpreadMicros`;
   return s.findProblem({ ...fault, at: 0 }, faultSchema(kinds), { root: where });
 }

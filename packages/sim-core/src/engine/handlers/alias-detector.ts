@@ -2,7 +2,7 @@
  * Detects shared mutable objects in strict runs. It freezes two kinds of objects, so that a later change throws:
  *
  * - values passed to the host: messages, timers, records and operations
- * - objects that two states share: of two nodes, of two boots of a node, or of two runs
+ * - objects shared between the states of two nodes, two boots of one node, or two runs
  *
  * It also remembers why each object is frozen, to explain the error. Sharing is detected only when a state is scanned,
  * so a change shortly after an object became shared can be missed.
@@ -18,10 +18,10 @@ import type { SimNode } from '../node/sim-node.ts';
 import { findChangedParts, visit, type StatePart } from './state-parts.ts';
 import type { World } from '../world.ts';
 
-/** Number of events between two scans. Each scan covers only the node of the current event. */
+/** Number of events between scans. Each scan only covers the node that handled the current event. */
 const SCAN_INTERVAL = 64;
 
-/** Frozen objects have been checked before. */
+/** Skips frozen objects, which were already checked. */
 const ONLY_NEW_PARTS = { checked: FROZEN };
 
 /** The state that an object belongs to. */
@@ -49,7 +49,7 @@ export class AliasDetector {
   #recent: object[] = [];
   #recentEvent = -1;
 
-  /** `createSecond` returns a new world of the same run. */
+  /** `createSecond` returns a fresh world for re-executing the same run. */
   constructor(world: ObservedRun, createSecond: () => World) {
     this.#world = world;
     this.#createSecond = createSecond;
@@ -65,14 +65,15 @@ export class AliasDetector {
     this.#recent.push(value);
     if (FROZEN.has(value)) return value;
     const type = (value as Partial<Typed>).type;
-    const reason = `${this.#runningNodeName()} handed it to its host in event ${eventCount}${type === undefined ? '' : `, in '${type}'`}`;
+    const container = type === undefined ? '' : `, in '${type}'`;
+    const reason = `${this.#runningNodeName()} handed it to its host in event ${eventCount}${container}`;
     return deepFreeze(value, (part) => {
-      refuseGetters(part, `what ${this.#runningNodeName()} handed to its host`);
+      refuseGetters(part, `a value that ${this.#runningNodeName()} handed to its host`);
       reasons.set(part, reason);
     });
   }
 
-  /** Freezes the options of a node. They belong to the plan, so nodes and runs share them. */
+  /** Freezes a node's options, because they are part of the plan and shared between nodes and runs. */
   sealOptions(node: SimNode): void {
     deepFreeze(node.options, (part) =>
       reasons.set(part, `it is part of the options that ${node.name} was booted with`),
@@ -102,14 +103,14 @@ export class AliasDetector {
   }
 
   #describeOther({ run, node, boot }: Owner, part: object): string {
-    if (run !== this.#run) return `one in the state of ${node} in an earlier run: a module or a closure keeps it`;
+    if (run !== this.#run) return `one in the state of ${node} in an earlier run: a module or closure holds on to it`;
     const other = this.#world.nodes.find(({ name }) => name === node) as SimNode;
     if (other.bootCount !== boot)
-      return `one in the state of ${node} before it went down: a module or a closure keeps it`;
-    return `state.${pathTo(part, other.state) ?? '(gone since)'} of ${node}`;
+      return `one in the state of ${node} before it went down: a module or closure holds on to it`;
+    return `state.${pathTo(part, other.state) ?? '(since removed)'} of ${node}`;
   }
 
-  /** Explains an error of changing a frozen object: names the object, and why it is frozen. */
+  /** Explains an error caused by mutating a frozen object: which object it was and why it is frozen. */
   explain(error: unknown, nodeId: NodeId): string | undefined {
     const node = this.#world.nodes[nodeId];
     if (!(error instanceof TypeError) || node?.nodeKind.canCheckpoint !== true) return undefined;
@@ -119,15 +120,13 @@ export class AliasDetector {
       const changed = parts.map(({ part, path }) => `${path === '' ? name : `${path} of ${name}`}${reasonOf(part)}`);
       return `${node.name} (${node.program.kind}) changed ${changed.join('; or ')}; expected it to change a copy`;
     };
-    // Several objects may match the error. Executing the event again shows whether it was one of the state.
+    // Several objects may match the error. Re-executing the event shows whether the culprit is in the state.
     const inState = this.#changedInState(nodeId).filter(({ part }) => refused.some((accepts) => accepts(part)));
     if (inState.length > 0) return explanation(inState.slice(0, MAX_NAMED), 'state');
+    const handedToHost = this.#recentEvent === this.#world.eventCount ? this.#recent : [];
     const places: [string, unknown][] = [
       ['the message or timer that it handled', this.#world.handled],
-      ...(this.#recentEvent === this.#world.eventCount ? this.#recent : []).map((root): [string, unknown] => [
-        'what it handed to its host',
-        root,
-      ]),
+      ...handedToHost.map((root): [string, unknown] => ['what it handed to its host', root]),
       ['state', node.state],
       ['options', node.options],
     ];
@@ -142,7 +141,7 @@ export class AliasDetector {
 
   #changedInState(nodeId: NodeId): StatePart[] {
     const { eventCount, bootingNode, runner } = this.#world;
-    // A boot has no state yet. In a run through Immer, changing the state does not throw.
+    // There is no state yet during a boot, and under Immer, mutating the state does not throw.
     return bootingNode >= 0 || runner !== null ? [] : findChangedParts(this.#createSecond(), eventCount, nodeId);
   }
 
@@ -156,7 +155,7 @@ export function isRefusedChange(error: unknown): boolean {
   return error instanceof TypeError && changesRefusedBy(error.message).length > 0;
 }
 
-/** Describes an exception outside of a handler, with its file and line. Adds advice if it changed a frozen object. */
+/** Describes an exception thrown outside a handler, with its location and any advice about frozen objects. */
 export function describeCrash(error: unknown): string {
   const place = error instanceof Error ? callSite(error.stack) : undefined;
   const text = String(error) + (place === undefined ? '' : ` (at ${place})`);
@@ -165,7 +164,7 @@ export function describeCrash(error: unknown): string {
 
 type Accepts = (part: object) => boolean;
 
-/** Returns predicates for the objects that can cause this error message of V8, the likeliest first. */
+/** Returns predicates for the objects that could have caused this V8 error message, most likely first. */
 function changesRefusedBy(message: string): Accepts[] {
   if (message.includes('frozen Map or Set')) return [(part) => part instanceof Map || part instanceof Set];
   const [, added] = /^Cannot add property (.+), object is not extensible$/.exec(message) ?? [];
@@ -201,7 +200,7 @@ function pathTo(wanted: object, root: unknown): string | undefined {
   return findParts(root, (part) => part === wanted)[0]?.path;
 }
 
-/** Throws ContractError if the object has a getter, which can return another value each time. */
+/** Throws ContractError if the object has a getter, which could return a different value each time. */
 function refuseGetters(part: object, where: string): void {
   if (Array.isArray(part) || part instanceof Map || part instanceof Set) return;
   for (const key of Object.keys(part)) {

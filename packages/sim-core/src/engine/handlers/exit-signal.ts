@@ -12,7 +12,7 @@ export class ExitSignal extends Error {
   }
 }
 
-/** Thrown by a fault that takes a node down in the middle of a handler, and that ends the outage itself. */
+/** Thrown when a fault takes a node down in the middle of a handler. The fault is responsible for restarting it. */
 export class StopSignal extends Error {
   readonly loss: CrashLoss;
 

@@ -1,4 +1,4 @@
-/** Runs handlers through Immer, and checks that they are synchronous. */
+/** Runs handlers through Immer and checks that they are synchronous. */
 import type { NodeId, Typed } from '../../values/ids.ts';
 import { ContractError } from '../../validation/contract-error.ts';
 import type { HandlerRunner } from './immer-runner.ts';
@@ -10,7 +10,7 @@ export function runThrough(runner: HandlerRunner, node: SimNode, handler: (draft
     return;
   }
   node.state = runner.run(node.state, (draft) => checkResult(node, handler(draft)));
-  // Throw only after updating the state: like a direct run, it keeps the changes made before the error.
+  // Update the state before throwing, so that changes made before the error are kept, as in a direct run.
   if (runner.escaped !== undefined) throw runner.escaped;
 }
 
@@ -22,13 +22,14 @@ export function fireThrough(runner: HandlerRunner, node: SimNode, timer: Typed):
   runThrough(runner, node, (draft) => node.program.onTimer(draft, timer, node.programHost));
 }
 
-/** Throws ContractError if a handler returned a value. An async handler returns a promise. */
+/** Throws ContractError if a handler returned a value, such as the promise from an async function. */
 export function checkResult(node: SimNode, result: unknown): void {
   if (result !== undefined) refuseResult(node, result);
 }
 
 function refuseResult(node: SimNode, result: unknown): never {
   throw new ContractError(
-    `a handler of ${node.name} (${node.program.kind}) returned ${Object.prototype.toString.call(result)}: expected nothing; handlers must be synchronous and change the state in place`,
+    `a handler of ${node.name} (${node.program.kind}) returned ${Object.prototype.toString.call(result)}: ` +
+      `expected nothing; handlers must be synchronous and change the state in place`,
   );
 }

@@ -1,5 +1,5 @@
 /**
- * Runs handlers through Immer. This keeps the state before each event, and records the changes as patches.
+ * Runs handlers through Immer, which preserves the state before each event and records the changes as patches.
  *
  * It is about fifteen times slower than a direct run. The debugger uses it for the events that it shows, and tests use
  * it to check that both modes give the same run.
@@ -13,7 +13,7 @@ import { isProgramEnd, type ProgramEnd } from './exit-signal.ts';
 enableMapSet();
 enablePatches();
 
-// oxlint-disable-next-line eslint/no-restricted-globals -- handlers get another `structuredClone`
+// oxlint-disable-next-line eslint/no-restricted-globals -- needed to replace `structuredClone` in handlers
 const GLOBALS = globalThis;
 
 // Freezing would also affect objects that the state shares with disks and messages.
@@ -21,28 +21,28 @@ const immer = new Immer({ autoFreeze: false });
 
 export type { Patch };
 
-/** The change that one event made to the state of its node. */
+/** The change that one event made to its node's state. */
 export interface StateChange {
   readonly before: unknown;
   readonly after: unknown;
-  /** Immer patches from `before` to `after`: `{ op, path, value }`. None if the node has no checkpoints. */
+  /** Immer patches from `before` to `after`: `{ op, path, value }`. Empty if the node can't be checkpointed. */
   readonly patches: readonly Patch[];
 }
 
-/** Calls the handlers of a world. */
+/** A strategy for calling a world's handlers. */
 export interface HandlerRunner {
   /** The exit, disk error or crash that interrupted the last handler, if the runner caught it. */
   readonly escaped: ProgramEnd | CrashSignal | undefined;
   /** Calls a handler with a state. Returns the new state. */
   run(state: unknown, handler: (state: any) => void): unknown;
-  /** Calls a handler with the state itself, because the program finds the rest of its memory by that object. */
+  /** Calls a handler with the original state object, for programs that rely on its identity. */
   runInPlace(state: object, handler: (state: any) => void): void;
 }
 
 export class ImmerRunner implements HandlerRunner {
   /** The change made by the last handler. */
   lastChange: StateChange | undefined = undefined;
-  /** The exit, disk error or crash that interrupted the last handler. The changes before it remain, as in a direct run. */
+  /** The exit, disk error or crash that interrupted the last handler. Changes made before it are kept. */
   escaped: ProgramEnd | CrashSignal | undefined = undefined;
   readonly #withPatches: boolean;
   /** The last copy of each state that is changed in place. */
@@ -77,7 +77,7 @@ export class ImmerRunner implements HandlerRunner {
     }
   }
 
-  /** Returns the same copy until the state changes. */
+  /** Returns a copy of the state, cached until the state changes. */
   #copyOf(state: object): unknown {
     const now = digest(state, 'state');
     if (this.#copies.get(state)?.digest !== now) this.#copies.set(state, { digest: now, copy: copyData(state) });
@@ -86,7 +86,7 @@ export class ImmerRunner implements HandlerRunner {
 
   #runRecipe(recipe: (draft: any) => void, draft: unknown): void {
     const { structuredClone } = GLOBALS;
-    // The original rejects drafts.
+    // The native `structuredClone` rejects Immer drafts.
     GLOBALS.structuredClone = (value, options) => structuredClone(undraft(value), options);
     try {
       recipe(draft);
@@ -100,7 +100,7 @@ export class ImmerRunner implements HandlerRunner {
 }
 
 /**
- * Replaces Immer drafts in a value by their current contents. A handler may pass parts of its draft to the host, and a
+ * Replaces Immer drafts in a value with their current contents. A handler may pass parts of its draft to the host, and a
  * draft is invalid once the handler has returned. Returns the same object if it contains no drafts.
  */
 export function undraft<T>(value: T): T {

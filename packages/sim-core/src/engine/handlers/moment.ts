@@ -12,7 +12,7 @@ import type { SimNode } from '../node/sim-node.ts';
 /** The event that a world is executing. `World` implements this interface. */
 export interface Execution {
   readonly nodes: readonly SimNode[];
-  /** Contains the fields of the event. */
+  /** The event queue, which holds the current event's fields. */
   readonly queue: EventQueue;
   readonly codes: { readonly messageNames: readonly string[] };
   readonly eventCount: number;
@@ -41,8 +41,8 @@ function describeMoment(world: Execution): string | undefined {
   const node = runningNode(world);
   if (node === undefined) return undefined;
   const whose = `of ${node.name} (${node.program.kind})`;
-  if (world.bootingNode >= 0) return `in boot ${whose}, ${at}`;
-  // A handler may have changed its message.
+  if (world.bootingNode >= 0) return `in start ${whose}, ${at}`;
+  // Use the queued type code, because the handler may have mutated its message.
   const type =
     queue.kind === MESSAGE ? world.codes.messageNames[queue.code] : (world.handled as Typed | undefined)?.type;
   if (queue.kind === MESSAGE)
@@ -50,25 +50,25 @@ function describeMoment(world: Execution): string | undefined {
   return `in onTimer ${whose}${queue.kind === TIMER ? `, on '${type}'` : ''}, ${at}`;
 }
 
-/** Adds the overtime, which may be the reason why a run takes long. */
+/** Describes what a slow run is doing, including any check that it is waiting for in overtime. */
 function describeLongRun(world: Execution): string | undefined {
   const moment = world.isInHandler ? describeMoment(world) : undefined;
   const { awaited } = world.overtime;
   if (awaited === undefined) return moment;
-  const waiting = `in overtime, because ${awaited} does not hold yet. If it is only long, raise its time limit`;
-  return moment === undefined ? waiting : `${moment}. It is ${waiting}`;
+  const waiting = `still waiting for ${awaited} to hold. If the run is just slow, raise its time limit`;
+  return moment === undefined ? waiting : `${moment}, ${waiting}`;
 }
 
 let watched: Execution | undefined;
 
 // The fuzzer calls this through the inspector if a run does not end.
-// oxlint-disable-next-line eslint/no-restricted-globals -- defines a global, and reads none
+// oxlint-disable-next-line eslint/no-restricted-globals -- defines a global without reading any
 Object.defineProperty(globalThis, Symbol.for('barksim.runningHandler'), {
   value: () => watched && describeLongRun(watched),
   configurable: true,
 });
 
-/** Runs `body`, which executes events of the world. Meanwhile, another thread can ask which handler is running. */
+/** Runs `body`, which executes the world's events, and lets other threads ask which handler is running. */
 export function watchHandlers<Result>(world: Execution, body: () => Result): Result {
   const outer = watched;
   watched = world;
@@ -79,7 +79,7 @@ export function watchHandlers<Result>(world: Execution, body: () => Result): Res
   }
 }
 
-/** Cleans up after a run whose execution was terminated, which skips all `finally` blocks. */
+/** Cleans up after a forcibly terminated run, since termination skips all `finally` blocks. */
 export function endTerminatedRun(): void {
   const world = watched;
   watched = undefined;
@@ -87,7 +87,7 @@ export function endTerminatedRun(): void {
   world?.dispose();
 }
 
-/** Throws ContractError if a handler of a strict run has created a promise. */
+/** Throws ContractError if a handler created a promise during a strict run. */
 export function refusePromises(world: Execution): void {
   const stack = takePromise();
   if (stack === undefined) return;

@@ -1,4 +1,4 @@
-/** Visits the parts of plain data, and finds the parts of a state that a handler changed. */
+/** Traverses plain data and finds the parts of a state that a handler changed. */
 import type { NodeId } from '../../values/ids.ts';
 import { ImmerRunner } from './immer-runner.ts';
 import type { World } from '../world.ts';
@@ -9,18 +9,18 @@ export interface StatePart {
 }
 
 /**
- * Calls `enter` once for each object in `root`, with its path. A container comes before its parts. If `enter` returns
- * false, the parts are skipped. `meetAgain` gets each further path of an object, and its first one.
+ * Calls `enter` once for each object in `root`, parents first. If `enter` returns false, the object's children are
+ * skipped. `onRevisit` is called whenever an object is reached again by a different path.
  */
 export function visit(
   root: unknown,
   enter: (part: object, path: string) => boolean,
-  meetAgain?: (part: object, path: string, firstPath: string) => void,
+  onRevisit?: (part: object, path: string, firstPath: string) => void,
 ): void {
   const seen = new Map<object, string>();
   const visitValue = (value: unknown, path: string): void => {
     if (typeof value !== 'object' || value === null) return;
-    if (seen.has(value)) return meetAgain?.(value, path, seen.get(value)!);
+    if (seen.has(value)) return onRevisit?.(value, path, seen.get(value)!);
     seen.set(value, path);
     if (!enter(value, path)) return;
     if (Array.isArray(value)) {
@@ -41,11 +41,11 @@ export function visit(
 }
 
 /**
- * Finds the frozen parts of a node's state that the handler of event `index` tried to change. V8's error does not name
- * the object. Immer gives the handler a draft, in which frozen parts can be changed. So this function executes the
- * event again through Immer, and compares the states.
+ * Finds the frozen parts of a node's state that the handler tried to change in event `index`. V8's error doesn't
+ * identify the object, so this re-executes the event on an Immer draft, which allows the change, and compares the
+ * states.
  *
- * `second` is a new world of the same run.
+ * `second` is a fresh world for the same run.
  */
 export function findChangedParts(second: World, index: number, nodeId: NodeId): StatePart[] {
   let before: unknown;
@@ -58,7 +58,7 @@ export function findChangedParts(second: World, index: number, nodeId: NodeId): 
     second.runThroughImmer(new ImmerRunner(false));
     second.step(Infinity);
   } catch {
-    // The handler tried to change something outside the state, or an earlier one met an object that is frozen by now.
+    // The handler tried to change something outside the state, or an earlier handler hit a now-frozen object.
     return [];
   }
   // Immer copies the changed parts and all their containers, and reuses the other parts.

@@ -1,4 +1,4 @@
-/** Checks of strict runs after each event. Also hashes the contents of messages and states into the fingerprint. */
+/** Runs the strict-mode checks after each event and hashes message and state contents into the fingerprint. */
 import { digest } from '../../fingerprint/digest.ts';
 import type { Fingerprint } from '../../fingerprint/fingerprint.ts';
 import type { NodeId } from '../../values/ids.ts';
@@ -14,8 +14,8 @@ interface StrictRun extends Execution {
 }
 
 /**
- * `nodeId` is -1 if the event had no node. Throws ContractError if the handler created a promise, or if the state is
- * not plain data.
+ * Throws ContractError if the handler created a promise or the state is not plain data. `nodeId` is -1 for events that
+ * don't belong to a node.
  */
 export function checkStrictly(nodeId: NodeId, world: StrictRun): void {
   refusePromises(world);

@@ -1,9 +1,8 @@
 /**
- * Decides whether an event reaches its handler now. A paused or stalled node parks its events. A gray failure holds some
- * requests. A late message waits until the node has changed. A node with limited capacity queues events until a worker
- * is free.
+ * Decides whether an event reaches its handler now or has to wait. Events wait while the node is paused or stalled,
+ * while a gray failure or a `late-delivery` fault holds them, or until a worker is free.
  *
- * Nodes without any of these are open (`SimNode.isOpen`), and skip these checks.
+ * If none of these can apply, the node is open (`SimNode.isOpen`) and skips the checks.
  */
 import { MESSAGE, RELEASE, WORK } from '../../events/event-kind.ts';
 import type { EventQueue } from '../../events/event-queue.ts';
@@ -14,14 +13,14 @@ import type { Micros } from '../../values/time.ts';
 import type { SimNode } from './sim-node.ts';
 import type { ParkedEvent } from './work-queue.ts';
 
-/** Ticket of a message that has arrived, and then waited at the node. Later partitions do not affect it. */
+/** The ticket for a message that already arrived and is waiting at the node. Later partitions don't affect it. */
 export const ARRIVED = 1;
 
 /** The requests that a gray failure holds. A node's messages to itself are never held. */
 export interface StuckRequests {
-  /** Codes of the message types. Undefined: all types. */
+  /** The message type codes to hold, or undefined for all types. */
   readonly codes: readonly number[] | undefined;
-  /** The senders. Undefined: all senders. */
+  /** The senders whose messages to hold, or undefined for all senders. */
   readonly from: readonly number[] | undefined;
   /** Whether the requests are handled when the fault ends. Otherwise they are dropped. */
   readonly released: boolean;
@@ -33,7 +32,7 @@ export interface StuckEvent {
 }
 
 /** The parts of `World` that this file uses. */
-interface Surroundings {
+interface WorldContext {
   readonly queue: EventQueue;
   readonly nowMicros: Micros;
   readonly network: Pick<Network, 'trace' | 'link'>;
@@ -43,13 +42,13 @@ interface Surroundings {
 }
 
 export class Admission {
-  readonly #world: Surroundings;
+  readonly #world: WorldContext;
 
-  constructor(world: Surroundings) {
+  constructor(world: WorldContext) {
     this.#world = world;
   }
 
-  /** Whether the popped event is handled now. Otherwise it has been stored at the node. The node is not open. */
+  /** Returns whether to handle the popped event now, and defers it otherwise. Not called for open nodes. */
   admits(node: SimNode): boolean {
     const { kind, source, payload } = this.#world.queue;
     if (this.#isStopped(node)) {
@@ -76,7 +75,7 @@ export class Admission {
     return false;
   }
 
-  /** Whether the node is paused or stalled. Ends a stall that is over. */
+  /** Whether the node is paused or stalled. Also clears an expired stall. */
   #isStopped(node: SimNode): boolean {
     if (node.stalledUntilMicros !== 0 && node.stalledUntilMicros <= this.#world.nowMicros) {
       node.stalledUntilMicros = 0;
@@ -85,7 +84,7 @@ export class Admission {
     return node.pauseCount > 0 || node.stalledUntilMicros !== 0;
   }
 
-  /** Delivers the late messages that are due. Returns whether the popped event has become a late message. */
+  /** Delivers the late messages that are due. Returns whether the popped event is now being held too. */
   #isLate(node: SimNode): boolean {
     const { queue, network, streams } = this.#world;
     const { kind, source, ticket, payload } = queue;
@@ -110,11 +109,11 @@ export class Admission {
   }
 
   /**
-   * Whether the program learns now that a sync has ended. Otherwise a RELEASE event with this code has been stored at
-   * the node. The node is not open.
+   * Returns whether to notify the program of a completed sync now. Otherwise defers a RELEASE event with this code. Not
+   * called for open nodes.
    */
   releases(node: SimNode, code: number): boolean {
-    // The sync of a killed process has no program to wait for.
+    // The process was killed, so there is no reason to defer.
     if (!node.isUp) return true;
     const { origin } = this.#world.queue;
     const release = { kind: RELEASE, source: node.id, code, ticket: node.bootCount, payload: undefined, origin };
@@ -139,7 +138,7 @@ export class Admission {
     return { kind, source, code, ticket, payload, origin };
   }
 
-  /** Gives queued events to free workers. */
+  /** Assigns queued events to free workers. */
   startWork(node: SimNode): void {
     const { work } = node;
     const { queue, nowMicros } = this.#world;
@@ -149,8 +148,8 @@ export class Admission {
   }
 
   /**
-   * Replaces a popped WORK entry by the event that the worker has served. Returns false if the node is paused or the
-   * job was cancelled.
+   * Replaces a popped WORK entry with the event that the worker served. Returns false if the node is paused or the
+   * job was canceled.
    */
   finishWork(node: SimNode): boolean {
     const { queue } = this.#world;
@@ -169,7 +168,7 @@ export class Admission {
     return true;
   }
 
-  /** Queues events, by default for now, in their order and before all other events at this time. */
+  /** Requeues events in order at `atMicros`, ahead of all other events at that time. */
   deliverParked(node: SimNode, events: readonly ParkedEvent[], atMicros = this.#world.nowMicros): void {
     const { queue } = this.#world;
     for (const { kind, source, code, ticket, payload, origin = queue.origin } of events) {
@@ -177,7 +176,7 @@ export class Admission {
     }
   }
 
-  /** Releases stored events that no longer have to wait. Call this after faults of the node start or end. */
+  /** Releases deferred events that no longer have to wait. Call this after a fault starts or ends on the node. */
   settle(node: SimNode): void {
     const freed = node.stuckEvents.filter(({ rule }) => !node.stuckRequests.some((each) => equals(each, rule)));
     if (freed.length > 0) {
@@ -201,7 +200,7 @@ function isStuck({ codes, from }: StuckRequests, node: SimNode, source: number, 
   return (codes === undefined || codes.includes(code)) && (from === undefined || from.includes(source));
 }
 
-/** Compares by value, because each change of the node's faults creates new rule objects. */
+/** Compares by value, because each change to the node's faults creates new rule objects. */
 function equals(a: StuckRequests, b: StuckRequests): boolean {
   return a.released === b.released && sameList(a.codes, b.codes) && sameList(a.from, b.from);
 }

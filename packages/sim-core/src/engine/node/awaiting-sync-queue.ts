@@ -1,10 +1,10 @@
 /**
- * Messages and notifications of a node that wait until its writes are durable, in order. Each one waits for a number of
- * writes (`SimDisk.durableCount`), which never decreases along the queue.
+ * A FIFO queue of the messages and notifications that are waiting for a node's writes to become durable. Each item is
+ * released when `SimDisk.durableCount` reaches its barrier. Barriers never decrease along the queue.
  */
 import type { NodeId, Typed } from '../../values/ids.ts';
 
-/** Replaces the receiver in a notification. */
+/** The `to` value that marks an item as a notification rather than a message. */
 export const NOTIFICATION = -1;
 
 export interface Awaiting {

@@ -1,4 +1,4 @@
-/** Formats the disk of a new node, and boots nodes. */
+/** Formats new disks and boots nodes. */
 import { ContractError } from '../../validation/contract-error.ts';
 import { runUnlessCrashed } from './crash-points.ts';
 import { refusePromises } from '../handlers/moment.ts';
@@ -7,7 +7,7 @@ import { endProgram } from './node-life.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
 
-/** Runs the program's `format`. Its writes are durable at once, and take no virtual time. */
+/** Runs the program's `format`. Its writes are durable immediately and take no virtual time. */
 export function format({ program, disk, id, options }: SimNode, world: World): void {
   if (program.format === undefined) return;
   world.isInHandler = true;
@@ -33,7 +33,8 @@ export function boot(node: SimNode, world: World): void {
   const { state } = booted;
   if (Object.prototype.toString.call(state) === '[object Promise]') {
     throw new ContractError(
-      `boot of ${node.name} (${node.program.kind}) returned a promise: expected the state; handlers must be synchronous`,
+      `the start handler of ${node.name} (${node.program.kind}) returned a promise: ` +
+        'expected the state; handlers must be synchronous',
     );
   }
   if (world.strict) refusePromises(world);

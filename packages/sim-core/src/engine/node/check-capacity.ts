@@ -1,4 +1,4 @@
-/** Validates the capacity of a node. */
+/** Validates a node's capacity options. */
 import { DROP_POLICIES } from '../../network/send-queue.ts';
 import { DELAY } from '../../random/delay.ts';
 import { checkName } from '../../validation/option-names.ts';

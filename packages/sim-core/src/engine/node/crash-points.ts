@@ -1,9 +1,9 @@
 /**
  * Crashes a node in the middle of a handler, for example between a write and its sync.
  *
- * While a crash is armed, handlers get a `WatchedHost`. It counts sends, writes and syncs, and throws a `CrashSignal`
- * at the chosen one. Earlier effects of the handler remain. Observers can inspect the state in `afterAbort` before the
- * node goes down.
+ * While a crash is armed, handlers receive a `WatchedHost`, which counts sends, writes and syncs and throws a
+ * `CrashSignal` at the chosen one. The handler's earlier effects are kept. Observers can inspect the state in
+ * `afterAbort` before the node goes down.
  */
 import type { Disk } from '../../disk/disk.ts';
 import type { NodeId, TimerId, Typed } from '../../values/ids.ts';
@@ -15,7 +15,7 @@ import { beginOutageFor, type CrashLoss } from './node-life.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
 
-/** Points in a handler at which the fault `crash-at` can stop a node. */
+/** Points in a handler at which a `crash-at` fault can stop a node. */
 export const CRASH_POINTS = [
   'before-send',
   'after-send',
@@ -26,8 +26,8 @@ export const CRASH_POINTS = [
 ] as const;
 
 /**
- * A send happens when the message enters the network, and a write when it reaches the cache. A sync happens when the
- * program requests it, including by `sendWhenDurable` and `whenDurable`.
+ * A point at which a handler can crash. A send counts when the message enters the network, a write when it reaches the
+ * cache, and a sync when the program requests it, including through `sendWhenDurable` and `whenDurable`.
  */
 export type CrashPoint = (typeof CRASH_POINTS)[number];
 
@@ -40,10 +40,10 @@ interface CrashOrder {
 }
 
 export interface ArmedCrash {
-  /** Label of the fault. */
+  /** The fault's label. */
   readonly label: string;
   readonly order: CrashOrder;
-  /** How many more times the handler must reach the point. 0: it has crashed. */
+  /** How many more times the node must reach the point before it crashes, or 0 once it has crashed. */
   left: number;
 }
 
@@ -66,7 +66,7 @@ export function refreshHost(node: SimNode, world: World): void {
   world.watchesHandlers = world.nodes.some(({ programHost }) => programHost instanceof WatchedHost);
 }
 
-/** Runs `body`, which calls handlers of the node. Returns false if the node crashed at an armed crash point. */
+/** Runs `body`, which calls the node's handlers. Returns false if the node crashed at an armed crash point. */
 export function runUnlessCrashed(node: SimNode, world: World, body: () => void): boolean {
   const host = node.programHost;
   if (!(host instanceof WatchedHost)) {
@@ -86,7 +86,7 @@ export function runUnlessCrashed(node: SimNode, world: World, body: () => void):
   return false;
 }
 
-/** Sends a message that awaited a sync. This is when its crash points are reached. */
+/** Sends a message that was waiting for a sync, passing through the send crash points. */
 export function sendReleased(node: SimNode, world: World, to: NodeId, code: number, message: Typed): void {
   const send = (): void => world.transmit(node.id, to, code, message);
   const host = node.programHost;
@@ -118,7 +118,7 @@ const WRITES: ReadonlySet<PropertyKey> = new Set([
 
 class WatchedHost implements Host {
   hasCrashed = false;
-  /** A crash point reads the message's type in the middle of its handler. */
+  /** Always false, because crash points read the message's type while its handler is running. */
   readonly handsOverMessages = false;
   readonly id: NodeId;
   readonly disk: Disk;
@@ -154,7 +154,7 @@ class WatchedHost implements Host {
     return result;
   }
 
-  /** Counts that the handler has reached a point. Throws CrashSignal if the node crashes here. */
+  /** Records that the handler reached a point. Throws CrashSignal if the node crashes here. */
   #reach(point: CrashPoint): void {
     let crashesHere = false;
     const handled = (this.#world.handled as Typed | undefined)?.type;
@@ -168,7 +168,7 @@ class WatchedHost implements Host {
     this.#refuseIfCrashed();
   }
 
-  /** Throws again if the program has caught the signal and continues. */
+  /** Throws CrashSignal if the node has crashed, even if the program caught an earlier signal and kept going. */
   #refuseIfCrashed(): void {
     if (this.hasCrashed) throw new CrashSignal();
   }
@@ -208,7 +208,7 @@ class WatchedHost implements Host {
     return this.#plain.exit(code);
   }
 
-  /** Wraps the disk, or a log, cell or file. Calls of the given methods are syncs or writes. */
+  /** Wraps a disk, log, cell or file so that calls to `methods` pass through the sync or write crash points. */
   #watch<T extends object>(target: T, methods: ReadonlySet<PropertyKey>, what: 'sync' | 'write'): T {
     return new Proxy(target, {
       get: (_, name) => {

@@ -1,6 +1,6 @@
 /**
- * The messages that `late-delivery` faults keep from one node until it has changed: it has restarted, or has another
- * epoch. They are still in the network, so they survive a crash of the node.
+ * Holds the messages that `late-delivery` faults withhold from a node until it restarts or its epoch changes. They are
+ * still in the network, so they survive if the node crashes.
  */
 import type { RandomStream } from '../../random/stream.ts';
 import type { ParkedEvent } from './work-queue.ts';
@@ -11,7 +11,7 @@ export interface Lateness {
   readonly changes?: number;
 }
 
-/** Differs after each change of a node. */
+/** A node's current boot and epoch. Late messages wait for either one to change. */
 export interface Incarnation {
   readonly bootCount: number;
   readonly epoch: number | string | undefined;
@@ -35,7 +35,7 @@ export class LateMessages {
   #messages: LateMessage[] = [];
   #seen: Incarnation | undefined = undefined;
 
-  /** Draws how many changes an arriving message waits for. 0: it is delivered now. */
+  /** Picks how many incarnation changes an arriving message waits for. Returns 0 to deliver it now. */
   drawChanges(random: RandomStream): number {
     const fault = this.faults.find(({ ppm }) => random.chance(ppm));
     return fault === undefined ? 0 : (fault.changes ?? 1);
@@ -45,7 +45,7 @@ export class LateMessages {
     this.#messages.push({ event, changesLeft: changes });
   }
 
-  /** Notes the node as it is now. Removes and returns the messages that have waited for enough changes. */
+  /** Records the node's current incarnation, then removes and returns the messages that have waited long enough. */
   takeDue(now: Incarnation): readonly ParkedEvent[] {
     if (now.bootCount === this.#seen?.bootCount && now.epoch === this.#seen.epoch) return NONE;
     this.#seen = now;

@@ -8,14 +8,14 @@ import { TIMER } from '../../events/event-kind.ts';
 import type { EventQueue } from '../../events/event-queue.ts';
 import type { SimNode } from './sim-node.ts';
 
-interface Surroundings {
+interface WorldContext {
   readonly queue: EventQueue;
   readonly streams: SeededStreams;
   readonly nowMicros: Micros;
 }
 
-/** Applies the changes that faults have made to the clocks of a node. */
-export function settleClock(node: SimNode, world: Surroundings): void {
+/** Applies pending fault changes to a node's clocks and reschedules its timers. */
+export function settleClock(node: SimNode, world: WorldContext): void {
   const { clock, timers } = node;
   const now = world.nowMicros;
   if (!clock.changesTimers) {
@@ -25,15 +25,15 @@ export function settleClock(node: SimNode, world: Surroundings): void {
   const readings = timers.slots.map(({ deadline }) => clock.readingAt(deadline, now));
   clock.settle(now);
   for (const [slot, reading] of readings.entries()) {
-    // A timer that is already due waits for its turn or for the end of a pause.
+    // Leave timers that are already due. They are only waiting for their turn or for a pause to end.
     const { token, deadline } = timers.slots[slot]!;
     if (token === 0 || deadline <= now) continue;
     moveTimer(node, slot, clock.deadlineFor(reading, now), world);
   }
 }
 
-/** Queues the timer again. The tie has its own random stream, so that other ties do not change. */
-function moveTimer({ id, name, timers }: SimNode, slot: number, deadline: Micros, world: Surroundings): void {
+/** Requeues a timer. Its tie-breaker comes from a separate stream, so that other events keep their order. */
+function moveTimer({ id, name, timers }: SimNode, slot: number, deadline: Micros, world: WorldContext): void {
   const pending = timers.slots[slot]!;
   pending.deadline = deadline;
   pending.queuedFor = deadline;

@@ -33,11 +33,11 @@ import type { FindingLog } from '../finding-log.ts';
 import type { SimNode } from './sim-node.ts';
 import type { TypeCodes } from '../type-codes.ts';
 
-/** Prepares values that a handler passes to its host: unwraps Immer drafts, and freezes in strict runs. Null: no-op. */
+/** Prepares values passed to the host: unwraps Immer drafts, and freezes in strict runs. Null if not needed. */
 export type Sealing = (<T>(value: T) => T) | null;
 
 /** The parts of `World` that handlers affect through their host. */
-interface Surroundings {
+interface WorldContext {
   readonly nowMicros: Micros;
   readonly eventCount: number;
   readonly queue: EventQueue;
@@ -77,10 +77,10 @@ export class NodeHost implements Host {
   readonly clock: NodeClock;
   readonly probe: Probe;
   readonly history: HistoryWriter;
-  readonly #world: Surroundings;
+  readonly #world: WorldContext;
   readonly #node: SimNode;
 
-  constructor(world: Surroundings, node: SimNode) {
+  constructor(world: WorldContext, node: SimNode) {
     this.id = node.id;
     this.disk = node.disk;
     this.random = node.random;
@@ -169,7 +169,7 @@ export class NodeHost implements Host {
     throw new ExitSignal(code);
   }
 
-  /** Checks the delay of a timer, and converts it to virtual time. */
+  /** Validates a timer's delay and converts it to virtual time. */
   #toVirtual(delay: Micros, timer: Typed): Micros {
     if (!Number.isInteger(delay) || delay < 0) refuseDelay(this.#node, delay);
     const { interventions, nowMicros } = this.#world;
@@ -232,10 +232,10 @@ class HostClock implements NodeClock {
 }
 
 class HostProbe implements RuntimeProbe {
-  readonly #world: Surroundings;
+  readonly #world: WorldContext;
   readonly #node: SimNode;
 
-  constructor(world: Surroundings, node: SimNode) {
+  constructor(world: WorldContext, node: SimNode) {
     this.#world = world;
     this.#node = node;
   }
@@ -246,7 +246,7 @@ class HostProbe implements RuntimeProbe {
 
   always(condition: boolean, name: string, expected: string, seen: string, about?: readonly TraceFact[]): void {
     const { tally } = this.#world;
-    // Code may call this only to fail. Correct runs would not list such a check: see `Failure.isCheckListed`.
+    // Some code only calls this to fail, so passing runs never list that check (see `Failure.isCheckListed`).
     if (condition === true || tally.checks.has(name)) tally.countCheck(name);
     if (condition === true && typeof name === 'string') return;
     // oxlint-disable-next-line typescript/unbound-method -- not called: marks where the stack trace starts
@@ -391,10 +391,10 @@ class HostProbe implements RuntimeProbe {
 }
 
 class HostHistory implements HistoryWriter {
-  readonly #world: Surroundings;
+  readonly #world: WorldContext;
   readonly #node: SimNode;
 
-  constructor(world: Surroundings, node: SimNode) {
+  constructor(world: WorldContext, node: SimNode) {
     this.#world = world;
     this.#node = node;
   }
@@ -424,7 +424,7 @@ class HostHistory implements HistoryWriter {
     const world = this.#world;
     const sealed = world.sealing === null ? result : world.sealing(result);
     world.history.end(this.#node.id, id, outcome, sealed);
-    // The results of processes may contain texts that differ between versions of Node.js, such as error messages.
+    // Omit results from processes, because strings such as error messages differ between Node.js versions.
     world.fingerprint.mixOutcome(outcome, this.#node.nodeKind.canCheckpoint ? sealed : undefined);
     world.tracer?.within('return', { node: this.#node.name, type: outcome, data: { id, result: sealed } });
   }

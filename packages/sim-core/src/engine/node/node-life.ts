@@ -10,19 +10,19 @@ import { ExitSignal, StopSignal, type ProgramEnd } from '../handlers/exit-signal
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
 
-/** The kind of crash. `process`: loses the state and the timers. `power`: loses unsynced writes too. */
+/** The kind of crash. A `process` crash loses state and timers, and a `power` crash also loses unsynced writes. */
 export type CrashLoss = 'process' | 'power';
 
-/** The time from the end of a process that a deploy has stopped to the start of its successor. */
+/** During a deploy, the delay between the old process exiting and the new one starting. */
 const SUCCESSOR_MICROS: Micros = 50 * MILLISECOND;
 
-/** The delay of a restart that backs off is the time since the end of the faults, divided by this. */
+/** With backoff, the restart delay is the time since the faults ended, divided by this. */
 const BACKOFF_DIVISOR = 4;
 
 /** Begins an outage in which the node loses power. Unsynced writes are lost even if the process was already dead. */
 export function losePower(node: SimNode, world: World): void {
   const endRecord = node.hasPower ? world.activity?.beginCrash(node, 'power') : undefined;
-  // The record of the crash has the files of a process.
+  // For processes, the crash record already lists the affected files.
   const isTraced = world.tracer !== null && node.nodeKind.inspector.filesOf === undefined;
   const contents = isTraced ? node.disk.save() : undefined;
   node.disk.losePower();
@@ -48,7 +48,7 @@ export function killProcess(node: SimNode, world: World): void {
   endProcess(node, world);
 }
 
-/** Begins an outage that never ends. The process can still close its connections, and then the machine is silent. */
+/** Shuts a node down permanently. Its connections are closed first, and then the machine goes silent. */
 export function shutDown(node: SimNode, world: World): void {
   killProcess(node, world);
   node.hasPower = false;
@@ -88,7 +88,7 @@ function stopProcess(node: SimNode, world: World): void {
   world.history.abandon(node.id);
 }
 
-/** Stops a program that has exited or did not catch a disk error. Schedules its restart, if its policy allows one. */
+/** Stops a program that exited or hit an uncaught disk error, and schedules a restart if its policy allows. */
 export function endProgram(node: SimNode, world: World, reason: ProgramEnd): void {
   if (reason instanceof StopSignal) return beginOutage(node, reason.loss, world);
   const isExit = reason instanceof ExitSignal;
@@ -109,7 +109,7 @@ export function endProgram(node: SimNode, world: World, reason: ProgramEnd): voi
   world.queue.push(world.nowMicros + delay, tie, RESTART, node.id, 0, 0, 0, undefined);
 }
 
-/** A process that still crashes in overtime backs off, as under a supervisor. Its boots would make the run very slow. */
+/** Returns the restart delay. A process that keeps crashing in overtime backs off, because boots are expensive. */
 function restartDelayOf({ disk, nodeKind }: SimNode, { overtime, nowMicros, quietFromMicros }: World): Micros {
   const backsOff = overtime.isPending && nodeKind.features.includes('signals');
   return Math.max(disk.restartMicros, backsOff ? Math.floor((nowMicros - quietFromMicros) / BACKOFF_DIVISOR) : 0);
@@ -123,7 +123,7 @@ export function endOutage(node: SimNode, world: World): void {
   else world.bootNode(node);
 }
 
-/** Begins an outage that `endOutageFor` ends. For faults that take a node down several times, or only maybe. */
+/** Begins a labeled outage for `endOutageFor` to end. Used by faults that may crash a node any number of times. */
 export function beginOutageFor(label: string, node: SimNode, loss: CrashLoss, world: World): void {
   node.downFor.push(label);
   beginOutage(node, loss, world);

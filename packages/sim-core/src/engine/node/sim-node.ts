@@ -18,14 +18,14 @@ import { TimerTable, type TimerTableSave } from './timer-table.ts';
 import type { ParkedEvent, WorkQueue, WorkSave } from './work-queue.ts';
 import type { NodeSpec } from '../world-spec.ts';
 
-/** How far a deploy has come with one node. */
+/** A deploy's progress on one node. */
 export interface Replacement {
-  /** The label of the fault. */
+  /** The deploy fault's label. */
   readonly label: string;
   /** `leaving`: out of rotation. `stopping`: asked to stop. `starting`: the successor is not ready yet. */
   phase: 'leaving' | 'stopping' | 'starting';
   readonly killAtMicros: Micros;
-  /** If so, the successor is ready when it listens too. */
+  /** Whether the old process was listening on a port. If so, the new one is not ready until it listens too. */
   readonly hasListened: boolean;
   readonly changesAddress: boolean;
   readonly version: string | undefined;
@@ -43,7 +43,7 @@ export class SimNode {
   readonly awaitingSync = new AwaitingSyncQueue();
   readonly clock: SimClock;
   readonly disk: SimDisk;
-  /** Ties of the node's timers. */
+  /** The random stream for timer tie-breakers. */
   readonly schedule: Stream;
   readonly random: Stream;
   /** Set right after construction, because the host needs the node. */
@@ -51,45 +51,45 @@ export class SimNode {
   /** The host that handlers receive: `host`, or a wrapper that crashes at a given point (`crash-points.ts`). */
   programHost!: Host;
   state: any = undefined;
-  /** Number of reasons for which the node is down. */
+  /** Number of overlapping outages that are keeping the node down. */
   downCount = 0;
-  /** Whether the machine runs, even if its process has ended. Only `onMessageAfterEnd` of its kind depends on it. */
+  /** Whether the machine is on, even if its process has ended. `NodeKind.onMessageAfterEnd` only runs if it is. */
   hasPower = true;
   /** Number of active faults that pause the node. */
   pauseCount = 0;
   bootCount = 0;
   /** See `RuntimeProbe.expectExit`. */
   expectedExitCount = 0;
-  /** Whether the program has ended and its restart policy keeps it down. Counts as one reason to be down. */
+  /** Whether the program exited and its restart policy keeps it down. This counts toward `downCount`. */
   hasExited = false;
   /** Labels of the faults that keep the node down and end its outage themselves. */
   downFor: string[] = [];
   /** Whether the node boots when its pause ends, because an outage ended during the pause. */
   awaitsBoot = false;
-  /** The end of a stall, or 0. Checkpoints leave it out: the kinds of nodes that stall have none. */
+  /** When the current stall ends, or 0. Not saved, since nodes that stall can't be checkpointed. */
   stalledUntilMicros: Micros = 0;
   /** Events that arrived during a pause. */
   parked: ParkedEvent[] = [];
-  /** Whether events reach their handlers at once. Otherwise `admission.ts` decides. */
+  /** Whether events reach their handlers immediately. Otherwise `admission.ts` decides. */
   isOpen = true;
   readonly work: WorkQueue;
   /** Whether the program can look up host names. */
   resolvesNames = true;
-  /** The fate of the connections that other nodes open. */
+  /** How the node treats inbound connections. */
   newConnections: NewConnections = 'accepted';
   /** See `RuntimeProbe.programFaults`. */
   programFaults = NO_FAULTS;
-  /** Set while a deploy replaces the process. Checkpoints leave it out: the kinds of nodes with signals have none. */
+  /** Set while a deploy is replacing the process. Not saved, since nodes with signals can't be checkpointed. */
   replacement: Replacement | undefined = undefined;
-  /** How often a deploy has given the node a new address. */
+  /** Number of times a deploy has given the node a new address. */
   addressChanges = 0;
-  /** Requests that gray failures hold, and the events held so far. */
+  /** The active gray failures' request filters, and the events they have held so far. */
   stuckRequests: StuckRequests[] = [];
   stuckEvents: StuckEvent[] = [];
   readonly late = new LateMessages();
   /** Crashes that will interrupt a handler. */
   armedCrashes: ArmedCrash[] = [];
-  /** The version of the program that was started last. Undefined: the default version. */
+  /** The program version that was started last, or undefined for the default version. */
   version: string | undefined = undefined;
   /** The version that active faults request. */
   wantedVersion: string | undefined = undefined;
@@ -124,7 +124,7 @@ export class SimNode {
     return this.downCount === 0 && !this.awaitsBoot;
   }
 
-  /** Only valid while the node is up. */
+  /** The current boot count and epoch. Only valid while the node is up. */
   get incarnation(): Incarnation {
     return { bootCount: this.bootCount, epoch: this.#spec.epoch?.(this.state) };
   }
@@ -144,12 +144,12 @@ export class SimNode {
     return restart === 'always' || (restart === 'on-failure' && exitCode !== 0);
   }
 
-  /** Frees the memory that a program keeps outside of its state. */
+  /** Frees the memory that a program keeps outside its state. */
   disposeProgram(): void {
     if (this.state !== undefined) this.nodeKind.dispose?.(this.state);
   }
 
-  /** The process has ended. If a deploy has asked it to, the next boot is that of its successor. */
+  /** Called when the process ends. If a deploy stopped it, switches to the new address and version. */
   handOver(): void {
     const { replacement } = this;
     if (replacement?.phase !== 'stopping') return;
@@ -172,7 +172,7 @@ export class SimNode {
     return true;
   }
 
-  /** Removes the effects of all faults, except on the disk and clocks, and except crashes and pauses. */
+  /** Removes all fault effects other than disk faults, clock faults, crashes and pauses. */
   restore(): void {
     this.work.restore();
     this.resolvesNames = true;

@@ -1,4 +1,4 @@
-/** Ends a sync: releases the messages and notifications that awaited it, or tells the program that the sync failed. */
+/** Completes a sync by releasing the messages and notifications waiting for it, or by reporting its failure. */
 import { DiskError } from '../../disk/disk-error.ts';
 import { sendReleased } from './crash-points.ts';
 import { checkResult, runThrough } from '../handlers/handlers.ts';
@@ -7,10 +7,10 @@ import { NOTIFICATION } from './awaiting-sync-queue.ts';
 import type { SimNode } from './sim-node.ts';
 import type { World } from '../world.ts';
 
-/** Code of a RELEASE event after a failed sync. */
+/** The RELEASE event code for a failed sync. */
 const FAILED = 1;
 
-/** Handles the end of a sync. If the node is paused or busy, the program learns of it later (`resumeAfterSync`). */
+/** Handles the end of a sync. If the node is paused or busy, the program is notified later (`resumeAfterSync`). */
 export function endSync(node: SimNode, world: World): void {
   world.tracer?.within('sync', { node: node.name });
   const isFailed = !node.disk.endSync();
@@ -19,14 +19,14 @@ export function endSync(node: SimNode, world: World): void {
   else releaseAwaitingSync(node, world);
 }
 
-/** Handles a RELEASE event: tells the program of a sync that ended earlier. */
+/** Handles a RELEASE event, which notifies the program of a sync that ended earlier. */
 export function resumeAfterSync(node: SimNode, code: number, world: World): void {
   world.tracer?.within('release', { node: node.name });
   if (code === FAILED) reportFailedSync(node, world);
   else releaseAwaitingSync(node, world);
 }
 
-/** Releases everything that awaited the writes that are now durable. */
+/** Releases everything that was waiting for writes that are now durable. */
 function releaseAwaitingSync(node: SimNode, world: World): void {
   if (node.awaitingSync.length === 0) return;
   if (world.runner === null) releaseInto(node, node.state, world);
@@ -39,7 +39,7 @@ function releaseIntoDraft(node: SimNode, runner: HandlerRunner, world: World): v
 
 /** Calls `onSyncFailed`. Throws DiskError, which stops the program, if there is no such handler. */
 function reportFailedSync(node: SimNode, world: World): void {
-  // Also drops what the program has queued since the failure: it may depend on the lost writes.
+  // Also drop anything queued since the failure, because it may depend on the lost writes.
   node.awaitingSync.clear();
   node.disk.markFailureReported();
   if (!node.isUp) return;

@@ -1,23 +1,23 @@
 /**
- * The pending timers of a node.
+ * A node's pending timers.
  *
- * Postponing a timer does not touch the event queue. The timer gets a later deadline, and is queued again when the old
- * entry is due. Otherwise, each heartbeat would leave a dead entry of the election timer in the queue.
+ * Postponing a timer does not touch the event queue. The timer just gets a later deadline and is requeued when the old
+ * entry comes due. Otherwise, every heartbeat would leave a stale election timer entry in the queue.
  *
- * The id of a timer is `token * SLOTS + slot`. The token is 0 once the timer has fired or was cancelled. A queue entry
- * fires the timer only if it has the ticket of the slot.
+ * A timer's id is `token * SLOTS + slot`. The slot's token is reset to 0 when the timer fires or is canceled. A queue
+ * entry only fires the timer if its ticket matches the slot's.
  */
 import type { TimerId, Typed } from '../../values/ids.ts';
 import type { Micros } from '../../values/time.ts';
 
-/** Maximum number of pending timers of a node. Programs that reach it leak timers. */
+/** Maximum number of pending timers per node. A program that reaches it is leaking timers. */
 const SLOTS = 4096;
 
 export interface TimerSlot {
   token: number;
   ticket: number;
   deadline: Micros;
-  /** Time of the queue entry: at or before the deadline. */
+  /** When the queue entry is due, which is at or before the deadline. */
   queuedFor: Micros;
   code: number;
   /** Undefined if the slot is free. */
@@ -30,7 +30,7 @@ export class TimerTable {
   #nextToken = 1;
   #nextTicket = 1;
 
-  /** Adds a timer and returns its slot. The caller must queue an entry with the ticket of the slot. */
+  /** Adds a timer and returns its slot. The caller must queue an entry with the slot's ticket. */
   add(timer: Typed, code: number, deadline: Micros): number {
     const slot = this.#free.pop() ?? this.#addSlot();
     const pending = this.slots[slot]!;
@@ -55,14 +55,14 @@ export class TimerTable {
     return this.slots[slot]!.token * SLOTS + slot;
   }
 
-  /** Returns -1 if the timer has fired or was canceled. */
+  /** Returns the timer's slot, or -1 if the timer already fired or was canceled. */
   slotOf(id: TimerId): number {
     const slot = id % SLOTS;
     const token = (id - slot) / SLOTS;
     return token !== 0 && this.slots[slot]?.token === token ? slot : -1;
   }
 
-  /** Invalidates the queue entry of a slot. Returns the ticket for a new entry. */
+  /** Invalidates a slot's queue entry and returns the ticket for a new one. */
   newTicket(slot: number): number {
     return (this.slots[slot]!.ticket = this.#nextTicket++);
   }

@@ -1,10 +1,9 @@
 /**
- * The processing capacity of a node: workers that serve one message each, and a bounded queue. A message is handled
- * when its service time is over. Overload, retry storms and metastable failures (Bronson et al., HotOS 2021) then occur
- * without a fault.
+ * Models a node's processing capacity as a bounded queue and workers that serve one message each. A message is handled
+ * when its service time has elapsed. This lets overload, retry storms and metastable failures (Bronson et al., HotOS
+ * 2021) emerge without any fault.
  *
- * Timers, syncs and messages to the node itself need no worker. The exception is a slow node, where all events need
- * one.
+ * Timers, syncs and a node's messages to itself bypass the workers, except under a `slow-node` fault.
  *
  * Not modeled: priorities, and cancelling requests whose client has given up.
  */
@@ -17,7 +16,7 @@ import type { Micros } from '../../values/time.ts';
 import { checkCapacity } from './check-capacity.ts';
 import type { CapacityOptions } from '../world-spec.ts';
 
-/** An event that waits for its node, because the node is paused, busy or has a gray failure. */
+/** An event that is deferred because the node is paused, busy or has a gray failure. */
 export interface ParkedEvent {
   readonly kind: number;
   readonly source: number;
@@ -43,13 +42,13 @@ export class WorkQueue {
   #nextTicket = 1;
 
   // Set by faults.
-  /** Added to every service time. If it is not 0, all events need a worker. */
+  /** Extra time added to every service time. If it is nonzero, all events need a worker. */
   slowMicros: Micros = 0;
-  /** Multiplies the service times. */
+  /** Scales all service times by this percentage. */
   servicePercent = 100;
   lostWorkers = 0;
 
-  /** `name` is the name of the node. Throws ContractError if the capacity is invalid. */
+  /** `name` is the node's name. Throws ContractError if the capacity is invalid. */
   constructor(
     capacity: CapacityOptions | undefined,
     name: string,
@@ -64,12 +63,12 @@ export class WorkQueue {
       capacity === undefined ? [] : messageNames.map((type) => capacity.serviceByType?.[type] ?? capacity.service);
   }
 
-  /** Created on first use. */
+  /** The queue's random stream, created on first use. */
   get #stream(): Stream {
     return (this.#knownStream ??= this.#streams.stream(this.#path));
   }
 
-  /** Whether no event needs a worker. */
+  /** Whether all events bypass the workers. */
   get isUnlimited(): boolean {
     return this.#capacity === undefined && this.slowMicros === 0;
   }
@@ -95,10 +94,10 @@ export class WorkQueue {
     return this.#capacity !== undefined && kind === MESSAGE && source !== self;
   }
 
-  /** Queues an event. Returns the event that was dropped because the queue was full: the new one or another. */
+  /** Queues an event. If the queue was full, returns the dropped event, which may be the new one. */
   add(event: ParkedEvent): ParkedEvent | undefined {
     const isFull = this.#capacity !== undefined && this.#waiting.length >= this.#capacity.queueLimit;
-    // A free worker takes the new event at once, so the queue cannot be too full for it.
+    // A free worker picks up the new event immediately, so the queue limit doesn't apply.
     const dropped = event.kind === MESSAGE && isFull && !this.hasFreeWorker ? this.#dropFor(event) : undefined;
     if (dropped !== event) this.#waiting.push(event);
     return dropped;
@@ -118,7 +117,7 @@ export class WorkQueue {
     return this.slowMicros > 0 || this.servicePercent !== 100 || this.lostWorkers > 0;
   }
 
-  /** Returns the kinds of faults that affect the last added event. */
+  /** Returns the fault kinds that affect the most recently added event. */
   faultsInEffect(): string[] {
     const kinds: string[] = [];
     if (this.slowMicros > 0) kinds.push('slow-node');
@@ -135,7 +134,7 @@ export class WorkQueue {
     return this.#busy < this.#workers;
   }
 
-  /** Starts to serve the oldest queued event. Returns undefined if there is no event or no free worker. */
+  /** Starts serving the oldest queued event. Returns undefined if there is no event or no free worker. */
   begin():
     | { readonly worker: number; readonly ticket: number; readonly micros: Micros; readonly tie: number }
     | undefined {
@@ -157,7 +156,7 @@ export class WorkQueue {
     return Math.floor((drawDelay(shape, this.#stream.next()) * this.servicePercent) / 100) + this.slowMicros;
   }
 
-  /** Frees the worker and returns the event that it has served. Returns undefined if the job was cancelled. */
+  /** Frees the worker and returns the event that it served. Returns undefined if the job was canceled. */
   end(worker: number, ticket: number): ParkedEvent | undefined {
     if (this.#tickets[worker] !== ticket) return undefined;
     const event = this.#served[worker];

@@ -124,7 +124,7 @@ describe('a budget', () => {
     expect(run(faults, { budget: spares }).faultsFired.map(({ at }) => at)).toEqual([100, 300]);
   });
 
-  it('counts kinds that damage durable data, and torn writes only with torn cells', () => {
+  it('counts faults that damage durable data, including torn writes only if they can tear cells', () => {
     const counted = FAULT_DEFINITIONS.filter((definition) => definition.damagesDurable !== undefined).map(
       ({ kind }) => kind,
     );

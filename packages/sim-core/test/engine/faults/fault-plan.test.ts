@@ -24,10 +24,10 @@ const byRole: Fault[] = [
   { kind: 'clock-step', at: 1_700_000, nodes: ['nobody'], stepMicros: 5 },
 ];
 
-describe('a fault that names a role', () => {
+describe('a fault that targets a role', () => {
   const scenario = ringScenario({ tokens: 16, faults: byRole, spec, link: { lossPpm: 20_000 } });
 
-  it('affects the node that has the role at the start, and the report contains its id', () => {
+  it("hits the node that has the role when the fault starts, and reports that node's id", () => {
     const { plan, faultsFired } = runSeed(scenario, '1');
     const [crash, pause, partition, oneWay, loss, rot, step] = plan.faults as any[];
     for (const targets of [crash.nodes, pause.nodes, partition.groups[0], oneWay.from]) {
@@ -41,7 +41,7 @@ describe('a fault that names a role', () => {
     expect(step).toEqual(byRole[6]);
   });
 
-  it('gives the same run if the resolved plan is replayed', () => {
+  it('produces the same run if the resolved plan is replayed', () => {
     for (let seed = 0; seed < sized(2, 20); seed += 1) {
       const report = runSeed(scenario, String(seed), { strict: true });
       expect(runSeed(scenario, String(seed), { strict: true, plan: report.plan })).toEqual(withoutFoundRoles(report));
@@ -72,7 +72,7 @@ describe('a fault that names a role', () => {
 describe('an invalid plan', () => {
   const run = (fault: unknown) => (): unknown => runSeed(ringScenario({ faults: [fault as Fault], spec }), '1');
 
-  it('is rejected if it names an unknown role, with a list of the roles', () => {
+  it('is rejected with a list of valid roles if it targets an unknown role', () => {
     const attempt = run({ kind: 'crash', at: 0, nodes: ['leader'] });
     expect(attempt).toThrow(ContractError);
     expect(attempt).toThrow("unknown node or role 'leader' in plan.faults[0]: expected one of busiest, second, nobody");
@@ -83,7 +83,7 @@ describe('an invalid plan', () => {
     [-1, 'is -1; expected a node id or a role'],
     [1.5, 'is 1.5; expected a node id or a role'],
     [NaN, 'is NaN; expected a node id or a role'],
-  ])('is rejected if it names the node %s', (node, message) => {
+  ])('is rejected if it targets node %s', (node, message) => {
     for (const fault of [
       { kind: 'crash', at: 0, nodes: [node] },
       { kind: 'partition', at: 0, groups: [[0], [node]] },
@@ -108,7 +108,7 @@ describe('an invalid plan', () => {
     expect(run(fault)).toThrow(message);
   });
 
-  it('is an error of the scenario, not a violation, if a role resolver throws', () => {
+  it('causes a scenario error rather than a violation if a role resolver throws', () => {
     const broken = (): never => {
       throw new TypeError('resolver');
     };
@@ -119,7 +119,7 @@ describe('an invalid plan', () => {
 });
 
 describe('removing one fault', () => {
-  /** All events except those of the fault. Without event indexes, which also count the fault's events. */
+  /** Returns all events except the fault's own. Omits event indexes, because the fault's events shift them. */
   function traceOf(faults: readonly Fault[], kind: string): unknown[] {
     const lines: unknown[] = [];
     const trace = (line: TraceLine): void => {

@@ -38,7 +38,7 @@ describe('an impairment limit', () => {
     expect(startedAt(faults)).toEqual([100_000, 270_000, 400_000]);
   });
 
-  it('counts a fault without an end until the end of the run', () => {
+  it('counts a permanent fault for the rest of the run', () => {
     const faults: readonly Fault[] = [
       { kind: 'crash', at: 100_000, nodes: [0] },
       { kind: 'crash', at: 2_900_000, until: 2_910_000, nodes: [1] },
@@ -46,7 +46,7 @@ describe('an impairment limit', () => {
     expect(startedAt(faults)).toEqual([100_000]);
   });
 
-  it('does not count slow nodes, lossy links and other nodes', () => {
+  it('ignores slow nodes, lossy links and nodes outside the limit', () => {
     const faults: readonly Fault[] = [
       { kind: 'crash', at: 100_000, nodes: [0, 3, 4] },
       { kind: 'slow-node', at: 200_000, nodes: [1, 2], handlerMicros: 200 },
@@ -73,7 +73,7 @@ describe('an impairment limit', () => {
     ],
     ['all but the largest of several groups', { kind: 'partition', at: 0, groups: [[0], [1], [2, 3, 4]] }, 2],
     ['one node of a separated pair', { kind: 'partial-partition', at: 0, pairs: [[0, 1]] }, 1],
-    ['one node that several others do not reach', { kind: 'one-way-partition', at: 0, from: [0], to: [1, 2, 3] }, 1],
+    ['one node that several others cannot reach', { kind: 'one-way-partition', at: 0, from: [0], to: [1, 2, 3] }, 1],
     ['nodes behind links that lose every message', { kind: 'loss', at: 0, ppm: 1_000_000, to: [0, 1] }, 2],
     ['nodes behind clogged links', { kind: 'clog', at: 0 }, 4],
   ])('counts %s as impaired', (_, fault, impaired) => {
@@ -81,14 +81,14 @@ describe('an impairment limit', () => {
     expect(startedAt([fault], [{ ...all, mostImpaired: impaired - 1 }])).toEqual([]);
   });
 
-  it('counts a node that is cut off from a node that it needs', () => {
+  it('counts a node that is cut off from one of its dependencies', () => {
     const fault: Fault = { kind: 'partition', at: 0, groups: [[0, 1, 2], [3]] };
     expect(startedAt([fault], [limit])).toEqual([0]);
     expect(startedAt([fault], [{ ...limit, mustReach: [4] }])).toEqual([0]);
     expect(startedAt([fault], [{ ...limit, mustReach: [3] }])).toEqual([]);
   });
 
-  it('counts a program that has stopped because of a disk error', () => {
+  it('counts a program that stopped because of a disk error', () => {
     const stopping = inbox({
       onTimer: (_state, _timer, { disk }) => disk.cell('a').write(1),
       start: (host) => void host.after(100_000, { type: 'Tick' }),

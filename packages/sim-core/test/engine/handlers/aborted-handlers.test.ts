@@ -28,7 +28,7 @@ const worker = (): AnyProgram =>
     },
   });
 
-/** Records its calls in order. For `abort`, also the state and whether the node is still up. */
+/** Records observer calls in order. For `abort`, it also records the state and whether the node is still up. */
 const loggingObserver: ObserverFactory = (view) => {
   let calls: unknown[] = [];
   const stateOf = (node: NodeId): unknown[] => [view.stateOf(node).begun ?? 0, view.stateOf(node).ended ?? 0];
@@ -43,7 +43,7 @@ const loggingObserver: ObserverFactory = (view) => {
 };
 
 const CRASH: Fault = { kind: 'crash-at', at: 1_000, until: 15_000, nodes: [0], point: 'after-send' };
-/** The first write of the second handler fails. The program restarts one second later. */
+/** The first write in the second handler fails. The program restarts one second later. */
 const FULL: Fault = { kind: 'disk-full', at: 15_000, until: 30_000, nodes: [0], capacityBytes: 1 };
 
 function scenario(faults: readonly Fault[]): Scenario {
@@ -74,7 +74,7 @@ describe.each([
   ['directly', false],
   ['through Immer', true],
 ])('an observer of interrupted handlers, run %s', (_, immer) => {
-  it('sees the state that a crash interrupted, before the node goes down', () => {
+  it('sees the partial state after a crash, before the node goes down', () => {
     expect(callsOf([CRASH], { immer }).slice(0, 5)).toEqual([
       ['boot', 0, 1],
       ['event', -1],
@@ -84,7 +84,7 @@ describe.each([
     ]);
   });
 
-  it('sees the state that a disk error interrupted', () => {
+  it('sees the partial state after a disk error', () => {
     expect(callsOf([FULL], { immer }).slice(0, 6)).toEqual([
       ['boot', 0, 1],
       ['event', 0],
@@ -96,7 +96,7 @@ describe.each([
   });
 
   it('is not called for an interrupted boot', () => {
-    // The node is down after a disk error until 1.02 s. Then its boot crashes, so the event must not name the node.
+    // A disk error keeps the node down until 1.02 s. Its boot then crashes, so `afterEvent` must not receive it.
     const inBoot: Fault = { kind: 'crash-at', at: 900_000, nodes: [0], point: 'after-write' };
     const calls = callsOf([FULL, inBoot], { immer });
     expect(calls.filter((line) => (line as unknown[])[0] === 'abort')).toEqual([['abort', 0, 2, 1, true, 2]]);
@@ -104,7 +104,7 @@ describe.each([
     expect(calls.filter((line) => (line as unknown[])[0] === 'event' && (line as unknown[])[1] === 0)).toHaveLength(1);
   });
 
-  it('sees the same after loading a checkpoint', () => {
+  it('receives the same calls after loading a checkpoint', () => {
     for (const faults of [[CRASH], [FULL], [CRASH, FULL]]) {
       const expected = callsOf(faults, { immer });
       for (const stopAt of [5_000, 12_000, 25_000, 500_000])

@@ -25,7 +25,7 @@ const directly: RunOptions = { strict: true, handlers: 'direct' };
 const throughImmer: RunOptions = { strict: true, handlers: 'immer' };
 
 describe('a run through Immer', () => {
-  it('gives the same strict report as a direct run, for many seeds of the ring', SLOW, () => {
+  it('produces the same strict report as a direct run for many ring seeds', SLOW, () => {
     const scenario = ringScenario({ tokens: 1, faults, link: { lossPpm: 5_000 } });
     for (let seed = 0; seed < sized(30, 500); seed += 1) {
       const options = { untilMicros: SECOND / 5 };
@@ -34,7 +34,7 @@ describe('a run through Immer', () => {
     }
   });
 
-  it('gives the same strict report for a state with Maps, Sets and nested arrays', SLOW, () => {
+  it('produces the same strict report for a state with Maps, Sets and nested arrays', SLOW, () => {
     const scenario = gossipScenario();
     let events = 0;
     for (let seed = 0; seed < sized(6, 40); seed += 1) {
@@ -46,7 +46,7 @@ describe('a run through Immer', () => {
     expect(events).toBeGreaterThan(sized(1_000, 8_000));
   });
 
-  it('gives the same trace with the same data', () => {
+  it('produces the same trace with the same data', () => {
     const traceOf = (options: RunOptions): unknown[] => {
       const lines: unknown[] = [];
       runSeed(gossipScenario(), '7', { ...options, trace: (line) => lines.push(structuredClone(line)) });
@@ -61,7 +61,7 @@ describe('a run through Immer', () => {
     expect(runSeed(scenario, '1', throughImmer)).toMatchObject({ verdict: 'pass' });
   });
 
-  it('gives the same violation if a handler throws', () => {
+  it('reports the same violation if a handler throws', () => {
     const throwing = inbox({
       start: (host) => void host.after(10, { type: 'Tick' }),
       onTimer(state) {
@@ -74,7 +74,7 @@ describe('a run through Immer', () => {
     expect(runSeed(scenarioOf({ programs: [throwing] }), '1', throughImmer)).toEqual(direct);
   });
 
-  it('gives the same report if a handler clones its state', () => {
+  it('produces the same report if a handler clones its state', () => {
     const cloning = inbox({
       start: (host) => void host.after(10, { type: 'Tick' }),
       onTimer: (state, _timer, host) => host.disk.cell('copy').write(structuredClone(state)),
@@ -112,11 +112,12 @@ describe('undraft', () => {
   const hasDrafts = (value: unknown): boolean => {
     if (typeof value !== 'object' || value === null) return false;
     if (isDraft(value)) return true;
-    const parts = value instanceof Map ? [...value].flat() : value instanceof Set ? [...value] : Object.values(value);
+    if (value instanceof Map) return hasDrafts([...value].flat());
+    const parts = value instanceof Set ? [...value] : Object.values(value);
     return parts.some((part) => hasDrafts(part));
   };
 
-  it('replaces drafts at any depth by their current contents', () => {
+  it('replaces drafts at any depth with their current contents', () => {
     const cases: [(draft: any) => unknown, unknown][] = [
       [(draft) => draft.list, [{ a: 7 }]],
       [(draft) => ({ deep: [1, { entries: draft.list[0] }] }), { deep: [1, { entries: { a: 7 } }] }],

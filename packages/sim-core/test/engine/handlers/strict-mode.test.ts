@@ -101,11 +101,11 @@ describe('a strict run', () => {
     expect(violations[0]?.seen).toMatch(/^TypeError: Cannot (add|assign|change)/);
   });
 
-  it.each(Object.entries(OFFENDERS))('is necessary: a normal run does not detect a handler that %s', (_, offender) => {
+  it.each(Object.entries(OFFENDERS))('is needed to detect a handler that %s', (_, offender) => {
     expect(run(offender, {})).toMatchObject({ verdict: 'pass' });
   });
 
-  it('allows changes of copies', () => {
+  it('allows copies to be changed', () => {
     const careful = program(
       (host) => {
         host.send(0, { type: 'Note', items: [1] });
@@ -122,7 +122,7 @@ describe('a strict run', () => {
     expect(run(careful, { strict: true })).toMatchObject({ verdict: 'pass', events: 1 });
   });
 
-  it('names the node and path of data that is not plain', () => {
+  it('reports the node and path of data that is not plain', () => {
     const offender = program((host) => host.send(0, { type: 'Note' }), {
       onMessage: (state) => void (state.a = { f: () => {} }),
     });
@@ -131,7 +131,7 @@ describe('a strict run', () => {
   });
 });
 
-/** Two nodes get the same array in their options, and append to it. */
+/** Two nodes get the same array in their options and append to it. */
 function sharedOptions(): ReturnType<typeof scenarioOf> {
   const sharing = program(() => ({}), {
     start(host, options) {
@@ -154,7 +154,7 @@ function sharedOptions(): ReturnType<typeof scenarioOf> {
 describe('an object that two states share', () => {
   const runOf = (options: Parameters<typeof runSeed>[2]): RunReport => runSeed(sharedOptions(), '1', options);
 
-  it('stops a strict run when it is changed, and names its owner', () => {
+  it('stops a strict run when it is changed, and reports its owner', () => {
     expect(runOf({ strict: true }).violations).toMatchObject([
       {
         seen: expect.stringContaining(
@@ -165,7 +165,7 @@ describe('an object that two states share', () => {
     ]);
   });
 
-  it('causes different direct runs and runs through Immer', () => {
+  it('makes direct runs differ from runs through Immer', () => {
     expect(runOf({ strict: true }).fingerprint).not.toBe(runOf({ strict: true, handlers: 'immer' }).fingerprint);
   });
 
@@ -192,7 +192,7 @@ describe('the explanation of a forbidden change', () => {
     return runSeed(scenarioOf({ programs: [sharing, sharing] }), '1', { strict: true }).violations[0]?.seen;
   };
 
-  it('names the node that passed the object to its host', () => {
+  it('identifies the node that passed the object to its host', () => {
     expect(explain((state) => (state.table.x = 1))).toMatch(
       /\(n1 \(inbox\) changed table of state: n1 handed it to its host in event 1, in 'Note';/,
     );
@@ -201,7 +201,7 @@ describe('the explanation of a forbidden change', () => {
     );
   });
 
-  it('names the sender of a changed message', () => {
+  it('identifies the sender of a changed message', () => {
     expect(explain((_state, message) => (message.x = 1))).toMatch(
       /changed the message or timer that it handled: n2 handed it to its host in event \d+, in 'Ping';/,
     );
@@ -258,7 +258,7 @@ describe('deepFreeze', () => {
 describe('deferFreezing', () => {
   const newValue = () => ({ count: 1, list: [1], map: new Map([['a', 1]]), set: new Set([1]) });
 
-  it('calls once and freezes nothing if nothing changes', () => {
+  it('runs the callback once and freezes nothing if nothing changes', () => {
     const values: object[] = [];
     deferFreezing(() => values.push(deepFreeze(newValue())));
     expect(values.map((value) => Object.isFrozen(value))).toEqual([false]);
@@ -277,12 +277,12 @@ describe('deferFreezing', () => {
     expect(structuredClone(value)).toStrictEqual(newValue());
   });
 
-  it('makes a change throw that happens only once in the life of an object', () => {
+  it('throws on a change even if it only happens once per object', () => {
     const options: { cache?: object } = {};
     expect(() => deferFreezing(() => (deepFreeze(options).cache ??= {}))).toThrow(TypeError);
   });
 
-  it('reports the change instead of an error that it has caused', () => {
+  it('reports the change rather than the error it caused', () => {
     const body = (): never => {
       deepFreeze(newValue()).list.pop();
       throw new RangeError('the list is empty');
@@ -290,13 +290,13 @@ describe('deferFreezing', () => {
     expect(() => deferFreezing(body)).toThrow(TypeError);
   });
 
-  it('freezes at once what it has no room to remember', SLOW, () => {
+  it('freezes objects immediately when it has no room left to track them', SLOW, () => {
     const items = Array.from({ length: 200_000 }, () => ({}));
     deferFreezing(() => deepFreeze(items));
     expect([Object.isFrozen(items[0]), Object.isFrozen(items.at(-1))]).toEqual([false, true]);
   });
 
-  it('passes on other errors, and freezes again afterwards', () => {
+  it('rethrows other errors and resumes freezing afterward', () => {
     expect(() => deferFreezing(() => BigInt(0.5))).toThrow(RangeError);
     expect(Object.isFrozen(deepFreeze({}))).toBe(true);
   });

@@ -30,7 +30,7 @@ function arrivals(world: World): [number, string][] {
 const texts = (world: World): string[] => arrivals(world).map(([, text]) => text);
 
 describe('a node with limited capacity', () => {
-  it('handles a message after its service time, and queues the others', () => {
+  it('handles a message after its service time and queues the others', () => {
     const world = worldWith({});
     burst(world, 0, 3);
     world.runUntil(5_000);
@@ -44,7 +44,7 @@ describe('a node with limited capacity', () => {
     expect([world.view.queueLengthOf(1), world.view.queueLengthOf(0)]).toEqual([0, 0]);
   });
 
-  it('serves one message per worker at the same time', () => {
+  it('serves one message per worker concurrently', () => {
     const world = worldWith({ workers: 2 });
     burst(world, 0, 3);
     world.runUntil(100_000);
@@ -55,7 +55,7 @@ describe('a node with limited capacity', () => {
     ]);
   });
 
-  it('uses the service time of the message type', () => {
+  it('uses the service time configured for each message type', () => {
     const world = worldWith({ serviceByType: { Ping: { kind: 'constant', micros: 3 } } });
     hostOf(world, 0).send(1, { type: 'Ping' });
     world.runUntil(100_000);
@@ -106,7 +106,7 @@ describe('a node with limited capacity', () => {
     expect([texts(world), fired(world, 1)]).toEqual([['own'], [expect.objectContaining({ atMicros: 2_040 })]]);
   });
 
-  it('loses all queued and served messages in a crash', () => {
+  it('loses all queued and in-progress messages in a crash', () => {
     const world = worldWith({}, [{ kind: 'crash', at: 5_000, until: 6_000, nodes: [1] }]);
     burst(world, 0, 3);
     burst(world, 7_000, 1);
@@ -114,7 +114,7 @@ describe('a node with limited capacity', () => {
     expect(arrivals(world)).toEqual([[18_000, '0']]);
   });
 
-  it('does not handle served messages during a pause', () => {
+  it('defers messages whose service time ends during a pause', () => {
     const world = worldWith({}, [{ kind: 'pause', at: 5_000, until: 50_000, nodes: [1] }]);
     burst(world, 0, 2);
     burst(world, 6_000, 1);
@@ -148,7 +148,7 @@ describe('a node with limited capacity', () => {
       { service: { kind: 'constant', micros: -1 } },
       '`service.micros` of the capacity of n2 is -1; expected microseconds, an integer >= 0',
     ],
-  ])('that makes no sense is refused: %j', (capacity, message) => {
+  ])('is rejected if its options are invalid: %j', (capacity, message) => {
     expect(() => worldWith(capacity as Partial<CapacityOptions>)).toThrow(message);
   });
 });

@@ -17,12 +17,12 @@ describe('a crash', () => {
     sendAt(world, 6_000, 'sent and arriving while it is down');
     sendAt(world, 7_500, 'in flight when the node comes up');
     world.runUntil(20_000);
-    // The restart has created a new state, without the earlier messages.
+    // The restart created a new state without the earlier messages.
     expect(notes(world, 1)).toEqual(['in flight when the node comes up']);
     expect(world.network.counts.toDownNode).toBe(2);
   });
 
-  it('does not affect messages that the node has sent', () => {
+  it('does not affect messages that the node already sent', () => {
     const world = worldWith({ kind: 'crash', at: 500, nodes: [0] });
     sendAt(world, 0, 'last words');
     world.runUntil(20_000);
@@ -64,7 +64,7 @@ describe('a crash', () => {
     ]);
   });
 
-  it('overlaps with another: the node restarts once, after both', () => {
+  it('that overlaps another restarts the node only once, after both end', () => {
     const world = worldWith(
       { kind: 'crash', at: 1_000, until: 5_000, nodes: [1] },
       { kind: 'crash', at: 2_000, until: 9_000, nodes: [1] },
@@ -125,7 +125,7 @@ describe('a pause', () => {
     expect(notes(world, 1)).toEqual(['arrived during the pause, after the restart']);
   });
 
-  it('keeps its delayed events if another pause starts at its end', () => {
+  it('keeps its delayed events if another pause starts just as it ends', () => {
     const world = worldWith(
       { kind: 'pause', at: 1_000, until: 5_000, nodes: [1] },
       { kind: 'pause', at: 5_000, until: 9_000, nodes: [1] },

@@ -67,14 +67,12 @@ describe.each([
   ] as const)('%s, occurrence %i, keeps only the earlier writes', (point, occurrence, expected) => {
     const world = run({ point, occurrence, loss: 'process' } as Partial<Fault>, { immer });
     expect(disk(world)).toEqual(expected);
-    expect(notes(world, 0)).toEqual(
-      point === 'after-write' && occurrence === 1 ? [] : occurrence === 2 ? ['second'] : [],
-    );
-    // The requested sync had no time to end.
+    expect(notes(world, 0)).toEqual(occurrence === 2 ? ['second'] : []);
+    // The requested sync had no time to complete.
     expect(disk(run({ point, occurrence } as Partial<Fault>, { immer }))).toEqual([undefined, 0]);
   });
 
-  it('can hit between a write and its sync, also for the sync of sendWhenDurable', () => {
+  it('can hit between a write and its sync, including a sync started by sendWhenDurable', () => {
     for (const point of ['before-sync', 'after-sync'] as const) {
       const plain = run({ point, loss: 'process' } as Partial<Fault>, { immer });
       expect([disk(plain), notes(plain, 2)]).toEqual([[1, 0], []]);
@@ -91,7 +89,7 @@ describe.each([
     }
   });
 
-  it('counts a message of sendWhenDurable when it is sent', () => {
+  it('counts a sendWhenDurable message when it is actually sent', () => {
     const program = inbox({
       onMessage(_state, _message, _from, host) {
         host.disk.cell('vote').write('n1');
@@ -103,7 +101,7 @@ describe.each([
     expect(world.view.durableDiskOf(1).readCell('vote')).toBe('n1');
   });
 
-  it('keeps the state changes so far, and cancels the timers', () => {
+  it('keeps earlier state changes and cancels the timers', () => {
     const program = worker((_host, state) => (state.begun = true));
     const world = run({ point: 'after-write', occurrence: 2 } as Partial<Fault>, { immer, program });
     expect(world.view.stateOf(1)).toMatchObject({ received: [{ from: 0, message: { type: 'Ping' } }], begun: true });
@@ -141,7 +139,7 @@ describe.each([
     );
   });
 
-  it('does not happen if the node reaches the point after the end of the fault', () => {
+  it('does not happen if the node reaches the point after the fault ends', () => {
     const world = run({ point: 'after-send', occurrence: 3 } as Partial<Fault>, { immer });
     world.runUntil(60_000);
     expect([world.view.stateOf(1).finished, world.view.bootCountOf(1), world.watchesHandlers]).toEqual([
@@ -197,7 +195,7 @@ describe.each([
 });
 
 describe('a crash point', () => {
-  it('is part of the trace, and hides the node from observers', () => {
+  it('appears in the trace and hides the node from observers', () => {
     const lines: TraceLine[] = [];
     const touched: number[] = [];
     const observer = (): Observer => ({ afterEvent: (node) => void touched.push(node), save: () => 0, load: () => {} });
@@ -229,7 +227,7 @@ describe('a crash point', () => {
   });
 });
 
-describe('two crash points of a node', () => {
+describe('two crash points on one node', () => {
   it('take effect one after the other', () => {
     const world = worldOf({
       link,

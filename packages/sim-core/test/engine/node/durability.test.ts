@@ -69,7 +69,7 @@ describe('sendWhenDurable', () => {
     );
   });
 
-  it('still sends messages if the disk is wiped meanwhile', () => {
+  it('still sends messages if the disk is wiped while they wait', () => {
     const world = worldOf({ link, faults: [{ kind: 'wipe-disk', at: 500, nodes: [0] }] });
     const host = hostOf(world, 0);
     host.disk.log('wal').append('a');
@@ -83,7 +83,7 @@ describe('sendWhenDurable', () => {
 });
 
 describe('whenDurable', () => {
-  it('fires once all earlier writes are durable, in the event of the sync', () => {
+  it('fires during the sync event that makes all earlier writes durable', () => {
     const world = worldOf();
     const host = hostOf(world, 0);
     host.disk.cell('term').write(1);
@@ -94,7 +94,7 @@ describe('whenDurable', () => {
     expect(fired(world, 0)).toEqual([{ atMicros: 1_000, timer: { type: 'Saved' } }]);
   });
 
-  it('fires in an event of its own if all writes are durable', () => {
+  it('fires in a separate event if all writes are already durable', () => {
     const world = worldOf();
     hostOf(world, 0).whenDurable({ type: 'Saved' });
     expect(fired(world, 0)).toEqual([]);
@@ -102,7 +102,7 @@ describe('whenDurable', () => {
     expect(fired(world, 0)).toHaveLength(1);
   });
 
-  it('is cancelled by a crash', () => {
+  it('is canceled by a crash', () => {
     const world = worldOf({ faults: [{ kind: 'crash', at: 500, until: 600, nodes: [0] }] });
     hostOf(world, 0).disk.cell('term').write(1);
     hostOf(world, 0).whenDurable({ type: 'Saved' });
@@ -110,7 +110,7 @@ describe('whenDurable', () => {
     expect(fired(world, 0)).toEqual([]);
   });
 
-  it('waits for the end of a pause, like the messages', () => {
+  it('waits for a pause to end, as messages do', () => {
     const world = worldOf({ link, faults: [{ kind: 'pause', at: 500, until: 3_000, nodes: [0] }] });
     const host = hostOf(world, 0);
     host.disk.cell('term').write(1);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { QUIET_LINK, runSeed, type AnyProgram, type Scenario } from '../../../src/index.ts';
 
-test('a node gets each input at its time, even more than it can have timers, except while it is down', () => {
+test('a node receives each input on time unless it is down, even if the inputs exceed the timer limit', () => {
   const times = Array.from({ length: 10_000 }, (_, position) => 10 * position);
   const seen: number[] = [];
   const program: AnyProgram = {

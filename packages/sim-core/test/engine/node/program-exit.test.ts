@@ -36,16 +36,16 @@ function boots(code: number, restart?: RestartPolicy, faults: readonly Fault[] =
   return report.coverage['boot'];
 }
 
-it('starts a program again after a failure, but not after a success', () => {
+it('restarts a program after a failure but not after a clean exit', () => {
   expect(boots(1)).toBe(4);
   expect(boots(0)).toBe(1);
 });
 
-it('follows the restart policy of the node', () => {
+it("follows the node's restart policy", () => {
   expect(boots(0, 'always')).toBe(4);
   expect(boots(1, 'never')).toBe(1);
 });
 
-it('starts a program that has ended when the power returns', () => {
+it('restarts an exited program when power returns', () => {
   expect(boots(0, 'on-failure', [{ kind: 'crash', nodes: [0], at: 3 * SECOND, until: 4 * SECOND }])).toBe(2);
 });

@@ -54,7 +54,7 @@ describe('a timer', () => {
     expect(firedAt()).toEqual([[100, 'a']]);
   });
 
-  it('does not fire after it is cancelled', () => {
+  it('does not fire after it is canceled', () => {
     const { world, host, firedAt } = oneNode();
     const id = host.after(500, alarm('cancelled'));
     host.after(500, alarm('kept'));
@@ -65,7 +65,7 @@ describe('a timer', () => {
     expect(firedAt()).toEqual([[500, 'kept']]);
   });
 
-  it('cannot be reset after it has fired or was cancelled', () => {
+  it('cannot be reset after it has fired or was canceled', () => {
     const { world, host, firedAt } = oneNode();
     const gone = host.after(500, alarm('cancelled'));
     const over = host.after(500, alarm('fired'));
@@ -106,7 +106,7 @@ describe('a timer', () => {
     expect(() => host.resetTimer(id, delay)).toThrow('expected microseconds');
   });
 
-  it('is cancelled by a crash, and its id is invalid after the restart', () => {
+  it('is canceled by a crash, and its id is invalid after the restart', () => {
     const { world, host, firedAt } = oneNode({ faults: [{ kind: 'crash', at: 100, until: 200, nodes: [0] }] });
     const id = host.after(500, alarm('before the crash'));
     world.runUntil(250);
@@ -130,7 +130,7 @@ describe('a timer that is due during a pause', () => {
     expect(firedAt()).toEqual([[2_000, 'a']]);
   });
 
-  it('can still be cancelled or reset by earlier events', () => {
+  it('can still be canceled or reset by earlier events', () => {
     let ids: TimerId[] = [];
     const program = inbox({
       onMessage: (_state, _message, _from, host) => {
@@ -186,7 +186,7 @@ describe('timers on a drifting clock', () => {
   });
 });
 
-describe('pending timers, when the rate of the clock changes,', () => {
+describe('when the clock rate changes, pending timers', () => {
   /** Returns the virtual time at which a timer of 1 s fires. */
   function firesAfter(...faults: Fault[]): number | undefined {
     const world = worldOf({ programs: [inbox()], faults });
