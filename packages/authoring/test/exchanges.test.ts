@@ -119,11 +119,11 @@ describe('an exchange that never ends', () => {
 
   it.each([
     { disable: ['run/exchanges-end:peer'] },
-    { accept: { 'run/exchanges-end: messages of * never stop': 'known' } },
+    { accept: { 'run/exchanges-end: messages from * never stop': 'known' } },
   ])('passes with the rules %j', (rules) => expect(run(scenarioWith(echo, { rules })).violations).toEqual([]));
 
   it('ends the run if it multiplies', SLOW, () => {
-    expect(run(scenarioWith(() => [0, 0])).violations[0]!.seen).toContain('they multiply');
+    expect(run(scenarioWith(() => [0, 0])).violations[0]!.seen).toContain('they are multiplying');
   });
 });
 

@@ -40,7 +40,7 @@ it('goes on until a check holds, and counts how long that took', () => {
 
 it('reports a check that never holds as stuck, at its first miss', () => {
   expect(runSeed(holdsAfter(1_000), '1').violations).toMatchObject([
-    { seen: 'the check returned false (still so after 1m without faults)', atMicros: 10 * SECOND },
+    { seen: 'the check returned false (still failing after 1m without faults)', atMicros: 10 * SECOND },
   ]);
 });
 

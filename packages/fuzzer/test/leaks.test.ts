@@ -93,7 +93,7 @@ describe('a strict run detects', () => {
   it('a state that two runs share', () => {
     expect(strictRun('a state that two runs share')).toBe('nothing');
     expect(strictRun('a state that two runs share')).toMatch(
-      /\(n1 \(leaky\) changed runs of state: state.runs of n1 is the same object as one in the state of n1 in an earlier run: a module or a closure keeps it; /,
+      /\(n1 \(leaky\) changed runs of state: state.runs of n1 is the same object as one in the state of n1 in an earlier run: a module or closure holds on to it; /,
     );
   });
 });

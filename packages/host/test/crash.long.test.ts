@@ -80,5 +80,7 @@ test('the simulator replays a capture with kills exactly, and detects a changed 
   expect([omittedCount, replay(store).violations]).toEqual([0, []]);
   expect(clientState).toEqual({ acknowledged });
   const changed = replay({ ...store, onTimer: (_, put, host) => host.send(1, { ...put, number: -1 }) });
-  expect(changed.violations).toMatchObject([{ property: FOLLOWS_CAPTURE, seen: 'this message with other contents' }]);
+  expect(changed.violations).toMatchObject([
+    { property: FOLLOWS_CAPTURE, seen: 'that message with different contents' },
+  ]);
 });

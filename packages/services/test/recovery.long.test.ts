@@ -23,7 +23,9 @@ async function seenWith(
 const BUSY = 'setInterval(poll, 10);';
 
 it('gives up on a busy system after two minutes, and names the option that waits longer', async () => {
-  expect(await seenWith(BUSY)).toMatch(/still so after 1[23]\ds without faults; to wait longer, set `recoversWithin`/);
+  expect(await seenWith(BUSY)).toMatch(
+    /still failing after 1[23]\ds without faults; to wait longer, set `recoversWithin`/,
+  );
   expect(await seenWith(BUSY, { recoversWithin: '4m' })).toBeUndefined();
 });
 

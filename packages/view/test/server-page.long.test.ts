@@ -142,7 +142,7 @@ it('contains no secret of a parameter, a row or a command', async () => {
 });
 
 it('marks a fault that targets a call only from the start of that call to its end', async () => {
-  expect(await rowOf('INCR visits').innerText()).toContain('Fault: bank sends INCR visits to cache, and gets a reset');
+  expect(await rowOf('INCR visits').innerText()).toContain('Fault: bank sends INCR visits to cache and gets a reset');
   const { faults, activity } = JSON.parse(readContent(file)).runs[0].precomputed.run;
   const calls = activity.calls.filter(({ fault }: any) => fault !== undefined);
   expect(calls).toHaveLength(2);

@@ -30,7 +30,8 @@ export interface RuleFacts extends RunFacts, Pick<Roster, 'groups'>, Pick<Checke
 /** Returns the rules as the engine takes them, or undefined if none is on. */
 export function combineEndRules(all: readonly EndRule[], run: RuleFacts): EndRules | undefined {
   const rules = all.filter((each) => run.isOn(each.rule) && each.applies?.(run) !== false);
-  const verdict = ` (still so after ${formatDuration(run.limitMicros)} without faults, the time of \`recoversWithin\`)`;
+  const limit = formatDuration(run.limitMicros);
+  const verdict = ` (still failing after ${limit} without faults, the \`recoversWithin\` limit)`;
   const suspect = (view: WorldView, each: EndRule): Suspicion[] =>
     Object.entries(run.groups)
       .filter(([group]) => run.isOn(each.rule, group))

@@ -72,7 +72,7 @@ it('can be verified, shrunk, replayed, debugged and viewed', async () => {
   });
   expect(await barksim(['replay', failure!])).toMatchObject({
     status: 1,
-    stdout: expect.stringContaining('still so after'),
+    stdout: expect.stringContaining('still failing after'),
   });
   expect(await barksim(['debug', failure!])).toMatchObject({
     status: 0,

@@ -418,7 +418,7 @@ export class Guest {
       const note = create();
       return { type: 'placed-note', ...note, text: inOneLine(note.text).trimEnd() };
     };
-    this.probe.tell(fact, ({ text, place }) => textAt(text, place), isDetail);
+    this.probe.noteFact(fact, ({ text, place }) => textAt(text, place), isDetail);
   }
 
   note(text: () => string, isDetail = false): void {

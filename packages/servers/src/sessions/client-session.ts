@@ -173,7 +173,7 @@ export abstract class ClientSession<Batch extends object = object> {
 }
 
 function tell({ probe }: DeviceHost, fact: () => SessionFact, isDetail = false): void {
-  probe.tell(fact, describeWithTime, isDetail);
+  probe.noteFact(fact, describeWithTime, isDetail);
 }
 
 function describeWithTime(fact: SessionFact): string {

@@ -21,7 +21,7 @@ function connect() {
     identity: { name: 'db', addresses: {} },
     port: 27_017,
   });
-  const host = { name: 'db', monotonicMicros: () => 0, probe: { tell() {} } } as unknown as DeviceHost;
+  const host = { name: 'db', monotonicMicros: () => 0, probe: { noteFact() {} } } as unknown as DeviceHost;
   const server = { database: 'test', isReplicaSet: true, always: {}, eventually: {}, locate: () => undefined };
   const protocol = new MongoProtocol(server, link, host, undefined);
   const connection = link.connect({ onData() {}, onClose() {} });

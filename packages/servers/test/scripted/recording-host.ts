@@ -34,7 +34,7 @@ export function recordingHost(place = placeOf()) {
     isUndisturbed: () => node.isUndisturbed,
     programFaults: () => node.faults,
     note: (text: string) => node.notes.push(text),
-    tell(fact: () => object, describe: (fact: object) => string, isDetail: boolean) {
+    noteFact(fact: () => object, describe: (fact: object) => string, isDetail: boolean) {
       node.facts.push(fact());
       if (!isDetail) node.notes.push(describe(fact()));
     },

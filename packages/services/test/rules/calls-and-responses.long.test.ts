@@ -174,7 +174,7 @@ describe('process/recovers', () => {
 
   it('reports a route that only fails since a failed start', async () => {
     expect(await verdictWith(cached(503))).toMatch(
-      /^process\/recovers: server answers each request GET \/orders\/\* with status 503\. .*still so after 6m/,
+      /^process\/recovers: server answers each request GET \/orders\/\* with status 503\. .*still failing after 6m/,
     );
   });
 

@@ -67,7 +67,7 @@ describe('the shrinker of services', () => {
   it('shows a bug that needs no fault with none, and with the verdict of the whole patience', async () => {
     const { plan, violation } = await shrink(scenarios.stuck, [pause(6), onAdd('fail', 2), pause(8)]);
     expect([plan.faults, plan.interventions, plan.workload!.steps.length]).toEqual([[], undefined, 1]);
-    expect(violation.seen).toContain('still so after 6m');
+    expect(violation.seen).toContain('still failing after 6m');
   });
 
   it('removes the steps before the call that a fault hits', async () => {

@@ -230,13 +230,13 @@ describe('a final check', () => {
 
   it('fails if the system is slower than `recoversWithin`', async () => {
     expect((await violationOf(scenarios.tooSlow))!.seen).toMatch(
-      /is not ready .*too slow or stuck: still so after 20s/,
+      /is not ready .*too slow or stuck: still failing after 20s/,
     );
   });
 
   it('fails if the system is stuck, at its first miss, and again in a replay', SLOW, async () => {
     const report = await run(scenarios.stuck);
-    expect(report.violations[0]!.seen).toMatch(/id1 is not ready \(.*store\.sim\.ts:\d+\) \(still so after 6m/);
+    expect(report.violations[0]!.seen).toMatch(/id1 is not ready \(.*store\.sim\.ts:\d+\) \(still failing after 6m/);
     expect(report.simulatedMicros - report.violations[0]!.atMicros).toBeGreaterThan(5 * MINUTE);
     const replay = await callFromEventLoop(() => replayFailure(scenarios.stuck, failureOf(scenarios.stuck, report)!));
     expect([replay.outcome, replay.isSameRun]).toEqual(['reproduced', true]);

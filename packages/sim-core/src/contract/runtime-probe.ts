@@ -18,7 +18,7 @@ export type NewConnections = 'accepted' | 'refused' | 'closed';
  * Work that a run may skip:
  *
  * - `copy-on-receipt`: a second copy of each message, so that checks see it as it was before its handler ran
- * - `file-stack`, `socket-stack`, `interval-stack`: a stack trace per resource, so that a rule can report its source line
+ * - `file-stack`, `socket-stack`, `interval-stack`: a stack trace per resource, so that a rule can report its line
  */
 export type Shortcut = 'copy-on-receipt' | 'file-stack' | 'socket-stack' | 'interval-stack';
 
@@ -37,7 +37,7 @@ export interface RuntimeProbe extends Probe {
   /** Declares that the program contains this check. A campaign can't pass unless the check runs. */
   declareCheck(name: string): void;
   /** Adds a structured note to the trace, with `inWords` supplying its text. The callbacks only run when tracing. */
-  tell<Fact extends TraceFact>(fact: () => Fact, inWords: (fact: Fact) => string, isDetail?: boolean): void;
+  noteFact<Fact extends TraceFact>(fact: () => Fact, inWords: (fact: Fact) => string, isDetail?: boolean): void;
   /** Reports a built-in rule's finding about this node. The run continues unless the finding sets `endsRun`. */
   report(finding: RuleFinding): void;
   /** Makes the run inconclusive. */

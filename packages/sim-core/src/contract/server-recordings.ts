@@ -36,7 +36,7 @@ export class ServerRecordings {
   }
 
   /** Whether the run had to call an installed program even though the plan includes recordings. */
-  get areLeft(): boolean {
+  get hasDiverged(): boolean {
     return (
       Object.keys(this.#saved).length > 0 && [...this.#open.values()].some((recording) => recording.hasAskedProgram)
     );

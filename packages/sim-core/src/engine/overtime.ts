@@ -264,14 +264,14 @@ export class Overtime {
 
 function describeWait({ limitMicros, isBound }: Patience, waitedMicros: Micros): string {
   if (waitedMicros >= limitMicros)
-    return `${isBound ? 'too slow or stuck: ' : ''}still so after ${formatDuration(limitMicros)} without faults`;
+    return `${isBound ? 'too slow or stuck: ' : ''}still failing after ${formatDuration(limitMicros)} without faults`;
   const waited = formatDuration(waitedMicros - (waitedMicros % SECOND));
-  return `still so after ${waited} without faults; to wait longer, set \`recoversWithin\``;
+  return `still failing after ${waited} without faults; to wait longer, set \`recoversWithin\``;
 }
 
 function describeCut(nowMicros: Micros): string {
   const time = formatDuration(nowMicros - (nowMicros % SECOND));
-  return `still so at ${time}, when the event limit was reached; to wait longer, set or raise \`recoversWithin\``;
+  return `still failing at ${time}, when the event limit was reached; to wait longer, set or raise \`recoversWithin\``;
 }
 
 function pauseAfter(waitedMicros: Micros): Micros {

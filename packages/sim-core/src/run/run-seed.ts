@@ -357,6 +357,6 @@ function reportRun(
     starvation,
     exception,
     ...serverRecordings,
-    ...(world.serverRecordings.areLeft && { hasLeftRecordings: true }),
+    ...(world.serverRecordings.hasDiverged && { hasLeftRecordings: true }),
   };
 }

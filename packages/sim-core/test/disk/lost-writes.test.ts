@@ -5,9 +5,9 @@ import { findLostWrites } from '../../src/disk/lost-writes.ts';
 import { LOST } from '../../src/disk/power-loss.ts';
 import { SeededStreams } from '../../src/random/seeded-streams.ts';
 
-const EMPTY = { logs: {}, cells: {}, files: {} };
-const log = (firstIndex: number, ...records: string[]) => ({ ...EMPTY, logs: { a: { firstIndex, records } } });
-const file = (...bytes: number[]) => ({ ...EMPTY, files: { a: { bytes: Uint8Array.from(bytes) } } });
+const EMPTY = { logs: [], cells: [], files: [] };
+const log = (firstIndex: number, ...records: string[]) => ({ ...EMPTY, logs: [['a', { firstIndex, records }]] });
+const file = (...bytes: number[]) => ({ ...EMPTY, files: [['a', { bytes: Uint8Array.from(bytes) }]] });
 
 it.each<[object[], object, object]>([
   [[], log(3, 'x'), log(3, 'x')],

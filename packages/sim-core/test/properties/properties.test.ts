@@ -145,7 +145,9 @@ describe('a program that breaks the node contract', () => {
     expect(() => runSeed(speakingTo({ onMessage: async () => {} }), '1')).toThrow(ContractError);
     const asynchronousBoot = { ...inbox(), start: async () => ({}) };
     const scenario = scenarioOf({ programs: [asynchronousBoot as never] });
-    expect(() => runSeed(scenario, '1')).toThrow('boot of n1 (inbox) returned a promise: expected the state');
+    expect(() => runSeed(scenario, '1')).toThrow(
+      'the start handler of n1 (inbox) returned a promise: expected the state',
+    );
   });
 
   it('by having the name of another node is rejected', () => {

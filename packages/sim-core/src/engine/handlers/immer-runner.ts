@@ -100,8 +100,8 @@ export class ImmerRunner implements HandlerRunner {
 }
 
 /**
- * Replaces Immer drafts in a value with their current contents. A handler may pass parts of its draft to the host, and a
- * draft is invalid once the handler has returned. Returns the same object if it contains no drafts.
+ * Replaces Immer drafts in a value with their current contents. A handler may pass parts of its draft to the host, but
+ * drafts are invalid once the handler returns. Returns the same object if it contains no drafts.
  */
 export function undraft<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;

@@ -41,7 +41,7 @@ function describeMoment(world: Execution): string | undefined {
   const node = runningNode(world);
   if (node === undefined) return undefined;
   const whose = `of ${node.name} (${node.program.kind})`;
-  if (world.bootingNode >= 0) return `in start ${whose}, ${at}`;
+  if (world.bootingNode >= 0) return `in the start handler ${whose}, ${at}`;
   // Use the queued type code, because the handler may have mutated its message.
   const type =
     queue.kind === MESSAGE ? world.codes.messageNames[queue.code] : (world.handled as Typed | undefined)?.type;

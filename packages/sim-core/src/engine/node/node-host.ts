@@ -368,7 +368,7 @@ class HostProbe implements RuntimeProbe {
     tracer.within('note', { node: this.#node.name, ...(isDetail && { type: 'detail' }), data });
   }
 
-  tell<Fact extends TraceFact>(create: () => Fact, inWords: (fact: Fact) => string, isDetail = false): void {
+  noteFact<Fact extends TraceFact>(create: () => Fact, inWords: (fact: Fact) => string, isDetail = false): void {
     const { tracer } = this.#world;
     if (tracer === null) return;
     const fact = create();
