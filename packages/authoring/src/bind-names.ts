@@ -1,6 +1,7 @@
 /**
- * Binds the names in the options of a scenario to what it has, before its first run. A name that stands for nothing would
- * let the scenario pass untested (docs/reference/scenario.md, Names). Each world binds the names of its own plan.
+ * Checks, before the first run, that every name in a scenario's options refers to something. Otherwise a typo could
+ * let the scenario pass without testing anything (docs/reference/scenario.md, Names). The names in a plan are checked
+ * when its world is built.
  */
 import {
   checkName,
@@ -21,7 +22,7 @@ import type { Cluster, Programs } from './groups.ts';
 import { checkBuggyPrograms } from './known-bugs.ts';
 import { forRun } from './per-run.ts';
 
-/** `plan` has the settings and the result of `faults.draw` for one seed. Throws ContractError if a name is unknown. */
+/** Throws ContractError if a name is unknown. `plan` holds one seed's settings and `faults.draw` result. */
 export function bindNames(definition: Definition, plan: Plan): void {
   const cluster = definition.clusterFor(plan);
   bindGroups(definition, plan, cluster);
@@ -31,7 +32,7 @@ export function bindNames(definition: Definition, plan: Plan): void {
   bindWaivers(definition, plan);
 }
 
-/** Needs no draw of faults, if the nodes do not depend on the settings. */
+/** Checks group names. If the nodes don't depend on the settings, this can run before any faults are drawn. */
 export function bindGroups(definition: Definition, { settings }: Pick<Plan, 'settings'>, cluster: Cluster): void {
   const { declared, faultOptions, options } = definition;
   const { bugs = {}, explore: { nodes = {}, relevant = {}, symmetric = [] } = {} } = options;
@@ -45,7 +46,7 @@ export function bindGroups(definition: Definition, { settings }: Pick<Plan, 'set
   };
   for (const [option, groups] of Object.entries(lists))
     for (const group of groups) checkName(group, declared.groups(group), `group '${group}' in \`${option}\``);
-  // The programs of a listed bug are created when it is planted.
+  // Bugs in list form can't be checked yet, because their programs are only created when the bug is planted.
   for (const [bug, programs] of Object.entries(Array.isArray(bugs) ? {} : bugs))
     checkBuggyPrograms(bug, programs as Programs, (group) => declared.groups(group));
 }
@@ -55,7 +56,9 @@ function bindPorts(definition: Definition, { roster, nodeKinds }: Cluster): void
   for (const [port, name] of Object.entries(definition.options.localhost ?? {})) {
     checkName(name, definition.declared.find(name, namesIn), `node '${name}' for port ${port} of \`localhost\``);
     if (nodeKinds[roster.names.indexOf(name)]?.features.includes('connections') === false)
-      throw new ContractError(`\`localhost\` has ${name}, which has no ports: expected a nodeProcess() or a server`);
+      throw new ContractError(
+        `\`localhost\` points to ${name}, which has no ports: expected a nodeProcess() or a server`,
+      );
   }
 }
 
@@ -70,7 +73,10 @@ function bindFaults(definition: Definition, plan: Plan, cluster: Cluster): void 
     definition.declared.bindArgument((nodes) => role(nodes, { settings: plan.settings } as never));
 }
 
-/** Binds the fields of a `call-fault` that depend on the kinds of nodes. Only a run shows the calls of a process. */
+/**
+ * Checks the `call-fault` fields whose valid values depend on the kind of node. A process's calls aren't checked,
+ * because they are only known at runtime.
+ */
 export function bindCalls(
   faults: readonly Fault[],
   path: string,
@@ -106,11 +112,11 @@ function bindWaivers(definition: Definition, plan: Plan): void {
     checkName(rule, rules, `rule '${rule}' to disable`, extension === undefined ? WITHOUT_SERVICES : '');
     const named = subject === undefined ? undefined : readSubject(definition, plan, rule, subject);
     if (named !== undefined)
-      checkName(named.name, named.known, `${named.sort} '${named.name}' in '${waiver}' of \`rules.disable\``);
+      checkName(named.name, named.known, `${named.sort} '${named.name}' in the \`rules.disable\` entry '${waiver}'`);
   }
 }
 
-/** Returns undefined if only a run can show whether the subject exists. */
+/** Looks up the valid names for a disabled rule's subject. Returns undefined if they are only known at runtime. */
 function readSubject(definition: Definition, plan: Plan, rule: Rule, name: string): NamedSubject | undefined {
   const { declared, extension, driver, faultOptions } = definition;
   switch (rule) {
@@ -120,9 +126,9 @@ function readSubject(definition: Definition, plan: Plan, rule: Rule, name: strin
       return { sort: 'kind or role', name, known };
     }
     case 'checks/run': {
-      // Processes, observers and triggers name their checks while they run.
+      // Processes, observers and triggers don't declare their checks in advance.
       const isListed = definition.checksFor(plan.settings).checkers.every(({ propertyNames }) => propertyNames);
-      if (!isListed || (extension ?? faultOptions.draw) !== undefined) return undefined;
+      if (!isListed || extension !== undefined || faultOptions.draw !== undefined) return undefined;
       const known = declared.find(name, (settings) => definition.checksFor(settings).countedNames);
       return { sort: 'check', name, known };
     }

@@ -1,4 +1,4 @@
-/** Turns a plan into the specification of its world: nodes, network, observer and deadlines. */
+/** Turns a plan into a `WorldSpec`: the nodes, network, observer and deadlines for one run. */
 import {
   callOptions,
   ContractError,
@@ -45,7 +45,7 @@ export class SpecBuilder {
     const replaced = bug === undefined ? {} : definition.bugs.programsOf(bug, name, Object.keys(cluster.programs));
     const isOn: RunRules['isOn'] = (rule, subject) =>
       isRuleOn(disable, rule, subject) && definition.driver?.isExempt(rule, subject) !== true;
-    // Faults that every run has may end a process too.
+    // Fixed faults count as well, because they can also kill a process.
     const hasDrawnFaults = plan.drawsNoFaults !== true || plan.faults.length > 0;
     const drawnDate = plan.faults.find((fault) => fault.kind === 'start-date');
     const checks = definition.checksFor(settings);
@@ -78,7 +78,7 @@ export class SpecBuilder {
       cluster,
       facts: run,
       patience,
-      // Some faults stay during a liveness phase.
+      // Some faults remain active during a liveness phase.
       faultsEnd: quietFromMicros !== null && plan.liveness === undefined,
       watch: (property) => exposed?.watch(property) ?? property,
     };
@@ -92,7 +92,8 @@ export class SpecBuilder {
     };
     const endRules = combineEndRules(cluster.endRules, ruleFacts);
     const servers = cluster.serversByGroup(definition.faults.on);
-    // In a map that outlives the run, each world would survive minor collections (docs/internals/performance.md).
+    // This map is created per run. A longer-lived map would keep each world alive through minor garbage collections
+    // (docs/internals/performance.md).
     const observed = new WeakMap<WorldView, readonly (Observer | undefined)[]>();
     const spec: WorldSpec = {
       nodes: withClientOptions(
@@ -129,7 +130,7 @@ export class SpecBuilder {
     return callOptions(this.#definition.locate, () => checkers.map(({ observe }) => observe?.(view, checking, run)));
   }
 
-  /** Runs with drawn faults and the usual date share the compiled programs of their cluster. */
+  /** Returns the node specs. They are cached across runs that have drawn faults and the scenario's own start date. */
   #nodesOf(cluster: Cluster, bug: string | undefined, replaced: Programs, rules: RunRules): readonly NodeSpec[] {
     const isUsual = rules.hasDrawnFaults && rules.startDateMillis === this.#definition.startDateMillis;
     if (!isUsual) return cluster.specify(replaced, rules);
@@ -139,13 +140,14 @@ export class SpecBuilder {
   }
 }
 
-/** A liveness phase stays, because it changes the faults. Throws ContractError if nothing would be checked. */
+/**
+ * Returns a spec that checks only harm. The liveness phase is kept, without its check, because it affects the faults.
+ * Throws ContractError if nothing is left to check.
+ */
 function withoutRules({ endRules: _endRules, ...spec }: WorldSpec, clients: readonly NodeId[]): WorldSpec {
   const { harms = {}, deadlines = [], liveness } = spec;
   if (Object.keys(harms).length === 0)
-    throw new ContractError(
-      'the run has `onlyHarm`, but no check is marked as harm: expected one such as linearizable()',
-    );
+    throw new ContractError('`onlyHarm` is set, but no check is marked as harm: add a check such as linearizable()');
   return {
     ...spec,
     onlyHarm: { clients },

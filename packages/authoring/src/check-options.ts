@@ -1,4 +1,4 @@
-/** Validates the options of `defineScenario`. An option that nothing reads would let a scenario pass untested. */
+/** Validates `defineScenario` options. A silently ignored option could let a scenario pass without testing anything. */
 import {
   ContractError,
   formatMicros,
@@ -30,7 +30,7 @@ const KINDS = s.either(
 const FAULTS = s.object<FaultOptions>({
   kinds: KINDS,
   except: s.listOf(s.text, "a list, such as ['pause']"),
-  on: s.nonEmpty(s.listOf(s.text, "a list, such as ['server']"), 'at least one group, or no such option'),
+  on: s.nonEmpty(s.listOf(s.text, "a list, such as ['server']"), 'at least one group (or omit the option)'),
   atMost: s.object({ damaged: s.count, impaired: s.count }),
   timeouts: s.listOf(DURATION, "a list, such as ['150ms']"),
   until: s.orFunction(s.orNull(DURATION)),
@@ -48,7 +48,10 @@ const RULES = s.object<RuleOptions>({
   accept: s.recordOf(
     s.nonBlank('a reason'),
     "a reason for each title, such as { 'title from the report': 'clients retry' }",
-    s.satisfying((title) => title !== NO_EXCEPTION && title !== NO_RUNAWAY, 'a fix, because no run can go on after it'),
+    s.satisfying(
+      (title) => title !== NO_EXCEPTION && title !== NO_RUNAWAY,
+      "a different finding; this one has to be fixed, because a run can't continue after it",
+    ),
   ),
   failOnWarnings: s.trueOrFalse,
   expectedCoverage: s.listOf(s.text, "a list such as ['fault/crash']"),
@@ -68,7 +71,7 @@ const EXPLORE = s.object<ExploreOptions<string, unknown>>({
   operations: BOUND,
 });
 
-const NODES_BY_PORT = "the names of nodes by port, such as { 5001: 'n1', 5002: 'n2' }";
+const NODES_BY_PORT = "node names by port, such as { 5001: 'n1', 5002: 'n2' }";
 const PORT_KEY = s.satisfying((port) => /^[1-9]\d*$/.test(port) && Number(port) <= 65_535, NODES_BY_PORT);
 
 /** Options that accept `anything` here are checked later, when they are read. */
@@ -114,32 +117,32 @@ const RUN_OPTIONS = s.object({
   'faults.budget': s.fields({ limits: LIST }, { losesLastCopy: s.callable(), allows: s.callable() }),
 });
 
-/** Returns the names of the options that only an extension can know. */
+/** Returns the names of the options that aren't built in, and must therefore belong to an extension. */
 export function listAddedOptions(options: Options): string[] {
   return Object.keys(options).filter((name) => !Object.hasOwn(SCENARIO, name));
 }
 
-/** Throws ContractError if an option is unknown or invalid. `added` has the extension's options, if there is one. */
+/** Throws ContractError if an option is unknown or invalid. `added` describes the extension's options, if any. */
 export function checkAddedOptions(options: Options, added?: s.Entries): void {
   s.checkOptions(options, added === undefined ? WITHOUT_EXTENSION : s.object({ ...SCENARIO, ...added }), OWNER);
 }
 
-/** Throws ContractError if an option is misspelled, invalid or missing. Skips those that an extension may know. */
+/** Throws ContractError if an option is misspelled, invalid or missing. Skips options that may be an extension's. */
 export function checkOptions(options: Options): void {
-  // The nodes bring the extension, and a mistake in another option may keep them from being created.
+  // The extension isn't known yet. It comes from the nodes, which can't be created until the other options are valid.
   const isOwn = (name: string): boolean => Object.hasOwn(SCENARIO, name) || s.suggestKeys(name, SCENARIO).length > 0;
   const own = Object.entries(options ?? {}).filter(([name]) => isOwn(name));
   s.checkOptions(Object.fromEntries(own), WITHOUT_EXTENSION, OWNER);
 }
 
-/** Returns the long form of a result of `faults.draw`. Throws ContractError if it is invalid. */
+/** Normalizes a `faults.draw` result to its object form. Throws ContractError if it is invalid. */
 export function readDrawnRun(drawn: readonly Fault[] | DrawnRun<unknown>, settings: unknown): DrawnRun<unknown> {
   if (Array.isArray(drawn)) return { settings, faults: drawn };
   s.checkValue(drawn, DRAWN_RUN, 'faults.draw()');
   return drawn as DrawnRun<unknown>;
 }
 
-/** Checks the options that may depend on the settings of a run. Throws ContractError. */
+/** Checks the options that can depend on a run's settings. Throws ContractError if one is invalid. */
 export function checkRunOptions(options: Options, faults: FaultOptions, plan: Plan): void {
   const { settings } = plan;
   const network = forRun(options.network, settings);
@@ -148,7 +151,7 @@ export function checkRunOptions(options: Options, faults: FaultOptions, plan: Pl
   for (const simplify of faults.simplifications ?? []) checkSimplified(simplify(plan, 0), plan);
 }
 
-/** Otherwise the mistake would show only when a failure is shrunk. */
+/** Checks that a simplification returns a plan, so that the mistake doesn't stay hidden until a failure is shrunk. */
 function checkSimplified(simpler: Plan | undefined, plan: Plan): void {
   if (simpler === undefined) return;
   const isPlan = Array.isArray(simpler?.faults) && simpler.settings !== undefined;
@@ -163,17 +166,18 @@ function checkSimplified(simpler: Plan | undefined, plan: Plan): void {
 /** Drawn faults need some time to start and to end. */
 const MIN_DURATION: Micros = 200 * MILLISECOND;
 
-/** Throws ContractError if a written fault ends so early that its times are meant in another unit. */
+/** Throws ContractError if a fixed fault ends so early that its times are probably in the wrong unit. */
 export function checkFaultUnits({ fixed }: FaultPlan, durationMicros: Micros): void {
   const earliestMicros = Math.min(100 * MILLISECOND, durationMicros / 100);
   for (const fault of fixed)
     if ('until' in fault && fault.until < earliestMicros)
       throw new ContractError(
-        `the fault ${fault.kind} ends at ${formatMicros(fault.until)}: expected microseconds, not seconds or milliseconds, such as \`until: 4 * SECOND\``,
+        `the ${fault.kind} fault ends at ${formatMicros(fault.until)}: expected microseconds, not seconds or ` +
+          'milliseconds (for example, `until: 4 * SECOND`)',
       );
 }
 
-/** Throws ContractError if faults cannot happen within a run. */
+/** Throws ContractError if the faults don't fit within the run. */
 export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: Micros, endMicros: Micros | null): void {
   const run = `a run lasts ${formatMicros(durationMicros)}`;
   if (endMicros !== null && endMicros > durationMicros)
@@ -186,25 +190,27 @@ export function checkFaultTimes({ isDrawn, fixed }: FaultPlan, durationMicros: M
     );
   if (isDrawn && endMicros !== null && endMicros < MIN_DURATION / 2)
     throw new ContractError(
-      `\`faults.until\` is ${formatMicros(endMicros)}, which is too early for faults: expected '6s' or so`,
+      `\`faults.until\` is ${formatMicros(endMicros)}, which is too early for faults: expected a time such as '6s'`,
     );
   const late = fixed.find(({ at }) => at > durationMicros);
   if (late !== undefined)
     throw new ContractError(
-      `the fault ${late.kind} starts at ${formatMicros(late.at)}, but ${run}: expected a longer \`duration\``,
+      `the ${late.kind} fault starts at ${formatMicros(late.at)}, but ${run}: expected a longer \`duration\``,
     );
 }
 
-/** A time without a zone would depend on the machine. */
+/** A time of day must include a time zone, or it would be parsed differently on different machines. */
 const DATE_WITH_ZONE = /^\d{4}-\d\d-\d\d(?:T[\d:.]+(?:Z|[+-]\d\d:\d\d))?$/;
 
 /** Returns milliseconds since 1970. Throws ContractError if the date is invalid. */
 export function readStartDate(given: string | Date | undefined): number | undefined {
   if (given === undefined) return undefined;
-  // oxlint-disable-next-line no-restricted-globals -- reads no clock
-  const millis = typeof given === 'string' ? (DATE_WITH_ZONE.test(given) ? Date.parse(given) : NaN) : Number(given);
-  if (millis >= 0 && millis <= LATEST_START_MILLIS) return millis;
+  const hasZone = typeof given !== 'string' || DATE_WITH_ZONE.test(given);
+  // oxlint-disable-next-line no-restricted-globals -- doesn't read the clock
+  const millis = typeof given === 'string' ? Date.parse(given) : Number(given);
+  if (hasZone && millis >= 0 && millis <= LATEST_START_MILLIS) return millis;
   throw new ContractError(
-    `invalid \`startDate\` ${String(given)}: expected a date from 1970 to 2200 with a time zone, such as '2026-03-29T00:59:55Z'`,
+    `invalid \`startDate\` ${String(given)}: expected a date from 1970 to 2200 with a time zone, ` +
+      "such as '2026-03-29T00:59:55Z'",
   );
 }

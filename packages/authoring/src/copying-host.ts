@@ -1,6 +1,6 @@
 /**
- * Copies the data that a program sends, stores and records, as a real network and a real disk do. A program can
- * therefore pass parts of its state. Anything but plain data is refused.
+ * Copies the data that a program sends, stores or records, as a real network or disk would. This makes it safe for a
+ * program to pass parts of its own state. Only plain data is accepted.
  */
 import { copyData, wrapHost, type Cell, type Disk, type Host, type Log, type HistoryWriter } from '@barksim/sim-core';
 import { IncrementalCopier, InvalidValueError } from '@barksim/sim-core/internal';

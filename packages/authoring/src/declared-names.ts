@@ -1,4 +1,4 @@
-/** The names that a scenario declares. If its options are functions of the settings, only some runs may have a name. */
+/** Looks up the names that a scenario declares. If options depend on settings, a name may exist in only some runs. */
 import {
   checkArguments,
   checkName,
@@ -11,18 +11,18 @@ import type { Groups } from './groups.ts';
 import { PROBED_MEMBERS } from './node-view.ts';
 import { forRun, type PerRun } from './per-run.ts';
 
-/** A name is unknown if the settings of none of these seeds have it. */
+/** The number of seeds to try before concluding that a name doesn't exist. */
 const SEEDS = 200;
 
 export class DeclaredNames {
   /**
-   * The prototype of the nodes by group, as checks and roles get them. It refuses an unknown group. A known one is an own
-   * property, and so is read as fast as ever.
+   * The prototype for the `nodes` object passed to checks and roles. It throws when an unknown group is read. Known
+   * groups are own properties, so reading them bypasses the proxy.
    */
   readonly groupGuard: object;
   readonly #nodes: PerRun<Groups, any>;
   readonly #drawSettings: (streams: RandomStreams) => unknown;
-  /** The groups that a check has missed in one run, but that other runs have. */
+  /** Groups that were missing when a check read them, but that exist in other runs. */
   readonly #optionalGroups = new Set<string>();
 
   constructor(nodes: PerRun<Groups, any>, drawSettings: (streams: RandomStreams) => unknown) {
@@ -35,7 +35,7 @@ export class DeclaredNames {
     this.groupGuard = new Proxy({}, { get });
   }
 
-  /** Returns the names that `list` has for the settings of one seed after the other, until `wanted` is among them. */
+  /** Collects the names that `list` returns for each seed's settings, stopping as soon as it finds `wanted`. */
   find(wanted: string, list: (settings: unknown) => readonly string[]): string[] {
     const names = new Set<string>();
     for (let seed = 0; seed < SEEDS && !names.has(wanted); seed += 1) {
@@ -46,13 +46,16 @@ export class DeclaredNames {
     return [...names];
   }
 
-  /** Returns the groups of the option `nodes`, like `find`. */
+  /** Like `find`, but for the group names in the `nodes` option. */
   groups(wanted: string): string[] {
     if (typeof this.#nodes !== 'function') return Object.keys(this.#nodes);
     return this.find(wanted, (settings) => Object.keys(forRun(this.#nodes, settings)));
   }
 
-  /** Binds the groups in the parameter of a function that a run may never call. It gets no nodes, so it may well throw. */
+  /**
+   * Validates the group names that a function reads from its argument, since a run might never call it. The argument
+   * contains no nodes, so other errors are expected and ignored.
+   */
   bindArgument(call: (nodes: object) => unknown): void {
     try {
       call(Object.create(this.groupGuard));

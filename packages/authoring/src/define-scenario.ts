@@ -1,4 +1,4 @@
-/** Turns the description of a cluster into a scenario: a function that draws plans, and one that builds their worlds. */
+/** Turns a cluster description into a scenario, which draws a plan for each seed and builds a world from the plan. */
 import {
   callOptions,
   checkArguments,
@@ -49,14 +49,14 @@ export function defineScenario<const G extends Groups, Settings = any>(
   return scenario;
 }
 
-/** The nodes of a scenario, for tools that work outside of its runs. */
+/** A scenario's nodes, for tools that need them without running the scenario. */
 export interface ScenarioOutline extends Pick<RunRules, 'localhost'> {
   readonly cluster: Cluster;
 }
 
 const outlines = new WeakMap<Scenario, () => ScenarioOutline>();
 
-/** Returns undefined unless `defineScenario` has made the scenario. */
+/** Returns the scenario's outline, or undefined if it wasn't created by `defineScenario`. */
 export function outlineOf(scenario: Scenario): ScenarioOutline | undefined {
   return outlines.get(scenario)?.();
 }
@@ -114,7 +114,7 @@ function describe(definition: Definition): Scenario {
     disabledRules: rules.disable ?? [],
     accept: rules.accept,
     failOnWarnings: rules.failOnWarnings,
-    // Faults that every run has say exactly what is lost.
+    // Fixed faults don't count, because they specify exactly which messages are lost.
     losesMessages: mayLose || (faults.isDrawn && faults.losesMessages),
     durationMicros: definition.durationMicros,
     get bugs() {
@@ -144,7 +144,7 @@ function describe(definition: Definition): Scenario {
     },
     simplifications: [
       ...simplifications,
-      ...(draw === undefined ? fewerNodes(definition.clusterFor, faults.leastServers) : []),
+      ...(draw === undefined ? fewerNodes(definition.clusterFor, faults.minServers) : []),
       ...(typeof until === 'function' ? [] : [endFaultsEarlier((plan) => definition.faultsEndOf(plan))]),
       startPhaseEarlier,
     ],
@@ -172,7 +172,7 @@ function learn(definition: Definition, scenario: Scenario, hasFaults: boolean): 
   definition.learned ??= callOptions(definition.locate, () => find(profilingSetup(definition, scenario)));
 }
 
-/** State machines set their timers early. Programs take their time. */
+/** Sets up the profiling run. It can be short if we only need state machines' timeouts, because those are set early. */
 function profilingSetup(definition: Definition, scenario: Scenario): ProfilingSetup {
   const isLong = definition.faults.learnsFromWholeRun || nodeKindsOf(scenario).some(({ reportsCalls }) => reportsCalls);
   const streams = new SeededStreams(PROFILING_SEED);

@@ -1,4 +1,4 @@
-/** The checked options of a scenario, and all that follows from them and the settings of a run. */
+/** A scenario's validated options, and everything derived from them and from a run's settings. */
 import {
   callOptions,
   ContractError,
@@ -50,7 +50,7 @@ export const ALL_CHECKS: DrawPurpose = { onlyHarm: false };
 const DEFAULT_DURATION: Micros = 10 * SECOND;
 const QUIET_MICROS: Micros = 4 * SECOND;
 
-/** A run outlasts faults that end at a fixed time. */
+/** Returns the default duration, extended if `faults.until` is a fixed time beyond it. */
 function defaultDurationOf({ until }: FaultOptions): Micros {
   const endMicros = typeof until === 'string' ? toMicros(until, '`faults.until`') : until;
   return typeof endMicros === 'number' && endMicros > DEFAULT_DURATION ? endMicros + QUIET_MICROS : DEFAULT_DURATION;
@@ -62,7 +62,7 @@ function sampleStreams(): RandomStreams {
 
 export class Definition {
   readonly options: Options;
-  /** Returns the file and line of the definition. */
+  /** Returns the file and line where the scenario is defined. */
   readonly locate: () => string | undefined;
   readonly startDateMillis: number | undefined;
   readonly durationMicros: Micros;
@@ -72,11 +72,11 @@ export class Definition {
   readonly declared: DeclaredNames;
   /** Undefined if the nodes or the checks depend on the settings. */
   readonly fixedCluster: Cluster | undefined;
-  /** The most recent cluster. A run needs it several times, and runs with equal settings share it. */
+  /** Caches the most recent cluster, because each run needs it several times. Runs with the same settings share it. */
   #lastCluster: (Pick<Plan, 'settings'> & { nodeCounts: Plan['nodeCounts']; cluster: Cluster }) | undefined;
-  /** The checks of the most recent settings. A run needs them several times. */
+  /** Caches the checks for the most recent settings, because each run needs them several times. */
   #lastChecks: { readonly settings: unknown; readonly list: CheckList } | undefined;
-  /** Undefined until the scenario has learned it. */
+  /** The scenario's profile. Undefined until the profiling run has finished. */
   learned: Profile | undefined = undefined;
   #found: { readonly extension: ScenarioExtension | undefined } | undefined;
   #checkedSample: Sample | undefined;
@@ -89,7 +89,7 @@ export class Definition {
     this.faultOptions = readFaultOptions(options.faults);
     this.durationMicros = toMicros(options.duration ?? defaultDurationOf(this.faultOptions), '`duration`');
     this.declared = new DeclaredNames(options.nodes, (streams) => this.drawRun(streams).settings);
-    // Drawing faults takes time, and a file may define many scenarios. Those with `draw` are checked at their first use.
+    // Scenarios with `draw` are validated on first use, because drawing is slow and a file may define many scenarios.
     const isLazy = this.faultOptions.draw !== undefined && listAddedOptions(options).length === 0;
     const isFixed = typeof options.nodes !== 'function' && typeof options.checks !== 'function';
     const { kit } =
@@ -101,7 +101,7 @@ export class Definition {
     if (!isLazy) this.sample();
   }
 
-  /** Undefined if no program of the sample brings one. */
+  /** The extension provided by the sample's programs, if any. */
   get extension(): ScenarioExtension | undefined {
     return (this.#found ??= { extension: this.#extend() }).extension;
   }
@@ -123,10 +123,12 @@ export class Definition {
     return this.extension?.driver;
   }
 
-  /** Returns the plan, cluster and checks of one seed, which stand for all. The first call checks the options with them. */
+  /** Returns the plan, cluster and checks for a representative seed. The first call also validates the options. */
   sample(): Sample {
     return (this.#checkedSample ??= callOptions(this.locate, () => {
-      const [options, faults, hasDriver] = [this.options, this.faultOptions, this.driver !== undefined];
+      const options = this.options;
+      const faults = this.faultOptions;
+      const hasDriver = this.driver !== undefined;
       const plan = this.drawRun(sampleStreams());
       const checks = this.checksFor(plan.settings);
       checkRunOptions(options, faults, plan);
@@ -166,7 +168,7 @@ export class Definition {
   builtInChecksOf({ builtInChecks }: Cluster): CheckList {
     const list = new CheckList(builtInChecks, this.locate);
     if ((list.kit ?? list.phase) === undefined) return list;
-    throw new ContractError('a program brings a kit or liveness(): expected them in `checks` of the scenario');
+    throw new ContractError("a program's checks can't include a kit or liveness(): move it to the scenario's `checks`");
   }
 
   harmsOf(checks: CheckList, cluster: Cluster): Harms {
@@ -175,7 +177,7 @@ export class Definition {
 
   get profile(): ActivityProfile {
     if (this.learned !== undefined) return this.learned as ActivityProfile;
-    throw new ContractError('the scenario has no profile yet: expected a call of `learning.learn()` before `draw`');
+    throw new ContractError('the scenario has no profile yet: call `learning.learn()` before `draw`');
   }
 
   rolesFor({ settings }: Plan): NonNullable<FaultOptions['roles']> {
@@ -207,7 +209,7 @@ export class Definition {
     return 'defaults' in network ? network : { defaults: { ...QUIET_LINK, ...network } };
   }
 
-  /** Null if faults never end. A plan cannot bring the end forward if one of its checks needs the whole run. */
+  /** Returns when the faults end, or null for never. A plan can't make this earlier if a check needs the whole run. */
   faultsEndOf({
     settings,
     faultsEndMicros,
@@ -225,7 +227,7 @@ export class Definition {
     return keepsEnd ? Math.max(faultsEndMicros, this.faultsEndOf({ settings }) ?? 0) : faultsEndMicros;
   }
 
-  /** If the shrinker ends the faults earlier, the run gets shorter by as much. */
+  /** Returns the planned duration. If the shrinker ends the faults earlier, the run is shortened by the same amount. */
   durationOf(plan: Plan): Micros {
     if (this.driver !== undefined) return this.driver.plannedEndOf(plan);
     if (plan.faultsEndMicros === undefined) return this.durationMicros;

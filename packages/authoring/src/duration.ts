@@ -1,4 +1,4 @@
-/** Durations in the options of a scenario: `'500ms'`, `'2s'`, or an integer number of microseconds. */
+/** Parses and validates the durations in scenario options. */
 import { parseMicros, type Micros, type TimeUnit } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 
@@ -10,7 +10,7 @@ export const DURATION = s.satisfying((duration) => {
   return Number.isSafeInteger(micros) && micros > 0;
 }, "a duration such as '500ms' or '2s', or an integer number of microseconds");
 
-/** `name` is the option, for the error message. Throws ContractError if the duration is invalid. */
+/** Converts a duration to microseconds. If it is invalid, throws a ContractError that refers to it as `name`. */
 export function toMicros(duration: Duration, name: string): Micros {
   s.checkValue(duration, DURATION, name);
   return parseDuration(duration);

@@ -1,25 +1,25 @@
-/** The option `explore`. */
+/** Turns the `explore` option into the scope of an exhaustive search. */
 import { ContractError, type ExploreBounds, type ExploreScope } from '@barksim/sim-core';
 import type { CheckList } from './checks/check.ts';
 import type { FaultOptions, FaultPlan } from './faults.ts';
 import type { Cluster, ClusterFor, NodeCounts } from './groups.ts';
 import type { ScenarioOptions } from './scenario-options.ts';
 
-/** The cluster and the limits of `barksim explore`. Small numbers go a long way: most bugs need few nodes and events. */
+/** The cluster size and limits for `barksim explore`. Keep them small: most bugs need only a few nodes and events. */
 export interface ExploreOptions<Name extends string, Views> extends Partial<ExploreBounds> {
-  /** Number of nodes by group. Default: at most three servers and two clients in a group. */
+  /** The number of nodes in each group. Default: at most three per server group and two per client group. */
   readonly nodes?: { readonly [Group in Name]?: number };
-  /** The search does not continue from a state for which this returns false, such as `terms <= 2`. */
+  /** Bounds the search with a condition such as `terms <= 2`. States that fail it aren't explored further. */
   readonly within?: (nodes: Views) => boolean;
-  /** Returns the part of a state that matters, by group. States that differ only in other parts are searched once. */
+  /** For each group, returns the part of the state that matters. States that differ only elsewhere count as one. */
   readonly relevant?: { readonly [Group in Name]?: (state: any) => unknown };
-  /** Groups of interchangeable nodes. States that differ only in the order of these nodes are searched once. */
+  /** Groups of interchangeable nodes. States that differ only in the order of these nodes count as one. */
   readonly symmetric?: readonly NoInfer<Name>[];
-  /** Accepts programs that depend on clocks, and searches only runs in which no time passes. Default: false. */
+  /** Allows programs that depend on clocks, by exploring only runs in which no time passes. Default: false. */
   readonly stopClocks?: boolean;
 }
 
-/** Throws ContractError if a search would leave out a part of the scenario. */
+/** Throws ContractError if an exhaustive search would ignore part of the scenario. */
 export function checkExplorable(
   { name, explore }: ScenarioOptions<any, any>,
   { draw }: FaultOptions,
@@ -29,14 +29,14 @@ export function checkExplorable(
   const refuse = (reason: string): never => {
     throw new ContractError(`cannot explore ${name}: ${reason}`);
   };
-  if (!nodeKinds.every(({ canCheckpoint }) => canCheckpoint)) refuse('expected only state machines as nodes');
+  if (!nodeKinds.every(({ canCheckpoint }) => canCheckpoint)) refuse('all nodes must be state machines');
   if (checkers.some(({ needsEvents }) => needsEvents))
-    refuse('a search has states, and no events for observer(); expected always()');
+    refuse('the search visits states, so it has no events for observer(); use always() instead');
   if (draw !== undefined && explore === undefined)
-    refuse('a search does not use the faults of `faults.draw`; expected the option `explore`, such as `explore: {}`');
+    refuse('the search ignores `faults.draw`; add `explore: {}` to the scenario to explore it without those faults');
 }
 
-/** `settings` are those of the seed that is explored. */
+/** Returns the reduced cluster and the bounds for exploring a run with the given settings. */
 export function exploreScope(
   { nodes, within, relevant, symmetric = [], stopClocks = false, ...bounds }: ExploreOptions<string, any>,
   settings: unknown,

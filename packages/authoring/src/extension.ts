@@ -1,6 +1,6 @@
 /**
- * The one hook by which programs add to a scenario: options, a driver, built-in rules, kinds of faults, and ways to steer
- * faults. The programs of `services` have it. State machines need none of this, and so run in browsers.
+ * The hook that lets programs extend a scenario with options, a driver, built-in rules, fault kinds and fault steering.
+ * The programs in `services` implement it. State machines don't depend on any of this, so they can run in a browser.
  */
 import {
   ContractError,
@@ -29,79 +29,82 @@ import type { ActivityProfile } from './random-faults/profile.ts';
 
 export interface ExtendingProgram extends PlacedProgram {
   /**
-   * Runs once for each scenario, and only for its first program with this method. It checks the added options, with
-   * `checkAddedOptions`. If there are added ones, `defineScenario` is still on the stack.
+   * Called once per scenario, on the first program that has this method. It must validate the extension's options with
+   * `checkAddedOptions`. If the scenario sets any of them, this is called before `defineScenario` returns.
    */
   extend(scenario: ExtendedScenario, programs: readonly unknown[]): ScenarioExtension;
 }
 
-/** A scenario, as its extension sees it. The methods may be called once `extend` has returned. */
+/** A scenario, as seen by its extension. Don't call the methods until `extend` has returned. */
 export interface ExtendedScenario {
   readonly options: ScenarioOptions<Groups, any>;
-  /** Returns the file and line of the definition. */
+  /** Returns the file and line where the scenario is defined. */
   readonly locate: () => string | undefined;
   readonly faultOptions: FaultOptions;
   readonly faults: FaultPlan;
-  /** Undefined without the option `startDate`. */
+  /** The `startDate` option in milliseconds since 1970, if set. */
   readonly startDateMillis: number | undefined;
   readonly clusterFor: ClusterFor;
-  /** Returns the result of the extension's `learn`. Only the first call takes time. */
+  /** Returns the result of the extension's `learn`. Throws ContractError if there is no profile yet. */
   profile(): ActivityProfile;
 }
 
-/** The extension of the engine, with the functions that help to draw and build runs. */
+/** An engine extension, plus hooks for drawing and building runs. */
 export interface ScenarioExtension extends Extension, FaultExtension {
   readonly driver: Driver | undefined;
-  /** Throws ContractError if the nodes or the checks of a run contradict its options. */
+  /** Throws ContractError if a run's nodes or checks conflict with the extension's options. */
   check(cluster: Cluster, checks: CheckList): void;
-  /** Returns the name in the subject of one of its rules. Undefined if only a run can show whether that exists. */
+  /** Parses the subject of a disabled rule. Returns undefined if the valid names are only known at runtime. */
   readSubject(rule: Rule, subject: string, findGroups: (wanted: string) => readonly string[]): NamedSubject | undefined;
-  /** Runs the profiling run, or takes its result from a cache. */
+  /** Performs the profiling run, or loads its result from the cache. */
   learn(setup: ProfilingSetup): ActivityProfile;
-  /** Runs the profiling run again, once the scenario has its profile. */
+  /** Repeats the profiling run for a scenario that already has a profile. */
   runProfiling(setup: ProfilingSetup): ActivityProfile;
-  /** Returns the fields in which a plan keeps what the profiling run has shown. */
+  /** Returns the plan fields that record the behavior seen in the profiling run. */
   usualBehavior(): Partial<Plan>;
 }
 
 /** A name in the subject of a disabled rule. */
 export interface NamedSubject {
-  /** Such as `group`. */
+  /** The kind of thing that the name refers to, such as `group`. */
   readonly sort: string;
   readonly name: string;
-  /** The names of this sort that the scenario has. */
+  /** The scenario's valid names for that kind of thing. */
   readonly known: readonly string[];
 }
 
-/** A node that carries out a part of the plan, and so decides the times of a run. */
+/** A node that executes the plan's workload, and therefore determines the run's timing. */
 export interface Driver extends DriverNode {
-  /** The time at which its work starts. Drawn faults start then too. */
+  /** When the workload and the random faults start. */
   readonly startMicros: Micros;
-  /** Draws its work, and sets the end of the faults. */
+  /** Draws the workload and sets the time at which the faults end. */
   addWork(plan: Plan, streams: RandomStreams, hasFaults: boolean): Plan;
-  /** Adds the work whose times follow from the drawn faults. */
+  /** Adds work that is timed relative to the drawn faults. */
   addWorkForFaults(plan: Plan): Plan;
-  /** Draws work that needs no profile. */
+  /** Draws the workload for the profiling run, when there is no profile yet. */
   addProfilingWork(plan: Plan, streams: RandomStreams): Plan;
   plannedEndOf(plan: Plan): Micros;
-  /** Whether a built-in rule leaves out this group. */
+  /** Whether the group is exempt from a built-in rule. */
   isExempt(rule: Rule, group: string | undefined): boolean;
-  /** Gives the node its part of the plan, and lets the run wait for it. */
+  /** Passes the workload to the driver node and makes the run wait until it is done. */
   addTo(spec: WorldSpec, cluster: Cluster, run: RuleFacts): WorldSpec;
 }
 
-/** Returns the extension that the groups bring, if any. Throws ContractError if an option is unknown. */
+/** Returns the extension that the groups' programs provide, if any. Throws ContractError if an option is unknown. */
 export function extend(groups: Groups, scenario: ExtendedScenario): ScenarioExtension | undefined {
   const program = findExtending(groups);
   if (program === undefined) checkAddedOptions(scenario.options);
   return program?.extend(scenario, programsIn(groups));
 }
 
-/** Call this for each run. One sample decides the extension, and without it services would run without their rules. */
+/**
+ * Checks that a run's nodes match the extension, which was chosen from a single sample. Call this for every run, or
+ * services could end up running without their rules.
+ */
 export function checkSuitsExtension(groups: Groups, extension: ScenarioExtension | undefined): void {
   if ((findExtending(groups) === undefined) === (extension === undefined)) return;
   throw new ContractError(
-    '`nodes` has a nodeProcess() only for some settings: expected it in every run; a count of 0 leaves it out',
+    '`nodes` has a nodeProcess() only for some settings: include it in every run, with a count of 0 if it is unused',
   );
 }
 

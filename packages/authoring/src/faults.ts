@@ -1,4 +1,4 @@
-/** The faults of a scenario: kinds that each run draws from its seed, and faults that every run has. */
+/** A scenario's faults: the kinds that each run draws from its seed, and the fixed faults that occur in every run. */
 import {
   checkName,
   ContractError,
@@ -32,133 +32,127 @@ import { failoverMicrosFor } from './random-faults/failovers.ts';
 import { findUnsupportedTarget, supportsFault } from './random-faults/fault-support.ts';
 import type { FaultTargets } from './random-faults/fault-targets.ts';
 
-/** Kinds of faults to draw, faults that every run has, `common` for the default ones, or `all` for the whole swarm. */
+/** The `faults` option: `common` (the default), `all`, a list of fault kinds and fixed faults, or an options object. */
 export type FaultChoice<Name extends string = string, Views = any, Settings = any> =
   | 'common'
   | 'all'
   | readonly (FaultKind | Fault)[]
   | FaultOptions<Name, Views, Settings>;
 
-/** Which faults to draw, for which nodes, how many at most, and until when. */
+/** Controls which faults are injected, which nodes they affect, how much damage they do, and when they end. */
 export interface FaultOptions<Name extends string = string, Views = any, Settings = any> {
   /**
-   * `common`: common faults in production, such as crashes and partitions. `all`: all kinds that the nodes can have.
-   * Default: `common`; with `draw`, none.
+   * The faults to inject. `common` means faults that are common in production, such as crashes and partitions, and
+   * `all` means every kind that the nodes support. Default: `common`, or none if `draw` is set.
    */
   readonly kinds?: 'common' | 'all' | readonly (FaultKind | Fault)[];
-  /** Kinds to leave out. */
+  /** Fault kinds to exclude. */
   readonly except?: readonly FaultKind[];
   /**
-   * The groups that crash, pause, and have faults of clocks and disks. Default: all groups except stubs. The
-   * clients of `createClient` are spared too without `kinds`, and always by faults of disks.
+   * The groups affected by crashes, pauses, clock faults and disk faults. Default: all groups except stubs. By default,
+   * `createClient` clients are also exempt from disk faults, and from all of these faults if `kinds` is `common`.
    */
   readonly on?: readonly Name[];
-  /** The damage that the system promises to survive. */
+  /** The most damage that the system is designed to survive. */
   readonly atMost?: FaultLimits;
-  /** Timeouts of the protocol. Many faults last about as long. Default: learned from a run without faults. */
+  /** The protocol's timeouts, which are used to choose fault durations. Default: measured in a run without faults. */
   readonly timeouts?: readonly Duration[];
-  /** The time by which all faults have ended, or null if they never end. Default: after three fifths of the run. */
+  /** The time by which all faults have ended, or null if they never end. Default: 60% of the way through the run. */
   readonly until?: PerRun<Duration | null, NoInfer<Settings>>;
-  /** Limits the damage of faults, if `atMost` cannot say it. A fault that exceeds the budget does not start. */
+  /** Damage limits that `atMost` can't express. A fault that would exceed the budget is skipped. */
   readonly budget?: PerRun<FaultBudget, NoInfer<Settings>>;
-  /** Finds nodes by what they do, such as the leader. Faults then often affect them. */
+  /** Functions that find the node with a given role, such as the leader. Faults often target these nodes. */
   readonly roles?: Readonly<Record<string, Role<Views, NoInfer<Settings>>>>;
   /**
-   * Draws faults of your own, in addition to `kinds`. It returns a list, or `{ settings, faults, triggers }`. barksim
-   * then never changes the number of nodes by itself: see `simplifications`.
+   * Generates custom faults in addition to `kinds`. Return a list or `{ settings, faults, triggers }`. If this is set,
+   * barksim doesn't reduce the number of nodes when shrinking; use `simplifications` for that.
    */
   readonly draw?: (
     streams: RandomStreams,
     settings: NoInfer<Settings>,
     purpose: DrawPurpose,
   ) => readonly Fault[] | DrawnRun<Settings>;
-  /** More ways for the shrinker to simplify a run, boldest first. All checks must apply to the simpler plan. */
+  /** Extra ways to shrink a run, most aggressive first. All checks must still be valid for the simpler plan. */
   readonly simplifications?: readonly Simplification<NoInfer<Settings>>[];
 }
 
-/** The damage that the system promises to survive. */
+/** The most damage that the system is designed to survive. */
 export interface FaultLimits {
   /**
    * Maximum number of servers that may lose or corrupt durable data in a run. Default: none, or a minority if `kinds`
-   * names such a fault.
+   * lists such a fault.
    */
   readonly damaged?: number;
   /**
-   * Maximum number of servers that may be down, paused or cut off at the same time. They get a second to recover before
-   * the next fault. Default: no limit.
+   * Maximum number of servers that may be down, paused or cut off at the same time. A server has one second to recover
+   * before the next fault. Default: no limit.
    */
   readonly impaired?: number;
 }
 
-/** Explains an unknown name, because services have more faults and rules than state machines. */
-export const WITHOUT_SERVICES = '; a scenario with a nodeProcess() has more';
+/** A hint for "unknown name" errors, because services support more faults and rules than state machines. */
+export const WITHOUT_SERVICES = '; more are available in scenarios with a nodeProcess()';
 
 const RECOVERY_MICROS: Micros = SECOND;
 
-/** Partitions lose messages too. */
+/** The fault kinds, other than partitions, that can lose messages. */
 const LOSES_MESSAGES: readonly FaultKind[] = ['loss', 'corruption', 'crash', 'kill', 'correlated-crash', 'call-fault'];
 
-/** Returns the long form of the option `faults`. */
+/** Normalizes the `faults` option to its object form. */
 export function readFaultOptions(choice: FaultChoice = {}): FaultOptions {
   const options: FaultOptions = typeof choice === 'string' || 'length' in choice ? { kinds: choice } : choice;
   return { ...options, kinds: options.kinds ?? (options.draw === undefined ? 'common' : []) };
 }
 
-/** An extension, as far as drawn faults depend on it. */
+/** The parts of an extension that affect how faults are drawn. */
 export interface FaultExtension {
   readonly faultKinds: readonly ProgramFaultKind[];
   readonly steering: FaultSteering;
-  /** Returns what else faults need to know about the cluster. */
+  /** Returns extension-specific information about the cluster, for targeting faults. */
   findTargets(cluster: Cluster): Partial<FaultTargets>;
 }
 
 export class FaultPlan implements AllowedFaults {
   readonly on: readonly string[] | undefined;
-  /** The faults that every run has. */
+  /** The faults that occur in every run. */
   readonly fixed: readonly Fault[];
-  /** Whether the scenario leaves the kinds to barksim. */
+  /** Whether the scenario uses the default fault kinds. */
   readonly isDefault: boolean;
-  /** Undefined for all kinds. */
+  /** The kinds to draw. Undefined means all kinds. */
   readonly #named: readonly FaultKind[] | undefined;
   readonly #except: readonly FaultKind[];
-  /** Finding it may need the settings of a run. */
+  /** Looked up lazily, because finding the extension may require a run's settings. */
   readonly #extension: () => FaultExtension | undefined;
   readonly #hasCommonFaults: boolean;
   readonly #limits: FaultLimits;
   readonly #timeouts: readonly Micros[] | undefined;
 
-  /** Throws ContractError if the options contradict each other. `ofKit` replaces the common faults. */
+  /** Throws ContractError if the options conflict. `kitDefaults` replaces the common faults. */
   constructor(
     options: FaultOptions,
-    ofKit: readonly FaultKind[] | undefined,
+    kitDefaults: readonly FaultKind[] | undefined,
     extension: () => FaultExtension | undefined,
   ) {
     this.#extension = extension;
     const { kinds: given = 'common', except = [], on, atMost = {}, timeouts } = options;
     this.isDefault = given === 'common';
-    this.#hasCommonFaults = this.isDefault && ofKit === undefined;
-    const kinds = given === 'common' ? (ofKit ?? DEFAULT_FAULTS) : given;
+    this.#hasCommonFaults = this.isDefault && kitDefaults === undefined;
+    const kinds = given === 'common' ? (kitDefaults ?? DEFAULT_FAULTS) : given;
     const listed: readonly (FaultKind | Fault)[] | undefined = kinds === 'all' ? undefined : kinds;
     this.#named = listed?.filter((kind) => typeof kind === 'string');
     this.#except = except;
     const both = this.isDefault ? undefined : except.find((kind) => this.#named?.includes(kind));
     if (both !== undefined)
-      throw new ContractError(`'${both}' is in \`faults.kinds\` and in \`faults.except\`: expected it in one of them`);
-    if (!this.isDrawn && except.length > 0)
-      throw new ContractError(
-        "`faults.except` has no effect, because no kinds are drawn: expected `kinds: 'common'` beside it",
-      );
-    if (!this.isDrawn && timeouts !== undefined)
-      throw new ContractError(
-        "`faults.timeouts` has no effect, because no kinds are drawn: expected `kinds: 'common'` beside it",
-      );
+      throw new ContractError(`'${both}' is in both \`faults.kinds\` and \`faults.except\`: remove it from one`);
+    if (!this.isDrawn && except.length > 0) throw needsKinds('faults.except');
+    if (!this.isDrawn && timeouts !== undefined) throw needsKinds('faults.timeouts');
     this.fixed = listed?.filter((kind) => typeof kind === 'object') ?? [];
     this.#limits = atMost;
     this.on = on;
-    this.#timeouts = timeouts?.map((timeout) => toMicros(timeout, 'timeout of `faults`'));
+    this.#timeouts = timeouts?.map((timeout) => toMicros(timeout, '`faults.timeouts`'));
   }
 
-  /** All kinds that the scenario knows, in the order in which swarms draw them. */
+  /** All fault kinds available to the scenario, in the order in which swarms draw them. */
   get definitions(): readonly DrawableKind[] {
     const added = this.#extension()?.faultKinds.map(withGenerator);
     return added === undefined ? BUILT_IN_KINDS : sortFaultKinds<DrawableKind>([...BUILT_IN_KINDS, ...added]);
@@ -173,12 +167,12 @@ export class FaultPlan implements AllowedFaults {
     return this.#limits.impaired !== undefined;
   }
 
-  /** Whether `except` names this kind. */
+  /** Whether `except` lists this kind. */
   excludes(kind: FaultKind): boolean {
     return this.#except.includes(kind);
   }
 
-  /** Throws ContractError if a kind is unknown, or a listed fault is invalid. */
+  /** Throws ContractError if a kind is unknown or a fixed fault is invalid. */
   checkKinds(): void {
     const known = this.definitions.map(({ kind }) => kind);
     const remark = this.#extension() === undefined ? WITHOUT_SERVICES : '';
@@ -189,7 +183,7 @@ export class FaultPlan implements AllowedFaults {
     }
   }
 
-  /** Throws ContractError if a target does not support its fault, or if no node supports a named kind. */
+  /** Throws ContractError if a fault targets a node that doesn't support it, or if no server supports a listed kind. */
   checkSupport(cluster: Cluster, faults: readonly Fault[]): void {
     if (cluster.nodeKinds.every(({ unsupportedFaults }) => unsupportedFaults === undefined)) return;
     const { names } = cluster.roster;
@@ -203,37 +197,37 @@ export class FaultPlan implements AllowedFaults {
     if (kind !== undefined) throw unsupported(kind, servers.map((id) => names[id]).join(', '));
   }
 
-  /** Throws ContractError if a named kind needs a sort of node that the cluster lacks. */
+  /** Throws ContractError if a listed fault kind needs a feature that no node has. */
   checkNeeds(cluster: Cluster): void {
     for (const { kind, needs, summary } of this.definitions)
       if (needs !== undefined && this.namedKinds.includes(kind as FaultKind) && !hasFeature(cluster, needs))
         throw new ContractError(
-          `no node can have the fault '${kind}' (${summary}): expected a node that it affects, or other \`faults\``,
+          `no node can have the fault '${kind}' (${summary}): add a node that it affects, or remove it from \`faults\``,
         );
   }
 
-  /** The smallest number of servers for which the limits make sense: a majority is never affected. */
-  get leastServers(): number {
+  /** The smallest number of servers for which the limits still leave a majority unaffected. */
+  get minServers(): number {
     const { damaged = 0, impaired = 0 } = this.#limits;
     return Math.max(3, 2 * Math.max(damaged, impaired) + 1);
   }
 
-  /** The kinds that the scenario itself names. */
+  /** The kinds that the scenario lists explicitly. */
   get namedKinds(): readonly FaultKind[] {
     return this.namesKinds ? this.#named! : [];
   }
 
-  /** Whether runs draw faults, so that timeouts matter. */
+  /** Whether runs draw any random faults from `kinds`. */
   get isDrawn(): boolean {
     return this.#named === undefined || this.#named.length > 0;
   }
 
-  /** Whether faults depend on all that the nodes do without them, and not only on their timeouts. */
+  /** Whether drawing faults requires a profile of all the nodes' activity, rather than just their timeouts. */
   get learnsFromWholeRun(): boolean {
     return !this.namesKinds || this.draws('call-fault');
   }
 
-  /** Whether the scenario lists its kinds, instead of taking `common` or `all`. */
+  /** Whether the scenario lists its fault kinds instead of using `common` or `all`. */
   get namesKinds(): boolean {
     return this.#named !== undefined && !this.isDefault;
   }
@@ -244,9 +238,7 @@ export class FaultPlan implements AllowedFaults {
     return this.#isNamed(kind) || this.fixed.some((fault) => fault.kind === kind);
   }
 
-  /**
-   * Whether a kit may draw faults of this kind. It knows better than the defaults which kinds its protocol survives.
-   */
+  /** Whether a kit may draw this kind. Kits can go beyond the defaults, as they know what their protocol survives. */
   allowsInKit(kind: FaultKind): boolean {
     return !this.#except.includes(kind) && (this.isDefault || (this.#named?.includes(kind) ?? true));
   }
@@ -265,24 +257,22 @@ export class FaultPlan implements AllowedFaults {
     return { ...cluster.faultTargets(on), ...this.#extension()?.findTargets(cluster) };
   }
 
-  /**
-   * The time that the faults of a run with failovers need. A profiling run cannot see the timeouts of a real server.
-   */
+  /** The time to allow for failovers. Uses `faults.timeouts`, because profiling can't see a real server's timeouts. */
   get failoverMicros(): Micros {
     return failoverMicrosFor(this.#timeouts);
   }
 
-  /** The timeouts that the scenario names, or else the learned ones. */
+  /** Returns `faults.timeouts` if it is set, and the profiled timeouts otherwise. */
   timeoutsOf(profile: Pick<ActivityProfile, 'timeouts'>): readonly Micros[] {
     return this.#timeouts ?? profile.timeouts;
   }
 
-  /** The timeouts that the scenario names, or else all learned timers. */
+  /** Returns `faults.timeouts` if it is set, and the delays of all profiled timers otherwise. */
   timersOf(profile: ActivityProfile): readonly Micros[] {
     return this.#timeouts ?? profile.timers;
   }
 
-  /** The timeouts, about as long as which many faults last. */
+  /** Returns the timeouts that fault durations are based on. */
   decisiveMicros({ durationMicros }: FaultTargets, profile: ActivityProfile): readonly Micros[] {
     return this.#timeouts ?? profile.timeouts.map((timeout) => Math.min(timeout, durationMicros));
   }
@@ -292,7 +282,7 @@ export class FaultPlan implements AllowedFaults {
     return !this.#except.includes(kind) && this.#isNamed(kind);
   }
 
-  /** The kinds that an extension adds are among the common faults. */
+  /** Whether `kinds` covers this kind. The common faults include every kind added by an extension. */
   #isNamed(kind: FaultKind): boolean {
     if (this.#named?.includes(kind) ?? true) return true;
     return this.#hasCommonFaults && this.#extension()?.faultKinds.some((added) => added.kind === kind) === true;
@@ -300,15 +290,12 @@ export class FaultPlan implements AllowedFaults {
 
   budget(servers: readonly NodeId[]): FaultBudget {
     const { damaged, impaired } = this.#limits;
-    return {
-      limits: [
-        // Faults that the scenario itself lists or draws are meant to happen.
-        ...(this.isDrawn || damaged !== undefined ? [{ nodes: servers, mostDamaged: this.mostDamaged(servers) }] : []),
-        ...(impaired === undefined
-          ? []
-          : [{ nodes: servers, mostImpaired: impaired, recoveryMicros: RECOVERY_MICROS }]),
-      ],
-    };
+    const limits: FaultBudget['limits'][number][] = [];
+    // If the scenario supplies all of its own faults, a default limit must not block them.
+    if (this.isDrawn || damaged !== undefined) limits.push({ nodes: servers, mostDamaged: this.mostDamaged(servers) });
+    if (impaired !== undefined)
+      limits.push({ nodes: servers, mostImpaired: impaired, recoveryMicros: RECOVERY_MICROS });
+    return { limits };
   }
 
   /** The number of servers that may lose durable data. */
@@ -318,9 +305,13 @@ export class FaultPlan implements AllowedFaults {
   }
 }
 
+function needsKinds(option: string): ContractError {
+  return new ContractError(`\`${option}\` has no effect, because no fault kinds are enabled: add \`kinds: 'common'\``);
+}
+
 function unsupported(kind: string, nodes: string): ContractError {
   return new ContractError(
-    `barksim cannot simulate the fault '${kind}' for ${nodes}: expected another node or fault, such as 'crash'`,
+    `barksim cannot simulate the fault '${kind}' for ${nodes}: choose another node, or another fault such as 'crash'`,
   );
 }
 
@@ -329,11 +320,11 @@ function damagesDisks(kind: FaultKind): boolean {
   return findFaultDefinition(kind)?.damagesDurable?.({}) === true;
 }
 
-/** The long form of the result of `faults.draw`. Its `settings` replace those of the option `settings`. */
+/** The object form of a `faults.draw` result. Its `settings` override the scenario's `settings` option. */
 export interface DrawnRun<Settings> extends Pick<
   Plan<Settings>,
   'settings' | 'faults' | 'triggers' | 'inputs' | 'onlyHarm'
 > {
-  /** Whether the checks expect these faults, as in a script. The seed `no-faults` then has them too. Default: false. */
+  /** Whether the checks depend on these faults. If so, even the `no-faults` seed includes them. Default: false. */
   readonly requiresFaults?: boolean;
 }

@@ -1,4 +1,4 @@
-/** Refuses messages to nodes whose kind has a protocol of its own, such as a request of a state machine to a process. */
+/** Rejects messages that the receiving kind of node can't understand, such as from a state machine to a process. */
 import {
   ContractError,
   nodeKindOf,
@@ -8,7 +8,7 @@ import {
   type Typed,
 } from '@barksim/sim-core';
 
-/** Returns the nodes with a check of what they send. Nodes of only one kind need none. */
+/** Wraps the nodes' programs to validate outgoing messages. This is skipped if all nodes are of the same kind. */
 export function refuseForeignMessages(nodes: NodeSpec[]): NodeSpec[] {
   const kinds = [...new Set(nodes.map(({ program }) => nodeKindOf(program)))];
   const checked = (program: AnyProgram): AnyProgram => {
@@ -29,7 +29,7 @@ export function refuseForeignMessages(nodes: NodeSpec[]): NodeSpec[] {
   }));
 }
 
-/** The engine reports a receiver that does not exist. */
+/** Returns the message, or throws if the receiver uses another protocol. Unknown receivers are left to the engine. */
 function check(message: Typed, sender: NodeSpec, receiver: NodeSpec | undefined): Typed {
   if (receiver === undefined || receiver.program.messageTypes.includes(message.type)) return message;
   const { name, protocolAdvice } = nodeKindOf(receiver.program);

@@ -1,4 +1,4 @@
-/** The nodes of a scenario. A group is one node, or several nodes with the same program. */
+/** Expands a scenario's groups into nodes. A group is one or more nodes that run the same program. */
 import {
   callOptions,
   ContractError,
@@ -28,51 +28,49 @@ import { readRole, type NodeView, type Role } from './node-view.ts';
 import { compileProgram, type Program, type Roster } from './program.ts';
 import type { FaultTargets } from './random-faults/fault-targets.ts';
 
-/** A program that depends on the names of the nodes, such as a Node.js process. */
+/** A program that can only be created once the node names are known, such as a Node.js process. */
 export interface PlacedProgram {
-  /** The kind of the programs that it creates. */
+  /** The kind of node that the program runs as. */
   readonly nodeKind: NodeKind;
-  /** The message types of these programs. Tables of handlers may send them. */
+  /** The program's message types. Nodes defined with `program()` may also send them. */
   readonly messageTypes: readonly string[];
   createProgram(group: string, cluster: Roster, rules: RunRules): AnyProgram;
-  /** The checks that a scenario with such a program has, such as the queries of a database. No kit or `liveness`. */
+  /** Checks that the program adds to a scenario, such as database queries. Kits and `liveness` aren't allowed. */
   readonly checks?: readonly Check[];
   readonly endRules?: readonly EndRule[];
-  /** Whether it is a part of the test. Faults then affect only its connections. */
+  /** Whether the program is a test stub. Faults only affect a stub's connections. */
   readonly isStub?: boolean;
   readonly narrator?: Narrator;
-  /** Whether it stands for a server that the user does not deploy, such as Redis. */
+  /** Whether the program is an off-the-shelf server, such as Redis, rather than code that the user deploys. */
   readonly isReadyMade?: boolean;
-  /** See `Scenario.prepare`. Only the first call takes time. */
+  /** See `Scenario.prepare`. Calls after the first return immediately. */
   prepare?(): void;
 }
 
-/**
- * A table of handlers (`program`), a program on the node contract of the engine, or one that depends on the cluster.
- */
+/** A program that a group can run: a `program()` handler table, a low-level `NodeProgram` or a `PlacedProgram`. */
 export type GroupProgram = Program<any, any> | AnyProgram | PlacedProgram;
 
-/** One node, or several nodes with the same program: `program`, `[3, program]` or `group(program, details)`. */
+/** One or more nodes that run the same program: `program`, `[3, program]` or `group(program, details)`. */
 export type Group = GroupProgram | readonly [count: number, program: GroupProgram] | DetailedGroup;
 
-/** The nodes of a cluster, by the name of their group. */
+/** A cluster's nodes, by group name. */
 export type Groups = Readonly<Record<string, Group>>;
 
-/** The number of nodes in a group, and what is special about them. */
+/** A group's size and the configuration of its nodes. */
 export interface GroupDetails<Options = unknown> extends Pick<NodeSpec, 'disk' | 'capacity' | 'epoch' | 'narrator'> {
-  /** Default: 1. It may be 0 if `nodes` is a function. */
+  /** The number of nodes, which may be 0 if `nodes` is a function. Default: 1. */
   readonly count?: number;
-  /** One name for each node, instead of `count`. Default: the name of the group and a number, from 1. */
+  /** A name for each node. Use this instead of `count`. Default: the group name followed by 1, 2 and so on. */
   readonly names?: readonly string[];
-  /** Passed to `start`, for programs on the node contract. */
+  /** Options passed to `start`. Only a low-level `NodeProgram` accepts them. */
   readonly options?: PerNode<Options>;
-  /** Default: an accurate clock. */
+  /** The clock's offset and drift. Default: an accurate clock. */
   readonly clock?: PerNode<NodeClockOptions>;
-  /** Other versions that the fault `restart-as` can start: another program, or the same one with other options. */
+  /** Versions that the `restart-as` fault can start: a different program, or the same one with different options. */
   readonly versions?: Readonly<Record<string, GroupProgram | OtherOptions<Options>>>;
 }
 
-/** A value for all nodes of a group, or a function that gets the position in the group, from 0, and the node's id. */
+/** A value for all nodes in a group, or a function of the node's zero-based position in the group and its id. */
 export type PerNode<Value> = Value | ((position: number, id: NodeId) => Value);
 
 interface OtherOptions<Options = unknown> {
@@ -126,41 +124,41 @@ type ViewOf<G> = G extends readonly [number, infer P]
     ? readonly NodeView<StateOf<P>>[]
     : NodeView<StateOf<G>>;
 
-/** The nodes by group, as properties see them: a list, or a single node if the group was given without a count. */
+/** The nodes by group, as checks see them. Each group is a list, or a single node if it is just a bare program. */
 export type ViewsOf<G extends Groups> = { readonly [Name in keyof G]: ViewOf<G[Name]> };
 
-/** The programs of some groups, by group. */
+/** Programs by group name. */
 export type Programs = Readonly<Record<string, GroupProgram>>;
 
 /** The number of nodes by group. */
 export type NodeCounts = Readonly<Record<string, number>>;
 
-/** Returns the cluster of a run. */
+/** Returns the cluster for a run. */
 export type ClusterFor = (plan: Pick<Plan, 'settings' | 'nodeCounts'>) => Cluster;
 
-/** A node that the extension of a scenario adds. It drives the others. */
+/** A node that a scenario's extension adds to drive the other nodes. */
 export interface DriverNode {
   readonly group: string;
   readonly program: PlacedProgram;
 }
 
 interface ClusterChanges {
-  /** Replaces the number of nodes of some groups. */
+  /** Overrides the sizes of some groups. */
   readonly counts?: NodeCounts | undefined;
-  /** Whether the groups follow from the settings of a run. Some may then be empty. */
+  /** Whether the groups depend on the run's settings, in which case they may be empty. */
   readonly isDrawn?: boolean;
-  /** Gives its group an epoch, a narrator and moments. */
+  /** A kit that supplies one group's epoch, narrator and moments. */
   readonly kit?: Kit | undefined;
-  /** Becomes the last node. */
+  /** A driver to add as the last node. */
   readonly driver?: DriverNode | undefined;
   /** See `DeclaredNames.groupGuard`. */
   readonly groupGuard?: object;
 }
 
-/** Failure files contain counts, and anybody can edit them. */
+/** The maximum group size. Counts can come from failure files, which anyone can edit. */
 const MAX_COUNT = 10_000;
 
-/** A group in its detailed form. */
+/** A normalized group, with node ids assigned. */
 interface PlacedGroup extends DetailedGroup, Pick<NodeSpec, 'moments'> {
   readonly name: string;
   readonly ids: readonly NodeId[];
@@ -169,7 +167,7 @@ interface PlacedGroup extends DetailedGroup, Pick<NodeSpec, 'moments'> {
 
 export class Cluster {
   readonly roster: Roster;
-  /** By node id. */
+  /** Indexed by node id. */
   readonly nodeKinds: readonly NodeKind[];
   readonly #groups: readonly PlacedGroup[];
   readonly #hasDriver: boolean;
@@ -186,48 +184,32 @@ export class Cluster {
     this.#groups = Object.entries(driver === undefined ? groups : withDriver(groups, driver)).map(([name, given]) => {
       const { program, details } = detailed(given);
       checkProgram(program, name);
-      s.checkOptions(details, DETAILS, `group() of ${name}`);
-      if (details.names !== undefined && details.count !== undefined)
-        throw new ContractError(`group ${name} has \`names\` and \`count\`: expected one of them`);
-      if (details.options !== undefined && !isOnContract(program))
-        throw new ContractError(
-          `group ${name} has \`options\`, which only programs on the node contract get: expected \`env\` for a process, or a function that returns the program`,
-        );
+      checkDetails({ program, details }, name);
       const isSingle = !Array.isArray(given) && !isDetailed(given);
       const count = counts[name] ?? details.names?.length ?? (Array.isArray(given) ? given[0] : (details.count ?? 1));
-      const least = isDrawn ? 0 : 1;
-      if (!Number.isInteger(count) || count < least || count > MAX_COUNT)
-        throw new ContractError(`group ${name} has ${count} nodes: expected an integer from ${least} to ${MAX_COUNT}`);
+      const min = isDrawn ? 0 : 1;
+      if (!Number.isInteger(count) || count < min || count > MAX_COUNT)
+        throw new ContractError(`group ${name} has ${count} nodes: expected an integer from ${min} to ${MAX_COUNT}`);
       const nameAt = (position: number): string =>
         details.names?.[position] ?? (isSingle ? name : name + (position + 1));
       const ids = Array.from({ length: count }, (_, position) => names.push(nameAt(position)) - 1);
-      const own = isPlaced(program) ? program.narrator : undefined;
-      if (kit?.group !== name) return { name, program, details, ids, isSingle };
-      const ofKit = kit.narrate(ids, own);
-      const narrator = { replica: kit.replica, role: ofKit.role!, ...(details.narrator ?? ofKit) };
-      return {
-        name,
-        program,
-        details: { epoch: kit.epoch, ...details, narrator },
-        ids,
-        isSingle,
-        moments: kit.moments,
-      };
+      const placed = { name, program, details, ids, isSingle };
+      return kit?.group === name ? withKit(placed, kit) : placed;
     });
     if (names.length === 0)
       throw new ContractError('the scenario has no nodes: expected at least one group in `nodes`');
     if (this.#groups.some(({ program }) => isStub(program)) && this.#serverGroups(undefined).length === 0)
-      throw new ContractError('the scenario has only stubs: expected nodeProcess() for the program that it tests');
+      throw new ContractError('the scenario has only stubs: use nodeProcess() for the program under test');
     this.roster = { names, groups: Object.fromEntries(this.#groups.map(({ name, ids }) => [name, ids])) };
     this.nodeKinds = this.#groups.flatMap(({ ids, program }) => ids.map(() => nodeKindOf(program as AnyProgram)));
   }
 
-  /** Returns smaller counts for all groups that have more than `least` nodes. Clients are not servers. */
-  countsOfAtMost(least: number, affects: 'clients' | 'servers'): NodeCounts {
+  /** Returns node counts that cap either the client groups or the server groups at `max` nodes. */
+  countsOfAtMost(max: number, affects: 'clients' | 'servers'): NodeCounts {
     const groups = this.#groups.filter(
-      ({ ids, program }) => ids.length > least && isClient(program) === (affects === 'clients'),
+      ({ ids, program }) => ids.length > max && isClient(program) === (affects === 'clients'),
     );
-    return Object.fromEntries(groups.map(({ name }) => [name, least]));
+    return Object.fromEntries(groups.map(({ name }) => [name, max]));
   }
 
   groupOf(node: NodeId): string {
@@ -240,11 +222,11 @@ export class Cluster {
     return Object.fromEntries(this.#groups.map(({ name, program }) => [name, program]));
   }
 
-  /** Returns the nodes of the world. `replaced` has the programs of a known bug. */
+  /** Returns the node specs for a world. `replaced` contains the programs that a known bug swaps in. */
   specify(replaced: Programs, rules: RunRules): NodeSpec[] {
     const programs = { ...this.programs, ...replaced };
     const all = [...Object.values(programs), ...this.#versions];
-    // The order is part of fingerprints.
+    // Fingerprints depend on this order.
     const ordered = [...all.filter((each) => !isPlaced(each)), ...all.filter(isPlaced)];
     const messageTypes = [...new Set(ordered.flatMap(messageTypesOf))];
     const compile = (program: GroupProgram, group: string): AnyProgram => {
@@ -277,12 +259,12 @@ export class Cluster {
     return this.#groups.flatMap(({ details }) => Object.values(details.versions ?? {})).filter(isProgram);
   }
 
-  /** The types of the messages that any program or version handles. */
+  /** The message types handled by any version of any program. */
   get messageTypes(): string[] {
     return [...new Set([...Object.values(this.programs), ...this.#versions].flatMap(messageTypesOf))];
   }
 
-  /** Such as `3 server, 2 client`. */
+  /** A summary of the groups, such as `3 server, 2 client`. */
   get description(): string {
     return this.#groups.map(({ name, ids, isSingle }) => (isSingle ? name : `${ids.length} ${name}`)).join(', ');
   }
@@ -300,17 +282,17 @@ export class Cluster {
     return this.#groups.filter(({ program }) => isClient(program)).flatMap(({ ids }) => ids);
   }
 
-  /** The nodes of `createClient`. */
+  /** The nodes that run a `createClient` program. */
   get readyMadeClients(): NodeId[] {
     return this.#groups.filter(({ program }) => isReadyMadeClient(program)).flatMap(({ ids }) => ids);
   }
 
-  /** Whether clients record operations. */
+  /** Whether any group's program records operations. */
   get hasClients(): boolean {
     return this.#groups.some(({ program }) => isClient(program));
   }
 
-  /** `on` has the names of the groups that count as servers. Default: all groups except clients and stubs. */
+  /** Returns the node ids for each group in `on`, which defaults to all groups except clients and stubs. */
   serversByGroup(on: readonly string[] | undefined): (readonly NodeId[])[] {
     const groups = this.#serverGroups(on);
     return (groups.length > 0 ? groups : this.#groups).map(({ ids }) => ids);
@@ -326,12 +308,12 @@ export class Cluster {
     for (const { program } of this.#groups) if (isPlaced(program)) program.prepare?.();
   }
 
-  /** The names of the groups that stand for servers such as Redis. */
+  /** The names of the groups that run off-the-shelf servers, such as Redis. */
   get readyMadeGroups(): string[] {
     return this.#groups.filter(({ program }) => isPlaced(program) && program.isReadyMade).map(({ name }) => name);
   }
 
-  /** Returns those of the named groups that a deploy can replace. */
+  /** Returns the groups in `names` that a deploy can replace. */
   deployedGroups(names: readonly string[]): NonNullable<FaultTargets['deployed']> {
     return this.#groups
       .filter(({ name, ids }) => names.includes(name) && ids.length > 0)
@@ -339,7 +321,7 @@ export class Cluster {
       .map(({ ids, details }) => ({ nodes: ids, versions: Object.keys(details.versions ?? {}) }));
   }
 
-  /** The names of the groups that `faults.on` may have: all but the driver. */
+  /** The group names allowed in `faults.on`, which is all of them except the driver's. */
   get faultableGroups(): string[] {
     return this.#ownGroups.map(({ name }) => name);
   }
@@ -373,7 +355,7 @@ export class Cluster {
     };
   }
 
-  /** Returns the roles of the scenario, and each node's name as a role, so that faults can name nodes. */
+  /** Returns the scenario's roles, plus a role for each node name so that faults can refer to nodes by name. */
   roles(roles: Readonly<Record<string, Role>>, settings: unknown, locate: Locate): NonNullable<WorldSpec['roles']> {
     const idOf = (role: string, view: WorldView): NodeId | undefined => {
       const find = () => readRole(role, roles[role]!(this.view(view), { view, settings }), view.nodeCount);
@@ -385,7 +367,7 @@ export class Cluster {
     ]);
   }
 
-  /** Returns the nodes by group. They show the current state at any time. */
+  /** Returns live views of the nodes, by group. */
   view(view: WorldView): Readonly<Record<string, NodeView | readonly NodeView[]>> {
     const groups = this.#groups.map(({ name, ids, isSingle }) => {
       const nodes = ids.map((id) => new LiveNodeView(view, id));
@@ -423,13 +405,32 @@ class LiveNodeView implements NodeView {
   }
 }
 
-/** Throws ContractError if a group has the name of the driver. */
-function withDriver(groups: Groups, { group: name, program }: DriverNode): Groups {
-  if (!Object.hasOwn(groups, name)) return { ...groups, [name]: program };
-  throw new ContractError(`a group is named ${name}, like the node that barksim adds: expected another name`);
+function checkDetails({ program, details }: DetailedGroup, name: string): void {
+  s.checkOptions(details, DETAILS, `group ${name}`);
+  if (details.names !== undefined && details.count !== undefined)
+    throw new ContractError(`group ${name} has both \`names\` and \`count\`: remove one of them`);
+  if (details.options !== undefined && !isOnContract(program))
+    throw new ContractError(
+      `group ${name} has \`options\`, which only a NodeProgram accepts: use \`env\` for a process, ` +
+        'or write a function that takes the options and returns the program',
+    );
 }
 
-/** Returns the program of each group, before the groups are checked. */
+/** Adds the kit's epoch, narrator and moments to a group. The group's own details take precedence. */
+function withKit(placed: PlacedGroup, kit: Kit): PlacedGroup {
+  const { program, details, ids } = placed;
+  const kitNarrator = kit.narrate(ids, isPlaced(program) ? program.narrator : undefined);
+  const narrator = { replica: kit.replica, role: kitNarrator.role!, ...(details.narrator ?? kitNarrator) };
+  return { ...placed, details: { epoch: kit.epoch, ...details, narrator }, moments: kit.moments };
+}
+
+/** Adds the driver's group. Throws ContractError if its name is already taken. */
+function withDriver(groups: Groups, { group: name, program }: DriverNode): Groups {
+  if (!Object.hasOwn(groups, name)) return { ...groups, [name]: program };
+  throw new ContractError(`the group name '${name}' is reserved for a node that barksim adds: rename the group`);
+}
+
+/** Returns each group's program, without validating it. */
 export function programsIn(groups: Groups): unknown[] {
   return Object.values(groups).map((each) => detailed(each).program);
 }
@@ -439,7 +440,7 @@ function forNode<Value>(option: PerNode<Value>, position: number, id: NodeId): V
 }
 
 function checkClock(clock: NodeClockOptions, group: string): NodeClockOptions {
-  s.checkOptions(clock, CLOCK, `the clock of ${group}`);
+  s.checkOptions(clock, CLOCK, `${group}'s clock`);
   return clock;
 }
 
@@ -459,14 +460,14 @@ const PROGRAM = s.object<Program<any, any>>({
   records: s.anything,
 });
 
-/** Throws ContractError unless this is a program. */
+/** Throws ContractError unless the value is a valid program. */
 export function checkProgram(program: GroupProgram, group: string): void {
   if (typeof program !== 'object' || program === null) {
     throw new ContractError(
       `invalid group ${group}: expected nodeProcess('./file.js'), program({ … }), or [count, one of these]`,
     );
   }
-  if (!isPlaced(program) && !isOnContract(program)) s.checkOptions(program, PROGRAM, `the program of ${group}`);
+  if (!isPlaced(program) && !isOnContract(program)) s.checkOptions(program, PROGRAM, `${group}'s program`);
 }
 
 function detailed(group: Group): DetailedGroup {

@@ -1,5 +1,5 @@
-/** The names that most scenarios need. The entries in `entries/` have the others. All of them are public. */
-// Adds its fault kinds to the `Fault` type.
+/** The exports that most scenarios need. The rest of the public API is in `entries/`. */
+// This import adds more fault kinds to the `Fault` type.
 import './random-faults/kinds/programs.ts';
 
 // Scenarios

@@ -1,4 +1,4 @@
-/** For the packages that add kinds of nodes. Not public. */
+/** Internal exports for the packages that add new kinds of nodes. */
 export { checkAddedOptions } from './check-options.ts';
 export type { CheckList } from './checks/check.ts';
 export type { EndRule, RuleFacts } from './checks/end-rules.ts';
@@ -6,8 +6,7 @@ export { checkOf } from './checks/property-checks.ts';
 export type { Finding, RunRules } from './checks/property.ts';
 export { outlineOf } from './define-scenario.ts';
 export type { Cluster } from './groups.ts';
-export { toMicros } from './duration.ts';
-export { DURATION } from './duration.ts';
+export { DURATION, toMicros } from './duration.ts';
 export type { Driver, ExtendedScenario, ExtendingProgram, NamedSubject, ScenarioExtension } from './extension.ts';
 export type { FaultPlan } from './faults.ts';
 export { LONG_PATIENCE_MICROS } from './recovery.ts';

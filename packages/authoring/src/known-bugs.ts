@@ -1,4 +1,4 @@
-/** Bugs that a scenario contains on request. They show that its faults and properties find something. */
+/** Bugs that can be planted in a scenario to confirm that its faults and checks catch them. */
 import { checkName, ContractError, type PlantedBug } from '@barksim/sim-core';
 import { checkProgram, type GroupProgram, type Programs } from './groups.ts';
 
@@ -8,11 +8,11 @@ export type BuggyPrograms<Name extends string = string> = { readonly [Group in N
 /** A known bug with its description, for `barksim list`. Only `id` and `programs` are required. */
 export interface KnownBug<Name extends string = string> extends Partial<PlantedBug> {
   readonly id: string;
-  /** Runs once, when the bug is first planted. */
+  /** Returns the buggy programs by group. Called once, when the bug is first planted. */
   programs(): BuggyPrograms<Name>;
 }
 
-/** Programs by the name of the bug, or a list of described bugs. */
+/** The `bugs` option: buggy programs by bug name, or a list of bugs with descriptions. */
 export type KnownBugs<Name extends string = string> =
   | Readonly<Record<string, BuggyPrograms<NoInfer<Name>>>>
   | readonly KnownBug<NoInfer<Name>>[];
@@ -33,7 +33,7 @@ export class BugList {
     if (repeated !== undefined) throw new ContractError(`two bugs have the id '${repeated}': expected different ids`);
   }
 
-  /** A bug may violate any of the scenario's properties, unless it says otherwise. */
+  /** Returns the bugs with defaults filled in. By default, a bug may violate any of the scenario's properties. */
   describe(listProperties: () => readonly string[]): PlantedBug[] {
     return this.#bugs.map(
       ({ id, summary = id, source = '', expectedProperties = listProperties(), replaces = [], needs = [] }) => ({
@@ -47,19 +47,20 @@ export class BugList {
     );
   }
 
-  /** Throws ContractError if the bug is unknown, or changes none of the `groups`. `scenario` is a name. */
+  /** Returns a bug's programs. Throws ContractError if the bug is unknown or refers to a group outside `groups`. */
   programsOf(id: string, scenario: string, groups: readonly string[]): Programs {
     const bug = this.#bugs.find((each) => each.id === id);
     if (bug === undefined) {
-      const known = this.#bugs.map((each) => each.id).join(', ') || 'none';
-      throw new ContractError(`${scenario} has no bug '${id}': expected one of ${known}`);
+      const known = this.#bugs.map((each) => each.id).join(', ');
+      const hint = known === '' ? "it doesn't define any bugs" : `expected one of ${known}`;
+      throw new ContractError(`${scenario} has no bug '${id}': ${hint}`);
     }
     if (!this.#programs.has(id)) this.#programs.set(id, bug.programs() as Programs);
     return checkBuggyPrograms(id, this.#programs.get(id)!, () => groups);
   }
 }
 
-/** Throws ContractError unless the bug replaces the programs of some of the groups in the result of `findGroups`. */
+/** Throws ContractError unless the bug replaces at least one program, and all of its groups and programs are valid. */
 export function checkBuggyPrograms(
   id: string,
   programs: Programs,

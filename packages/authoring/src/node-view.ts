@@ -1,33 +1,39 @@
 /** The nodes as checks and roles see them. */
 import { ContractError, type DurableView, type Micros, type NodeId, type WorldView } from '@barksim/sim-core';
 
-/** A node as properties see it. */
+/** A node, as seen by checks and roles. */
 export interface NodeView<State = any> {
   readonly id: NodeId;
   readonly name: string;
-  /** If the node is down, this is its last state before the crash. */
+  /** The node's state. If the node is down, this is its last state before the crash. */
   readonly state: State;
   readonly isUp: boolean;
   /** The data that would survive a power loss now. */
   readonly disk: DurableView;
-  /** Reading of the node's monotonic clock. */
+  /** The current time on the node's monotonic clock. */
   readonly clockMicros: Micros;
 }
 
-/** Returns the node that has a role now, or its id. A fault does not start if no node has the role. */
+/** Returns the node that currently has a role, or its id. If there is none, faults that target the role are skipped. */
 export type Role<Views = any, Settings = any> = (
   nodes: Views,
   run: { readonly view: WorldView; readonly settings: Settings },
 ) => NodeView | NodeId | undefined;
 
-/** Returns the id in the result of a role. Throws ContractError if that is neither a node nor empty. */
+/** Converts a role function's result to a node id. Throws ContractError if the result is invalid. */
 export function readRole(role: string, found: unknown, nodeCount: number): NodeId | undefined {
   if (found === undefined || found === null || found === false) return undefined;
   const id = typeof found === 'number' ? found : (found as NodeView).id;
   if (Number.isInteger(id) && id >= 0 && id < nodeCount) return id;
-  const given = Array.isArray(found) ? 'a list' : typeof found === 'object' ? 'an object' : JSON.stringify(found);
-  throw new ContractError(`the role '${role}' returns ${given}: expected one node, its id, or undefined`);
+  throw new ContractError(
+    `the role '${role}' returned ${describeValue(found)}: expected one node, its id, or undefined`,
+  );
 }
 
-/** Libraries look for these members on any object, to print or compare it. They are no misspelled names. */
+function describeValue(value: unknown): string {
+  if (Array.isArray(value)) return 'a list';
+  return typeof value === 'object' ? 'an object' : JSON.stringify(value);
+}
+
+/** Libraries probe for these members when they print or compare an object, so reading one isn't a typo. */
 export const PROBED_MEMBERS = ['then', 'toJSON', 'asymmetricMatch', 'nodeType', '$$typeof'];

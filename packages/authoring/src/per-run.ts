@@ -1,6 +1,6 @@
-/** Options that may depend on the settings of a run. */
+/** Options that can depend on a run's settings. */
 
-/** A value for all runs, or a function that gets the settings of a run. */
+/** A value for all runs, or a function that computes the value from a run's settings. */
 export type PerRun<Value, Settings> = Value | ((settings: Settings) => Value);
 
 /** Returns the value of an option for a run. */

@@ -1,6 +1,6 @@
 /**
- * A profiling run is a run without faults. Its result is the profile of a scenario: the timeouts of the nodes, their
- * calls, and what they use. Faults target these. It depends only on the code, so all shards get the same profile.
+ * A profiling run is a fault-free run that records the nodes' timeouts, calls and resource use, so that faults can
+ * target them. The resulting profile depends only on the code, so all shards get the same one.
  */
 import {
   MILLISECOND,
@@ -23,19 +23,19 @@ import type { ActivityProfile, ProfiledCall } from './random-faults/profile.ts';
 
 export const PROFILING_SEED = 'timeouts';
 const DEFAULT_TIMEOUT: Micros = 100 * MILLISECOND;
-/** A timeout belongs to a call if the caller sets it at most this long before or after the call. */
+/** A timeout is attributed to a call if it is set within this time before or after the call. */
 const NEAR_MICROS: Micros = 10 * MILLISECOND;
-/** An exchange of this many messages in a row may be much longer in another run. */
+/** A route counts as busy once an exchange reaches this many hops, since it could get much longer in another run. */
 const BUSY_HOPS = 100;
 
-/** The timers that one place in the code sets, or those of one type. */
+/** All the timers that share a call site or a timer type. */
 interface TimerUse {
   readonly delays: Micros[];
-  /** Whether the program has moved or cancelled such a timer. A timeout rarely fires, but a periodic timer always does. */
+  /** Whether the program ever reset or canceled one of them. This distinguishes timeouts from periodic timers. */
   isTimeout: boolean;
 }
 
-/** A call or a timer. */
+/** A point in time at which a node made a call or set a timer. */
 interface Moment {
   readonly atMicros: Micros;
   readonly callKey?: string;
@@ -44,62 +44,62 @@ interface Moment {
 
 export interface ProfilingSetup {
   readonly scenario: Scenario;
-  /** Has no faults. */
+  /** A plan without faults. */
   readonly plan: Plan;
   readonly cluster: Cluster;
-  /** The planned end. */
+  /** The planned end of the run. */
   readonly untilMicros: Micros;
 }
 
-/** A run that has none of the scenario's checks. */
+/** A run that records the nodes' activity and skips the scenario's checks. */
 export class ProfilingRun extends OpenRun {
-  readonly #notes: Notes;
+  readonly #recorder: ActivityRecorder;
 
-  /** `addToProbe` returns further methods for the probe of one node of a group. */
+  /** `addToProbe` is called for each node and returns extra methods for the node's probe. */
   constructor({ scenario, plan, cluster }: ProfilingSetup, addToProbe?: (group: string) => object) {
-    const notes = new Notes(cluster, () => this);
+    const recorder = new ActivityRecorder(cluster, () => this);
     const observe = (node: NodeSpec, id: NodeId): NodeSpec =>
-      notes.observe(node, cluster.groupOf(id), addToProbe?.(cluster.groupOf(id)));
+      recorder.observe(node, cluster.groupOf(id), addToProbe?.(cluster.groupOf(id)));
     const build: Scenario['build'] = () => {
       const { nodes, network, disk } = scenario.build(plan);
       return { nodes: nodes.map(observe), network, disk };
     };
     super({ ...scenario, build }, PROFILING_SEED, plan);
-    this.#notes = notes;
+    this.#recorder = recorder;
   }
 
-  /** Returns what the run has shown so far. */
+  /** Returns the profile recorded so far. */
   profile(): ActivityProfile {
-    const notes = this.#notes;
+    const recorder = this.#recorder;
     return {
       profilingRun: { events: this.events, fingerprint: this.fingerprint },
       work: this.events + this.extraWork,
-      timeouts: notes.timeouts(),
-      timers: notes.timers(),
-      calls: notes.calls(),
-      diskUsers: [...notes.diskUsers],
-      readsWallClock: notes.readsWallClock,
-      usesNetwork: notes.usesNetwork,
-      sendsDatagrams: notes.sendsDatagrams,
-      opensConnections: notes.opensConnections,
-      contacts: [...notes.contacts.values()],
+      timeouts: recorder.timeouts(),
+      timers: recorder.timers(),
+      calls: recorder.calls(),
+      diskUsers: [...recorder.diskUsers],
+      readsWallClock: recorder.readsWallClock,
+      usesNetwork: recorder.usesNetwork,
+      sendsDatagrams: recorder.sendsDatagrams,
+      opensConnections: recorder.opensConnections,
+      contacts: [...recorder.contacts.values()],
       busyRoutes: this.busyRoutes,
     };
   }
 
   get busyRoutes(): string[] {
-    return [...this.#notes.busyRoutes];
+    return [...this.#recorder.busyRoutes];
   }
 }
 
-/** Returns the profile of state machines. An extension runs its own profiling run. */
+/** Profiles a scenario made up of state machines. Extensions do their own profiling. */
 export function runProfiling(setup: ProfilingSetup): ActivityProfile {
   const run = new ProfilingRun(setup);
   try {
     run.boot();
     run.runUntil(setup.untilMicros);
     const profile = run.profile();
-    // Timers show early, but a loop may start at any time.
+    // Timers are set early, but a message loop can start at any time, so finish the run.
     run.runUntil(usualEndMicros(setup.scenario, setup.plan));
     return { ...profile, busyRoutes: run.busyRoutes };
   } finally {
@@ -108,7 +108,7 @@ export function runProfiling(setup: ProfilingSetup): ActivityProfile {
 }
 
 /** Records the timers, calls and other activity of the nodes. */
-class Notes {
+class ActivityRecorder {
   readonly diskUsers = new Set<string>();
   readonly busyRoutes = new Set<string>();
   readsWallClock = false;
@@ -118,7 +118,7 @@ class Notes {
   sendsDatagrams = false;
   readonly #timers = new Map<string, TimerUse>();
   readonly #calls = new Map<string, Omit<ProfiledCall, 'timeouts'> & { readonly times: Micros[] }>();
-  /** For each node, in order. */
+  /** Each node's calls and timers, in chronological order. */
   readonly #moments: Moment[][] = [];
   readonly #cluster: Cluster;
   readonly #run: () => OpenRun;
@@ -128,13 +128,14 @@ class Notes {
     this.#cluster = cluster;
   }
 
-  /** Returns the node with a program that reports what it does. */
+  /** Wraps a node's program to record its activity. */
   observe(node: NodeSpec, group: string, addedToProbe: object | undefined): NodeSpec {
     const moments: Moment[] = [];
     this.#moments.push(moments);
     const program = withWrappedHost(node.program, (host) => {
       const noteCall = ({ kind, medium, isCommit = false, uploadBytes, isRead, callee }: Call): undefined => {
-        const [callKey, atMicros] = [`${group} ${kind}`, host.clock.monotonic()];
+        const callKey = `${group} ${kind}`;
+        const atMicros = host.clock.monotonic();
         if (!this.#calls.has(callKey)) {
           const groups = { group, ...(callee !== undefined && { calleeGroup: this.#cluster.groupOf(callee) }) };
           this.#calls.set(callKey, { kind, medium, isCommit, onlyReads: isRead?.() ?? false, ...groups, times: [] });
@@ -156,11 +157,11 @@ class Notes {
         this.diskUsers.add(group);
         return (host.probe as RuntimeProbe).attachFiles(files);
       };
-      const ofProbe: Partial<RuntimeProbe> = { beginCall: noteCall, watchTimer, attachFiles, ...addedToProbe };
+      const probeOverrides: Partial<RuntimeProbe> = { beginCall: noteCall, watchTimer, attachFiles, ...addedToProbe };
       const { reportsCalls = false } = nodeKindOf(node.program);
       return {
         ...(reportsCalls
-          ? { probe: forward(host.probe as RuntimeProbe, (name) => ofProbe[name]) }
+          ? { probe: forward(host.probe as RuntimeProbe, (name) => probeOverrides[name]) }
           : { ...observeTimers(host, watchTimer), disk: forward(host.disk, () => void this.diskUsers.add(group)) }),
         ...this.#observeUse(host, reportsCalls ? undefined : noteCall),
       };
@@ -199,13 +200,13 @@ class Notes {
   }
 
   timers(): Micros[] {
-    return lengthsOf([...this.#timers.values()]);
+    return medianDelaysOf([...this.#timers.values()]);
   }
 
   timeouts(): Micros[] {
     const all = [...this.#timers.values()];
     const timeouts = all.filter(({ isTimeout }) => isTimeout);
-    const lengths = lengthsOf(timeouts.length > 0 ? timeouts : all);
+    const lengths = medianDelaysOf(timeouts.length > 0 ? timeouts : all);
     return lengths.length > 0 ? lengths : [DEFAULT_TIMEOUT];
   }
 
@@ -220,12 +221,12 @@ class Notes {
     return [...this.#calls].map(([key, call]) => ({
       ...call,
       times: [...call.times],
-      timeouts: lengthsOf([...timeouts.get(key)!]),
+      timeouts: medianDelaysOf([...timeouts.get(key)!]),
     }));
   }
 }
 
-/** A burst of calls has many moments that are near each other. */
+/** Limits how far we look in each direction, because a burst of calls puts many entries close together. */
 const MAX_NEIGHBORS = 8;
 
 function neighborsOf(moments: readonly Moment[], at: number): Moment[] {
@@ -233,7 +234,7 @@ function neighborsOf(moments: readonly Moment[], at: number): Moment[] {
   return around.filter(({ atMicros }) => Math.abs(atMicros - moments[at]!.atMicros) <= NEAR_MICROS);
 }
 
-/** Returns the members of a host that report its timers by type. */
+/** Returns host methods that report timers to `watchTimer`, grouped by type. */
 function observeTimers(host: Host, watchTimer: NonNullable<RuntimeProbe['watchTimer']>): Partial<Host> {
   const markTimeout = new Map<TimerId, () => void>();
   return {
@@ -248,14 +249,14 @@ function observeTimers(host: Host, watchTimer: NonNullable<RuntimeProbe['watchTi
       return isPending;
     },
     cancelTimer(timer) {
-      // Ids are not reused. A timer that has fired is cancelled too, which does nothing.
+      // Ids aren't reused, so it's safe for a program to cancel a timer that has already fired.
       markTimeout.get(timer)?.();
       host.cancelTimer(timer);
     },
   };
 }
 
-/** Returns an object with the methods of `target`, except for those that `replace` returns. It sees each use. */
+/** Returns a proxy that calls `replace` on every member access and falls back to `target` if that returns nothing. */
 export function forward<Target extends object>(target: Target, replace: (name: keyof Target) => unknown): Target {
   return new Proxy(target, {
     get(_, name) {
@@ -265,8 +266,8 @@ export function forward<Target extends object>(target: Target, replace: (name: k
   });
 }
 
-/** Returns the median delay of each. */
-function lengthsOf(timers: readonly TimerUse[]): Micros[] {
+/** Returns each timer's median delay, leaving out delays of a microsecond or less. */
+function medianDelaysOf(timers: readonly TimerUse[]): Micros[] {
   const medians = timers.map(({ delays }) => delays.toSorted((left, right) => left - right)[delays.length >> 1]!);
   return medians.filter((median) => median > 1);
 }

@@ -1,8 +1,8 @@
 /**
- * Node programs as tables of handlers, one for each type of message and timer.
+ * Defines node programs as handler tables, with one handler for each message type and timer.
  *
- * A program is a layer over the node contract of `@barksim/sim-core`. Its handlers get a `Node`, which is the host of
- * the contract with names for the other nodes.
+ * This is a convenience layer over the node contract in `@barksim/sim-core`. Handlers receive a `Node`, which wraps the
+ * contract's `Host` and can look up other nodes by name.
  */
 import {
   checkName,
@@ -21,40 +21,40 @@ import type { Specification } from '@barksim/checkers';
 import { copyingHost } from './copying-host.ts';
 import { toMicros, type Duration } from './duration.ts';
 
-/** The node of a handler: sends messages, sets timers, and gives access to the clock, the disk and random numbers of its node. */
+/** The node that a handler runs on. Use it to send messages, set timers, and access the clock, disk and randomness. */
 export interface Node<Message extends Typed = any> extends Omit<
   Host<Message>,
   'send' | 'sendWhenDurable' | 'after' | 'whenDurable'
 > {
   readonly name: string;
-  /** The other nodes of its group. */
+  /** The other nodes in this node's group. */
   readonly peers: readonly NodeId[];
-  /** More than half of its group. */
+  /** The smallest number of nodes that forms a majority of this node's group. */
   readonly majority: number;
-  /** All nodes of a group, by its name in the scenario. */
+  /** Returns all nodes in the named group. */
   group(name: string): readonly NodeId[];
-  /** The node with this name, such as `bank` or `server2`. */
+  /** Returns the node with the given name, such as `bank` or `server2`. */
   find(name: string): NodeId;
-  /** Sends a message to a node, or to each node of a list such as `node.group('server')`. */
+  /** Sends a message to a node, or to each node in a list such as `node.group('server')`. */
   send(to: NodeId | readonly NodeId[], message: Message): void;
-  /** Sends a message once all earlier writes of this node are durable. */
+  /** Sends a message once all of this node's earlier writes are durable. */
   sendWhenDurable(to: NodeId | readonly NodeId[], message: Message): void;
-  /** Sends a message to all other nodes of its group. */
+  /** Sends a message to all other nodes in this node's group. */
   sendToPeers(message: Message): void;
-  /** Sends a message to all nodes of its group, and to itself. */
+  /** Sends a message to all nodes in this node's group, including itself. */
   sendToGroup(message: Message): void;
   /**
-   * Calls the handler `timer` of the program once, after a delay such as `'50ms'`, or a number of microseconds. `data` is
-   * passed to the handler.
+   * Calls the named timer handler once, passing it `data`. The delay is a string such as `'50ms'` or a number of
+   * microseconds.
    */
   after(delay: Duration, timer: string, data?: unknown): TimerId;
-  /** As on the node contract: `timer.type` names the handler, which gets `timer` as its data. `barksim/protocols` does this. */
+  /** Calls the handler named by `timer.type`, passing it `timer`. The `barksim/protocols` helpers use this form. */
   after<Timer extends Typed>(delay: Duration, timer: Timer): TimerId;
-  /** Calls the handler `timer` of the program once all earlier writes of this node are durable. */
+  /** Calls the named timer handler once all of this node's earlier writes are durable. */
   whenDurable(timer: string, data?: unknown): void;
 }
 
-/** The messages of a type. One member of a union may have several: `{ type: 'get' | 'remove'; key: string }`. */
+/** Narrows a message union by type. Handles members with several types, such as `{ type: 'get' | 'remove' }`. */
 export type MessageOf<Message extends Typed, Type> = Message extends Typed
   ? Type extends Message['type']
     ? Message
@@ -62,8 +62,8 @@ export type MessageOf<Message extends Typed, Type> = Message extends Typed
   : never;
 
 /**
- * A table of handlers. They change the state in place. The state is plain data, and is lost in a crash. The disk is
- * not. Messages, and values on disk, are copies: they never share data with the state.
+ * A table of handlers that update a node's state in place. The state is plain data and, unlike the disk, is lost in a
+ * crash. Messages and values on disk are copied, so they never share data with the state.
  */
 export interface Program<State, Message extends Typed> {
   /** Returns the initial state. Runs at the first boot and after every crash. */
@@ -84,7 +84,7 @@ export interface Program<State, Message extends Typed> {
 }
 
 /**
- * Defines a program, and checks its types. Annotate the parameter of `start` with the messages of the cluster:
+ * Defines a type-checked program. Annotate the `start` parameter with the cluster's message type:
  * `start: (node: Node<Message>) => ({ ... })`.
  *
  * @example
@@ -104,9 +104,9 @@ export function program<State, Message extends Typed>(table: Program<State, Mess
   return table;
 }
 
-/** The nodes of a cluster, as programs see them. */
+/** A cluster's node names and groups. */
 export interface Roster {
-  /** By node id. */
+  /** Indexed by node id. */
   readonly names: readonly string[];
   readonly groups: Readonly<Record<string, readonly NodeId[]>>;
 }
@@ -115,7 +115,7 @@ interface NamedTimer extends Typed {
   readonly data?: unknown;
 }
 
-/** Turns a table of handlers into a program of the node contract. `messageTypes` are those of the whole cluster. */
+/** Compiles a handler table to the node contract. `messageTypes` must cover the whole cluster. */
 export function compileProgram(
   table: Program<any, any>,
   group: string,
@@ -123,7 +123,7 @@ export function compileProgram(
   messageTypes: readonly string[],
 ): AnyProgram {
   const { on = {}, timers = {} } = table;
-  // A restored checkpoint has new hosts, and does not boot them.
+  // Nodes are created on demand, because restoring a checkpoint creates new hosts without calling `start`.
   const nodes: { readonly host: Host; readonly node: Node }[] = [];
   const nodeOf = (host: Host): Node => {
     if (nodes[host.id]?.host !== host)
@@ -135,14 +135,15 @@ export function compileProgram(
     sendsCopies: true,
     messageTypes,
     timerTypes: Object.keys(timers),
-    // Only the programs of `createClient` have options.
+    // Only `createClient` programs use the options.
     start: (host: Host, options) => (table.start as (node: Node, options: unknown) => unknown)(nodeOf(host), options),
     onMessage(state: unknown, message: Typed, from: NodeId, host: Host) {
       const handler = on[message.type];
       if (handler === undefined) {
+        const handled = Object.keys(on).join(', ') || 'no messages';
         throw new UnknownNameError(
-          `${roster.names[from]} sent '${message.type}' to ${roster.names[host.id]}, which has no handler for it: ` +
-            `expected one of ${Object.keys(on).join(', ') || 'no message'}; add '${message.type}' to \`on\` of ${group}`,
+          `${roster.names[from]} sent '${message.type}' to ${roster.names[host.id]}, which has no handler for it ` +
+            `(it handles ${handled}): add '${message.type}' to \`on\` in ${group}'s program`,
         );
       }
       const received = host.handsOverMessages === true ? message : copyData(message);
@@ -156,23 +157,23 @@ export function compileProgram(
   };
 }
 
-/** Refuses a promise or a new state. Arrow functions return other values by accident, such as what they assign. */
+/** Throws if a handler returned a promise or a new state. Ignores other values, which arrow functions often return. */
 function checkResult(result: unknown, state: unknown): void {
   if (typeof result !== 'object' || result === null || result === state) return;
   const isPromise = 'then' in result && typeof result.then === 'function';
   if (!isPromise && !isNewState(result, Object(state))) return;
-  // Otherwise its rejection ends the process before this error is shown.
+  // An unhandled rejection would kill the process before this error is shown.
   if (isPromise) withoutGuards(() => void (result as PromiseLike<unknown>).then(undefined, () => {}));
   const error = new ContractError(
     isPromise
-      ? 'a handler returned a promise: expected it to finish before it returns, without async or await'
-      : 'a handler returned a new state, which would be ignored: expected it to change the state in place and return nothing',
+      ? 'a handler returned a promise: handlers must be synchronous, so remove async and await'
+      : 'a handler returned a new state, which would be ignored: change the state in place and return nothing',
   );
   // The handler has returned, so the stack would point at barksim.
   throw Object.assign(error, { stack: String(error) });
 }
 
-/** Whether the result has all of the state's fields, or no others, and the handler hasn't stored it in the state. */
+/** Whether the result's fields are a subset or superset of the state's, and the result isn't part of the state. */
 function isNewState(result: object, state: object): boolean {
   const { toString } = Object.prototype;
   if (toString.call(result) !== toString.call(state)) return false;
@@ -205,7 +206,10 @@ interface LazyNode extends Omit<Node, 'peers'> {
   [LIST_PEERS](): readonly NodeId[];
 }
 
-/** The peer lists of a large cluster would fill the memory. All nodes share this getter, or V8 would make them slow. */
+/**
+ * Computes `peers` lazily, because the lists would use too much memory in a large cluster. All nodes share one getter,
+ * since V8 deoptimizes objects that each have their own.
+ */
 const LAZY_PEERS: PropertyDescriptor = {
   enumerable: true,
   get(this: LazyNode) {
@@ -213,12 +217,13 @@ const LAZY_PEERS: PropertyDescriptor = {
   },
 };
 
-/** A node that sets this many timers with a number below 1,000 may have the unit wrong. */
+/** If a node sets this many timers with a numeric delay below 1,000, it is probably using the wrong unit. */
 const MANY_SHORT_DELAYS = 5_000;
 
 function announceShortDelay({ type }: NamedTimer): void {
   announcePreparation(
-    `the timer '${type}' fires very often, because a number in node.after() means microseconds. For milliseconds, write a delay like '20ms'`,
+    `the timer '${type}' fires very often, because a number in node.after() means microseconds. ` +
+      "For milliseconds, write a delay like '20ms'",
   );
 }
 
@@ -229,12 +234,12 @@ function createNode(host: Host, group: string, roster: Roster, timers: object): 
   let peers: readonly NodeId[] | undefined;
   const timerOf = (type: string | Typed, data: unknown): NamedTimer => {
     if (typeof type === 'object' && type !== null) return timerOf(type.type, type);
-    if (!Object.hasOwn(timers, type)) checkName(type, Object.keys(timers), `timer '${type}' in \`timers\` of ${group}`);
+    if (!Object.hasOwn(timers, type)) checkName(type, Object.keys(timers), `timer '${type}' in ${group}'s \`timers\``);
     return data === undefined ? { type } : { type, data: copyData(data, 'timer.data') };
   };
   let shortDelays = 0;
   const microsOf = (delay: Duration, timer: NamedTimer): Micros => {
-    if (typeof delay === 'string') return toMicros(delay, 'delay of `after`');
+    if (typeof delay === 'string') return toMicros(delay, 'the delay passed to node.after()');
     if (delay >= MILLISECOND || delay === 0) return delay;
     shortDelays += 1;
     if (shortDelays === MANY_SHORT_DELAYS) announceShortDelay(timer);

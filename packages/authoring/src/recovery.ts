@@ -17,21 +17,21 @@ type Options = ScenarioOptions<Groups, any>;
 
 const PATIENCE_MICROS: Micros = MINUTE;
 /**
- * For ordinary programs. The longest default timeouts of Node.js and `fetch` are five minutes. TCP needs fifteen to give up a
- * dead connection, so it does not rescue a program that never notices one.
+ * The recovery limit for processes. It outlasts the longest default timeouts in Node.js and `fetch` (five minutes), but
+ * not TCP's timeout (fifteen minutes), so a program that never notices a dead connection still fails.
  */
 export const LONG_PATIENCE_MICROS: Micros = 6 * MINUTE;
-/** A busy system gets at least this time, and this many events. It outlasts the usual leases and timeouts of a minute. */
+/** The minimum time and event count before we give up on a busy system. This outlasts typical one-minute leases. */
 const BUSY_PATIENCE = { micros: 2 * MINUTE, events: 10_000 };
 
 interface RecoveringRun {
   readonly faults: readonly Fault[];
   readonly faultsEndMicros: Micros;
-  /** By node id. */
+  /** Indexed by node id. */
   readonly nodeKinds: readonly NodeKind[];
 }
 
-/** Returns the option `recoversWithin`, or its default (docs/reference/workloads.md). */
+/** Returns how long to wait for recovery, based on `recoversWithin` or its default (docs/reference/workloads.md). */
 export function patienceOf(
   { recoversWithin }: Options,
   { faults, faultsEndMicros, nodeKinds }: RecoveringRun,
@@ -51,7 +51,7 @@ export function patienceOf(
   };
 }
 
-/** Returns the whole minutes by which faults set clocks back. A correct program meets a stored deadline that much later. */
+/** Returns how far faults set clocks back, rounded down to minutes. Stored deadlines expire that much later. */
 function setbackOf(faults: readonly Fault[]): Micros {
   let micros = 0;
   for (const fault of faults) if (fault.kind === 'clock-correction') micros += Math.max(0, -fault.stepMicros);
@@ -66,8 +66,8 @@ function longestTimerOf(view: WorldView, nodeKinds: readonly NodeKind[]): Micros
 }
 
 /**
- * Returns whether a run goes on until the checks of the scenario hold. Otherwise it has a fixed duration. Throws ContractError
- * if `recoversWithin` can have no effect.
+ * Returns true if a run continues until the scenario's checks hold, and false if it has a fixed duration. Throws
+ * ContractError if `recoversWithin` would have no effect.
  */
 export function waitsForChecks(
   { duration, recoversWithin }: Options,
@@ -81,6 +81,7 @@ export function waitsForChecks(
   toMicros(recoversWithin, '`recoversWithin`');
   if (waits || (endRules.length > 0 && !hasChecks)) return waits;
   throw new ContractError(
-    '`recoversWithin` has no effect: expected a check at the end such as eventually(), faults that end at a fixed time, and no `duration`',
+    '`recoversWithin` has no effect: it requires an end-of-run check such as eventually(), ' +
+      'faults that end at a fixed time, and no `duration`',
   );
 }

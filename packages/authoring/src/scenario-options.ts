@@ -1,4 +1,4 @@
-/** The options of `defineScenario`. */
+/** Types for the `defineScenario` options. */
 import type { DisabledRule, DiskOptions, LinkOptions, NetworkOptions, RandomStream } from '@barksim/sim-core';
 import type { Check } from './checks/check.ts';
 import type { Duration } from './duration.ts';
@@ -18,61 +18,64 @@ declare global {
 
 export type AddedOptions<Settings> = Barksim.ScenarioOptions<Settings>;
 
-/** The description of a cluster, for `defineScenario`. A scenario with a `nodeProcess` also has the `WorkloadOptions`. */
+/** Options for `defineScenario`. A scenario with a `nodeProcess` also accepts `WorkloadOptions`. */
 export interface ScenarioOptions<G extends Groups, Settings> extends AddedOptions<NoInfer<Settings>> {
-  /** The name on the command line and in failure files. */
+  /** Identifies the scenario on the command line and in failure files. */
   readonly name: string;
-  /** Says what the scenario tests. Lists show the first line. Default: the groups and their sizes. */
+  /** Describes what the scenario tests. Listings show the first line. Default: the groups and their sizes. */
   readonly description?: string;
 
-  /** Draws settings from the seed, such as the number of servers. Plain JSON. Other options can be functions of them. */
+  /** Generates a run's settings as plain JSON, such as the number of servers. Other options can depend on them. */
   readonly settings?: (random: RandomStream) => Settings;
   /** The nodes by group: a program, or `[count, program]`. */
   readonly nodes: G | ((settings: Settings) => G);
-  /** The options of all links, or `{ defaults, links }`. Default: a healthy local network. */
+  /** Options for all network links, or `{ defaults, links }`. Default: a healthy local network. */
   readonly network?: PerRun<Partial<LinkOptions> | NetworkOptions, NoInfer<Settings>>;
   /**
-   * The nodes that answer at ports of `localhost`, such as `{ 5001: 'n1', 5002: 'n2' }`. Each process then reaches them there,
-   * over the simulated network. At all other ports, `localhost` is the node of the process.
+   * Maps `localhost` ports to nodes, such as `{ 5001: 'n1', 5002: 'n2' }`. Connections to these ports go over the
+   * simulated network. On all other ports, `localhost` is the process's own node.
    */
   readonly localhost?: Readonly<Record<number, string>>;
-  /** Default: a sync takes 0.1 to 0.5 ms. */
+  /** Disk latencies. By default, a sync takes 0.1 to 0.5 ms. */
   readonly disk?: PerRun<DiskOptions, NoInfer<Settings>>;
-  /** Duration of a run. Default: 10 s, unless the scenario ends by itself; and longer if `faults.until` or the last checks need it. */
+  /**
+   * How long a run lasts. Default: 10 s, or longer if `faults.until` or the final checks need more time. With a
+   * workload, the default depends on how long the workload takes.
+   */
   readonly duration?: Duration;
   /**
-   * The time that the system gets to recover, once the faults are over. By then, the checks at the end must
-   * hold, and all requests and calls must have ended. Default: 1 minute, or 6 with processes, of which the checks of a
-   * busy system may get only 2.
+   * How long the system has to recover after the faults end. By then, the final checks must hold, and all requests and
+   * calls must have finished. Default: 1 minute, or 6 minutes with processes. If the system stays busy, the checks may
+   * give up after only 2 of those 6 minutes.
    */
   readonly recoversWithin?: Duration;
   /**
-   * The date that processes see at the start of a run, such as `'2026-03-29T00:59:55Z'`. Default: November 14, 2023. The
-   * wall clocks of other nodes always start at 0.
+   * The date that processes see at the start of a run, such as `'2026-03-29T00:59:55Z'`. Default: November 14, 2023.
+   * On other nodes, the wall clock always starts at 0.
    */
   readonly startDate?: string | Date;
 
-  /** `[]` for none. Default: common faults in production, such as crashes and partitions. */
+  /** The faults to inject, or `[]` for none. Default: common production faults, such as crashes and partitions. */
   readonly faults?: FaultChoice<Extract<keyof G, string>, ViewsOf<G>, Settings>;
-  /** The properties, such as `[always('no debt', (nodes) => …), linearizable()]`. The checks run in this order. */
+  /** The checks to run, in order, such as `[always('no debt', (nodes) => …), linearizable()]`. */
   readonly checks?: PerRun<readonly Check<ViewsOf<NoInfer<G>>, NoInfer<Settings>>[], NoInfer<Settings>>;
-  /** Adjusts the built-in rules, which apply without a check. */
+  /** Configures the built-in rules, which apply even if you don't write any checks. */
   readonly rules?: RuleOptions;
 
-  /** Known bugs by name: the programs that contain the bug, by group. Or a list of bugs. `--bug NAME` plants one. */
+  /** Known bugs to plant with `--bug NAME`. Map each bug's name to its programs by group, or pass a list of bugs. */
   readonly bugs?: KnownBugs<Extract<keyof G, string>>;
   /** The small cluster for `barksim explore`, which tries every order of events. */
   readonly explore?: ExploreOptions<Extract<keyof G, string>, ViewsOf<G>>;
 }
 
-/** The option `rules`. */
+/** Options for the built-in rules. */
 export interface RuleOptions {
   /** Built-in rules to turn off, such as `process/answers`, or `process/answers:feed` for one group. */
   readonly disable?: readonly DisabledRule[];
-  /** Findings that do not fail the test: the title from the report, and your reason. A campaign names those that it misses. */
+  /** Findings that shouldn't fail the test. Map each report title to your reason. Campaigns list unused entries. */
   readonly accept?: Readonly<Record<string, string>>;
-  /** Whether the warnings of built-in rules fail the test too, such as a suspected leak. Default: false. */
+  /** Whether warnings from built-in rules also fail the test. Default: false. */
   readonly failOnWarnings?: boolean;
-  /** Coverage that a few hundred seeds should reach, such as `fault/crash`. Campaigns list the names that they miss. */
+  /** Coverage that a few hundred seeds should reach, such as `fault/crash`. Campaigns list any that they missed. */
   readonly expectedCoverage?: readonly string[];
 }

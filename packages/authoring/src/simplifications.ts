@@ -1,9 +1,9 @@
-/** How the shrinker may simplify a run: fewer nodes, simpler settings, and a shorter run. */
+/** Ways for the shrinker to simplify a run: fewer nodes, simpler settings and a shorter duration. */
 import type { Fault, Micros, Plan, Simplification } from '@barksim/sim-core';
 import type { ClusterFor } from './groups.ts';
 import { EARLIEST_PHASE_MICROS } from './checks/liveness.ts';
 
-/** Returns simpler settings, or undefined if they would not suit the plan. */
+/** Returns simpler settings, or undefined if the change doesn't apply to this plan. */
 export type SettingsChange<Settings> = (
   settings: Settings,
   plan: Plan<Settings>,
@@ -11,7 +11,7 @@ export type SettingsChange<Settings> = (
 ) => Settings | undefined;
 
 /**
- * Returns one simplification for each change of the settings.
+ * Turns each settings change into a simplification.
  *
  * @example
  * import { simplifySettings } from 'barksim/protocols';
@@ -28,8 +28,8 @@ export function simplifySettings<Settings = any>(
 }
 
 /**
- * Returns a simplification that moves all faults towards the start of the run. `share` is the part of the time before the
- * first fault that it removes, from 0 to 1.
+ * Returns a simplification that moves all faults toward the start of the run. `share` is the fraction (0 to 1) of the
+ * initial fault-free period to remove.
  *
  * @example
  * import { startFaultsEarlier } from 'barksim/protocols';
@@ -43,7 +43,7 @@ export function startFaultsEarlier(share: number): Simplification {
   };
 }
 
-/** Returns the same faults at a later time. */
+/** Returns the faults shifted in time by `byMicros`, which may be negative. */
 export function moveFaults(faults: readonly Fault[], byMicros: Micros): Fault[] {
   return faults.map((fault) => {
     const { at, until } = fault as { at: Micros; until?: Micros };
@@ -51,18 +51,21 @@ export function moveFaults(faults: readonly Fault[], byMicros: Micros): Fault[] 
   });
 }
 
-/** Servers are simplified only to `leastServers`, so that faults never affect a majority of them. */
-export function fewerNodes(clusterFor: ClusterFor, leastServers: number): Simplification[] {
+/** Returns simplifications that remove nodes. They keep `minServers` servers, so faults never affect a majority. */
+export function fewerNodes(clusterFor: ClusterFor, minServers: number): Simplification[] {
   const withAtMost =
     (count: number, affects: 'clients' | 'servers'): Simplification =>
     (plan) => {
       const nodeCounts = { ...plan.nodeCounts, ...clusterFor(plan).countsOfAtMost(count, affects) };
       return Object.keys(nodeCounts).length === 0 ? undefined : { ...plan, nodeCounts };
     };
-  return [withAtMost(1, 'clients'), withAtMost(2, 'clients'), withAtMost(leastServers, 'servers')];
+  return [withAtMost(1, 'clients'), withAtMost(2, 'clients'), withAtMost(minServers, 'servers')];
 }
 
-/** Only for failures after the faults, because interventions have no effect there. */
+/**
+ * Returns a simplification that trims the fault period to the end of the last fault. It only applies to failures after
+ * that period, where interventions have no effect.
+ */
 export function endFaultsEarlier(faultsEndOf: (plan: Plan) => Micros | null): Simplification {
   return (plan, failedAtMicros) => {
     const before = faultsEndOf(plan);
@@ -78,7 +81,7 @@ export function startPhaseEarlier({ liveness, ...plan }: Plan): Plan | undefined
 }
 
 /**
- * Returns when the last fault has ended. A fault that lasts longer than `untilMicros` counts from its start.
+ * Returns the time at which the last fault ends. For a fault that outlasts `untilMicros`, its start time is used.
  *
  * @example
  * import { lastFaultEndMicros } from 'barksim/protocols';

@@ -30,13 +30,13 @@ function define(options: Partial<ScenarioOptions<any, any>>): Scenario {
 }
 
 describe('the list of checks', () => {
-  it('runs in its order', () => {
+  it('runs in order', () => {
     const checks = [always('first', () => false), always('second', () => false)];
     expect(runSeed(define({ checks }), '1').violations[0]!.property).toBe('first');
     expect(runSeed(define({ checks: checks.toReversed() }), '1').violations[0]!.property).toBe('second');
   });
 
-  it('may depend on the settings of a run', () => {
+  it("can depend on a run's settings", () => {
     const scenario = define({
       settings: (random) => random.int(1, 9),
       checks: (second) => [at(second * SECOND + 1, 'late', () => false)],
@@ -45,7 +45,7 @@ describe('the list of checks', () => {
       expect(violations).toMatchObject([{ property: 'late', atMicros: plan.settings * SECOND + 1 }]);
   });
 
-  it('must not have eventually() only for some settings, because it decides how all runs end', () => {
+  it("can't include eventually() for only some settings, because that changes how runs end", () => {
     const scenario = define({
       settings: () => true,
       checks: (waits) => (waits ? [eventually('done', () => true)] : []),
@@ -53,7 +53,7 @@ describe('the list of checks', () => {
     expect(() => runSeed(scenario, '1', { plan: { settings: false, faults: [] } })).toThrow('only for some settings');
   });
 
-  it('counts each of the checks that are parts of one property', () => {
+  it('counts checks separately even if they share a property', () => {
     const scenario = define({
       checks: [always('same', () => true), always({ name: 'same', expected: 'too' }, () => true)],
     });
@@ -64,7 +64,7 @@ describe('the list of checks', () => {
 });
 
 describe('a condition', () => {
-  it('of at() gets the nodes at its time, which may depend on the end of the faults', () => {
+  it('passed to at() sees the nodes at the given time, which can depend on when the faults end', () => {
     const count = (nodes: any): string => `${nodes.clock.state.seconds} ticks`;
     const seenAt = (time: Parameters<typeof at>[0]) => runSeed(define({ checks: [at(time, 'a', count)] }), '1');
     expect(seenAt('2500ms').violations).toMatchObject([{ seen: '2 ticks' }]);
@@ -73,7 +73,7 @@ describe('a condition', () => {
     ]);
   });
 
-  it('can say what was expected, and when it applies', () => {
+  it('can specify what was expected and when it applies', () => {
     const name = { name: 'a', expected: 'no tick' };
     expect(runSeed(define({ checks: [always(name, () => false)] }), '1').violations).toMatchObject([
       { property: 'a', expected: 'no tick' },
@@ -83,7 +83,7 @@ describe('a condition', () => {
   });
 });
 
-it('`faults.draw` gets the settings, and may replace them', () => {
+it('`faults.draw` receives the settings and can replace them', () => {
   const pause = { kind: 'pause', nodes: [0], at: 1, until: 2 } as const;
   const planOf = (draw: (streams: unknown, settings: number) => any) =>
     runSeed(define({ settings: () => 7, faults: { draw } }), '1').plan;
@@ -91,7 +91,7 @@ it('`faults.draw` gets the settings, and may replace them', () => {
   expect(planOf((_streams, settings) => ({ settings: settings + 1, faults: [] })).settings).toBe(8);
 });
 
-it('the first line of the description stands for the scenario in lists', () => {
+it("the first line of the description is the scenario's summary", () => {
   expect(define({ description: 'a clock\nIt ticks.' }).summary).toBe('a clock');
 });
 
@@ -112,9 +112,9 @@ it.each<[object, string]>([
     "`checks[1]` is undefined: expected a check; import always() for `checks` from 'barksim'",
   ],
   [{ checks: [[kit]] }, 'is a list'],
-  [{ checks: [always(true as never, 'a' as never)] }, 'invalid arguments of always(): expected a name and a function'],
+  [{ checks: [always(true as never, 'a' as never)] }, 'invalid arguments to always(): expected a name and a function'],
   [{ checks: [kit, kit] }, 'more than one kit'],
   [{ checks: [liveness({ within: '1s' }), liveness({ within: '2s' })] }, 'more than one liveness()'],
-])('a mistake gets an error that names the right form: %#', (options, message) => {
+])('the error for an invalid option shows the correct form: %#', (options, message) => {
   expect(() => define(options)).toThrow(message);
 });

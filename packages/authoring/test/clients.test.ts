@@ -1,4 +1,4 @@
-/** Each kind of client asks one server, which is correct or has a bug. */
+/** Runs each kind of client against a correct server and a buggy one. */
 import { runSeed, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { IS_LONG_RUN, sized, SLOW } from '../../../testing/test-kit.ts';
@@ -28,10 +28,10 @@ type Message = ClientRequest | { readonly type: 'answer'; readonly id: number; r
 
 const SEEDS = sized(IS_LONG_RUN ? 8 : 2, 25);
 
-/** Changes the data, and returns the result. Undefined: the server does not answer yet. */
+/** Applies a request and returns its result, or undefined if the server shouldn't reply yet. */
 type Apply = (data: any, request: any) => unknown;
 
-/** Executes each request once. */
+/** Creates a server that executes each request only once. */
 function server(data: () => object, apply: Apply) {
   const types = ['read', 'write', 'cas', 'add', 'enqueue', 'dequeue', 'acquire', 'release', 'txn'];
   const handle = (state: any, request: Message, client: number, node: Node): void => {
@@ -167,7 +167,7 @@ describe.each([
     checks: [serializable()],
   },
   {
-    kind: 'clients of your own',
+    kind: 'custom clients',
     client: createClient<any, any>({ records: 'transactions', draw: (_random, id) => ({ type: 'add', id }) }, options),
     data: () => ({ tickets: 0 }),
     correct: ticketServer,
@@ -176,7 +176,7 @@ describe.each([
   },
 ])('$kind', ({ kind, client, data, correct, wrong, checks }) => {
   it.each(checks.map((check) => [check(() => undefined).propertyNames![0]!, check] as const))(
-    'accept a correct server, and find one that violates: %s',
+    'pass with a correct server and catch one that violates: %s',
     // A queue has many legal orders, so its check takes seconds.
     kind === 'queueClients' ? SLOW : {},
     (name, property) => {

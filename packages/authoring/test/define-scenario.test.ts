@@ -18,7 +18,7 @@ function firstViolation(scenario: Scenario, bug?: string): RunReport | undefined
 }
 
 describe('a key-value store on one server', () => {
-  it('is linearizable, and serves its clients after all faults', SLOW, () => {
+  it('is linearizable and serves its clients once the faults end', SLOW, () => {
     expect(firstViolation(storeScenario)?.violations).toBeUndefined();
   });
 
@@ -87,7 +87,7 @@ it('a program may send a message to several nodes at once', () => {
   expect(runSeed(scenario, '0').verdict).toBe('pass');
 });
 
-it('a run that is cut short does not violate what must hold at its end', () => {
+it('a run that is cut short does not fail its end-of-run checks', () => {
   const { violations } = runSeed(
     defineScenario({
       name: 'short',
@@ -119,13 +119,13 @@ describe('faults', () => {
     return new Set(drawn.flat().map(({ kind }) => kind));
   };
 
-  it('are those that are named, or the whole swarm', () => {
+  it('are limited to the listed kinds, unless the scenario asks for all', () => {
     expect([...kinds(scenario([]))]).toEqual([]);
     expect([...kinds(scenario(['crash', 'pause']))].toSorted()).toEqual(['crash', 'pause']);
     expect(kinds(scenario('all')).size).toBeGreaterThan(30);
   });
 
-  it('are common ones that the nodes can have, unless the scenario names kinds or draws its own', () => {
+  it('default to the common kinds that the nodes support, unless the scenario lists kinds or draws its own', () => {
     const options = { name: 'busy', nodes: { server: [3, busy] } } as const;
     const common = ['call-fault', 'crash', 'partition', 'pause', 'slow-link'];
     expect([...kinds(defineScenario(options))].toSorted()).toEqual(common);
@@ -141,7 +141,7 @@ describe('faults', () => {
     expect(kinds(scenario(['wipe-disk']))).toContain('wipe-disk');
   });
 
-  it('can name nodes, and roles that the scenario finds', () => {
+  it('can refer to nodes by name or by role', () => {
     const report = runSeed(
       defineScenario({
         name: 'named',
@@ -159,7 +159,7 @@ describe('faults', () => {
     expect(report.faultsFired.map((fault) => 'nodes' in fault && fault.nodes)).toEqual([[1], [2]]);
   });
 
-  it('affect only the nodes of the given groups', () => {
+  it('affect only the nodes in the given groups', () => {
     const nodes = { client: [3, idle], server: [2, idle] } as const;
     const scenario = defineScenario({ name: 'servers', nodes, faults: { kinds: ['crash', 'pause'], on: ['server'] } });
     const plans = Array.from({ length: 50 }, (_, seed) => learnAndDraw(scenario, String(seed)));
@@ -170,7 +170,7 @@ describe('faults', () => {
 
 const idle = program({ start: (_node: Node) => ({}) });
 
-describe('a mistake in a scenario is one clear error', () => {
+describe('a scenario gives a clear message', () => {
   const run = (define: () => Scenario): string => {
     try {
       runSeed(define(), '0');
@@ -195,14 +195,14 @@ describe('a mistake in a scenario is one clear error', () => {
       /unknown group 'x' in node.group\(\): expected one of server, other/,
     );
     expect(run(() => withStart((node) => node.after(1, 'tick')))).toMatch(
-      /unknown timer 'tick' in `timers` of server: there is none/,
+      /unknown timer 'tick' in server's `timers`: there is none/,
     );
     expect(run(() => defineScenario({ name: 'x', nodes: { idle }, faults: ['crsh' as 'crash'] }))).toMatch(
       /unknown fault 'crsh'; did you mean crash/,
     );
   });
 
-  it('for a short delay without a unit, as a hint', () => {
+  it('for a short delay without a unit', () => {
     function hintsFor(delay: 20 | '20us'): string[] {
       const ticker = program({
         start: (node) => ({ timer: node.after(delay, 'tick') }),
@@ -235,7 +235,7 @@ describe('a mistake in a scenario is one clear error', () => {
 
   it('for a message without a handler', () => {
     const message = run(() => withStart((node) => node.send(node.find('other'), { type: 'ping' })));
-    expect(message).toMatch(/sent 'ping' to other, which has no handler for it.*add 'ping' to `on` of other/);
+    expect(message).toMatch(/sent 'ping' to other, which has no handler for it.*add 'ping' to `on` in other's program/);
   });
 
   it('for a run that is too short for its properties', () => {
@@ -256,8 +256,8 @@ describe('a mistake in a scenario is one clear error', () => {
   });
 });
 
-describe('a node of a scenario', () => {
-  it('runs alone in a unit test', () => {
+describe("a scenario's node", () => {
+  it('can run on its own in a unit test', () => {
     const store = scriptNode(storeScenario, 'store');
     store.receive(1, { type: 'put', id: 1, key: 'a', value: 'x' });
     expect(store.host.sent).toEqual([]);

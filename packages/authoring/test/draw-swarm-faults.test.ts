@@ -50,7 +50,7 @@ describe("a swarm's faults", () => {
     expect([...drawn].toSorted()).toEqual([...FAULT_KINDS].toSorted());
   });
 
-  it('lack every family and every kind in some runs', () => {
+  it('leave out each family and each kind in some runs', () => {
     for (const family of new Set(FAULT_DEFINITIONS.map((definition) => definition.family))) {
       const kinds = FAULT_DEFINITIONS.filter((definition) => definition.family === family).map(({ kind }) => kind);
       // Other families also draw crashes, because some of their faults need one to have an effect.
@@ -89,7 +89,7 @@ describe("a swarm's faults", () => {
     expect(new Set(paused.flatMap(targetsOf))).toEqual(new Set([0]));
   });
 
-  it('mostly start in storms, which are separated by quiet times', () => {
+  it('mostly start in storms separated by quiet periods', () => {
     let inStorm = 0;
     let all = 0;
     for (let seed = 0; seed < SEEDS; seed += 1) {
@@ -117,7 +117,7 @@ describe("a swarm's faults", () => {
     expect(near.some((length) => length < SECOND / 4) && near.some((length) => length > SECOND / 4)).toBe(true);
   });
 
-  it('do not freeze monotonic clocks, or make them jitter, if leases rely on them', () => {
+  it('do not freeze or jitter monotonic clocks that leases rely on', () => {
     const clocks = new Set<unknown>();
     for (let seed = 0; seed < 100; seed += 1) {
       for (const fault of draw(seed, { trustsMonotonicClocks: true })) {

@@ -38,7 +38,7 @@ function planOf(scenario: Scenario, faults = [CRASH]) {
 const run = (scenario: Scenario, faults?: Fault[]) => runSeed(scenario, '0', planOf(scenario, faults));
 
 describe('an exchange that never ends', () => {
-  it('is a violation that names the nodes and its start', () => {
+  it('is a violation that reports the nodes and the event that started it', () => {
     const [violation] = run(scenarioWith(echo)).violations;
     expect(violation).toMatchObject({ property: 'run/exchanges-end', nodes: ['peer1', 'peer2'], evidence: 2 });
     expect(violation!.seen).toContain('goes back to event 2, after the crash at 0.1');
@@ -49,7 +49,7 @@ describe('an exchange that never ends', () => {
     expect(run(scenarioWith(echo), faults).violations).toMatchObject([{ property: 'run/exchanges-end' }]);
   });
 
-  it('has the same verdict from a checkpoint', () => {
+  it('gets the same verdict when resumed from a checkpoint', () => {
     const scenario = scenarioWith(echo);
     const timeline = new Timeline(scenario, '0', { ...planOf(scenario), checkpointEvery: 500 });
     expect(timeline.checkpointBefore(timeline.totalEvents)).toBeGreaterThan(0);
@@ -59,12 +59,12 @@ describe('an exchange that never ends', () => {
     expect(world.firstViolation?.seen).toBe(run(scenario).violations[0]!.seen);
   });
 
-  it('is a warning if the settings of the profiling run may differ', () => {
+  it('is a warning if the profiling run may have used different settings', () => {
     const report = run(scenarioWith(echo, { settings: () => ({}) }));
     expect(report).toMatchObject({ violations: [], remarks: [{ kind: 'warning' }] });
   });
 
-  it('is a warning if only one side is as busy without faults', () => {
+  it('is a warning if only one side is equally busy in a fault-free run', () => {
     const { plan } = planOf(scenarioWith(echo));
     const peer = program({
       start(node: Node<{ type: 'poll' }>) {
@@ -78,7 +78,7 @@ describe('an exchange that never ends', () => {
     expect(report).toMatchObject({ violations: [], remarks: [{ kind: 'warning' }] });
   });
 
-  it('is a warning if it has started before the first fault', () => {
+  it('is a warning if it started before the first fault', () => {
     const { plan } = planOf(scenarioWith(echo), [{ kind: 'pause', nodes: [0], at: 100_000, until: 200_000 }]);
     expect(runSeed(scenarioWith(echo, {}, true), '0', { plan })).toMatchObject({
       violations: [],
@@ -86,7 +86,7 @@ describe('an exchange that never ends', () => {
     });
   });
 
-  it('is a warning if its progress may be on disk', () => {
+  it('is a warning if it may be making progress on disk', () => {
     const peer = program({
       start(node: Node<{ type: 'next' }>) {
         if (node.clock.monotonic() > 0) node.send(node.peers, { type: 'next' });
@@ -122,7 +122,7 @@ describe('an exchange that never ends', () => {
     { accept: { 'run/exchanges-end: messages from * never stop': 'known' } },
   ])('passes with the rules %j', (rules) => expect(run(scenarioWith(echo, { rules })).violations).toEqual([]));
 
-  it('ends the run if it multiplies', SLOW, () => {
+  it('ends the run if its messages multiply', SLOW, () => {
     expect(run(scenarioWith(() => [0, 0])).violations[0]!.seen).toContain('they are multiplying');
   });
 });
@@ -135,7 +135,7 @@ describe('a long exchange passes', () => {
 
   it.each([
     ['its messages change', scenarioWith((offset) => [offset + 1])],
-    ['it changes a state', scenarioWith(count)],
+    ["it changes a node's state", scenarioWith(count)],
     ['it also runs without faults', scenarioWith(echo, {}, true)],
   ])('if %s', (_, scenario) => {
     const { violations, remarks, events } = run(scenario);

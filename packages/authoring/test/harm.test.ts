@@ -1,4 +1,4 @@
-/** Rules and harm, and clients that hide no loss. */
+/** Tests the distinction between rules and harm, and that clients don't hide lost writes. */
 import { learnAndDraw, runSeed, type Fault, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import {
@@ -19,7 +19,7 @@ const client = storeClients<Message>({
   answers: { answer: (message) => message },
 });
 
-/** Forgets its third write, and nothing else. */
+/** A store that loses its third write but is otherwise correct. */
 const store = program({
   start: (_node: Node<Message>) => ({ values: new Map<string, string>(), writes: 0 }),
   on: {
@@ -47,12 +47,12 @@ function violationOf(scenario: Scenario, onlyAppends: boolean, onlyHarm = false)
 }
 
 describe('ready-made clients', () => {
-  it('show a lost write by new keys and their last reads, which later writes would hide', () => {
+  it('reveal a lost write by using new keys and reading them back', () => {
     expect(violationOf(scenarioWith(linearizable()), false)).toBeUndefined();
     expect(violationOf(scenarioWith(linearizable()), true)).toMatchObject({ property: 'linearizable' });
   });
 
-  it('get their mix of operations from the seed', () => {
+  it('get their operation mix from the seed', () => {
     const scenario = scenarioWith(linearizable());
     const mixes = Array.from({ length: 60 }, (_, seed) => learnAndDraw(scenario, `${seed}`).clientMix);
     expect(mixes).toContain(undefined);
@@ -61,18 +61,18 @@ describe('ready-made clients', () => {
   });
 });
 
-it("a state that the kit can't read is a usage error before any fault, and ends only its run after one", () => {
+it("a state that the kit can't read is a usage error before the first fault, and inconclusive after it", () => {
   const view = ({ writes }: { writes: number }) => ({ term: writes < 2 ? 0 : Number.NaN, role: 'follower' as const });
   const scenario = scenarioWith(raftKit({ group: 'store', view }));
   const runWith = (faults: Fault[]) => runSeed(scenario, '0', { plan: { settings: null, faults } });
-  expect(() => runWith([])).toThrow('`term` of store is NaN');
+  expect(() => runWith([])).toThrow("store's `term` is NaN");
   expect(runWith([{ kind: 'pause', nodes: [0], at: 0, until: 10 }])).toMatchObject({
     verdict: 'inconclusive',
-    inconclusive: [expect.stringContaining('`term` of store is NaN')],
+    inconclusive: [expect.stringContaining("store's `term` is NaN")],
   });
 });
 
-it('a marked condition shows harm if its assertion fails, but not if it crashes', () => {
+it('a condition marked as harm reports a failed assertion as harm, but not a programming error', () => {
   const plan = { settings: null, faults: [{ kind: 'pause', nodes: [0], at: 0, until: 10 }] as Fault[] };
   const runWith = (fail: (state: any) => boolean) => {
     const kept = always({ name: 'kept', harm: 'loss' }, ({ store }) => store.state.writes < 1 || fail(store.state));
@@ -82,7 +82,7 @@ it('a marked condition shows harm if its assertion fails, but not if it crashes'
   expect(runWith((state) => state.log.length > 0).inconclusive).toEqual([expect.stringContaining('TypeError')]);
 });
 
-it('an invalid delay after a fault is a violation, and no error of the harness', () => {
+it('an invalid delay after a fault is a violation, not a harness error', () => {
   const forgetful = program({
     start(node) {
       node.after(node.clock.monotonic() > 0 ? Number.NaN : 1_000, 'tick');
@@ -96,21 +96,21 @@ it('an invalid delay after a fault is a violation, and no error of the harness',
 });
 
 describe('a run that checks only harm', () => {
-  it('goes on after a broken rule, and marks the harm', () => {
+  it('continues after a broken rule and reports the harm', () => {
     const scenario = scenarioWith(fewWrites, linearizable());
     expect(violationOf(scenario, true)).toMatchObject({ property: 'few writes' });
     expect(violationOf(scenario, true)).not.toHaveProperty('harm');
     expect(violationOf(scenario, true, true)).toMatchObject({ property: 'linearizable', harm: 'impossible-result' });
   });
 
-  it('lists the rules that it breaks, and is the same run up to the first one', () => {
+  it('lists the broken rules and matches the normal run up to the first one', () => {
     const scenario = scenarioWith(fewWrites, linearizable());
     const { eventIndex, atMicros } = runSeed(scenario, '3').violations[0]!;
     const { brokenRules } = runSeed(scenario, '3', { onlyHarm: true });
     expect(brokenRules).toMatchObject([{ rule: 'few writes', eventIndex, atMicros }]);
   });
 
-  it('has the conditions and the properties of observers that are marked', () => {
+  it('includes the conditions and observer properties that are marked as harm', () => {
     const marked = always({ name: 'kept', harm: 'loss' }, ({ store }) => store.state.writes < 3);
     expect(violationOf(scenarioWith(fewWrites, marked), true, true)).toMatchObject({ property: 'kept', harm: 'loss' });
     const watcher = observer(
@@ -124,7 +124,7 @@ describe('a run that checks only harm', () => {
     expect(violationOf(scenarioWith(watcher), true, true)).toMatchObject({ property: 'late', eventIndex: 9 });
   });
 
-  it('is inconclusive if an observer cannot go on after a broken rule', () => {
+  it('is inconclusive if an observer throws after a broken rule', () => {
     const brittle = observer(
       (view, report) => ({
         afterEvent() {
@@ -148,13 +148,13 @@ describe('a run that checks only harm', () => {
     expect(Object.keys(tested.checks)).toEqual(['linearizable']);
   });
 
-  it('is refused if no check is marked', () => {
+  it('is rejected if no check is marked as harm', () => {
     expect(() => violationOf(scenarioWith(fewWrites), true, true)).toThrow('no check is marked as harm');
   });
 
-  it('refuses an unknown kind of harm', () => {
+  it('rejects an unknown kind of harm', () => {
     expect(() => scenarioWith(always({ name: 'kept', harm: 'lost' as never }, () => true))).toThrow(
-      /harm 'lost' of 'kept'/,
+      /harm 'lost' for 'kept'/,
     );
   });
 });

@@ -6,7 +6,7 @@ import { drawKind } from '../src/random-faults/kinds/generator.ts';
 
 type Message = { readonly type: 'tick'; readonly count: number };
 
-/** Counts on its disk, and tells its peers, every six hours. */
+/** Every six hours, increments a counter on disk and notifies its peers. */
 const counter = program({
   start(node: Node<Message>) {
     node.after('6h', 'tick');
@@ -31,10 +31,10 @@ const counter = program({
 
 const nodes = { counter: [3, counter] } as const;
 
-describe('a run of 30 days', () => {
+describe('a 30-day run', () => {
   it.each([
     ['learned timeouts', 'all'],
-    ['timeouts of days', { kinds: 'all', timeouts: ['4d'] }],
+    ['multi-day timeouts', { kinds: 'all', timeouts: ['4d'] }],
   ] as const)('reaches its last day with all faults and %s', (_name, faults) => {
     const scenario = defineScenario({ name: 'month', nodes, faults, duration: '30d' });
     const reports = Array.from({ length: 30 }, (_, seed) => runSeed(scenario, String(seed)));
@@ -44,8 +44,9 @@ describe('a run of 30 days', () => {
     expect(Math.max(...starts)).toBeGreaterThan(15 * DAY);
   });
 
-  it.each(BUILT_IN_KINDS)('has valid faults of the kind $kind that last for days', (definition) => {
-    const [at, until] = [10 * DAY, 17 * DAY];
+  it.each(BUILT_IN_KINDS)('has valid $kind faults that last for days', (definition) => {
+    const at = 10 * DAY;
+    const until = 17 * DAY;
     const cluster = {
       servers: [0, 1, 2, 3, 4],
       nodeCount: 6,
@@ -59,7 +60,7 @@ describe('a run of 30 days', () => {
       drawKind(definition, { random, cluster, at, until }),
     ).flat();
     expect(faults.flatMap((fault) => faultProblem(fault, fault.kind) ?? [])).toEqual([]);
-    // A time that was cut to 32 bits is at most 72 minutes away from an end of the window. Random times rarely are.
+    // A time truncated to 32 bits is within 72 minutes of one end of the window, which random times rarely are.
     const isCut = (time: number): boolean =>
       [at, until].map((end) => Math.abs(time - end)).some((distance) => distance > 10 * SECOND && distance < 2 * HOUR);
     const cut = faults.filter((fault) => isCut(fault.at) || ('until' in fault && isCut(fault.until!)));

@@ -1,4 +1,4 @@
-/** The engine walks through data, and masks it with the mask that `defineScenario` supplies. */
+/** Tests how the engine masks credentials in data, using the mask that `defineScenario` supplies. */
 import { STREAM_PIECES } from '@barksim/sim-core';
 import { Secrets } from '@barksim/sim-core/internal';
 import { describe, expect, it } from 'vitest';
@@ -14,7 +14,7 @@ function secretsOf(variables: Record<string, string> = {}): Secrets {
 }
 
 describe('a credential', () => {
-  it('is masked in data, which keeps its identity where it has none', () => {
+  it('is masked without copying the data that contains no credentials', () => {
     const { mask } = secretsOf();
     const message = { type: 'get', headers: { cookie: 'a=1' }, sent: new Map([[1, '?secret=abc']]), body: { a: 1 } };
     expect(mask(message)).toEqual({ ...message, headers: { cookie: '***' }, sent: new Map([[1, '?secret=***']]) });
@@ -27,7 +27,7 @@ describe('a credential', () => {
     (text) => ({ apiKey: new Set([text]) }),
     (text) => new Map([['password', text]]),
     (text) => ({ entries: [['password', text]], columns: ['password', 'email'] }),
-  ])('is masked by the name of its list or its entry: %s', (holding) => {
+  ])('is recognized by the name of its list or entry: %s', (holding) => {
     expect(secretsOf().mask(holding('k7Qz'))).toEqual(holding('****'));
   });
 
@@ -71,7 +71,7 @@ describe('a credential', () => {
     expect(mask('created_at alice-smith wxyz5678 abcd1234')).toBe('created_at alice-smith ******** ********');
   });
 
-  it('is masked in a piece from its middle', () => {
+  it('is masked even if only its middle part appears', () => {
     const texts = secretsOf({ API_TOKEN: SECRET }).texts!;
     texts.refresh();
     expect(['9vW2m?', 'leader'].map((piece) => texts.maskPiece(piece))).toEqual(['******', 'leader']);
@@ -83,19 +83,20 @@ describe('a credential', () => {
     expect([error.message, error.stack, error.actual, (error.cause as Error).stack].join()).not.toContain('zq7');
   });
 
-  it('is masked elsewhere after it was in a field of a message', () => {
+  it('is masked everywhere once it has appeared in a message field', () => {
     const secrets = secretsOf();
     secrets.mask({ type: 'login', password: 'abcd1234' });
     expect(secrets.mask('wrong: abcd1234')).toBe('wrong: ********');
   });
 });
 
-it('a credential is masked wherever a stream is split', () => {
+it('a credential is masked no matter where a stream is split', () => {
   const text = 'GET / HTTP/1.1\r\nCookie: a=abcdef\r\n\r\n{"note":"hunter2"}';
   const masked = text.replace('a=abcdef', '********').replace('hunter2', '*******');
   const { mask } = secretsOf({ PASSWORD: 'hunter2' });
   for (let at = 0; at <= text.length; at += 1) {
-    const [first, second] = [{ bytes: text.slice(0, at) }, { bytes: text.slice(at) }];
+    const first = { bytes: text.slice(0, at) };
+    const second = { bytes: text.slice(at) };
     STREAM_PIECES.set(first, { before: '', after: second.bytes });
     STREAM_PIECES.set(second, { before: first.bytes, after: '' });
     expect(mask(first).bytes + mask(second).bytes).toBe(masked);

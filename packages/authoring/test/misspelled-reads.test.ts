@@ -1,4 +1,4 @@
-/** A condition that reads a misspelled name would hold forever. */
+/** Tests the detection of misspelled names, which could otherwise make a condition pass every time. */
 import { MISSING_FIELD, runSeed, UNEXPOSED, type WorldView } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { ExposedValues } from '../src/checks/exposed-values.ts';
@@ -33,7 +33,7 @@ describe.each([
 });
 
 describe('a check that reads exposed.orders', () => {
-  /** Runs the check once for each set of exposed values. Returns a function that ends the run with its coverage. */
+  /** Runs the check for each set of exposed values. Returns a function that ends the run and returns its coverage. */
   function watch(history: object[], { isStrict = false, holds = true } = {}): () => string[] {
     const cluster = { nodeKinds: [{ canCheckpoint: false }], roster: { groups: { shop: [0] } } };
     const values = new ExposedValues(cluster as never, isStrict, () => undefined);
@@ -49,19 +49,19 @@ describe('a check that reads exposed.orders', () => {
     };
   }
 
-  it('is fine if the process has exposed it at any time', () => {
+  it('passes if the process exposed the value at any point', () => {
     expect(watch([{}, { orders: 1 }, {}], { isStrict: true })()).toEqual([]);
   });
 
-  it('is only noted if faults may have kept the process from exposing it', () => {
+  it('only adds a note if faults may have prevented the process from exposing the value', () => {
     expect(watch([{}], { holds: false })()).toEqual([`${UNEXPOSED}orders`]);
   });
 
   it('is an error at the end of a run without faults', () => {
-    expect(watch([{ order: 1 }], { isStrict: true })).toThrow(/shop has not exposed .*did you mean order/);
+    expect(watch([{ order: 1 }], { isStrict: true })).toThrow(/shop never exposed .*did you mean order/);
   });
 
-  it('is an error at once if the check fails', () => {
-    expect(() => watch([{}], { isStrict: true, holds: false })).toThrow("expected expose('orders', …)");
+  it('is an error immediately if the check fails', () => {
+    expect(() => watch([{}], { isStrict: true, holds: false })).toThrow("call expose('orders', …)");
   });
 });

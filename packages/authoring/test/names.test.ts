@@ -1,10 +1,15 @@
-/** A name that stands for nothing is a usage error. */
+/** Tests that a name that doesn't refer to anything is a usage error. */
 import { NO_FAULTS, runSeed, ScenarioError, type RandomStream, type Scenario } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import { always, defineScenario, eventually, group, program } from '../src/index.ts';
 
 const server = program({ start: () => ({}), on: { ping() {} } });
-const client = program({ start: (node) => (node.send(node.find('server1'), { type: 'ping' }), {}) });
+const client = program({
+  start(node) {
+    node.send(node.find('server1'), { type: 'ping' });
+    return {};
+  },
+});
 const nodes = { server: group(server, { count: 2, versions: { next: server } }), client };
 
 const define = (options: object): Scenario => defineScenario({ name: 'names', nodes, faults: [], ...options });
@@ -21,7 +26,7 @@ function errorOf(call: () => unknown): string {
   return 'no error';
 }
 
-describe('before any run, a scenario refuses', () => {
+describe('before the first run, a scenario rejects', () => {
   it.each<[string, object]>([
     ["unknown node or role 'clients' in faults[0]; did you mean client?", { faults: [crash('clients')] }],
     ['expected microseconds, not seconds', { faults: [{ ...crash('client'), at: 3, until: 4 }] }],
@@ -37,9 +42,12 @@ describe('before any run, a scenario refuses', () => {
       "unknown message type 'pign' in faults[0]; did you mean ping?",
       { faults: [{ kind: 'call-fault', nodes: ['client'], action: 'fail', call: 'pign', at: 0 }] },
     ],
-    ["unknown kind or role 'crsh' in 'faults/take-effect:crsh'", { rules: { disable: ['faults/take-effect:crsh'] } }],
     [
-      "unknown check 'is dome' in 'checks/run:is dome' of `rules.disable`; did you mean is done?",
+      "unknown kind or role 'crsh' in the `rules.disable` entry 'faults/take-effect:crsh'",
+      { rules: { disable: ['faults/take-effect:crsh'] } },
+    ],
+    [
+      "unknown check 'is dome' in the `rules.disable` entry 'checks/run:is dome'; did you mean is done?",
       { checks: [eventually('is done', () => true)], rules: { disable: ['checks/run:is dome'] } },
     ],
   ])('%s', (message, options) => {
@@ -49,7 +57,7 @@ describe('before any run, a scenario refuses', () => {
   });
 });
 
-describe('the run without faults refuses', () => {
+describe('the fault-free run rejects', () => {
   const upgrade = { kind: 'restart-as', nodes: ['server1'], version: 'nxt', at: 1 };
   const trigger = { when: 'sends:ping', nodes: [2], fault: { kind: 'restart-as', nodes: ['it'], version: 'nxt' } };
   const drawn = { settings: null, faults: [], triggers: [trigger], requiresFaults: true };
@@ -57,7 +65,7 @@ describe('the run without faults refuses', () => {
   it.each<[string, object]>([
     ["unknown group 'clients' in a check", { checks: [always('up', ({ clients }) => clients?.isUp ?? true)] }],
     ["the role 'leader' has thrown TypeError", withRole(({ server: all }) => all[7].id)],
-    ["the role 'leader' returns a list", withRole(({ server: all }) => all)],
+    ["the role 'leader' returned a list", withRole(({ server: all }) => all)],
     ["version is 'nxt'; expected a version of server1: next", { faults: [upgrade] }],
     ["triggers[0].fault.version is 'nxt'", { faults: { draw: () => drawn } }],
     ["unknown node 'server1' in node.find()", { nodes: { client } }],
@@ -66,7 +74,7 @@ describe('the run without faults refuses', () => {
   });
 });
 
-it('a group that only some settings have is known in every run', () => {
+it('a group that exists only for some settings is a valid name in every run', () => {
   const scenario = define({
     settings: (random: RandomStream) => ({ hasCache: random.chance(200_000) }),
     nodes: ({ hasCache }: { hasCache: boolean }) => ({ ...nodes, ...(hasCache && { cache: server }) }),

@@ -54,7 +54,10 @@ function cross(crossing: Crossing, value: unknown, options: RunOptions = {}): un
   const received: unknown[] = [];
   const receive = (data: unknown): void => void received.push(data);
   const echo = program({
-    start: (node: Node) => (crossing(node, value, receive), {}),
+    start(node: Node) {
+      crossing(node, value, receive);
+      return {};
+    },
     on: { echo: (_state, { data }) => receive(data) },
     timers: { echo: (_state, _node, data) => receive(data) },
   });
@@ -63,21 +66,25 @@ function cross(crossing: Crossing, value: unknown, options: RunOptions = {}): un
 }
 
 describe.each(Object.entries(CROSSINGS))('%s', (path, crossing) => {
-  it('keeps plain data', () => {
+  it('preserves plain data', () => {
     for (const strict of [false, true]) expect(cross(crossing, PLAIN, { strict })).toStrictEqual([PLAIN]);
   });
 
-  it('refuses everything else with its path', () => {
+  it('rejects anything else and reports its path', () => {
     for (const [problem, value] of NOT_PLAIN)
       expect(() => cross(crossing, value)).toThrow(`${path}${problem}: expected`);
   });
 });
 
-describe('other data than plain data is refused with its path', () => {
+describe('non-plain data is rejected with its path', () => {
   it.each(NOT_PLAIN)('in a history, and in the state of a strict run: %s', (problem, data) => {
     expect(() => cross(({ history }) => void history.invoke({ data }), data)).toThrow(`operation.data${problem}`);
     expect(() => cross(({ history }) => history.ok(history.invoke({}), data), data)).toThrow(`result${problem}`);
-    const keeper = program({ start: (node: Node) => (node.after(1, 'tick'), { data }), timers: { tick() {} } });
+    const start = (node: Node) => {
+      node.after(1, 'tick');
+      return { data };
+    };
+    const keeper = program({ start, timers: { tick() {} } });
     const scenario = defineScenario({ name: 'keeper', nodes: { keeper }, faults: [] });
     expect(() => runSeed(scenario, '0', { strict: true })).toThrow(`state.data${problem}`);
   });
@@ -88,14 +95,14 @@ describe('other data than plain data is refused with its path', () => {
     ['Infinity', Infinity],
     ['undefined', undefined],
     ['a Date', new Date(0)],
-  ])('in settings, and so is %s, which a failure file would change', (what, limit) => {
+  ])('in settings, including %s, which would not survive in a failure file', (what, limit) => {
     const idle = program({ start: () => ({}) });
     const scenario = defineScenario({ name: 'drawn', settings: () => ({ limit }), nodes: { idle }, faults: [] });
     expect(() => runSeed(scenario, '0')).toThrow(`settings.limit is ${what}: expected what a failure file`);
   });
 });
 
-it.each(['state', 'timer.data'])('a cycle in %s ends only its run if it follows a fault', (path) => {
+it.each(['state', 'timer.data'])('a cycle in %s after a fault ends only that run', (path) => {
   const damaged = program({
     start(node: Node) {
       if (node.clock.monotonic() === 0) return {};

@@ -12,12 +12,12 @@ const PAUSE: Fault = { kind: 'pause', nodes: [0], at: 100, until: 400 };
 const CRASH: Fault = { kind: 'crash', nodes: [1], at: 200 };
 const PLAN: Plan = { settings: { keys: 5 }, faults: [PAUSE, CRASH] };
 
-it('a change of the settings keeps the rest of the plan, and may decline', () => {
+it('a settings change keeps the rest of the plan, and is skipped if it returns undefined', () => {
   const simplifications = simplifySettings([() => ({ keys: 1 }), () => undefined]);
   expect(simplifications.map((simplify) => simplify(PLAN, 0))).toEqual([{ ...PLAN, settings: { keys: 1 } }, undefined]);
 });
 
-it('faults move together, by a share of the time before the first one', () => {
+it('faults move together by a fraction of the time before the first one', () => {
   expect(startFaultsEarlier(0.5)(PLAN, 0)!.faults).toEqual([
     { ...PAUSE, at: 50, until: 350 },
     { ...CRASH, at: 150 },

@@ -1,4 +1,4 @@
-/** A key-value store on one server, for the tests of this package. */
+/** A single-server key-value store for this package's tests. */
 import {
   defineScenario,
   linearizable,
@@ -14,7 +14,7 @@ export type Message = StoreRequest | { readonly type: 'answer'; readonly id: num
 /** Each key has its own cell, because a cell is copied whenever it is used, and some runs have thousands of keys. */
 interface Row {
   readonly value: string | null;
-  /** The last request of each client. */
+  /** Each client's last request. */
   readonly done: Readonly<Record<number, number>>;
 }
 

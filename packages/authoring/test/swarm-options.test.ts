@@ -1,4 +1,4 @@
-/** The options of `defineScenario` that the swarms of Raft and BarkFS need. */
+/** Tests the `defineScenario` options that the Raft and BarkFS swarms rely on. */
 import { learnAndDraw, NO_FAULTS, runSeed } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import {
@@ -64,7 +64,7 @@ describe('drawn settings', () => {
   });
   const settings = { count: 2, lossPpm: 7, syncMicros: 9 };
 
-  it('decide the network, the disks, and the options and clocks of single nodes', () => {
+  it("determine the network, the disks, and each node's options and clock", () => {
     expect(scenario.build({ settings, faults: [] })).toMatchObject({
       network: { defaults: { lossPpm: 7 } },
       disk: { syncMinMicros: 9 },
@@ -76,12 +76,12 @@ describe('drawn settings', () => {
     expect(scenario.build({ settings: { ...settings, count: 0 }, faults: [] }).nodes).toHaveLength(1);
   });
 
-  it('are simplified first in the ways of the scenario', () => {
+  it("are shrunk with the scenario's own simplifications first", () => {
     expect(scenario.simplifications![0]!({ settings, faults: [] }, 0)?.settings.lossPpm).toBe(0);
   });
 });
 
-describe('faults of `draw`', () => {
+describe('faults from `faults.draw`', () => {
   const define = (requiresFaults: boolean, faults: Fault[] = [crash]) =>
     defineScenario({
       name: 'own',
@@ -89,7 +89,7 @@ describe('faults of `draw`', () => {
       faults: { draw: () => ({ settings: {}, faults, requiresFaults }) },
     });
 
-  it('are left out of the run without faults, unless the checks require them', () => {
+  it('are left out of the fault-free run unless the checks require them', () => {
     expect(runSeed(define(false), '1').plan.faults).toEqual([crash]);
     expect(runSeed(define(false), NO_FAULTS).plan.faults).toEqual([]);
     expect(runSeed(define(true), NO_FAULTS).plan.faults).toEqual([crash]);
@@ -100,7 +100,7 @@ describe('faults of `draw`', () => {
     expect(coverage).toMatchObject({ 'fault/crash-and-wipe': 1 });
   });
 
-  it('keep all nodes when the run is simplified', () => {
+  it('prevent the shrinker from removing nodes', () => {
     const scenario = define(false);
     const plan = learnAndDraw(scenario, '1');
     expect(scenario.simplifications!.map((simplify) => simplify(plan, 0)?.nodeCounts).filter(Boolean)).toEqual([]);
@@ -123,7 +123,7 @@ describe('observers', () => {
       };
     };
 
-  it('see sent messages, beside other observers and checks', () => {
+  it('see sent messages when combined with other observers and checks', () => {
     const violationWith = (...limits: number[]) => {
       const observers = limits.map(atMostMessages);
       const scenario = defineScenario({
@@ -141,14 +141,14 @@ describe('observers', () => {
     ]);
   });
 
-  it('need the methods for checkpoints', () => {
+  it('must implement the checkpoint methods', () => {
     const scenario = defineScenario({
       name: 'a',
       nodes: { idle },
       faults: [],
       checks: [observer(() => ({ afterEvent() {} }) as never)],
     });
-    expect(() => runSeed(scenario, '1')).toThrow(/an observer has no method save\(\)/);
+    expect(() => runSeed(scenario, '1')).toThrow(/an observer has no save\(\) method/);
   });
 });
 
@@ -191,7 +191,7 @@ describe('the liveness phase', () => {
     });
   });
 
-  it('leaves the checks at the end unrun, which counts unless the user has asked for the phase', () => {
+  it('skips end-of-run checks, which count as untested unless the user forced the phase', () => {
     const phase = { within: '1s', ppm: 1_000_000, check: () => true } as const;
     const scenario = defineScenario({
       name: 'idle',
@@ -203,7 +203,7 @@ describe('the liveness phase', () => {
     expect([countOf(false), countOf(true)]).toEqual([0, undefined]);
   });
 
-  it('counts as a check that has not run, in runs without it', () => {
+  it("counts as untested in runs that don't include it", () => {
     const scenario = defineScenario({
       name: 'idle',
       nodes: { idle },
@@ -227,7 +227,10 @@ describe('the liveness phase', () => {
 
 it('a listed bug has a description, and its programs are created once', () => {
   let count = 0;
-  const programs = () => ((count += 1), { n: greeter });
+  const programs = () => {
+    count += 1;
+    return { n: greeter };
+  };
   const scenario = defineScenario({
     name: 'a',
     nodes: { n: [2, idle] },
@@ -238,7 +241,7 @@ it('a listed bug has a description, and its programs are created once', () => {
   expect([...seeds(2).map((seed) => runSeed(scenario, seed, { bug: 'G' }).events), count]).toEqual([2, 2, 1]);
 });
 
-it('a table of handlers can call other nodes over a network that loses messages', () => {
+it('a handler table can call other nodes over a lossy network', () => {
   type Message = { type: 'ping' | 'pong'; number: number };
   const callee = program({
     start: (_node: Node<Message>) => ({}),
@@ -263,7 +266,7 @@ it('a table of handlers can call other nodes over a network that loses messages'
   expect(runSeed(scenario, '1', { strict: true }).violations).toEqual([]);
 });
 
-it('a listed bug of an unknown group is refused', () => {
+it('a listed bug that refers to an unknown group is rejected', () => {
   const scenario = defineScenario({
     name: 'a',
     nodes: { idle },
@@ -273,7 +276,7 @@ it('a listed bug of an unknown group is refused', () => {
   expect(() => runSeed(scenario, '1', { bug: 'G' })).toThrow("unknown group 'idel' in the bug 'G'");
 });
 
-it('a deadline has the same results as other checks', () => {
+it("a deadline's result is interpreted like any other check's", () => {
   const verdictOf = (result: boolean) => {
     const checks = [at(1, 'a', () => result)];
     return runSeed(defineScenario({ name: 'a', nodes: { idle }, faults: [], checks }), '1').verdict;
@@ -283,7 +286,7 @@ it('a deadline has the same results as other checks', () => {
 
 const quiet = { afterEvent() {}, save() {}, load() {} };
 
-it('a search refuses observers, which it would not call for messages', () => {
+it('an exhaustive search rejects observers, because they would not see messages', () => {
   const scenario = defineScenario({ name: 'a', nodes: { idle }, faults: [], checks: [observer(() => quiet)] });
   expect(() => scenario.exploreScope!()).toThrow('no events for observer()');
 });
@@ -291,8 +294,8 @@ it('a search refuses observers, which it would not call for messages', () => {
 it.each([
   ["faults.draw().settings is missing; expected the run's settings", { faults: { draw: () => ({ faults: [] }) } }],
   ['`faults.except` has no effect', { faults: { except: ['pause'], draw: () => [] } }],
-  ['a scenario with a nodeProcess() has more', { faults: ['slow-commits'] }],
-  ["'crash' is in `faults.kinds` and in `faults.except`", { faults: { kinds: ['crash'], except: ['crash'] } }],
+  ['more are available in scenarios with a nodeProcess()', { faults: ['slow-commits'] }],
+  ["'crash' is in both `faults.kinds` and `faults.except`", { faults: { kinds: ['crash'], except: ['crash'] } }],
   [
     '`faults.timeouts` of defineScenario() is "150ms"; expected a list, such as [\'150ms\']',
     { faults: { timeouts: '150ms' } },
@@ -305,26 +308,26 @@ it.each([
   ["`faults` of defineScenario() is null; expected 'all', or a list such as ['crash']", { faults: null }],
   ['group idle has undefined nodes', { nodes: { idle: [undefined, idle] } }],
   ['`faults.on` have no nodes', { nodes: () => ({ idle, none: [0, idle] }), faults: { on: ['none'] } }],
-  ['invalid argument of observer()', { checks: [observer({} as never)] }],
-  ['method onsend() of an observer', { checks: [observer(() => ({ ...quiet, onsend() {} }))] }],
+  ['invalid argument to observer()', { checks: [observer({} as never)] }],
+  ['observer method onsend()', { checks: [observer(() => ({ ...quiet, onsend() {} }))] }],
   [
-    'atTheEnd() of an observer is async',
+    "an observer's atTheEnd() is async",
     { checks: [observer(() => ({ ...quiet, atTheEnd: (async () => {}) as never }))] },
   ],
-  ["returns the text 'bad'", { checks: [observer(() => ({ ...quiet, atTheEnd: () => 'bad' }))] }],
+  ["returned the string 'bad'", { checks: [observer(() => ({ ...quiet, atTheEnd: () => 'bad' }))] }],
   ['unknown node -1', { checks: [observer((view: any) => ({ ...quiet, atTheEnd: () => view.stateOf(-1) }))] }],
   [
     'invalid violation',
     { checks: [observer((_: any, report: any) => ({ ...quiet, atTheEnd: () => report.violation('a') }))] },
   ],
-  ['time of at()', { checks: [at('soon' as never, 'a', () => true)] }],
+  ['the time passed to at()', { checks: [at('soon' as never, 'a', () => true)] }],
   [
     'does not return a plan',
     { settings: () => ({ n: 2 }), faults: { simplifications: [(plan: object) => ({ ...plan, n: 1 })] } },
   ],
   ['has thrown TypeError', { faults: { draw: (streams: any) => streams.int(1, 2) } }],
   [
-    "unknown option 'clock.drift' of group() of idle; did you mean driftPpm?",
+    "unknown option 'clock.drift' of group idle; did you mean driftPpm?",
     { nodes: { idle: group(idle, { clock: { drift: 5 } as never }) } },
   ],
   ["two bugs have the id 'a'", { bugs: [0, 1].map(() => ({ id: 'a', programs: () => ({ idle }) })) }],
@@ -337,13 +340,13 @@ it.each([
   ['`within` of liveness()', { checks: [liveness({} as never)] }],
   ["unknown option 'network.loss' of defineScenario(); did you mean lossPpm?", { network: () => ({ loss: 1 }) }],
   ['`faults.until` is 20', { duration: '10s', faults: { until: '20s' } }],
-])('an invalid option is refused: %s', (text, options) => {
+])('an invalid option is rejected: %s', (text, options) => {
   expect(() =>
     runSeed(defineScenario({ name: 'a', nodes: { idle }, faults: [], ...(options as object) }), '1'),
   ).toThrow(text);
 });
 
-it("`kinds: 'common'` keeps the default faults beside those of `draw`", () => {
+it("`kinds: 'common'` adds the default faults to those from `draw`", () => {
   const faultsOf = (faults: object): Fault[][] => {
     const scenario = defineScenario({ name: 'a', nodes: { greeter: [3, greeter] }, faults });
     return seeds(8).map((seed) => [...learnAndDraw(scenario, seed).faults]);

@@ -14,7 +14,7 @@ import { defineScenario, program, type Node } from '../src/index.ts';
 
 type Message = { readonly type: 'ask' } | { readonly type: 'answer' };
 
-/** Asks its peers every second, and waits 300 ms for an answer. */
+/** Sends its peers a request every second, with a 300 ms timeout. */
 const asker = program({
   start(node: Node<Message>) {
     node.after('1s', 'tick');
@@ -45,7 +45,7 @@ const targetedOf = (faults: readonly Fault[]): CallFault[] => faults.filter((fau
 
 it('drawing a plan never starts the profiling run', () => {
   const scenario = scenarioWith(['call-fault']);
-  expect(() => scenario.draw(new SeededStreams('1'))).toThrow('expected a call of `learning.learn()`');
+  expect(() => scenario.draw(new SeededStreams('1'))).toThrow('call `learning.learn()`');
   scenario.learning!.learn();
   expect(scenario.draw(new SeededStreams('1'))).toEqual(learnAndDraw(scenario, '1'));
 });
@@ -63,7 +63,7 @@ describe('faults that target calls', () => {
     }
   });
 
-  it('try pairs after the most common single ones', () => {
+  it('try pairs of faults after the most common single faults', () => {
     const hasPairs = (count: number): boolean =>
       targetedOf(faultsOf(scenario, 0, count)).some(({ follows }) => follows !== undefined);
     expect([hasPairs(5), hasPairs(36)]).toEqual([false, true]);
@@ -76,7 +76,7 @@ describe('faults that target calls', () => {
     ).toBe(true);
   });
 
-  it('stop no caller in a way that the scenario does not allow', () => {
+  it('only stop callers in ways that the scenario allows', () => {
     const actions = targetedOf(faultsOf(scenarioWith(['call-fault', 'pause']), 0, 100)).map(({ action }) => action);
     expect(new Set(actions)).toEqual(new Set(['fail', 'delay', 'hold', 'pause']));
   });
@@ -85,7 +85,7 @@ describe('faults that target calls', () => {
     expect(faultsOf(scenarioWith(['call-fault', 'pause', 'crash']), 29, 1)).toEqual(faultsOf(scenario, 29, 1));
   });
 
-  it('repeat from the plan of the report', () => {
+  it("can be replayed from the report's plan", () => {
     for (let seed = 18; seed < 40; seed += 1) {
       const { plan, fingerprint } = runSeed(scenario, String(seed));
       expect(runSeed(scenario, String(seed), { plan }).fingerprint).toBe(fingerprint);
@@ -93,7 +93,7 @@ describe('faults that target calls', () => {
   });
 });
 
-it('draws no faults of disks and wall clocks for nodes that use neither, unless the scenario names them', () => {
+it('draws no disk or wall-clock faults for nodes that use neither, unless the scenario lists them', () => {
   const ofDisks = FAULT_DEFINITIONS.filter(({ family }) => family === 'disks').map(({ kind }) => kind);
   const isFutile = ({ kind }: Fault): boolean => ofDisks.includes(kind) || kind === 'clock-step';
   expect(faultsOf(scenarioWith('all'), 0, 100).filter(isFutile)).toEqual([]);

@@ -1,10 +1,10 @@
-/** Faults that fire on what happens. */
+/** Tests faults that fire in response to events rather than at a set time. */
 import { MILLISECOND, runSeed, SECOND, type Fault, type Scenario, type Trigger } from '@barksim/sim-core';
 import { describe, expect, it } from 'vitest';
 import type { FaultOptions } from '../src/faults.ts';
 import { defineScenario, program, type Node } from '../src/index.ts';
 
-/** Counts from 1 to 5 again and again, one step in 100 ms. Only at 1 does it send a message. */
+/** Repeatedly counts from 1 to 5, one step every 100 ms, and sends a message at each 1. */
 const counter = program({
   start(node: Node<{ type: 'one' }>) {
     node.after('100ms', 'tick');
@@ -62,20 +62,20 @@ describe('a trigger', () => {
     expect(millisOf({ when: 'grows:items', fault, lastsMicros: 450 * MILLISECOND })).toEqual([100, 200, 700]);
   });
 
-  it('strikes before a message of its event arrives', () => {
+  it("takes effect before the triggering event's messages arrive", () => {
     const fault = { kind: 'partition', groups: [['it'], ['others']] } as const;
     const { coverage } = runSeed(scenarioWith([{ nodes: [0, 1, 2], fault, ppm: 1_000_000 }]), '0');
     expect(coverage['network/cut']).toBeGreaterThanOrEqual(2);
   });
 
-  it('gives each of its nodes one of the roles', () => {
+  it('assigns one role to each of its nodes', () => {
     const fault = { kind: 'partition', groups: [['it', 'peer'], ['others']] } as const;
     const [first] = faultsOf([{ nodes: [0, 1, 2], fault }]) as readonly Extract<Fault, { kind: 'partition' }>[];
     expect(first!.groups.map((group) => group.length)).toEqual([2, 1]);
     expect(first!.groups.flat().toSorted()).toEqual([0, 1, 2]);
   });
 
-  it('ends its faults after their time, at the next one, or with all faults', () => {
+  it('ends a fault when its duration is up, when the next one starts, or when all faults end', () => {
     const endsOf = (trigger: Partial<Trigger>): number[] =>
       faultsOf([trigger]).map((fault) => Math.floor((fault as { until: number }).until / 1_000));
     expect(endsOf({ lastsMicros: 150 * MILLISECOND })).toEqual([250, 750, 1_200]);
@@ -90,7 +90,7 @@ describe('a trigger', () => {
     expect(checksOf({ when: 'grows:itmes', isOptional: true })).toEqual({});
   });
 
-  it('keeps to the limits of the scenario', () => {
+  it("respects the scenario's limits", () => {
     const crash: Partial<Trigger> = { nodes: [0, 1, 2], fault: { kind: 'crash', nodes: ['it'] } };
     expect(faultsOf([crash]).length).toBeGreaterThan(1);
     expect(faultsOf([crash], { atMost: { impaired: 1 } })).toHaveLength(1);
@@ -104,7 +104,7 @@ describe('a trigger', () => {
     [{ fault: { kind: 'crash', nodes: ['itself'] } }, "unknown node or role 'itself' in triggers[0].fault"],
     [{ fault: { kind: 'call-fault' } }, 'triggers[0].fault needs a fixed end time'],
     [{ nodes: [3] }, 'triggers[0].nodes includes 3; expected 0 to 2'],
-  ])('%j is refused', (trigger, message) => {
+  ])('%j is rejected', (trigger, message) => {
     expect(() => faultsOf([trigger])).toThrow(message);
   });
 });

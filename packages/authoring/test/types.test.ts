@@ -1,4 +1,4 @@
-/** The type checker runs these cases: an unused `@ts-expect-error` is an error. */
+/** These cases are verified by the type checker, which reports any unused `@ts-expect-error`. */
 import { describe, expectTypeOf, it } from 'vitest';
 import {
   always,
@@ -26,8 +26,8 @@ const server = program({
 });
 const client = program({ start: (_node: Node<Message>) => ({ waitsFor: 'x' }), on: { done() {} } });
 
-describe('the types of a scenario', () => {
-  it('give checks the state of each group: a list, or a single node without a count', () => {
+describe("a scenario's types", () => {
+  it("give checks each group's state, as a list or, if it has no count, as a single node", () => {
     defineScenario({
       name: 'types',
       nodes: { server: [3, server], client },
@@ -47,7 +47,7 @@ describe('the types of a scenario', () => {
     });
   });
 
-  it('give each kind of check the groups and the settings, in a list and in a function', () => {
+  it('give every kind of check the groups and settings, whether `checks` is a list or a function', () => {
     defineScenario({
       name: 'types',
       settings: (random) => ({ count: random.int(1, 3) }),
@@ -72,7 +72,7 @@ describe('the types of a scenario', () => {
     });
   });
 
-  it('give checks the groups that calls create, even if `checks` comes first', () => {
+  it('infer groups created by function calls, even if `checks` comes first', () => {
     defineScenario({
       name: 'types',
       checks: [always('first', (nodes) => expectTypeOf(nodes.server[0]!.state.value).toEqualTypeOf<number>())],
@@ -94,7 +94,7 @@ describe('the types of a scenario', () => {
 
 type Change = { readonly type: 'lock' | 'unlock'; readonly key: string };
 
-it('the types of a program know messages that share their fields', () => {
+it("a program's types support message types that share the same fields", () => {
   program({
     start: (_node: Node<Message | Change>) => ({ locked: '' }),
     on: {

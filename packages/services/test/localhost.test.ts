@@ -120,10 +120,10 @@ it('the port of a node that a run lacks is closed', async () => {
 });
 
 it.each([
-  [[5001], /`localhost` .*; expected the names of nodes by port/],
-  [{ n1: 5001 }, /`localhost` .*; expected the names of nodes by port/],
+  [[5001], /`localhost` .*; expected node names by port/],
+  [{ n1: 5001 }, /`localhost` .*; expected node names by port/],
   [{ 5001: 'server' }, /unknown node 'server' for port 5001 of `localhost`/],
-  [{ 5001: 'machine' }, /`localhost` has machine, which has no ports/],
+  [{ 5001: 'machine' }, /`localhost` points to machine, which has no ports/],
 ])('refuses %j', (localhost, message) => {
   const nodes = { n: [3, serverWith(TRANSPORTS.TCP)], machine: program({ start: () => ({}) }) } as const;
   expect(() => defineScenario({ name: 'cluster', nodes, localhost: localhost as never })).toThrow(message);

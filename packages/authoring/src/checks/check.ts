@@ -1,4 +1,4 @@
-/** The one mechanism behind the option `checks`: what a check is, and how a scenario reads its list. */
+/** Defines the interface that all checks implement, and parses a scenario's `checks` option. */
 import {
   ContractError,
   type Deadline,
@@ -17,54 +17,54 @@ import type { LivenessOptions } from './liveness.ts';
 import type { Property, RunFacts } from './property.ts';
 
 /**
- * An entry of the option `checks`: the result of `always`, `eventually`, `at`, `observer`, `liveness`, `raftKit`, or a
- * ready-made check such as `linearizable`. Only `defineScenario` calls it.
+ * An entry in the `checks` option. Create one with `always`, `eventually`, `at`, `observer`, `liveness`, `raftKit`, or
+ * a ready-made check such as `linearizable`. You never need to call it yourself.
  */
-// TypeScript infers the arguments of a nested call such as always() after `nodes` only if the call returns a function.
+// This is a function type so that TypeScript infers `nodes` before the arguments of nested calls such as always().
 export interface Check<Views = any, Settings = any> {
   (locate: Locate, types?: { readonly nodes: Views; readonly settings: Settings }): Checker;
   readonly isCheck: true;
 }
 
-/** Returns the file and line of the scenario. */
+/** Returns the file and line where the scenario is defined. */
 export type Locate = () => string | undefined;
 
-/** The parts that a check adds to the runs of a scenario. */
+/** Everything that a check adds to a scenario's runs. */
 export interface Checker {
-  /** The properties that it may report, as far as they are known before a run. */
+  /** The properties that the check can report, if they are known in advance. */
   readonly propertyNames?: readonly string[];
-  /** Set if its count has another name than its property. */
+  /** The name under which the check is counted, if it differs from the property name. */
   readonly countedAs?: string | undefined;
-  /** Returns the same check with a count of another name. Only for a check of one property. */
+  /** Returns a copy of the check that is counted under another name. Only single-property checks support this. */
   readonly countAs?: (name: string) => Checker;
-  /** Those of its properties whose violation is harm. Default: none. */
+  /** The properties whose violation counts as harm. Default: none. */
   readonly harms?: Harms;
-  /** Whether a run without a fixed duration goes on until it holds. */
+  /** Whether a run without a fixed duration continues until the check holds. */
   readonly waits?: boolean;
-  /** Whether it may expect work that takes the scenario's usual time, so that it could fail in any shorter run. */
+  /** Whether the check might fail in a shortened run just because the nodes didn't have time to finish their work. */
   readonly needsWholeRun?: boolean;
-  /** Set if it runs a condition of the user. `maker` is the function that has made it, such as `always()`. */
+  /** Set if the check runs a user's condition. `maker` is the function that created it, such as `always()`. */
   readonly condition?: Pick<Property, 'name' | 'expected'> & { readonly maker: string };
-  /** Whether it needs the events of a run in their order. An exhaustive search has only states. */
+  /** Whether the check needs to see events in order. An exhaustive search only provides states. */
   readonly needsEvents?: boolean;
-  /** Identifies it in the key of a cached run. A check with the user's code has none. */
+  /** Identifies the check in a run's cache key. Undefined if the check runs user code. */
   readonly cacheKey?: string;
-  /** Creates the observer of a run. */
+  /** Creates the observer for a run. */
   readonly observe?: (view: WorldView, report: Reporter, run: CheckedRun) => Observer;
-  /** Returns what must hold at a virtual time. `observerOf` returns what `observe` has created for a world. */
+  /** Returns a condition that must hold at a virtual time. `observerOf` returns this check's observer for a world. */
   readonly deadline?: (run: CheckedRun, observerOf: (view: WorldView) => Observer | undefined) => Deadline;
   /** Ends some runs with a liveness phase. */
   readonly phase?: LivenessOptions;
-  /** Gives a group roles, faults and words for stories. */
+  /** Provides roles, faults and a narrator for a group. */
   readonly kit?: Kit;
 }
 
-/** The cluster of a run, as its checks see it. */
+/** A run's cluster, as seen by its checks. */
 export interface CheckedCluster {
   readonly roster: Roster;
-  /** By node id. */
+  /** Indexed by node id. */
   readonly nodeKinds: readonly NodeKind[];
-  /** Returns the nodes by group. They show the current state at any time. */
+  /** Returns live views of the nodes, by group. */
   view(view: WorldView): Readonly<Record<string, NodeView | readonly NodeView[]>>;
 }
 
@@ -73,20 +73,20 @@ export interface CheckedRun {
   readonly plan: Plan;
   readonly cluster: CheckedCluster;
   readonly facts: RunFacts;
-  /** The time that the system gets to recover, also if the run has a fixed duration. */
+  /** How long the system has to recover. Set even if the run has a fixed duration. */
   readonly patience: Patience;
   /** False if some faults never end. */
   readonly faultsEnd: boolean;
-  /** Returns the property with a check that notices misspelled names of exposed values. */
+  /** Wraps a property to detect when it reads an exposed value by a misspelled name. */
   readonly watch: (property: Property) => Property;
 }
 
-/** Returns a check. `read` runs when a scenario reads its list, so that a ContractError names the scenario's line. */
+/** Creates a check. `read` is deferred until the scenario parses its checks, so that errors point to the scenario. */
 export function defineCheck(read: (locate: Locate) => Checker): Check {
   return Object.assign(read, { isCheck: true as const });
 }
 
-/** The checks of a run, in the order of the list. */
+/** A run's checks, in the order they were declared. */
 export class CheckList {
   readonly checkers: readonly Checker[];
   readonly kit: Kit | undefined;
@@ -98,7 +98,7 @@ export class CheckList {
   constructor(checks: readonly Check[], locate: Locate) {
     if (!Array.isArray(checks))
       throw new ContractError("invalid `checks`: expected a list, such as [always('no debt', (nodes) => …)]");
-    this.checkers = countApart(checks.map((check, position) => readCheck(check, position, locate)));
+    this.checkers = numberDuplicates(checks.map((check, position) => readCheck(check, position, locate)));
     this.#checkNames();
     this.kit = this.#findOnly('kit', 'kit, such as raftKit()');
     this.phase = this.#findOnly('phase', 'liveness()');
@@ -110,24 +110,25 @@ export class CheckList {
     return this.checkers.flatMap(({ propertyNames = [] }) => propertyNames);
   }
 
-  /** The names under which runs count the checks. */
+  /** The names under which the checks are counted. */
   get countedNames(): string[] {
     return this.checkers.flatMap(({ countedAs, propertyNames = [] }) => countedAs ?? propertyNames);
   }
 
-  /** Throws ContractError unless the other list lets a run start and end in the same way. */
+  /** Throws ContractError if the two lists differ in a way that affects how a run starts or ends. */
   checkIsLike(other: CheckList): void {
     const isLike = this.kit?.group === other.kit?.group && !this.phase === !other.phase && this.waits === other.waits;
     if (isLike) return;
     throw new ContractError(
-      '`checks` has eventually(), liveness() or a kit only for some settings: expected them in every run; `applies` and `ppm: 0` turn them off',
+      '`checks` includes eventually(), liveness() or a kit only for some settings: include them in every run, ' +
+        'and turn them off with `applies` or `ppm: 0`',
     );
   }
 
-  /** A report could not tell which of the conditions is violated. */
+  /** Rejects conditions that share a name and have no `expected`, because a report couldn't tell them apart. */
   #checkNames(): void {
-    const names = this.checkers.flatMap(
-      ({ condition }) => (condition?.expected === undefined && condition?.name) || [],
+    const names = this.checkers.flatMap(({ condition }) =>
+      condition !== undefined && condition.expected === undefined ? [condition.name] : [],
     );
     const repeated = names.find((name, position) => names.indexOf(name) < position);
     if (repeated !== undefined)
@@ -136,13 +137,13 @@ export class CheckList {
 
   #findOnly<Part extends keyof Checker>(part: Part, described: string): Checker[Part] | undefined {
     const [found, ...others] = this.checkers.filter((checker) => checker[part] !== undefined);
-    if (others.length > 0) throw new ContractError(`\`checks\` has more than one ${described}: expected one`);
+    if (others.length > 0) throw new ContractError(`\`checks\` has more than one ${described}: keep only one`);
     return found?.[part];
   }
 }
 
-/** Numbers the counts of checks that share a name, as in `no debt #2`. One that never runs could hide behind the other. */
-function countApart(checkers: readonly Checker[]): Checker[] {
+/** Counts checks with the same name separately (`no debt #2`), so that we notice if one of them never runs. */
+function numberDuplicates(checkers: readonly Checker[]): Checker[] {
   const counts = new Map<string, number>();
   return checkers.map((checker) => {
     if (checker.countAs === undefined) return checker;
@@ -160,8 +161,8 @@ function readCheck(check: Check | undefined, position: number, locate: Locate): 
 
 function describeMistake(entry: unknown): string {
   if (entry === undefined)
-    return "undefined: expected a check; import always() for `checks` from 'barksim', and not from 'barksim/inside'";
-  if (Array.isArray(entry)) return 'a list: expected its checks, as in [...checks]';
+    return "undefined: expected a check; import always() for `checks` from 'barksim', not from 'barksim/inside'";
+  if (Array.isArray(entry)) return 'a list: spread it, as in [...checks]';
   if (typeof entry === 'function')
     return "a function: expected a call, such as linearizable(), always('no debt', (nodes) => …) or observer(create)";
   return "not a check: expected a call, such as linearizable() or always('no debt', (nodes) => …)";

@@ -1,4 +1,4 @@
-/** The checks that run a condition of the user: after every event, at the end of a run, or at a given time. */
+/** Checks that evaluate a user's condition after every event, at the end of a run, or at a given time. */
 import { ContractError, runCheck, type CheckResult, type Micros } from '@barksim/sim-core';
 import * as s from '@barksim/sim-core/schema';
 import { toMicros, type Duration } from '../duration.ts';
@@ -7,15 +7,15 @@ import { checkerOf } from './property-checks.ts';
 import type { Moment, Property, RunFacts } from './property.ts';
 
 /**
- * A function that gets the nodes by group. The property holds only if it returns true. It is violated if the function
- * returns false or a string that says what is wrong, or if it throws, as `assert` and `expect` do. Any other result is
- * a usage error, also `undefined`.
+ * A function that receives the nodes by group and returns true if the property holds. To report a violation, return
+ * false, return a string that says what is wrong, or throw (as `assert` and `expect` do). Any other result, including
+ * `undefined`, is a usage error.
  */
 export type Condition<Views = any> = (nodes: Views, moment: Moment) => CheckResult;
 
 /**
- * The name of a property. The long form adds what the report says was `expected`, when the check `applies`, and the
- * `harm` that a violation is.
+ * A property's name. In the object form, `expected` describes the property in reports, `applies` decides when the check
+ * runs, and `harm` says what kind of harm a violation causes.
  */
 export type PropertyName = string | Pick<Property, 'name' | 'expected' | 'applies' | 'harm'>;
 
@@ -37,7 +37,7 @@ export function always<Views = any>(name: PropertyName, condition: Condition<Vie
 
 /**
  * Returns a check whose condition must hold at the end of a run, when all faults are over. Without `duration`, the run
- * goes on until it holds, for `recoversWithin` at most.
+ * continues until the condition holds or `recoversWithin` expires.
  *
  * @example
  * import { eventually } from 'barksim';
@@ -63,7 +63,7 @@ export function at<Views = any>(
   condition: Condition<Views>,
 ): Check<Views> {
   return defineCheck((locate) => {
-    const isChecked = typeof time === 'function' ? time : toMicros(time, 'time of at()');
+    const isChecked = typeof time === 'function' ? time : toMicros(time, 'the time passed to at()');
     return readCondition('at()', { name, condition, isChecked }, locate);
   });
 }
@@ -80,7 +80,7 @@ function readCondition(maker: string, { name: given, condition, isChecked }: Arg
   const name = described?.name;
   if (typeof name !== 'string' || name === '' || typeof condition !== 'function') {
     const example = maker.replace(')', `${maker === 'at()' ? "'5s', " : ''}'no debt', (nodes) => …)`);
-    throw new ContractError(`invalid arguments of ${maker}: expected a name and a function, such as ${example}`);
+    throw new ContractError(`invalid arguments to ${maker}: expected a name and a function, such as ${example}`);
   }
   s.checkOptions(described, LONG_NAME, `the check '${name}'`);
   const check: Property['check'] = (nodes, moment) => {

@@ -1,4 +1,4 @@
-/** The built-in rules that a kind of node brings, and that judge its nodes at the end of a run. */
+/** Built-in rules that are specific to one kind of node and are checked at the end of a run. */
 import {
   formatDuration,
   type EndRules,
@@ -14,20 +14,20 @@ import type { RunFacts } from './property.ts';
 
 export interface EndRule {
   readonly rule: Rule;
-  /** Whether it can judge this run. Default: true. */
+  /** Whether the rule applies to this run. Default: true. */
   applies?(run: RuleFacts): boolean;
-  /** Returns what is wrong with a node if it lasts. The node may be of any kind, and may be down. */
+  /** Returns the problems to report if they persist. Called for nodes of every kind, even if they are down. */
   suspect(group: string, node: NodeId, view: WorldView, run: RuleFacts): readonly Suspicion[];
 }
 
 export interface RuleFacts extends RunFacts, Pick<Roster, 'groups'>, Pick<CheckedRun, 'plan' | 'faultsEnd'> {
-  /** The time that the system gets to recover. */
+  /** How long the system has to recover. */
   readonly limitMicros: Micros;
-  /** Whether the scenario has set this time. */
+  /** Whether the scenario set that limit with `recoversWithin`. */
   readonly isLimitSet: boolean;
 }
 
-/** Returns the rules as the engine takes them, or undefined if none is on. */
+/** Combines the rules into the form that the engine expects. Returns undefined if none are enabled. */
 export function combineEndRules(all: readonly EndRule[], run: RuleFacts): EndRules | undefined {
   const rules = all.filter((each) => run.isOn(each.rule) && each.applies?.(run) !== false);
   const limit = formatDuration(run.limitMicros);

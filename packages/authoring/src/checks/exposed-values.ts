@@ -1,5 +1,5 @@
 /**
- * Notices a check that reads a value which no process exposes, such as `exposed.ordres`. The read itself cannot throw,
+ * Detects checks that read a value that no process exposes, such as `exposed.ordres`. The read itself can't throw,
  * because checks also run before a process has started.
  */
 import { didYouMean, ScenarioError, UNEXPOSED, type ObserverFactory, type WorldView } from '@barksim/sim-core';
@@ -12,10 +12,10 @@ type Groups = Readonly<Record<string, NodeView | readonly NodeView[]>>;
 
 export class ExposedValues {
   readonly #cluster: CheckedCluster;
-  /** Whether a name that stays unknown is an error. Faults may keep a process from exposing it. */
+  /** Whether a name that is never exposed is an error. False if a fault could have prevented it from being exposed. */
   readonly #isStrict: boolean;
   readonly #locate: () => string | undefined;
-  /** For each world, by group: whether each name that a check has read has ever been there. */
+  /** The names that checks have read, by world and group. The flag is true if any read found a value. */
   readonly #reads = new WeakMap<WorldView, Map<string, Map<string, boolean>>>();
 
   constructor(cluster: CheckedCluster, isStrict: boolean, locate: () => string | undefined) {
@@ -24,7 +24,7 @@ export class ExposedValues {
     this.#locate = locate;
   }
 
-  /** Returns the property with a check whose reads are recorded. */
+  /** Wraps a property to record which exposed values it reads. */
   watch(property: Property): Property {
     return {
       ...property,
@@ -40,7 +40,7 @@ export class ExposedValues {
           holds = finding === undefined;
           return finding;
         } finally {
-          // The misspelled name is the likely cause of a violation, or of the result undefined.
+          // If the check failed or returned undefined, a misspelled name is the likely cause.
           if (!holds && this.#isStrict) this.#refuseUnknown(moment.view);
         }
       },
@@ -86,9 +86,9 @@ export class ExposedValues {
     const [unknown] = this.#findUnknown(view);
     if (unknown === undefined) return;
     const { group, name, known } = unknown;
-    const hint = didYouMean(name, known) || `: expected expose('${name}', …) when the program starts`;
+    const hint = didYouMean(name, known) || `: call expose('${name}', …) when the program starts`;
     throw new ScenarioError(
-      `a check reads exposed.${name}, which ${group} has not exposed in a run without faults${hint}`,
+      `a check reads exposed.${name}, which ${group} never exposed in a run without faults${hint}`,
       this.#locate(),
     );
   }

@@ -1,4 +1,4 @@
-/** Ready-made properties of what clients see. Each judges the operations that the clients have recorded. */
+/** Ready-made checks for client-visible behavior, based on the operations that clients record. */
 import { checkPrefixes, consistencyTable, isPending, type Operation, type Specification } from '@barksim/checkers';
 import { byReturn, checkListAppend, type Transaction } from '@barksim/checkers/internal';
 import {
@@ -25,19 +25,19 @@ const MAX_STEPS = 1_000_000;
 const LINEARIZABLE = {
   name: 'linearizable',
   isPrefixClosed: true,
-  expected: 'each operation takes effect at one instant between its request and its answer',
+  expected: 'each operation takes effect at one instant between its request and its response',
   harm: 'impossible-result',
 } as const;
 
 const SEQUENTIAL = {
   name: 'sequentially consistent',
-  expected: 'one order of all operations explains the results, and keeps the order of each client',
+  expected: "a single order of all operations explains the results and preserves each client's order",
   harm: 'impossible-result',
 } as const;
 
 /**
- * Each operation takes effect at one instant between its request and its answer (Herlihy and Wing, 1990). The violation
- * is reported at the first answer that cannot be right. `model` is the data type, if the clients do not tell.
+ * Checks that each operation takes effect at one instant between its request and its response (Herlihy and Wing, 1990).
+ * A violation is reported at the first impossible response. Pass `model` if the clients don't declare a data type.
  *
  * @example
  * import { linearizable } from 'barksim';
@@ -53,8 +53,8 @@ export function linearizable(model?: Specification): Check {
 }
 
 /**
- * The operations have an order that explains all results, and that respects the order of each client (Lamport, 1979).
- * Clients may see old values. For registers and key-value stores.
+ * Checks that some order of the operations explains all results and preserves each client's own order (Lamport, 1979).
+ * Stale reads are allowed. Works with registers and key-value stores.
  *
  * @example
  * import { sequentiallyConsistent } from 'barksim';
@@ -75,8 +75,8 @@ export function sequentiallyConsistent(model?: Specification): Check {
 }
 
 /**
- * An acknowledged write is never lost: the last read of each object sees it, or a later write. Earlier reads may be
- * wrong.
+ * Checks that no acknowledged write is lost: the last read of each object must see that write or a later one. Earlier
+ * reads are ignored.
  *
  * @example
  * import { noLostWrites } from 'barksim';
@@ -86,11 +86,8 @@ export function sequentiallyConsistent(model?: Specification): Check {
 export function noLostWrites(model?: Specification): Check {
   const name = 'no acknowledged write is lost';
   const property = historyProperty({ name, harm: 'loss' }, model, (operations, specification) => {
-    const lastReads = new Map<Operation['key'], Operation>();
-    for (const read of operations
-      .filter((each) => specification.isObserver(each) && !isPending(each))
-      .toSorted(byReturn))
-      lastReads.set(read.key, read);
+    const reads = operations.filter((each) => specification.isObserver(each) && !isPending(each));
+    const lastReads = new Map(reads.toSorted(byReturn).map((read) => [read.key, read]));
     const kept = operations.filter((each) => !specification.isObserver(each) || lastReads.get(each.key) === each);
     return checkPrefixes(kept, specification, { maxSteps: MAX_STEPS });
   });
@@ -107,7 +104,7 @@ export function noLostWrites(model?: Specification): Check {
 }
 
 /**
- * Transactions have the same effect as if they ran one after the other. For `transactionClients`.
+ * Checks that transactions have the same effect as if they ran one after the other. Use it with `transactionClients`.
  *
  * @example
  * import { serializable } from 'barksim';
@@ -133,7 +130,7 @@ export function serializable(): Check {
 }
 
 /**
- * At most one of the `lockClients` holds the lock.
+ * Checks that at most one of the `lockClients` holds the lock at a time.
  *
  * @example
  * import { mutualExclusion } from 'barksim';
@@ -146,7 +143,7 @@ export function mutualExclusion(): Check {
     isReadyMade: true,
     harm: 'impossible-result',
     isChecked: 'always',
-    // It reads the state of `lockClients`. Operations that other nodes record are not enough.
+    // The check reads `lockClients` state, so it doesn't apply to operations recorded by other nodes.
     applies: ({ history, view }) =>
       history.operations.some(
         ({ operation, client }) => operation.f === 'acquire' && view.stateOf(client)?.last !== undefined,
@@ -160,8 +157,8 @@ export function mutualExclusion(): Check {
 }
 
 /**
- * No two operations get the same result: for ids, tickets and counters. `f` restricts this to operations of one kind,
- * such as `increment`.
+ * Checks that no two operations return the same result, which is useful for ids, tickets and counters. Pass `f` to
+ * check only one kind of operation, such as `increment`.
  *
  * @example
  * import { uniqueResults } from 'barksim';
@@ -174,7 +171,7 @@ export function uniqueResults(f?: string): Check {
     isReadyMade: true,
     isPrefixClosed: true,
     harm: 'impossible-result',
-    expected: `no two ${f === undefined ? 'operations' : `operations '${f}'`} get the same result`,
+    expected: `no two ${f === undefined ? 'operations' : `'${f}' operations`} get the same result`,
     isChecked: 'at the end',
     applies: hasCompleted(f),
     check(_nodes, { history, view }) {
@@ -202,7 +199,7 @@ export function uniqueResults(f?: string): Check {
 }
 
 /**
- * After all faults have ended, each client completes an operation within this time. Default: 2 s.
+ * Checks that each client completes an operation after the faults end. `within` is the time limit. Default: 2 s.
  *
  * @example
  * import { progress } from 'barksim';
@@ -226,7 +223,7 @@ export function progress(options: { readonly within?: Duration } = {}): Check {
   });
 }
 
-/** Describes a running client that has tried an operation, but has completed none since `sinceMicros`. */
+/** Describes a running client that has been trying but hasn't completed an operation since `sinceMicros`, if any. */
 export function findWaitingClient(
   view: WorldView,
   operations: readonly OperationRecord[],
@@ -238,16 +235,16 @@ export function findWaitingClient(
       .filter(({ outcome, returnedAtMicros }) => outcome === 'ok' && returnedAtMicros >= sinceMicros)
       .map(({ client }) => client),
   );
-  // Clients may pause. They need a fair chance to complete an operation.
+  // Clients pause between operations, so only count those that had a fair chance to complete one.
   const hadChance = ({ outcome, invokedAtMicros }: OperationRecord): boolean =>
     outcome === 'open' ? invokedAtMicros <= sinceMicros + withinMicros / 2 : invokedAtMicros >= sinceMicros;
   const waiting = operations.find(
     (operation) => !served.has(operation.client) && view.isUp(operation.client) && hadChance(operation),
   );
-  return waiting && `${view.nameOf(waiting.client)} has completed none since ${formatMicros(sinceMicros)}`;
+  return waiting && `${view.nameOf(waiting.client)} hasn't completed an operation since ${formatMicros(sinceMicros)}`;
 }
 
-/** Only results can contradict each other. `f` restricts this to operations of one kind. */
+/** Returns a test for whether any operation (of kind `f`, if given) succeeded. Until then, there's nothing to check. */
 function hasCompleted(f?: string): (moment: Moment) => boolean {
   return ({ history }) =>
     history.operations.some(({ outcome, operation }) => outcome === 'ok' && (f === undefined || operation.f === f));
@@ -286,7 +283,8 @@ function modelOfClients(property: string, { programs }: RunFacts): Specification
   const model = models.find((each) => typeof each === 'object');
   if (model !== undefined) return model;
   throw new ContractError(
-    `cannot check '${property}': the data type is unknown; expected clients such as storeClients(), or an argument such as linearizable(keyValue())`,
+    `cannot check '${property}': the data type is unknown; use clients such as storeClients(), ` +
+      'or pass a model, as in linearizable(keyValue())',
   );
 }
 
@@ -300,7 +298,7 @@ function operationsOf({ operations }: History, { hasNamedArguments }: Specificat
     });
 }
 
-/** Adds what explanations show: the names of the clients, and virtual times. */
+/** Adds client names and virtual times to the operations, for use in explanations. */
 function withNames(operations: readonly Operation[], history: History, view: WorldView): Operation[] {
   const records = new Map(history.operations.map((record) => [record.id, record]));
   return operations.map((operation) => {
@@ -310,7 +308,7 @@ function withNames(operations: readonly Operation[], history: History, view: Wor
   });
 }
 
-/** The violation is certain once these operations have returned. Pending ones need not return. */
+/** Locates a violation at the last witness operation to return, which is when the violation became certain. */
 function lastReturned(history: History, witness: readonly Pick<Operation, 'id' | 'returnedOrder'>[]): Partial<Finding> {
   const last = witness
     .filter((operation) => !isPending(operation))
@@ -322,8 +320,9 @@ function lastReturned(history: History, witness: readonly Pick<Operation, 'id' |
 }
 
 /**
- * Returns the event in which a wrong answer arrived, and as its evidence the last answer before the request. A stale
- * read contradicts that answer. The page marks the operations of the `witness`.
+ * Returns the events to attach to a violation: the arrival of the `wrong` response and, as evidence, the last `witness`
+ * response before that operation started (the one a stale read contradicts). The run's HTML page highlights the
+ * `witness` operations.
  *
  * @example
  * import { contradictionOf, type Reporter, type WorldView } from 'barksim/protocols';
@@ -353,6 +352,11 @@ export function contradictionOf(
   };
 }
 
+function transactionOutcomeOf(outcome: OperationRecord['outcome']): Transaction['outcome'] {
+  if (outcome === 'ok') return 'committed';
+  return outcome === 'failed' ? 'aborted' : 'unknown';
+}
+
 function transactionOf({ id, client, operation, outcome, result, ...order }: OperationRecord): Transaction {
   const steps = (outcome === 'ok' ? result : operation.value) as readonly [
     f: 'r' | 'append',
@@ -362,7 +366,7 @@ function transactionOf({ id, client, operation, outcome, result, ...order }: Ope
   return {
     id,
     session: client,
-    outcome: outcome === 'ok' ? 'committed' : outcome === 'failed' ? 'aborted' : 'unknown',
+    outcome: transactionOutcomeOf(outcome),
     steps: steps.map(([f, key, value]) => ({ f, key, value: outcome === 'ok' || f === 'append' ? value : undefined })),
     invokedOrder: order.invokedOrder,
     returnedOrder: outcome === 'ok' ? order.returnedOrder : Infinity,

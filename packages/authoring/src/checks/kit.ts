@@ -1,4 +1,4 @@
-/** A kit gives a group of nodes what its protocol needs for testing: roles, faults and words for stories. */
+/** A kit provides protocol-specific roles, faults and a narrator for a group of nodes. */
 import {
   checkName,
   type FaultKind,
@@ -13,58 +13,58 @@ import type { Roster } from '../program.ts';
 import type { TriggerOptions } from '../random-faults/draw-triggers.ts';
 import type { Situation } from '../random-faults/situations.ts';
 
-/** The parts that a check such as `raftKit` adds to a scenario besides its observer. */
+/** Everything that a check such as `raftKit` adds to a scenario, apart from its observer. */
 export interface Kit {
   /** The group whose nodes run the protocol. */
   readonly group: string;
-  /** The roles of the scenario take precedence. */
+  /** The protocol's roles, such as `leader`. The scenario's own roles take precedence. */
   readonly roles: Readonly<Record<string, Role>>;
-  /** The `epoch` of the group takes precedence. */
+  /** Returns a node's epoch, such as its Raft term. The group's own `epoch` takes precedence. */
   readonly epoch: (state: unknown) => number | string;
-  /** The `narrator` of the group takes precedence. `own` is the narrator of the program, if it has one. */
+  /** Creates a narrator. The group's `narrator` takes precedence. `own` is the program's narrator, if any. */
   narrate(servers: readonly NodeId[], own?: Narrator): Narrator;
-  /** Becomes part of the narrator, also if the group has its own. */
+  /** Added to the narrator, even if the group supplies its own narrator. */
   readonly replica: NonNullable<Narrator['replica']>;
-  /** The moments of its nodes, at which triggers start faults. */
+  /** The moments at which a trigger can start a fault, such as a node winning an election. */
   readonly moments: Moments;
-  /** The moments that triggers are drawn for. */
+  /** The moments to choose from when drawing random triggers. */
   readonly triggerMoments: Pick<TriggerOptions, 'moments' | 'progress'>;
-  /** Returns the time after which its nodes give up on another one. */
+  /** Returns how long a node waits before it considers a peer dead. */
   timeoutOf(cluster: Pick<KitCluster, 'timeouts' | 'endMicros'>): Micros;
-  /** Whether the protocol stays safe under this kind of fault, among those that triggers and rounds use. */
+  /** Whether the protocol stays safe under this kind of fault. Only called for kinds that triggers and rounds use. */
   survives(kind: FaultKind): boolean;
-  /** Replaces the kinds of faults of a scenario that names none. */
+  /** The fault kinds to use if the scenario doesn't list any. */
   readonly defaultFaults?: readonly FaultKind[];
   /** Returns the situations to pick from. A run skips any that need a fault kind that the scenario doesn't allow. */
   listSituations(cluster: KitCluster): readonly Situation<undefined>[];
 }
 
-/** The cluster, as far as the faults of a kit depend on it. */
+/** The information about a cluster that a kit needs to draw faults. */
 export interface KitCluster {
-  /** The nodes of the group. */
+  /** The nodes in the kit's group. */
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
   /** All faults end by this time. */
   readonly endMicros: Micros;
   /** Whether the servers are processes. */
   readonly hasProcesses: boolean;
-  /** Whether servers may stay down forever. Other checks than the kit, and a driver, may need all of them. */
+  /** Whether servers may stay down permanently. Other checks, or a driver, may need all of them to come back. */
   readonly mayLoseServers: boolean;
-  /** The timeouts of the nodes. */
+  /** The nodes' timeouts. */
   readonly timeouts: readonly Micros[];
 }
 
-/** The run, as far as the properties of a kit depend on it. */
+/** The information about a run that a kit needs to check its properties. */
 export interface KitRun {
-  /** The nodes of the group. Their ids are consecutive. */
+  /** The nodes in the kit's group. Their ids are consecutive. */
   readonly servers: readonly NodeId[];
   /** The time by which all faults have ended. Null if they never end. */
   readonly faultsEndMicros: Micros | null;
-  /** Whether the observer gets the states of an exhaustive search, in no order. It must then remember nothing. */
+  /** Whether this is an exhaustive search. States then arrive in arbitrary order, so the observer must be stateless. */
   readonly isExplored: boolean;
-  /** Whether the nodes are processes. They send bytes, and may handle a message many events after its delivery. */
+  /** Whether the nodes are processes, which send raw bytes and may handle a message many events after it arrives. */
   readonly hasProcesses: boolean;
-  /** Whether the nodes only print their states. Each view was true once, but may come late, and skip others. */
+  /** Whether states are read from the nodes' output. If so, a view may be out of date, and states may be skipped. */
   readonly viewsLag: boolean;
 }
 
@@ -72,7 +72,7 @@ export function areProcesses(servers: readonly NodeId[], kinds: readonly NodeKin
   return servers.some((id) => kinds[id]?.features.includes('connections'));
 }
 
-/** Returns the nodes of the kit's group. Throws ContractError if the scenario has no such group. */
+/** Returns the nodes in the kit's group. Throws ContractError if the scenario has no such group. */
 export function serversOf({ group }: Pick<Kit, 'group'>, { groups }: Roster): readonly NodeId[] {
   checkName(group, Object.keys(groups), `group '${group}' in the kit`);
   return groups[group]!;

@@ -1,4 +1,4 @@
-/** The check `liveness`. `sim-core/src/properties/liveness.ts` describes the phase. */
+/** The `liveness` check. See `sim-core/src/properties/liveness.ts` for how the liveness phase works. */
 import {
   callOptions,
   checkArguments,
@@ -23,19 +23,20 @@ import { defineCheck, type Check } from './check.ts';
 import { findWaitingClient } from './history-properties.ts';
 
 /**
- * The liveness phase heals a core of nodes permanently, while all other faults stay. By default, the core is a
- * bare majority of each group of servers, and all clients. Each client must then complete an operation.
+ * Options for the liveness phase, which permanently heals a core set of nodes and leaves all other faults in place. By
+ * default, the core is a bare majority of each server group plus all clients, and each client must complete an
+ * operation.
  */
 export interface LivenessOptions<Settings = any> extends Partial<Omit<LivenessDemand, 'check' | 'isDrawn'>> {
-  /** Time limit for the core, such as `'5s'`. */
+  /** How long the core has to make progress, such as `'5s'`. */
   readonly within: Duration;
-  /** Its result means the same as that of a condition of `always`. `begun` is the result of `begin`. */
+  /** Checks for progress, returning the same values as an `always` condition. `begun` is the result of `begin`. */
   check?(view: WorldView, core: LivenessCore, begun: any): CheckResult;
-  /** Probability that a run has the phase, in parts per million. `--liveness` gives it to all. Default: 150,000. */
+  /** Probability that a run has a liveness phase, in parts per million. `--liveness` forces it. Default: 150,000. */
   readonly ppm?: number;
-  /** Whether the phase starts during a random fault, which then stays. Otherwise at any time. Default: true. */
+  /** Whether the phase starts while a randomly chosen fault is active, rather than at any time. Default: true. */
   readonly startsDuringFault?: boolean;
-  /** Returns the settings for a run with the phase, if the system needs others. Default: the same. */
+  /** Adjusts the settings for runs that have a liveness phase. By default, they are unchanged. */
   adaptSettings?(settings: Settings): Settings;
 }
 
@@ -55,8 +56,8 @@ const OPTIONS = s.object<LivenessOptions>(
 );
 
 /**
- * Returns a check that ends some runs with a phase in which only a part of the cluster is healed, and must make
- * progress.
+ * Returns a check that ends some runs with a liveness phase, in which only part of the cluster is healed. That part
+ * must then make progress.
  *
  * @example
  * import { linearizable, liveness } from 'barksim';
@@ -73,7 +74,7 @@ export function liveness<Settings = any>(options: LivenessOptions<Settings>): Ch
 const DEFAULT_PPM = 150_000;
 const STREAM = 'plan/liveness';
 
-/** The system has started by then. */
+/** The earliest start of a liveness phase. It gives the system time to boot. */
 export const EARLIEST_PHASE_MICROS: Micros = SECOND;
 
 export function drawsPhase({ ppm = DEFAULT_PPM }: LivenessOptions, streams: RandomStreams): boolean {
@@ -99,7 +100,7 @@ export function withPhase(plan: Plan, options: LivenessOptions, faultsEndMicros:
   };
 }
 
-/** `servers` has the nodes of each group of servers. */
+/** Fills in the defaults and returns the options in the engine's form. `servers` lists the server nodes by group. */
 export function demandOf(
   options: LivenessOptions,
   servers: readonly (readonly NodeId[])[],
@@ -129,7 +130,7 @@ function boundOf({ within }: LivenessOptions): Micros {
   return toMicros(within, '`within` of liveness()');
 }
 
-/** Prefers running servers, so that those that are down stay down. */
+/** Picks a majority of each server group, plus all clients. Prefers running servers, so crashed ones stay down. */
 function chooseMajorities(
   view: WorldView,
   random: RandomStream,
@@ -150,7 +151,7 @@ function checkClients(view: WorldView, clients: readonly NodeId[], withinMicros:
   const operations = view.history.operations.filter(({ client }) => clients.includes(client));
   if (operations.length > 0) return findWaitingClient(view, operations, view.nowMicros - withinMicros, withinMicros);
   throw new ContractError(
-    'the liveness phase has nothing to check, because no client has recorded an operation: expected clients such ' +
-      'as storeClients(), the servers in `faults.on`, or `check` in liveness()',
+    'the liveness phase has nothing to check, because no client recorded an operation: add clients such as ' +
+      'storeClients(), list the servers in `faults.on`, or pass `check` to liveness()',
   );
 }

@@ -1,4 +1,4 @@
-/** The check `observer`, and the one observer that the engine gets. A mistake in one could let a scenario pass untested. */
+/** The `observer` check. Also validates observers and combines them into the single observer that the engine calls. */
 import {
   addCounts,
   checkName,
@@ -14,22 +14,22 @@ import {
 } from '@barksim/sim-core';
 import { defineCheck, type Check, type Locate } from './check.ts';
 
-/** Creates the observer of a run. `plan` has the settings and the faults. */
+/** Creates the observer for a run. `plan` contains the run's settings and faults. */
 export type CreateObserver<Settings = any> = (view: WorldView, report: Reporter, plan: Plan<Settings>) => Observer;
 
 /**
- * Returns a check that creates an observer for each run. An observer sees sent messages and disks, keeps a state of its
- * own, and reports any number of properties. It is the fastest kind of check.
+ * Returns a check that creates an observer for each run. An observer can inspect sent messages and disks, keep its own
+ * state, and report on any number of properties. It is the fastest kind of check.
  *
- * `harms` names the properties whose violation is harm. With `--only-harm`, the observer then runs on after it has
- * reported other ones. If it throws then, the run is inconclusive.
+ * `harms` lists the properties whose violation counts as harm. With `--only-harm`, the observer keeps running after it
+ * reports any other violation. If it throws after that, the run is inconclusive.
  *
  * @example
  * import { observer } from 'barksim';
  *
  * const noEcho = observer((view, report) => ({
  *   onSend(from, to) {
- *     if (from === to) report.violation('no echo', 'no message to oneself', `${view.nameOf(from)} sends one`, [from]);
+ *     if (from === to) report.violation('no echo', 'no messages to self', `${view.nameOf(from)} sent one`, [from]);
  *   },
  *   afterEvent() {},
  *   save() {},
@@ -39,7 +39,7 @@ export type CreateObserver<Settings = any> = (view: WorldView, report: Reporter,
 export function observer<Settings = any>(create: CreateObserver<Settings>, harms: Harms = {}): Check<any, Settings> {
   return defineCheck(() => {
     if (typeof create !== 'function')
-      throw new ContractError('invalid argument of observer(): expected a function, such as (view, report) => ({ … })');
+      throw new ContractError('invalid argument to observer(): expected a function, such as (view, report) => ({ … })');
     return {
       needsEvents: true,
       needsWholeRun: true,
@@ -52,38 +52,38 @@ export function observer<Settings = any>(create: CreateObserver<Settings>, harms
 /** Throws ContractError if a kind of harm is unknown. */
 export function checkHarms(harms: Harms): Harms {
   for (const [name, harm] of Object.entries(harms))
-    checkName(`${harm}`, Object.keys(HARMS), `harm '${harm}' of '${name}'`);
+    checkName(`${harm}`, Object.keys(HARMS), `harm '${harm}' for '${name}'`);
   return harms;
 }
 
-/** The `afterEvent` of an observer that has nothing to do then. */
+/** A no-op `afterEvent` hook. */
 export function ignoreEvent(): void {}
 
 const REQUIRED = ['afterEvent', 'save', 'load'] as const;
 const HOOKS = ['afterEvent', 'afterAbort', 'onSend', 'onBoot', 'atTheEnd'] as const;
-/** Each run creates its observers again. */
+/** Observers are recreated for every run, so each prototype is only validated once. */
 const checkedPrototypes = new WeakSet<object>();
 
 /** Throws ContractError if a method is missing, misspelled or asynchronous. */
 function checkObserver(created: Observer): Observer {
   const missing = REQUIRED.find((method) => typeof created?.[method] !== 'function');
   if (missing !== undefined)
-    throw new ContractError(`an observer has no method ${missing}(): expected at least ${REQUIRED.join(', ')}`);
+    throw new ContractError(`an observer has no ${missing}() method: expected at least ${REQUIRED.join(', ')}`);
   const prototype = Object.getPrototypeOf(created) ?? Object.prototype;
   const owners = checkedPrototypes.has(prototype) ? [created] : [created, prototype];
   const names = owners.flatMap((each) => Object.getOwnPropertyNames(each));
   for (const name of names.filter((each) => /^(on|after|at(The)?End$)/i.test(each))) {
     const method: unknown = created[name as keyof Observer];
     if (typeof method !== 'function') continue;
-    checkName(name, HOOKS, `method ${name}() of an observer`);
+    checkName(name, HOOKS, `observer method ${name}()`);
     if (method.constructor.name === 'AsyncFunction')
-      throw new ContractError(`${name}() of an observer is async, but nothing waits for it: expected no async`);
+      throw new ContractError(`an observer's ${name}() is async, but barksim doesn't await it: make it synchronous`);
   }
   checkedPrototypes.add(prototype);
   return created;
 }
 
-/** Returns a reporter that throws ScenarioError if a violation could not be shown. */
+/** Wraps a reporter so that it throws ScenarioError if `violation()` is called with invalid arguments. */
 export function checkingReporter(report: Reporter, { nodeCount }: WorldView, locate: Locate): Reporter {
   return {
     ...report,
@@ -91,23 +91,23 @@ export function checkingReporter(report: Reporter, { nodeCount }: WorldView, loc
       const hasIds = Array.isArray(nodes) && nodes.every((node) => Number.isInteger(node) && node < nodeCount);
       if (hasIds && [property, expected, seen].every((text) => typeof text === 'string'))
         return report.violation(property, expected, seen, nodes, events);
-      const usage = 'expected violation(property, expected, seen, nodes), with three texts and a list of node ids';
-      throw new ScenarioError(`an observer reports an invalid violation: ${usage}`, locate());
+      const usage = 'expected violation(property, expected, seen, nodes), with three strings and a list of node ids';
+      throw new ScenarioError(`an observer reported an invalid violation: ${usage}`, locate());
     },
   };
 }
 
-/** The engine calls one observer. The result calls all of these, in order. */
+/** Returns a single observer that calls all the given observers in order. */
 export function combineObservers([first = NO_OBSERVER, ...others]: readonly Observer[]): Observer {
   const second = others.length > 1 ? combineObservers(others) : (others[0] ?? NO_OBSERVER);
-  // Messages cost less if no observer sees them.
+  // Sending is faster if there is no `onSend` hook.
   const seesMessages = first.onSend !== undefined || second.onSend !== undefined;
   return seesMessages ? new MessageObserverPair(first, second) : new ObserverPair(first, second);
 }
 
 const NO_OBSERVER: Observer = { afterEvent: ignoreEvent, save() {}, load() {} };
 
-/** V8 can inline these calls, but not those in a loop over a list. */
+/** Calls two observers. V8 can inline these calls, which it can't do in a loop over a list. */
 class ObserverPair implements Observer {
   readonly first: Observer;
   readonly second: Observer;
@@ -118,27 +118,28 @@ class ObserverPair implements Observer {
   }
 
   afterEvent(node: NodeId): void {
-    refuseText(this.first.afterEvent(node));
-    refuseText(this.second.afterEvent(node));
+    rejectString(this.first.afterEvent(node));
+    rejectString(this.second.afterEvent(node));
   }
 
   afterAbort(node: NodeId): void {
-    refuseText(this.first.afterAbort?.(node));
-    refuseText(this.second.afterAbort?.(node));
+    rejectString(this.first.afterAbort?.(node));
+    rejectString(this.second.afterAbort?.(node));
   }
 
   onBoot(node: NodeId): void {
-    refuseText(this.first.onBoot?.(node));
-    refuseText(this.second.onBoot?.(node));
+    rejectString(this.first.onBoot?.(node));
+    rejectString(this.second.onBoot?.(node));
   }
 
   atTheEnd(): void {
-    refuseText(this.first.atTheEnd?.());
-    refuseText(this.second.atTheEnd?.());
+    rejectString(this.first.atTheEnd?.());
+    rejectString(this.second.atTheEnd?.());
   }
 
   countChecks(): Readonly<Record<string, number>> {
-    const [first, second] = [this.first.countChecks?.(), this.second.countChecks?.()];
+    const first = this.first.countChecks?.();
+    const second = this.second.countChecks?.();
     return first && second ? addCounts(first, second) : (first ?? second ?? {});
   }
 
@@ -154,16 +155,16 @@ class ObserverPair implements Observer {
 
 class MessageObserverPair extends ObserverPair {
   onSend(from: NodeId, to: NodeId, message: unknown): void {
-    refuseText(this.first.onSend?.(from, to, message));
-    refuseText(this.second.onSend?.(from, to, message));
+    rejectString(this.first.onSend?.(from, to, message));
+    rejectString(this.second.onSend?.(from, to, message));
   }
 }
 
-/** The condition of `always` reports in this way, so the mistake is likely. */
-function refuseText(result: unknown): void {
-  if (typeof result === 'string') throw textError(result);
+/** Catches a likely mistake: reporting a violation by returning a string, as an `always` condition would. */
+function rejectString(result: unknown): void {
+  if (typeof result === 'string') throw returnedStringError(result);
 }
 
-function textError(text: string): ScenarioError {
-  return new ScenarioError(`an observer returns the text '${text}': expected a call of report.violation()`, undefined);
+function returnedStringError(text: string): ScenarioError {
+  return new ScenarioError(`an observer returned the string '${text}': call report.violation() instead`, undefined);
 }

@@ -1,4 +1,4 @@
-/** Turns a property into a check: an observer, or a deadline if it has a time. */
+/** Turns a property into a check, using a deadline if it is checked at a specific time and an observer otherwise. */
 import {
   ContractError,
   formatMicros,
@@ -14,7 +14,7 @@ import { defineCheck, type Check, type CheckedRun, type Checker } from './check.
 import { checkHarms, ignoreEvent } from './observers.ts';
 import type { Finding, Moment, Property, RunFacts } from './property.ts';
 
-/** A history is checked again once it has grown by this factor, so all early checks cost about five whole ones. */
+/** A history is rechecked each time it grows by this factor, which in total costs about as much as five full checks. */
 const EARLY_CHECK_GROWTH = 1.25;
 
 export function checkOf(property: Property): Check {
@@ -52,7 +52,7 @@ function deadlineOf(property: Property, { cluster, facts }: CheckedRun): Deadlin
 }
 
 function timeOf({ name, isChecked }: Property, run: RunFacts): Micros {
-  // The shrinker may end a run before a fixed time.
+  // Fixed times aren't validated, because the shrinker may legitimately end the run before them.
   if (typeof isChecked === 'number') return isChecked;
   const { patience, faultsEndMicros, durationMicros } = run;
   if (typeof isChecked !== 'function')
@@ -61,7 +61,7 @@ function timeOf({ name, isChecked }: Property, run: RunFacts): Micros {
   if (atMicros <= durationMicros) return atMicros;
   throw new ContractError(
     `'${name}' is checked at ${formatMicros(atMicros)}, after the end of the run at ${formatMicros(durationMicros)}: ` +
-      'expected a longer `duration` of the scenario, or an earlier `faults.until`',
+      'expected a longer `duration` or an earlier `faults.until`',
   );
 }
 
@@ -87,7 +87,7 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
     else report.violation(name, expected, finding.seen, nodesOf(finding), finding);
   }
 
-  /** A check that returns a text only names the nodes in it. */
+  /** Returns the nodes involved in a finding. Defaults to the nodes mentioned in its description. */
   function nodesOf({ seen, nodes: given }: Finding): readonly NodeId[] {
     if (given !== undefined) return given;
     const words = new Set(seen.split(/[^\w-]+/));
@@ -96,7 +96,7 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
 
   let nextEndedCount = 1;
 
-  /** Ends a run with a wrong history while no operation is in progress. Busy clients may leave no such moment. */
+  /** Ends the run early if the history is already invalid. Only checks while no operation is in progress. */
   function checkEarly(): void {
     // A user's model may need an operation's result to explain the others.
     const isAnyInProgress = history.endedCount < history.operations.length;
@@ -107,8 +107,8 @@ function observe(property: Property, view: WorldView, report: Reporter, { cluste
     if (finding !== undefined && finding.isUndecided !== true) check(-1);
   }
 
-  // A state machine's remaining events cost less than these checks would, and a checkpoint would have to save the
-  // count.
+  // State machines skip early checks: finishing the run is cheaper, and checkpoints would have to save
+  // `nextEndedCount`.
   const checksEarly = property.isPrefixClosed === true && cluster.nodeKinds.some(({ canCheckpoint }) => !canCheckpoint);
   const untilTheEnd = { afterEvent: checksEarly ? checkEarly : ignoreEvent, atTheEnd: () => check(-1) };
   return {

@@ -1,4 +1,4 @@
-/** Properties as functions that look at the nodes and the history. */
+/** Types for properties, which are functions of the nodes and the history. */
 import type {
   Deadline,
   EventPosition,
@@ -18,7 +18,7 @@ export interface Moment {
   readonly node: NodeView | undefined;
   /** The operations that clients have recorded. */
   readonly history: History;
-  /** For checks that compare with earlier states. Empty at the start of a run. Store plain data only. */
+  /** Scratch space for checks that compare against earlier states. Empty at the start of each run. Plain data only. */
   readonly memory: Map<any, any>;
   readonly view: WorldView;
 }
@@ -26,26 +26,26 @@ export interface Moment {
 /** A condition that must hold. */
 export interface Property {
   readonly name: string;
-  /** Its name in the counts of checks. Default: the name. */
+  /** The name under which the check is counted. Default: `name`. */
   readonly countedAs?: string;
-  /** The condition that must hold. Default: the name. */
+  /** Describes the property in reports. Default: `name`. */
   readonly expected?: string;
-  /** The harm that a violation is, such as `loss`. Default: the property is a rule. */
+  /** The kind of harm that a violation causes, such as `loss`. If omitted, the property is a rule. */
   readonly harm?: Harm;
-  /** Whether no later operation can repair a history that violates it. A check at the end may then run earlier too. */
+  /** Whether an invalid history stays invalid as operations are added. If so, the check can also run before the end. */
   readonly isPrefixClosed?: boolean;
-  /** Whether `name` and `expected` identify it completely, because it calls none of the user's code. */
+  /** Whether the property runs no user code, so that `name` and `expected` fully identify it. */
   readonly isReadyMade?: boolean;
-  /** Only for a check with a time, or `eventually`. */
+  /** The things that a violation involves. Only used by timed checks and `eventually`. */
   readonly about?: Deadline['about'];
   /**
-   * When to check: after every event, at the end of the run, or at a virtual time, which a run that is cut short may not
-   * reach. `eventually`: at the end too, but a run without a fixed duration goes on until the property holds.
+   * When to check: after every event, at the end of the run, or at a virtual time (which a shortened run may not
+   * reach). `eventually` also checks at the end, but a run without a fixed duration continues until the property holds.
    */
   readonly isChecked: 'always' | 'at the end' | 'eventually' | Micros | ((run: RunFacts) => Micros);
   /**
-   * Whether there is anything to check, such as a completed operation. Default: true. A campaign in which a property
-   * never applies is not a pass.
+   * Whether there is anything to check, such as a completed operation. Default: true. A campaign doesn't pass if one of
+   * its properties never applies.
    */
   applies?(moment: Moment, run: RunFacts): boolean;
   check(nodes: any, moment: Moment, run: RunFacts): Finding | undefined;
@@ -55,39 +55,39 @@ export interface Property {
 export interface RunRules {
   /** Whether the rule applies to the subject, such as a group. */
   readonly isOn: (rule: Rule, subject?: string) => boolean;
-  /** False for the seed `no-faults`. */
+  /** False for the `no-faults` seed, unless its plan contains faults anyway. */
   readonly hasDrawnFaults: boolean;
-  /** The option `startDate`, in milliseconds since 1970. */
+  /** The `startDate` option, in milliseconds since 1970. */
   readonly startDateMillis?: number | undefined;
-  /** The group of a kit. Its protocol retries the requests within the group. */
+  /** The kit's group, if there is a kit. The protocol is expected to retry requests within this group. */
   readonly kitGroup?: string | undefined;
-  /** The option `localhost`. A run may lack some of its nodes. */
+  /** The `localhost` option. It may mention nodes that don't exist in this run. */
   readonly localhost?: Readonly<Record<number, string>> | undefined;
 }
 
 /** Facts about the scenario that properties need. */
 export interface RunFacts extends RunRules {
-  /** By group. */
+  /** Each group's program. */
   readonly programs: Readonly<Record<string, object>>;
   readonly faultsEndMicros: Micros;
-  /** The planned end. A run with `patience` may go on beyond it. */
+  /** The planned duration. A run with `patience` may last longer. */
   readonly durationMicros: Micros;
   /** Undefined if the run has a fixed duration. */
   readonly patience?: Patience | undefined;
 }
 
-/** A violation that a property has found. */
+/** A violation found by a property's check. */
 export interface Finding {
   /** Description of the observed state. */
   readonly seen: string;
-  /** Default: all nodes that the text names. */
+  /** The nodes involved. Default: all nodes mentioned in `seen`. */
   readonly nodes?: readonly NodeId[];
-  /** The event that violates the property, if the check runs later. */
+  /** The event that violated the property, if it happened before the check ran. */
   readonly at?: EventPosition;
-  /** Index of the other event of a conflict. */
+  /** The index of an earlier event that conflicts with the violating one. */
   readonly evidence?: number;
-  /** The things that the violation is about, such as operations. */
+  /** The things that the violation involves, such as operations. */
   readonly about?: Deadline['about'];
-  /** The check gave up, for the reason in `seen`. */
+  /** Set if the check gave up. `seen` then contains the reason. */
   readonly isUndecided?: true;
 }

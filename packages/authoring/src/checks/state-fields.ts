@@ -1,6 +1,7 @@
 /**
- * Notices a condition that reads a field which nothing ever has, such as `!state.wentback` or `!node.up`. Only a plan with
- * `watchesFields` pays for this. Its conditions run twice, first with proxies, so nothing else of that run counts.
+ * Detects conditions that read a field that never exists, such as `!state.wentback` or `!node.up`. This is only enabled
+ * for plans with `watchesFields`. Each condition then runs twice, first with proxies, so the run's other results must
+ * be ignored.
  */
 import { MISSING_FIELD, type NodeId, type ObserverFactory, type WorldView } from '@barksim/sim-core';
 import { PROBED_MEMBERS, type NodeView } from '../node-view.ts';
@@ -12,11 +13,11 @@ type GroupOf = (node: NodeId) => string;
 interface GroupFields {
   /** The fields that were missing when a condition read them. */
   readonly read: Set<string>;
-  /** The fields that any node of the group has had after any event. */
+  /** Every field seen so far on any node in the group. */
   readonly known: Set<string>;
 }
 
-/** Returns the checks for one world, with conditions whose reads are recorded. */
+/** Wraps one world's checks to record which fields their conditions read. */
 export function watchFields(checkers: readonly Checker[], groupOf: GroupOf): Checker[] {
   const fields = new StateFields(groupOf);
   const watch = ({ observe, deadline, ...checker }: Checker): Checker => ({
@@ -30,14 +31,14 @@ export function watchFields(checkers: readonly Checker[], groupOf: GroupOf): Che
 class StateFields {
   readonly #groupOf: GroupOf;
   readonly #groups = new Map<string, GroupFields>();
-  /** The members that conditions have read from a node itself, and that no node has. */
+  /** Nonexistent members that conditions read from the node itself, rather than from its state. */
   readonly #readOfNodes = new Set<string>();
 
   constructor(groupOf: GroupOf) {
     this.#groupOf = groupOf;
   }
 
-  /** Returns the run with properties that record their reads. */
+  /** Returns a copy of `run` that makes properties record their reads. */
   watch(run: CheckedRun): CheckedRun {
     return { ...run, watch: (property) => ({ ...property, check: this.#watchCheck(property.check, run.cluster) }) };
   }
@@ -54,7 +55,7 @@ class StateFields {
           .map((each) => [each.id, each]),
       );
       const node = nodes.get(moment.node?.id);
-      // A condition may fail only because it gets proxies, for example if it clones a state.
+      // Ignore this result, because the proxies alone can make a condition fail, for example if it clones a state.
       check(watched, { ...moment, node, memory }, facts);
       return check(groups, moment, facts);
     };
@@ -92,8 +93,9 @@ class StateFields {
     };
     return new Proxy(view, {
       get(target, key: keyof WorldView) {
+        if (key === 'stateOf') return stateOf;
         const member: unknown = target[key];
-        return key === 'stateOf' ? stateOf : typeof member === 'function' ? member.bind(target) : member;
+        return typeof member === 'function' ? member.bind(target) : member;
       },
     });
   }
@@ -105,7 +107,7 @@ class StateFields {
   }
 }
 
-/** Returns a proxy that adds the names of the missing members that are read to `missing`. */
+/** Returns a proxy that records reads of nonexistent members in `missing`. */
 function recording<Target extends object>(watched: Target, missing: Set<string>): Target {
   return new Proxy(watched, {
     get(target, key) {

@@ -1,20 +1,20 @@
-/** Draws the mix of operations of the ready-made clients, and hands it to these clients. */
+/** Draws a run's operation mix and passes it to the ready-made clients. */
 import type { Micros, NodeId, NodeSpec, Plan, RandomStream } from '@barksim/sim-core';
 import type { ClientRun } from './client-program.ts';
 
-/** The share of the runs without triggers or rounds that have a mix. */
+/** Probability that a run without triggers or rounds uses a random mix. */
 const MIX_PPM = 250_000;
 
-/** Triggers and rounds look for data loss, so their runs always have a mix, and mostly one that hides no loss. */
+/** Runs with triggers or rounds look for data loss, so they always get a mix, usually one that never overwrites. */
 export function drawClientMix(random: RandomStream, hasTriggers: boolean): Pick<Plan, 'clientMix'> {
   if (!hasTriggers && !random.chance(MIX_PPM)) return {};
   const onlyAppends = random.chance(hasTriggers ? 700_000 : 400_000);
-  // Nobody misses a lost read, and the reads at the end show each lost write.
+  // Append-only runs need few reads, because the final read-back reveals every lost write.
   const readPpm = random.pick(onlyAppends ? [50_000, 200_000] : [100_000, 300_000, 500_000, 800_000]);
   return { clientMix: { readPpm, burstLength: random.pick([1, 1, 4, 12]), onlyAppends } };
 }
 
-/** `faultsEndMicros` is null if faults never end. */
+/** Passes the mix and the faults' end time (null if they never end) to the ready-made clients. */
 export function withClientOptions(
   nodes: readonly NodeSpec[],
   readyMadeClients: readonly NodeId[],

@@ -1,6 +1,6 @@
 /**
- * Clients that request operations, one after the other, and record them in the history. They retry when nobody answers,
- * and give up after some attempts. Once the faults have ended, they read back all that they have written.
+ * A client that performs one operation at a time and records it in the history. It retries on timeout, up to a limit.
+ * Once the faults have ended, it reads back everything it wrote.
  */
 import type { Specification } from '@barksim/checkers';
 import {
@@ -16,62 +16,62 @@ import * as s from '@barksim/sim-core/schema';
 import { DURATION, toMicros, type Duration } from '../duration.ts';
 import { program, type MessageOf, type Node, type Program } from '../program.ts';
 
-/** The request of an operation, such as `{ type: 'get', id: 7, key: 'x' }`. */
+/** A client's request, such as `{ type: 'get', id: 7, key: 'x' }`. */
 export interface ClientRequest extends Typed {
-  /** The same for each attempt, and higher than the ids of the client's earlier operations. */
+  /** Increases with each of the client's operations. Retries reuse the same id. */
   readonly id: number;
 }
 
-/** Where requests go, and which messages are answers. */
+/** Tells a client how to send requests and how to interpret replies. */
 export interface ClientOptions<Request extends ClientRequest, Message extends Typed> {
-  /** Returns the node to ask, and the message, which may be the request itself. `attempt` counts from 0. */
+  /** Returns the destination and the message to send, which may be the request itself. `attempt` starts at 0. */
   request(request: Request, node: Node<Message>, attempt: number): readonly [to: NodeId, message: Message];
-  /** Reads the answers: one function for each type of message that is an answer. */
+  /** A function for each type of reply message, which converts the message to an `Answer`. */
   readonly answers: {
     readonly [Type in Message['type']]?: (message: MessageOf<Message, Type>) => Answer;
   };
-  /** Time to wait for an answer. Default: 50 ms. */
+  /** How long to wait for a reply before retrying. Default: 50 ms. */
   readonly timeout?: Duration;
   /** Number of attempts before the client gives up. Default: 10. */
   readonly attempts?: number;
 }
 
-/** The answer to a request. */
+/** The reply to a request. */
 export interface Answer {
-  /** The id of the request. Answers to earlier requests are ignored. */
+  /** The request's id. Replies to earlier requests are ignored. */
   readonly id: number;
   /** Absent for operations without a result, such as a write. */
   readonly result?: unknown;
-  /** `refused`: the operation did not take effect, and never will. `retry`: the client asks again after 1 ms. */
+  /** `refused` means that the operation didn't take effect and never will. With `retry`, the client retries in 1 ms. */
   readonly outcome?: 'ok' | 'refused' | 'retry';
 }
 
-/** The requests of a kind of client. */
+/** Generates the requests for one kind of client. */
 export interface Workload<Request extends ClientRequest> {
   readonly records: Specification | 'transactions';
   /**
-   * Draws the next request. `name` is that of the client. Together with `id`, it makes values unique. Half of the runs
-   * have a `mix`.
+   * Generates the next request. Combine the client's `name` with `id` to create unique values. `mix` is the run's
+   * operation mix, or null if the run doesn't have one.
    */
   draw(random: RandomStream, id: number, name: string, last: LastOperation | null, mix: ClientMix | null): Request;
   /**
-   * Returns the reads that show whether the effect of a request is still there, by what they read. Once the faults have
-   * ended, the client makes each of them with a new id. Default: none.
+   * Returns the reads that verify that a request's effect wasn't lost, keyed by the item they read. Once the faults
+   * have ended, the client sends each read with a new id. Default: no reads.
    */
   readBack?(request: Request): Readonly<Record<string, Request>>;
 }
 
-/** The last operation that was answered. */
+/** A client's most recent successful operation. */
 export interface LastOperation {
   readonly request: ClientRequest;
   readonly result: unknown;
 }
 
-/** The state of a client. */
+/** A ready-made client's state. */
 export interface ClientState {
   /** The operation in progress, or null between operations. */
   current: ClientRequest | null;
-  /** Its id in the history. */
+  /** The current operation's id in the history. */
   recordId: number;
   attempt: number;
   retryTimer: TimerId;
@@ -79,13 +79,13 @@ export interface ClientState {
   last: LastOperation | null;
   /** Null in an exhaustive search. */
   readonly run: ClientRun | null;
-  /** The results of `readBack` that have no answer yet. Null once all have one. */
+  /** The `readBack` reads that are still outstanding. Null once they are all done. */
   unread: Record<string, ClientRequest> | null;
-  /** The name in `unread` of the current operation, or null. */
+  /** The current operation's key in `unread`, or null if it isn't a read-back. */
   reading: string | null;
 }
 
-/** The options that a scenario gives to these clients. */
+/** The per-run options that a scenario passes to ready-made clients. */
 export interface ClientRun {
   readonly mix: ClientMix | null;
   /** Null if faults never end. */
@@ -104,20 +104,20 @@ const OPTIONS = s.object<ClientOptions<any, any>>(
 
 const DEFAULT_TIMEOUT: Micros = 50 * MILLISECOND;
 const DEFAULT_ATTEMPTS = 10;
-/** Probability that a client pauses for a while, in parts per million. */
+/** Probability that a client takes a long pause (up to a second), in parts per million. */
 const PAUSE_PPM = 20_000;
-/** The longest usual pause, for each operation of a burst. */
+/** The maximum normal think time. After a burst, it is multiplied by the mean burst length. */
 const THINK_MILLIS = 20;
 
 const readyMadeStarts = new WeakSet<object>();
 
-/** Whether `createClient` has made the program, or the one whose `start` it has. */
+/** Whether the program came from `createClient`, or reuses the `start` function of one that did. */
 export function isReadyMadeClient(program: object): boolean {
   return 'start' in program && readyMadeStarts.has(program.start as object);
 }
 
 /**
- * Creates clients for operations of your own. `workload` draws the requests.
+ * Creates a client program for custom operations. `workload` generates the requests.
  *
  * @example
  * import { createClient } from 'barksim';
@@ -136,16 +136,16 @@ export function createClient<Request extends ClientRequest, Message extends Type
 ): Program<ClientState, Message> {
   s.checkOptions(options, OPTIONS, 'the clients');
   const { request, answers, attempts = DEFAULT_ATTEMPTS } = options;
-  const timeoutMicros = toMicros(options.timeout ?? DEFAULT_TIMEOUT, '`timeout` of the clients');
+  const timeoutMicros = toMicros(options.timeout ?? DEFAULT_TIMEOUT, "the clients' `timeout`");
 
-  function ask(state: ClientState, node: Node<Message>): void {
+  function sendAttempt(state: ClientState, node: Node<Message>): void {
     node.send(...request(state.current as Request, node, state.attempt));
     state.retryTimer = node.after(timeoutMicros, 'retry');
   }
 
-  function askAgain(state: ClientState, node: Node<Message>): void {
+  function retry(state: ClientState, node: Node<Message>): void {
     state.attempt += 1;
-    if (state.attempt < attempts) ask(state, node);
+    if (state.attempt < attempts) sendAttempt(state, node);
     else end(state, node, () => node.history.unknown(state.recordId, 'no answer'));
   }
 
@@ -160,7 +160,7 @@ export function createClient<Request extends ClientRequest, Message extends Type
     state.reading = findUnread(state, node);
     if (state.reading !== null) return { ...(unread![state.reading] as Request), id };
     const request = workload.draw(node.random, id, node.name, state.last, run?.mix ?? null);
-    if (hasEnded(run, node)) state.unread = null;
+    if (haveFaultsEnded(run, node)) state.unread = null;
     else if (unread !== null) Object.assign(unread, workload.readBack?.(request));
     return request;
   }
@@ -170,7 +170,7 @@ export function createClient<Request extends ClientRequest, Message extends Type
     node.cancelTimer(state.retryTimer);
     if (outcome !== 'retry' && state.reading !== null) delete state.unread![state.reading];
     if (outcome === 'retry') {
-      // Not at once: each copy of the answer would cause another request.
+      // Don't retry immediately, or each duplicate of the reply would trigger another request.
       state.retryTimer = node.after(MILLISECOND, 'retry');
     } else if (outcome === 'refused') {
       end(state, node, () => node.history.fail(state.recordId, 'refused'));
@@ -182,7 +182,7 @@ export function createClient<Request extends ClientRequest, Message extends Type
 
   function start(node: Node, run: ClientRun | null = null): ClientState {
     node.after(node.random.int(0, THINK_MILLIS) * MILLISECOND, 'next');
-    // Ids grow across restarts, because a client completes at most one operation per millisecond.
+    // Ids keep increasing across restarts, because a client completes at most one operation per millisecond.
     const lastId = Math.floor(node.clock.monotonic() / MILLISECOND);
     const unread = (run?.faultsEndMicros ?? null) === null ? null : {};
     return { current: null, recordId: 0, attempt: 0, retryTimer: 0, lastId, last: null, run, unread, reading: null };
@@ -207,24 +207,24 @@ export function createClient<Request extends ClientRequest, Message extends Type
         state.current = request;
         state.attempt = 0;
         state.recordId = node.history.invoke({ f, ...details });
-        ask(state, node);
+        sendAttempt(state, node);
       },
-      retry: askAgain,
+      retry,
     },
   }) as Program<ClientState, Message>;
 }
 
-function hasEnded(run: ClientRun | null, { clock }: Node): boolean {
+function haveFaultsEnded(run: ClientRun | null, { clock }: Node): boolean {
   const endMicros = run?.faultsEndMicros ?? null;
   return endMicros !== null && clock.monotonic() >= endMicros;
 }
 
-/** Returns the name of the next read, if the faults have ended and one is left. */
+/** Returns the key of the next read-back, or null if the faults haven't ended or nothing is left to read. */
 function findUnread({ unread, run }: ClientState, node: Node): string | null {
-  return unread !== null && hasEnded(run, node) ? (Object.keys(unread)[0] ?? null) : null;
+  return unread !== null && haveFaultsEnded(run, node) ? (Object.keys(unread)[0] ?? null) : null;
 }
 
-/** The mean number of operations per second does not depend on the length of the bursts. */
+/** Draws the delay before the next operation. Longer bursts get longer pauses, to keep the average rate similar. */
 function drawPause(random: RandomStream, mix: ClientMix | null | undefined): Micros {
   const burstLength = mix?.burstLength ?? 1;
   if (burstLength > 1 && random.int(1, burstLength) > 1) return MILLISECOND;

@@ -1,4 +1,4 @@
-/** Ready-made clients for common data types. Each draws its requests from the seed. */
+/** Ready-made clients for common data types. The seed determines their requests. */
 import { casRegister, counter, keyValue, mutex, queue, setModel } from '@barksim/checkers';
 import type { ClientMix, RandomStream, Typed } from '@barksim/sim-core';
 import type { Program } from '../program.ts';
@@ -16,15 +16,16 @@ interface Request<Type extends string> extends ClientRequest {
   readonly type: Type;
 }
 
-/** The requests of `storeClients`. */
+/** A request sent by `storeClients`. */
 export type StoreRequest =
   | (Request<'get'> & { readonly key: string })
   | (Request<'put'> & { readonly key: string; readonly value: string });
 
 /**
- * Clients of a key-value store. The result of a `get` is the value, or null if the key is absent.
+ * Creates clients for a key-value store. A `get` must return the value, or null if the key doesn't exist.
  *
- * They use the keys `x` and `y`, and in some runs a new key for each write. With `keys`, they use only those.
+ * By default, the clients use the keys `x` and `y` or, in some runs, a new key for each write. Pass `keys` to restrict
+ * them to a fixed set.
  *
  * @example
  * import { storeClients, type StoreRequest } from 'barksim';
@@ -42,7 +43,8 @@ export function storeClients<Message extends Typed>({
     {
       records: keyValue(),
       draw(random, id, name, last, mix): StoreRequest {
-        const [key, value] = [random.pick(keys ?? ['x', 'y']), `${name}-${id}`];
+        const key = random.pick(keys ?? ['x', 'y']);
+        const value = `${name}-${id}`;
         const isRead = random.chance(mix?.readPpm ?? 500_000);
         if (keys !== undefined || mix?.onlyAppends !== true)
           return isRead ? { type: 'get', id, key } : { type: 'put', id, key, value };
@@ -55,14 +57,14 @@ export function storeClients<Message extends Typed>({
   );
 }
 
-/** The requests of `registerClients`. */
+/** A request sent by `registerClients`. */
 export type RegisterRequest =
   | Request<'read'>
   | (Request<'write'> & { readonly value: string })
   | (Request<'cas'> & { readonly expected: unknown; readonly value: string });
 
 /**
- * Clients of a register. The result of `cas` (compare-and-set) is whether it replaced the expected value.
+ * Creates clients for a register. A `cas` (compare-and-set) must return whether it replaced the expected value.
  *
  * @example
  * import { registerClients, type RegisterRequest } from 'barksim';
@@ -98,7 +100,8 @@ function drawRegisterType(random: RandomStream, mix: ClientMix | null): Register
 }
 
 /**
- * Replaces the value that the client knows, or else reads it. A `cas` shows the value before it, so it hides no loss.
+ * Returns a `cas` on the last value that the client saw, or a read if that value is unknown or `isRead` is set. Unlike
+ * a blind write, a `cas` verifies the previous value, so it can't hide a lost write.
  */
 function drawReplacement(
   next: { id: number; value: string },
@@ -113,11 +116,11 @@ function drawReplacement(
   return { type: 'read', id: next.id };
 }
 
-/** The requests of `counterClients`. */
+/** A request sent by `counterClients`. */
 export type CounterRequest = Request<'read'> | (Request<'add'> & { readonly value: number });
 
 /**
- * Clients of a counter. The result of a `read` is a number.
+ * Creates clients for a counter. A `read` must return a number.
  *
  * @example
  * import { counterClients, type CounterRequest } from 'barksim';
@@ -141,11 +144,11 @@ export function counterClients<Message extends Typed>(
   );
 }
 
-/** The requests of `setClients`. */
+/** A request sent by `setClients`. */
 export type SetRequest = Request<'read'> | (Request<'add'> & { readonly value: string });
 
 /**
- * Clients of a set that only grows. The result of a `read` is a list of all elements.
+ * Creates clients for a grow-only set. A `read` must return a list of all elements.
  *
  * @example
  * import { setClients, type SetRequest } from 'barksim';
@@ -167,11 +170,11 @@ export function setClients<Message extends Typed>(options: ClientOptions<SetRequ
   );
 }
 
-/** The requests of `queueClients`. */
+/** A request sent by `queueClients`. */
 export type QueueRequest = Request<'dequeue'> | (Request<'enqueue'> & { readonly value: string });
 
 /**
- * Clients of a queue. The result of a `dequeue` is the element, or null if the queue is empty.
+ * Creates clients for a queue. A `dequeue` must return the element, or null if the queue is empty.
  *
  * @example
  * import { queueClients, type QueueRequest } from 'barksim';
@@ -195,11 +198,11 @@ export function queueClients<Message extends Typed>(options: ClientOptions<Queue
   );
 }
 
-/** The requests of `lockClients`. */
+/** A request sent by `lockClients`. */
 export type LockRequest = Request<'acquire' | 'release'>;
 
 /**
- * Clients that acquire and release a lock, and never give up. Check them with `mutualExclusion()`.
+ * Creates clients that acquire and release a lock, retrying indefinitely. Check them with `mutualExclusion()`.
  *
  * @example
  * import { lockClients, type LockRequest } from 'barksim';
@@ -225,7 +228,7 @@ export function lockClients<Message extends Typed>(
 }
 
 /**
- * Whether the client has acquired the lock, and has not started to release it.
+ * Whether the client has acquired the lock and hasn't started releasing it.
  *
  * @example
  * import { holdsLock, type NodeView } from 'barksim';
@@ -236,17 +239,17 @@ export function holdsLock({ last, current }: ClientState): boolean {
   return last?.request.type === 'acquire' && current === null;
 }
 
-/** Reads a list, or appends a value to it. */
+/** A step in a transaction, which either reads a list or appends a value to it. */
 export type TransactionStep =
   | readonly [f: 'r', key: string, value: null]
   | readonly [f: 'append', key: string, value: string];
 
-/** The requests of `transactionClients`. */
+/** A request sent by `transactionClients`. */
 export type TransactionRequest = Request<'txn'> & { readonly value: readonly TransactionStep[] };
 
 /**
- * Clients of a database of lists. The result of a transaction is the list of its steps, in which each `r` has the list
- * that it read: `[['r', 'x', ['client1-1']], ['append', 'y', 'client1-2']]`.
+ * Creates clients for a transactional database of lists. A transaction must return its steps, with each `r` step
+ * containing the list that it read: `[['r', 'x', ['client1-1']], ['append', 'y', 'client1-2']]`.
  *
  * @example
  * import { transactionClients, type TransactionRequest } from 'barksim';

@@ -1,6 +1,6 @@
-/** For authors of protocols: fast nodes, calls between them, observers, faults of your own, and checkers of histories. */
+/** The API for protocol authors: low-level nodes, RPC, observers, custom faults and history checkers. */
 
-// The node contract, which is the fastest way to write a node
+// The node contract: the low-level interface with the least overhead
 export type { AnyProgram, Host, NodeProgram, Typed } from '@barksim/sim-core';
 export { ContractError, copyData, STATE_MACHINE, withWrappedHost, wrapHost } from '@barksim/sim-core';
 export type { Groups, PlacedProgram } from '../groups.ts';
@@ -9,7 +9,7 @@ export type { Groups, PlacedProgram } from '../groups.ts';
 export { DiskError, type Disk, type Log, type Payload } from '@barksim/sim-core';
 export { digest, extendChecksum, joinPayloads, payloadBytes, payloadText } from '@barksim/sim-core';
 
-// Calls between nodes: deadlines, retries, cancellation, and execution at most once
+// Calls between nodes: deadlines, retries, cancellation and at-most-once execution
 export {
   backoffMicros,
   endCall,
@@ -26,7 +26,7 @@ export { followFirst, followOther, type FollowedLeader } from '../rpc/followed-l
 export { admitRequest, loadReplyTable, openSession, saveReplyTable, useSession } from '../rpc/reply-table.ts';
 export type { OnceHeader, RepliesOf, ReplyTable } from '../rpc/reply-table.ts';
 
-// Observers, and narrators, which tell their failures
+// Observers, and the narrators that describe failures
 export type { DurableView, Observer, OperationRecord, Reporter, WorldView } from '@barksim/sim-core';
 export type { Harm, Harms } from '@barksim/sim-core';
 export type { Holder, HeldItem, NarratedEvent, Narrator, Sentence } from '@barksim/sim-core';
@@ -35,7 +35,7 @@ export type { CreateObserver } from '../checks/observers.ts';
 export type { LivenessCore } from '@barksim/sim-core';
 export type { LivenessOptions } from '../checks/liveness.ts';
 
-// Faults of your own
+// Custom faults
 export { CRASH_POINTS, findFaultDefinition, shuffled, targetsOf } from '@barksim/sim-core';
 export type { FaultBudget, Plan, PlantedBug, RandomStreams, Target } from '@barksim/sim-core';
 export type { FaultDrawing } from '../random-faults/kinds/drawing.ts';
@@ -71,5 +71,5 @@ export type {
   NodeClockOptions,
 } from '@barksim/sim-core';
 
-// Checkers of histories, and their models
+// History checkers and their models
 export * from '@barksim/checkers';

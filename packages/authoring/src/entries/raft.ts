@@ -1,4 +1,4 @@
-/** Checks any implementation of Raft. See docs/reference/raft-kit.md. */
+/** Checks for any Raft implementation. See docs/reference/raft-kit.md. */
 export { raftMoments } from '../raft/moments.ts';
 export { raftKit } from '../raft/raft-kit.ts';
 export type { RaftKitOptions, RaftMessageView, RaftPacket, RaftView } from '../raft/views.ts';

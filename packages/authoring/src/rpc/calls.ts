@@ -1,35 +1,35 @@
 /**
- * Calls to other nodes. A call sends its request again until there is a reply, its deadline passes, or it is cancelled.
- * All attempts have the same number, so that the callee can recognize them (`reply-table.ts`).
+ * Remote calls between nodes. A call resends its request until it gets a reply, reaches its deadline or is canceled.
+ * All attempts carry the same call number, so the callee can detect duplicates (see `reply-table.ts`).
  *
- * Calls are plain data. The caller keeps them in its state, and passes its replies and timers to the functions here.
+ * Calls are plain data. The caller keeps them in its state and passes replies and timers to the functions in this file.
  */
 import type { Host, Micros, NodeId, RandomStream, TimerId, Typed } from '@barksim/sim-core';
 import { MILLISECOND } from '@barksim/sim-core';
 import { followFirst, followOther, type FollowedLeader } from './followed-leader.ts';
 import type { OnceHeader } from './reply-table.ts';
 
-/** As the callee of a call: the node that leads the service. */
+/** Use this as the callee to send a call to the service's current leader. */
 export const LEADER: NodeId = -1;
 
-/** The options of `newCaller`. */
+/** Options for `newCaller`. */
 export interface CallerOptions {
-  /** The nodes of the replicated service. */
+  /** The nodes that make up the replicated service. */
   readonly service: readonly NodeId[];
   /** How long to wait for the reply to one attempt. */
   readonly attemptTimeoutMicros: Micros;
 }
 
-/** The calls of one node. Plain data, for its state. */
+/** A node's outgoing calls. This is plain data, so it can be stored in the node's state. */
 export interface Caller<Request extends Typed = Typed> {
   readonly options: CallerOptions;
   leader: FollowedLeader;
   /**
-   * Number of the next call. Starts at a random number, so that no call of a restarted node has the number of an earlier
-   * one. A clock would not do: some restart with the machine.
+   * The next call number. It starts at a random value so that a restarted node doesn't reuse numbers. We can't derive
+   * it from a clock, because some clocks reset on reboot.
    */
   nextNumber: number;
-  /** By number, in ascending order. */
+  /** The calls in progress, by call number in ascending order. */
   open: Map<number, Call<Request>>;
 }
 
@@ -37,53 +37,53 @@ export interface Caller<Request extends Typed = Typed> {
 export interface Call<Request extends Typed = Typed> {
   readonly number: number;
   readonly request: Request;
-  /** What the call is for. The caller chooses it. */
+  /** A number for the caller's own use, such as an operation id. */
   readonly owner: number;
   /** A node, or `LEADER`. */
   readonly callee: NodeId;
-  /** On the caller's monotonic clock. */
+  /** When to give up, according to the caller's monotonic clock. */
   readonly deadlineMicros: Micros;
   readonly maxAttempts: number;
   attempts: number;
-  /** When the call started. The reply may be this old. */
+  /** When the call started. The data in the reply may date from as early as this. */
   readonly startedAtMicros: Micros;
-  /** The node that has the last attempt, or null while the call waits for its next one. */
+  /** The node that the latest attempt was sent to, or null while the call is backing off. */
   asked: NodeId | null;
   timer: TimerId;
 }
 
-/** The arguments of `startCall`. */
+/** Options for `startCall`. */
 export interface NewCall<Request extends Typed> {
   /** A node, or `LEADER`. */
   readonly callee: NodeId;
-  /** Returns the request with this number. */
+  /** Builds the request for the given call number. */
   readonly request: (number: number) => Request;
-  /** A number for the caller's own use, such as the id of an operation. Default: 0. */
+  /** A number for the caller's own use, such as an operation id. Default: 0. */
   readonly owner?: number;
-  /** On the caller's monotonic clock. Default: none. */
+  /** When to give up, according to the caller's monotonic clock. Default: never. */
   readonly deadlineMicros?: Micros;
-  /** Default: no limit until the deadline. */
+  /** The maximum number of attempts. Default: keep retrying until the deadline. */
   readonly maxAttempts?: number;
 }
 
-/** The timer of a call. Pass its number to `onCallTimer`. */
+/** A call's retry timer. When it fires, pass its `number` to `onCallTimer`. */
 export interface CallTimer {
   readonly type: 'call';
   readonly number: number;
 }
 
-/** The `node` of a handler, or the host of a program on the node contract. */
+/** A handler's `node` argument, or the host of a low-level `NodeProgram`. */
 export type CallHost<Request extends Typed = any> = Pick<
   Host<Request, CallTimer>,
   'send' | 'after' | 'cancelTimer' | 'clock' | 'random'
 >;
 
 const MAX_FIRST_NUMBER = 2 ** 32 - 1;
-/** The distance between two possible first numbers. */
+/** The spacing between the possible initial call numbers. */
 const NUMBERS_PER_BOOT = 2 ** 20;
 
 /**
- * Returns the state of a node that calls others. Create it at every start of the node.
+ * Creates the state that a node needs to make calls. Call this every time the node starts.
  *
  * @example
  * import type { Node } from 'barksim';
@@ -99,7 +99,7 @@ export function newCaller<Request extends Typed>(options: CallerOptions, random:
 }
 
 /**
- * Sends the request, and returns the number of the call.
+ * Starts a call by sending its request. Returns the call number.
  *
  * @example
  * import type { Node } from 'barksim';
@@ -149,7 +149,7 @@ function wait(call: Call, delayMicros: Micros, host: CallHost): void {
 }
 
 /**
- * Ends a call, because its reply has arrived or because it is cancelled. Returns undefined if it has ended before.
+ * Ends a call when its reply arrives or you want to cancel it. Returns the call, or undefined if it had already ended.
  *
  * @example
  * import type { Node } from 'barksim';
@@ -172,14 +172,14 @@ export function endCall<Request extends Typed>(
 }
 
 /**
- * Handles the timer `call`. Sends the request again, or ends and returns the call if it has failed.
+ * Handles a `call` timer by backing off or retrying. If the call is out of time or attempts, ends it and returns it.
  *
  * @example
  * import type { Node } from 'barksim';
  * import { onCallTimer, type Caller, type CallTimer } from 'barksim/protocols';
  *
  * function onTimer(caller: Caller, timer: CallTimer, node: Node) {
- *   if (onCallTimer(caller, timer.number, node) !== undefined) node.probe.note('the call has failed');
+ *   if (onCallTimer(caller, timer.number, node) !== undefined) node.probe.note('the call failed');
  * }
  */
 export function onCallTimer<Request extends Typed>(
@@ -194,7 +194,7 @@ export function onCallTimer<Request extends Typed>(
   if (call.asked === null) {
     attempt(caller, call, host);
   } else {
-    // No reply. Other calls may have noticed it before.
+    // The attempt timed out. Switch to another node, unless another call has already done so.
     if (call.callee === LEADER && call.asked === caller.leader.node) followOther(caller.leader, caller.options.service);
     postpone(call, host);
   }
@@ -202,7 +202,8 @@ export function onCallTimer<Request extends Typed>(
 }
 
 /**
- * Handles the reply that `from` does not lead. Asks the node that it has `named`, or tries later if that is -1.
+ * Handles a reply saying that `from` isn't the leader. Retries with the suggested leader (`named`), or backs off if
+ * `named` is -1.
  *
  * @example
  * import type { Node } from 'barksim';
@@ -227,7 +228,7 @@ export function onOtherLeader<Request extends Typed>(
 }
 
 /**
- * Tries again later. Also for a callee that is overloaded.
+ * Retries a call after a backoff delay, for example because the callee is overloaded.
  *
  * @example
  * import type { Node } from 'barksim';
@@ -255,7 +256,7 @@ const MIN_BACKOFF_MICROS = 10 * MILLISECOND;
 const MAX_DOUBLINGS = 4;
 
 /**
- * Returns the delay after this number of failed attempts: 10 to 20 ms after the first. It doubles up to four times.
+ * Returns the backoff delay after `attempts` failed attempts. It starts at 10 to 20 ms and doubles up to four times.
  *
  * @example
  * import type { Node } from 'barksim';
@@ -271,7 +272,7 @@ export function backoffMicros(attempts: number, random: RandomStream): Micros {
 }
 
 /**
- * Returns the part of a request that must be executed at most once. `request` is the number of its call.
+ * Returns the header for a request that must be executed at most once. `request` is the call number.
  *
  * @example
  * import { onceHeader, type Caller } from 'barksim/protocols';

@@ -1,19 +1,20 @@
-/** The node of a replicated service that gets the requests. Only one node leads, and it may change. */
+/** Tracks which node of a replicated service a client currently believes to be the leader. */
 import type { NodeId } from '@barksim/sim-core';
 
 /** Means that no leader is known. */
 const NOBODY: NodeId = -1;
 
-/** The node that gets the next request, and how it was chosen. */
+/** The presumed leader, which receives the next request, and how it was chosen. */
 export interface FollowedLeader {
   node: NodeId;
-  /** The last node that was chosen in turn, and whether `node` was named by another node instead. */
+  /** The last node chosen by round robin. */
   turn: NodeId;
+  /** Whether `node` was suggested by another node, rather than chosen by round robin. */
   isHint: boolean;
 }
 
 /**
- * Returns the state of a node that sends to the leader of a service without calls. It follows the first node.
+ * Starts tracking a service's leader, assuming that it's the first node. Use this if you send without `startCall`.
  *
  * @example
  * import { followFirst } from 'barksim/protocols';
@@ -26,8 +27,8 @@ export function followFirst(service: readonly NodeId[]): FollowedLeader {
 }
 
 /**
- * Follows the leader that the current node has named, or the next node in turn if it names nobody. Does not follow two such
- * hints in a row: nodes with outdated information could name each other forever.
+ * Switches to the suggested leader (`named`), or to the next node in round-robin order if there is no suggestion. Never
+ * follows two suggestions in a row, because nodes with stale information could redirect to each other forever.
  *
  * @example
  * import { followFirst, followOther } from 'barksim/protocols';

@@ -1,29 +1,29 @@
 /**
- * Replies of a service to requests that must be executed at most once. The table is part of the replicated state, so that it
- * survives a change of leader. A repeated request gets the stored reply.
+ * Provides at-most-once execution by storing a service's replies, so that a retried request gets the stored reply. The
+ * table is part of the replicated state, so it survives leader changes.
  *
- * A caller first opens a session. If there are too many, the least recently used one is closed. Requests of a closed
- * session are refused, because the service no longer knows whether it has executed them.
+ * A caller first opens a session. If there are too many, the least recently used one is closed. Requests in a closed
+ * session are rejected, because the service no longer knows whether it executed them.
  */
 import type { NodeId } from '@barksim/sim-core';
 
-/** Part of each such request. */
+/** The header of a request that must be executed at most once. */
 export interface OnceHeader {
   readonly session: number;
-  /** Number of the call (`calls.ts`). The same in all attempts. */
+  /** The call number (see `calls.ts`), which is the same for all attempts. */
   readonly request: number;
-  /** The first call that the caller has not ended. Replies to earlier ones can be dropped. */
+  /** The number of the caller's oldest open call. Replies to earlier calls can be dropped. */
   readonly firstOpen: number;
 }
 
-/** The sessions of a service. An empty table is `{ nextSession: 1, sessions: new Map() }`. */
+/** A service's sessions and their stored replies. An empty table is `{ nextSession: 1, sessions: new Map() }`. */
 export interface ReplyTable<Reply = any> {
   nextSession: number;
-  /** In order of last use. */
+  /** Sessions by number, least recently used first. */
   sessions: Map<number, CallerSession<Reply>>;
 }
 
-/** The session of one caller. */
+/** One caller's session. */
 export interface CallerSession<Reply = any> extends RepliesOf<Reply> {
   readonly caller: NodeId;
   /** Number of the call that opened the session. */
@@ -37,13 +37,13 @@ export interface RepliesOf<Reply = any> {
 }
 
 /**
- * Returns the number of the session. A repeated request returns the same one.
+ * Opens a session and returns its number. Retrying the same request returns the same session.
  *
  * @example
  * import { openSession, type ReplyTable } from 'barksim/protocols';
  *
  * const table: ReplyTable = { nextSession: 1, sessions: new Map() };
- * const session = openSession(table, 4, 1001, 100); // node 4 has asked in its call 1001
+ * const session = openSession(table, 4, 1001, 100); // requested by node 4 in call 1001
  */
 export function openSession(table: ReplyTable, caller: NodeId, request: number, maxSessions: number): number {
   for (const [number, session] of table.sessions) {
@@ -60,8 +60,8 @@ export function openSession(table: ReplyTable, caller: NodeId, request: number, 
 }
 
 /**
- * Returns the session of a request, or undefined if it is closed. Its first request closes the earlier sessions of the same
- * caller, so that requests from before a restart cannot take effect any more.
+ * Returns a request's session, or undefined if the session is closed. The first request in a session closes the
+ * caller's earlier sessions, so that requests sent before a restart can no longer take effect.
  *
  * @example
  * import { useSession, type OnceHeader, type ReplyTable } from 'barksim/protocols';
@@ -87,8 +87,8 @@ export function useSession<Reply>(
 }
 
 /**
- * Returns whether to execute a request. `repeated`: there is a stored reply. `ended`: the caller does not wait for a reply
- * any more, so the request must not be executed either. Drops replies that the caller does not need.
+ * Classifies a request, which should only be executed if it is `new`. `repeated` means that there is a stored reply,
+ * and `ended` means that the caller has stopped waiting. Also drops the replies that the caller no longer needs.
  *
  * @example
  * import { admitRequest, type OnceHeader, type RepliesOf } from 'barksim/protocols';
@@ -109,7 +109,7 @@ export function admitRequest(known: RepliesOf, { request, firstOpen }: OnceHeade
   return known.replies.has(request) ? 'repeated' : 'new';
 }
 
-/** A reply table as it is stored in snapshots: without maps, which JSON does not have. */
+/** A reply table as stored in snapshots. It uses arrays because JSON doesn't support maps. */
 export interface SavedReplyTable<Reply = any> {
   readonly nextSession: number;
   readonly sessions: readonly SavedSession<Reply>[];
@@ -121,7 +121,7 @@ interface SavedSession<Reply> extends Omit<CallerSession<Reply>, 'replies'> {
 }
 
 /**
- * Returns a copy of the table that JSON can store.
+ * Returns a JSON-serializable copy of the table.
  *
  * @example
  * import { saveReplyTable, type ReplyTable } from 'barksim/protocols';
@@ -138,7 +138,7 @@ export function saveReplyTable<Reply>({ nextSession, sessions }: ReplyTable<Repl
 }
 
 /**
- * Returns the table that `saveReplyTable` has stored.
+ * Restores a table saved by `saveReplyTable`.
  *
  * @example
  * import { loadReplyTable } from 'barksim/protocols';

@@ -35,7 +35,7 @@ describe('a call', () => {
     return startCall(caller, { owner: 1, callee: LEADER, deadlineMicros: SECOND, request, ...call }, host);
   }
 
-  /** Fires the next timer. Returns the call if it has failed. */
+  /** Fires the next timer. Returns the call if it failed. */
   function fireTimer(): Call | undefined {
     const [id, { timer, dueMicros }] = [...host.timers].sort(([, a], [, b]) => a.dueMicros - b.dueMicros)[0]!;
     host.timers.delete(id);
@@ -45,7 +45,7 @@ describe('a call', () => {
 
   const askedNodes = (): number[] => host.sent.map(({ to }) => to);
 
-  it('asks the nodes of the service in turn, with the same number, until its deadline', () => {
+  it("tries the service's nodes in turn with the same call number until its deadline", () => {
     const number = start();
     let failed: Call | undefined;
     while (failed === undefined) failed = fireTimer();
@@ -68,7 +68,7 @@ describe('a call', () => {
     expect(waits.at(-1)).toBeGreaterThan(waits[0]!);
   });
 
-  it('ends with its reply, and accepts no second one', () => {
+  it('ends at the first reply and ignores a second one', () => {
     const number = start();
     expect(endCall(caller, number, host)?.owner).toBe(1);
     expect(endCall(caller, number, host)).toBeUndefined();
@@ -81,7 +81,7 @@ describe('a call', () => {
     expect(askedNodes()).toEqual([OTHER, OTHER]);
   });
 
-  it('goes to the leader that another node has named, without delay', () => {
+  it('follows a leader hint immediately', () => {
     const number = start();
     onOtherLeader(caller, number, 0, 2, host);
     expect(askedNodes()).toEqual([0, 2]);
@@ -89,7 +89,7 @@ describe('a call', () => {
     expect(askedNodes()).toEqual([0, 2, 2]);
   });
 
-  it('does not go back and forth between two nodes that name each other', () => {
+  it('does not bounce between two nodes that redirect to each other', () => {
     const number = start();
     onOtherLeader(caller, number, 0, 1, host);
     onOtherLeader(caller, number, 1, 0, host);
@@ -98,7 +98,7 @@ describe('a call', () => {
     expect(host.monotonicMicros).toBeGreaterThan(0);
   });
 
-  it('leaves an overloaded node alone for a moment', () => {
+  it('backs off from an overloaded node', () => {
     const number = start({ callee: OTHER });
     postponeCall(caller, number, host);
     expect(askedNodes()).toEqual([OTHER]);
@@ -108,7 +108,8 @@ describe('a call', () => {
   });
 
   it('tells the callee which earlier calls have ended', () => {
-    const [first, second] = [start(), start()];
+    const first = start();
+    const second = start();
     expect(onceHeader(caller, 3, second + 1)).toEqual({ session: 3, request: second + 1, firstOpen: first });
     endCall(caller, first, host);
     expect(onceHeader(caller, 3, second + 1).firstOpen).toBe(second);

@@ -21,7 +21,7 @@ describe('a reply table', () => {
     return admission === 'ended' ? 'ended' : known.replies.get(request);
   }
 
-  it('keeps the reply to a request, also for another leader', () => {
+  it('keeps a reply across a leader change', () => {
     const session = openSession(table, CALLER, 100, 9);
     expect(execute(session, 101, 'first')).toBe('first');
     table = loadReplyTable(JSON.parse(JSON.stringify(saveReplyTable(table))));
@@ -35,20 +35,20 @@ describe('a reply table', () => {
     expect(execute(session, 103, 'again', 101)).toBe('c');
   });
 
-  it('never executes a request that the caller has given up', () => {
+  it('never executes a request that the caller has abandoned', () => {
     const session = openSession(table, CALLER, 100, 9);
     execute(session, 105, 'later');
     expect(execute(session, 104, 'late', 104)).toBe('ended');
     expect(table.sessions.get(session)?.replies.size).toBe(1);
   });
 
-  it('opens one session if the request is repeated', () => {
+  it('opens only one session if the request is retried', () => {
     const session = openSession(table, CALLER, 100, 9);
     expect(openSession(table, CALLER, 100, 9)).toBe(session);
     expect(openSession(table, CALLER + 1, 100, 9)).not.toBe(session);
   });
 
-  it('closes the earlier sessions of a restarted caller once it uses the new one', () => {
+  it("closes a restarted caller's old sessions once it uses the new one", () => {
     const earlier = openSession(table, CALLER, 100, 9);
     const later = openSession(table, CALLER, 500, 9);
     expect(execute(earlier, 101, 'still open')).toBe('still open');
@@ -57,7 +57,8 @@ describe('a reply table', () => {
   });
 
   it('closes the least recently used session if there are too many', () => {
-    const [first, second] = [openSession(table, 1, 100, 2), openSession(table, 2, 100, 2)];
+    const first = openSession(table, 1, 100, 2);
+    const second = openSession(table, 2, 100, 2);
     execute(first, 101, 'used');
     const third = openSession(table, 3, 100, 2);
     expect([...table.sessions.keys()]).toEqual([first, third]);

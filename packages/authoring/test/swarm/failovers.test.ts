@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { drawFailovers, failoverMicrosFor } from '../../src/random-faults/failovers.ts';
 import type { FaultTargets } from '../../src/random-faults/fault-targets.ts';
 
-/** Draws the most and the longest outages. */
+/** Always draws the maximum number and length of outages. */
 function highest(isLikely: boolean): RandomStream {
   return { next: () => 0, int: (_low, high) => high, pick: (items) => items[0]!, chance: () => isLikely };
 }

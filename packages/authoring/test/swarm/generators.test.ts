@@ -14,7 +14,7 @@ import { defineScenario, group } from '../../src/index.ts';
 import { BUILT_IN_KINDS, builtInKind } from '../../src/random-faults/kinds/built-in.ts';
 import { drawKind } from '../../src/random-faults/kinds/generator.ts';
 
-it("each of the engine's kinds has a generator", () => {
+it('every built-in fault kind has a generator', () => {
   expect(BUILT_IN_KINDS.filter((each) => !('draw' in each || 'drawFields' in each))).toEqual([]);
 });
 
@@ -34,7 +34,7 @@ it.each([
 const END_MICROS = 3 * SECOND;
 const RECOVERY_MICROS = 100 * MILLISECOND;
 
-/** Allows one of the nodes 0 to 2 to be impaired. Nodes 3 and 4 are unlimited. */
+/** Allows only one of nodes 0 to 2 to be impaired at a time. The limit doesn't apply to nodes 3 and 4. */
 const limit: ImpairmentLimit = { nodes: [0, 1, 2], mostImpaired: 1, recoveryMicros: RECOVERY_MICROS };
 
 /** A program that handles an event every five milliseconds. */
@@ -59,7 +59,7 @@ function worldWith(faults: readonly Fault[], limits: readonly ImpairmentLimit[])
   return world;
 }
 
-/** Random faults of all kinds that nodes without capacity and versions can have. */
+/** Returns random faults of every kind that doesn't require node capacity or versions. */
 function drawFaults(seed: number): Fault[] {
   const random = new SeededStreams(`${seed}`).stream('faults');
   const servers = [0, 1, 2, 3, 4];
@@ -84,7 +84,7 @@ function isCut({ network }: World, from: NodeId, to: NodeId): boolean {
   return link.cuts > 0 || (link.hasImpairments && link.impairments.blocks + link.impairments.flaps.length > 0);
 }
 
-/** Whether both nodes are up and reach each other. */
+/** Whether both nodes are up and can reach each other. */
 function isWorking(world: World, [one, other]: readonly [NodeId, NodeId]): boolean {
   const isConnected = !isCut(world, one, other) && !isCut(world, other, one);
   return isConnected && !isStopped(world, one) && !isStopped(world, other);
@@ -110,7 +110,7 @@ describe('with random faults of all kinds, an impairment limit', () => {
     expect(exceeded).toEqual([]);
   });
 
-  it('skips few faults, and no kind entirely', SLOW, () => {
+  it('skips few faults and never blocks an entire kind', SLOW, () => {
     const drawn: string[] = [];
     const started: string[] = [];
     for (let seed = 0; seed < 120; seed += 1) {

@@ -34,7 +34,7 @@ it('all members lose power at once', () => {
   expect(faults).toMatchObject(MEMBERS.map(() => ({ kind: 'crash', at: faults[0].at })));
 });
 
-it('chains keep to the kinds, the nodes and the time that the scenario allows', () => {
+it("chains respect the scenario's limits on kinds, nodes and time", () => {
   const faults = draw(0, { kinds: ['pause'], servers: [1] });
   expect(new Set(faults.map(({ kind, node }) => `${kind} ${node}`))).toEqual(new Set(['pause 1']));
   expect(faults.at(-1).until).toBeLessThanOrEqual(30 * SECOND);

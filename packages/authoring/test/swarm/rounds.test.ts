@@ -28,7 +28,7 @@ function runsWithRounds(scenario: Scenario): RunReport[] {
   return runs.filter(({ plan }) => plan.drawn?.rounds !== undefined);
 }
 
-it('most seeds have rounds, and their faults alone repeat the run', () => {
+it('most seeds have rounds, and the resulting faults alone reproduce the run', () => {
   const scenario = scenarioWith('common');
   const runs = runsWithRounds(scenario);
   expect(runs.length).toBeGreaterThan(7);
@@ -39,7 +39,7 @@ it('most seeds have rounds, and their faults alone repeat the run', () => {
   expect(new Timeline(scenario, runs[0]!.seed, { checkpointEvery: 100 }).fingerprint).toBe(runs[0]!.fingerprint);
 });
 
-it('rounds keep to the kinds, the groups and the time that the scenario allows', () => {
+it("rounds respect the scenario's limits on kinds, groups and time", () => {
   const runs = runsWithRounds(scenarioWith({ kinds: ['partition', 'kill'], on: ['n'], until: '400ms' }));
   const added = runs.flatMap(({ plan }) => plan.faults.slice(plan.drawn!.faults.length));
   expect(new Set(added.map(({ kind }) => kind))).toEqual(new Set(['partition', 'kill']));
@@ -47,6 +47,6 @@ it('rounds keep to the kinds, the groups and the time that the scenario allows',
   expect(Math.max(...added.map((fault) => ('until' in fault ? fault.until! : Infinity)))).toBe(400_000);
 });
 
-it('a scenario without any of their kinds gets no rounds', () => {
+it('a scenario gets no rounds if it allows none of the fault kinds they use', () => {
   expect(runsWithRounds(scenarioWith(['duplication']))).toEqual([]);
 });

@@ -5,7 +5,7 @@ function firstMixes(count: number, mixOfSeed: (seed: string) => RunMix): string[
   return Array.from({ length: count }, (_, seed) => Object.values(mixOfSeed(String(seed))).join(' '));
 }
 
-it('seeds take the sorts of runs in turn, and count each without gaps', () => {
+it('seeds cycle through the run types, and each type is numbered consecutively', () => {
   const mixes = firstMixes(16, (seed) => mixOf(seed, false));
   expect(mixes.slice(0, 6).join(', ')).toBe(
     'swarm, targeted 0, targeted-and-swarm 1, focus 0, targeted 2, targeted-and-swarm 3',
@@ -13,14 +13,14 @@ it('seeds take the sorts of runs in turn, and count each without gaps', () => {
   expect(mixes.filter((_, seed) => seed % 3 === 0).join(', ')).toBe('swarm, focus 0, focus 1, focus 2, swarm, focus 3');
 });
 
-it('the odd seeds of replicated servers have failovers', () => {
+it('with replicated servers, odd seeds have failovers', () => {
   expect(firstMixes(4, (seed) => mixOf(seed, true))).toEqual(['swarm', 'failovers 0', 'targeted 0', 'failovers 1']);
 });
 
 it.each([
   [false, 'swarm, swarm, swarm, swarm, swarm'],
   [true, 'failovers 0, failovers 1, failovers 2, swarm, failovers 3'],
-])('the even seeds of black boxes have triggers (failovers: %s)', (hasFailovers, expected) => {
+])('with black boxes, even seeds have triggers (failovers: %s)', (hasFailovers, expected) => {
   const mixes = firstMixes(10, (seed) => mixOfBlackBoxes(seed, hasFailovers));
   expect(mixes).toEqual(expected.split(', ').flatMap((odd) => ['triggers', odd]));
 });

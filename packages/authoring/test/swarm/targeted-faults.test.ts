@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { CallTargeter, type TargetingOptions } from '../../src/random-faults/targeted-faults.ts';
 import type { ProfiledCall } from '../../src/random-faults/profile.ts';
 
-/** Returns the faults of the first runs of a service that has 40 kinds of reads, and then 40 kinds of writes. */
+/** Returns the first runs' faults for a service with 40 kinds of reads followed by 40 kinds of writes. */
 function drawRuns(work: number, count: number): CallFault[][] {
   const calls = Array.from({ length: 80 }, (_, n): ProfiledCall => {
     const onlyReads = n < 40;
@@ -24,11 +24,11 @@ function drawRuns(work: number, count: number): CallFault[][] {
   );
 }
 
-it('a run has more targets the more it costs, from 4 to 16', () => {
+it('more expensive runs get more targets, from 4 to 16', () => {
   expect([100, 12_000, 1_000_000].map((work) => drawRuns(work, 1)[0]!.length)).toEqual([4, 8, 16]);
 });
 
-it('every write fails once before a read does', () => {
+it('every write fails once before any read does', () => {
   const failed = drawRuns(1_000_000, 20)
     .flat()
     .flatMap(({ action, call }) => (action === 'fail' && call !== undefined ? call.split(' ')[0] : []));
@@ -45,7 +45,7 @@ const WRITE: ProfiledCall = {
   timeouts: [],
 };
 
-/** Returns the faults of each of the first 32 runs. */
+/** Returns the faults for each of the first 32 runs. */
 function runsWith(calls: Partial<ProfiledCall>[], changes: Partial<TargetingOptions> = {}): CallFault[][] {
   const targeter = new CallTargeter({
     profile: { calls: calls.map((call) => ({ ...WRITE, ...call })), timeouts: [SECOND], work: 0, diskUsers: ['db'] },
@@ -71,7 +71,7 @@ it.each<[string, Partial<TargetingOptions>, string[]]>([
   ['app', { stops: ['pause'], stopsKnownNodes: true }, ['pause of 1']],
   ['app', { stops: [] }, []],
   ['test', {}, []],
-])('the callers in %s, with the options %j, get the stops %j', (group, options, expected) => {
+])('callers in %s with options %j are stopped by %j', (group, options, expected) => {
   const stops = runsWith([{ group }], options)
     .flat()
     .filter(({ action }) => ['crash', 'kill', 'pause'].includes(action));
@@ -79,7 +79,7 @@ it.each<[string, Partial<TargetingOptions>, string[]]>([
   expect(stops.filter(({ count }) => count !== undefined)).toEqual([]);
 });
 
-it('every eighth run crashes callees that can lose a write: after commits first, and those without a disk last', () => {
+it('every eighth run crashes callees that can lose a write: after commits first, diskless nodes last', () => {
   const runs = runsWith([
     { kind: 'order', group: 'test', calleeGroup: 'app' },
     { kind: 'select', onlyReads: true },

@@ -359,7 +359,7 @@ describe('a check', () => {
   it('of a value that no process exposes is a usage error', async () => {
     const checks = [eventually('paid', (nodes) => nodes.client.state.exposed.payed)];
     expect(await verdictOf({ ...withClient(`${ask()} expose('paid', () => 1);`), checks })).toMatch(
-      /reads exposed\.payed, which client has not exposed/,
+      /reads exposed\.payed, which client never exposed/,
     );
   });
 
@@ -409,7 +409,7 @@ describe('an invalid option', () => {
       () => ({ faults: [{ kind: 'crash', nodes: ['server'], at: 30e6, until: 31e6 }] }),
     ],
     [
-      '`faults.on` of defineScenario() is []; expected at least one group, or no such option',
+      '`faults.on` of defineScenario() is []; expected at least one group (or omit the option)',
       () => ({ faults: { on: [] } }),
     ],
     ['parts per million', () => ({ network: { lossPpm: 0.5 } })],

@@ -307,7 +307,7 @@ describe('defineScenario', () => {
       'eventually() in `checks` runs outside of the simulation',
     ],
     [{ workload, clients: 2 }, 'did you mean test.clients?'],
-    [{ workload, nodes: { test: nodes.store } }, 'a group is named test'],
+    [{ workload, nodes: { test: nodes.store } }, "the group name 'test' is reserved"],
     [
       { workload, nodes: { idle: program({ start: () => ({}) }) } },
       'Options for services, such as `test`, need a nodeProcess()',

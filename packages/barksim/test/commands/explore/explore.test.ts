@@ -20,7 +20,7 @@ it('does not call a search complete that has stopped at its limit', async () => 
 });
 
 it.each([
-  [['explore', 'raft/steady'], 2, 'cannot explore raft/steady: a search has states, and no events'],
+  [['explore', 'raft/steady'], 2, 'cannot explore raft/steady: the search visits states, so it has no events'],
   [['explore', 'raft/small', '--timers', 'many'], 2, 'invalid --timers "many"'],
 ])('%j is refused', async (args, status, message) => {
   const ended = await barksim(args);
